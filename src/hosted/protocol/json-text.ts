@@ -5,10 +5,23 @@ import { CustomProtocolError } from './custom-protocol-error.ts';
  * Map
  */
 export function stringify(value: unknown): string {
-  const text = JSON.stringify(value, checkMember) as string | undefined;
+  const text = JSON.stringify(value, isFlatRecord(value) ? undefined : checkMember) as string | undefined;
   if (text === undefined)
     throw new CustomProtocolError('a message or entry is undefined; allowed: a JSON value');
   return text;
+}
+
+/** Whether a value is a plain object of texts, finite numbers and booleans. JSON is much faster without a replacer. */
+function isFlatRecord(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype)
+    return false;
+  return Object.values(value).every(
+    (member) =>
+      member === undefined ||
+      typeof member === 'string' ||
+      typeof member === 'boolean' ||
+      Number.isFinite(member),
+  );
 }
 
 function checkMember(name: string, value: unknown): unknown {

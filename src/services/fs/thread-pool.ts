@@ -1,5 +1,5 @@
-import { AsyncResource } from 'node:async_hooks';
 import type { ServiceProcess } from '../process/service-process.ts';
+import { keepContext } from '../process/turn.ts';
 
 /** Longest duration of a call in the thread pool. Unit: milliseconds. */
 const MAX_DURATION_MS = 2;
@@ -10,10 +10,9 @@ const MAX_DURATION_MS = 2;
  */
 export function runInPool(process: ServiceProcess, callback: () => void): void {
   process.recordWait('waits');
-  const resource = new AsyncResource('FSREQCALLBACK');
-  const run = (): void => {
-    if (!process.hasExited) resource.runInAsyncScope(callback);
-  };
+  const run = keepContext(() => {
+    if (!process.hasExited) callback();
+  }, 'FSREQCALLBACK');
   const ms = process.node.random(MAX_DURATION_MS + 1);
   if (ms === 0) process.addImmediate(run);
   else process.startTimer(ms, run);

@@ -13,11 +13,20 @@ interface BusySocket {
   readonly _httpMessage?: object | null;
 }
 
+let lastDate = { second: Number.NaN, text: '' };
+
+/** Formats the `Date` header. The text is kept, since it is the same for a second. */
+function formatDate(ms: number): string {
+  const second = Math.floor(ms / 1_000);
+  if (second !== lastDate.second) lastDate = { second, text: new Date(ms).toUTCString() };
+  return lastDate.text;
+}
+
 class SimulatedResponse extends http.ServerResponse {
   /** Sets the `Date` header by the simulated clock. */
   override writeHead(...args: Arguments): this {
     if (this.sendDate && !this.headersSent && !this.hasHeader('date'))
-      this.setHeader('Date', new Date(ServiceProcess.running.wallClock).toUTCString());
+      this.setHeader('Date', formatDate(ServiceProcess.running.wallClock));
     return super.writeHead(...(args as [number]));
   }
 }

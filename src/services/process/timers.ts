@@ -1,10 +1,10 @@
-import { AsyncResource } from 'node:async_hooks';
 import { promisify } from 'node:util';
 import type { NodePromise } from '../../hosted/globals/node-promise.ts';
 import { defineTimerPromises } from '../../hosted/globals/timer-promises.ts';
 import type { TimerLoop, Timers } from '../../hosted/globals/timers.ts';
 import { defineTimers } from '../../hosted/globals/timers.ts';
 import type { ServiceProcess } from './service-process.ts';
+import { keepContext } from './turn.ts';
 
 export interface TimersModule extends Timers {
   readonly promises: ReturnType<typeof defineTimerPromises>;
@@ -22,7 +22,7 @@ export function createTimers(process: ServiceProcess): TimersModule {
       startTimer: (name, after, callback) => {
         started += 1;
         const timer = started;
-        const run = AsyncResource.bind(callback, name);
+        const run = keepContext(callback, name);
         const stopTimer = process.startTimer(after, () => {
           stops.delete(timer);
           if (!process.hasExited) run();
@@ -35,7 +35,7 @@ export function createTimers(process: ServiceProcess): TimersModule {
         stops.delete(timer);
       },
     },
-    addImmediate: (callback) => process.addImmediate(AsyncResource.bind(callback, 'Immediate')),
+    addImmediate: (callback) => process.addImmediate(keepContext(callback, 'Immediate')),
     addJob: (callback) => void Promise.resolve().then(callback),
   };
   const defined = defineTimers(loop);

@@ -1,4 +1,4 @@
-import { executionAsyncId } from 'node:async_hooks';
+import { AsyncResource, executionAsyncId } from 'node:async_hooks';
 
 import { withServiceStacks } from './stack.ts';
 
@@ -26,6 +26,15 @@ export function runWithJobs(work: () => void, onError: (error: unknown) => void)
       next = () => {};
     }
   }
+}
+
+/**
+ * Binds a callback to the current asynchronous context, as `AsyncResource.bind` does at several times the cost.
+ * @param type the name of the resource for `async_hooks`
+ */
+export function keepContext(callback: () => void, type: string): () => void {
+  const resource = new AsyncResource(type);
+  return () => resource.runInAsyncScope(callback);
 }
 
 /**

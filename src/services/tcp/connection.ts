@@ -28,8 +28,8 @@ const MAX_UNREAD = 32;
 interface OutgoingSegment {
   readonly seq: number;
   readonly kind: 'open' | 'data' | 'end';
-  readonly data?: string;
-  readonly onSent?: (() => void) | undefined;
+  readonly data: string | undefined;
+  readonly onSent: (() => void) | undefined;
 }
 
 /**
@@ -69,7 +69,7 @@ export class Connection {
     this.localPort = options.localPort;
     // A server has already received the opening segment of the client.
     this.#nextExpectedSeq = options.head.fromClient ? 0 : 1;
-    this.#queue({ kind: 'open' });
+    this.#queue('open');
   }
 
   get head(): Pick<Segment, 'id' | 'fromClient' | 'port'> {
@@ -78,11 +78,11 @@ export class Connection {
 
   /** @param onSent called when the operating system has taken the bytes */
   write(bytes: Buffer, onSent: () => void): void {
-    this.#queue({ kind: 'data', data: bytes.toString('latin1'), onSent });
+    this.#queue('data', onSent, bytes.toString('latin1'));
   }
 
   end(onSent: () => void): void {
-    this.#queue({ kind: 'end', onSent });
+    this.#queue('end', onSent);
   }
 
   /** The user can receive more data. */
@@ -92,7 +92,7 @@ export class Connection {
     const unread = this.#unread;
     this.#unread = [];
     for (const segment of unread) this.#deliver(segment);
-    if (unread.length >= MAX_UNREAD) this.#send({ kind: 'ack', ack: this.#nextExpectedSeq });
+    if (unread.length >= MAX_UNREAD) this.#send('ack');
   }
 
   /**
@@ -104,12 +104,12 @@ export class Connection {
     if (this.#isClosed) return;
     if (!this.#isOpen && this.#head.fromClient) this.#dispose();
     else if (this.#unread.length > 0) this.reset();
-    else if (!hasEnded) this.#queue({ kind: 'end' });
+    else if (!hasEnded) this.#queue('end');
   }
 
   reset(): void {
     if (this.#isClosed) return;
-    this.#send({ kind: 'reset', ack: this.#nextExpectedSeq });
+    this.#send('reset');
     this.#dispose();
   }
 
@@ -134,7 +134,7 @@ export class Connection {
 
   /** Acknowledges received segments, unless another segment of this step has done so. */
   sendAcknowledgement(): void {
-    if (this.#mustAcknowledge) this.#send({ kind: 'ack', ack: this.#nextExpectedSeq });
+    if (this.#mustAcknowledge) this.#send('ack');
   }
 
   #handleSegment(segment: Segment): void {
@@ -155,9 +155,9 @@ export class Connection {
     this.user?.onOpen();
   }
 
-  #queue(segment: Omit<OutgoingSegment, 'seq'>): void {
+  #queue(kind: OutgoingSegment['kind'], onSent?: () => void, data?: string): void {
     if (this.#isClosed) return;
-    this.#outbox.push({ ...segment, seq: this.#nextSeq });
+    this.#outbox.push({ seq: this.#nextSeq, kind, data, onSent });
     this.#nextSeq += 1;
     this.#sendQueued();
   }
@@ -172,14 +172,13 @@ export class Connection {
       const next = this.#outbox[this.#unacknowledged];
       this.#unacknowledged += 1;
       if (next === undefined) return;
-      this.#sendNumbered(next);
+      this.#send(next.kind, next.seq, next.data);
       next.onSent?.();
     }
     if (this.#stopTimer === undefined && this.#outbox.length > 0) this.#startRetryTimer();
   }
 
-  #handleAcknowledgement({ ack, ...segment }: Segment): void {
-    const isFull = segment.isFull === true;
+  #handleAcknowledgement({ ack, isFull }: Segment): void {
     const previousLength = this.#outbox.length;
     while (this.#outbox[0] !== undefined && this.#outbox[0].seq < ack) {
       this.#outbox.shift();
@@ -187,8 +186,8 @@ export class Connection {
     }
     if (!this.#isOpen && !this.#head.fromClient && ack > 0) this.#open();
     const wasFull = this.#isPeerPaused;
-    this.#isPeerPaused = isFull;
-    if (this.#outbox.length === previousLength && wasFull === isFull) return;
+    this.#isPeerPaused = isFull === true;
+    if (this.#outbox.length === previousLength && wasFull === this.#isPeerPaused) return;
     this.#retries = 0;
     this.#stopTimer?.();
     this.#stopTimer = undefined;
@@ -215,18 +214,16 @@ export class Connection {
       this.#unacknowledged = 1;
       first.onSent?.();
     }
-    this.#sendNumbered(first);
+    this.#send(first.kind, first.seq, first.data);
     this.#startRetryTimer();
   }
 
-  #sendNumbered({ seq, kind, data }: OutgoingSegment): void {
-    this.#send({ kind, seq, ack: this.#nextExpectedSeq, ...(data === undefined ? {} : { data }) });
-  }
-
-  #send(part: Omit<Segment, 'id' | 'fromClient' | 'port'>): void {
+  #send(kind: Segment['kind'], seq?: number, data?: string): void {
     this.#mustAcknowledge = false;
-    const isFull = this.#unread.length >= MAX_UNREAD ? ({ isFull: true } as const) : {};
-    this.#process.send(this.remote, { ...this.#head, ...part, ...isFull });
+    const { id, fromClient, port } = this.#head;
+    const isFull = this.#unread.length >= MAX_UNREAD ? true : undefined;
+    const segment: Segment = { id, fromClient, port, kind, seq, ack: this.#nextExpectedSeq, data, isFull };
+    this.#process.send(this.remote, segment);
   }
 
   #fail(code: Parameters<ConnectionUser['onError']>[0]): void {

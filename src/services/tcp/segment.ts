@@ -12,12 +12,12 @@ export interface Segment {
   readonly fromClient: boolean;
   readonly port: number;
   /** The sequence number; undefined if the segment only acknowledges others. */
-  readonly seq?: number;
+  readonly seq?: number | undefined;
   /** The next sequence number that the sender expects. */
   readonly ack: number;
   readonly kind: 'open' | 'data' | 'end' | 'ack' | 'reset';
   /** Bytes as Latin-1. */
-  readonly data?: string;
+  readonly data?: string | undefined;
   /** The buffer of the sender is full. The peer must wait for a segment without this field. */
-  readonly isFull?: true;
+  readonly isFull?: true | undefined;
 }
