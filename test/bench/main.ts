@@ -20,7 +20,7 @@ import { benchPage } from './page.ts';
 import { benchQueue } from './queue.ts';
 import { benchRing } from './ring.ts';
 import { benchRingChanges } from './ring-changes.ts';
-import { benchServices } from './services.ts';
+import { benchServices, benchServicesMemory } from './services.ts';
 import { benchSimulation } from './simulation.ts';
 import { benchStarts } from './starts.ts';
 import { benchSwarm } from './swarm.ts';
@@ -48,6 +48,7 @@ const BENCHMARKS: Readonly<Record<string, () => readonly Figure[] | Promise<read
   starts: benchStarts,
   broadcast: benchBroadcast,
   services: benchServices,
+  'services-memory': benchServicesMemory,
   packages: benchPackages,
   workloads: benchWorkloads,
 };

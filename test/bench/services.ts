@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import http from 'node:http';
 import { createRequire } from 'node:module';
 import type { AddressInfo } from 'node:net';
@@ -13,6 +14,8 @@ import { median } from './measure.ts';
 
 const SHOP = join(repositoryRoot, 'testcases/services/a-ticket-is-sold-once.yaml');
 const ASKING = join(repositoryRoot, 'test/bench/services/asking.yaml');
+const HEAP = join(repositoryRoot, 'dist/test/bench/services/heap.js');
+const RUNS = 2_000;
 /** Of `asking.js`. */
 const REQUESTS = 1_000;
 
@@ -44,6 +47,19 @@ export async function benchServices(): Promise<readonly Figure[]> {
     { what: 'events of a service over HTTP', value: events / simulated / 1e3, unit: 'M/s', least: 0.05 },
     { what: 'request over HTTP, of one of Node on loopback', value: simulated / real, unit: '×' },
   ];
+}
+
+/** Memory of a process that runs the Express shop again and again. `RUNS=20000` in the environment takes more runs. */
+export function benchServicesMemory(): readonly Figure[] {
+  const words = ['--expose-gc', HEAP, SHOP, process.env['RUNS'] ?? `${RUNS}`];
+  const lines = execFileSync(process.execPath, words, { encoding: 'utf8' }).trim().split('\n');
+  return lines.flatMap((line) => {
+    const [runs, heap, resident] = line.split(' ');
+    return [
+      { what: `heap after ${runs} runs of an Express shop`, value: Number(heap) / 1e6, unit: 'MB' },
+      { what: `resident memory after ${runs} runs`, value: Number(resident) / 1e6, unit: 'MB' },
+    ];
+  });
 }
 
 /** Evaluates Express anew each time, as each process of a service does. */

@@ -1,0 +1,16 @@
+/** `node --expose-gc heap.js FILE RUNS`: prints used heap and resident memory after a tenth of the runs, and after all. */
+import { loadTestcase } from '../../../src/cli/testcase/testcase.ts';
+import { simulate } from '../../../src/hosted/simulate.ts';
+import { runInMacrotask } from '../../../src/sweep/run-in-macrotask.ts';
+import { Recorder } from '../../../src/trace/recorder.ts';
+
+const [file = '', count] = process.argv.slice(2);
+const runs = Number(count);
+const { build } = loadTestcase(file);
+for (let seed = 1; seed <= runs; seed += 1) {
+  await runInMacrotask(() => simulate(build(seed), new Recorder()));
+  if (seed !== Math.ceil(runs / 10) && seed !== runs) continue;
+  globalThis.gc?.();
+  const { heapUsed, rss } = process.memoryUsage();
+  process.stdout.write(`${seed} ${heapUsed} ${rss}\n`);
+}
