@@ -75,3 +75,16 @@ fill();`;
   t.true(printed.includes('client1: full'));
   t.is(printed.at(-1), 'client1: 4000000');
 });
+
+test('a connection whose reset was lost is reset again when it sends', async (t) => {
+  const server = `import { createServer } from 'node:net';
+createServer((socket) => setTimeout(() => socket.resetAndDestroy(), 200)).listen(7);`;
+  const client = `${connect("{ host: 'server', port: 7 }")}
+setTimeout(() => socket.write('still there?'), 500);`;
+  const faults = [{ at: 200, partition: [['server1'], ['client1']], until: 400 }];
+  const { printed } = await runPrograms(t, { server, client }, { faults });
+  t.deepEqual(printed.slice(1), [
+    'client1: {"errno":-104,"code":"ECONNRESET","syscall":"read"}',
+    'client1: closed true',
+  ]);
+});

@@ -114,7 +114,11 @@ export class Connection {
   }
 
   receive(segment: Segment): void {
-    if (this.#isClosed) return;
+    if (this.#isClosed) {
+      // The first reset may have been lost. Source: RFC 9293, 3.5.2.
+      if (segment.kind !== 'reset') this.#send('reset');
+      return;
+    }
     if (segment.kind === 'reset') return this.#fail(this.#isOpen ? 'ECONNRESET' : 'ECONNREFUSED');
     this.#handleAcknowledgement(segment);
     if (segment.seq === undefined) return;
