@@ -109,3 +109,30 @@ if (require.main === module) console.log(readFileSync('greeting.txt', 'utf8'), r
   const { printed } = await runScenario(loadTestcase(join(folder, 'run.yaml')).build(1));
   t.deepEqual(printed, ['start1: hello hello', 'module1: deeper deeper/part.mjs', 'module1: src/part.mjs']);
 });
+
+test('modules of Node see the arguments, folder and memory of the service, not those of the simulator', async (t) => {
+  const client = `import tty from 'node:tty';
+import { pathToFileURL } from 'node:url';
+import { debuglog, deprecate, parseArgs, styleText } from 'node:util';
+import v8 from 'node:v8';
+import { Worker } from 'node:worker_threads';
+console.log(parseArgs({ options: { shard: { type: 'string' } } }).values.shard, pathToFileURL('a/').href);
+debuglog('shop')('is %s', 'on');
+debuglog('other')('is off');
+const old = deprecate((text) => text, 'use the new one');
+console.log(old(1), old(2), styleText('red', 'plain'), tty.isatty(1));
+console.log(v8.getHeapStatistics().used_heap_size === process.memoryUsage().heapUsed, v8.deserialize(v8.serialize(3)));
+for (const use of [() => v8.getHeapCodeStatistics(), () => new tty.WriteStream(-1), () => new Worker()])
+  try { use(); } catch {}`;
+  const services = { client: { file: 'client.mjs', args: ['--shard', '7'], env: { NODE_DEBUG: 'shop' } } };
+  t.deepEqual((await runPrograms(t, { client }, { services })).printed, [
+    'client1: 7 file:///srv/a/',
+    'client1: SHOP 101: is on',
+    'client1: warning: use the new one',
+    'client1: 1 2 plain false',
+    'client1: true 3',
+    'client1: v8.getHeapCodeStatistics is not simulated: leave it out where NODE_ENV is test',
+    'client1: tty.WriteStream is not simulated: write to process.stdout',
+    'client1: worker_threads.Worker is not simulated: compute in the process itself',
+  ]);
+});

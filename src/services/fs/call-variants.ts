@@ -72,24 +72,3 @@ export function createExists(exists: FileCall, pool: RunInPool): FileCall {
 export function mapCalls<T>(calls: FileCalls, convert: (call: FileCall) => T): Readonly<Record<string, T>> {
   return Object.fromEntries(Object.entries(calls).map(([name, call]) => [name, convert(call)]));
 }
-
-/**
- * A module with all names of the real one: the simulated functions, and for all others placeholders that throw
- * when they are used. A placeholder is created when it is first accessed.
- */
-export function withUnsupported(
-  module: object,
-  simulated: Readonly<Record<string, unknown>>,
-  unsupported: Readonly<Record<string, unknown>>,
-): Readonly<Record<string, unknown>> {
-  const complete = { ...simulated };
-  for (const name of Object.keys(module).filter((functionName) => !Object.hasOwn(simulated, functionName)))
-    Object.defineProperty(complete, name, {
-      configurable: true,
-      enumerable: true,
-      get: () => unsupported[name],
-      // Some packages replace functions of the module.
-      set: (value: unknown) => Object.defineProperty(complete, name, { value, writable: true }),
-    });
-  return complete;
-}

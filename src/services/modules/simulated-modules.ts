@@ -14,6 +14,7 @@ import { createCrypto } from '../process/crypto.ts';
 import { createPerfHooks } from '../process/performance.ts';
 import { createProcessObject } from '../process/process-object.ts';
 import { createTimers } from '../process/timers.ts';
+import { createTty, createUrl, createUtil, createV8, createWorkerThreads } from './adapted-modules.ts';
 import type { ModuleContext, ModuleFactory } from './module-context.ts';
 import { createVm } from './vm-module.ts';
 import { createZlib } from './zlib-module.ts';
@@ -42,9 +43,14 @@ export const SIMULATED_MODULES: Readonly<Record<string, ModuleFactory>> = {
   'timers/promises': ({ requireBuiltin }) =>
     (requireBuiltin('timers') as { readonly promises: unknown }).promises,
   tls: ({ requireBuiltin }) => createTls(requireBuiltin('net') as NetModule),
+  sys: ({ requireBuiltin }) => requireBuiltin('util'),
+  tty: createTty,
+  url: createUrl,
+  util: createUtil,
+  v8: createV8,
   vm: createVm,
   zlib: ({ process }) => createZlib(process),
-  worker_threads: () => ({ isMainThread: true, parentPort: null, threadId: 0, workerData: null }),
+  worker_threads: createWorkerThreads,
 };
 
 /**

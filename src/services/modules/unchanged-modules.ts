@@ -4,9 +4,22 @@ import { createRequire } from 'node:module';
  * Modules of Node that use no clock, random numbers or resources of the machine. Services get the real ones.
  */
 const UNCHANGED = new Set([
-  ...['assert', 'assert/strict', 'async_hooks', 'buffer', 'constants', 'diagnostics_channel', 'events'],
-  ...['path/win32', 'punycode', 'querystring', 'stream', 'stream/consumers'],
-  ...['stream/promises', 'stream/web', 'string_decoder', 'sys', 'tty', 'url', 'util', 'util/types', 'v8'],
+  'assert',
+  'assert/strict',
+  'async_hooks',
+  'buffer',
+  'constants',
+  'diagnostics_channel',
+  'events',
+  'path/win32',
+  'punycode',
+  'querystring',
+  'stream',
+  'stream/consumers',
+  'stream/promises',
+  'stream/web',
+  'string_decoder',
+  'util/types',
 ]);
 
 const requireOfNode = createRequire(import.meta.url);

@@ -11,6 +11,7 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
   'fs.watch': 'read the file again, by a timer',
   'fs.watchFile': 'read the file again, by a timer',
   'fs.promises.watch': 'read the file again, by a timer',
+  tty: 'write to process.stdout',
   worker_threads: 'compute in the process itself',
 };
 
@@ -39,4 +40,25 @@ export function createUnsupportedModule(name: string, onUse: (error: Error) => v
     return createStandIn({ get, use: refuse });
   };
   return createPart(name);
+}
+
+/**
+ * A module with all names of the real one: the simulated functions, and for all others placeholders that throw
+ * when they are used. A placeholder is created when it is first accessed.
+ */
+export function withUnsupported(
+  module: object,
+  simulated: object,
+  unsupported: object,
+): Readonly<Record<string, unknown>> {
+  const complete = { ...simulated };
+  for (const name of Object.keys(module).filter((functionName) => !Object.hasOwn(simulated, functionName)))
+    Object.defineProperty(complete, name, {
+      configurable: true,
+      enumerable: true,
+      get: () => Reflect.get(unsupported, name),
+      // Some packages replace functions of the module.
+      set: (value: unknown) => Object.defineProperty(complete, name, { value, writable: true }),
+    });
+  return complete;
 }

@@ -4,6 +4,8 @@ import type { ServiceProcess } from './service-process.ts';
 
 /** A real process has run for a while when its code starts. */
 const STARTED_MS = 25;
+/** What every process reports of its memory. Unit: bytes. */
+export const MEMORY_USAGE = { rss: 1e8, heapTotal: 6e7, heapUsed: 5e7, external: 1e6, arrayBuffers: 1e5 };
 const SIGNALS: Readonly<Record<string, number>> = { SIGHUP: 1, SIGINT: 2, SIGKILL: 9, SIGTERM: 15 };
 
 /** Creates the global `process` of a service. */
@@ -58,10 +60,7 @@ export function createProcessObject(process: ServiceProcess): object {
       if (signal !== 0 && !emitter.emit(`${signal}`, signal)) exit(128 + (SIGNALS[signal] ?? 0));
       return true;
     },
-    memoryUsage: Object.assign(
-      () => ({ rss: 1e8, heapTotal: 6e7, heapUsed: 5e7, external: 1e6, arrayBuffers: 1e5 }),
-      { rss: () => 1e8 },
-    ),
+    memoryUsage: Object.assign(() => ({ ...MEMORY_USAGE }), { rss: () => MEMORY_USAGE.rss }),
     nextTick: real.nextTick,
     resourceUsage: () => ({ maxRSS: 100_000 }),
     umask: () => 0o22,
