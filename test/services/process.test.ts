@@ -133,6 +133,35 @@ for (const use of [() => v8.getHeapCodeStatistics(), () => new tty.WriteStream(-
     'client1: true 3',
     'client1: v8.getHeapCodeStatistics is not simulated: leave it out where NODE_ENV is test',
     'client1: tty.WriteStream is not simulated: write to process.stdout',
-    'client1: worker_threads.Worker is not simulated: compute in the process itself',
+    'client1: worker_threads.Worker is not simulated: do that work in the process itself, or leave it out where NODE_ENV is test',
   ]);
+});
+
+test('a stack names the files and lines of the service', async (t) => {
+  const client = `import { format } from 'node:util';
+
+async function fail() { await format(''); throw new Error('here'); }
+try { await fail(); } catch ({ stack }) { console.log(stack); }`;
+  const { printed } = await runPrograms(t, { client });
+  t.regex(
+    printed[0] ?? '',
+    /^client1: Error: here\n +at fail \(client\.mjs:3:49\)\n +at async client\.mjs:4:7$/,
+  );
+});
+
+test('decorators that need metadata of types are refused with what to do, and others run', async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), 'orrery-services-'));
+  t.teardown(() => rmSync(folder, { recursive: true }));
+  const load = (setting: string) => {
+    const files = {
+      'base.json': `{ "compilerOptions": { "experimentalDecorators": true,\n${setting}\n} }`,
+      'tsconfig.json': '{ "extends": "./base" }',
+      'main.ts': '@((type: Function) => console.log(typeof type)) class Shop {}',
+      'run.yaml': 'title: decorators\nservices: { shop: { file: main.ts } }\n',
+    };
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+    return loadTestcase(join(folder, 'run.yaml')).build(1);
+  };
+  t.throws(() => load('"emitDecoratorMetadata": true'), { message: /only tsc has; compile the service/ });
+  t.deepEqual((await runScenario(load('// "emitDecoratorMetadata": true'))).printed, ['shop1: function']);
 });

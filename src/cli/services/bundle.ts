@@ -8,6 +8,7 @@ import { loadEsbuild } from '../esbuild.ts';
 import { homeFolder } from '../home.ts';
 import { badInput } from '../user-error.ts';
 import { wrapInAsyncFunction } from './async-script.ts';
+import { refuseDecoratorMetadata } from './decorator-metadata.ts';
 
 /** The files of one service as a script, and where each of its lines comes from. */
 export interface BundledService {
@@ -26,6 +27,8 @@ export interface BundledService {
 const HASHBANG = /^#!.*/;
 /** Placeholders that the bundler writes for `import.meta.url`, `import.meta.dirname` and `import.meta.filename`. */
 const IMPORT_META_PLACEHOLDER = /\bimportMeta(Url|Dirname|Filename)\b/g;
+/** The function by which the bundler applies the experimental decorators of TypeScript. */
+const DECORATOR_HELPER = '__decorateClass(';
 const NODE_MODULES_SEGMENT = `${sep}node_modules${sep}`;
 /**
  * The line with which the bundler begins each CommonJS file of a package, such as
@@ -72,6 +75,7 @@ export function bundleService(testcase: string, file: string): BundledService {
           'a bundle',
         ).text;
       const sources = listSourceFiles(findOutput('.map'));
+      if (findOutput('.js').includes(DECORATOR_HELPER)) refuseDecoratorMetadata(path);
       const code = insertModulePaths(findOutput('.js').replace(HASHBANG, ''), new Set(sources));
       return {
         script: insertFileNames(format === 'esm' ? wrapInAsyncFunction(code) : code, path),

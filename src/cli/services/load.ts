@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { SourceMap } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import { Script } from 'node:vm';
 import { ProgramError } from '../../programs/program-error.ts';
@@ -20,6 +19,7 @@ import { endsInTime, findBusyPlace } from '../protocol/watchdog.ts';
 import { badInput } from '../user-error.ts';
 import type { BundledService } from './bundle.ts';
 import { bundleService } from './bundle.ts';
+import { SourcePlaces } from './source-places.ts';
 
 /**
  * Additional time for runs with native programs, which compute in real time and have timeouts of their own.
@@ -73,7 +73,7 @@ export function loadServices(text: string): ProtocolProgram {
   const commands = programs.flatMap(([name, program]) =>
     'command' in program ? [[name, prepareCommand(program)] as const] : [],
   );
-  const sourceMapTexts = new Map(bundled.map(([file, { map }]) => [file, map]));
+  const places = new SourcePlaces(new Map(bundled.map(([file, { map }]) => [file, map])));
   const servicesProgram = createServicesProgram(
     new Map<string, ServiceBundle | StartServer>([
       ...commands,
@@ -83,24 +83,25 @@ export function loadServices(text: string): ProtocolProgram {
         return [file, { evaluate: compile(file, script), serviceFolder }] as const;
       }),
     ]),
-    (error) => findCaller(findPlaces(error, sourceMapTexts)),
+    (error) => places.locateCaller(error),
   );
   const assertions = bundled.map(([, { script }]) => findAssertions(script));
-  const locateError = (error: unknown): string => {
-    const places = findPlaces(error, sourceMapTexts);
-    return places.find(isUserCode) ?? places[0] ?? '';
-  };
+  const locateError = (error: unknown): string => places.locateError(error);
+  const translate = (stack: string): string => places.translate(stack);
   return {
     ...servicesProgram,
     locateError,
     goals: [...new Set(assertions.flatMap(({ goals }) => goals))],
     hasAlways: assertions.some(({ hasAlways }) => hasAlways),
     locateEndlessLoop: (play) => {
-      const place = ServiceProcess.play(() => findBusyPlace(BUNDLE_SUFFIX, play));
+      const place = ServiceProcess.play(() => findBusyPlace(BUNDLE_SUFFIX, play), translate);
       return place === undefined ? undefined : locateError({ stack: ` at ${place}` });
     },
     runWithTimeLimit: (play, limitMs) =>
-      ServiceProcess.play(() => endsInTime(play, limitMs + (commands.length > 0 ? COMMAND_TIMEOUT_MS : 0))),
+      ServiceProcess.play(
+        () => endsInTime(play, limitMs + (commands.length > 0 ? COMMAND_TIMEOUT_MS : 0)),
+        translate,
+      ),
   };
 }
 
@@ -125,46 +126,6 @@ function compile(file: string, code: string): ServiceBundle['evaluate'] {
     // The first line of the text is not one of the bundle.
     lineOffset: -1,
   }).runInThisContext() as ServiceBundle['evaluate'];
-}
-
-/** The places of a stack in the files of services, the innermost first, as paths from the folder of the scenario. */
-function findPlaces(error: unknown, maps: ReadonlyMap<string, string>): readonly string[] {
-  const { stack = '' } = (error ?? {}) as Partial<Error>;
-  // Such as `at buy (shop.js.service-bundle:12:3)` or ` at async shop.js.service-bundle:12:3`.
-  return [...`${stack}`.matchAll(/(?:\(| at (?:async )?)([^()\n]*)\.service-bundle:(\d+):(\d+)/g)].flatMap(
-    ([, file = '', line, column]) => {
-      const map = maps.get(file);
-      if (map === undefined) return [];
-      // Stacks count lines and columns from 1, source maps from 0.
-      const entry = parseSourceMap(map).findEntry(Number(line) - 1, Number(column) - 1);
-      // For a line that the bundler added, the source map returns the position of an earlier line.
-      if (!('originalSource' in entry) || entry.generatedLine !== Number(line) - 1) return [];
-      return [`${entry.originalSource}:${entry.originalLine + 1}:${entry.originalColumn + 1}`];
-    },
-  );
-}
-
-/**
- * The outermost position in the user's code, before any package. The innermost one is often a helper such as
- * `sleep`, and explains less.
- */
-function findCaller(places: readonly string[]): string {
-  const packageIndex = places.findIndex((place) => !isUserCode(place));
-  return (packageIndex === -1 ? places : places.slice(0, packageIndex)).at(-1) ?? '';
-}
-
-/** Whether a place is in a file of the user, and not in a package. */
-function isUserCode(place: string): boolean {
-  return !place.includes('node_modules/');
-}
-
-const sourceMaps = new Map<string, SourceMap>();
-
-/** Parses a source map when it is first needed, since most runs have no errors. */
-function parseSourceMap(text: string): SourceMap {
-  const sourceMap = sourceMaps.get(text) ?? new SourceMap(JSON.parse(text) as SourceMap['payload']);
-  sourceMaps.set(text, sourceMap);
-  return sourceMap;
 }
 
 /** The map of servers that come with this program: traces show positions in the user's own code only. */

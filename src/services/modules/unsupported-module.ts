@@ -12,7 +12,7 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
   'fs.watchFile': 'read the file again, by a timer',
   'fs.promises.watch': 'read the file again, by a timer',
   tty: 'write to process.stdout',
-  worker_threads: 'compute in the process itself',
+  worker_threads: 'do that work in the process itself, or leave it out where NODE_ENV is test',
 };
 
 /**

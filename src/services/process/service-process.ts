@@ -10,6 +10,7 @@ import type { ProcessPlan, ServiceHost } from '../../scenario/services.ts';
 import { formatHostNames } from '../../scenario/services.ts';
 import type { ServiceFolder } from '../fs/service-folder.ts';
 import { withServiceLocale } from './locale.ts';
+import { withServiceStacks } from './stack.ts';
 import { handlingRejections, runWithJobs } from './turn.ts';
 
 /**
@@ -193,10 +194,14 @@ export class ServiceProcess {
     this.#failure = { error };
   }
 
-  /** Executes a part of a run. The part may be interrupted because of an endless loop. */
-  static play<T>(play: () => T): T {
+  /**
+   * Executes a part of a run. The part may be interrupted because of an endless loop.
+   * @param translateStack replaces positions in bundles by those in the user's files
+   */
+  static play<T>(play: () => T, translateStack: (stack: string) => string): T {
+    const playWithStacks = (): T => withServiceStacks(play, translateStack);
     try {
-      return withServiceLocale(() => handlingRejections(play, ServiceProcess.#handleRejection));
+      return withServiceLocale(() => handlingRejections(playWithStacks, ServiceProcess.#handleRejection));
     } finally {
       running = undefined;
     }

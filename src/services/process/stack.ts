@@ -17,8 +17,9 @@ interface Frame {
 /**
  * Calls `play` while stacks contain only the code of services. Services may send stacks to their clients, and
  * the paths of the simulator depend on the machine.
+ * @param translate replaces positions in bundles by those in the user's files
  */
-export function withServiceStacks<T>(play: () => T): T {
+export function withServiceStacks<T>(play: () => T, translate: (stack: string) => string): T {
   const { prepareStackTrace, stackTraceLimit } = Error;
   Error.stackTraceLimit = MAX_FRAMES;
   Error.prepareStackTrace = (error: Error, frames: readonly Frame[]): string => {
@@ -27,7 +28,7 @@ export function withServiceStacks<T>(play: () => T): T {
     // frame of the service may be a bug of the simulator, and keeps its frames.
     const isForService = serviceFrames.length > 0 || 'code' in error;
     const shownFrames = isForService && !(error instanceof InvariantError) ? serviceFrames : frames;
-    return [formatHead(error), ...shownFrames.map((frame) => `    at ${frame}`)].join('\n');
+    return formatHead(error) + translate(shownFrames.map((frame) => `\n    at ${frame}`).join(''));
   };
   try {
     return play();

@@ -1,7 +1,5 @@
 import { AsyncResource, executionAsyncId } from 'node:async_hooks';
 
-import { withServiceStacks } from './stack.ts';
-
 /**
  * Executes all pending ticks and jobs of promises. Node calls this after each callback of its event loop, and
  * the simulator after each event of a process. Source: Node's lib/internal/process/task_queues.js,
@@ -65,7 +63,7 @@ export function handlingRejections<T>(play: () => T, onRejection: (reason: unkno
   runTicks();
   if (!canSettle) throw new Error('services are simulated from within a promise');
   const context = executionAsyncId();
-  const result = withListener('unhandledRejection', onRejection, () => withServiceStacks(play));
+  const result = withListener('unhandledRejection', onRejection, play);
   // Code that was interrupted in an endless loop has not restored its contexts either.
   if (executionAsyncId() !== context) clearContexts(undefined);
   return result;
