@@ -88,3 +88,80 @@ setTimeout(() => socket.write('still there?'), 500);`;
     'client1: closed true',
   ]);
 });
+
+const NAMED = `import { createServer } from 'node:net';
+createServer((socket) => socket.end(process.env.HOSTNAME)).listen(7);`;
+const ASK_TWENTY_TIMES = `import { connect } from 'node:net';
+const answers = new Set();
+for (let nth = 0; nth < 20; nth += 1)
+  answers.add(await new Promise((done) => connect(7, 'server').on('data', (name) => done(\`\${name}\`))
+    .on('error', ({ code, errors }) => done(code + ' ' + errors.length))));
+console.log([...answers].sort().join());`;
+const THREE_SERVERS = {
+  server: { file: 'server.mjs', hosts: 3 },
+  client: { file: 'client.mjs', start: 100 },
+};
+
+for (const [title, faults, answers] of [
+  ['reach all its hosts', [], 'server1,server2,server3'],
+  ['go to the next host if one is down', [{ at: 50, crash: 'server1' }], 'server2,server3'],
+  [
+    'fail for all hosts if all are down',
+    [{ at: 50, crash: ['server1', 'server2', 'server3'] }],
+    'ETIMEDOUT 3',
+  ],
+] as const)
+  test(`connections to the name of a service ${title}`, async (t) => {
+    const programs = { server: NAMED, client: ASK_TWENTY_TIMES };
+    const { printed } = await runPrograms(t, programs, { services: THREE_SERVERS, faults, end: 3_000_000 });
+    t.deepEqual(printed, [`client1: ${answers}`]);
+  });
+
+for (const [peer, faults, codes] of [
+  ['is up', [], []],
+  ['has restarted', [{ at: 300, restart: 'server1' }], ['ECONNRESET']],
+  ['is cut off', [{ at: 300, partition: [['server1'], ['client1']] }], ['ETIMEDOUT']],
+] as const)
+  test(`an idle connection with keep-alive finds out that its peer ${peer}`, async (t) => {
+    const client = `import { connect } from 'node:net';
+connect(7, 'server').setKeepAlive(true, 1000).on('error', ({ code }) => console.log(code));`;
+    const { printed } = await runPrograms(t, { server: ECHO, client }, { faults, end: 15_000 });
+    t.deepEqual(
+      printed,
+      codes.map((code) => `client1: ${code}`),
+    );
+  });
+
+test('both ends of a connection can go on with TLS, as after STARTTLS', async (t) => {
+  const server = `import { createServer } from 'node:net';
+import { TLSSocket } from 'node:tls';
+createServer((plain) => plain.once('data', () => {
+  plain.write('go ahead');
+  plain.on('close', () => console.log('closed'));
+  const secure = new TLSSocket(plain, { isServer: true });
+  secure.on('secure', () => secure.pipe(secure));
+})).listen(7);`;
+  const client = `import { connect } from 'node:net';
+import tls from 'node:tls';
+const plain = connect(7, 'server');
+plain.write('STARTTLS');
+plain.on('data', (text) => {
+  console.log('plain', \`\${text}\`);
+  const secure = tls.connect({ socket: plain }, () => secure.end('secret'));
+  secure.on('data', (echo) => console.log(secure.encrypted, \`\${echo}\`));
+});`;
+  const { printed } = await runPrograms(t, { server, client });
+  t.deepEqual(printed.toSorted(), ['client1: plain go ahead', 'client1: true secret', 'server1: closed']);
+});
+
+test('a server of tls emits secureConnection, and a connection without a port is refused', async (t) => {
+  const server = `import { createServer } from 'node:tls';
+createServer({}).on('secureConnection', (socket) => socket.end(\`\${socket.encrypted}\`)).listen(7);`;
+  const client = `import { connect } from 'node:tls';
+try { connect({ host: 'server' }); } catch ({ code }) { console.log(code); }
+connect(7, 'server').on('data', (text) => console.log(\`\${text}\`));`;
+  t.deepEqual((await runPrograms(t, { server, client })).printed, [
+    'client1: ERR_SOCKET_BAD_PORT',
+    'client1: true',
+  ]);
+});

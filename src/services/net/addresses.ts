@@ -22,11 +22,16 @@ export function findHosts({ names, hosts, node }: ServiceProcess, name: string):
     .map(({ number }) => number);
 }
 
-/** The addresses for a name, like `lookup` of `dns`. An address is returned unchanged. */
+/**
+ * The addresses for a name, like `lookup` of `dns`. An address is returned unchanged. Any host of a service may be
+ * the first, as with round-robin DNS.
+ */
 export function resolveName(process: ServiceProcess, name: string): readonly string[] {
   if (isIP(name) !== 0) return [name];
   if (name === 'localhost') return ['127.0.0.1'];
-  return findHosts(process, name).map(getAddress);
+  const addresses = findHosts(process, name).map(getAddress);
+  const first = addresses.length > 1 ? process.node.random(addresses.length) : 0;
+  return [...addresses.slice(first), ...addresses.slice(0, first)];
 }
 
 /** The names of all hosts and services, in the format of `/etc/hosts`. */

@@ -1,6 +1,7 @@
 import { BlockList, isIP, isIPv4, isIPv6, SocketAddress } from 'node:net';
 import { ProcessClass } from '../modules/process-class.ts';
 import { defineLazily } from '../process/define-lazily.ts';
+import { ATTEMPT_TIMEOUT_MS } from './connect-attempts.ts';
 import { SimulatedServer } from './server.ts';
 import type { ConnectOptions } from './socket.ts';
 import { currentNetwork, SimulatedSocket } from './socket.ts';
@@ -24,9 +25,9 @@ export function createNet(): NetModule {
     isIPv6,
     BlockList,
     SocketAddress,
-    getDefaultAutoSelectFamily: () => false,
+    getDefaultAutoSelectFamily: () => true,
     setDefaultAutoSelectFamily: () => {},
-    getDefaultAutoSelectFamilyAttemptTimeout: () => 250,
+    getDefaultAutoSelectFamilyAttemptTimeout: () => ATTEMPT_TIMEOUT_MS,
     setDefaultAutoSelectFamilyAttemptTimeout: () => {},
   };
   const { Socket } = currentNetwork();

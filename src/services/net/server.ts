@@ -55,7 +55,6 @@ export class SimulatedServer extends EventEmitter {
   accept(connection: Connection): ConnectionUser {
     const onOpen = (): void => {
       const socket = SimulatedSocket.accept(connection, { allowHalfOpen: this.allowHalfOpen });
-      connection.user = socket;
       Object.assign(socket, { server: this });
       this.sockets.add(socket);
       socket.once('close', () => {

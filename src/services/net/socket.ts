@@ -4,7 +4,8 @@ import type { ProcessClass } from '../modules/process-class.ts';
 import { ServiceProcess } from '../process/service-process.ts';
 import type { Connection, ConnectionUser } from '../tcp/connection.ts';
 import type { TcpStack } from '../tcp/tcp-stack.ts';
-import { findHosts, getAddress, resolveName } from './addresses.ts';
+import { getAddress, resolveName } from './addresses.ts';
+import { ATTEMPT_TIMEOUT_MS, connectToAny } from './connect-attempts.ts';
 import { HttpTrace } from './http-trace.ts';
 import type { ErrorCode } from './system-error.ts';
 import { createSystemError } from './system-error.ts';
@@ -20,6 +21,10 @@ export interface ConnectOptions extends SocketOptions {
   readonly host?: string | null;
   readonly path?: string | null;
   readonly timeout?: number;
+  readonly autoSelectFamily?: boolean;
+  readonly autoSelectFamilyAttemptTimeout?: number;
+  readonly keepAlive?: boolean;
+  readonly keepAliveInitialDelay?: number;
 }
 
 type Callback = (...args: unknown[]) => void;
@@ -58,7 +63,10 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
   localPort: number | undefined;
   readonly #network = currentNetwork();
   #connection: Connection | undefined;
+  #stopConnecting: (() => void) | undefined;
   #stopTimeout: (() => void) | undefined;
+  /** Idle time after which the peer is probed; undefined if it never is. */
+  #keepAliveMs: number | undefined;
   /** Executes the first write, or the end, when the connection is open. */
   #whenOpen: (() => void) | undefined;
   #hasEnded = false;
@@ -81,8 +89,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
   /** Creates the socket of an accepted connection. */
   static accept(connection: Connection, options: SocketOptions): SimulatedSocket {
     const socket = new (currentNetwork().Socket.current)(options);
-    socket.#connection = connection;
-    socket.#setAddresses();
+    socket.#attach(connection);
     return socket;
   }
 
@@ -94,34 +101,44 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
     const { process, stack } = this.#network;
     const name = options.host ?? 'localhost';
     const port = Number(options.port);
+    if (!Number.isInteger(port) || port < 0 || port > MAX_PORT) throw createBadPortError(options.port);
     this.connecting = true;
     if (options.timeout !== undefined) this.setTimeout(options.timeout);
-    const [address] = resolveName(process, name);
-    const [host] = findHosts(process, address ?? name);
-    const isName = address !== name;
+    if (options.keepAlive === true) this.setKeepAlive(true, options.keepAliveInitialDelay);
+    const addresses = resolveName(process, name).slice(0, options.autoSelectFamily === false ? 1 : undefined);
+    const { autoSelectFamilyAttemptTimeout: attemptTimeoutMs = ATTEMPT_TIMEOUT_MS } = options;
     // Node resolves names in a thread, so the result never comes immediately.
     process.addImmediate(() => {
       if (this.destroyed) return;
-      if (isName && address !== undefined) this.emit('lookup', null, address, 4, name);
-      if (address === undefined) {
-        this.destroy(createSystemError('ENOTFOUND', 'getaddrinfo', { hostname: name }));
-        return;
-      }
-      this.remoteAddress = address;
-      this.remotePort = port;
-      // No host has this address, so packets to it are lost, and the attempt to connect times out.
-      if (host === undefined)
-        return void process.startTimer(CONNECT_TIMEOUT_MS, () => this.onError('ETIMEDOUT'));
-      this.#httpTrace = new HttpTrace(process, host);
-      this.#connection = stack.connect(host, port, this);
+      if (addresses.length === 0)
+        return void this.destroy(createSystemError('ENOTFOUND', 'getaddrinfo', { hostname: name }));
+      if (addresses[0] !== name) this.emit('lookup', null, addresses[0], 4, name);
+      this.#stopConnecting = connectToAny(process, stack, { addresses, port, attemptTimeoutMs }, (result) => {
+        if (result instanceof Error) return void this.destroy(result);
+        this.#httpTrace = new HttpTrace(process, result.remote);
+        this.#attach(result);
+        this.emit('connect');
+        this.emit('ready');
+        this.#continueWriting();
+      });
     });
     return this;
   }
 
-  onOpen(): void {
-    this.#setAddresses();
-    this.emit('connect');
-    this.emit('ready');
+  /** Continues the connection of another socket, which receives nothing from then on. */
+  takeOver(other: SimulatedSocket): void {
+    const connection = other.#connection;
+    if (connection === undefined || other.destroyed) return void this.destroy();
+    other.#connection = undefined;
+    this.#httpTrace = other.#httpTrace;
+    this.#keepAliveMs = other.#keepAliveMs;
+    this.#attach(connection);
+    other.removeAllListeners('data');
+    if (other.readableLength > 0) this.push(other.read());
+    this.#continueWriting();
+  }
+
+  #continueWriting(): void {
     const pending = this.#whenOpen;
     this.#whenOpen = undefined;
     pending?.();
@@ -141,10 +158,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
   }
 
   onError(code: ErrorCode): void {
-    if (this.destroyed) return;
-    const syscall = this.connecting ? 'connect' : 'read';
-    const { remoteAddress: address = '', remotePort: port = 0 } = this;
-    this.destroy(createSystemError(code, syscall, this.connecting ? { address, port } : {}));
+    this.destroy(createSystemError(code, 'read'));
   }
 
   override _read(): void {
@@ -183,6 +197,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
     this.connecting = false;
     this.#network.sockets.delete(this);
+    this.#stopConnecting?.();
     this.#stopTimeout?.();
     this.#httpTrace?.recordClosed(error);
     this.#connection?.close(this.#hasEnded);
@@ -212,6 +227,14 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
     return this;
   }
 
+  /** @param delayMs counts in whole seconds; without any, the default of the system applies */
+  setKeepAlive(isEnabled = false, delayMs = 0): this {
+    const idleMs = 1_000 * Math.floor(delayMs / 1_000) || (this.#keepAliveMs ?? DEFAULT_KEEP_ALIVE_MS);
+    this.#keepAliveMs = isEnabled ? idleMs : undefined;
+    this.#connection?.setKeepAlive(this.#keepAliveMs);
+    return this;
+  }
+
   #restartTimeout(): void {
     if (this.timeout <= 0) return;
     this.#stopTimeout?.();
@@ -221,8 +244,11 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
     });
   }
 
-  #setAddresses(): void {
-    const { remote, remotePort, localPort } = must(this.#connection, 'a connection');
+  #attach(connection: Connection): void {
+    const { remote, remotePort, localPort } = connection;
+    this.#connection = connection;
+    connection.user = this;
+    connection.setKeepAlive(this.#keepAliveMs);
     this.connecting = false;
     this.pending = false;
     this.remoteAddress = getAddress(remote);
@@ -254,10 +280,6 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
     return this;
   }
 
-  setKeepAlive(): this {
-    return this;
-  }
-
   ref(): this {
     return this;
   }
@@ -267,10 +289,14 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
   }
 }
 
-/**
- * How long Linux repeats the first packet of a connection before it gives up. Source: tcp(7), tcp_syn_retries.
- */
-const CONNECT_TIMEOUT_MS = 127_000;
+/** Source: tcp(7), tcp_keepalive_time. */
+const DEFAULT_KEEP_ALIVE_MS = 7_200_000;
+const MAX_PORT = 65_535;
+
+function createBadPortError(port: unknown): Error {
+  const message = `Port should be >= 0 and < 65536. Received ${String(port)}.`;
+  return Object.assign(new RangeError(message), { code: 'ERR_SOCKET_BAD_PORT' });
+}
 
 /**
  * Parses the arguments of `connect`: options, or a port and an optional host, followed by an optional callback.

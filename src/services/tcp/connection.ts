@@ -6,7 +6,7 @@ import type { Segment } from './segment.ts';
  * it.
  */
 export interface ConnectionUser {
-  onOpen(): void;
+  onOpen?(): void;
   /** @returns false to pause the connection until `read` is called */
   onData(bytes: Buffer): boolean;
   onEnd(): void;
@@ -20,6 +20,8 @@ export interface ConnectionUser {
 const OPENING_RETRIES = { firstDelayMs: 1_000, attempts: 7 };
 const DATA_RETRIES = { firstDelayMs: 200, attempts: 16 };
 const MAX_RETRY_DELAY_MS = 120_000;
+/** Unanswered keep-alive probes, and the time between them. Source: Node's net.md, `socket.setKeepAlive`. */
+const KEEP_ALIVE = { probes: 10, intervalMs: 1_000 };
 /** Limit for segments that were sent and not acknowledged. */
 const MAX_UNACKNOWLEDGED = 32;
 /** Limit for segments that wait until the user reads them. */
@@ -57,6 +59,10 @@ export class Connection {
   #mustAcknowledge = false;
   #retries = 0;
   #stopTimer: (() => void) | undefined;
+  #keepAliveMs: number | undefined;
+  #stopKeepAliveTimer: (() => void) | undefined;
+  /** Whether a segment has arrived since the keep-alive timer was started. */
+  #hasReceived = false;
 
   constructor(
     process: ServiceProcess,
@@ -102,6 +108,7 @@ export class Connection {
   close(hasEnded: boolean): void {
     this.user = undefined;
     if (this.#isClosed) return;
+    this.setKeepAlive(undefined);
     if (!this.#isOpen && this.#head.fromClient) this.#dispose();
     else if (this.#unread.length > 0) this.reset();
     else if (!hasEnded) this.#queue('end');
@@ -120,6 +127,7 @@ export class Connection {
       return;
     }
     if (segment.kind === 'reset') return this.#fail(this.#isOpen ? 'ECONNRESET' : 'ECONNREFUSED');
+    this.#hasReceived = true;
     this.#handleAcknowledgement(segment);
     if (segment.seq === undefined) return;
     this.#mustAcknowledge = true;
@@ -134,6 +142,29 @@ export class Connection {
       this.#nextExpectedSeq += 1;
       this.#handleSegment(next);
     }
+  }
+
+  /** @param idleMs the peer is probed after a period of this length without any segment; undefined: never */
+  setKeepAlive(idleMs: number | undefined): void {
+    if (idleMs === this.#keepAliveMs) return;
+    this.#keepAliveMs = idleMs;
+    this.#stopKeepAliveTimer?.();
+    if (idleMs !== undefined && !this.#isClosed) this.#watchPeer(idleMs, 0);
+  }
+
+  #watchPeer(idleMs: number, sentProbes: number): void {
+    this.#hasReceived = false;
+    this.#stopKeepAliveTimer = this.#process.startTimer(
+      sentProbes === 0 ? idleMs : KEEP_ALIVE.intervalMs,
+      () => {
+        // Unacknowledged segments have a timeout of their own.
+        if (this.#hasReceived || this.#outbox.length > 0) return this.#watchPeer(idleMs, 0);
+        if (sentProbes === KEEP_ALIVE.probes) return this.#fail('ETIMEDOUT');
+        // A probe repeats a sequence number, which the peer must acknowledge. Source: RFC 9293, 3.8.4.
+        this.#send('ack', this.#nextSeq - 1);
+        this.#watchPeer(idleMs, sentProbes + 1);
+      },
+    );
   }
 
   /** Acknowledges received segments, unless another segment of this step has done so. */
@@ -156,7 +187,7 @@ export class Connection {
 
   #open(): void {
     this.#isOpen = true;
-    this.user?.onOpen();
+    this.user?.onOpen?.();
   }
 
   #queue(kind: OutgoingSegment['kind'], onSent?: () => void, data?: string): void {
@@ -239,6 +270,7 @@ export class Connection {
     this.#isClosed = true;
     this.#mustAcknowledge = false;
     this.#outbox = [];
+    this.setKeepAlive(undefined);
     this.#stopTimer?.();
     this.#stopTimer = undefined;
   }
