@@ -1,63 +1,30 @@
-import type { CacheMessage, Caching } from './cache/caching.ts';
-import type { CapacityLimit } from './cache/capacity-limit.ts';
-import type { Relearning } from './durability/relearning.ts';
-import type { RelearningSource } from './durability/relearning-source.ts';
+import type { CacheMessage } from './cache/caching.ts';
 import type { Effects } from './effect.ts';
 import type { Key, NodeId } from './ids.ts';
-import type { KeyLister } from './listing/key-lister.ts';
 import { scanKeys } from './listing/scan-keys.ts';
 import type { MembershipMessage } from './membership/membership-message.ts';
 import type { Message, SingleMessage } from './message.ts';
+import type { NodeParts } from './node-parts.ts';
 import type { OwnershipMessage } from './ownership/ownership-message.ts';
-import type { AntiEntropy } from './repair/anti-entropy.ts';
-import type { HintedHandoff } from './repair/hinted-handoff.ts';
-import type { Stabilizer } from './repair/stabilizer.ts';
-import type { Acceptor } from './replication/acceptor.ts';
-import type { ClientRequests } from './replication/client-requests.ts';
-import type { Coordinator } from './replication/coordinator.ts';
-import type { RecordStore } from './replication/record-store.ts';
-import type { Replica } from './replication/replica.ts';
 import type { TargetIncarnations } from './replication/target-incarnations.ts';
 import { findTargetIncarnation, UNKNOWN_INCARNATION } from './replication/target-incarnations.ts';
-import type { VersionClock } from './replication/version-clock.ts';
-import type { RingView } from './ring/ring-view.ts';
 import type { Tick } from './time.ts';
-import type { Watches } from './watch/watches.ts';
 
 /** Messages between owners about their records. */
 export type ReplicaMessage = Exclude<SingleMessage, OwnershipMessage | MembershipMessage>;
-
-export interface RouterParts {
-  readonly id: NodeId;
-  readonly incarnation: number;
-  readonly view: RingView;
-  readonly store: RecordStore;
-  readonly clock: VersionClock;
-  readonly replica: Replica;
-  readonly acceptor: Acceptor;
-  readonly coordinator: Coordinator;
-  readonly requests: ClientRequests;
-  readonly lister: KeyLister;
-  readonly watches: Watches;
-  readonly relearning: Relearning;
-  readonly relearningSource: RelearningSource;
-  readonly stabilizer: Stabilizer;
-  readonly hintedHandoff: HintedHandoff;
-  readonly antiEntropy: AntiEntropy | undefined;
-  /** Undefined if caches are off. */
-  readonly caching: Caching | undefined;
-  /** Undefined if replicas have no size limit. */
-  readonly capacity: CapacityLimit | undefined;
-}
 
 /**
  * Passes each message about records to the part of the node that handles it. A replica that has lost log
  * entries does not reply where they may matter.
  */
 export class MessageRouter {
-  readonly #parts: RouterParts;
+  readonly #id: NodeId;
+  readonly #incarnation: number;
+  readonly #parts: NodeParts;
 
-  constructor(parts: RouterParts) {
+  constructor(id: NodeId, incarnation: number, parts: NodeParts) {
+    this.#id = id;
+    this.#incarnation = incarnation;
     this.#parts = parts;
   }
 
@@ -115,7 +82,7 @@ export class MessageRouter {
       case 'hint':
         return parts.hintedHandoff.storeHint(from, message, now, effects);
       case 'hinted':
-        return parts.coordinator.hinted(message.request, message.owner, effects);
+        return parts.requests.coordinator.hinted(message.request, message.owner, effects);
       case 'recall':
         return parts.relearningSource.recall(from, message, effects);
       case 'recalled':
@@ -142,8 +109,10 @@ export class MessageRouter {
   }
 
   #receiveCacheMessage(from: NodeId, message: CacheMessage, now: Tick, effects: Effects): void {
-    if (message.kind === 'borrow' && !this.#mayReply(message, message.key, now)) return;
-    if (message.kind === 'borrow') this.#parts.capacity?.recordUse(message.key);
+    if (message.kind === 'borrow') {
+      if (!this.#mayReply(message, message.key, now)) return;
+      this.#parts.capacity?.recordUse(message.key);
+    }
     this.#parts.caching?.receive(from, message, now, effects);
   }
 
@@ -160,8 +129,7 @@ export class MessageRouter {
   }
 
   #isTarget(targets: TargetIncarnations): boolean {
-    const { id, incarnation } = this.#parts;
-    return (findTargetIncarnation(targets, id) ?? incarnation) === incarnation;
+    return (findTargetIncarnation(targets, this.#id) ?? this.#incarnation) === this.#incarnation;
   }
 
   /**
@@ -169,10 +137,8 @@ export class MessageRouter {
    * coordinator that addressed an earlier incarnation gets no reply, since that one may have replied already.
    */
   #sendIncarnation(from: NodeId, message: Extract<Message, { kind: 'replicate' }>, effects: Effects): void {
-    const { id, incarnation } = this.#parts;
-    const { request } = message;
-    if (findTargetIncarnation(message, id) === UNKNOWN_INCARNATION)
-      effects.send(from, { kind: 'unheard', request, incarnation });
+    if (findTargetIncarnation(message, this.#id) === UNKNOWN_INCARNATION)
+      effects.send(from, { kind: 'unheard', request: message.request, incarnation: this.#incarnation });
   }
 
   /** Whether this node may reply to a request about the key. */

@@ -79,3 +79,6 @@ export type OperationResult =
   /** An earlier operation with the same token wrote something else. */
   | { readonly kind: 'failed'; readonly reason: 'token-reused' }
   | { readonly kind: 'unknown'; readonly reason: 'timeout' | 'partial-write' };
+
+/** The result of a request that certainly did not happen, because too few replicas could be reached. */
+export const UNAVAILABLE = { kind: 'failed', reason: 'unavailable' } as const satisfies OperationResult;

@@ -68,15 +68,15 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   {
     name: 'old-epoch-keeps-its-copies',
     file: 'src/core/node.ts',
-    find: '    this.#caching?.cache.restart(now, effects);\n    this.#requests.restart(now, effects);',
-    replace: '    this.#requests.restart(now, effects);',
+    find: 'parts.caching?.cache.restart(now, effects);',
+    replace: '',
     breaks: 'a copy from replicas of an earlier ring is told on, until its lease is over',
   },
   {
     name: 'handed-over-before-it-is-back',
     file: 'src/core/node.ts',
-    find: '        this.#stabilizer.hasHandedOver && this.#caching?.directory.mayHaveLeases(this.#now) !== true,',
-    replace: '        this.#stabilizer.hasHandedOver,',
+    find: ' && caching?.directory.mayHaveLeases(this.#now) !== true',
+    replace: '',
     breaks: 'replicas hand a range over while somebody may be told copies that they lent',
   },
 ];

@@ -83,8 +83,8 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'sent-change-failed',
     file: 'src/core/replication/consensus-proposal.ts',
-    find: 'return this.firstSentBallot === undefined\n',
-    replace: 'return true\n',
+    find: 'return this.firstSentBallot === undefined ?',
+    replace: 'return true ?',
     breaks: 'a proposal that ran out of time after it was sent is reported as certainly not done',
   },
   {

@@ -19,8 +19,8 @@ export const REPAIR_MUTANTS: readonly Mutant[] = [
   {
     name: 'stale-ring',
     file: 'src/core/node.ts',
-    find: 'this.#view.invalidate();\n    this.#stabilizer.ringChanged(effects);',
-    replace: 'this.#stabilizer.ringChanged(effects);',
+    find: 'parts.view.invalidate();',
+    replace: '',
     breaks: 'a node goes on with the ring it saw first',
   },
   {

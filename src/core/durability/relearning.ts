@@ -1,6 +1,7 @@
 import type { Effects } from '../effect.ts';
 import type { Key, NodeId } from '../ids.ts';
 import type { Message } from '../message.ts';
+import type { Repropose } from '../replication/consensus-register.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
@@ -37,11 +38,7 @@ export class Relearning {
   readonly #log: WriteAheadLog;
   /** Whether this node has dropped everything that the member has purged. */
   readonly #hasCompared: (member: NodeId) => boolean;
-  /**
-   * Writes the present value of a key again under a new ballot, which ends all earlier ballots; then calls
-   * `onDecided`.
-   */
-  readonly #repropose: (key: Key, now: Tick, effects: Effects, onDecided: () => void) => void;
+  readonly #repropose: Repropose;
   readonly #reproposed = new Set<Key>();
   /** Members that have reported everything; this node holds all of it, durably. */
   readonly #finishedPeers = new Set<NodeId>();
@@ -64,7 +61,7 @@ export class Relearning {
     readonly store: RecordStore;
     readonly log: WriteAheadLog;
     readonly hasCompared: (member: NodeId) => boolean;
-    readonly repropose: (key: Key, now: Tick, effects: Effects, onDecided: () => void) => void;
+    readonly repropose: Repropose;
   }) {
     this.#self = options.id;
     this.#incarnation = options.incarnation;

@@ -3,7 +3,7 @@ import type { NodeId } from '../ids.ts';
 import type { Input } from '../input.ts';
 import { Node } from '../node.ts';
 import type { NodeOptions } from '../node-options.ts';
-import type { OperationResult } from '../operation.ts';
+import { UNAVAILABLE } from '../operation.ts';
 import type { Epoch } from '../ownership/epoch.ts';
 import { replyWithEpoch } from '../ownership/epoch-fence.ts';
 import type { Tick } from '../time.ts';
@@ -14,7 +14,6 @@ type Received = Extract<Input, { readonly kind: 'received' }>;
 
 /** Timer for repeating the claim. It is the ring timer, which the node itself uses only after the claim is granted. */
 const CLAIM_RETRY = timer('ring');
-const UNAVAILABLE = { kind: 'failed', reason: 'unavailable' } as const satisfies OperationResult;
 
 /**
  * A process that runs as a node as soon as the others grant it. Until then it behaves as if it were down,

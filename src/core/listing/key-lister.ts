@@ -1,6 +1,7 @@
 import type { Effects } from '../effect.ts';
 import type { NodeId, RequestId } from '../ids.ts';
 import type { Message } from '../message.ts';
+import { UNAVAILABLE } from '../operation.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { timer } from '../timer.ts';
@@ -56,7 +57,7 @@ export class KeyLister {
   }
 
   expire(request: RequestId, effects: Effects): void {
-    if (this.#pending.delete(request)) effects.replyKeys(request, { kind: 'failed', reason: 'unavailable' });
+    if (this.#pending.delete(request)) effects.replyKeys(request, UNAVAILABLE);
   }
 
   #replyIfComplete(request: RequestId, pending: PendingListing, effects: Effects): void {

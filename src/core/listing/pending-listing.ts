@@ -1,5 +1,6 @@
 import { compareText } from '../../lib/order.ts';
 import type { Key, NodeId } from '../ids.ts';
+import { UNAVAILABLE } from '../operation.ts';
 import type { Ring } from '../ring/ring.ts';
 import type { Settings } from '../settings.ts';
 import type { Version } from '../version.ts';
@@ -64,7 +65,7 @@ export class PendingListing {
   /** The page if it is complete, a failure if it never will be; undefined while replies are missing. */
   page(): KeyPage | undefined {
     if (this.#isCovered()) return this.#buildPage();
-    return this.#silentMembers.size === 0 ? { kind: 'failed', reason: 'unavailable' } : undefined;
+    return this.#silentMembers.size === 0 ? UNAVAILABLE : undefined;
   }
 
   #addKey(from: NodeId, listed: ListedKey): void {

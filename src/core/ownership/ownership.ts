@@ -57,7 +57,7 @@ export interface OwnershipOptions {
    * Called when another epoch takes effect. `mustDiscardData`: this node was not an owner all the time since its last
    * epoch, so its records may be outdated.
    */
-  readonly onEpochAdopted: (epoch: Epoch, mustDiscardData: boolean) => void;
+  readonly onEpochAdopted: (mustDiscardData: boolean) => void;
 }
 
 /**
@@ -264,7 +264,7 @@ export class Ownership {
         owners: epoch.owners.map((owner) => owner.id),
         ...(epoch.target === undefined ? {} : { target: epoch.target.map((owner) => owner.id) }),
       });
-      onEpochAdopted(epoch, mustDiscardData);
+      onEpochAdopted(mustDiscardData);
     });
   }
 

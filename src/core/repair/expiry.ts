@@ -2,6 +2,7 @@ import type { Effects } from '../effect.ts';
 import type { Key, NodeId } from '../ids.ts';
 import type { StoredRecord } from '../record.ts';
 import { isExpired, recordAt } from '../record.ts';
+import type { Repropose } from '../replication/consensus-register.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
@@ -15,12 +16,6 @@ import type { Stabilizer } from './stabilizer.ts';
  * anti-entropy.
  */
 const EXPIRY_TIMER = timer('anti-entropy', 1);
-
-/**
- * Writes the present value of a key again under a new ballot, which ends all earlier ballots; then calls
- * `then`.
- */
-export type Repropose = (key: Key, now: Tick, effects: Effects, then: () => void) => void;
 
 /**
  * Deletes values whose time to live has passed, even if nobody reads them: the PRIMARY of a key writes the tombstone.

@@ -3,7 +3,7 @@ import type { Effects } from '../effect.ts';
 import type { NodeId, RequestId } from '../ids.ts';
 import type { Message } from '../message.ts';
 import type { Operation, OperationResult } from '../operation.ts';
-import { writtenValue } from '../operation.ts';
+import { UNAVAILABLE, writtenValue } from '../operation.ts';
 import type { StoredRecord } from '../record.ts';
 import { createRecord, isNewer } from '../record.ts';
 import type { RingView } from '../ring/ring-view.ts';
@@ -86,7 +86,7 @@ export class AtomicRegister {
       refused: [],
     };
     if (quorumOfKey.isImpossibleWithout([])) {
-      return this.#reply(pending, { kind: 'failed', reason: 'unavailable' }, effects);
+      return this.#reply(pending, UNAVAILABLE, effects);
     }
     this.#pending.set(request, pending);
     effects.setTimer(timer('operation', request), (deadline - receivedAt) as Ticks);
@@ -174,7 +174,7 @@ export class AtomicRegister {
     const mayHappen = pending.stage === 'storing' && pending.operation.kind !== 'read';
     const outcome: OperationResult = mayHappen
       ? { kind: 'unknown', reason: pending.holders.length > 0 ? 'partial-write' : 'timeout' }
-      : { kind: 'failed', reason: 'unavailable' };
+      : UNAVAILABLE;
     this.#reply(pending, outcome, effects);
   }
 

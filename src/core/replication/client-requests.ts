@@ -4,13 +4,14 @@ import type { NodeId, RequestId } from '../ids.ts';
 import type { Message } from '../message.ts';
 import type { Operation } from '../operation.ts';
 import type { Tick, Ticks } from '../time.ts';
-import { addTicks } from '../time.ts';
 import { AtomicRegister } from './atomic-register.ts';
 import type { ClientRequest } from './client-request.ts';
+import { getTransferTicks } from './client-request.ts';
 import type { RegisterOptions } from './consensus-register.ts';
 import { ConsensusRegister } from './consensus-register.ts';
-import type { Coordinator } from './coordinator.ts';
+import { Coordinator } from './coordinator.ts';
 import { choosePath } from './level.ts';
+import type { RecordStore } from './record-store.ts';
 import { SingleReads } from './single-read.ts';
 
 export type ReplicaMessageToCoordinator = Extract<
@@ -24,42 +25,39 @@ export type ReplicaMessageToCoordinator = Extract<
  */
 export class ClientRequests {
   readonly #options: RegisterOptions;
-  readonly #coordinator: Coordinator;
-  readonly #getTransferTicks: (operation: Operation) => Ticks;
+  readonly #store: RecordStore;
   readonly #singleReads: SingleReads;
   readonly #atomicRegister: AtomicRegister;
+  readonly coordinator: Coordinator;
   readonly register: ConsensusRegister;
 
-  /** @param getTransferTicks time that an operation may take beyond the usual timeout */
-  constructor(
-    options: RegisterOptions,
-    coordinator: Coordinator,
-    getTransferTicks: (operation: Operation) => Ticks,
-  ) {
-    this.#getTransferTicks = getTransferTicks;
+  constructor(options: RegisterOptions, store: RecordStore) {
     const { id, settings, view, clock } = options;
     this.#options = options;
-    this.#coordinator = coordinator;
+    this.#store = store;
     this.#singleReads = new SingleReads(id, settings, view);
+    this.coordinator = new Coordinator(settings, view, clock);
     this.register = new ConsensusRegister(options);
     this.#atomicRegister = new AtomicRegister(settings, view, clock, (...args) =>
       this.register.request(...args),
     );
   }
 
+  /** How much longer than usual an operation may take, because its value is large. */
+  getTransferTicks(operation: Operation): Ticks {
+    return getTransferTicks(operation, this.#store.get(operation.key)?.value);
+  }
+
   request(request: RequestId, operation: Operation, now: Tick, effects: Effects): void {
     const { settings } = this.#options;
-    const deadline = addTicks(
-      addTicks(now, settings.operationTimeoutTicks),
-      this.#getTransferTicks(operation),
-    );
+    const deadline = (now + settings.operationTimeoutTicks + this.getTransferTicks(operation)) as Tick;
     const clientRequest: ClientRequest = { request, operation, receivedAt: now, deadline };
     const path = choosePath(operation, settings);
     switch (path) {
       case 'single':
         return this.#singleReads.request(clientRequest, now, effects);
       case 'quorum':
-        return this.#coordinator.request(clientRequest, now, effects);
+        return this.coordinator.request(clientRequest, now, effects);
       case 'atomic':
         return this.#atomicRegister.request(clientRequest, effects);
       case 'register':
@@ -75,24 +73,24 @@ export class ClientRequests {
     switch (message.kind) {
       case 'replicated':
         clock.observe(message.version);
-        this.#coordinator.replicated(from, message, now, effects);
+        this.coordinator.replicated(from, message, now, effects);
         return this.#atomicRegister.replicated(from, message, now, effects);
       case 'unheard':
-        this.#coordinator.unheard(from, message, effects);
+        this.coordinator.unheard(from, message, effects);
         return this.#atomicRegister.unheard(from, message, effects);
       case 'fetched':
         clock.observe(message.promised);
         clock.observe(message.record?.version);
         // A record below a promised ballot may never have been the value of the consensus register.
-        if (message.promised !== undefined && this.#coordinator.isOutdatedBy(message))
+        if (message.promised !== undefined && this.coordinator.isOutdatedBy(message))
           this.#continueInConsensus(message.request, now, effects);
-        else this.#coordinator.fetched(from, message, now, effects);
+        else this.coordinator.fetched(from, message, now, effects);
         this.#singleReads.fetched(message, now, effects);
         this.register.fetched(from, message, now, effects);
         return this.#atomicRegister.fetched(from, message, now, effects);
       case 'stored':
         clock.observe(message.promised);
-        if (message.promised === undefined) this.#coordinator.stored(from, message.request, effects);
+        if (message.promised === undefined) this.coordinator.stored(from, message.request, effects);
         else this.#continueInConsensus(message.request, now, effects);
         return this.#atomicRegister.stored(from, message, now, effects);
       case 'promised':
@@ -109,14 +107,14 @@ export class ClientRequests {
 
   /** The ring has changed, so open requests are sent again. */
   restart(now: Tick, effects: Effects): void {
-    this.#coordinator.restart(effects);
+    this.coordinator.restart(effects);
     this.#singleReads.restart(now, effects);
     this.#atomicRegister.restart(effects);
     this.register.restart(now, effects);
   }
 
   expire(request: RequestId, now: Tick, effects: Effects): void {
-    this.#coordinator.expire(request, effects);
+    this.coordinator.expire(request, effects);
     this.#singleReads.elapsed(request, now, effects);
     this.#atomicRegister.expire(request, effects);
   }
@@ -126,7 +124,7 @@ export class ClientRequests {
    * decided.
    */
   #continueInConsensus(request: RequestId, now: Tick, effects: Effects): void {
-    const clientRequest = this.#coordinator.release(request, effects);
+    const clientRequest = this.coordinator.release(request, effects);
     if (clientRequest !== undefined) this.register.request(clientRequest, now, effects);
   }
 }

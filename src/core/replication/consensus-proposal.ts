@@ -1,6 +1,6 @@
 import type { NodeId, RequestId } from '../ids.ts';
 import type { Operation, OperationResult } from '../operation.ts';
-import { writtenValue } from '../operation.ts';
+import { UNAVAILABLE, writtenValue } from '../operation.ts';
 import type { StoredRecord } from '../record.ts';
 import { createRecord, recordAt } from '../record.ts';
 import type { Tick } from '../time.ts';
@@ -109,9 +109,7 @@ export class ConsensusProposal {
 
   /** The result for the client at the deadline. */
   get failure(): OperationResult {
-    return this.firstSentBallot === undefined
-      ? { kind: 'failed', reason: 'unavailable' }
-      : { kind: 'unknown', reason: 'timeout' };
+    return this.firstSentBallot === undefined ? UNAVAILABLE : { kind: 'unknown', reason: 'timeout' };
   }
 }
 

@@ -32,6 +32,12 @@ export interface RegisterOptions {
   readonly openRandom: () => RandomStream;
 }
 
+/**
+ * Writes the present value of a key again under a new ballot, which ends all earlier ballots. Calls `onDecided` when a
+ * majority has accepted it.
+ */
+export type Repropose = (key: Key, now: Tick, effects: Effects, onDecided: () => void) => void;
+
 /** The result for the client, with its version. */
 type ProposalResult = Pick<ProposalPlan, 'outcome' | 'version'>;
 

@@ -4,7 +4,7 @@ import type { NodeId, RequestId } from '../ids.ts';
 import { NO_NODES } from '../ids.ts';
 import type { Message, WriteJudgement } from '../message.ts';
 import type { Operation, OperationResult } from '../operation.ts';
-import { writtenValue } from '../operation.ts';
+import { UNAVAILABLE, writtenValue } from '../operation.ts';
 import type { StoredRecord } from '../record.ts';
 import { createRecord, isNewer } from '../record.ts';
 import type { RingView } from '../ring/ring-view.ts';
@@ -58,7 +58,7 @@ export class Coordinator {
     if (quorumOfKey.isImpossibleWithout([])) {
       this.#recordDecision(pending, false, effects);
       // No replica was asked, so the operation certainly did not happen.
-      effects.reply(request, { kind: 'failed', reason: 'unavailable' });
+      effects.reply(request, UNAVAILABLE);
       return;
     }
     const spare = this.#spareReplicas(pending);

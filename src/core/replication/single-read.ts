@@ -2,6 +2,7 @@ import type { Effects } from '../effect.ts';
 import type { NodeId, RequestId } from '../ids.ts';
 import type { Message } from '../message.ts';
 import type { Operation, OperationResult } from '../operation.ts';
+import { UNAVAILABLE } from '../operation.ts';
 import { recordAt } from '../record.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
@@ -56,8 +57,7 @@ export class SingleReads {
     const pending = this.#pending.get(request);
     if (pending === undefined) return;
     const { operation, replicas, deadline, askedCount } = pending;
-    if (replicas.length === 0 || now >= deadline)
-      return this.#reply(pending, { kind: 'failed', reason: 'unavailable' }, effects);
+    if (replicas.length === 0 || now >= deadline) return this.#reply(pending, UNAVAILABLE, effects);
     const next = replicas[askedCount];
     const remainingTicks = deadline - now;
     const wait =

@@ -1,4 +1,5 @@
 import type { Operation } from '../../core/operation.ts';
+import { UNAVAILABLE } from '../../core/operation.ts';
 import { assert } from '../../lib/assert.ts';
 import type { NodeId, Tick, Ticks, Timer } from '../../lib/numbers.ts';
 import type { SteppedProgram } from '../../scenario/stepped-program.ts';
@@ -90,8 +91,7 @@ export class ProgramNode implements MaelstromNode {
     for (const clientRequest of clientRequests) {
       if (!('operation' in clientRequest)) continue;
       const body = createRequestBody(clientRequest.request, clientRequest.operation);
-      if (body === undefined)
-        requests.reply(host, clientRequest.request, { kind: 'failed', reason: 'unavailable' });
+      if (body === undefined) requests.reply(host, clientRequest.request, UNAVAILABLE);
       else {
         this.#operations.set(clientRequest.request, clientRequest.operation);
         this.call(STORE_CLIENT, body, now);

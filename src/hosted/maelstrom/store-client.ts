@@ -1,5 +1,6 @@
 import type { RequestId } from '../../core/ids.ts';
 import type { Operation, OperationResult } from '../../core/operation.ts';
+import { UNAVAILABLE } from '../../core/operation.ts';
 import type { MessageBody } from './program-message.ts';
 
 /** Errors after which an operation certainly did not happen, and never will. Source: resources/errors.edn of Maelstrom. */
@@ -32,7 +33,7 @@ export function parseOutcome(operation: Operation, { type, code, value }: Messag
     return { kind: 'ok', value: isRead ? formatValue(value) : getWrittenValue(operation) };
   if (code === 20) return isRead ? { kind: 'ok', value: null } : { kind: 'failed', reason: 'not-found' };
   if (code === 22) return { kind: 'failed', reason: 'mismatch' };
-  if (DEFINITE_ERRORS.has(code)) return { kind: 'failed', reason: 'unavailable' };
+  if (DEFINITE_ERRORS.has(code)) return UNAVAILABLE;
   return { kind: 'unknown', reason: 'timeout' };
 }
 

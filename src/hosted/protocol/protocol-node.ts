@@ -1,5 +1,6 @@
 import type { Request } from '../../core/input.ts';
 import type { Operation } from '../../core/operation.ts';
+import { UNAVAILABLE } from '../../core/operation.ts';
 import { assert, InvariantError } from '../../lib/assert.ts';
 import type { NodeId, Tick, Timer } from '../../lib/numbers.ts';
 import type { Handlers } from '../../scenario/protocol.ts';
@@ -13,8 +14,6 @@ import { stringify } from './json-text.ts';
 import { findMisspelt } from './misspelt-handler.ts';
 import type { ProtocolNodeOptions } from './protocol-runtime.ts';
 import { ASYNC_NOT_EXPORTED, ProtocolRuntime } from './protocol-runtime.ts';
-
-const UNAVAILABLE = { kind: 'failed', reason: 'unavailable' } as const;
 
 /**
  * If a node sends itself more messages than this in one step, they are assumed to cause each other endlessly.

@@ -1,0 +1,197 @@
+import { Caching } from './cache/caching.ts';
+import { CapacityLimit } from './cache/capacity-limit.ts';
+import { Relearning } from './durability/relearning.ts';
+import { RelearningSource } from './durability/relearning-source.ts';
+import { WriteAheadLog } from './durability/write-ahead-log.ts';
+import type { Effects } from './effect.ts';
+import type { Identity } from './identity/identity.ts';
+import { KeyLister } from './listing/key-lister.ts';
+import type { MembershipListener } from './membership/detector.ts';
+import { Membership } from './membership/membership.ts';
+import { PLAIN_SEAT } from './membership/seat.ts';
+import type { NodeOptions } from './node-options.ts';
+import { Ownership } from './ownership/ownership.ts';
+import { AntiEntropy } from './repair/anti-entropy.ts';
+import { HintedHandoff } from './repair/hinted-handoff.ts';
+import { Stabilizer } from './repair/stabilizer.ts';
+import { Acceptor } from './replication/acceptor.ts';
+import { ClientRequests } from './replication/client-requests.ts';
+import type { Repropose } from './replication/consensus-register.ts';
+import { RecordStore } from './replication/record-store.ts';
+import { Replica } from './replication/replica.ts';
+import { NO_PURGE_GUARD } from './replication/version-check.ts';
+import { VersionClock } from './replication/version-clock.ts';
+import { RingCache } from './ring/ring-cache.ts';
+import { RingView } from './ring/ring-view.ts';
+import type { Tick } from './time.ts';
+import { Watches } from './watch/watches.ts';
+
+/** All parts of one node, in four groups. Each group is built from those before it. */
+export type NodeParts = StorageParts & ClusterParts & ClientParts & ReplicaParts;
+
+/** What the node keeps on its disk. */
+interface StorageParts {
+  readonly log: WriteAheadLog;
+  readonly store: RecordStore;
+  /** Undefined if replicas have no size limit. */
+  readonly capacity: CapacityLimit | undefined;
+}
+
+/** Which nodes are up, which of them own the ring, and which hold a key. */
+interface ClusterParts {
+  readonly membership: Membership;
+  /** Undefined if the ring follows the failure detector. */
+  readonly ownership: Ownership | undefined;
+  readonly view: RingView;
+}
+
+/** The node as the coordinator of its clients' requests. */
+interface ClientParts {
+  readonly clock: VersionClock;
+  readonly requests: ClientRequests;
+  readonly lister: KeyLister;
+  readonly watches: Watches;
+  /** Undefined if caches are off. */
+  readonly caching: Caching | undefined;
+}
+
+/** The node as a replica: it serves coordinators, and brings each of its records to the other replicas. */
+interface ReplicaParts {
+  readonly replica: Replica;
+  readonly acceptor: Acceptor;
+  readonly stabilizer: Stabilizer;
+  readonly hintedHandoff: HintedHandoff;
+  readonly relearning: Relearning;
+  readonly relearningSource: RelearningSource;
+  /** Undefined if anti-entropy is off. */
+  readonly antiEntropy: AntiEntropy | undefined;
+}
+
+/** What the parts need of the node that contains them. */
+interface NodeCallbacks {
+  /** The effects and the time of the step in progress. */
+  readonly effects: Effects;
+  readonly now: () => Tick;
+  readonly onMemberChanged: MembershipListener;
+  readonly onEpochAdopted: (mustDiscardData: boolean) => void;
+  /** Whether this node has done its share of the pending ring change. */
+  readonly hasHandedOver: () => boolean;
+}
+
+/** @param identity set if the process had to prove which node it is; it has read the log already */
+export function createNodeParts(
+  options: NodeOptions,
+  identity: Identity | undefined,
+  node: NodeCallbacks,
+): NodeParts {
+  const storage = createStorageParts(options, identity);
+  const cluster = createClusterParts(options, identity, storage, node);
+  const clients = createClientParts(options, storage, cluster, node);
+  const replica = createReplicaParts(options, storage, cluster, clients);
+  return { ...storage, ...cluster, ...clients, ...replica };
+}
+
+function createStorageParts(
+  { recovered, settings }: NodeOptions,
+  identity: Identity | undefined,
+): StorageParts {
+  const log = identity?.log ?? new WriteAheadLog(recovered, settings);
+  const store = new RecordStore(log);
+  const isLimited = settings.capacityEntries + settings.capacityBytes > 0;
+  return { log, store, capacity: isLimited ? new CapacityLimit(settings, store) : undefined };
+}
+
+function createClusterParts(
+  options: NodeOptions,
+  identity: Identity | undefined,
+  { log }: StorageParts,
+  node: NodeCallbacks,
+): ClusterParts {
+  const { id, incarnation, seat = PLAIN_SEAT, introducers, settings, openStream } = options;
+  const knownMembers = settings.rememberMembers ? log.state.members : [];
+  const remembered = new Map([...knownMembers].sort(([a], [b]) => a - b));
+  const membership = new Membership(
+    { id, incarnation, seat, introducers, settings, remembered, random: openStream('gossip') },
+    node.now(),
+    node.onMemberChanged,
+  );
+  const view = new RingView({
+    detector: membership.view,
+    settings,
+    relearnedIncarnations: log.state.relearnedIncarnations,
+    rings: options.rings ?? new RingCache(settings.tokensPerNode),
+    getEpoch: settings.agreedRing ? () => log.state.epoch : undefined,
+  });
+  if (!settings.agreedRing) return { membership, view, ownership: undefined };
+  const ownership = new Ownership({
+    id,
+    incarnation,
+    seat,
+    introducers,
+    settings,
+    identity,
+    log,
+    founders: options.founders ?? [],
+    replaces: options.replaces ?? [],
+    random: openStream('ring'),
+    isUp: (member) => view.isUp(member),
+    knownNodes: () => membership.view.others(),
+    requestMembers: (...args) => membership.requestMembers(...args),
+    ringInEffect: () => view.inEffect,
+    hasHandedOver: node.hasHandedOver,
+    onEpochAdopted: node.onEpochAdopted,
+  });
+  return { membership, view, ownership };
+}
+
+function createClientParts(
+  { id, incarnation, settings, openStream }: NodeOptions,
+  { log, store }: StorageParts,
+  { view }: ClusterParts,
+  { effects, now }: NodeCallbacks,
+): ClientParts {
+  const writerIncarnation = settings.versionNamesLife ? incarnation : 1;
+  const clock = new VersionClock(id, writerIncarnation, !settings.versionsByClock);
+  clock.observeCounter(log.state.counter);
+  const openRandom = () => openStream('register');
+  const requests = new ClientRequests({ id, incarnation, settings, view, clock, openRandom }, store);
+  const read = requests.request.bind(requests);
+  const caching =
+    settings.cacheCoherence === 'off'
+      ? undefined
+      : new Caching({ id, incarnation, settings, view, store, log, effects, now, read });
+  const lister = new KeyLister(settings, view);
+  const watches = new Watches({ incarnation, settings, view, store });
+  return { clock, requests, lister, watches, caching };
+}
+
+function createReplicaParts(
+  { id, incarnation, settings }: NodeOptions,
+  { log, store }: StorageParts,
+  { view }: ClusterParts,
+  { clock, requests }: ClientParts,
+): ReplicaParts {
+  const repropose: Repropose = (...args) => requests.register.repropose(...args);
+  const claimMissing: Replica['claimMissing'] = (entries, now) => replica.claimMissing(entries, now);
+  const stabilizer = new Stabilizer(id, settings, view, store);
+  const antiEntropy =
+    settings.antiEntropyIntervalTicks > 0
+      ? new AntiEntropy(id, settings, { view, log, store, clock, stabilizer, claimMissing, repropose })
+      : undefined;
+  const guard = antiEntropy?.guard ?? NO_PURGE_GUARD;
+  const acceptor = new Acceptor(store, guard, settings.keepPromises);
+  const replica = new Replica(store, settings.offerRetryTicks, guard, acceptor.bindingPromise);
+  const hintedHandoff = new HintedHandoff({ settings, view, log });
+  const relearning = new Relearning({
+    id,
+    incarnation,
+    settings,
+    view,
+    store,
+    log,
+    repropose,
+    hasCompared: (member) => antiEntropy?.hasCompared(member) ?? true,
+  });
+  const relearningSource = new RelearningSource({ id, view, store, log });
+  return { replica, acceptor, stabilizer, hintedHandoff, relearning, relearningSource, antiEntropy };
+}
