@@ -25,21 +25,21 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'write-back-to-nobody',
-    file: 'src/core/replication/quorum.ts',
+    file: 'src/core/replication/read-repair.ts',
     find: 'stale: replies.filter(({ record }) => isNewer(current, record)).map(({ from }) => from),',
     replace: 'stale: [],',
     breaks: 'no replica counts as stale: each that answered is taken for a holder',
   },
   {
     name: 'write-back-unsent',
-    file: 'src/core/replication/coordinator.ts',
+    file: 'src/core/replication/read-repair.ts',
     find: "effects.send(to, { kind: 'store', request, records: [record], ...targets });",
     replace: '',
     breaks: 'a read waits for a write-back that never leaves: late and refused reads, nothing false',
   },
   {
     name: 'first-answer-wins',
-    file: 'src/core/replication/quorum.ts',
+    file: 'src/core/replication/read-repair.ts',
     find: 'isCounted(record) && isNewer(record, newest)',
     replace: 'isCounted(record) && newest === undefined',
     breaks: 'a read returns the first answer instead of the newest',
@@ -81,8 +81,8 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'outdated-answer-counts',
-    file: 'src/core/replication/coordinator.ts',
-    find: "return judgement === 'applied' ? order !== 0 : isOvertaken(judgement) && order < 0;",
+    file: 'src/core/replication/write-reply.ts',
+    find: "return judgement === 'applied' ? order !== 0 : isOvertaken(message) && order < 0;",
     replace: 'return false;',
     breaks: 'an answer to the first try of a write counts for the second',
   },
@@ -95,9 +95,9 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'superseded-is-acknowledged',
-    file: 'src/core/replication/coordinator.ts',
-    find: "judgement === 'applied'\n        ? { from",
-    replace: "judgement === 'applied' || judgement === 'superseded'\n        ? { from",
+    file: 'src/core/replication/write-reply.ts',
+    find: "if (judgement === 'applied') return {",
+    replace: "if (judgement === 'applied' || judgement === 'superseded') return {",
     breaks: 'a refusal counts as an acknowledgement',
   },
   {

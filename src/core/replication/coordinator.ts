@@ -2,7 +2,7 @@ import { ChurnMap } from '../../lib/churn-map.ts';
 import type { Effects } from '../effect.ts';
 import type { NodeId, RequestId } from '../ids.ts';
 import { NO_NODES } from '../ids.ts';
-import type { Message, WriteJudgement } from '../message.ts';
+import type { Message } from '../message.ts';
 import type { Operation, OperationResult } from '../operation.ts';
 import { UNAVAILABLE, writtenValue } from '../operation.ts';
 import type { StoredRecord } from '../record.ts';
@@ -11,20 +11,19 @@ import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick, Ticks } from '../time.ts';
 import { timer } from '../timer.ts';
-import { compareVersion } from '../version.ts';
-import { readResult, recordDecision } from './client-reply.ts';
+import { readResult } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
 import { HintSender } from './hint-sender.ts';
 import type { KeyQuorum } from './key-quorum.ts';
 import { findQuorum } from './key-quorum.ts';
 import { chooseQuorumSize } from './level.ts';
+import type { ReplicaReply } from './pending-operation.ts';
 import { PendingOperation } from './pending-operation.ts';
-import { planReadRepair } from './quorum.ts';
-import { sortForReading } from './single-read.ts';
+import { SpareReplicas } from './read-order.ts';
+import { beginReadRepair, planReadRepair, repairLateReplica } from './read-repair.ts';
 import { addTargetIncarnation, targetIncarnations } from './target-incarnations.ts';
 import type { VersionClock } from './version-clock.ts';
-
-type Replicated = Extract<Message, { kind: 'replicated' }>;
+import { isOutdated, isOvertaken, toWriteReply } from './write-reply.ts';
 
 /**
  * The coordinator for the levels `one` and `quorum`: sends operations to the replicas, counts their replies,
@@ -35,18 +34,16 @@ export class Coordinator {
   readonly #view: RingView;
   readonly #clock: VersionClock;
   readonly #hintSender: HintSender;
+  /** Undefined if reads ask all replicas at once. */
+  readonly #spareReplicas: SpareReplicas | undefined;
   readonly #pending = new ChurnMap<RequestId, PendingOperation>();
-  /**
-   * The replicas of each preference list, sorted by `#sortNearestFirst`. The ring returns the same list objects until
-   * it changes.
-   */
-  readonly #nearestFirst = new WeakMap<readonly NodeId[], readonly NodeId[]>();
 
   constructor(settings: Settings, view: RingView, clock: VersionClock) {
     this.#settings = settings;
     this.#view = view;
     this.#clock = clock;
     this.#hintSender = new HintSender(settings, view);
+    this.#spareReplicas = settings.readAsksAll ? undefined : new SpareReplicas(view);
   }
 
   request(clientRequest: ClientRequest, now: Tick, effects: Effects): void {
@@ -56,12 +53,11 @@ export class Coordinator {
       ? this.#createPending(clientRequest, quorumOfKey)
       : this.#createWrite(clientRequest, quorumOfKey, false, now);
     if (quorumOfKey.isImpossibleWithout([])) {
-      this.#recordDecision(pending, false, effects);
-      // No replica was asked, so the operation certainly did not happen.
-      effects.reply(request, UNAVAILABLE);
-      return;
+      pending.recordDecision(false, effects);
+      return effects.reply(request, UNAVAILABLE);
     }
-    const spare = this.#spareReplicas(pending);
+    const spare =
+      (operation.kind === 'read' ? this.#spareReplicas?.choose(quorumOfKey) : undefined) ?? NO_NODES;
     effects.setTimer(
       timer('operation', request),
       spare.length > 0 ? this.#settings.nextReplicaTicks : getTimeout(clientRequest),
@@ -69,27 +65,21 @@ export class Coordinator {
     this.#sendRequests(pending, effects, pending.setSpare(spare));
   }
 
-  replicated(from: NodeId, message: Replicated, now: Tick, effects: Effects): void {
+  replicated(
+    from: NodeId,
+    message: Extract<Message, { kind: 'replicated' }>,
+    now: Tick,
+    effects: Effects,
+  ): void {
     const pending = this.#pending.get(message.request);
     if (pending?.record === undefined || isOutdated(message, pending.record)) return;
-    const { judgement } = message;
     const isJudgedByReplicas = pending.operation.kind !== 'put' && !this.#readsBeforeWrite(pending.operation);
-    if (isOvertaken(judgement) && !isJudgedByReplicas && pending.stage === 'asking') {
+    if (isOvertaken(message) && !isJudgedByReplicas && pending.stage === 'asking') {
       // Another write has a higher version, so this one is sent again with a version above that.
       this.#sendRequests(this.#createWrite(pending, pending.quorumOfKey, true, now), effects);
       return;
     }
-    const reply =
-      judgement === 'applied'
-        ? { from, record: undefined, success: true }
-        : {
-            from,
-            record: undefined,
-            success: false,
-            refusal: judgement,
-            mayHaveApplied: mayHaveApplied(message, pending.record),
-          };
-    if (pending.addReply(reply)) this.#advance(pending, effects);
+    if (pending.addReply(toWriteReply(from, message, pending.record))) this.#advance(pending, effects);
   }
 
   /**
@@ -108,41 +98,16 @@ export class Coordinator {
     const { record } = message;
     const pending = this.#pending.get(message.request);
     // The read before a write is already decided without this reply.
-    if (pending?.record !== undefined) return;
+    if (pending === undefined || pending.record !== undefined) return;
     const success = this.#settings.readCountsAnswers || isLive(record);
-    if (
-      !pending?.addReply(success ? { from, record, success } : { from, record, success, refusal: 'absent' })
-    )
-      return;
-    // A late reply with an older record leads to read repair in the background.
-    const { found } = pending;
-    if (found !== undefined) {
-      if (isNewer(found, record)) this.#writeBack(pending, found, from, effects);
-      else pending.holders.push(from);
-    }
+    const reply: ReplicaReply = success
+      ? { from, record, success }
+      : { from, record, success, refusal: 'absent' };
+    if (!pending.addReply(reply)) return;
+    repairLateReplica(pending, reply, effects);
     const isReadBeforeWrite = pending.operation.kind !== 'read' && pending.stage === 'asking';
     if (!isReadBeforeWrite || pending.decide() !== 'met') this.#advance(pending, effects);
     else this.#decideWrite(pending, now, effects);
-  }
-
-  /** A quorum has reported whether the key exists: the write is sent, or fails and certainly did not happen. */
-  #decideWrite(read: PendingOperation, now: Tick, effects: Effects): void {
-    const { request, operation, quorumOfKey } = read;
-    const { newest, stale } = planReadRepair(read.replies, () => true, read.receivedAt);
-    const exists = isLive(newest);
-    if ((operation.kind === 'create') !== exists) {
-      this.#sendRequests(this.#createWrite(read, quorumOfKey, false, now), effects);
-      return;
-    }
-    // Once a client is told that a value has expired, no later read may return it.
-    if (newest?.version.expired === true && stale.length > 0) {
-      this.#repairBeforeReply(read, newest, stale, effects);
-      return this.#advance(read, effects);
-    }
-    this.#pending.delete(request);
-    effects.cancelTimer(timer('operation', request));
-    this.#recordDecision(read, false, effects);
-    effects.reply(request, { kind: 'failed', reason: exists ? 'exists' : 'not-found' });
   }
 
   /** A replica confirms that it holds the record of a read repair. */
@@ -173,8 +138,7 @@ export class Coordinator {
   release(request: RequestId, effects: Effects): ClientRequest | undefined {
     const pending = this.#pending.get(request);
     if (pending?.stage !== 'writing-back') return undefined;
-    this.#pending.delete(request);
-    effects.cancelTimer(timer('operation', request));
+    this.#end(request, effects);
     return pending;
   }
 
@@ -188,14 +152,9 @@ export class Coordinator {
       } else {
         // The operation has succeeded or cannot succeed any more, so the remaining replies are not needed.
         if (stage === 'refused') effects.reply(request, pending.failureResult());
-        this.#pending.delete(request);
-        effects.cancelTimer(timer('operation', request));
+        this.#end(request, effects);
       }
     }
-  }
-
-  #findQuorum(operation: Operation): KeyQuorum {
-    return findQuorum(this.#view, operation.key, chooseQuorumSize(operation, this.#settings));
   }
 
   /** A removed member will not reply any more. */
@@ -215,12 +174,15 @@ export class Coordinator {
     }
     if (pending.isApplied) this.#hintSender.sendHints(pending, pending.silent, effects);
     if (pending.stage === 'asking' || pending.stage === 'writing-back')
-      this.#recordDecision(pending, false, effects);
-    if (pending.stage !== 'answered') {
-      const failure = pending.failureResult();
-      effects.reply(request, failure);
-    }
+      pending.recordDecision(false, effects);
+    if (pending.stage !== 'answered') effects.reply(request, pending.failureResult());
     this.#pending.delete(request);
+  }
+
+  // Sending requests to replicas.
+
+  #findQuorum(operation: Operation): KeyQuorum {
+    return findQuorum(this.#view, operation.key, chooseQuorumSize(operation, this.#settings));
   }
 
   #createWrite(
@@ -258,33 +220,6 @@ export class Coordinator {
     return this.#settings.judgeByQuorum && kind !== 'read' && kind !== 'put';
   }
 
-  /**
-   * The replicas that a read asks only if the others do not reply: suspected ones, and those whose number is farthest
-   * above that of this node. So a node asks itself and the same few neighbours for all keys, and requests can share a
-   * message.
-   */
-  #spareReplicas({ operation, quorumOfKey }: PendingOperation): readonly NodeId[] {
-    if (this.#settings.readAsksAll) return NO_NODES;
-    const [part] = quorumOfKey.parts;
-    const isPlain = operation.kind === 'read' && quorumOfKey.parts.length === 1;
-    if (!isPlain || part === undefined) return NO_NODES;
-    const nearestFirst = this.#sortNearestFirst(part.replicas);
-    const isSuspect = (node: NodeId) => this.#view.isSuspected(node);
-    return (
-      nearestFirst.some(isSuspect) ? sortForReading(nearestFirst, this.#view.self, isSuspect) : nearestFirst
-    ).slice(part.needed);
-  }
-
-  /** Sorts the replicas by the distance of their numbers from this node. */
-  #sortNearestFirst(replicas: readonly NodeId[]): readonly NodeId[] {
-    const sortedBefore = this.#nearestFirst.get(replicas);
-    if (sortedBefore !== undefined) return sortedBefore;
-    const { self } = this.#view;
-    const nearest = [...replicas].sort((a, b) => distanceAbove(self, a) - distanceAbove(self, b));
-    this.#nearestFirst.set(replicas, nearest);
-    return nearest;
-  }
-
   /** @returns false if there is no other replica to ask */
   #askSpareReplicas(pending: PendingOperation, effects: Effects): boolean {
     const spare = pending.takeSpare();
@@ -312,6 +247,27 @@ export class Coordinator {
     return { kind: 'replicate', request, verb, record, replicas, incarnations };
   }
 
+  // Deciding by their replies.
+
+  /** A quorum has reported whether the key exists: the write is sent, or fails and certainly did not happen. */
+  #decideWrite(read: PendingOperation, now: Tick, effects: Effects): void {
+    const { request, operation, quorumOfKey } = read;
+    const { newest, stale } = planReadRepair(read.replies, () => true, read.receivedAt);
+    const exists = isLive(newest);
+    if ((operation.kind === 'create') !== exists) {
+      this.#sendRequests(this.#createWrite(read, quorumOfKey, false, now), effects);
+      return;
+    }
+    // Once a client is told that a value has expired, no later read may return it.
+    if (newest?.version.expired === true && stale.length > 0) {
+      beginReadRepair(read, newest, stale, effects);
+      return this.#advance(read, effects);
+    }
+    this.#end(request, effects);
+    read.recordDecision(false, effects);
+    effects.reply(request, { kind: 'failed', reason: exists ? 'exists' : 'not-found' });
+  }
+
   /**
    * Continues an operation after each reply, confirmation or removed member: replies to the client, or ends the
    * operation.
@@ -322,19 +278,20 @@ export class Coordinator {
       if (decision === 'met') this.#succeed(pending, effects);
       if (decision === 'impossible') {
         pending.stage = 'refused';
-        this.#recordDecision(pending, false, effects);
+        pending.recordDecision(false, effects);
       }
     }
     if (pending.stage === 'writing-back' && pending.quorumOfKey.isReachedBy(pending.holders))
       this.#reply(pending, effects);
     if (!pending.isComplete || pending.stage === 'writing-back') return;
     if (pending.stage === 'asking' && this.#askSpareReplicas(pending, effects)) return;
-    if (pending.stage === 'refused') {
-      const failure = pending.failureResult();
-      effects.reply(pending.request, failure);
-    }
-    effects.cancelTimer(timer('operation', pending.request));
-    this.#pending.delete(pending.request);
+    if (pending.stage === 'refused') effects.reply(pending.request, pending.failureResult());
+    this.#end(pending.request, effects);
+  }
+
+  #end(request: RequestId, effects: Effects): void {
+    this.#pending.delete(request);
+    effects.cancelTimer(timer('operation', request));
   }
 
   #succeed(pending: PendingOperation, effects: Effects): void {
@@ -346,22 +303,9 @@ export class Coordinator {
     const isCounted = this.#settings.readCountsAnswers ? () => true : isLive;
     const { newest, stale } = planReadRepair(pending.replies, isCounted, pending.receivedAt);
     if (newest !== undefined && this.#settings.readWriteBack)
-      return this.#repairBeforeReply(pending, newest, stale, effects);
+      return beginReadRepair(pending, newest, stale, effects);
     pending.found = newest;
     this.#reply(pending, effects);
-  }
-
-  /** Makes sure that a quorum holds the record, and then returns it. */
-  #repairBeforeReply(
-    pending: PendingOperation,
-    found: StoredRecord,
-    stale: readonly NodeId[],
-    effects: Effects,
-  ): void {
-    pending.found = found;
-    for (const { from } of pending.replies) if (!stale.includes(from)) pending.holders.push(from);
-    pending.stage = 'writing-back';
-    for (const replica of stale) this.#writeBack(pending, found, replica, effects);
   }
 
   #reply(pending: PendingOperation, effects: Effects): void {
@@ -370,54 +314,13 @@ export class Coordinator {
     // A write without a record failed after its read.
     const outcome: OperationResult =
       record === undefined ? readResult(found) : { kind: 'ok', value: writtenValue(operation) };
-    this.#recordDecision(pending, outcome.kind === 'ok', effects);
+    pending.recordDecision(outcome.kind === 'ok', effects);
     effects.reply(request, outcome);
   }
-
-  #writeBack(
-    { request, targets }: PendingOperation,
-    record: StoredRecord,
-    to: NodeId,
-    effects: Effects,
-  ): void {
-    effects.send(to, { kind: 'store', request, records: [record], ...targets });
-  }
-
-  #recordDecision(pending: PendingOperation, success: boolean, effects: Effects): void {
-    const { operation, request, found, replicas } = pending;
-    const isRead = operation.kind === 'read';
-    const value = isRead ? (found?.value ?? null) : writtenValue(operation);
-    const copies = isRead ? undefined : pending.copies;
-    const version = (isRead ? found : pending.record)?.version;
-    recordDecision({ request, operation, replicas, copies }, { success, value, version }, effects);
-  }
-}
-
-/** How far a node number is above another one, with wrap-around: from node 3, node 4 is at 1 and node 2 at 2^32 − 1. */
-function distanceAbove(self: NodeId, node: NodeId): number {
-  return (node - self) >>> 0;
 }
 
 function isLive(record: StoredRecord | undefined): boolean {
   return record !== undefined && record.value !== null;
-}
-
-/** The replica refused, but holds a newer record: it may have applied the write before that. */
-function mayHaveApplied({ version }: Replicated, record: StoredRecord): boolean {
-  return version !== undefined && compareVersion(version, record.version) > 0;
-}
-
-/** Whether the reply belongs to an earlier version of a write that was sent again. */
-function isOutdated(message: Replicated, record: StoredRecord): boolean {
-  const { judgement, version } = message;
-  if (version === undefined) return false;
-  const order = compareVersion(version, record.version);
-  return judgement === 'applied' ? order !== 0 : isOvertaken(judgement) && order < 0;
-}
-
-/** Whether the replica holds a newer record or has promised a higher ballot. */
-function isOvertaken(judgement: WriteJudgement): boolean {
-  return judgement === 'superseded' || judgement === 'promised';
 }
 
 function getTimeout({ receivedAt, deadline }: Pick<ClientRequest, 'receivedAt' | 'deadline'>): Ticks {

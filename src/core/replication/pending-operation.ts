@@ -1,14 +1,17 @@
+import type { Effects } from '../effect.ts';
 import type { NodeId, RequestId } from '../ids.ts';
 import { NO_NODES } from '../ids.ts';
 import type { Operation, OperationResult } from '../operation.ts';
+import { writtenValue } from '../operation.ts';
 import type { StoredRecord } from '../record.ts';
 import type { Tick } from '../time.ts';
+import { recordDecision } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
 import type { KeyQuorum, ReplyState } from './key-quorum.ts';
 import type { QuorumDecision, ReadReply } from './quorum.ts';
 import type { TargetIncarnations } from './target-incarnations.ts';
 
-interface ReplicaReply extends ReadReply {
+export interface ReplicaReply extends ReadReply {
   readonly success: boolean;
   readonly refusal?: 'absent' | 'exists' | 'superseded' | 'promised';
   /** The replica refused, but holds a newer record: it may have applied another copy of the message before. */
@@ -149,6 +152,16 @@ export class PendingOperation implements ClientRequest {
     const refusal = this.#replies[0]?.refusal;
     const reason = refusal === 'absent' ? 'not-found' : refusal === 'exists' ? 'exists' : 'unavailable';
     return { kind: 'failed', reason };
+  }
+
+  /** Records in the trace how the operation was decided. */
+  recordDecision(success: boolean, effects: Effects): void {
+    const { operation, request, found, replicas } = this;
+    const isRead = operation.kind === 'read';
+    const value = isRead ? (found?.value ?? null) : writtenValue(operation);
+    const copies = isRead ? undefined : this.copies;
+    const version = (isRead ? found : this.record)?.version;
+    recordDecision({ request, operation, replicas, copies }, { success, value, version }, effects);
   }
 
   #findSilentIndex(replica: NodeId): number {

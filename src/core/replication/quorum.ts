@@ -1,8 +1,6 @@
 import { assert } from '../../lib/assert.ts';
 import type { NodeId } from '../ids.ts';
 import type { StoredRecord } from '../record.ts';
-import { isNewer, recordAt } from '../record.ts';
-import type { Tick } from '../time.ts';
 
 export interface ReplyCounts {
   /** How many replicas were asked. */
@@ -33,29 +31,4 @@ export function decideQuorum(tally: ReplyCounts): QuorumDecision {
 export interface ReadReply {
   readonly from: NodeId;
   readonly record: StoredRecord | undefined;
-}
-
-/**
- * Finds the newest record among the replies, and the replicas that replied with an older one.
- * @param isCounted which records count; in the classic profile only those with a value
- * @param now a value that has expired by then is replaced by its tombstone, which every replica should get
- */
-export function planReadRepair(
-  replies: readonly ReadReply[],
-  isCounted: (record: StoredRecord) => boolean,
-  now: Tick,
-): {
-  readonly newest: StoredRecord | undefined;
-  readonly stale: readonly NodeId[];
-} {
-  let newest: StoredRecord | undefined;
-  for (const { record } of replies) {
-    if (record !== undefined && isCounted(record) && isNewer(record, newest)) newest = record;
-  }
-  if (newest === undefined) return { newest, stale: [] };
-  const current = recordAt(newest, now);
-  return {
-    newest: current,
-    stale: replies.filter(({ record }) => isNewer(current, record)).map(({ from }) => from),
-  };
 }

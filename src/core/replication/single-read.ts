@@ -10,6 +10,7 @@ import type { Tick, Ticks } from '../time.ts';
 import { timer } from '../timer.ts';
 import { readResult, replyToClient } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
+import { sortForReading } from './read-order.ts';
 
 interface PendingRead extends ClientRequest {
   /** In the order in which they are asked. */
@@ -78,23 +79,4 @@ export class SingleReads {
     effects.cancelTimer(timer('operation', pending.request));
     replyToClient(pending, outcome, undefined, effects);
   }
-}
-
-/**
- * Sorts replicas for reading: this node, then nodes that are not suspected, then the others, each group in the
- * order of the preference list.
- */
-export function sortForReading(
-  replicas: readonly NodeId[],
-  self: NodeId,
-  isSuspect: (node: NodeId) => boolean,
-): readonly NodeId[] {
-  const trustedReplicas: NodeId[] = [];
-  const suspectedReplicas: NodeId[] = [];
-  for (const node of replicas) {
-    if (node === self) trustedReplicas.unshift(node);
-    else if (isSuspect(node)) suspectedReplicas.push(node);
-    else trustedReplicas.push(node);
-  }
-  return suspectedReplicas.length === 0 ? trustedReplicas : [...trustedReplicas, ...suspectedReplicas];
 }

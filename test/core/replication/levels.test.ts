@@ -5,7 +5,7 @@ import type { Message } from '../../../src/core/message.ts';
 import type { Level, Operation } from '../../../src/core/operation.ts';
 import { CLASSIC, DRILL } from '../../../src/core/profiles.ts';
 import { choosePath } from '../../../src/core/replication/level.ts';
-import { sortForReading } from '../../../src/core/replication/single-read.ts';
+import { sortForReading } from '../../../src/core/replication/read-order.ts';
 import { timer } from '../../../src/core/timer.ts';
 import type { LoneNode } from '../lone-node.ts';
 import { createIntroducer } from '../lone-node.ts';
