@@ -2,7 +2,7 @@ import type { NodeId } from '../lib/numbers.ts';
 import type { AnyMessage } from '../trace/custom-protocol.ts';
 
 /** Kinds of queued events, below 32, and the meaning of the integers `a` and `b` and of the reference of each. */
-export const KIND = {
+export const EVENT_KIND = {
   /**
    * A packet arrives at a node number. a: the sender's node number; b: 1 if it has been delayed at a slow host;
    * reference: the message.

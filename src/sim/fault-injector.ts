@@ -6,9 +6,9 @@ import { formatSelector } from '../scenario/faults/format-fault.ts';
 import { getHostFault } from '../scenario/faults/host-faults.ts';
 import type { HostSelector } from '../scenario/host-selector.ts';
 import type { Recorder } from '../trace/recorder.ts';
+import { Faults } from './faults.ts';
 import type { Host } from './host.ts';
 import type { HostedNode } from './hosted-node.ts';
-import type { RandomStreams } from './random-streams.ts';
 import type { SelectedHosts } from './select-hosts.ts';
 import { selectHosts } from './select-hosts.ts';
 import type { World } from './world.ts';
@@ -21,16 +21,18 @@ type HostAct = Extract<Act, { readonly hosts: HostSelector }>;
  */
 export class FaultInjector<Node extends HostedNode> {
   readonly #world: World<Node>;
+  readonly #faults: Faults<Node>;
   readonly #recorder: Recorder;
   readonly #random: RandomStream;
   /** The hosts that each act chose, by its number, since a later act may refer to them. */
   readonly #selectedHosts = new Map<number, readonly Host<Node>[]>();
   #hasPausedRingChange = false;
 
-  constructor(world: World<Node>, recorder: Recorder, random: RandomStreams) {
+  constructor(world: World<Node>, recorder: Recorder) {
     this.#world = world;
+    this.#faults = new Faults(world, recorder);
     this.#recorder = recorder;
-    this.#random = random.openStream('scenario/acts');
+    this.#random = world.random.openStream('scenario/acts');
   }
 
   play(act: Act): void {
@@ -40,11 +42,11 @@ export class FaultInjector<Node extends HostedNode> {
         world.network.setLoss(act.loss);
         return this.#recorder.rare({ kind: 'loss-changed', tick: world.now, loss: act.loss });
       case 'install-fault':
-        return world.installFault(act.fault, act.linkFault);
+        return this.#faults.installFault(act.fault, act.linkFault);
       case 'remove-fault':
-        return world.removeFault(act.fault);
+        return this.#faults.removeFault(act.fault);
       case 'heal':
-        world.heal();
+        this.#faults.heal();
         return this.#resumeRingChange(act.number);
       case 'request':
         return this.#request(act);
@@ -69,7 +71,7 @@ export class FaultInjector<Node extends HostedNode> {
     if ('skipReason' in chosen) return this.#skip(describe(act.kind, act.hosts), chosen.skipReason);
     this.#selectedHosts.set(act.number, chosen.hosts);
     if (act.kind === 'isolate') return this.#isolate(act, chosen.hosts);
-    for (const host of chosen.hosts) getHostFault(act).apply(this.#world, host, act);
+    for (const host of chosen.hosts) getHostFault(act).apply(this.#faults, host, act);
   }
 
   #controlRingChange(how: Extract<Act, { kind: 'steer' }>['how'], number: number): void {
@@ -92,7 +94,7 @@ export class FaultInjector<Node extends HostedNode> {
   #isolate(act: Extract<Act, { kind: 'isolate' }>, hosts: readonly Host<Node>[]): void {
     const others = this.#world.hosts.filter((host) => !hosts.includes(host));
     const groups = [hosts, others].map((group) => group.map(({ number }) => number));
-    this.#world.installFault(act.fault, { kind: 'partition', groups, oneWay: act.oneWay });
+    this.#faults.installFault(act.fault, { kind: 'partition', groups, oneWay: act.oneWay });
   }
 
   #skip(act: string, reason: string): void {

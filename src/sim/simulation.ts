@@ -26,7 +26,7 @@ export class Simulation<Node extends HostedNode> {
     this.#scenario = scenario;
     this.#recorder = recorder;
     this.world = new World(scenario, recorder, open);
-    this.#faultInjector = new FaultInjector(this.world, recorder, this.world.random);
+    this.#faultInjector = new FaultInjector(this.world, recorder);
     for (const { number } of scenario.hosts)
       recorder.rare({ kind: 'host-created', tick: 0 as Tick, node: firstNodeId(number) });
     this.#starts = [...scenario.hosts].sort((a, b) => a.startTick - b.startTick || a.number - b.number);

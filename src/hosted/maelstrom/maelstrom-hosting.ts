@@ -84,7 +84,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     const service = this.#hosts[number - 1]?.service;
     if (service !== undefined) {
       const dice = new Dice(this.#world.random.openStream(`service/${name}`));
-      return new ServiceNode(name, new SERVICES[service](dice), this.#world);
+      return new ServiceNode(name, new SERVICES[service](dice), this.#world.effects);
     }
     this.#nodes.get(number)?.end();
     const program = this.#preparedPrograms.get(number) ?? this.#start(name, host.boots, host.incarnation > 1);
@@ -95,7 +95,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
       names: this.#names,
       callers: this.#callers,
       requests: this.#queue,
-      effects: this.#world,
+      effects: this.#world.effects,
       runSoon: () => {
         this.#dueNodes.push(node);
         this.#world.requestNext(host, (_, now) => {
@@ -128,7 +128,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
       const hint = errorOutput === '' ? '' : `\nIt wrote last to its standard error:\n${errorOutput}`;
       throw new CustomProtocolError(`${name}, tick ${now}: ${problem}${hint}`);
     }
-    this.#world.note({ kind: 'said', text: `fails: ${problem}` });
+    this.#world.effects.note({ kind: 'said', text: `fails: ${problem}` });
     this.#world.crash(host);
     if (typeof this.#onError === 'object') this.#world.startLater(host, this.#onError.restart);
   }

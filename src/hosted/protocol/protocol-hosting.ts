@@ -60,7 +60,7 @@ export class ProtocolHosting implements Hosting<ProtocolNode> {
       getIdentity: (otherHost: number) => this.#world.host(otherHost).nodeId,
       getHostNumber: (identity: number) => hostNumber(identity, hosts.length),
       dice: new Dice(random.openStream(`guest/n${host.number}/${host.boots}`)),
-      effects: this.#world,
+      effects: this.#world.effects,
       requests: this.requests,
       progress: this.progress,
       crash: this.#onError === undefined ? undefined : () => this.#crash(host),

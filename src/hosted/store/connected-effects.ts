@@ -41,7 +41,7 @@ export class ConnectedEffects extends StoreEffects {
     /** Whether other nodes accept another process with this identity. */
     readonly isTaken: () => boolean;
   }) {
-    super(options.host, options.world, options.requests);
+    super(options.host, options.world.effects, options.requests);
     this.#connections = options.connections;
     this.#self = options.self;
     this.#host = options.host;

@@ -77,7 +77,7 @@ export class StoreHosting implements Hosting<StoreNode> {
     const namedNode = new NamedNode(options, now);
     if (this.#connections !== undefined)
       return this.#connect(host, namedNode, { node: id, name: options.name ?? 0 }, this.#connections);
-    return new StoreNode(namedNode, new StoreEffects(host, this.#world, this.requests));
+    return new StoreNode(namedNode, new StoreEffects(host, this.#world.effects, this.requests));
   }
 
   #connect(
