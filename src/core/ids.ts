@@ -1,6 +1,5 @@
 import { assert } from '../lib/assert.ts';
-import type { Brand } from '../lib/brand.ts';
-import type { NodeId } from '../lib/numbers.ts';
+import type { Brand, NodeId } from '../lib/numbers.ts';
 
 export type { NodeId } from '../lib/numbers.ts';
 export type Key = Brand<string, 'Key'>;

@@ -1,9 +1,8 @@
-import type { CacheMessage } from './cache/caching.ts';
 import type { Effects } from './effect.ts';
 import type { Key, NodeId } from './ids.ts';
 import { scanKeys } from './listing/scan-keys.ts';
 import type { MembershipMessage } from './membership/membership-message.ts';
-import type { Message, SingleMessage } from './message.ts';
+import type { CacheMessage, Message, SingleMessage } from './message.ts';
 import type { NodeParts } from './node-parts.ts';
 import type { OwnershipMessage } from './ownership/ownership-message.ts';
 import type { TargetIncarnations } from './replication/target-incarnations.ts';
@@ -11,7 +10,7 @@ import { findTargetIncarnation, UNKNOWN_INCARNATION } from './replication/target
 import type { Tick } from './time.ts';
 
 /** Messages between owners about their records. */
-export type ReplicaMessage = Exclude<SingleMessage, OwnershipMessage | MembershipMessage>;
+type ReplicaMessage = Exclude<SingleMessage, OwnershipMessage | MembershipMessage>;
 
 /**
  * Passes each message about records to the part of the node that handles it. A replica that has lost log

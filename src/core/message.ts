@@ -31,6 +31,13 @@ export type Message = (
 export type SingleMessage =
   | MembershipMessage
   | OwnershipMessage
+  | RequestMessage
+  | WatchMessage
+  | CacheMessage
+  | RepairMessage;
+
+/** Messages between a coordinator and replicas about the request of a client. */
+type RequestMessage =
   /**
    * A client's write, from its coordinator. `replicas` is the preference list of the key as the coordinator sees it.
    */
@@ -139,7 +146,10 @@ export type SingleMessage =
       readonly request: RequestId;
       readonly keys: readonly ListedKey[];
       readonly done: boolean;
-    }
+    };
+
+/** Messages between a watch and the members that report changes to it. */
+export type WatchMessage =
   /**
    * For a watch: list up to `limit` keys that changed after the change with number `after`, now or as soon as there
    * is one.
@@ -181,7 +191,10 @@ export type SingleMessage =
       readonly records: readonly StoredRecord[];
       /** Keys of which the sender holds no record. */
       readonly absentKeys: readonly Key[];
-    }
+    };
+
+/** Messages between caches and replicas. */
+export type CacheMessage =
   /** From a cache: send your durable record of this key, and promise to report when it changes. */
   | ({
       readonly kind: 'borrow';
@@ -221,7 +234,10 @@ export type SingleMessage =
   /** To another cache: which keys do your clients read? */
   | { readonly kind: 'hot-keys-wanted' }
   /** The most recently read key comes first. */
-  | { readonly kind: 'hot-keys'; readonly keys: readonly Key[] }
+  | { readonly kind: 'hot-keys'; readonly keys: readonly Key[] };
+
+/** Messages between replicas: stabilization, relearning after a damaged disk, and anti-entropy. */
+type RepairMessage =
   /** Keys and versions that the receiver should hold. It replies which of them it lacks. */
   | {
       readonly kind: 'offer';

@@ -15,10 +15,10 @@ import { AntiEntropy } from './repair/anti-entropy.ts';
 import { HintedHandoff } from './repair/hinted-handoff.ts';
 import { Stabilizer } from './repair/stabilizer.ts';
 import { Acceptor } from './replication/acceptor.ts';
-import { ClientRequests } from './replication/client-requests.ts';
 import type { Repropose } from './replication/consensus-register.ts';
 import { RecordStore } from './replication/record-store.ts';
 import { Replica } from './replication/replica.ts';
+import { RequestDispatcher } from './replication/request-dispatcher.ts';
 import { NO_PURGE_GUARD } from './replication/version-check.ts';
 import { VersionClock } from './replication/version-clock.ts';
 import { RingCache } from './ring/ring-cache.ts';
@@ -48,7 +48,7 @@ interface ClusterParts {
 /** The node as the coordinator of its clients' requests. */
 interface ClientParts {
   readonly clock: VersionClock;
-  readonly requests: ClientRequests;
+  readonly requests: RequestDispatcher;
   readonly lister: KeyLister;
   readonly watches: Watches;
   /** Undefined if caches are off. */
@@ -154,7 +154,7 @@ function createClientParts(
   const clock = new VersionClock(id, writerIncarnation, !settings.versionsByClock);
   clock.observeCounter(log.state.counter);
   const openRandom = () => openStream('register');
-  const requests = new ClientRequests({ id, incarnation, settings, view, clock, openRandom }, store);
+  const requests = new RequestDispatcher({ id, incarnation, settings, view, clock, openRandom }, store);
   const read = requests.request.bind(requests);
   const caching =
     settings.cacheCoherence === 'off'

@@ -1,5 +1,6 @@
 import type { Key, NodeId, RequestId } from './ids.ts';
 import type { OperationKind } from './operation.ts';
+import type { StoredRecord } from './record.ts';
 import type { Version } from './version.ts';
 
 /** How the view of a member has changed. `cleared`: it is no longer suspected. */
@@ -95,6 +96,25 @@ interface OperationNote<Kind> {
   readonly copies?: number | undefined;
   /** Only for decisions on reads: the coordinator replied from its cache. */
   readonly cached?: true | undefined;
+}
+
+/** The note of a replica that has read its record of a key for a client's request. */
+export function createReadNote(
+  request: RequestId,
+  key: Key,
+  record: StoredRecord | undefined,
+  version?: Version,
+): Note {
+  const value = record?.value ?? null;
+  const note = {
+    kind: 'operation-judged',
+    request,
+    verb: 'read',
+    success: value !== null,
+    key,
+    value,
+  } as const;
+  return version === undefined ? note : { version, ...note };
 }
 
 /**

@@ -192,7 +192,7 @@ export const LAN: Settings = {
 };
 
 /** How much faster everything periodic is in the profile `drill`. */
-export const DRILL_SPEED = 20;
+const DRILL_SPEED = 20;
 
 /**
  * Profile `drill`: as live clusters, but everything periodic is twenty times faster, so that a scenario of some

@@ -14,7 +14,7 @@ const PURPOSES = [
   'ring',
 ] as const;
 
-export type TimerPurpose = (typeof PURPOSES)[number];
+type TimerPurpose = (typeof PURPOSES)[number];
 
 /**
  * Encodes the purpose of a timer and its instance in one number. For operations the instance is the request number,
@@ -34,3 +34,7 @@ export function timerPurpose(timer: Timer): TimerPurpose | undefined {
 export function timerInstance(timer: Timer): number {
   return Math.floor(timer / PURPOSES.length);
 }
+
+/** Passed to the functions of `trace` that format events, since that room may not run code of the core. */
+export const TIMER_NAMES = { getPurpose: timerPurpose, getInstance: timerInstance };
+export type TimerNames = typeof TIMER_NAMES;

@@ -5,7 +5,7 @@ import { Recorder } from '../trace/recorder.ts';
 import { Clients, getLastOperationTick } from './clients/clients.ts';
 import { RequestQueue } from './clients/request-queue.ts';
 import { MaelstromHosting } from './maelstrom/maelstrom-hosting.ts';
-import type { MaelstromNode } from './maelstrom/maelstrom-node.ts';
+import type { MaelstromNode } from './maelstrom/maelstrom-protocol.ts';
 import { ProtocolHosting } from './protocol/protocol-hosting.ts';
 import { ProtocolNode } from './protocol/protocol-node.ts';
 import { simulateWithTimeLimit } from './protocol/time-limit.ts';
@@ -21,18 +21,19 @@ export function openSimulation(scenario: Scenario, recorder: Recorder): Simulati
     return new Simulation<MaelstromNode>(
       scenario,
       recorder,
-      (on) => new MaelstromHosting(scenario, protocol, on, { queue: createRequestQueue(on), recorder }),
+      (world) =>
+        new MaelstromHosting(scenario, protocol, world, { queue: createRequestQueue(world), recorder }),
     );
   return protocol === undefined
     ? new Simulation<StoreNode>(
         scenario,
         recorder,
-        (on) => new StoreHosting(scenario, on, createRequestQueue(on)),
+        (world) => new StoreHosting(scenario, world, createRequestQueue(world)),
       )
     : new Simulation<ProtocolNode>(
         scenario,
         recorder,
-        (on) => new ProtocolHosting(protocol, hosts, on, createRequestQueue(on)),
+        (world) => new ProtocolHosting(protocol, hosts, world, createRequestQueue(world)),
       );
 }
 

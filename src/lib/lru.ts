@@ -10,7 +10,7 @@ interface Entry<K, V> {
 }
 
 /** Limits of a cache. */
-export interface Bounds {
+interface Bounds {
   readonly entries: number;
   readonly bytes: number;
 }

@@ -1,4 +1,10 @@
-import type { Brand } from './brand.ts';
+declare const brand: unique symbol;
+
+/**
+ * A nominal type: a `T` that only the function beside its declaration creates, so that no other `T` is accepted in
+ * its place.
+ */
+export type Brand<T, Name extends string> = T & { readonly [brand]: Name };
 
 // Types of numbers that nodes, the simulator and the trace exchange. Each has a type of its own, so that none is used
 // in place of another.

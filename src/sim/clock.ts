@@ -1,5 +1,5 @@
 import { assert, unreachable } from '../lib/assert.ts';
-import type { Tick, Ticks } from '../lib/numbers.ts';
+import type { Tick } from '../lib/numbers.ts';
 import type { ClockFault } from '../scenario/faults/hosts/host-controls.ts';
 
 /** The largest numerator and denominator of a drift, so that its product with 2^33 ticks is an exact integer. */
@@ -35,14 +35,6 @@ export class HostClock {
   read(world: Tick): Tick {
     if (this.#ahead !== undefined) return (world + this.#ahead) as Tick;
     return Math.max(this.#lowestAt(world), this.#lineAt(world)) as Tick;
-  }
-
-  /**
-   * @returns ticks of the simulation until `after` ticks of this clock have passed; undefined if it is frozen
-   */
-  worldTicks(after: Ticks, world: Tick): number | undefined {
-    const due = this.toWorldTick((this.read(world) + after) as Tick, world);
-    return due === undefined ? undefined : due - world;
   }
 
   /**

@@ -1,5 +1,4 @@
 import { assert } from '../lib/assert.ts';
-import type { QueuedEvent } from './event-heap.ts';
 import { EventHeap } from './event-heap.ts';
 import { References } from './references.ts';
 
@@ -106,11 +105,7 @@ export class EventQueue {
     this.now += 1;
     const horizon = this.now + HORIZON - 1;
     for (let due = this.#heap.takeUpTo(horizon); due !== undefined; due = this.#heap.takeUpTo(horizon))
-      this.#insertEvent(horizon, due);
-  }
-
-  #insertEvent(tick: number, { kind, host, a, b, reference }: QueuedEvent): void {
-    this.#insert(tick, kind, host, a, b, reference);
+      this.#insert(horizon, due.kind, due.host, due.a, due.b, due.reference);
   }
 
   // Values are converted to integers first (`| 0`), since V8 would otherwise pass them as floating-point numbers

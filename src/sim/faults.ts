@@ -1,3 +1,4 @@
+import type { Tick } from '../lib/numbers.ts';
 import type {
   ClockFault,
   DiskAtRestart,
@@ -20,6 +21,10 @@ export class Faults<Node extends HostedNode> implements HostControls<Host<Node>,
     this.#recorder = recorder;
   }
 
+  get #now(): Tick {
+    return this.#world.now;
+  }
+
   crash(host: Host<Node>): void {
     this.#world.crash(host);
   }
@@ -32,20 +37,20 @@ export class Faults<Node extends HostedNode> implements HostControls<Host<Node>,
   pause(host: Host<Node>): void {
     if (host.state !== 'up') return;
     host.state = 'paused';
-    this.#recorder.rare({ kind: 'host-paused', tick: this.#world.now, node: host.nodeId });
+    this.#recorder.rare({ kind: 'host-paused', tick: this.#now, node: host.nodeId });
   }
 
   resume(host: Host<Node>): void {
     if (host.state !== 'paused') return;
     host.state = 'up';
-    this.#recorder.rare({ kind: 'host-resumed', tick: this.#world.now, node: host.nodeId });
+    this.#recorder.rare({ kind: 'host-resumed', tick: this.#now, node: host.nodeId });
     this.#world.requeueDeferredEvents(host);
   }
 
   /** Delays every input by this many ticks from now on; 0 ends the delay. */
   slow(host: Host<Node>, byTicks: number): void {
     host.slowBy = byTicks;
-    this.#recorder.rare({ kind: 'host-slowed', tick: this.#world.now, node: host.nodeId, byTicks });
+    this.#recorder.rare({ kind: 'host-slowed', tick: this.#now, node: host.nodeId, byTicks });
   }
 
   /** The node on this host is asked to leave the ring. */
@@ -59,53 +64,38 @@ export class Faults<Node extends HostedNode> implements HostControls<Host<Node>,
     if (operatorHost !== undefined) return this.#world.hosting.remove?.(host.nodeId, operatorHost, isLost);
     this.#recorder.rare({
       kind: 'act-skipped',
-      tick: this.#world.now,
+      tick: this.#now,
       act: 'dismiss',
       reason: 'no other node is up',
     });
   }
 
   setClock(host: Host<Node>, fault: ClockFault): void {
-    host.clock.set(fault, this.#world.now);
-    this.#recorder.rare({
-      kind: 'clock-changed',
-      tick: this.#world.now,
-      node: host.nodeId,
-      fault: fault.kind,
-    });
+    host.clock.set(fault, this.#now);
+    this.#recorder.rare({ kind: 'clock-changed', tick: this.#now, node: host.nodeId, fault: fault.kind });
     for (const [timer, due] of host.timers.inOrder()) this.#world.effects.scheduleTimer(host, timer, due);
   }
 
   setDisk(host: Host<Node>, fault: DiskFault): void {
-    this.#recorder.rare({
-      kind: 'disk-changed',
-      tick: this.#world.now,
-      node: host.nodeId,
-      fault: fault.kind,
-    });
-    this.#world.effects.scheduleDiskEvents(host, host.disk.set(fault, this.#world.now));
+    this.#recorder.rare({ kind: 'disk-changed', tick: this.#now, node: host.nodeId, fault: fault.kind });
+    this.#world.effects.scheduleDiskEvents(host, host.disk.set(fault, this.#now));
   }
 
   installFault(number: number, fault: LinkFault): void {
     this.#world.network.install(number, fault);
-    const event = {
-      kind: 'fault-installed',
-      tick: this.#world.now,
-      fault: number,
-      name: fault.kind,
-    } as const;
+    const event = { kind: 'fault-installed', tick: this.#now, fault: number, name: fault.kind } as const;
     this.#recorder.rare(fault.kind === 'partition' ? { ...event, groups: fault.groups } : event);
   }
 
   removeFault(number: number): void {
-    this.#recorder.rare({ kind: 'fault-removed', tick: this.#world.now, fault: number });
-    this.#world.network.remove(number, this.#world.now, this.#world.effects);
+    this.#recorder.rare({ kind: 'fault-removed', tick: this.#now, fault: number });
+    this.#world.network.remove(number, this.#now, this.#world.effects);
   }
 
   /** Ends all faults: all hosts run, with correct clocks and a working network. */
   heal(): void {
-    this.#recorder.rare({ kind: 'healed', tick: this.#world.now });
-    this.#world.network.clear(this.#world.now, this.#world.effects);
+    this.#recorder.rare({ kind: 'healed', tick: this.#now });
+    this.#world.network.clear(this.#now, this.#world.effects);
     for (const host of this.#world.hosts) {
       this.setClock(host, { kind: 'sound' });
       this.setDisk(host, { kind: 'sound' });

@@ -40,7 +40,7 @@ export interface Host<Node extends HostedNode = HostedNode> {
 }
 
 /** A deferred event, with the fields of the queue. */
-export interface DeferredEvent {
+interface DeferredEvent {
   readonly kind: number;
   /**
    * Node number or host. Packets are for a node number, and the host may run another node by the time it

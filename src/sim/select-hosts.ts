@@ -5,7 +5,7 @@ import type { HostSelector } from '../scenario/host-selector.ts';
 export type SelectedHosts<Host> = { readonly hosts: readonly Host[] } | { readonly skipReason: string };
 
 /** The hosts to choose from, simulated ones or real processes. */
-export type Candidates<Host> = {
+type Candidates<Host> = {
   readonly host: (number: number) => Host;
   /** Running hosts without known pending operations. */
   readonly idle: readonly Host[];

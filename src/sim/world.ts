@@ -21,7 +21,7 @@ import { NodeEffects } from './node-effects.ts';
 import { RandomStreams } from './random-streams.ts';
 
 /** A request to a node from outside of the hosts. `now` is the time by the clock of its host. */
-export type NodeRequest<Node> = (node: Node, now: Tick) => void;
+type NodeRequest<Node> = (node: Node, now: Tick) => void;
 
 /**
  * Ticks until an entry is durable on a sound disk. In the profile `classic`, replies are due within the same

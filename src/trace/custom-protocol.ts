@@ -3,14 +3,14 @@ import type { Message } from '../core/message.ts';
 import type { Note } from '../core/note.ts';
 
 /** A message between nodes of a custom protocol: any JSON. */
-export interface CustomMessage {
+interface CustomMessage {
   readonly kind: 'guest';
   readonly text: string;
   readonly inEpoch?: never;
 }
 
 /** Notes that a custom protocol adds to the trace: texts for people, decisions as JSON, and results of assertions. */
-export type CustomNote =
+type CustomNote =
   | { readonly kind: 'said'; readonly text: string }
   | { readonly kind: 'decided'; readonly matter: string; readonly outcome: string }
   /** An assertion by `always` was true. Each incarnation records it once. */
@@ -19,7 +19,7 @@ export type CustomNote =
   | { readonly kind: 'claim-failed'; readonly claim: string; readonly place: string };
 
 /** An entry that a custom protocol stores on disk, as JSON. */
-export interface CustomLogEntry {
+interface CustomLogEntry {
   readonly kind: 'guest';
   readonly text: string;
 }

@@ -6,7 +6,7 @@ const RECORD_WORDS: typeof RecordWords = 6;
 const STANDINGS = ['alive', 'suspected', 'down'] as const;
 
 /** One record of a SWIM message as JSON. */
-export interface MemberRecordJson {
+interface MemberRecordJson {
   readonly member: number;
   readonly incarnation: number;
   readonly refutation: number;

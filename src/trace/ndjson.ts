@@ -1,13 +1,9 @@
-import type { Timer, TimerPurpose } from '../core/timer.ts';
+import type { TimerNames } from '../core/timer.ts';
 import type { TraceEvent } from './event.ts';
 import { messageToJson } from './message.ts';
 import { rareEventToJson } from './rare-event.ts';
 
-/** The names of timers. Passed in, since the trace executes no code of the core. */
-export interface TimerNames {
-  readonly getPurpose: (timer: Timer) => TimerPurpose | undefined;
-  readonly getInstance: (timer: Timer) => number;
-}
+export type { TimerNames };
 
 /**
  * One event as one line of `trace.ndjson`, without its line end. Keys have a fixed order: `kind`, `tick`,

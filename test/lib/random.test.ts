@@ -1,7 +1,7 @@
 import test from 'ava';
 import fc from 'fast-check';
 import { InvariantError } from '../../src/lib/assert.ts';
-import { Dice, draw, MAX_SEED, openStream, scale } from '../../src/lib/random.ts';
+import { Dice, draw, MAX_SEED, openStream, sampleBelow, scale } from '../../src/lib/random.ts';
 import { chiSquare, tally } from './chi-square.ts';
 
 const coordinate = fc.nat(0x7fff_ffff);
@@ -108,4 +108,22 @@ test('dice pick every item, and refuse an empty list or an invalid bound', (t) =
   t.is(dice.below(1), 0);
   t.throws(() => dice.pick([]), { instanceOf: InvariantError });
   for (const bad of [0, -1, 0x20_0001]) t.throws(() => dice.below(bad), { instanceOf: InvariantError });
+});
+
+test('a sample has distinct numbers below the bound, or all of them if there are too few', (t) => {
+  for (let round = 0; round < 200; round += 1) {
+    const few = sampleBelow(3, 5, stream, round);
+    t.deepEqual([...few].sort(), [0, 1, 2]);
+    const some = sampleBelow(20, 5, stream, round);
+    t.is(new Set(some).size, 5);
+    t.true(some.every((number) => number >= 0 && number < 20));
+  }
+  t.deepEqual(sampleBelow(0, 3, stream, 1), []);
+});
+
+test('every number is equally likely to be in a sample', (t) => {
+  const hits = new Array<number>(8).fill(0);
+  for (let round = 0; round < 4_000; round += 1)
+    for (const number of sampleBelow(8, 3, stream, round)) hits[number] = (hits[number] ?? 0) + 1;
+  t.true(chiSquare(hits) < 24, `${hits}`);
 });

@@ -52,8 +52,12 @@ function rowOf({ mutant, seeds, catches }: MutantFate, paint: Paint): readonly C
         ? { text: '–', paint: paint.faint }
         : { text: '✗', paint: paint.bad };
   return [
-    ...[{ text: '' }, mark, { text: mutant.name }, { text: `${seeds}`, right: true }],
-    ...[{ text: first?.hunt ?? '' }, { text: checkersIn(catches).join(', ') }],
+    { text: '' },
+    mark,
+    { text: mutant.name },
+    { text: `${seeds}`, right: true },
+    { text: first?.hunt ?? '' },
+    { text: checkersIn(catches).join(', ') },
   ];
 }
 

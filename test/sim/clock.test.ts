@@ -1,7 +1,7 @@
 import test from 'ava';
 import fc from 'fast-check';
 import type { Tick } from '../../src/core/time.ts';
-import { tick, ticks } from '../../src/core/time.ts';
+import { tick } from '../../src/core/time.ts';
 import { InvariantError } from '../../src/lib/assert.ts';
 import type { ClockFault } from '../../src/scenario/faults/hosts/host-controls.ts';
 import { HostClock } from '../../src/sim/clock.ts';
@@ -25,7 +25,7 @@ function readClock(clock: HostClock, from: number, to: number): readonly number[
 
 test('a sound clock shows the time of the simulation', (t) => {
   t.deepEqual(readClock(new HostClock(), 0, 3), [0, 1, 2, 3]);
-  t.is(new HostClock().worldTicks(ticks(7), tick(90)), 7);
+  t.is(new HostClock().toWorldTick(tick(97), tick(90)), tick(97));
 });
 
 test('a clock with an offset is ahead or behind by it, and never below 0', (t) => {
@@ -74,8 +74,8 @@ test('a step does not change the speed, even of a frozen clock', (t) => {
 
 test('a timer of a frozen clock is not due until the clock has passed its time', (t) => {
   const clock = createClock({ at: 5, fault: { kind: 'freeze' } });
-  t.is(clock.worldTicks(ticks(3), tick(6)), undefined);
-  t.is(clock.worldTicks(ticks(0), tick(6)), 0);
+  t.is(clock.toWorldTick(tick(clock.read(tick(6)) + 3), tick(6)), undefined);
+  t.is(clock.toWorldTick(clock.read(tick(6)), tick(6)), tick(6));
   t.is(clock.toWorldTick(tick(8), tick(6)), undefined);
   clock.set({ kind: 'sound' }, tick(20));
   t.is(clock.toWorldTick(tick(8), tick(20)), tick(20));
@@ -146,9 +146,7 @@ test('a timer that is rescheduled after each change elapses at the first tick wh
         }
         if (world === armedAt) {
           due = tick(clock.read(tick(world)) + after);
-          const span = clock.worldTicks(ticks(after), tick(world));
           fires = clock.toWorldTick(due, tick(world));
-          t.is(fires, span === undefined ? undefined : tick(world + span));
         }
         if (due !== undefined && expected === undefined && clock.read(tick(world)) >= due) expected = world;
         if (fired === undefined && fires === world) fired = world;

@@ -4,7 +4,7 @@ import test from 'ava';
 import { nodeId } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
 import { tick } from '../../src/core/time.ts';
-import { timerInstance, timerPurpose } from '../../src/core/timer.ts';
+import { TIMER_NAMES } from '../../src/core/timer.ts';
 import { Reader } from '../../src/live/codec/reader.ts';
 import { Writer } from '../../src/live/codec/writer.ts';
 import type { RareEvent, TraceEvent } from '../../src/trace/event.ts';
@@ -19,7 +19,6 @@ import { EVENTS } from './examples/events.ts';
 import { MESSAGES } from './examples/messages.ts';
 import { NOTES } from './examples/notes.ts';
 
-const timers = { getPurpose: timerPurpose, getInstance: timerInstance };
 const at = { tick: tick(1), node: nodeId(2) };
 
 /** The output of release 0.1.0 for each example. */
@@ -80,7 +79,7 @@ const EVENTS_OF_ALL_KINDS: readonly TraceEvent[] = [
 
 test('events are formatted in trace.ndjson as in release 0.1.0', (t) => {
   t.deepEqual(
-    EVENTS_OF_ALL_KINDS.map((event) => formatEventLine(event, timers)),
+    EVENTS_OF_ALL_KINDS.map((event) => formatEventLine(event, TIMER_NAMES)),
     RECORDED.lines,
   );
 });

@@ -4,7 +4,7 @@ import { nodeId, requestId } from '../../src/core/ids.ts';
 import { createMemberRows, NO_NEWS } from '../../src/core/membership/heartbeat-list.ts';
 import type { Message } from '../../src/core/message.ts';
 import { tick } from '../../src/core/time.ts';
-import { timer, timerInstance, timerPurpose } from '../../src/core/timer.ts';
+import { TIMER_NAMES, timer } from '../../src/core/timer.ts';
 import type { TraceEvent } from '../../src/trace/event.ts';
 import { formatEventLine } from '../../src/trace/ndjson.ts';
 
@@ -15,7 +15,7 @@ const version = { counter: 5, writer: nodeId(2), incarnation: 1 };
 const record = { key, version, value: 'v' };
 
 function formatLine(event: TraceEvent): string {
-  return formatEventLine(event, { getPurpose: timerPurpose, getInstance: timerInstance });
+  return formatEventLine(event, TIMER_NAMES);
 }
 
 const EVENTS: readonly (readonly [TraceEvent, string])[] = [
@@ -30,8 +30,11 @@ const EVENTS: readonly (readonly [TraceEvent, string])[] = [
   ],
   [
     {
-      ...{ kind: 'requested', ...tickAndNode, request: requestId(7) },
-      ...{ operation: { kind: 'read', key }, expected: null },
+      kind: 'requested',
+      ...tickAndNode,
+      request: requestId(7),
+      operation: { kind: 'read', key },
+      expected: null,
     },
     '{"kind":"requested","tick":1,"node":2,"request":7,"operation":{"kind":"read","key":"k"},"expected":null}',
   ],

@@ -82,7 +82,7 @@ export const LAN_CACHE: CacheSettings = {
 export type Coherence = 'off' | 'ttl' | 'validate' | 'invalidate' | 'update' | 'lease';
 
 /** Which keys a coordinator reads before a client asks for them. */
-export type Prefetch = 'none' | 'sequential' | 'refresh-ahead' | 'successors' | 'warm-start';
+type Prefetch = 'none' | 'sequential' | 'refresh-ahead' | 'successors' | 'warm-start';
 
 /** Whether replicas remember which coordinators have a copy. */
 export function tracksCopies(coherence: Coherence): boolean {

@@ -44,7 +44,7 @@ export interface CacheParts {
  */
 export class Cache {
   readonly #parts: CacheParts;
-  readonly #copies: Lru<Key, CachedCopy<StoredRecord>>;
+  readonly #copies: Lru<Key, CachedCopy>;
   readonly #queries = new Map<RequestId, CacheQuery>();
   readonly #prefetcher: Prefetcher;
   /** Prefetches have negative request numbers, from −2 down. */
@@ -86,7 +86,8 @@ export class Cache {
    * Called before this node writes the key, so that its clients do not read the value from before their write.
    */
   writeStarted(key: Key): void {
-    this.#discard(key);
+    this.#copies.delete(key);
+    for (const query of this.#queries.values()) if (query.key === key) query.isOutdated = true;
   }
 
   lent(from: NodeId, message: Extract<Message, { kind: 'lent' }>, now: Tick, effects: Effects): void {
@@ -134,12 +135,7 @@ export class Cache {
     for (const query of [...this.#queries.values()]) this.#readNormally(query, now, effects);
   }
 
-  #replyFromCopy(
-    request: RequestId,
-    operation: Operation,
-    copy: CachedCopy<StoredRecord>,
-    effects: Effects,
-  ): void {
+  #replyFromCopy(request: RequestId, operation: Operation, copy: CachedCopy, effects: Effects): void {
     copy.prefetched = false;
     const { record } = copy;
     replyToClient(
@@ -185,15 +181,10 @@ export class Cache {
     effects.note({ kind: 'copy-kept', key, prefetched });
   }
 
-  #put(key: Key, copy: CachedCopy<StoredRecord>, effects: Effects): void {
+  #put(key: Key, copy: CachedCopy, effects: Effects): void {
     const bytes = COPY_OVERHEAD_BYTES + key.length + (copy.record?.value?.length ?? 0);
     for (const evicted of this.#copies.put(key, copy, bytes))
       effects.note({ kind: 'copy-evicted', key: evicted });
-  }
-
-  #discard(key: Key): void {
-    this.#copies.delete(key);
-    for (const query of this.#queries.values()) if (query.key === key) query.isOutdated = true;
   }
 
   /** @param isRefresh also fetch the key if its copy is still valid */
@@ -215,7 +206,7 @@ export class Cache {
   ): boolean {
     const { view, settings, incarnation } = this.#parts;
     const quorumOfKey = findQuorum(view, key, 'majority');
-    if (quorumOfKey.isImpossibleWithout([])) return false;
+    if (quorumOfKey.isImpossible) return false;
     const cachedRecord = this.#copies.peek(key)?.record;
     this.#queries.set(
       number,

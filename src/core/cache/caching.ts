@@ -2,9 +2,8 @@ import { unreachable } from '../../lib/assert.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { NodeId, RequestId } from '../ids.ts';
-import type { Message } from '../message.ts';
-import type { Note } from '../note.ts';
-import type { StoredRecord } from '../record.ts';
+import type { CacheMessage, Message } from '../message.ts';
+import { createReadNote } from '../note.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Tick } from '../time.ts';
@@ -13,13 +12,7 @@ import type { CacheParts } from './cache.ts';
 import { Cache } from './cache.ts';
 import { CopyDirectory } from './copy-directory.ts';
 
-/** Messages between caches and replicas. */
-export type CacheMessage = Extract<
-  Message,
-  { readonly kind: 'borrow' | 'lent' | 'revoke' | 'revoked' | 'hot-keys-wanted' | 'hot-keys' }
->;
-
-export interface CachingParts extends CacheParts {
+interface CachingParts extends CacheParts {
   readonly store: RecordStore;
   readonly log: WriteAheadLog;
   /** The effects of the step in progress. */
@@ -89,16 +82,7 @@ export class Caching {
     const reply: Message = isUnchanged
       ? { kind: 'lent', queryNumber, incarnation, record: undefined, isUnchanged, willNotify }
       : { kind: 'lent', queryNumber, incarnation, record, willNotify };
-    const notes = isRead === true ? [readNote(message, record)] : [];
+    const notes = isRead === true ? [createReadNote(queryNumber, key, record)] : [];
     this.#store.send({ to: from, message: reply, keys: [key], notes }, effects);
   }
-}
-
-/** Records the read at the replica in the trace, as for a normal read. */
-function readNote(
-  { queryNumber: request, key }: Extract<Message, { kind: 'borrow' }>,
-  record: StoredRecord | undefined,
-): Note {
-  const value = record?.value ?? null;
-  return { kind: 'operation-judged', request, verb: 'read', success: value !== null, key, value };
 }

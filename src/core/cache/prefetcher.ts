@@ -1,11 +1,12 @@
 import { Lru } from '../../lib/lru.ts';
 import type { Key } from '../ids.ts';
+import type { StoredRecord } from '../record.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick } from '../time.ts';
 
 /** A copy of the record that a quorum held; without a record if the quorum held none. */
-export interface CachedCopy<Value> {
-  readonly record: Value | undefined;
+export interface CachedCopy {
+  readonly record: StoredRecord | undefined;
   /** When the replicas were asked. */
   readonly requestedAt: Tick;
   /** The first tick at which the copy must not be used any more. */
@@ -39,7 +40,7 @@ export class Prefetcher {
    * The keys to fetch because this one is read.
    * @param copy the copy that answers the read; undefined for a miss
    */
-  keysToFetch(key: Key, copy: CachedCopy<unknown> | undefined, now: Tick): readonly Key[] {
+  keysToFetch(key: Key, copy: CachedCopy | undefined, now: Tick): readonly Key[] {
     const { cacheCoherence, cachePrefetch, prefetchDepth } = this.#settings;
     // With this coherence every read asks the replicas anyway.
     if (cacheCoherence === 'validate') return [];
@@ -75,7 +76,7 @@ export class Prefetcher {
  * The next keys by number: `k10` after `k9`, and `page-008` after `page-007`; none for a key without a number
  * at its end.
  */
-export function nextNumberedKeys(key: Key, depth: number): readonly Key[] {
+function nextNumberedKeys(key: Key, depth: number): readonly Key[] {
   const digits = /[0-9]{1,9}$/.exec(key)?.[0];
   if (digits === undefined) return [];
   const stem = key.slice(0, key.length - digits.length);
@@ -85,6 +86,6 @@ export function nextNumberedKeys(key: Key, depth: number): readonly Key[] {
   );
 }
 
-function expiresSoon({ requestedAt, expiresAt }: CachedCopy<unknown>, now: Tick): boolean {
+function expiresSoon({ requestedAt, expiresAt }: CachedCopy, now: Tick): boolean {
   return (expiresAt - now) * REFRESH_DIVISOR < expiresAt - requestedAt;
 }

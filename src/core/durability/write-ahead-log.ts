@@ -24,10 +24,7 @@ export interface Acknowledgement {
   readonly keys?: readonly Key[];
 }
 
-export type SnapshotSettings = Pick<
-  Settings,
-  'snapshotAfterEntries' | 'snapshotGrowth' | 'acknowledgeDurable'
->;
+type SnapshotSettings = Pick<Settings, 'snapshotAfterEntries' | 'snapshotGrowth' | 'acknowledgeDurable'>;
 
 /**
  * The write-ahead log of a node: what was appended, how much of that is durable, and which acknowledgements

@@ -4,7 +4,7 @@ import type { NodeId } from '../ids.ts';
 import type { Tick } from '../time.ts';
 import { GOSSIP } from '../timer.ts';
 import type { DetectorOptions, FailureDetector, MembershipListener } from './detector.ts';
-import { drawPeers } from './draw-peers.ts';
+import { drawPeers } from './gossip-round.ts';
 import type { HeartbeatList } from './heartbeat-list.ts';
 import { HeartbeatTable } from './heartbeat-table.ts';
 import type { MembershipMessage } from './membership-message.ts';

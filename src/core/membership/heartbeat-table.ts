@@ -6,15 +6,14 @@ import type { Settings } from '../settings.ts';
 import type { Tick } from '../time.ts';
 import { earliest, isAfter } from '../time.ts';
 import type { MembershipListener, MembershipView } from './detector.ts';
+import { ListBuffer } from './gossip-round.ts';
 import type { HeartbeatList, MemberRows } from './heartbeat-list.ts';
-import { areSameRows, createMemberRows, NO_NEWS } from './heartbeat-list.ts';
-import { ListBuffer } from './list-buffer.ts';
-import { mergeHeartbeats } from './merge-heartbeats.ts';
+import { areSameRows, createMemberRows, mergeHeartbeats, NO_NEWS } from './heartbeat-list.ts';
 import type { Seat } from './seat.ts';
 import { PLAIN_SEAT } from './seat.ts';
 
 /** The node itself, when it boots. */
-export interface Self {
+interface Self {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly seat: Seat;

@@ -5,16 +5,11 @@ import type { Settings } from '../settings.ts';
 import type { Ticks } from '../time.ts';
 import { ticks } from '../time.ts';
 
-/**
- * The wait doubles at most this many times. A node whose admission was lost on the way must ask again before it is
- * removed.
- */
-const MAX_DOUBLINGS = 1;
 /** Coordinates that distinguish these random numbers from others in the stream of the node. */
 const FIRST_INTRODUCER_DRAW = 2;
 const WAIT_DRAW = 3;
 
-export interface JoinAttempt {
+interface JoinAttempt {
   readonly introducer: NodeId;
   /** How long to wait before the next attempt. */
   readonly wait: Ticks;
@@ -48,13 +43,12 @@ export class IntroducerSchedule {
     const introducer = this.#contacts[(first + attempt) % length];
     if (introducer === undefined) return undefined;
     this.#attempt += 1;
-    return { introducer, wait: this.#wait(attempt, Math.floor(attempt / length)) };
+    return { introducer, wait: this.#wait(attempt) };
   }
 
-  #wait(attempt: number, turn: number): Ticks {
-    const firstWait = this.#settings.joinRetryTicks;
-    if (turn === 0) return firstWait;
-    const shortestWait = firstWait * (1 << (Math.min(turn, MAX_DOUBLINGS) - 1));
-    return ticks(shortestWait + scale(draw(this.#random, attempt, 0, WAIT_DRAW, 0), shortestWait + 1));
+  #wait(attempt: number): Ticks {
+    const { joinRetryTicks } = this.#settings;
+    if (attempt < this.#contacts.length) return joinRetryTicks;
+    return ticks(joinRetryTicks + scale(draw(this.#random, attempt, 0, WAIT_DRAW, 0), joinRetryTicks + 1));
   }
 }

@@ -1,5 +1,5 @@
 import { assert } from '../../lib/assert.ts';
-import type { Brand } from '../../lib/brand.ts';
+import type { Brand } from '../../lib/numbers.ts';
 
 /** The zone and weight of a member in one number, so that a column can hold them. Fixed for one incarnation. */
 export type Seat = Brand<number, 'Seat'>;

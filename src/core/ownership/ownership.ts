@@ -26,7 +26,7 @@ import { RingLeader } from './ring-leader.ts';
 const RING_TIMER = timer('ring');
 
 /** Options of `Ownership`, with the functions of other parts of the node that it calls. */
-export interface OwnershipOptions {
+interface OwnershipOptions {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly seat: Seat;

@@ -169,8 +169,8 @@ export class RingLeader {
    */
   #isHandedOver(epoch: Epoch, ring: Ring): boolean {
     const { replicas, countOldOwners } = this.#settings;
-    if (this.#handedOverIn !== epoch.number) return !countOldOwners;
     if (!countOldOwners) return true;
+    if (this.#handedOverIn !== epoch.number) return false;
     const lost = this.lostOwners(epoch);
     for (let arc = 0; arc < ring.arcCount; arc += 1) {
       const remainingReplicas = ring

@@ -31,7 +31,7 @@ const MAX_ENTRIES_PER_REPLY = 1024;
 const MAX_KEYS_PER_REQUEST = 256;
 
 /** The parts of the node that anti-entropy uses. */
-export interface AntiEntropyParts {
+interface AntiEntropyParts {
   readonly view: RingView;
   readonly log: WriteAheadLog;
   readonly store: RecordStore;
@@ -183,10 +183,10 @@ export class AntiEntropy {
       }
     }
     const settled = this.#isSettled;
-    const position = this.#position;
+    const own = this.#position;
     this.#logCounter(effects);
-    const reply = { ring: position.ring, counter: position.counter, settled, nodes, slices, omittedSlices };
-    this.#log.acknowledge({ to: from, message: { kind: 'compared', round, ...reply } }, effects);
+    const reply: Message = { kind: 'compared', round, ...own, settled, nodes, slices, omittedSlices };
+    this.#log.acknowledge({ to: from, message: reply }, effects);
   }
 
   /**

@@ -28,8 +28,7 @@ export class FullMembership {
 
   /** @returns whether this node did not know the member */
   add(member: NodeId, effects: Effects): boolean {
-    if (this.#isAgreed) return false;
-    if (this.#everMet.has(member)) return false;
+    if (this.#isAgreed || this.#everMet.has(member)) return false;
     this.#everMet.add(member);
     this.#ring = undefined;
     this.#members = undefined;

@@ -25,7 +25,7 @@ export function sliceOfLeaf(treeNode: number): number | undefined {
 }
 
 /** The change of a tree when a key gets a new version. It is the same for all trees that contain the key. */
-export interface TreeChange {
+interface TreeChange {
   readonly slice: number;
   readonly high: number;
   readonly low: number;

@@ -1,8 +1,8 @@
 import type { Effects } from '../effect.ts';
-import type { Key, NodeId, RequestId } from '../ids.ts';
+import type { Key, NodeId } from '../ids.ts';
 import type { Message } from '../message.ts';
 import type { Note } from '../note.ts';
-import type { StoredRecord } from '../record.ts';
+import { createReadNote } from '../note.ts';
 import type { Version } from '../version.ts';
 import { compareVersion } from '../version.ts';
 import type { RecordStore } from './record-store.ts';
@@ -36,7 +36,8 @@ export class Acceptor {
     const reply: Message = { kind: 'promised', request, ballot, record: held };
     if (higher !== undefined)
       return this.#store.acknowledge({ to: from, message: { higher, ...reply }, keys: [key] }, effects);
-    const notes = request === undefined ? [] : [readNote(request, key, held)];
+    // A promise contains the present record, so the trace treats it as a read.
+    const notes = request === undefined ? [] : [createReadNote(request, key, held, held?.version)];
     this.#store.acknowledge({ to: from, message: reply, keys: [key], notes }, effects);
   }
 
@@ -67,18 +68,4 @@ export class Acceptor {
     );
     return highest !== undefined && compareVersion(highest, ballot) > 0 ? highest : undefined;
   }
-}
-
-/** The note about a promise. A promise contains the present record, so the trace treats it as a read. */
-function readNote(request: RequestId, key: Key, held: StoredRecord | undefined): Note {
-  const value = held?.value ?? null;
-  const note = {
-    kind: 'operation-judged',
-    request,
-    verb: 'read',
-    success: value !== null,
-    key,
-    value,
-  } as const;
-  return held === undefined ? note : { version: held.version, ...note };
 }

@@ -85,7 +85,7 @@ export class AtomicRegister {
       holders: [],
       refused: [],
     };
-    if (quorumOfKey.isImpossibleWithout([])) {
+    if (quorumOfKey.isImpossible) {
       return this.#reply(pending, UNAVAILABLE, effects);
     }
     this.#pending.set(request, pending);

@@ -9,7 +9,7 @@ import type { Version } from '../version.ts';
 type Decision = Extract<Note, { readonly kind: 'operation-decided' }>;
 
 /** An operation whose result is known. */
-export interface DecidedOperation {
+interface DecidedOperation {
   readonly request: RequestId;
   readonly operation: Operation;
   readonly replicas: readonly NodeId[];

@@ -196,7 +196,7 @@ export class ConsensusRegister {
       proposal.quorumOfKey.replicas.length > 0
         ? proposal.quorumOfKey
         : findQuorum(view, proposal.operation.key, 'majority');
-    if (quorumOfKey.isImpossibleWithout([])) {
+    if (quorumOfKey.isImpossible) {
       this.#finish(proposal, { outcome: proposal.failure, version: undefined }, now, effects);
       return false;
     }

@@ -52,7 +52,7 @@ export class Coordinator {
     const pending = this.#readsBeforeWrite(operation)
       ? this.#createPending(clientRequest, quorumOfKey)
       : this.#createWrite(clientRequest, quorumOfKey, false, now);
-    if (quorumOfKey.isImpossibleWithout([])) {
+    if (quorumOfKey.isImpossible) {
       pending.recordDecision(false, effects);
       return effects.reply(request, UNAVAILABLE);
     }

@@ -1,4 +1,5 @@
 import type { Key, NodeId } from '../ids.ts';
+import { NO_NODES } from '../ids.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { QuorumSize } from './level.ts';
 import type { QuorumDecision } from './quorum.ts';
@@ -36,6 +37,11 @@ export class KeyQuorum {
   isReachedBy(nodes: readonly NodeId[]): boolean {
     for (const { replicas, needed } of this.parts) if (countIn(replicas, nodes) < needed) return false;
     return true;
+  }
+
+  /** Whether some ring has too few replicas for a quorum, even if all of them reply. */
+  get isImpossible(): boolean {
+    return this.isImpossibleWithout(NO_NODES);
   }
 
   /** Whether some ring has no quorum without these replicas. */

@@ -2,7 +2,7 @@ import type { Level, Operation } from '../operation.ts';
 import type { Settings } from '../settings.ts';
 
 /** The protocol that carries out an operation. */
-export type RequestPath = 'single' | 'quorum' | 'atomic' | 'register';
+type RequestPath = 'single' | 'quorum' | 'atomic' | 'register';
 
 /**
  * Selects the protocol for the consistency level of an operation. Conditional operations of level `linearizable` need

@@ -2,7 +2,7 @@ import { assert } from '../../lib/assert.ts';
 import type { NodeId } from '../ids.ts';
 import type { StoredRecord } from '../record.ts';
 
-export interface ReplyCounts {
+interface ReplyCounts {
   /** How many replicas were asked. */
   readonly asked: number;
   /** How many must succeed (W or R). */

@@ -2,12 +2,12 @@ import type { Effects } from '../effect.ts';
 import type { Key, NodeId } from '../ids.ts';
 import type { Message, WriteJudgement } from '../message.ts';
 import type { Note } from '../note.ts';
+import { createReadNote } from '../note.ts';
 import type { StoredRecord } from '../record.ts';
 import { isNewer } from '../record.ts';
 import type { Tick } from '../time.ts';
 import type { KeyVersion, Version } from '../version.ts';
-import { compareVersion } from '../version.ts';
-import { RecentRefusals } from './recent-refusals.ts';
+import { compareVersion, formatVersion } from '../version.ts';
 import type { RecordStore } from './record-store.ts';
 import type { KnownVersions, PurgeGuard } from './version-check.ts';
 import { checkVersion, findKnownVersions, highestKnownVersion } from './version-check.ts';
@@ -58,12 +58,9 @@ export class Replica {
   }
 
   fetch(from: NodeId, message: Extract<Message, { kind: 'fetch' }>, effects: Effects): void {
-    const record = this.#store.get(message.key);
-    const value = record?.value ?? null;
     const { request, key } = message;
-    const notes = [
-      { kind: 'operation-judged', request, verb: 'read', success: value !== null, key, value } as const,
-    ];
+    const record = this.#store.get(key);
+    const notes = [createReadNote(request, key, record)];
     const promised = this.#bindingPromise(key);
     const reply: Message = { kind: 'fetched', request, record };
     this.#store.send(
@@ -194,4 +191,34 @@ export function judgeWrite(
   if (verb === 'create' && exists) return 'exists';
   if ((verb === 'update' || verb === 'delete') && !exists) return 'absent';
   return order > 0 ? 'applied' : 'superseded';
+}
+
+/** The number of refusals to remember: many more than occur while a message is under way. */
+const MAX_REFUSALS = 1024;
+
+/**
+ * Remembers which writes a replica refused lately. A repeated copy of such a message must be refused again,
+ * even if the key has changed, because the client may know already that the write failed. This need not be
+ * durable: a write targets one incarnation of the replica, so a copy that arrives after a restart is ignored.
+ */
+class RecentRefusals {
+  readonly #judgements = new Map<string, WriteJudgement>();
+
+  /** The judgement of an earlier copy, if it was refused. */
+  find(record: StoredRecord): WriteJudgement | undefined {
+    return this.#judgements.size === 0 ? undefined : this.#judgements.get(writeKey(record));
+  }
+
+  add(record: StoredRecord, judgement: WriteJudgement): void {
+    this.#judgements.set(writeKey(record), judgement);
+    if (this.#judgements.size <= MAX_REFUSALS) return;
+    for (const oldest of this.#judgements.keys()) {
+      this.#judgements.delete(oldest);
+      return;
+    }
+  }
+}
+
+function writeKey({ key, version }: StoredRecord): string {
+  return `${formatVersion(version)} ${key}`;
 }

@@ -40,7 +40,7 @@ export function findKnownVersions(
  * higher ballot, or has a newer version and any promise. A proposer may know of neither, so the replica acknowledges
  * nothing that it does not hold.
  */
-export type VersionCheck = 'held' | 'storable' | 'superseded' | 'blocked-by-promise';
+type VersionCheck = 'held' | 'storable' | 'superseded' | 'blocked-by-promise';
 
 export function checkVersion(version: Version, { held, floor, promised }: KnownVersions): VersionCheck {
   const order = held !== undefined ? compareVersion(version, held.version) : floor === undefined ? 1 : -1;

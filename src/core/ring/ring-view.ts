@@ -12,7 +12,7 @@ import type { RingCache } from './ring-cache.ts';
 import type { RingMembers } from './ring-members.ts';
 
 /** The replicas of a key in one ring, and how many of them make a quorum. */
-export interface ReplicaSet {
+interface ReplicaSet {
   readonly replicas: readonly NodeId[];
   /** How many of them must reply to a write (W) or a read (R). */
   readonly quorum: number;

@@ -81,8 +81,14 @@ export class Followers {
       const record = this.#store.get(key);
       return record === undefined ? [] : [{ key, version: record.version }];
     });
-    const range = { incarnation: this.#incarnation, after, upTo: found.upTo };
-    effects.send(from, { kind: 'followed', watch, ...range, changed });
+    effects.send(from, {
+      kind: 'followed',
+      watch,
+      incarnation: this.#incarnation,
+      after,
+      upTo: found.upTo,
+      changed,
+    });
     return true;
   }
 

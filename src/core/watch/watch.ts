@@ -87,15 +87,11 @@ export class Watch {
     this.#cursors = new Map((options.after ?? []).map(({ member, ...cursor }) => [member, cursor]));
   }
 
-  start(effects: Effects): void {
-    this.elapsed(effects);
-  }
-
   /**
    * Asks all members for changes and repeats unanswered requests, so anything that was lost is recovered within
    * an interval.
    */
-  elapsed(effects: Effects): void {
+  refresh(effects: Effects): void {
     effects.setTimer(timer('operation', this.#options.watch), this.#settings.watchIntervalTicks);
     this.#ticksSinceCheckpoint += this.#settings.watchIntervalTicks;
     if (this.#ticksSinceCheckpoint >= REPORT_INTERVAL_TICKS) this.#needsCheckpoint = true;
@@ -143,11 +139,6 @@ export class Watch {
     this.#advance(effects);
   }
 
-  /** The ring has changed, so keys may have other replicas. */
-  restart(effects: Effects): void {
-    this.elapsed(effects);
-  }
-
   /** Asks members for changes while there is room for more keys. */
   #follow(effects: Effects): void {
     const { watch, selection } = this.#options;
@@ -156,8 +147,7 @@ export class Watch {
       this.#membersToFollow.delete(member);
       const { incarnation, upTo } = this.#getCursor(member);
       const limit = this.#isStartingNow && !this.#cursors.has(member) ? 0 : MAX_CHANGED_KEYS;
-      const request = { watch, selection, incarnation, after: upTo, limit };
-      effects.send(member, { kind: 'follow', ...request });
+      effects.send(member, { kind: 'follow', watch, selection, incarnation, after: upTo, limit });
     }
   }
 

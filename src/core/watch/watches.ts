@@ -1,7 +1,7 @@
 import type { Effects } from '../effect.ts';
 import type { Key, NodeId, RequestId } from '../ids.ts';
 import type { Input } from '../input.ts';
-import type { Message } from '../message.ts';
+import type { Message, WatchMessage } from '../message.ts';
 import type { StoredRecord } from '../record.ts';
 import { recordAt } from '../record.ts';
 import type { RecordStore } from '../replication/record-store.ts';
@@ -13,7 +13,6 @@ import { Followers } from './followers.ts';
 import { Watch } from './watch.ts';
 
 type WatchInput = Extract<Input, { readonly kind: 'watched' | 'watch-wanted' | 'unwatched' }>;
-type WatchMessage = Extract<Message, { readonly kind: 'follow' | 'followed' | 'peek' | 'peeked' }>;
 
 interface WatchesParts {
   readonly incarnation: number;
@@ -39,7 +38,7 @@ export class Watches {
       case 'watched': {
         const newWatch = new Watch(input, this.#parts);
         this.#watches.set(watch, newWatch);
-        return newWatch.start(effects);
+        return newWatch.refresh(effects);
       }
       case 'watch-wanted':
         return this.#watches.get(watch)?.addCredit(input.more, effects);
@@ -49,12 +48,12 @@ export class Watches {
   }
 
   elapsed(watch: RequestId, effects: Effects): void {
-    this.#watches.get(watch)?.elapsed(effects);
+    this.#watches.get(watch)?.refresh(effects);
   }
 
   /** The ring has changed, so keys may have other replicas. */
   restart(effects: Effects): void {
-    for (const watch of this.#watches.values()) watch.restart(effects);
+    for (const watch of this.#watches.values()) watch.refresh(effects);
   }
 
   /** Records have become durable on this node. */

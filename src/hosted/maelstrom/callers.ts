@@ -5,9 +5,8 @@ import type { World } from '../../sim/world.ts';
 import type { Recorder } from '../../trace/recorder.ts';
 import type { Conversation } from './conversation.ts';
 import { ClientMemory } from './conversation.ts';
-import type { MaelstromNode } from './maelstrom-node.ts';
-import type { MessageBody } from './program-message.ts';
-import { formatContent } from './program-message.ts';
+import type { MaelstromNode, MessageBody } from './maelstrom-protocol.ts';
+import { formatContent } from './maelstrom-protocol.ts';
 
 /** The kind of the event that ends a call without a reply. The numbers below it belong to the request queue. */
 export const CALL_TIMEOUT_EVENT = 16;

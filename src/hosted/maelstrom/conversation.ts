@@ -1,5 +1,5 @@
 import type { CallBody } from '../../scenario/maelstrom/call-workload.ts';
-import type { MessageBody } from './program-message.ts';
+import type { MessageBody } from './maelstrom-protocol.ts';
 
 /** The requests of one call. Each `yield` returns the reply; after a timeout the conversation is not continued. */
 export type Conversation = Generator<CallBody, void, MessageBody | undefined>;

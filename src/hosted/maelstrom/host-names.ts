@@ -3,7 +3,7 @@ import type { NodeId } from '../../lib/numbers.ts';
 import { findHost, getNodeName, listNodeNames } from '../../scenario/maelstrom/node-names.ts';
 import type { HostPlan } from '../../scenario/scenario.ts';
 import type { World } from '../../sim/world.ts';
-import type { MaelstromNode } from './maelstrom-node.ts';
+import type { MaelstromNode } from './maelstrom-protocol.ts';
 
 /** The names of hosts in the protocol of Maelstrom: `n0` for a program, `lin-kv` for a service. */
 export class HostNames {

@@ -13,14 +13,13 @@ import type { RequestQueue } from '../clients/request-queue.ts';
 import { CustomProtocolError } from '../protocol/custom-protocol-error.ts';
 import { CALL_TIMEOUT_EVENT, Callers } from './callers.ts';
 import { HostNames } from './host-names.ts';
-import type { MaelstromNode } from './maelstrom-node.ts';
+import type { MaelstromNode } from './maelstrom-protocol.ts';
 import { ProgramNode } from './program-node.ts';
 import { ServiceNode } from './service-node.ts';
 import { LastWriteWinsStore } from './services/last-write-wins-store.ts';
-import { LinearizableStore } from './services/linearizable-store.ts';
+import { LinearizableStore, TimestampOracle } from './services/linearizable-services.ts';
 import { SequentialStore } from './services/sequential-store.ts';
 import type { Service } from './services/service.ts';
-import { TimestampOracle } from './services/timestamp-oracle.ts';
 
 const SERVICES: Readonly<Record<ServiceName, new (dice: Dice) => Service>> = {
   'lin-kv': LinearizableStore,

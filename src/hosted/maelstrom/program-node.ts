@@ -10,13 +10,12 @@ import type { RequestQueue } from '../clients/request-queue.ts';
 import type { ClientRequest } from '../served-node.ts';
 import type { Callers } from './callers.ts';
 import type { HostNames } from './host-names.ts';
-import type { MaelstromNode } from './maelstrom-node.ts';
-import type { MessageBody } from './program-message.ts';
-import { parseMessage } from './program-message.ts';
+import type { MaelstromNode, MessageBody } from './maelstrom-protocol.ts';
+import { parseMessage } from './maelstrom-protocol.ts';
 import { createRequestBody, getRequestNumber, parseOutcome, STORE_CLIENT } from './store-client.ts';
 
 /** The environment that a host provides to its program. */
-export interface ProgramNodeOptions {
+interface ProgramNodeOptions {
   readonly name: string;
   readonly host: Host;
   readonly names: HostNames;
@@ -30,7 +29,7 @@ export interface ProgramNodeOptions {
 }
 
 const TIMERS = { wake: 0, ownMessages: 1, init: 2 } as const;
-const TIMER_NAMES = ['wakes', 'hears itself', 'init is due'];
+const TIMER_LABELS = ['wakes', 'hears itself', 'init is due'];
 /** The time in which a program must reply to `init`. Source: `rpc!` in maelstrom/db.clj. */
 const INIT_TIMEOUT_TICKS = 10_000 as Ticks;
 const INIT_MESSAGE_ID = 1;
@@ -114,7 +113,7 @@ export class ProgramNode implements MaelstromNode {
   }
 
   timerName(timer: Timer): string {
-    return TIMER_NAMES[timer] ?? '';
+    return TIMER_LABELS[timer] ?? '';
   }
 
   view(): NodeView {

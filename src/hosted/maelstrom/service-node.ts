@@ -2,8 +2,8 @@ import { assert } from '../../lib/assert.ts';
 import type { NodeId, Tick } from '../../lib/numbers.ts';
 import type { HostEffects } from '../../sim/hosted-node.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
-import type { MaelstromNode } from './maelstrom-node.ts';
-import { parseMessage } from './program-message.ts';
+import type { MaelstromNode } from './maelstrom-protocol.ts';
+import { parseMessage } from './maelstrom-protocol.ts';
 import type { Service } from './services/service.ts';
 
 /** A service on a host of its own. Requests of nodes travel through the simulated network as all messages do. */

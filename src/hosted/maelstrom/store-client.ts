@@ -1,10 +1,10 @@
 import type { RequestId } from '../../core/ids.ts';
 import type { Operation, OperationResult } from '../../core/operation.ts';
-import { UNAVAILABLE } from '../../core/operation.ts';
-import type { MessageBody } from './program-message.ts';
+import { UNAVAILABLE, writtenValue } from '../../core/operation.ts';
+import type { MessageBody } from './maelstrom-protocol.ts';
 
 /** Errors after which an operation certainly did not happen, and never will. Source: resources/errors.edn of Maelstrom. */
-export const DEFINITE_ERRORS: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30]);
+const DEFINITE_ERRORS: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30]);
 
 /** The name under which programs know the clients of Orrery's own workloads. */
 export const STORE_CLIENT = 'c0';
@@ -29,8 +29,7 @@ export function getRequestNumber(body: MessageBody): RequestId {
 
 export function parseOutcome(operation: Operation, { type, code, value }: MessageBody): OperationResult {
   const isRead = operation.kind === 'read';
-  if (type !== 'error')
-    return { kind: 'ok', value: isRead ? formatValue(value) : getWrittenValue(operation) };
+  if (type !== 'error') return { kind: 'ok', value: isRead ? formatValue(value) : writtenValue(operation) };
   if (code === 20) return isRead ? { kind: 'ok', value: null } : { kind: 'failed', reason: 'not-found' };
   if (code === 22) return { kind: 'failed', reason: 'mismatch' };
   if (DEFINITE_ERRORS.has(code)) return UNAVAILABLE;
@@ -40,8 +39,4 @@ export function parseOutcome(operation: Operation, { type, code, value }: Messag
 function formatValue(value: MessageBody[string] | undefined): string | null {
   if (value === undefined || value === null) return null;
   return typeof value === 'string' ? value : JSON.stringify(value);
-}
-
-function getWrittenValue(operation: Operation): string | null {
-  return 'value' in operation ? operation.value : null;
 }

@@ -22,7 +22,7 @@ export interface RealEnvironment {
 }
 
 /** The globals of the files. */
-export interface Scope extends Globals {
+interface Scope extends Globals {
   readonly module: { readonly exports: unknown };
   readonly helpers: SimulatedEnvironment['helpers'];
   readonly require: Require;

@@ -1,4 +1,5 @@
 import type { RequestId } from '../../core/ids.ts';
+import type { OperationResult } from '../../core/operation.ts';
 import { must } from '../../lib/assert.ts';
 import { canonicalText } from '../../lib/json.ts';
 import type { NodeId, Tick, Ticks, Timer } from '../../lib/numbers.ts';
@@ -12,7 +13,6 @@ import type { HostEffects } from '../../sim/hosted-node.ts';
 import type { RequestQueue } from '../clients/request-queue.ts';
 import { CustomProtocolError } from './custom-protocol-error.ts';
 import { formatText, stringify } from './json-text.ts';
-import { parseAnswer } from './parse-answer.ts';
 
 /** Where a run is, for messages about endless loops: shared by all nodes, which update it in each step. */
 export interface Progress {
@@ -261,4 +261,24 @@ export class ProtocolRuntime implements NodeRuntime {
 function checkTicks(name: string, after: number): Ticks {
   if (Number.isSafeInteger(after) && after >= 1) return after as Ticks;
   throw new CustomProtocolError(`timer ${name} after ${after} ticks; allowed: a whole number from 1`);
+}
+
+const REASONS: Readonly<Record<Exclude<Answer['kind'], 'ok'>, readonly string[]>> = {
+  failed: ['not-found', 'exists', 'mismatch', 'unavailable'],
+  unknown: ['timeout', 'partial-write'],
+};
+
+/** Converts the unchecked answer of a program. @throws CustomProtocolError if it is invalid */
+function parseAnswer(answer: Answer): OperationResult {
+  const { kind, value, reason } = (answer ?? {}) as {
+    readonly kind?: unknown;
+    readonly value?: unknown;
+    readonly reason?: unknown;
+  };
+  if (kind === 'ok' && (typeof value === 'string' || value === null)) return { kind, value };
+  if ((kind === 'failed' || kind === 'unknown') && REASONS[kind].includes(String(reason)))
+    return { kind, reason } as OperationResult;
+  throw new CustomProtocolError(
+    `an answer is ${JSON.stringify(answer)}; allowed: { kind: 'ok', value: a text or null }, failed (${REASONS.failed.join(', ')}) or unknown (${REASONS.unknown.join(', ')}) with a reason`,
+  );
 }

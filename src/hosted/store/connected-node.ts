@@ -1,7 +1,14 @@
 import type { NamedNode } from '../../core/identity/named-node.ts';
 import type { Message } from '../../core/message.ts';
+import type { Note } from '../../core/note.ts';
 import type { NodeId, Tick } from '../../lib/numbers.ts';
-import type { ConnectedEffects } from './connected-effects.ts';
+import type { RandomStream } from '../../lib/random.ts';
+import { draw, scale } from '../../lib/random.ts';
+import type { Host } from '../../sim/host.ts';
+import type { World } from '../../sim/world.ts';
+import type { RequestQueue } from '../clients/request-queue.ts';
+import type { Connections, StoreProcess } from './connections.ts';
+import { StoreEffects } from './store-effects.ts';
 import { StoreNode } from './store-node.ts';
 
 /**
@@ -20,5 +27,90 @@ export class ConnectedNode extends StoreNode {
     const sender = this.#connected.identifySender(from);
     if (sender === 'rival') this.#connected.refuse(from, message);
     else if (sender !== undefined) super.receive(sender, message, now);
+  }
+}
+
+/** Ticks until a supervisor restarts a process that has ended. */
+const RESTART_DELAY_TICKS = 200;
+/**
+ * Upper limit of the random time after which a process closes its connections if another process has the same
+ * identity and the grants are divided between them; and the time for which it then stays silent. Unit: ticks.
+ */
+const MAX_YIELD_TICKS = 150;
+
+/**
+ * Effects of a store process if two processes can claim the same identity. They behave as `src/live/notes.ts`.
+ */
+export class ConnectedEffects extends StoreEffects {
+  readonly #connections: Connections;
+  readonly #self: StoreProcess;
+  readonly #host: Host<StoreNode>;
+  readonly #world: World<StoreNode>;
+  readonly #random: RandomStream;
+  readonly #isTaken: () => boolean;
+  #refusals = 0;
+  #yieldTick: number | undefined;
+
+  constructor(options: {
+    readonly host: Host<StoreNode>;
+    readonly world: World<StoreNode>;
+    readonly requests: RequestQueue;
+    readonly connections: Connections;
+    readonly self: StoreProcess;
+    readonly random: RandomStream;
+    /** Whether other nodes accept another process with this identity. */
+    readonly isTaken: () => boolean;
+  }) {
+    super(options.host, options.world.effects, options.requests);
+    this.#connections = options.connections;
+    this.#self = options.self;
+    this.#host = options.host;
+    this.#world = options.world;
+    this.#random = options.random;
+    this.#isTaken = options.isTaken;
+  }
+
+  identifySender(address: NodeId): NodeId | 'rival' | undefined {
+    return this.#connections.identifySender(this.#self, address);
+  }
+
+  /** The reply to a process whose identity is used by another one. */
+  refuse(address: NodeId, message: Message): void {
+    if (message.kind === 'claim')
+      super.send(address, { kind: 'claimed', own: message.own, verdict: 'taken', newest: 0 });
+  }
+
+  override send(to: NodeId, message: Message): void {
+    this.#yieldIfDue();
+    const address = this.#connections.findAddress(this.#self, to);
+    if (address !== undefined && address !== this.#self.address) super.send(address, message);
+  }
+
+  override sendAll(to: readonly NodeId[], message: Message): void {
+    for (const receiver of to) this.send(receiver, message);
+  }
+
+  override note(note: Note): void {
+    super.note(note);
+    if (note.kind === 'superseded') this.#restartProcess();
+    if (note.kind !== 'claim-refused' || note.because !== 'taken') return;
+    this.#refusals += 1;
+    this.#yieldTick ??= this.#world.now + scale(draw(this.#random, this.#refusals, 0, 0, 0), MAX_YIELD_TICKS);
+  }
+
+  #yieldIfDue(): void {
+    if (this.#yieldTick === undefined || this.#world.now < this.#yieldTick) return;
+    this.#yieldTick = undefined;
+    if (this.#isTaken()) this.#connections.closeAll(this.#self, MAX_YIELD_TICKS);
+  }
+
+  #restartProcess(): void {
+    const [host, world] = [this.#host, this.#world];
+    const { boots } = host;
+    world.requestNext(host, () => {
+      if (host.boots !== boots) return;
+      world.crash(host);
+      world.startLater(host, RESTART_DELAY_TICKS);
+    });
   }
 }

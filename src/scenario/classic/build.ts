@@ -1,12 +1,11 @@
 import type { Key } from '../../core/ids.ts';
 import type { Operation } from '../../core/operation.ts';
 import { must, unreachable } from '../../lib/assert.ts';
+import { compareText } from '../../lib/order.ts';
 import { Dice, openStream } from '../../lib/random.ts';
 import { NEVER } from '../../lib/ratio.ts';
 import type { Act, Action } from '../act.ts';
 import type { ClassicGrading, HostPlan, Scenario } from '../scenario.ts';
-import type { Pair } from './pairs.ts';
-import { drawPairs } from './pairs.ts';
 import { chooseSettings } from './settings.ts';
 import type { ClassicTestcase, CrudTest } from './testcase.ts';
 import { getStartDelay, STARTS_PER_TICK, TIMELINE } from './timeline.ts';
@@ -162,4 +161,27 @@ function formatTitle({ crud, nodes, singleFailure, dropMessages }: ClassicTestca
   if (crud !== undefined) return `${crud} in a group of ${group}`;
   const failure = singleFailure ? 'one node fails' : 'half of the nodes fail';
   return `${failure} in a group of ${group}${dropMessages ? ' that loses messages' : ''}`;
+}
+
+interface Pair {
+  readonly key: Key;
+  readonly value: string;
+}
+
+export const PAIR_COUNT = 100;
+const KEY_CHARACTERS = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
+const KEY_LENGTH = 5;
+const DISTINCT_VALUES = 100;
+
+/** One hundred pairs with distinct random keys, ordered by the bytes of the keys. */
+export function drawPairs(seed: number): readonly Pair[] {
+  const dice = new Dice(openStream(seed, 'scenario/pairs'));
+  const pairs = new Map<string, Pair>();
+  while (pairs.size < PAIR_COUNT) {
+    let key = '';
+    for (let i = 0; i < KEY_LENGTH; i += 1) key += KEY_CHARACTERS.charAt(dice.below(KEY_CHARACTERS.length));
+    const value = `value${dice.below(DISTINCT_VALUES)}`;
+    if (!pairs.has(key)) pairs.set(key, { key: key as Key, value });
+  }
+  return [...pairs.values()].sort((a, b) => compareText(a.key, b.key));
 }

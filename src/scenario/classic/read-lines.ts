@@ -14,7 +14,7 @@ const ALLOWED = 'lines of the form NAME: value, blank lines and # comments';
 const LINE = /^(\s*)([^:\s]+)(\s*:\s*)(.*?)\s*$/;
 
 /** The lines of a `.conf` file, and the errors of invalid ones. */
-export interface ConfLines {
+interface ConfLines {
   readonly lines: readonly ConfLine[];
   readonly mistakes: readonly ScenarioMistake[];
 }

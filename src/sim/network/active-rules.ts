@@ -2,13 +2,12 @@ import { assert } from '../../lib/assert.ts';
 import { draw, scale } from '../../lib/random.ts';
 import type { LinkFault } from '../../scenario/faults/link-faults.ts';
 import { getLinkFault } from '../../scenario/faults/link-faults.ts';
-import type { LinkDraws, PacketRule, RuleStage } from '../../scenario/faults/links/link-rule.ts';
+import type { LinkDraws, LinkSet, PacketRule, RuleStage } from '../../scenario/faults/links/link-rule.ts';
 import { RULE_STAGES } from '../../scenario/faults/links/link-rule.ts';
 import { hostNumber } from '../identity.ts';
 import type { RandomStreams } from '../random-streams.ts';
 import { openLatency } from './latency-shape.ts';
-import { LinkMask } from './link-mask.ts';
-import { RandomShare } from './share.ts';
+import { RandomShare } from './random-share.ts';
 
 /** Fault number of rules that are always active. */
 export const PERMANENT = -1;
@@ -17,7 +16,7 @@ export const PERMANENT = -1;
  * Decides about each packet, for one fault. Its random choices depend on the identity of the packet and on
  * streams of this installation only, never on other rules or packets.
  */
-export interface LinkRule {
+interface LinkRule {
   readonly stage: RuleStage;
   /** Number of the installation. */
   readonly fault: number;
@@ -91,4 +90,36 @@ function openDraws(random: RandomStreams, name: string, hosts: number): LinkDraw
     },
     latency: (shape) => openLatency(shape, random, name),
   };
+}
+
+/** A set of directed links between hosts 1 … `hosts`, as two bitmaps by host number. */
+class LinkMask {
+  readonly #hosts: number;
+  readonly #from: Uint8Array | undefined;
+  readonly #to: Uint8Array | undefined;
+
+  constructor(links: LinkSet, hosts: number) {
+    this.#hosts = hosts;
+    this.#from = createBitmap(links.from, hosts);
+    this.#to = createBitmap(links.to, hosts);
+  }
+
+  /** Whether the set contains the link between the hosts of two nodes. */
+  covers(from: number, to: number): boolean {
+    return this.#has(this.#from, from) && this.#has(this.#to, to);
+  }
+
+  #has(hosts: Uint8Array | undefined, node: number): boolean {
+    return hosts === undefined || hosts[hostNumber(node, this.#hosts)] === 1;
+  }
+}
+
+function createBitmap(members: readonly number[] | undefined, hosts: number): Uint8Array | undefined {
+  if (members === undefined) return undefined;
+  const bits = new Uint8Array(hosts + 1);
+  for (const host of members) {
+    assert(Number.isInteger(host) && host >= 1 && host <= hosts, `no host ${host} among ${hosts}`);
+    bits[host] = 1;
+  }
+  return bits;
 }

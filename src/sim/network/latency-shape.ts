@@ -5,7 +5,7 @@ import type { LatencyShape } from '../../scenario/faults/links/latency-shape.ts'
 import type { Packet } from '../../scenario/faults/links/link-rule.ts';
 import type { RandomStreams } from '../random-streams.ts';
 import { EXPONENTIAL_EDGES, EXPONENTIAL_UNIT } from './exponential-table.ts';
-import { RandomShare } from './share.ts';
+import { RandomShare } from './random-share.ts';
 
 /** Returns the latency of a packet in ticks, at least 1. It depends only on the packet's identity. */
 export type LatencySource = (packet: Packet) => number;

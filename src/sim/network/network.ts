@@ -1,4 +1,5 @@
 import { assert } from '../../lib/assert.ts';
+import { absorb } from '../../lib/hash.ts';
 import type { Tick } from '../../lib/numbers.ts';
 import type { Ratio } from '../../lib/ratio.ts';
 import { NEVER } from '../../lib/ratio.ts';
@@ -12,8 +13,7 @@ import { ActiveRules, PERMANENT, ruleFor } from './active-rules.ts';
 import type { LatencySource } from './latency-shape.ts';
 import { openLatency } from './latency-shape.ts';
 import { LinkCounter } from './link-counter.ts';
-import { copyPacket, createPacket, duplicatePacket } from './packet.ts';
-import { RandomShare } from './share.ts';
+import { RandomShare } from './random-share.ts';
 
 /** Receives the packets that arrive, and notifications of lost ones. `from` and `to` are node numbers. */
 export interface PacketReceiver {
@@ -180,4 +180,24 @@ export class Network {
     const arrivalTick = packet.leavesAt + packet.extraDelay + packet.latency;
     receiver.arrive(arrivalTick, packet.from, packet.to, message, packet.corrupt);
   }
+}
+
+export function createPacket(from: number, to: number, sentAt: Tick, indexInTick: number): Packet {
+  return { from, to, sentAt, indexInTick, corrupt: false, leavesAt: sentAt, extraDelay: 0, latency: 0 };
+}
+
+/** A copy that can be stored, since packets are reused. */
+function copyPacket(original: Packet): Packet {
+  const copy = createPacket(original.from, original.to, original.sentAt, original.indexInTick);
+  copy.corrupt = original.corrupt;
+  copy.leavesAt = original.leavesAt;
+  copy.extraDelay = original.extraDelay;
+  return copy;
+}
+
+/** A duplicate with the same content, and with random choices of its own from now on. */
+function duplicatePacket(original: Packet, fault: number): Packet {
+  const copy = copyPacket(original);
+  copy.indexInTick = absorb(original.indexInTick, fault + 1);
+  return copy;
 }

@@ -9,11 +9,11 @@ type FieldOf<T, Name extends keyof T> =
 /** The fields of an object, in the order in which they are encoded. A missing property does not compile. */
 export type Fields<T> = { readonly [Name in keyof T]-?: FieldOf<T, Name> };
 
-type Kind = { readonly kind: string };
+export type Kind = { readonly kind: string };
 export type Variant<T extends Kind, K extends T['kind']> = Extract<T, { readonly kind: K }>;
 
 /** The fields of each variant of a union by `kind`. A missing variant does not compile. */
-export type Variants<T extends Kind> = { readonly [K in T['kind']]: Fields<Omit<Variant<T, K>, 'kind'>> };
+type Variants<T extends Kind> = { readonly [K in T['kind']]: Fields<Omit<Variant<T, K>, 'kind'>> };
 
 /**
  * The field for an object. By default its JSON is an object with the same members, and its hash includes all fields

@@ -1,12 +1,10 @@
 import { missing } from '../../lib/assert.ts';
 import type { Field } from './field.ts';
-import type { Fields, Variant } from './record.ts';
+import type { Fields, Kind, Variant } from './record.ts';
 import { record, unionByCode } from './record.ts';
 
-type Kind = { readonly kind: string };
-
 /** One kind of a union: its fields, and its text for people. */
-export interface KindDefinition<T extends Kind, Implied extends PropertyKey = 'kind'> {
+interface KindDefinition<T extends Kind, Implied extends PropertyKey = 'kind'> {
   /** Identifies the kind in encoded messages. It is never reused, even if the kind is removed. */
   readonly code: number;
   readonly fields: Fields<Omit<T, Implied>>;

@@ -1,9 +1,8 @@
-import type { Timer } from '../../core/timer.ts';
+import type { Timer, TimerNames } from '../../core/timer.ts';
 import type { AnyNote } from '../custom-protocol.ts';
 import type { DropReason, RareEvent, TraceEvent } from '../event.ts';
 import { formatByTable } from '../fields/table.ts';
 import { formatMessage } from '../message.ts';
-import type { TimerNames } from '../ndjson.ts';
 import { NOTES } from '../note.ts';
 import { RARE_EVENTS } from '../rare-event.ts';
 import { nodeName } from './name.ts';

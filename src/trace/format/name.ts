@@ -1,7 +1,10 @@
 import type { NodeId } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 
+// Names of nodes, keys, values and versions in texts for people.
+
 const MAX_CHARACTERS = 40;
+const MAX_BODY_CHARACTERS = 160;
 
 /** Formats a node for people: `n3`. */
 export function nodeName(node: NodeId | number): string {
@@ -10,19 +13,12 @@ export function nodeName(node: NodeId | number): string {
 
 /** Formats a value: `'red'`, shortened if it is long. A tombstone is `no value`. */
 export function valueName(value: string | null): string {
-  if (value === null) return 'no value';
-  const text = printable(value);
-  return text.length <= MAX_CHARACTERS ? `'${text}'` : `'${text.slice(0, MAX_CHARACTERS)}…'`;
+  return value === null ? 'no value' : `'${shorten(value, MAX_CHARACTERS)}'`;
 }
-
-const MAX_BODY_CHARACTERS = 160;
 
 /** JSON of a program's message, shortened if it is long. */
 export function bodyName(text: string): string {
-  const printableText = printable(text);
-  return printableText.length <= MAX_BODY_CHARACTERS
-    ? printableText
-    : `${printableText.slice(0, MAX_BODY_CHARACTERS)}…`;
+  return shorten(text, MAX_BODY_CHARACTERS);
 }
 
 /** The headers of a key that is a whole HTTP request. They are left out, since the first line identifies it. */
@@ -30,8 +26,13 @@ const HEADERS = /(?<=^[A-Z]+ \/[^\n]*)\n.*$/s;
 
 /** A key, shortened if it is long. */
 export function keyName(key: string): string {
-  const text = printable(key.replace(HEADERS, ''));
-  return text.length <= MAX_CHARACTERS ? text : `${text.slice(0, MAX_CHARACTERS)}…`;
+  return shorten(key.replace(HEADERS, ''), MAX_CHARACTERS);
+}
+
+/** The printable beginning of a text, with `…` if there is more. */
+export function shorten(text: string, maxCharacters: number): string {
+  const printableText = printable(text);
+  return printableText.length <= maxCharacters ? printableText : `${printableText.slice(0, maxCharacters)}…`;
 }
 
 /** Counter, writer and incarnation: `640@n4.1`; a plus marks the end of an expired value. */

@@ -1,13 +1,14 @@
 import type { NamedIncarnation } from '../../core/identity/identity-message.ts';
 import type { SingleMessage } from '../../core/message.ts';
+import type { Epoch, Owner } from '../../core/ownership/epoch.ts';
+import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
 import { oneOf, trueIfPresent, uint } from '../fields/basic.ts';
 import { optional } from '../fields/compound.ts';
 import { record } from '../fields/record.ts';
 import { version } from '../fields/records.ts';
 import { accepted, epoch, ringChangeRequest } from '../fields/ring.ts';
 import type { Table } from '../fields/table.ts';
-import { versionName } from '../format/name.ts';
-import { formatEpoch, formatRingChangeRequest } from '../format/ring.ts';
+import { nodeName, versionName } from '../format/name.ts';
 
 const higher = optional(version);
 const namedIncarnation = record<NamedIncarnation>({ incarnation: uint, name: uint });
@@ -79,3 +80,26 @@ export const OWNERSHIP_MESSAGES = {
     text: ({ own, verdict }) => `claim of incarnation ${own.incarnation}: ${verdict}`,
   },
 } satisfies Partial<Table<SingleMessage>>;
+
+function formatRingChangeRequest(request: RingChangeRequest): string {
+  switch (request.kind) {
+    case 'join':
+      return `${nodeName(request.node)} joins the ring`;
+    case 'leave':
+      return `${nodeName(request.node)} leaves the ring`;
+    case 'cancel':
+      return `the change of epoch ${request.epoch} is undone`;
+    case 'halt':
+      return `the change of epoch ${request.epoch} ${request.halt ? 'is paused' : 'is resumed'}`;
+  }
+}
+
+function formatEpoch({ number, owners, target, paused }: Epoch): string {
+  const next = target === undefined ? '' : `, soon ${formatOwners(target)}`;
+  const state = paused === true ? ', paused' : '';
+  return `epoch ${number}: ${formatOwners(owners)}${next}${state}`;
+}
+
+function formatOwners(owners: readonly Owner[]): string {
+  return owners.map(({ id }) => nodeName(id)).join(' ');
+}

@@ -12,11 +12,17 @@ const REQUEST = requestId(3);
 const REPLICAS = [1, 2, 3].map(nodeId);
 const at = (counter: number): Version => recordAt(counter).version;
 const prepare = (counter: number): Message => ({
-  ...{ kind: 'prepare', request: REQUEST, key: SOME_KEY },
+  kind: 'prepare',
+  request: REQUEST,
+  key: SOME_KEY,
   ballot: at(counter),
 });
 const accept = (counter: number): Message => ({
-  ...{ kind: 'accept', request: REQUEST, verb: 'put', record: recordAt(counter), replicas: REPLICAS },
+  kind: 'accept',
+  request: REQUEST,
+  verb: 'put',
+  record: recordAt(counter),
+  replicas: REPLICAS,
 });
 const write = (record: StoredRecord, atomic: boolean): Message => {
   const message = { kind: 'replicate', request: REQUEST, verb: 'put', record, replicas: REPLICAS } as const;

@@ -29,7 +29,10 @@ function plan(
   const asked = told.repeated === true ? { ...operation, token: { id: MINE, repeated: true } } : operation;
   const proposal = new ConsensusProposal({
     request: told.repairs === true ? undefined : requestId(1),
-    ...{ number: 0, operation: asked, id: MINE, deadline: tick(100) },
+    number: 0,
+    operation: asked,
+    id: MINE,
+    deadline: tick(100),
   });
   const electorate = new KeyQuorum([{ replicas: [1, 2, 3].map(nodeId), needed: 2 }]);
   proposal.begin('preparing', BALLOT, electorate, {});
@@ -77,7 +80,10 @@ test('a repair proposes the present value again even if a majority agrees, for t
 
 test('a failed precondition is reported at once only if a majority agrees', (t) => {
   t.deepEqual(plan(CAS, [recordAt(3), recordAt(3)]), {
-    ...{ record: undefined, isClientChange: false, outcome: FAILED, version: undefined },
+    record: undefined,
+    isClientChange: false,
+    outcome: FAILED,
+    version: undefined,
   });
   const found = plan(CAS, [recordAt(3), undefined]);
   t.deepEqual([found.outcome, found.isClientChange], [FAILED, false]);

@@ -161,7 +161,9 @@ test('a refusal by a replica with a newer record does not prove that it never ap
   );
   const own = message?.kind === 'replicate' ? message.record.version.counter : 0;
   const refused = (judgement: 'exists' | 'superseded', counter: number): Message => ({
-    ...{ kind: 'replicated', request: REQUEST, judgement },
+    kind: 'replicated',
+    request: REQUEST,
+    judgement,
     version: { counter, writer: nodeId(9), incarnation: 1 },
   });
   const older = Math.max(0, own - 1);

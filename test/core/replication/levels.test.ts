@@ -143,7 +143,10 @@ test('linearizable: a put that meets a promise half-way has an unknown result', 
   replyFromReplicas(it, 2, { kind: 'fetched', request: REQUEST, record: undefined });
   const [first = 0, second = 0, third = 0] = it.replicas;
   const says = (judgement: 'applied' | 'promised'): Message => ({
-    ...{ kind: 'replicated', request: REQUEST, judgement, version: recordAt(9_000).version },
+    kind: 'replicated',
+    request: REQUEST,
+    judgement,
+    version: recordAt(9_000).version,
   });
   it.node.receive(first, says('applied'));
   it.node.receive(second, says('promised'));
@@ -195,7 +198,9 @@ test('cas: operations of one node on the same key wait for each other; a read fi
   const it = proposeChange();
   const [first = 0, second = 0] = it.replicas;
   const fetched = (counter: number): Message => ({
-    ...{ kind: 'fetched', request: requestId(6), record: recordAt(counter) },
+    kind: 'fetched',
+    request: requestId(6),
+    record: recordAt(counter),
   });
   t.is(findMessages(it.node.request(6, { ...read(it.key), level: 'cas' }), 'fetch').length, 3);
   it.node.receive(first, fetched(8));

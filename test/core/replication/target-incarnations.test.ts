@@ -13,7 +13,10 @@ const REQUEST = requestId(5);
 /** Node 1, which remembers nodes 2 to 4 from an earlier incarnation and has not heard of them since. */
 function restarted(): LoneNode {
   const members = [2, 3, 4].map((id) => ({
-    ...{ kind: 'member' as const, member: nodeId(id), present: true, seat: PLAIN_SEAT },
+    kind: 'member' as const,
+    member: nodeId(id),
+    present: true,
+    seat: PLAIN_SEAT,
   }));
   const node = new LoneNode(1, 1, DRILL, { entries: members, nextIndex: 3 });
   node.start();

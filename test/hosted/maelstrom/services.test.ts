@@ -1,9 +1,11 @@
 import test from 'ava';
 import { LastWriteWinsStore } from '../../../src/hosted/maelstrom/services/last-write-wins-store.ts';
-import { LinearizableStore } from '../../../src/hosted/maelstrom/services/linearizable-store.ts';
+import {
+  LinearizableStore,
+  TimestampOracle,
+} from '../../../src/hosted/maelstrom/services/linearizable-services.ts';
 import { SequentialStore } from '../../../src/hosted/maelstrom/services/sequential-store.ts';
 import type { Service } from '../../../src/hosted/maelstrom/services/service.ts';
-import { TimestampOracle } from '../../../src/hosted/maelstrom/services/timestamp-oracle.ts';
 import { Dice, openStream } from '../../../src/lib/random.ts';
 
 const SEEDS = Array.from({ length: 100 }, (_, seed) => seed);

@@ -22,13 +22,18 @@ export const LENDERS: Hunt = {
       hosts,
       settings: {
         ...PATIENT,
-        ...{ cacheCoherence: 'lease', level: 'linearizable' },
+        cacheCoherence: 'lease',
+        level: 'linearizable',
         cachePrefetch: dice.pick(['none', 'sequential'] as const),
       },
       latency: { kind: 'bimodal', fast: { min: 1, max: 8 }, slow: { min: 20, max: 70 }, tail: share(1, 8) },
       workload: {
         ...WORKLOAD,
-        ...{ clients: hosts, keys: 2, operations: 400, reads: share(3, 4), coordinator: 'one' },
+        clients: hosts,
+        keys: 2,
+        operations: 400,
+        reads: share(3, 4),
+        coordinator: 'one',
         loop: { kind: 'closed', thinkTicks: 1 + dice.below(6) },
       },
       actions: [
@@ -37,7 +42,8 @@ export const LENDERS: Hunt = {
         ...pauses(dice, hosts),
         ...powerCuts(dice, { hosts, count: 4, from: 200, within: 400, longest: 30 }),
       ],
-      ...{ heal: 1000, converge: 900 },
+      heal: 1000,
+      converge: 900,
       claims: [{ checker: 'register', wanted: 'linearizable' }, ...holds('staleness', 'convergence')],
     });
   },
@@ -45,13 +51,20 @@ export const LENDERS: Hunt = {
 
 /** Long enough that much can happen in the time of a lease. */
 const LONG_LEASES: Scenario['settings'] = {
-  ...{ cacheCoherence: 'lease', level: 'linearizable' },
-  ...{ leaseTicks: ticks(300), leaseMarginTicks: ticks(30), operationTimeoutTicks: ticks(500) },
+  cacheCoherence: 'lease',
+  level: 'linearizable',
+  leaseTicks: ticks(300),
+  leaseMarginTicks: ticks(30),
+  operationTimeoutTicks: ticks(500),
 };
 
 const READERS: WorkloadPlan = {
   ...WORKLOAD,
-  ...{ kind: 'registers', operations: 700, reads: share(3, 4), coordinator: 'one', timeoutTicks: 600 },
+  kind: 'registers',
+  operations: 700,
+  reads: share(3, 4),
+  coordinator: 'one',
+  timeoutTicks: 600,
   loop: { kind: 'closed', thinkTicks: 3 },
 };
 
@@ -83,7 +96,9 @@ export const FORGETFUL: Hunt = {
       settings: { ...PATIENT, ...LONG_LEASES },
       latency: { kind: 'uniform', min: 1, max: 4 },
       workload: { ...READERS, clients: 3, keys: 1, singleWriter: true },
-      ...{ actions, heal: 2500, converge: 900 },
+      actions,
+      heal: 2500,
+      converge: 900,
       claims: [{ checker: 'register', wanted: 'linearizable' }, ...holds('staleness')],
     });
   },

@@ -31,7 +31,8 @@ export const STEADY: Hunt = {
         ...outages(dice, { hosts, count: 2, from: 200, within: 600, longest: 150 }),
         ...cuts(dice, { hosts, count: 1, from: 200, within: 600, longest: 250 }),
       ],
-      ...{ heal: 1200, converge: 1000 },
+      heal: 1200,
+      converge: 1000,
       claims: [
         {
           checker: 'register',
@@ -71,7 +72,8 @@ export const COPIES: Hunt = {
         },
         ...powerCuts(dice, { hosts: 5, count: 8, from: 200, within: 400, longest: 4 }),
       ],
-      ...{ heal: 900, converge: 900 },
+      heal: 900,
+      converge: 900,
       claims: holds('convergence'),
     });
   },
@@ -111,7 +113,8 @@ export const PROMPT: Hunt = {
         ...rounds.flatMap(({ actions }) => actions),
         ...asked(rounds.flatMap(({ requests }) => requests)),
       ],
-      ...{ heal: 1700, converge: 300 },
+      heal: 1700,
+      converge: 300,
       claims: holds('bounded-stall'),
     });
   },

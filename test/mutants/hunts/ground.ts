@@ -42,7 +42,11 @@ export function scenarioOf(seed: number, ground: Ground): Scenario {
   const healing = play ? [{ kind: 'heal', at: heal, number: HEAL_NUMBER } as const] : [];
   return {
     title: ground.title,
-    ...{ why: '', source: '', grading: undefined, seed, remarks: [] },
+    why: '',
+    source: '',
+    grading: undefined,
+    seed,
+    remarks: [],
     profile: 'drill',
     settings: ground.settings ?? {},
     hosts: Array.from({ length: ground.hosts }, (_, index) => ({
@@ -66,9 +70,17 @@ export const holds = (...checkers: readonly CheckerName[]): readonly Expectation
 export const share = (numerator: number, denominator: number) => ({ numerator, denominator });
 
 export const WORKLOAD: WorkloadPlan = {
-  ...{ kind: 'registers', clients: 4, keys: 2, operations: 80, reads: share(1, 2), startTick: 150 },
+  kind: 'registers',
+  clients: 4,
+  keys: 2,
+  operations: 80,
+  reads: share(1, 2),
+  startTick: 150,
   loop: { kind: 'closed', thinkTicks: 10 },
-  ...{ timeoutTicks: 300, retries: 1, coordinator: 'any', singleWriter: false },
+  timeoutTicks: 300,
+  retries: 1,
+  coordinator: 'any',
+  singleWriter: false,
 };
 
 /** So patient that nobody is ever removed: what a quorum promises then holds without a fence. */

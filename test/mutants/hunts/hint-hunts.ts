@@ -44,7 +44,8 @@ export const KEEPERS: Hunt = {
         { kind: 'install-fault', at: 1050, fault: 1, linkFault: loss },
         { kind: 'restart', at: 1100, hosts: away, disk: { kind: 'kept' } },
       ],
-      ...{ heal: 1600, converge: 1000 },
+      heal: 1600,
+      converge: 1000,
       claims: holds('acknowledged-writes', 'convergence', 'exact-replicas'),
     });
   },

@@ -10,7 +10,7 @@ import { accidents, only } from './troubles.ts';
 const LINEARIZABLE = { checker: 'register', wanted: 'linearizable' } as const;
 
 const COUNTED = { counters: ['counters'], cas: [] } as const;
-const SLOW_TAIL = { ...({ kind: 'bimodal', fast: { min: 1, max: 6 } } as const), slow: { min: 30, max: 60 } };
+const SLOW_TAIL = { kind: 'bimodal', fast: { min: 1, max: 6 }, slow: { min: 30, max: 60 } } as const;
 const NO_PAUSE = { kind: 'closed', thinkTicks: 1 } as const;
 
 /** Clients compare and set one key, and ballots are lost all the time: a change is done once or not at all. */
@@ -31,10 +31,16 @@ export const RIVALS: Hunt = {
       latency: { ...SLOW_TAIL, tail: share(1, 4) },
       workload: {
         ...WORKLOAD,
-        ...{ kind, level: 'cas', keys: 1, operations: 80, timeoutTicks: 1200, loop: NO_PAUSE },
+        kind,
+        level: 'cas',
+        keys: 1,
+        operations: 80,
+        timeoutTicks: 1200,
+        loop: NO_PAUSE,
       },
       actions: accidents(dice, [0, 4]),
-      ...{ heal: 1500, converge: 700 },
+      heal: 1500,
+      converge: 700,
       claims: [LINEARIZABLE, ...holds('acknowledged-writes', ...COUNTED[kind])],
     });
   },
@@ -76,7 +82,8 @@ export const BALLOTS: Hunt = {
         ...rounds.flatMap(({ crash }) => crash),
       ],
       // Links stay slow, and a repair that a promise keeps out takes a ballot of its own.
-      ...{ heal: 1600, converge: 1500 },
+      heal: 1600,
+      converge: 1500,
       claims: [LINEARIZABLE, ...holds('acknowledged-writes', 'convergence')],
     });
   },
@@ -125,7 +132,8 @@ export const MIXED: Hunt = {
       workload: undefined,
       actions: [...lyingClocks(dice, 3), ...accidents(dice, [0, 3]), ...asked(requests.flat())],
       // Links stay slow, and a repair that a promise keeps out takes a ballot of its own.
-      ...{ heal: 1600, converge: 1500 },
+      heal: 1600,
+      converge: 1500,
       claims: [LINEARIZABLE, ...holds('acknowledged-writes', 'convergence')],
     });
   },

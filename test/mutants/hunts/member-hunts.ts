@@ -9,8 +9,12 @@ import { holds, PATIENT, scenarioOf, share, WORKLOAD } from './ground.ts';
 import { accidents, cuts, only, outages } from './troubles.ts';
 
 const IN_STEP: readonly CheckerName[] = [
-  ...(['acknowledged-writes', 'convergence', 'exact-replicas', 'ring-agreement'] as const),
-  ...(['detector-completeness', 'no-resurrection'] as const),
+  'acknowledged-writes',
+  'convergence',
+  'exact-replicas',
+  'ring-agreement',
+  'detector-completeness',
+  'no-resurrection',
 ];
 
 /** Who owns what follows at once from who is there: stabilization has to keep up. */
@@ -38,7 +42,8 @@ export const MOVING: Hunt = {
         ...cuts(dice, { hosts, count: dice.below(2), from: 300, within: 400, longest: 400 }),
       ],
       settings: { ...QUICK, ...(dice.below(2) === 0 ? BY_OPINION : {}) },
-      ...{ heal: 1300, converge: 1500 },
+      heal: 1300,
+      converge: 1500,
       claims: holds(...IN_STEP.filter((checker) => checker !== 'acknowledged-writes')),
     });
   },
@@ -71,7 +76,9 @@ export const LOSSLESS: Hunt = {
       latency: { kind: 'uniform', min: 1, max: 5 },
       workload: { ...WORKLOAD, ...untroubled(dice), keys: 12 },
       actions: dice.below(2) === 0 ? [] : [{ kind: 'crash', at, hosts: only(victim) }],
-      ...{ heal: 1200, play: false, converge: 900 },
+      heal: 1200,
+      play: false,
+      converge: 900,
       claims: holds(...IN_STEP, 'detector-accuracy', 'minimal-movement'),
     });
   },
@@ -99,7 +106,8 @@ export const CROWD: Hunt = {
       latency: { kind: 'uniform', min: 1, max: 20 },
       workload: { ...WORKLOAD, ...untroubled(dice), keys: 10 },
       actions: [{ kind: 'install-fault', at: 1000, fault: 1, linkFault: loss }],
-      ...{ heal: 1800, converge: 900 },
+      heal: 1800,
+      converge: 900,
       claims: holds('acknowledged-writes', 'convergence', 'exact-replicas', 'no-resurrection'),
     });
   },

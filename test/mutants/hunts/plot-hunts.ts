@@ -36,7 +36,8 @@ export const PLOTS: Hunt = {
         ...plots.flatMap(({ actions }) => actions),
         ...asked(plots.flatMap(({ requests }) => requests)),
       ],
-      ...{ heal: 1500, converge: 900 },
+      heal: 1500,
+      converge: 900,
       claims: [
         { checker: 'register', wanted: 'linearizable' },
         ...holds('acknowledged-writes', 'convergence'),

@@ -50,7 +50,8 @@ export const SLEEPER: Hunt = {
         { kind: 'install-fault', at: until, fault: 12, linkFault: loss },
         { kind: 'remove-fault', at: until + 200, fault: 12 },
       ],
-      ...{ heal: 2200, converge: 1500 },
+      heal: 2200,
+      converge: 1500,
       claims: holds('acknowledged-writes', 'no-resurrection', 'convergence', 'exact-replicas'),
     });
   },
@@ -94,7 +95,8 @@ export const ROT_AFTER_PURGE: Hunt = {
         ...severed({ host, hosts: HOSTS, fault: 10, at: back, until: back + 181 + dice.below(18) }),
         ...severed({ host, hosts: HOSTS, fault: 11, at: back + 215, until: back + 258 }),
       ],
-      ...{ heal: 2000, converge: 1200 },
+      heal: 2000,
+      converge: 1200,
       claims: [
         { checker: 'register', wanted: 'linearizable' },
         ...holds('acknowledged-writes', 'no-resurrection', 'convergence', 'exact-replicas'),
@@ -122,7 +124,9 @@ export const STAND_IN: Hunt = {
       latency: UNIFORM,
       workload: undefined,
       actions: [...asked(requests), { kind: 'crash', at, hosts: only(2 + dice.below(HOSTS - 1)) }],
-      ...{ heal: 2300, play: false, converge: 900 },
+      heal: 2300,
+      play: false,
+      converge: 900,
       claims: holds('acknowledged-writes', 'no-resurrection', 'convergence', 'exact-replicas'),
     });
   },
@@ -174,7 +178,8 @@ export const BESIDE: Hunt = {
         ...links.slow([slow], others, { at: at - 15, until: at + 12, by: 150 + dice.below(40) }),
         ...asked(requests),
       ],
-      ...{ heal: 1700, converge: 900 },
+      heal: 1700,
+      converge: 900,
       claims: holds('acknowledged-writes', 'no-resurrection', 'convergence', 'exact-replicas'),
     });
   },
@@ -195,7 +200,8 @@ export const LATE: Hunt = {
         ? []
         : [
             {
-              ...{ at: 2000 + nth, by: 1 + dice.below(HOSTS) },
+              at: 2000 + nth,
+              by: 1 + dice.below(HOSTS),
               operation: { kind: 'put', key, value: 'blue', level: 'linearizable' } as const,
             },
           ]),
@@ -222,7 +228,8 @@ export const LATE: Hunt = {
         { kind: 'set-clock', at: 10, hosts: only(ahead), clock: { kind: 'offset', ticks: 3000 } },
         ...asked(requests),
       ],
-      ...{ heal: 2200, converge: 900 },
+      heal: 2200,
+      converge: 900,
       claims: holds('acknowledged-writes', 'no-resurrection', 'convergence'),
     });
   },
@@ -275,7 +282,8 @@ export const UNMET: Hunt = {
         { kind: 'restart', at: 1861, hosts: only(deaf), disk: { kind: 'kept' } },
         ...asked(requests),
       ],
-      ...{ heal: 2200, converge: 900 },
+      heal: 2200,
+      converge: 900,
       claims: [
         { checker: 'register', wanted: 'linearizable' },
         ...holds('acknowledged-writes', 'no-resurrection', 'convergence'),
@@ -296,7 +304,8 @@ export const EXPIRY: Hunt = {
       latency: UNIFORM,
       workload: { ...WORKLOAD, kind: 'crud', clients: 3, keys: 3, operations: 100, ttl: 60 },
       actions: lyingClocks(dice, 3),
-      ...{ heal: 900, converge: 900 },
+      heal: 900,
+      converge: 900,
       claims: holds('acknowledged-writes', 'no-resurrection', 'convergence', 'unique-versions'),
     });
   },

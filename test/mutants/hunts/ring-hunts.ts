@@ -124,7 +124,8 @@ export const CHANGING: Hunt = {
         { kind: 'steer', at: 3190, how: 'go-on' },
         ...cuts(dice, { hosts, count: dice.below(3), from: 600, within: 2000, longest: 500 }),
       ],
-      ...{ heal: 3200, converge: 3500 },
+      heal: 3200,
+      converge: 3500,
       claims: [
         ...claims,
         ...holds(
@@ -201,7 +202,8 @@ export const DISPUTED: Hunt = {
         ...(dice.below(2) === 0 ? slowDisks(dice, 5) : []),
         ...dispute(dice, new Links(10)),
       ],
-      ...{ heal: 1150, converge: 900 },
+      heal: 1150,
+      converge: 900,
       claims: holds('agreed-ring'),
     });
   },
@@ -243,7 +245,12 @@ export const TURNS: Hunt = {
     const dice = huntDice(seed, 'turns');
     const hosts = 4 + dice.below(2);
     const { workload, claims } = promise(dice, {
-      ...{ clients: 6, keys: 6, operations: 420, startTick: 300, reads: share(2, 3), timeoutTicks: 120 },
+      clients: 6,
+      keys: 6,
+      operations: 420,
+      startTick: 300,
+      reads: share(2, 3),
+      timeoutTicks: 120,
       loop: { kind: 'closed', thinkTicks: 6 },
     });
     return scenarioOf(seed, {
@@ -262,7 +269,8 @@ export const TURNS: Hunt = {
       latency: { kind: 'uniform', min: 1, max: 12 },
       workload,
       actions: [...slowDisks(dice, hosts), ...turns(dice, hosts, new Links(10))],
-      ...{ heal: 2000, converge: 1600 },
+      heal: 2000,
+      converge: 1600,
       claims: [...claims, ...holds('acknowledged-writes', 'agreed-ring')],
     });
   },

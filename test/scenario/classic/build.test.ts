@@ -3,8 +3,7 @@ import { resolveSettings } from '../../../src/core/profiles.ts';
 import { compareText } from '../../../src/lib/order.ts';
 import { ratio } from '../../../src/lib/ratio.ts';
 import type { Act } from '../../../src/scenario/act.ts';
-import { buildClassic } from '../../../src/scenario/classic/build.ts';
-import { drawPairs, PAIR_COUNT } from '../../../src/scenario/classic/pairs.ts';
+import { buildClassic, drawPairs, PAIR_COUNT } from '../../../src/scenario/classic/build.ts';
 import type { ClassicTestcase } from '../../../src/scenario/classic/testcase.ts';
 import { testcaseWith } from '../../sim/plain-scenario.ts';
 

@@ -5,7 +5,7 @@ import { ratio } from '../../../src/lib/ratio.ts';
 import type { LatencyShape } from '../../../src/scenario/faults/links/latency-shape.ts';
 import { EXPONENTIAL_EDGES, EXPONENTIAL_UNIT } from '../../../src/sim/network/exponential-table.ts';
 import { openLatency } from '../../../src/sim/network/latency-shape.ts';
-import { createPacket } from '../../../src/sim/network/packet.ts';
+import { createPacket } from '../../../src/sim/network/network.ts';
 import { RandomStreams } from '../../../src/sim/random-streams.ts';
 
 const MANY = 40_000;

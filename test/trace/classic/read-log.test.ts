@@ -32,8 +32,13 @@ const LINES: readonly (readonly [string, LogRecord])[] = [
   [
     'server: read success at time 150, transID=104, key=k, value=v, value=w',
     {
-      ...{ kind: 'server', ...at, verb: 'read', success: true, transId: 104 },
-      ...{ key: 'k', value: 'v, value=w' },
+      kind: 'server',
+      ...at,
+      verb: 'read',
+      success: true,
+      transId: 104,
+      key: 'k',
+      value: 'v, value=w',
     },
   ],
   [

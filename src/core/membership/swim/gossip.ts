@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../../lib/random.ts';
-import { sampleBelow } from '../../../lib/sample.ts';
+import { sampleBelow } from '../../../lib/random.ts';
 import type { Effects } from '../../effect.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Settings } from '../../settings.ts';

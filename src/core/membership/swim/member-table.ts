@@ -12,7 +12,7 @@ import { ACCUSER, INCARNATION, RECORD_WORDS, REFUTATION, SEAT, STANDING, STANDIN
 const { alive, suspected, down } = STANDINGS;
 
 /** The node itself when it boots, and the members that it remembers. */
-export interface FirstMembers {
+interface FirstMembers {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly seat: Seat;

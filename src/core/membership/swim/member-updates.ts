@@ -9,7 +9,7 @@ import type { Suspicions } from './suspicions.ts';
 
 const { alive, suspected, down } = STANDINGS;
 
-export interface MemberUpdatesParts {
+interface MemberUpdatesParts {
   readonly incarnation: number;
   readonly table: MemberTable;
   readonly suspicions: Suspicions;

@@ -1,6 +1,6 @@
 import { must } from '../../../lib/assert.ts';
 import type { RandomStream } from '../../../lib/random.ts';
-import { sampleBelow } from '../../../lib/sample.ts';
+import { sampleBelow } from '../../../lib/random.ts';
 import type { Effects } from '../../effect.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Settings } from '../../settings.ts';
@@ -9,15 +9,14 @@ import type { Gossip } from './gossip.ts';
 import type { LocalHealth } from './local-health.ts';
 import type { MemberTable } from './member-table.ts';
 import type { MemberUpdates } from './member-updates.ts';
-import { ProbeOrder } from './probe-order.ts';
-import { ProbeSteps } from './probe-steps.ts';
+import { ProbeOrder, ProbeSteps } from './probe-order.ts';
 import { PROBE_TIMEOUT, swimTimer } from './timers.ts';
 
 /** A coordinate that distinguishes these random numbers from others in the stream of the node. */
 const HELPERS_DRAW = 6;
 const REPLY_TIMER = swimTimer(PROBE_TIMEOUT);
 
-export interface ProberParts {
+interface ProberParts {
   readonly settings: Settings;
   readonly table: MemberTable;
   readonly memberUpdates: MemberUpdates;

@@ -3,7 +3,7 @@ import type { NodeId } from '../../ids.ts';
 import type { Tick } from '../../time.ts';
 import { GOSSIP } from '../../timer.ts';
 import type { DetectorOptions, FailureDetector, MembershipListener } from '../detector.ts';
-import { drawPeers } from '../draw-peers.ts';
+import { drawPeers } from '../gossip-round.ts';
 import type { MembershipMessage } from '../membership-message.ts';
 import { withClusterName } from '../membership-message.ts';
 import { WaveTable } from './wave-table.ts';

@@ -4,11 +4,11 @@ import type { RingMembers } from '../../ring/ring-members.ts';
 import type { Settings } from '../../settings.ts';
 import type { Tick } from '../../time.ts';
 import type { MembershipListener, MembershipView } from '../detector.ts';
-import { ListBuffer } from '../list-buffer.ts';
+import { ListBuffer } from '../gossip-round.ts';
 import type { Seat } from '../seat.ts';
 import { PLAIN_SEAT, plainSeats } from '../seat.ts';
-import { bitMask, countBits, has, listMembers, lowestMember, wordIndex } from './bits.ts';
 import type { Waves } from './waves.ts';
+import { bitMask, countBits, has, listMembers, lowestMember, wordIndex } from './waves.ts';
 
 /** Identities are positions of bits, so they must be small. */
 const MAX_MEMBERS = 0x10_0000;

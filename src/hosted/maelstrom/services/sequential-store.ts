@@ -1,7 +1,7 @@
 import type { Json } from '../../../lib/json.ts';
 import { canonicalText } from '../../../lib/json.ts';
 import type { Dice } from '../../../lib/random.ts';
-import type { MessageBody } from '../program-message.ts';
+import type { MessageBody } from '../maelstrom-protocol.ts';
 import type { Service } from './service.ts';
 import { applyToKey, createUnsupportedReply, getKey } from './service.ts';
 

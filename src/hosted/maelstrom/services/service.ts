@@ -1,6 +1,6 @@
 import type { Json } from '../../../lib/json.ts';
 import { canonicalText } from '../../../lib/json.ts';
-import type { MessageBody } from '../program-message.ts';
+import type { MessageBody } from '../maelstrom-protocol.ts';
 
 /** A service to which nodes send requests. Source: maelstrom/service.clj. */
 export interface Service {
@@ -8,7 +8,7 @@ export interface Service {
   handle(request: MessageBody, client: string): MessageBody;
 }
 
-export function createErrorReply(code: number, text: string): MessageBody {
+function createErrorReply(code: number, text: string): MessageBody {
   return { type: 'error', code, text };
 }
 
@@ -17,7 +17,7 @@ export function createUnsupportedReply({ type }: MessageBody, service: string): 
 }
 
 /** The reply to a request, and its effect on the value of its key. */
-export interface KeyOutcome {
+interface KeyOutcome {
   readonly reply: MessageBody;
   /** The new value; undefined if the request writes none. */
   readonly written?: Json;

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { ProbeSteps } from '../../../../src/core/membership/swim/probe-steps.ts';
+import { ProbeSteps } from '../../../../src/core/membership/swim/probe-order.ts';
 import { tick, ticks } from '../../../../src/core/time.ts';
 import { createRecordedTable } from './records.ts';
 

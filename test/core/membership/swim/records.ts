@@ -17,7 +17,12 @@ export interface RecordFields {
 export function records(...told: readonly RecordFields[]): Int32Array {
   return Int32Array.from(
     told.flatMap(({ member, standing, incarnation = 1, refutation = 0, accuser = 0 }) => [
-      ...[member, incarnation, refutation, PLAIN_SEAT, STANDINGS[standing], accuser],
+      member,
+      incarnation,
+      refutation,
+      PLAIN_SEAT,
+      STANDINGS[standing],
+      accuser,
     ]),
   );
 }

@@ -110,7 +110,9 @@ test('a node that is suspected or taken for down refutes that with the next high
 test('a helper passes the reply on, or reports that there was none', (t) => {
   const leader = createNode(4);
   const ask = withCluster({
-    ...{ kind: 'probe-for-me', sequence: 40, target: 3 as never },
+    kind: 'probe-for-me',
+    sequence: 40,
+    target: 3 as never,
     records: records({ member: 2, standing: 'alive' }),
   });
   const probe = findProbe(leader.receive(2, ask));

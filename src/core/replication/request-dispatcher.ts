@@ -14,7 +14,7 @@ import { choosePath } from './level.ts';
 import type { RecordStore } from './record-store.ts';
 import { SingleReads } from './single-read.ts';
 
-export type ReplicaMessageToCoordinator = Extract<
+type ReplicaMessageToCoordinator = Extract<
   Message,
   { readonly kind: 'replicated' | 'unheard' | 'fetched' | 'stored' | 'promised' | 'accepted' }
 >;
@@ -23,7 +23,7 @@ export type ReplicaMessageToCoordinator = Extract<
  * The entry for operations of clients. The consistency level selects the protocol, which also gets the replies
  * of the replicas.
  */
-export class ClientRequests {
+export class RequestDispatcher {
   readonly #options: RegisterOptions;
   readonly #store: RecordStore;
   readonly #singleReads: SingleReads;

@@ -1,11 +1,13 @@
 import type { Json } from '../../lib/json.ts';
 import { hasLongNumber, keepLongNumbers } from '../../lib/long-numbers.ts';
-import { printable } from '../../trace/format/name.ts';
+import type { Tick } from '../../lib/numbers.ts';
+import { shorten } from '../../trace/format/name.ts';
+import type { ServedNode } from '../served-node.ts';
 
 export type MessageBody = { readonly [name: string]: Json };
 
 /** A message that a program writes to its standard output. Source: doc/protocol.md of jepsen-io/maelstrom. */
-export interface ProgramMessage {
+interface ProgramMessage {
   readonly src: string;
   readonly dest: string;
   readonly body: MessageBody;
@@ -20,21 +22,22 @@ export function parseMessage(line: string): ProgramMessage | string {
   try {
     value = JSON.parse(hasLongNumber(line) ? keepLongNumbers(line) : line);
   } catch {
-    return `it wrote a line that is no JSON to its standard output: ${shorten(line)}; ${EXPECTED_FORM}, and notes for people go to standard error`;
+    return `it wrote a line that is no JSON to its standard output: ${shorten(line, MAX_SHOWN_LENGTH)}; ${EXPECTED_FORM}, and notes for people go to standard error`;
   }
   const { src, dest, body } = (value ?? {}) as { readonly [name: string]: unknown };
   if (typeof src === 'string' && typeof dest === 'string' && typeof body === 'object' && body !== null)
     return { src, dest, body: body as MessageBody };
-  return `it wrote a message without src, dest or body: ${shorten(line)}; ${EXPECTED_FORM}`;
-}
-
-function shorten(line: string): string {
-  const text = printable(line);
-  return text.length <= MAX_SHOWN_LENGTH ? text : `${text.slice(0, MAX_SHOWN_LENGTH)}…`;
+  return `it wrote a message without src, dest or body: ${shorten(line, MAX_SHOWN_LENGTH)}; ${EXPECTED_FORM}`;
 }
 
 /** Formats the body of a reply for the trace, without `msg_id` and `in_reply_to`. */
 export function formatContent(body: MessageBody): string {
   const { msg_id: _, in_reply_to: __, ...content } = body;
   return JSON.stringify(content);
+}
+
+/** A host in the protocol of Maelstrom: a program that speaks it, or a service for these programs. */
+export interface MaelstromNode extends ServedNode {
+  /** A client sends a message. */
+  call(client: string, body: MessageBody, now: Tick): void;
 }
