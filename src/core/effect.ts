@@ -32,6 +32,7 @@ export interface Effects {
    * entries only when the snapshot is durable, and then passes the input `snapshotted`.
    */
   snapshot(upTo: number, entries: readonly LogEntry[]): void;
+  /** Replies to the input `requested`. */
   reply(request: RequestId, result: OperationResult): void;
   /**
    * The reply to the input `requested-keys`.

@@ -8,11 +8,11 @@ export type RequestId = Brand<number, 'RequestId'>;
 
 export function nodeId(value: number): NodeId {
   assert(Number.isInteger(value) && value >= 1 && value <= 0x7fff_ffff, 'not a node identity:', value);
-  // V8 stores an integer that was computed with fractions as a float, which takes 16 bytes more in each
-  // version.
+  // `| 0` makes it a small integer for V8. A float of the same value would take 16 bytes more in each version.
   return (value | 0) as NodeId;
 }
 
+/** Marks a text as a key of the store. */
 export const key = (value: string): Key => value as Key;
 
 export function requestId(value: number): RequestId {

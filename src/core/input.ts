@@ -9,6 +9,7 @@ import type { WatchOptions } from './watch/watch.ts';
 
 /** Everything that can happen to a node. `now` is the node's own clock, which never runs backwards. */
 export type Input =
+  /** The first input of each incarnation. */
   | { readonly kind: 'started'; readonly now: Tick }
   | { readonly kind: 'received'; readonly now: Tick; readonly from: NodeId; readonly message: Message }
   | { readonly kind: 'elapsed'; readonly now: Tick; readonly timer: Timer }
@@ -43,6 +44,7 @@ export type Input =
   /** The snapshot that replaces all entries before index `upTo` is durable. */
   | { readonly kind: 'snapshotted'; readonly now: Tick; readonly upTo: number };
 
+/** One operation of a client, with the number that its reply will have. */
 export interface Request {
   readonly request: RequestId;
   readonly operation: Operation;

@@ -14,7 +14,7 @@ import type { Version } from './version.ts';
  */
 export type LogEntry =
   | { readonly kind: 'put'; readonly record: StoredRecord }
-  /** The record is removed, tombstone and all. */
+  /** The record is removed from this replica without leaving a tombstone. */
   | { readonly kind: 'drop'; readonly key: Key }
   /** A promise: this node stores nothing below the ballot under this key any more. */
   | { readonly kind: 'promise'; readonly key: Key; readonly ballot: Version }
@@ -23,10 +23,14 @@ export type LogEntry =
    * known ring.
    */
   | { readonly kind: 'member'; readonly member: NodeId; readonly present: boolean; readonly seat: Seat }
-  /** An epoch takes effect. `anew`: the node discards its earlier records, promises and hints. */
+  /**
+   * An epoch takes effect. If `anew` is set, the node has lost ownership in between, and discards its records, promises
+   * and hints.
+   */
   | { readonly kind: 'epoch'; readonly epoch: Epoch; readonly anew: boolean }
+  /** The promise or acceptance of this node in the Paxos instance for the next epoch. */
   | { readonly kind: 'vote'; readonly vote: EpochVote }
-  /** Votes on epochs up to this number may have been lost. */
+  /** A damaged disk may have lost votes on epochs up to this number, so the node must not vote on them again. */
   | { readonly kind: 'abstain'; readonly upTo: number }
   /** A ring change request from an operator. `isOver`: it is fulfilled or cancelled. */
   | { readonly kind: 'ring-change-request'; readonly request: RingChangeRequest; readonly isOver: boolean }
@@ -43,13 +47,13 @@ export type LogEntry =
       readonly version: Version;
     }
   /**
-   * This node has reported to others that it will begin no write at or below this counter. Later incarnations must
-   * keep to that.
+   * This node has reported to others that it will begin no write at or below this counter. That binds its later
+   * incarnations too.
    */
   | { readonly kind: 'counter'; readonly counter: number }
   /**
-   * This node has reported to a node with lost entries what it should hold. Requests that target an earlier
-   * incarnation of that node are ignored from now on.
+   * This node has helped another one to recover from a damaged disk. Requests that target an earlier incarnation of
+   * that node are ignored from now on.
    */
   | ({ readonly kind: 'peer-relearned' } & NodeIncarnation)
   /**
@@ -70,7 +74,9 @@ export type LogEntry =
    * it.
    */
   | { readonly kind: 'lost'; readonly key: Key | undefined }
-  /** The node has relearned from the other owners what these `lost` entries were about, `losses` in number. */
+  /**
+   * The node has recovered from the other owners what its `lost` entries held. `losses` is the number of those entries.
+   */
   | { readonly kind: 'relearned'; readonly losses: number };
 
 /** The log that a starting node finds: the newest complete snapshot, and the entries after it. */
@@ -81,6 +87,7 @@ export interface RecoveredLog {
   readonly nextIndex: number;
 }
 
+/** The log of a node at its first start. */
 export const EMPTY_LOG: RecoveredLog = { entries: [], nextIndex: 0 };
 
 /** The entry that replaces an unreadable one of a snapshot. It keeps the key, if there was one. */

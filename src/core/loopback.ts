@@ -55,7 +55,7 @@ export class Loopback implements Effects {
     else this.#currentEffects().send(to, stamped);
   }
 
-  /** To other nodes only. */
+  /** The receivers must not include this node. */
   sendAll(to: readonly NodeId[], message: Message): void {
     if (this.#isBatching) for (const receiver of to) this.#outbox.add(receiver, message);
     else
@@ -81,8 +81,8 @@ export class Loopback implements Effects {
     this.#currentEffects().snapshot(upTo, entries);
   }
 
-  reply(request: RequestId, outcome: OperationResult): void {
-    this.#currentEffects().reply(request, outcome);
+  reply(request: RequestId, result: OperationResult): void {
+    this.#currentEffects().reply(request, result);
   }
 
   replyKeys(request: RequestId, page: KeyPage, getVersion?: GetVersion): void {

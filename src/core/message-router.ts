@@ -119,11 +119,12 @@ export class MessageRouter {
     const { clock, replica, requests, stabilizer, view } = this.#parts;
     for (const { version } of message.records) clock.observe(version);
     const mayReply = message.records.every(({ key }) => this.#mayReply(message, key, now));
-    // The records are stored in any case, but without a request number the reply does not count for the reader.
+    // The records are stored in any case. If this node may not reply about them, the request number is left out, so
+    // that the reply does not count towards the quorum of a read.
     const messageToStore = mayReply ? message : { ...message, request: undefined };
     const blockedKeys = replica.store(from, messageToStore, effects);
     if (message.request === undefined)
-      for (const key of blockedKeys) requests.register.repropose(key, now, effects);
+      for (const key of blockedKeys) requests.consensus.repropose(key, now, effects);
     for (const { key } of message.records) stabilizer.recordArrived(key, view.getReplicas(key), now, effects);
   }
 
@@ -140,7 +141,10 @@ export class MessageRouter {
       effects.send(from, { kind: 'unheard', request: message.request, incarnation: this.#incarnation });
   }
 
-  /** Whether this node may reply to a request about the key. */
+  /**
+   * Whether this node may reply to a request about the key. It may not while leases of an earlier incarnation can be in
+   * use, if the request targets an outdated incarnation, or if its disk may have lost the key.
+   */
   #mayReply(request: TargetIncarnations, key: Key, now: Tick): boolean {
     const { relearningSource, relearning, caching } = this.#parts;
     if (caching?.directory.mayReply(now) === false) return false;

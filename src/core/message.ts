@@ -48,12 +48,12 @@ type RequestMessage =
       readonly record: StoredRecord;
       readonly replicas: readonly NodeId[];
       /**
-       * For atomic registers: a replica that holds a newer version acknowledges the write too, since the
-       * register has moved on.
+       * Set for level `linearizable`: a replica that holds a newer version acknowledges the write too, which then
+       * counts as overwritten.
        */
       readonly atomic?: true;
-      // The write names target incarnations: if one incarnation refused it, a later one must not apply a late
-      // copy, because the client may know already that it failed.
+      // Why a write names target incarnations: if one incarnation refused it, the client may know already that it
+      // failed, so a later incarnation must not apply a delayed copy.
     } & TargetIncarnations)
   | {
       readonly kind: 'replicated';
@@ -268,7 +268,7 @@ type RepairMessage =
     }
   /** The reply to `offer`: which of the records the sender holds, and which it requests. */
   | { readonly kind: 'offered'; readonly held: readonly KeyVersion[]; readonly wanted: readonly KeyVersion[] }
-  /** Anti-entropy: hashes of the sender's tree over the keys that both nodes own. */
+  /** Anti-entropy: hashes of the sender's tree over the keys that both nodes own. `round` numbers the request. */
   | {
       readonly kind: 'compare';
       readonly round: number;
@@ -278,7 +278,7 @@ type RepairMessage =
       readonly counter: number;
       readonly nodes: readonly TreeHash[];
     }
-  /** The reply: for each difference the hashes one level below, or the contents of a slice. */
+  /** The reply to `compare`: for each difference the hashes one level below, or the contents of a slice. */
   | {
       readonly kind: 'compared';
       readonly round: number;
@@ -332,6 +332,7 @@ export interface TreeHash {
   readonly low: number;
 }
 
+/** The keys and versions that a node holds in one slice of the key space. */
 export interface SliceList {
   readonly slice: number;
   /**

@@ -12,8 +12,8 @@ export interface NodeOptions {
   /** Increases with each start of the same node, from 1. */
   readonly incarnation: number;
   /**
-   * A random number that identifies this process, with which it must prove that it is this node. Absent: no proof is
-   * needed.
+   * A nonce that distinguishes this process from others that run on a copy of the same disk: see `identity/`. If
+   * absent, the process runs as the node without asking the others.
    */
   readonly name?: number;
   /** Zone and weight; by default no zone and weight 1. */
@@ -24,7 +24,7 @@ export interface NodeOptions {
   /** Nodes that this one replaces, which are gone for good with their disks. */
   readonly replaces?: readonly NodeId[];
   readonly settings: Settings;
-  /** Shared by all nodes in this process that have the same settings; by default the node has its own. */
+  /** A cache of rings, which nodes of one process with the same settings can share. By default the node has its own. */
   readonly rings?: RingCache;
   /** Opens a random stream of this node: the one with this name below `node/<id>/`. */
   readonly openStream: (name: string) => RandomStream;

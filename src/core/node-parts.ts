@@ -171,16 +171,16 @@ function createReplicaParts(
   { view }: ClusterParts,
   { clock, requests }: ClientParts,
 ): ReplicaParts {
-  const repropose: Repropose = (...args) => requests.register.repropose(...args);
-  const claimMissing: Replica['claimMissing'] = (entries, now) => replica.claimMissing(entries, now);
+  const repropose: Repropose = (...args) => requests.consensus.repropose(...args);
+  const takeUnrequested: Replica['takeUnrequested'] = (entries, now) => replica.takeUnrequested(entries, now);
   const stabilizer = new Stabilizer(id, settings, view, store);
   const antiEntropy =
     settings.antiEntropyIntervalTicks > 0
-      ? new AntiEntropy(id, settings, { view, log, store, clock, stabilizer, claimMissing, repropose })
+      ? new AntiEntropy(id, settings, { view, log, store, clock, stabilizer, takeUnrequested, repropose })
       : undefined;
-  const guard = antiEntropy?.guard ?? NO_PURGE_GUARD;
-  const acceptor = new Acceptor(store, guard, settings.keepPromises);
-  const replica = new Replica(store, settings.offerRetryTicks, guard, acceptor.bindingPromise);
+  const purgeGuard = antiEntropy?.purgeGuard ?? NO_PURGE_GUARD;
+  const acceptor = new Acceptor(store, purgeGuard, settings.keepPromises);
+  const replica = new Replica(store, settings.offerRetryTicks, purgeGuard, acceptor.bindingPromise);
   const hintedHandoff = new HintedHandoff({ settings, view, log });
   const relearning = new Relearning({
     id,

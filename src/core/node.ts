@@ -246,7 +246,7 @@ export class Node {
         return parts.requests.expire(request, now, effects);
       }
       case 'register':
-        return parts.requests.register.elapsed(instance, now, effects);
+        return parts.requests.consensus.elapsed(instance, now, effects);
       default:
         return unreachable(purpose);
     }
@@ -280,7 +280,7 @@ export class Node {
     const seat = membership.view.getSeat(member);
     if (this.#settings.rememberMembers) log.append({ kind: 'member', member, present, seat }, effects);
     if (ownership === undefined) this.#followMembers(change, member);
-    else if (present) ownership.introduced(member, seat, this.#now);
+    else if (present) ownership.memberJoined(member, seat, this.#now);
     if (present) return;
     requests.coordinator.memberRemoved(member, effects);
     lister.memberRemoved(member, effects);
@@ -292,7 +292,7 @@ export class Node {
     view.invalidate();
     stabilizer.ringChanged(this.#effects);
     antiEntropy?.ringChanged();
-    caching?.cache.restart(this.#now, this.#effects);
+    caching?.cache.ringChanged(this.#now, this.#effects);
     if (change === 'joined') antiEntropy?.memberJoined(member, this.#effects);
   }
 
@@ -311,10 +311,10 @@ export class Node {
     parts.view.invalidate();
     parts.stabilizer.ringChanged(effects);
     parts.antiEntropy?.epochChanged();
-    parts.caching?.cache.restart(now, effects);
-    parts.requests.restart(now, effects);
-    parts.lister.restart(effects);
-    parts.watches.restart(effects);
+    parts.caching?.cache.ringChanged(now, effects);
+    parts.requests.ringChanged(now, effects);
+    parts.lister.ringChanged(effects);
+    parts.watches.ringChanged(effects);
     for (const { from, message } of parts.ownership?.takeEarlyMessages() ?? [])
       this.#dispatch(from, message, now);
   }

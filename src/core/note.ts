@@ -30,8 +30,8 @@ export type Note =
       readonly kind: 'owners-given-up';
       readonly owners: readonly NodeId[];
       /**
-       * How many of all ranges (`of`) have fewer than N − W + 1 replicas left, so that their latest writes may
-       * be lost.
+       * `arcs` of the ring's `of` arcs have fewer than N − W + 1 replicas left, so that their latest writes may be
+       * lost.
        */
       readonly arcs: number;
       readonly of: number;
@@ -118,8 +118,8 @@ export function createReadNote(
 }
 
 /**
- * A table instead of a computed text: large groups record millions of changes, and computed texts are slow to
- * compare.
+ * The kind of note for each change. A table, since large groups record millions of changes, and texts that are put
+ * together at run time are slow to compare.
  */
 export const NOTE_KINDS = {
   joined: 'member-joined',

@@ -24,6 +24,7 @@ export type Operation = OperationVariant & {
   readonly sloppy?: boolean;
 };
 
+/** The idempotency key of a write. */
 export interface Token {
   /** Unique among all operations on the key. A different write with the same id is refused. */
   readonly id: string;
@@ -31,7 +32,7 @@ export interface Token {
   readonly repeated: boolean;
 }
 
-/** A value with a `ttl` is deleted some time after this many ticks, not at an exact moment. */
+/** What an operation does. A value with a `ttl` is deleted some time after this many ticks, not at an exact moment. */
 type OperationVariant =
   | { readonly kind: 'create'; readonly key: Key; readonly value: string; readonly ttl?: Ticks }
   | { readonly kind: 'read'; readonly key: Key }

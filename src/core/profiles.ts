@@ -12,8 +12,8 @@ export const CLASSIC: Settings = {
   gossipFanout: 3,
   suspectAfterTicks: ticks(5),
   suspectBySending: false,
-  // Counted from when the heartbeat was sent, so every survivor removes a failed node at most 21 ticks after
-  // its failure, however long its last heartbeat took; 25 are allowed.
+  // Counted from when the heartbeat was sent, so every survivor removes a failed node at most 21 ticks after its
+  // failure, however long its last heartbeat took. The grading allows 25.
   removeAfterTicks: ticks(20),
   joinRetryTicks: ticks(5),
   agreedRing: false,
@@ -21,11 +21,11 @@ export const CLASSIC: Settings = {
   evictAfterTicks: ticks(0),
   joinPatienceTicks: ticks(40),
   expectedOwners: 1,
-  // All at once, since stabilization is graded by its speed.
+  // No limit, since the grading demands that replicas are restored quickly.
   offersAtOnce: 0x7fff_ffff,
   replicas: 3,
   quorum: 2,
-  // "At the latest 30 ticks after the operation."
+  // The course demands a reply "at the latest 30 ticks after the operation".
   operationTimeoutTicks: ticks(30),
   tokensPerNode: 1,
   stabilizeDelayTicks: ticks(2),
@@ -60,7 +60,7 @@ export const CLASSIC: Settings = {
   nextReplicaTicks: ticks(4),
   ballotPatienceTicks: ticks(8),
   ballotBackoffTicks: ticks(2),
-  // There is no disk to fill.
+  // No snapshots: runs are short, and nodes never read their logs again.
   snapshotAfterEntries: 0,
   snapshotGrowth: 2,
   hintBytes: 0,
@@ -105,8 +105,8 @@ export const LAN: Settings = {
   joinPatienceTicks: ticks(20_000),
   // Nodes, 1 … 10 000. One, so that a single node can serve.
   expectedOwners: 1,
-  // Records, 16 … 65 536. The names take some tens of KB. The next offer follows after stabilizeDelayTicks, so
-  // this also limits the speed.
+  // Records, 16 … 65 536. An offer of that many keys and versions takes some tens of KB. The next offer follows after
+  // stabilizeDelayTicks, so this also limits the speed.
   offersAtOnce: 1_024,
   // Replicas, 1 … 7. An even number tolerates no more failures than the odd one below it.
   replicas: 3,
@@ -118,8 +118,7 @@ export const LAN: Settings = {
   // Tokens, 64 … 1 024. The share of a node varies by 1 / √tokens, 6 %. With three replicas the fullest of 100
   // nodes holds 1.09 times the mean.
   tokensPerNode: 256,
-  // ms, 1 … 1 000. Not periodic, so it is the same in drills. A few round trips, so that members that leave
-  // together are handled together.
+  // ms, 1 … 1 000. A few round trips, so that members that leave together are handled together.
   stabilizeDelayTicks: ticks(10),
   // ms, four rounds of gossip. Nodes notice a change some rounds apart, and the first one must not send what
   // another one is about to send.
@@ -170,7 +169,7 @@ export const LAN: Settings = {
   // a change once.
   watchMemoryKeys: 1_024,
   readCountsAnswers: true,
-  // It costs one more round trip, but avoids a timeout while one replica is down.
+  // Reading before a conditional write costs one more round trip, but avoids a timeout while one replica is down.
   judgeByQuorum: true,
   level: 'quorum',
   readAsksAll: true,

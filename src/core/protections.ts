@@ -35,11 +35,13 @@ export interface Protections {
   /** A version names the incarnation of its writer, which may not know all counters of an earlier incarnation. */
   readonly versionNamesLife: boolean;
   /**
-   * Must be false. If true, the version of a write is the time of the coordinator's clock, even if the coordinator
-   * has seen a higher version.
+   * A bug on purpose, so false in `PROTECTED`: the version of a write is the time of the coordinator's clock, even if
+   * the coordinator has seen a higher version.
    */
   readonly versionsByClock: boolean;
-  /** Must be false. If true, hints count towards the quorum of all writes, not only of sloppy ones. */
+  /**
+   * A bug on purpose, so false in `PROTECTED`: hints count towards the quorum of all writes, not only of sloppy ones.
+   */
   readonly countHints: boolean;
   /**
    * A replica whose disk has lost entries answers no requests until it has relearned its records from the other

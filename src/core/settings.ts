@@ -22,14 +22,14 @@ export interface Settings extends CacheSettings, Protections {
   readonly gossipIntervalTicks: Ticks;
   /** Number of peers that get gossip in one round. News reaches N nodes in about log₍fanout+1₎ N rounds. */
   readonly gossipFanout: number;
-  /** TFAIL: silence after which a member is suspected and left out of gossip. */
+  /** Heartbeat: silence after which a member is suspected and left out of gossip (TFAIL in the course). */
   readonly suspectAfterTicks: Ticks;
   /**
-   * Whether silence counts from when the newest known heartbeat was sent, as for TREMOVE, or from when it was
-   * received.
+   * Whether silence counts from when the newest known heartbeat was sent, as for `removeAfterTicks`, or from when it
+   * was received.
    */
   readonly suspectBySending: boolean;
-  /** TREMOVE: a member is removed when its newest known heartbeat was sent this long ago. */
+  /** Heartbeat: a member is removed when its newest known heartbeat was sent this long ago (TREMOVE in the course). */
   readonly removeAfterTicks: Ticks;
   /** Delay before a join request is repeated. */
   readonly joinRetryTicks: Ticks;
@@ -60,7 +60,7 @@ export interface Settings extends CacheSettings, Protections {
   readonly quorum: number;
   /** Timeout of an operation at its coordinator. */
   readonly operationTimeoutTicks: Ticks;
-  /** Number of tokens of a node on the ring. */
+  /** Number of tokens (virtual nodes) of a node on the ring. */
   readonly tokensPerNode: number;
   /**
    * Delay between a change of the ring and the first offer, so that changes in quick succession are handled

@@ -3,11 +3,13 @@ import type { Tick, Ticks } from '../lib/numbers.ts';
 
 export type { Tick, Ticks } from '../lib/numbers.ts';
 
+/** A point in time. */
 export function tick(value: number): Tick {
   assert(Number.isSafeInteger(value) && value >= 0, 'not a tick:', value);
   return value as Tick;
 }
 
+/** A duration. */
 export function ticks(value: number): Ticks {
   assert(Number.isSafeInteger(value) && value >= 0, 'not a span of ticks:', value);
   return value as Ticks;

@@ -2,6 +2,7 @@ import type { Timer } from '../lib/numbers.ts';
 
 export type { Timer } from '../lib/numbers.ts';
 
+/** Which part of the node a timer belongs to. The order is part of the digests of runs. */
 const PURPOSES = [
   'join',
   'gossip',

@@ -22,6 +22,7 @@ export function compareVersion(a: Version, b: Version): number {
   return Number(a.expired === true) - Number(b.expired === true);
 }
 
+/** `640@4.1` is counter 640 of node 4 in its first incarnation. A `+` follows for the tombstone of an expired value. */
 export function formatVersion(version: Version): string {
   return `${version.counter}@${version.writer}.${version.incarnation}${version.expired === true ? '+' : ''}`;
 }

@@ -84,7 +84,7 @@ function endPrograms(world: World<ServedNode>): void {
   for (const { node } of world.live()) if (node instanceof ProtocolNode) node.end();
 }
 
-/** Includes the clients of the workload, if there is one. */
+/** Creates the request queue, and starts the clients of the workload if there is one. */
 function createRequests(scenario: Scenario, world: World<ServedNode>, recorder: Recorder): RequestQueue {
   const requests = new RequestQueue(world, recorder);
   const { workload, acts, hosts } = scenario;

@@ -3,7 +3,7 @@
  * Every value is a 32-bit integer; results are exact on every machine.
  */
 
-/** Adds one 32-bit word to the hash `h`. Of a larger number, the lowest 32 bits count. */
+/** Mixes one 32-bit word into the hash `h`, and returns the new hash. Of a larger number, the lowest 32 bits count. */
 export function absorb(h: number, word: number): number {
   const k = Math.imul(word | 0, 0xcc9e2d51);
   const mixed = h ^ Math.imul((k << 15) | (k >>> 17), 0x1b873593);

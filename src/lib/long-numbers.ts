@@ -1,3 +1,5 @@
+// Finds numbers in JSON that have more digits than a JavaScript number can hold, such as 64-bit identifiers.
+
 // Character codes, since comparing these is faster than a regular expression.
 const ZERO = 48;
 const NINE = 57;
@@ -8,8 +10,8 @@ const EXACT_DIGITS = 15;
 const MIN_ROUNDED_LENGTH = EXACT_DIGITS + 1;
 
 /**
- * Whether a text contains a number of 16 characters or more. Each such number covers one of the positions that are
- * checked.
+ * Whether a text contains a number of 16 characters or more. For speed only every 16th character is looked at: such a
+ * number must cover one of them.
  */
 export function hasLongNumber(text: string): boolean {
   for (let position = MIN_ROUNDED_LENGTH - 1; position < text.length; position += MIN_ROUNDED_LENGTH) {
@@ -28,8 +30,9 @@ function isDigitOrPoint(charCode: number): boolean {
 }
 
 /**
- * Puts quotes around the numbers in a JSON text that a JavaScript number cannot hold, so that they are parsed as
- * texts: `{"id":12345678901234567890}` becomes `{"id":"12345678901234567890"}`. Texts are matched too, and stay.
+ * Puts quotes around the numbers in a JSON text that a JavaScript number cannot hold, so that they are parsed as texts:
+ * `{"id":12345678901234567890}` becomes `{"id":"12345678901234567890"}`. String literals are matched too, so that
+ * digits inside them stay as they are.
  */
 export function keepLongNumbers(text: string): string {
   return text.replace(/"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g, (token) =>

@@ -10,7 +10,7 @@ interface Entry<K, V> {
 }
 
 /** Limits of a cache. */
-interface Bounds {
+interface Limits {
   readonly entries: number;
   readonly bytes: number;
 }
@@ -21,7 +21,7 @@ interface Bounds {
  * it again would be much slower with a hundred thousand entries.
  */
 export class Lru<K, V> {
-  readonly #bounds: Bounds;
+  readonly #limits: Limits;
   readonly #slots = new Map<K, number>();
   readonly #entries: (Entry<K, V> | undefined)[] = [];
   /** For each slot, the slot of the next newer entry, or NONE. */
@@ -33,8 +33,8 @@ export class Lru<K, V> {
   #oldest = NONE;
   #bytes = 0;
 
-  constructor(bounds: Bounds) {
-    this.#bounds = bounds;
+  constructor(limits: Limits) {
+    this.#limits = limits;
   }
 
   get size(): number {
@@ -70,7 +70,7 @@ export class Lru<K, V> {
     this.#link(slot);
     this.#bytes += bytes;
     const evicted: K[] = [];
-    while (this.size > this.#bounds.entries || this.#bytes > this.#bounds.bytes) {
+    while (this.size > this.#limits.entries || this.#bytes > this.#limits.bytes) {
       const oldest = must(this.#entries[this.#oldest], 'an oldest entry').key;
       this.delete(oldest);
       evicted.push(oldest);

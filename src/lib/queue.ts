@@ -1,4 +1,6 @@
-/** Removed items leave empty places in front. These are freed when there are this many more of them than items. */
+/**
+ * Removed items leave empty places at the front of the array. It is compacted when they outnumber the items by this.
+ */
 const MIN_FREED_PLACES = 512;
 
 /** A first-in, first-out queue. Removing the first item rarely moves the others. */

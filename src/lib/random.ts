@@ -35,8 +35,8 @@ export function scale(drawn: number, bound: number): number {
 }
 
 /**
- * Successive random numbers of one stream, for decisions that need several: shuffles, choices, random texts. Two
- * objects with the same stream and coordinates give the same numbers.
+ * A sequential random number generator: successive numbers of one stream, for decisions that need several: shuffles,
+ * choices, random texts. Two objects with the same stream and coordinates give the same numbers.
  */
 export class Dice {
   readonly #stream: RandomStream;
@@ -66,7 +66,7 @@ export class Dice {
 /**
  * Draws `count` distinct integers from 0 to `bound` - 1, or all of them if there are fewer. Every set is equally
  * likely, and each number takes one draw.
- * @param a, b coordinates of the decision that the numbers are drawn for; see `draw`
+ * @param a, b the coordinates of the decision that the numbers are drawn for; see `draw`
  * Source: Bentley, Floyd, "A sample of brilliance", CACM 1987.
  */
 export function sampleBelow(bound: number, count: number, stream: RandomStream, a: number, b = 0): number[] {

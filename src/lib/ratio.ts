@@ -6,11 +6,13 @@ export interface Ratio {
   readonly denominator: number;
 }
 
+/** The probability 0. */
 export const NEVER: Ratio = { numerator: 0, denominator: 1 };
 
 const MAX_DENOMINATOR = 1_000_000;
 const DECIMAL = /^(\d+)(?:\.(\d{1,6}))?$/;
 
+/** Checks that the fraction is a probability. */
 export function ratio(numerator: number, denominator: number): Ratio {
   assert(
     Number.isInteger(numerator) &&

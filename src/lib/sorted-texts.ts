@@ -21,7 +21,7 @@ export class SortedTexts<Text extends string> {
     const blockIndex = Math.min(this.#findBlock(text), this.#blocks.length - 1);
     const block = this.#blocks[blockIndex];
     if (block === undefined) return void this.#blocks.push([text]);
-    const textIndex = findLowerBound(block.length, (nth) => block[nth], text);
+    const textIndex = findLowerBound(block.length, (index) => block[index], text);
     if (block[textIndex] === text) return;
     block.splice(textIndex, 0, text);
     if (block.length > MAX_BLOCK_SIZE)
@@ -32,7 +32,7 @@ export class SortedTexts<Text extends string> {
     const blockIndex = this.#findBlock(text);
     const block = this.#blocks[blockIndex];
     if (block === undefined) return;
-    const textIndex = findLowerBound(block.length, (nth) => block[nth], text);
+    const textIndex = findLowerBound(block.length, (index) => block[index], text);
     if (block[textIndex] !== text) return;
     block.splice(textIndex, 1);
     if (block.length === 0) this.#blocks.splice(blockIndex, 1);
@@ -43,18 +43,18 @@ export class SortedTexts<Text extends string> {
     const blockIndex = this.#findBlock(start);
     const block = this.#blocks[blockIndex];
     if (block === undefined) return;
-    yield* block.slice(findLowerBound(block.length, (nth) => block[nth], start));
+    yield* block.slice(findLowerBound(block.length, (index) => block[index], start));
     for (let next = blockIndex + 1; next < this.#blocks.length; next += 1) yield* this.#blocks[next] ?? [];
   }
 
   /** The first block whose last text is not before this one; the number of blocks if there is none. */
   #findBlock(text: string): number {
-    return findLowerBound(this.#blocks.length, (nth) => this.#blocks[nth]?.at(-1), text);
+    return findLowerBound(this.#blocks.length, (index) => this.#blocks[index]?.at(-1), text);
   }
 }
 
 /** The index of the first of `count` texts that is not before `text`, by binary search; `count` if there is none. */
-function findLowerBound(count: number, textAt: (nth: number) => string | undefined, text: string): number {
+function findLowerBound(count: number, textAt: (index: number) => string | undefined, text: string): number {
   let low = 0;
   let high = count;
   while (low < high) {

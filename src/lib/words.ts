@@ -1,6 +1,6 @@
 /**
  * Formats a number with its noun: `1 key`, `2 keys`.
- * @param plural only for an irregular one
+ * @param plural needed only if it is irregular
  */
 export function count(number: number, singular: string, plural = `${singular}s`): string {
   return `${number} ${number === 1 ? singular : plural}`;

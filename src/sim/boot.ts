@@ -5,7 +5,7 @@ import type { Recovery } from './disk/disk-content.ts';
 import type { Host } from './host.ts';
 import { nextNodeId } from './identity.ts';
 
-/** The label of a disk without a node. */
+/** `diskLabel` of an empty disk. Other disks are labelled with the number of the node whose log they hold. */
 const NEW_DISK = 0;
 
 /**
@@ -15,16 +15,16 @@ const NEW_DISK = 0;
  */
 export function readDisk(
   host: Host,
-  fate: DiskAtRestart,
+  disk: DiskAtRestart,
   hosts: readonly Host[],
   now: number,
   unreadable?: (entry: AnyLogEntry) => AnyLogEntry,
 ): Recovery {
-  if (fate.kind === 'lost') host.diskLabel = NEW_DISK;
-  if (fate.kind === 'swapped') swapDisks(host, must(hosts[fate.with - 1], `host ${fate.with}`));
+  if (disk.kind === 'lost') host.diskLabel = NEW_DISK;
+  if (disk.kind === 'swapped') swapDisks(host, must(hosts[disk.with - 1], `host ${disk.with}`));
   host.copyOf = undefined;
-  if (fate.kind === 'copied') useCopy(host, must(hosts[fate.of - 1], `host ${fate.of}`), now - fate.ticks);
-  if (fate.kind === 'older') host.disk.restoreCopy(fate.ticks);
+  if (disk.kind === 'copied') useCopy(host, must(hosts[disk.of - 1], `host ${disk.of}`), now - disk.ticks);
+  if (disk.kind === 'older') host.disk.restoreCopy(disk.ticks);
   if (host.diskLabel !== host.nodeId) {
     host.disk.wipe();
     host.nodeId = nextNodeId(host.nodeId, hosts.length);

@@ -1,5 +1,5 @@
-/** An event of the queue that is beyond its horizon. */
-export interface QueuedEvent {
+/** An event that is too far in the future for the buckets of `EventQueue`. Its fields are those of the queue. */
+interface QueuedEvent {
   readonly kind: number;
   readonly host: number;
   readonly a: number;
@@ -14,8 +14,8 @@ interface Entry {
 }
 
 /**
- * The events beyond the horizon of the queue, in a binary heap that is ordered by tick and insertion. The children of
- * entry i are the entries 2i + 1 and 2i + 2.
+ * The events that are too far in the future for the buckets of `EventQueue`, in a binary heap that is ordered by tick
+ * and insertion. The children of entry i are the entries 2i + 1 and 2i + 2.
  */
 export class EventHeap {
   readonly #heap: Entry[] = [];

@@ -1,7 +1,10 @@
 import type { NodeId } from '../lib/numbers.ts';
 import type { AnyMessage } from '../trace/custom-protocol.ts';
 
-/** Kinds of queued events, below 32, and the meaning of the integers `a` and `b` and of the reference of each. */
+/**
+ * The kinds of events in `EventQueue`, numbers below 32. For speed an event is no object, but a kind, a target, two
+ * integers `a` and `b`, and a reference. Each comment says what these mean for its kind.
+ */
 export const EVENT_KIND = {
   /**
    * A packet arrives at a node number. a: the sender's node number; b: 1 if it has been delayed at a slow host;
@@ -12,7 +15,7 @@ export const EVENT_KIND = {
   arriveCorrupt: 1,
   /** A message arrives at several nodes. a: the sender's node number; reference: `Multicast`. */
   arriveAtAll: 2,
-  /** A timer elapses at a host. a: timer; b: number of its arming. */
+  /** A timer elapses at a host. a: timer; b: which setting of the timer this is, see `Timers`. */
   elapse: 3,
   /** An entry of the log becomes durable at a host. a: its index; b: number of the boot. */
   append: 4,

@@ -1,6 +1,6 @@
 import { assert } from '../lib/assert.ts';
 import { EventHeap } from './event-heap.ts';
-import { References } from './references.ts';
+import { ReferenceTable } from './reference-table.ts';
 
 /** Number of ticks that have a bucket each; a power of two. Later events wait in a heap. */
 const HORIZON = 1024;
@@ -45,7 +45,7 @@ export class EventQueue {
   #words = new Int32Array(4 * HORIZON);
   /** The first chunk of each bucket. */
   readonly #firstChunks = new Int32Array(HORIZON);
-  readonly #references = new References();
+  readonly #references = new ReferenceTable();
   /** The first of the free chunks, which are linked like those of a bucket; 0 if there is none. */
   #firstFreeChunk = 0;
   #usedWords = HORIZON;
@@ -60,11 +60,11 @@ export class EventQueue {
   }
 
   /** Number of events that fit before more memory is allocated. */
-  get room(): number {
+  get capacity(): number {
     return (this.#words.length - HORIZON) / EVENT_WORDS;
   }
 
-  /** @param tick tick of the event, not in the past @param kind below 32 */
+  /** Adds an event for this tick or a later one. `kind` must be below 32. */
   push(tick: number, kind: number, host: number, a: number, b: number, reference: unknown): void {
     if (tick < this.now) assert(false, 'an event in the past, at', tick);
     this.#size += 1;

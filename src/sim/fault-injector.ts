@@ -16,7 +16,7 @@ import type { World } from './world.ts';
 type HostAct = Extract<Act, { readonly hosts: HostSelector }>;
 
 /**
- * Plays the acts of a scenario: faults, requests and changes of the ring. Its random choices depend only on the seed
+ * Executes the acts of a scenario: faults, requests and changes of the ring. Its random choices depend only on the seed
  * and the number of the act.
  */
 export class FaultInjector<Node extends HostedNode> {
@@ -68,7 +68,7 @@ export class FaultInjector<Node extends HostedNode> {
   #playOnHosts(act: HostAct): void {
     const fault = act.kind === 'isolate' ? undefined : getHostFault(act);
     const chosen = this.#select(act.hosts, fault?.affectsDownHosts === true, act.number);
-    if ('skipReason' in chosen) return this.#skip(describe(act.kind, act.hosts), chosen.skipReason);
+    if ('skipReason' in chosen) return this.#skip(formatAct(act.kind, act.hosts), chosen.skipReason);
     this.#selectedHosts.set(act.number, chosen.hosts);
     if (act.kind === 'isolate') return this.#isolate(act, chosen.hosts);
     for (const host of chosen.hosts) getHostFault(act).apply(this.#faults, host, act);
@@ -111,11 +111,12 @@ export class FaultInjector<Node extends HostedNode> {
     });
   }
 
+  /** The replicas of a key, as a random running node sees them. */
   #findReplicas(key: string, number: number): readonly Host<Node>[] {
     const { hosting } = this.#world;
     const observer = this.#drawLiveHost(number)?.node;
     const replicas = observer === undefined ? undefined : hosting.getReplicas?.(key, observer);
-    return (replicas ?? []).map((id) => this.#world.hostOf(id));
+    return (replicas ?? []).map((id) => this.#world.getHostOfNode(id));
   }
 
   #drawLiveHost(number: number): Host<Node> | undefined {
@@ -125,6 +126,6 @@ export class FaultInjector<Node extends HostedNode> {
   }
 }
 
-function describe(kind: string, hosts: HostSelector): string {
+function formatAct(kind: string, hosts: HostSelector): string {
   return `${kind === 'crash' ? 'fail' : kind} ${hosts.kind === 'numbers' ? 'nodes' : formatSelector(hosts)}`;
 }

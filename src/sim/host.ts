@@ -39,7 +39,7 @@ export interface Host<Node extends HostedNode = HostedNode> {
   openRequests: number;
 }
 
-/** A deferred event, with the fields of the queue. */
+/** An event that waits at a paused host, with the fields that it had in `EventQueue`. */
 interface DeferredEvent {
   readonly kind: number;
   /**

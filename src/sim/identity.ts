@@ -20,7 +20,7 @@ export function hostNumber(node: number, hosts: number): number {
 /** The node numbers that a host had before this one, ascending. */
 export function earlierNodeIds(node: number, hosts: number): readonly NodeId[] {
   const first = hostNumber(node, hosts);
-  return Array.from({ length: (node - first) / hosts }, (_, nth) => nodeId(first + nth * hosts));
+  return Array.from({ length: (node - first) / hosts }, (_, index) => nodeId(first + index * hosts));
 }
 
 function nodeId(value: number): NodeId {

@@ -17,6 +17,7 @@ type Candidates<Host> = {
   readonly includesCrashed: boolean;
 };
 
+/** Chooses the hosts of an act when it is executed, in the simulator and among real processes alike. */
 export function selectHosts<Host extends { readonly state: string }>(
   selector: HostSelector,
   { host, idle, replicas, selected, includesCrashed }: Candidates<Host>,

@@ -21,7 +21,7 @@ export class Simulation<Node extends HostedNode> {
   #startedHosts = 0;
   #playedActs = 0;
 
-  /** @param open called before the first event */
+  /** @param open creates the software that the hosts run; called before the first event */
   constructor(scenario: Scenario, recorder: Recorder, open: (world: World<Node>) => Hosting<Node>) {
     this.#scenario = scenario;
     this.#recorder = recorder;
@@ -40,10 +40,10 @@ export class Simulation<Node extends HostedNode> {
   /** Simulates the rest of the current tick, and moves to the next. */
   playTick(): void {
     const { world } = this;
-    world.settle();
+    world.processDueEvents();
     this.#startHosts();
     this.#playActs();
-    world.settle();
+    world.processDueEvents();
     world.advance();
   }
 
@@ -79,6 +79,7 @@ export class Simulation<Node extends HostedNode> {
     return this.world;
   }
 
+  /** Records the members and records of each running node, for the checkers. */
   #survey(): void {
     for (const { node, nodeId } of this.world.live()) {
       const view = node?.view?.();

@@ -3,7 +3,10 @@ import type { Timer } from '../lib/numbers.ts';
 interface ActiveTimer {
   /** The reading of the host's clock at which it elapses. */
   due: number;
-  /** Number of the latest `arm`; undefined once the timer has elapsed. */
+  /**
+   * Each call of `arm` has a number, which its event carries. This is the latest one; undefined once the timer has
+   * elapsed.
+   */
   arming: number | undefined;
   /** Number of the `arm` that created the timer; later ones only changed its time. */
   firstArming: number;
@@ -18,7 +21,10 @@ export class Timers {
   /** The timer that elapsed last. */
   #elapsed: ActiveTimer | undefined;
 
-  /** Sets a timer, or changes its time. @param arming increasing number, of which the lowest 32 bits count */
+  /**
+   * Sets a timer, or changes its time.
+   * @param arming the number of this call: it increases, and its lowest 32 bits count
+   */
   arm(timer: Timer, due: number, arming: number): void {
     const armed = this.#armed.get(timer);
     if (armed === undefined) {

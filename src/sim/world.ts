@@ -45,7 +45,7 @@ export class World<Node extends HostedNode> {
   readonly #recorder: Recorder;
   readonly #queue = new EventQueue();
 
-  /** @param open called before the first event */
+  /** @param open creates the software that the hosts run; called before the first event */
   constructor(scenario: Scenario, recorder: Recorder, open: (world: World<Node>) => Hosting<Node>) {
     const { seed, future, hosts, profile } = scenario;
     this.random = new RandomStreams(seed, future);
@@ -67,7 +67,7 @@ export class World<Node extends HostedNode> {
   }
 
   /** The host of a current or former node. */
-  hostOf(identity: number): Host<Node> {
+  getHostOfNode(identity: number): Host<Node> {
     return this.hosts[hostNumber(identity, this.hosts.length) - 1] as Host<Node>;
   }
 
@@ -77,11 +77,12 @@ export class World<Node extends HostedNode> {
   }
 
   /** Processes all events of this tick, including those that follow from them. */
-  settle(): void {
+  processDueEvents(): void {
     const queue = this.#queue;
     while (queue.pop()) this.#dispatch(queue.kind, queue.host, queue.a, queue.b, queue.reference());
   }
 
+  /** Moves to the next tick. */
   advance(): void {
     this.#queue.advance();
     this.random.beginTick(this.now);
@@ -159,7 +160,7 @@ export class World<Node extends HostedNode> {
     if (kind === EVENT_KIND.arriveAtAll) return this.#deliverAll(a, reference as Multicast);
     if (kind === EVENT_KIND.external) return this.hosting.requests.eventDue(target, a, b);
     // The number of a host is the number of its first node, too.
-    const host = this.hostOf(target);
+    const host = this.getHostOfNode(target);
     if (host.state === 'paused') {
       host.deferredEvents.push({ kind, target, a, b, reference });
       return;

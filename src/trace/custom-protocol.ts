@@ -2,7 +2,7 @@ import type { LogEntry } from '../core/log-entry.ts';
 import type { Message } from '../core/message.ts';
 import type { Note } from '../core/note.ts';
 
-/** A message between nodes of a custom protocol: any JSON. */
+/** A message between nodes of a custom protocol: any JSON. The kind `guest` is part of the released trace format. */
 interface CustomMessage {
   readonly kind: 'guest';
   readonly text: string;

@@ -56,9 +56,9 @@ export class Digest {
 
   /**
    * Adds an event.
-   * @param kind below 32
-   * @param tick of which the lowest 27 bits are hashed
-   * @param node to which the event happened
+   * @param kind a number below 32
+   * @param tick only its lowest 27 bits are hashed
+   * @param node the node to which the event happened
    * @param peerOrNumber the other node of a packet, or the number of a timer, entry or kind of rare event
    */
   add(kind: number, tick: number, node: number, peerOrNumber: number, contentHash: number): void {
@@ -66,7 +66,7 @@ export class Digest {
     const offset = (events & (BATCH_EVENTS - 1)) * EVENT_WORDS;
     const buffer = this.#buffer;
     buffer[offset] = kind ^ (tick << KIND_BITS);
-    // Its halves are swapped, so that a packet and its reply differ.
+    // The 16-bit halves of the peer are swapped, so that a packet and its reply differ.
     buffer[offset | 1] = node ^ ((peerOrNumber << 16) | (peerOrNumber >>> 16));
     buffer[offset | 2] = contentHash | 0;
     buffer[offset | 3] = node | 0;

@@ -17,7 +17,10 @@ export type DropReason = 'loss' | 'receiver-down' | 'partition' | 'corrupt' | 'q
 /** An event of a run. `tick` is the time of the simulation, `node` the node that it happened to. */
 export type TraceEvent = RareEvent | PacketEvent;
 
-/** Events that people and checkers need, of which objects are always created. */
+/**
+ * Events that people and checkers need: faults, requests, replies and notes. They are rare compared to packets, so an
+ * object is created for each.
+ */
 export type RareEvent =
   | { readonly kind: 'host-created'; readonly tick: Tick; readonly node: NodeId }
   | { readonly kind: 'host-started'; readonly tick: Tick; readonly node: NodeId }

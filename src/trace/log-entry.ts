@@ -2,13 +2,13 @@ import type { LogEntry } from '../core/log-entry.ts';
 import { flag, uint } from './fields/basic.ts';
 import { list, maybe } from './fields/compound.ts';
 import { key, node, seat, tick } from './fields/ids.ts';
-import { unionByIndex } from './fields/record.ts';
-import { storedRecord, version } from './fields/records.ts';
+import { unionByIndex } from './fields/object.ts';
+import { storedRecord, version } from './fields/record.ts';
 import { epoch, ringChangeRequest, vote } from './fields/ring.ts';
 
 /**
- * One entry of the write-ahead log, as it is stored on disks. Kinds are encoded by their index, so add new ones at
- * the end. Any other change needs another `FORMAT`.
+ * One entry of the write-ahead log, as it is stored on disks. Kinds are encoded by their index, so add new ones at the
+ * end. Any other change needs another `FORMAT` of the data folder.
  */
 export const logEntryField = unionByIndex<LogEntry>({
   put: { record: storedRecord },

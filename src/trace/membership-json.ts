@@ -1,8 +1,9 @@
 import type { RECORD_WORDS as RecordWords } from '../core/membership/swim/record.ts';
 import type { Waves } from '../core/membership/waves/waves.ts';
 
+/** A copy, since this room may only import types of the core. The type keeps both equal. */
 const RECORD_WORDS: typeof RecordWords = 6;
-/** The values of the word `standing`, by their numbers. */
+/** The states of a member in SWIM, by their numbers in a record. */
 const STANDINGS = ['alive', 'suspected', 'down'] as const;
 
 /** One record of a SWIM message as JSON. */
@@ -18,9 +19,9 @@ interface MemberRecordJson {
 
 /** The records of a SWIM message as JSON, in order. */
 export function memberRecordsToJson(words: Int32Array): readonly MemberRecordJson[] {
-  return Array.from({ length: words.length / RECORD_WORDS }, (_, nth) => {
+  return Array.from({ length: words.length / RECORD_WORDS }, (_, index) => {
     const [member = 0, incarnation = 0, refutation = 0, seat = 0, standing = 0, accuser = 0] = words.subarray(
-      nth * RECORD_WORDS,
+      index * RECORD_WORDS,
     );
     return { member, incarnation, refutation, seat, standing: STANDINGS[standing] ?? 'alive', accuser };
   });

@@ -7,12 +7,12 @@ import type { Field } from './fields/field.ts';
 import type { Table } from './fields/table.ts';
 import { formatByTable, hashByTable, unionFromTable } from './fields/table.ts';
 import { formatFew } from './format/record.ts';
+import { LEGACY_MESSAGE_HASHES } from './legacy-hashes.ts';
 import { MEMBERSHIP_MESSAGES } from './messages/membership.ts';
 import { OWNERSHIP_MESSAGES } from './messages/ownership.ts';
 import { REPAIR_MESSAGES } from './messages/repair.ts';
 import { REQUEST_MESSAGES } from './messages/requests.ts';
 import { WATCH_AND_CACHE_MESSAGES } from './messages/watch-and-cache.ts';
-import { MESSAGE_DIGESTS } from './recorded-digests.ts';
 
 /** All messages between nodes, by subject. */
 export const MESSAGE_FAMILIES = {
@@ -41,23 +41,23 @@ const bundleField = list(singleMessageField);
 const epochField = maybe(uint);
 
 /**
- * Begins with 0 for a single message or 1 for a bundle. Then follows the epoch for which the message is meant, if
- * any.
+ * The encoding of a message between real nodes. It begins with 0 for a single message or 1 for a bundle. Then follows
+ * the epoch for which the message is meant, if any.
  */
 export const messageField: Field<Message> = {
-  write: (to, value) => {
+  write: (writer, value) => {
     const isBundle = value.kind === 'bundle';
-    flag.write(to, isBundle);
-    epochField.write(to, value.inEpoch);
-    if (isBundle) bundleField.write(to, value.messages);
-    else singleMessageField.write(to, value);
+    flag.write(writer, isBundle);
+    epochField.write(writer, value.inEpoch);
+    if (isBundle) bundleField.write(writer, value.messages);
+    else singleMessageField.write(writer, value);
   },
-  read: (from) => {
-    const isBundle = flag.read(from);
-    const epoch = epochField.read(from);
+  read: (reader) => {
+    const isBundle = flag.read(reader);
+    const epoch = epochField.read(reader);
     const content: { inEpoch?: number } & (SingleMessage | Bundle) = isBundle
-      ? { kind: 'bundle', messages: bundleField.read(from) }
-      : singleMessageField.read(from);
+      ? { kind: 'bundle', messages: bundleField.read(reader) }
+      : singleMessageField.read(reader);
     if (epoch !== undefined) content.inEpoch = epoch;
     return content;
   },
@@ -73,16 +73,16 @@ export const messageField: Field<Message> = {
   },
 };
 
-const hashSingleMessage = hashByTable(MESSAGES, MESSAGE_DIGESTS, 0x100);
+const hashSingleMessage = hashByTable(MESSAGES, LEGACY_MESSAGE_HASHES, 0x100);
 
 /** A 32-bit hash of the content. It only samples heartbeat lists, which are very frequent. */
 export function hashMessage(message: AnyMessage): number {
   if (message.kind === 'guest') return hashText(message.text, 90);
-  const word =
+  const hash =
     message.kind === 'bundle'
       ? message.messages.reduce((h, part) => absorb(h, hashMessage(part)), 43)
       : hashSingleMessage(message);
-  return message.inEpoch === undefined ? word : absorb(word, message.inEpoch);
+  return message.inEpoch === undefined ? hash : absorb(hash, message.inEpoch);
 }
 
 /** A short description of the message for people. */

@@ -4,11 +4,11 @@ import { flag, oneOf, text, trueIfPresent, uint } from './fields/basic.ts';
 import { list, omittedFromJson, optional } from './fields/compound.ts';
 import { key, node, request } from './fields/ids.ts';
 import { verb } from './fields/operation.ts';
-import { value, version } from './fields/records.ts';
+import { value, version } from './fields/record.ts';
 import type { Table } from './fields/table.ts';
 import { hashByTable, unionFromTable } from './fields/table.ts';
 import { keyName, nodeName, valueName, versionName } from './format/name.ts';
-import { NOTE_DIGESTS } from './recorded-digests.ts';
+import { LEGACY_NOTE_HASHES } from './legacy-hashes.ts';
 
 const operationFields = {
   request,
@@ -185,7 +185,7 @@ export const NOTES: Table<AnyNote> = {
 
 export const noteField = unionFromTable(NOTES);
 
-export const hashNote = hashByTable(NOTES, NOTE_DIGESTS);
+export const hashNote = hashByTable(NOTES, LEGACY_NOTE_HASHES);
 
 function formatOperation({
   verb,

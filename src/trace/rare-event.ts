@@ -4,22 +4,22 @@ import { text, trueIfPresent, uint } from './fields/basic.ts';
 import { list, optional } from './fields/compound.ts';
 import { node, request } from './fields/ids.ts';
 import { listing, position, selection } from './fields/listing.ts';
+import { object } from './fields/object.ts';
 import { keyPage, operation, outcome, watchEvent } from './fields/operation.ts';
-import { record } from './fields/record.ts';
-import { RECORD_FIELDS, value } from './fields/records.ts';
+import { RECORD_FIELDS, value } from './fields/record.ts';
 import type { Table } from './fields/table.ts';
 import { formatByTable, hashByTable, unionFromTable } from './fields/table.ts';
 import { formatListing, formatSelection } from './format/listing.ts';
 import { bodyName, nodeName } from './format/name.ts';
 import { formatOperation, formatOutcome, formatWatchEvent } from './format/operation.ts';
+import { LEGACY_EVENT_HASHES } from './legacy-hashes.ts';
 import { hashNote, NOTES, noteField } from './note.ts';
-import { EVENT_DIGESTS } from './recorded-digests.ts';
 
-const ratio = record<Ratio>(
+const ratio = object<Ratio>(
   { numerator: uint, denominator: uint },
   { toJson: ({ numerator, denominator }) => [numerator, denominator] },
 );
-const surveyedRecord = record<SurveyedRecord>({ ...RECORD_FIELDS, replicas: list(node) });
+const surveyedRecord = object<SurveyedRecord>({ ...RECORD_FIELDS, replicas: list(node) });
 
 /**
  * Events of hosts and links, and the requests, replies and notes of clients and nodes. All have a tick, and
@@ -158,7 +158,7 @@ const rareEventField = unionFromTable(RARE_EVENTS);
 
 /** A 32-bit hash of everything except kind, tick and node. */
 export const hashRareEvent = hashByTable(RARE_EVENTS, {
-  ...EVENT_DIGESTS,
+  ...LEGACY_EVENT_HASHES,
   noted: (event) => hashNote(event.note),
 });
 

@@ -14,10 +14,11 @@ export interface RecorderOptions {
   readonly onRareEvent?: (event: RareEvent) => void;
   /** Called for every event, in order. Without it, no objects are created for packets. */
   readonly onEvent?: (event: TraceEvent) => void;
-  /** Receives all events as numbers, in batches; `settle` passes on the rest. */
+  /** Receives all events as numbers, in batches; `digest.flush()` passes on the rest. */
   readonly reader?: EventReader;
 }
 
+// Kinds of events in the digest.
 export const SENT = 1;
 const DROPPED = 2;
 export const RECEIVED = 3;
@@ -78,7 +79,7 @@ export class Recorder {
     this.#onEvent?.({ kind: 'received', tick, node, from, message } satisfies PacketEvent);
   }
 
-  /** @param name of a timer of a custom protocol */
+  /** @param name set for timers of a custom protocol */
   elapsed(tick: Tick, node: NodeId, timer: Timer, name?: string): void {
     this.digest.add(ELAPSED, tick, node, timer, 0);
     if (this.#onEvent === undefined) return;
@@ -106,6 +107,7 @@ export class Recorder {
     this.#onEvent?.(event);
   }
 
+  /** Records any event but a packet, a timer, a durable entry or a note. */
   rare(event: RareEvent): void {
     const node = 'node' in event ? event.node : 0;
     this.digest.add(RARE, event.tick, node, RARE_EVENTS[event.kind].code, hashRareEvent(event));

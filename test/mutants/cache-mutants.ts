@@ -26,7 +26,7 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   {
     name: 'lent-while-recalled',
     file: 'src/core/cache/copy-directory.ts',
-    find: 'if (!isSettled || this.#revocations.has(key)) return false;',
+    find: 'if (!isRecordStable || this.#revocations.has(key)) return false;',
     replace: '',
     breaks: 'a replica lends what it is about to replace, or what the ring is about to move',
   },
@@ -68,7 +68,7 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   {
     name: 'old-epoch-keeps-its-copies',
     file: 'src/core/node.ts',
-    find: 'parts.caching?.cache.restart(now, effects);',
+    find: 'parts.caching?.cache.ringChanged(now, effects);',
     replace: '',
     breaks: 'a copy from replicas of an earlier ring is told on, until its lease is over',
   },

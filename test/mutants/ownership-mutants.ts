@@ -117,7 +117,7 @@ const ASKING: readonly Mutant[] = [
   {
     name: 'not-asked-again',
     file: 'src/core/node.ts',
-    find: 'parts.requests.restart(now, effects);',
+    find: 'parts.requests.ringChanged(now, effects);',
     replace: '',
     breaks: 'what was open when an epoch came into effect waits for quorums of the one before',
   },

@@ -98,7 +98,7 @@ export const REPAIR_MUTANTS: readonly Mutant[] = [
   {
     name: 'everything-wanted',
     file: 'src/core/replication/replica.ts',
-    find: 'if (this.#holds(entry)) {\n        this.#requestedAt.delete(entry.key);\n        held.push(entry);\n      } else if (this.#claim(entry.key, now)) wanted.push(entry);',
+    find: 'if (this.#holds(entry)) {\n        this.#requestedAt.delete(entry.key);\n        held.push(entry);\n      } else if (this.#markRequested(entry.key, now)) wanted.push(entry);',
     replace: 'wanted.push(entry);',
     breaks: 'replicas ask for copies that they hold: far more records move than need to',
   },

@@ -5,8 +5,8 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   {
     name: 'quorum-of-one',
     file: 'src/core/replication/quorum.ts',
-    find: 'tally.succeeded >= tally.needed',
-    replace: 'tally.succeeded >= 1',
+    find: 'counts.succeeded >= counts.needed',
+    replace: 'counts.succeeded >= 1',
     breaks: 'a coordinator answers after one replica',
   },
   {

@@ -93,9 +93,9 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'helpers-answer-ignored',
     file: `${SWIM}/prober.ts`,
-    find: 'if (probe === undefined || probe.settled || probe.sequence !== sequence) return;',
+    find: 'if (probe === undefined || probe.isOver || probe.sequence !== sequence) return;',
     replace:
-      'if (probe === undefined || probe.settled || probe.sequence !== sequence || probe.helpers !== undefined) return;',
+      'if (probe === undefined || probe.isOver || probe.sequence !== sequence || probe.helpers !== undefined) return;',
     breaks: 'an answer that comes by way of others does not count',
   },
   {

@@ -72,7 +72,7 @@ test('memory is reused, and events do not mix, however many there are', (t) => {
   for (let n = 0; n < 3_000; n += 1) queue.push(1 + (n % 2), 1, n, n, n, undefined);
   t.is(queue.size, 3_000);
   queue.advance();
-  const { room } = queue;
+  const { capacity } = queue;
   for (let round = 0; round < 50; round += 1) {
     while (queue.pop()) {
       const { host, a, b } = queue;
@@ -82,7 +82,7 @@ test('memory is reused, and events do not mix, however many there are', (t) => {
     queue.advance();
   }
   t.is(queue.size, 3_000);
-  t.is(queue.room, room);
+  t.is(queue.capacity, capacity);
 });
 
 test('an event in the past is refused, and so is leaving a tick with events', (t) => {

@@ -21,6 +21,7 @@ export interface QueryResult {
  * a normal read is needed, which can repair the replicas.
  */
 export class CacheQuery {
+  /** The number of the client's request, or a negative number for a prefetch. */
   readonly number: RequestId;
   readonly key: Key;
   readonly requestedAt: Tick;
@@ -31,7 +32,9 @@ export class CacheQuery {
   readonly cachedRecord: StoredRecord | undefined;
   /** A newer version is on its way: the result may answer the waiting read, but is not kept. */
   isOutdated = false;
+  /** Counts all replies: has a quorum the same version? */
   readonly #recordPoll: QuorumPoll;
+  /** Counts only replies that promise to report the next change: has a quorum promised that? */
   readonly #leasePoll: QuorumPoll;
 
   constructor(

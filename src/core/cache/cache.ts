@@ -20,7 +20,7 @@ import { canServe, tracksCopies } from './cache-settings.ts';
 import type { CachedCopy } from './prefetcher.ts';
 import { Prefetcher } from './prefetcher.ts';
 
-/** The timeout of an operation is divided by this for a query for a copy. After that a normal read begins. */
+/** A query for a copy may take this fraction (1/4) of the operation timeout. After that a normal read begins. */
 const TIMEOUT_DIVISOR = 4;
 /** Memory for a copy besides its key and value. */
 const COPY_OVERHEAD_BYTES = 64;
@@ -90,6 +90,7 @@ export class Cache {
     for (const query of this.#queries.values()) if (query.key === key) query.isOutdated = true;
   }
 
+  /** A replica replies to a query for a copy. */
   lent(from: NodeId, message: Extract<Message, { kind: 'lent' }>, now: Tick, effects: Effects): void {
     const query = this.#queries.get(message.queryNumber);
     if (query === undefined || message.incarnation !== this.#parts.incarnation) return;
@@ -130,7 +131,7 @@ export class Cache {
   }
 
   /** The ring has changed, so keys may have other replicas. */
-  restart(now: Tick, effects: Effects): void {
+  ringChanged(now: Tick, effects: Effects): void {
     this.#copies.clear();
     for (const query of [...this.#queries.values()]) this.#readNormally(query, now, effects);
   }

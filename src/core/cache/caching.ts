@@ -41,7 +41,7 @@ export class Caching {
     });
     log.holdsBack = (acknowledgement) => this.directory.holdsBack(acknowledgement);
     store.onAppended = (record) => this.directory.recordAppended(record, now(), effects);
-    store.watch((_, __, record) => {
+    store.addListener((_, __, record) => {
       if (record !== undefined) this.directory.recordDurable(record, now(), effects);
     });
     this.#view = view;
@@ -72,11 +72,12 @@ export class Caching {
     this.cache.expire(request, now, effects);
   }
 
+  /** Replies to a query for a copy, as a replica. */
   #lendCopy(from: NodeId, message: Extract<Message, { kind: 'borrow' }>, now: Tick, effects: Effects): void {
     const { queryNumber, incarnation, key, known, isRead } = message;
     const record = this.#store.get(key);
-    const isSettled = this.#store.newest(key) === record && this.#view.epoch?.target === undefined;
-    const willNotify = this.directory.addHolder(from, key, isSettled, now);
+    const isRecordStable = this.#store.newest(key) === record && this.#view.epoch?.target === undefined;
+    const willNotify = this.directory.addHolder(from, key, isRecordStable, now);
     const isUnchanged =
       record !== undefined && known !== undefined && compareVersion(record.version, known) === 0;
     const reply: Message = isUnchanged

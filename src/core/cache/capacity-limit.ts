@@ -14,7 +14,9 @@ import type { Settings } from '../settings.ts';
  */
 export class CapacityLimit {
   readonly #store: RecordStore;
+  /** The keys of all values, in the order of their last use. */
   readonly #byUse: Lru<Key, true>;
+  /** Keys beyond the limit, which `evict` will drop. */
   readonly #surplus = new Set<Key>();
 
   constructor(settings: Settings, store: RecordStore) {
@@ -24,7 +26,7 @@ export class CapacityLimit {
     this.#store = store;
     const recovered = [...store.records()].sort((a, b) => compareText(a.key, b.key));
     for (const record of recovered) this.#add(record);
-    store.watch((key, _, record) => {
+    store.addListener((key, _, record) => {
       if (record === undefined || record.value === null) {
         this.#byUse.delete(key);
         this.#surplus.delete(key);

@@ -18,9 +18,10 @@ const LEASE_TIMER_REQUEST = -1;
 const LEASE_TIMER = timer('operation', LEASE_TIMER_REQUEST);
 /** How many times a revocation is sent during one lease. */
 const REVOKES_PER_LEASE = 4;
-/** Expired holders are only removed when more keys than this have any. */
+/** Expired copies are only looked for when at least this many keys have copies. */
 const MIN_SWEEP_SIZE = 256;
 
+/** The leases on one key that are being revoked, because `version` was written. */
 interface Revocation {
   readonly version: Version;
   /** Nodes that still have a lease, and when it expires by the clock of this node. */
@@ -80,15 +81,15 @@ export class CopyDirectory {
 
   /**
    * Remembers that a coordinator gets a copy.
-   * @param isSettled no newer record is being written here, and no ring change is pending
+   * @param isRecordStable no newer record is being written here, and no ring change is pending
    * @returns whether the coordinator will be notified of the next change
    */
-  addHolder(to: NodeId, key: Key, isSettled: boolean, now: Tick): boolean {
+  addHolder(to: NodeId, key: Key, isRecordStable: boolean, now: Tick): boolean {
     const { cacheCoherence, cacheTtlTicks } = this.#settings;
     if (!tracksCopies(cacheCoherence)) return false;
     // Holders were notified of the newer record before this copy was requested, so this one would miss the
     // change.
-    if (!isSettled || this.#revocations.has(key)) return false;
+    if (!isRecordStable || this.#revocations.has(key)) return false;
     const isLease = cacheCoherence === 'lease';
     this.#removeExpired(now);
     const holders = this.#holders.get(key) ?? new Map<NodeId, Tick>();

@@ -82,7 +82,7 @@ function nextNumberedKeys(key: Key, depth: number): readonly Key[] {
   const stem = key.slice(0, key.length - digits.length);
   return Array.from(
     { length: depth },
-    (_, nth) => `${stem}${String(Number(digits) + nth + 1).padStart(digits.length, '0')}` as Key,
+    (_, index) => `${stem}${String(Number(digits) + index + 1).padStart(digits.length, '0')}` as Key,
   );
 }
 

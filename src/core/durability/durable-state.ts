@@ -12,6 +12,7 @@ import type { StoredRecord } from '../record.ts';
 import { HintStore } from '../repair/hint-store.ts';
 import type { Version } from '../version.ts';
 
+/** Called after a durable record was added, replaced or removed. */
 export type RecordListener = (
   key: Key,
   previousRecord: StoredRecord | undefined,
@@ -43,8 +44,9 @@ export class DurableState {
   abstainUpTo = 0;
   /** Open ring change requests of operators, by `requestKey`. */
   readonly changeRequests = new Map<string, RingChangeRequest>();
-  /** Every node that this one has ever met. */
+  /** Every node that was ever a member for this one. Only without an agreed ring. */
   readonly metNodes = new Set<NodeId>();
+  /** For each slice of the key space, the highest version of a tombstone that was purged there. */
   readonly #purgeFloors = new Map<number, Version>();
   /**
    * For each node that has lost entries: the newest incarnation to which this node has reported what it should hold.

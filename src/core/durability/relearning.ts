@@ -39,6 +39,7 @@ export class Relearning {
   /** Whether this node has dropped everything that the member has purged. */
   readonly #hasCompared: (member: NodeId) => boolean;
   readonly #repropose: Repropose;
+  /** Keys whose value was decided again since this node started. */
   readonly #reproposed = new Set<Key>();
   /** Members that have reported everything; this node holds all of it, durably. */
   readonly #finishedPeers = new Set<NodeId>();
@@ -91,8 +92,8 @@ export class Relearning {
   }
 
   /**
-   * Whether the ring members are known: if the keys of lost entries are unknown, a ring member may be among
-   * them.
+   * Whether this node can rely on the ring that it has read from its disk. It cannot if it does not know what a lost
+   * entry was about, since that may have been a member or an epoch.
    */
   get knowsRing(): boolean {
     const { lostKeys } = this.#log.state;
@@ -142,7 +143,8 @@ export class Relearning {
   }
 
   /**
-   * Every ballot that this replica promised was promised by a majority, so by one of the owners that report.
+   * Takes over a promise that another owner reports. A ballot that counted was promised by a majority, so at least one
+   * of the reporting owners knows each promise that this replica has lost.
    */
   #adoptPromise(key: Key, ballot: Version, effects: Effects): void {
     const promised = this.#store.promisedTo(key);

@@ -44,6 +44,7 @@ export class WriteAheadLog {
    */
   holdsBack: ((acknowledgement: Acknowledgement) => boolean) | undefined;
   readonly #settings: SnapshotSettings;
+  /** Entries that were appended but are not durable yet, in order. */
   readonly #unsynced = new Queue<{
     readonly entry: LogEntry;
     readonly onDurable: (() => void) | undefined;

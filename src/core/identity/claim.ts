@@ -20,6 +20,7 @@ type ClaimedMessage = Extract<IdentityMessage, { readonly kind: 'claimed' }>;
 export class Claim {
   readonly #options: NodeOptions;
   readonly #log: WriteAheadLog;
+  /** The process that used this disk last; undefined if the disk names none. */
   readonly #predecessor: NamedIncarnation | undefined;
   /** Length of the log when this process started. */
   readonly #initialLogLength: number;

@@ -1,12 +1,15 @@
-/** One process that runs as a node: its incarnation, and a random name that no copy of the disk shares. */
+/**
+ * One process that runs as a node: its incarnation, and a nonce (`name`), which distinguishes it from processes on
+ * copies of its disk.
+ */
 export interface NamedIncarnation {
   readonly incarnation: number;
   readonly name: number;
 }
 
 /**
- * `taken`: another process runs as this node. `outdated`: the claiming disk is older than another one of the
- * same node.
+ * An owner's reply to a claim. `taken`: another process runs as this node. `outdated`: the claiming disk is older than
+ * another one of the same node.
  */
 export type ClaimVerdict = 'granted' | 'taken' | 'outdated';
 

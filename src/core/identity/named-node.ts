@@ -16,9 +16,9 @@ type Received = Extract<Input, { readonly kind: 'received' }>;
 const CLAIM_RETRY = timer('ring');
 
 /**
- * A process that runs as a node as soon as the others grant it. Until then it behaves as if it were down,
- * except that it judges the claims of others: all nodes of a ring may start at once. A process without a name
- * runs as the node immediately.
+ * A process that runs as a node as soon as the others grant it. Until then it behaves as if it were down, except that
+ * it judges the claims of others: all nodes of a ring may start at once. A process without a `name`, the nonce of
+ * `NodeOptions`, runs as the node immediately.
  */
 export class NamedNode {
   readonly #options: NodeOptions;
@@ -46,12 +46,12 @@ export class NamedNode {
     return this.#identity?.claim.incarnation ?? this.#options.incarnation;
   }
 
-  /** Whether its disk was older than what other nodes remember, and it has not relearned everything yet. */
+  /** Whether the disk was older than what other nodes remember, and the node has not relearned everything yet. */
   get isRelearning(): boolean {
     return this.#identity?.claim.relearns === true && this.hasLosses;
   }
 
-  /** Whether part of its log is unreadable. It does not answer for such keys before it has relearned them. */
+  /** Whether part of the log is unreadable. The node does not answer for such keys before it has relearned them. */
   get hasLosses(): boolean {
     return this.#identity !== undefined && this.#identity.log.state.lostEntryCount > 0;
   }

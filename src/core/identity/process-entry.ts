@@ -8,8 +8,9 @@ type HintOver = Extract<LogEntry, { readonly kind: 'hint-over' }>;
 const NO_KEY = '' as Key;
 
 /**
- * The log entry for which process runs as a node, in the form of the end of a hint for the empty key. Version
- * 0.1.0 ignores such an entry, so it can still read the folder; it would treat a new kind of entry as damage.
+ * The log entry that says which process runs as a node. For compatibility it is stored as a `hint-over` entry with the
+ * empty key. Version 0.1.0 ignores such an entry, so it can still read the folder; it would treat a new kind of entry
+ * as damage.
  */
 export function toProcessEntry(node: NodeId, { incarnation, name }: NamedIncarnation): LogEntry {
   return {

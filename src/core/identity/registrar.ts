@@ -8,8 +8,9 @@ import { toProcessEntry } from './process-entry.ts';
 type ClaimMessage = Extract<IdentityMessage, { readonly kind: 'claim' }>;
 
 /**
- * Remembers which process runs as each other node, and judges claims. A claim is granted if the disk was last
- * written by the remembered process, and its log is at least as long as that process reported.
+ * Remembers which process runs as each other node, and judges claims. A claim is the request of a starting process to
+ * run as a node. It is granted if the disk was last written by the remembered process, and its log is at least as long
+ * as that process reported.
  */
 export class Registrar {
   readonly #log: WriteAheadLog;

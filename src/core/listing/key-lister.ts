@@ -28,7 +28,7 @@ export class KeyLister {
   }
 
   /** The ring has changed: all members are asked again. */
-  restart(effects: Effects): void {
+  ringChanged(effects: Effects): void {
     for (const [request, { listing }] of [...this.#pending]) this.#scanMembers(request, listing, effects);
   }
 
@@ -41,6 +41,7 @@ export class KeyLister {
     for (const member of members) effects.send(member, message);
   }
 
+  /** A member replies with its first keys. */
   scanned(from: NodeId, message: Extract<Message, { kind: 'scanned' }>, effects: Effects): void {
     const pending = this.#pending.get(message.request);
     if (pending === undefined) return;

@@ -64,6 +64,6 @@ export interface FailureDetector {
   /** Asks a node for its member list, and to be admitted. The reply is `joined`, `exchanged` or `waves`. */
   requestMembers(introducer: NodeId, now: Tick, effects: Effects): void;
   receive(from: NodeId, message: MembershipMessage, now: Tick, effects: Effects): void;
-  /** @param instance of the timer */
+  /** @param instance which of the detector's timers has elapsed */
   elapsed(instance: number, now: Tick, effects: Effects): void;
 }

@@ -9,13 +9,13 @@ import type { NodeId } from '../ids.ts';
  * is equally likely.
  */
 export function drawPeers(
-  group: { readonly size: number; readonly other: (nth: number) => NodeId },
+  group: { readonly size: number; readonly other: (index: number) => NodeId },
   fanout: number,
   random: RandomStream,
   round: number,
 ): readonly NodeId[] {
   const peers = sampleBelow(group.size - 1, fanout, random, round);
-  for (let nth = 0; nth < peers.length; nth += 1) peers[nth] = group.other(peers[nth] as number);
+  for (let index = 0; index < peers.length; index += 1) peers[index] = group.other(peers[index] as number);
   return peers as readonly number[] as readonly NodeId[];
 }
 

@@ -3,7 +3,8 @@ import type { Tick } from '../time.ts';
 import { plainSeats } from './seat.ts';
 
 /**
- * The members in the rows of a heartbeat list. Immutable: a table that learns of another member makes new rows.
+ * Which members a heartbeat list is about, one in each row. Immutable: a table that learns of another member makes new
+ * rows.
  */
 export interface MemberRows {
   /** In ascending order. */
@@ -18,20 +19,18 @@ export interface MemberRows {
 /** Heartbeats of many members, one in each row. Immutable once sent. */
 export interface HeartbeatList {
   readonly memberRows: MemberRows;
-  /** When the list was made. This and all ticks in the list are on its maker's clock. */
+  /** When the list was made. This and all ticks in the list are on its sender's clock. */
   readonly createdAt: Tick;
   /**
-   * From `start` on: first the heartbeat of each member, or NO_NEWS if the maker knows no recent one; then the
-   * tick at which each was sent. Many lists share one array, because small arrays cost more to allocate than to
-   * fill.
+   * From `start` on: first the heartbeat of each member, or NO_NEWS if the sender knows no recent one; then the tick at
+   * which each was sent. Many lists share one array, because small arrays cost more to allocate than to fill.
    */
   readonly words: Int32Array;
   readonly start: number;
 }
 
 /**
- * In place of the heartbeat of a member of which the maker of a list knows no recent one. Lower than every
- * heartbeat.
+ * In place of the heartbeat of a member of which the sender of a list knows no recent one. Lower than every heartbeat.
  */
 export const NO_NEWS = -1;
 
@@ -56,11 +55,11 @@ export function areSameRows(a: MemberRows, b: MemberRows): boolean {
 /**
  * Takes over every heartbeat that is newer than the known one, row by row.
  *
- * This is the hottest loop of large groups. No processor can predict whether a heartbeat is newer, so a mask
- * selects the values instead of a branch: `mask` has all bits set if it is. Heartbeats must differ by less than
- * 2^31, so that the sign of their difference shows which one is newer.
+ * This is the hottest loop of large groups. No processor can predict whether a heartbeat is newer, so a mask selects
+ * the values instead of a branch: `mask` has all bits set if it is. Heartbeats must differ by less than 2^31, so that
+ * the sign of their difference shows which one is newer.
  * @param words heartbeats from `start` on, and then the ticks at which they were sent
- * @param shift from the clock of the sender to that of this node, in ticks
+ * @param shift ticks to add to a time of the sender to get the time of this node
  */
 export function mergeHeartbeats(
   words: Int32Array,

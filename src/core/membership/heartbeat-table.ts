@@ -12,8 +12,8 @@ import { areSameRows, createMemberRows, mergeHeartbeats, NO_NEWS } from './heart
 import type { Seat } from './seat.ts';
 import { PLAIN_SEAT } from './seat.ts';
 
-/** The node itself, when it boots. */
-interface Self {
+/** The node that owns the table, at its start. */
+interface BootingNode {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly seat: Seat;
@@ -22,6 +22,7 @@ interface Self {
   readonly remembered?: ReadonlyMap<NodeId, Seat>;
 }
 
+// States of a member.
 const ALIVE = 0;
 const SUSPECTED = 1;
 /** Kept with its last heartbeat, so that old gossip cannot make it a member again. */
@@ -31,19 +32,20 @@ const REMOVED = 2;
  * One node's view of which nodes are alive, as columns sorted by node number, including the node itself. A merge
  * reports new members first and then other changes, each in order of identity.
  *
- * Two times are kept for each member: `receivedAt`, when a newer heartbeat last arrived here, and `sentAt`,
- * when the newest known heartbeat was sent. `suspectAfterTicks` is counted from `receivedAt`, or from `sentAt`
- * if `suspectBySending` is set; `removeAfterTicks` is counted from `sentAt`. No common clock is needed: the
- * ticks in a list are on its maker's clock, and the receiver shifts them to its own.
+ * Two times are kept for each member: `receivedAt`, when a newer heartbeat last arrived here, and `sentAt`, when the
+ * newest known heartbeat was sent. `suspectAfterTicks` is counted from `receivedAt`, or from `sentAt` if
+ * `suspectBySending` is set; `removeAfterTicks` is counted from `sentAt`. No common clock is needed: the ticks in a
+ * list are on its sender's clock, and the receiver shifts them to its own.
  *
- * Columns keep the low 32 bits of a tick, and ticks are compared by their distance. A clock may show any tick,
- * as long as the compared ones are less than 2^31 apart (24 days, if a tick is a millisecond).
+ * Columns keep the low 32 bits of a tick, and ticks are compared by their distance. A clock may show any tick, as long
+ * as the compared ones are less than 2^31 apart (24 days, if a tick is a millisecond).
  */
 export class HeartbeatTable implements MembershipView {
   readonly self: NodeId;
   readonly #settings: Settings;
   readonly #listener: MembershipListener;
   #memberRows: MemberRows;
+  /** The newest heartbeat of each member: a counter that the member increases in each round. */
   #beats: Int32Array<ArrayBuffer>;
   #receivedAt: Int32Array<ArrayBuffer>;
   #sentAt: Int32Array<ArrayBuffer>;
@@ -62,18 +64,18 @@ export class HeartbeatTable implements MembershipView {
   #selfRow: number;
   readonly #listBuffer = new ListBuffer();
 
-  constructor(self: Self, settings: Settings, listener: MembershipListener) {
+  constructor(self: BootingNode, settings: Settings, listener: MembershipListener) {
     this.self = self.id;
     this.#settings = settings;
     this.#listener = listener;
     const ids = Int32Array.from([self.id, ...(self.remembered?.keys() ?? [])]).sort();
-    const isSelf = (id: number) => id === self.id;
+    const isOwnId = (id: number) => id === self.id;
     this.#memberRows = createMemberRows(
       ids,
-      ids.map((id) => (isSelf(id) ? self.incarnation : UNKNOWN_INCARNATION)),
-      ids.map((id) => (isSelf(id) ? self.seat : (self.remembered?.get(id as NodeId) ?? PLAIN_SEAT))),
+      ids.map((id) => (isOwnId(id) ? self.incarnation : UNKNOWN_INCARNATION)),
+      ids.map((id) => (isOwnId(id) ? self.seat : (self.remembered?.get(id as NodeId) ?? PLAIN_SEAT))),
     );
-    this.#beats = Int32Array.from(ids, (id) => (isSelf(id) ? 0 : NO_NEWS));
+    this.#beats = Int32Array.from(ids, (id) => (isOwnId(id) ? 0 : NO_NEWS));
     this.#receivedAt = Int32Array.from(ids, () => self.now);
     this.#sentAt = Int32Array.from(ids, () => self.now);
     this.#states = Int32Array.from(ids, () => ALIVE);
@@ -94,9 +96,9 @@ export class HeartbeatTable implements MembershipView {
     return this.#others ?? this.#findOthers();
   }
 
-  /** The `nth` of the others, by identity; 0 ≤ nth < size − 1. */
-  other(nth: number): NodeId {
-    return this.others()[nth] as NodeId;
+  /** The other member at this index, in order of identity; 0 ≤ index < size − 1. */
+  other(index: number): NodeId {
+    return this.others()[index] as NodeId;
   }
 
   membersWithSeats(): RingMembers {
@@ -135,7 +137,7 @@ export class HeartbeatTable implements MembershipView {
     return this.#memberRows.ids[row] === id && this.#states[row] === SUSPECTED;
   }
 
-  /** Adds a first heartbeat that came from its owner directly. */
+  /** Adds the heartbeat of a node that asks for admission. */
   admit(id: NodeId, incarnation: number, seat: Seat, beat: number, now: Tick): void {
     const memberRows = createMemberRows(Int32Array.of(id), Int32Array.of(incarnation), Int32Array.of(seat));
     this.merge({ memberRows, createdAt: now, words: Int32Array.of(beat, now), start: 0 }, now);
@@ -156,8 +158,8 @@ export class HeartbeatTable implements MembershipView {
       // Nodes of one process soon share the same object, and then need not compare the rows again.
       this.#memberRows = list.memberRows;
     }
-    for (let nth = 0; nth < this.#silentCount; nth += 1) {
-      const row = this.#silentRows[nth] as number;
+    for (let index = 0; index < this.#silentCount; index += 1) {
+      const row = this.#silentRows[index] as number;
       if ((list.words[list.start + row] as number) > (this.#beats[row] as number))
         this.#mergeRow(row, list, row, shift, now);
     }
@@ -174,7 +176,7 @@ export class HeartbeatTable implements MembershipView {
     return beat;
   }
 
-  /** Ignores that members were silent in the last `pause` ticks, when this node was paused. */
+  /** This node was paused for `pause` ticks, so the silence of the members in that time does not count. */
   extendDeadlines(pause: number, now: Tick): void {
     for (let row = 0; row < this.#receivedAt.length; row += 1) {
       this.#receivedAt[row] = earliest(now, (this.#receivedAt[row] as number) + pause);
@@ -316,18 +318,22 @@ export class HeartbeatTable implements MembershipView {
     const { ids, incarnations, seats } = this.#memberRows;
     // The row before which each new member is inserted.
     const insertionRows = unknownRows.map((unknownRow) => this.#find(theirRows.ids[unknownRow] as number));
-    const insertValues = (column: Int32Array, getValue: (nth: number) => number): Int32Array<ArrayBuffer> => {
+    const insertValues = (
+      column: Int32Array,
+      getValue: (index: number) => number,
+    ): Int32Array<ArrayBuffer> => {
       const extendedColumn = new Int32Array(column.length + insertionRows.length);
       let copiedRows = 0;
-      insertionRows.forEach((insertionRow, nth) => {
-        extendedColumn.set(column.subarray(copiedRows, insertionRow), copiedRows + nth);
-        extendedColumn[insertionRow + nth] = getValue(nth);
+      insertionRows.forEach((insertionRow, index) => {
+        extendedColumn.set(column.subarray(copiedRows, insertionRow), copiedRows + index);
+        extendedColumn[insertionRow + index] = getValue(index);
         copiedRows = insertionRow;
       });
       extendedColumn.set(column.subarray(copiedRows), copiedRows + insertionRows.length);
       return extendedColumn;
     };
-    const copyFrom = (column: Int32Array) => (nth: number) => column[unknownRows[nth] as number] as number;
+    const copyFrom = (column: Int32Array) => (index: number) =>
+      column[unknownRows[index] as number] as number;
     this.#memberRows = createMemberRows(
       insertValues(ids, copyFrom(theirRows.ids)),
       insertValues(incarnations, copyFrom(theirRows.incarnations)),

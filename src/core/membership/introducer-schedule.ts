@@ -9,6 +9,7 @@ import { ticks } from '../time.ts';
 const FIRST_INTRODUCER_DRAW = 2;
 const WAIT_DRAW = 3;
 
+/** One request for admission. */
 interface JoinAttempt {
   readonly introducer: NodeId;
   /** How long to wait before the next attempt. */
@@ -16,10 +17,10 @@ interface JoinAttempt {
 }
 
 /**
- * Decides which introducer a node asks for admission, and how long it waits for the reply. It asks all of them
- * in turn, without end. The first one is random, so that many new nodes spread over all introducers.
+ * Decides which introducer a node asks for admission, and how long it waits for the reply. It asks all of them in turn,
+ * without end. The first one is random, so that many new nodes spread over all introducers.
  *
- * In the first turn each wait is `joinRetryTicks`. Later it is random, between that and twice as much, so that
+ * Until each was asked once, the wait is `joinRetryTicks`. Later it is random, between that and twice as much, so that
  * nodes that asked at the same time do not do so again.
  */
 export class IntroducerSchedule {

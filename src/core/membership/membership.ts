@@ -78,7 +78,7 @@ export class Membership {
     this.#detector.requestMembers(node, now, effects);
   }
 
-  /** @param instance of the detector's timer */
+  /** @param instance which of the detector's timers has elapsed */
   elapsed(instance: number, now: Tick, effects: Effects): void {
     this.#detector.elapsed(instance, now, effects);
   }

@@ -1,7 +1,10 @@
 import { assert } from '../../lib/assert.ts';
 import type { Brand } from '../../lib/numbers.ts';
 
-/** The zone and weight of a member in one number, so that a column can hold them. Fixed for one incarnation. */
+/**
+ * Where a member stands on the ring: its zone (failure domain) and its weight, packed into one number so that an
+ * Int32Array can hold them. Fixed for one incarnation.
+ */
 export type Seat = Brand<number, 'Seat'>;
 
 /** Weights are below this. A seat is `zone * WEIGHT_LIMIT + weight`. */

@@ -21,10 +21,10 @@ export type EpochConsensusMessage = Extract<
 type VoterReply = Extract<EpochConsensusMessage, { readonly kind: 'epoch-promised' | 'epoch-accepted' }>;
 
 /**
- * A proposal without a majority is abandoned after 2 to 2 + this many pauses. The number is random, so that two
+ * A proposal without a majority is abandoned after 2 to 2 + this many intervals. The number is random, so that two
  * competing proposers do not retry at the same time.
  */
-const MAX_EXTRA_PAUSES = 4;
+const MAX_EXTRA_INTERVALS = 4;
 
 /**
  * Paxos on the next epoch, as one owner takes part in it: an acceptor, and a proposer while this node leads the
@@ -33,7 +33,7 @@ const MAX_EXTRA_PAUSES = 4;
 export class EpochConsensus {
   readonly #id: NodeId;
   readonly #incarnation: number;
-  readonly #pause: Ticks;
+  readonly #intervalTicks: Ticks;
   readonly #log: WriteAheadLog;
   readonly #random: RandomStream;
   /** The latest vote, which may not be durable yet. */
@@ -49,13 +49,13 @@ export class EpochConsensus {
   constructor(options: {
     readonly id: NodeId;
     readonly incarnation: number;
-    readonly pause: Ticks;
+    readonly intervalTicks: Ticks;
     readonly log: WriteAheadLog;
     readonly random: RandomStream;
   }) {
     this.#id = options.id;
     this.#incarnation = options.incarnation;
-    this.#pause = options.pause;
+    this.#intervalTicks = options.intervalTicks;
     this.#log = options.log;
     this.#random = options.random;
     this.#vote = options.log.state.vote;
@@ -80,8 +80,8 @@ export class EpochConsensus {
     effects: Effects,
   ): void {
     this.#attempts += 1;
-    const pauses = 2 + scale(draw(this.#random, this.#attempts, 0, 0, 0), MAX_EXTRA_PAUSES);
-    this.#giveUpAt = addTicks(now, (pauses * this.#pause) as Ticks);
+    const intervals = 2 + scale(draw(this.#random, this.#attempts, 0, 0, 0), MAX_EXTRA_INTERVALS);
+    this.#giveUpAt = addTicks(now, (intervals * this.#intervalTicks) as Ticks);
     this.#highestCounter += 1;
     const ballot = { counter: this.#highestCounter, writer: this.#id, incarnation: this.#incarnation };
     this.#proposal = new EpochProposal(ballot, proposed, voters, lost);

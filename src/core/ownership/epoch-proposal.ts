@@ -46,7 +46,7 @@ export class EpochProposal {
   #stage: 'preparing' | 'accepting' = 'preparing';
   #acceptedBefore: EpochVote['accepted'];
 
-  /** @param lost voters that will never vote again */
+  /** @param lost voters that an operator has declared lost for good */
   constructor(ballot: Version, proposed: Epoch, voters: readonly NodeId[], lost: readonly NodeId[] = []) {
     this.ballot = ballot;
     this.#proposed = proposed;

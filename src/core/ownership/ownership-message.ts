@@ -9,8 +9,11 @@ export type OwnershipMessage =
   | IdentityMessage
   /** The number of the epoch in effect at the sender; 0 if it knows none. */
   | { readonly kind: 'epoch'; readonly number: number }
+  /** The epoch in effect at the sender, for a node that has an older one. */
   | { readonly kind: 'ring'; readonly epoch: Epoch }
+  /** Asks a node that has a newer epoch to send it. */
   | { readonly kind: 'ring-wanted' }
+  /** A ring change request, to the ring leader. The name `wish` is part of the released trace format. */
   | { readonly kind: 'wish'; readonly wish: RingChangeRequest }
   /**
    * Paxos phase 1 for the epoch of number `slot`: promise to accept no lower ballot, and report what you have

@@ -94,7 +94,7 @@ export class Ownership {
       incarnation,
       log,
       random,
-      pause: settings.ringIntervalTicks,
+      intervalTicks: settings.ringIntervalTicks,
     });
     this.#operatorRequests = new OperatorRequests(log);
     this.#updateHasLeft();
@@ -105,6 +105,7 @@ export class Ownership {
     return this.#options.log.state.epoch;
   }
 
+  /** The number of the epoch in effect; 0 if there is none. */
   get number(): number {
     return this.epoch?.number ?? 0;
   }
@@ -152,7 +153,7 @@ export class Ownership {
    * A node has joined the cluster. In the first epoch no node can have been removed, so an unknown node wants to join
    * the ring; the leader need not wait for its request.
    */
-  introduced(node: NodeId, seat: Seat, now: Tick): void {
+  memberJoined(node: NodeId, seat: Seat, now: Tick): void {
     const { epoch } = this;
     if (epoch?.number !== 1 || !isTooSmall(epoch, this.#options.settings.replicas)) return;
     if (findOwner(epoch, node) === undefined) this.#leader.addRequest({ kind: 'join', node, seat }, now);

@@ -54,7 +54,8 @@ function isAddressed(owner: Owner | undefined, requestedIn: number): boolean {
 }
 
 /**
- * The next epoch may still be the result of an earlier pause request; a paused epoch after that is a new one.
+ * Whether a request to resume is fulfilled. If the very next epoch is paused, that may be the result of an earlier
+ * pause request, so the request stays open. A pause in any later epoch was requested afterwards.
  */
 function isResumed({ number, paused }: Epoch, requestedIn: number): boolean {
   return number > requestedIn && (paused !== true || number > requestedIn + 1);

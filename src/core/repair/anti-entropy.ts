@@ -37,8 +37,8 @@ interface AntiEntropyParts {
   readonly store: RecordStore;
   readonly clock: VersionClock;
   readonly stabilizer: Stabilizer;
-  /** Filters out records that were already requested from somebody, and marks the others as requested. */
-  readonly claimMissing: (entries: readonly KeyVersion[], now: Tick) => readonly KeyVersion[];
+  /** Returns the records that were not requested from any node yet, and marks them as requested. */
+  readonly takeUnrequested: (entries: readonly KeyVersion[], now: Tick) => readonly KeyVersion[];
   readonly repropose: Repropose;
 }
 
@@ -59,7 +59,7 @@ export class AntiEntropy {
   readonly #log: WriteAheadLog;
   readonly #clock: VersionClock;
   readonly #stabilizer: Stabilizer;
-  readonly #claimMissing: AntiEntropyParts['claimMissing'];
+  readonly #takeUnrequested: AntiEntropyParts['takeUnrequested'];
   readonly #trees: SharedTrees;
   readonly #fullMembership: FullMembership;
   readonly #floors: PurgeFloors;
@@ -82,14 +82,14 @@ export class AntiEntropy {
     this.#store = store;
     this.#clock = clock;
     this.#stabilizer = parts.stabilizer;
-    this.#claimMissing = parts.claimMissing;
+    this.#takeUnrequested = parts.takeUnrequested;
     this.#trees = new SharedTrees(self, view, store);
     this.#fullMembership = new FullMembership(view, log, settings.agreedRing);
     this.#floors = new PurgeFloors(self, settings, this.#fullMembership, log.state);
     this.#tombstonePurge = new TombstonePurge(settings, store, this.#floors);
     this.#expiry = new Expiry(self, settings, view, store, parts.stabilizer, parts.repropose);
     for (const key of store.keys()) this.#recordChanged(key, undefined, store.get(key));
-    store.watch((key, before, after) => this.#recordChanged(key, before, after));
+    store.addListener((key, before, after) => this.#recordChanged(key, before, after));
   }
 
   start(effects: Effects): void {
@@ -105,7 +105,7 @@ export class AntiEntropy {
   }
 
   /** Tells the replica which records it must refuse, because they were purged. */
-  get guard(): PurgeGuard {
+  get purgeGuard(): PurgeGuard {
     return { getFloor: (entry) => this.#floors.findBlockingFloor(entry) };
   }
 
@@ -122,7 +122,7 @@ export class AntiEntropy {
     return this.#results.has(member);
   }
 
-  /** Discards all results, which are about other keys. */
+  /** Discards the results of all rounds, since each pair of nodes shares other keys now. */
   ringChanged(): void {
     this.#results.clear();
   }
@@ -136,7 +136,7 @@ export class AntiEntropy {
 
   /**
    * Repeats requests without a reply, and begins a round with the next member.
-   * @param instance of the timer; other ones than 0 belong to the expiry of values
+   * @param instance 0 for the timer of the rounds, 1 for that of `Expiry`
    */
   elapsed(instance: number, now: Tick, effects: Effects): void {
     if (instance !== 0) return this.#expiry.expireNext(now, effects);
@@ -161,6 +161,7 @@ export class AntiEntropy {
     this.#scheduleNextRound(effects);
   }
 
+  /** Replies to a peer's hashes: for each one that differs here, the hashes below it or the contents of its slice. */
   compare(from: NodeId, message: Extract<Message, { kind: 'compare' }>, effects: Effects): void {
     const { round, ring, counter } = message;
     this.#clock.observeCounter(counter);
@@ -183,7 +184,7 @@ export class AntiEntropy {
       }
     }
     const settled = this.#isSettled;
-    const own = this.#position;
+    const own = this.#ringAndCounter;
     this.#logCounter(effects);
     const reply: Message = { kind: 'compared', round, ...own, settled, nodes, slices, omittedSlices };
     this.#log.acknowledge({ to: from, message: reply }, effects);
@@ -200,6 +201,7 @@ export class AntiEntropy {
     this.#log.append({ kind: 'counter', counter }, effects);
   }
 
+  /** Handles the peer's reply: repairs the slices that it lists, and asks about the hashes that differ. */
   compared(from: NodeId, message: Extract<Message, { kind: 'compared' }>, now: Tick, effects: Effects): void {
     this.#clock.observeCounter(message.counter);
     const round = this.#rounds.get(from);
@@ -245,7 +247,7 @@ export class AntiEntropy {
       return compareVersion(record.version, entry.version) < 0;
     });
     this.#stabilizer.offer(peer, keysToOffer, now, effects);
-    this.#requestRecords(peer, this.#claimMissing(entriesToRequest, now), effects);
+    this.#requestRecords(peer, this.#takeUnrequested(entriesToRequest, now), effects);
     return isEqual && keysToOffer.length === 0 && entriesToRequest.length === 0;
   }
 
@@ -265,6 +267,7 @@ export class AntiEntropy {
     return false;
   }
 
+  /** Whether all nodes are present, and this one has no records to send and has lost none. Only then it may purge. */
   get #isSettled(): boolean {
     return this.#fullMembership.isComplete && this.#stabilizer.isIdle && this.#log.state.lostKeys.size === 0;
   }
@@ -273,7 +276,8 @@ export class AntiEntropy {
     return this.#view.others.every((member) => this.#results.has(member)) ? this.#results : undefined;
   }
 
-  get #position(): { readonly ring: number; readonly counter: number } {
+  /** What each comparison says about its sender: which ring it sees, and its highest version counter. */
+  get #ringAndCounter(): { readonly ring: number; readonly counter: number } {
     return { ring: this.#view.fingerprint, counter: this.#clock.counter };
   }
 
@@ -288,7 +292,7 @@ export class AntiEntropy {
     const tree = this.#trees.treeWith(round.peer);
     if (round.isAnswered) this.#requestCount += 1;
     const nodes = round.nextRequest(this.#requestCount, now).map((treeNode) => tree.hashAt(treeNode));
-    const { ring, counter } = this.#position;
+    const { ring, counter } = this.#ringAndCounter;
     effects.send(round.peer, { kind: 'compare', round: round.requestNumber, ring, counter, nodes });
   }
 

@@ -13,6 +13,7 @@ export class ComparisonRound {
   readonly begunAt: Tick;
   /** Slices in which a record had to be repaired. */
   readonly differingSlices = new Set<number>();
+  /** Tree nodes that are still to be compared. */
   #remaining: number[] = [ROOT];
   #requestedNodes: readonly number[] = [];
   #requestNumber = 0;
@@ -40,7 +41,7 @@ export class ComparisonRound {
 
   /**
    * The tree nodes to compare next, or the same ones again if their reply did not arrive.
-   * @param number number of the request, if it is a new one
+   * @param number the number to give to the request, unless it is a repetition
    */
   nextRequest(number: number, now: Tick): readonly number[] {
     this.#requestedAt = now;

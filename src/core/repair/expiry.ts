@@ -31,9 +31,9 @@ export class Expiry {
   readonly #stabilizer: Stabilizer;
   readonly #repropose: Repropose;
   readonly #settings: Settings;
-  readonly #due = new Map<Key, Tick>();
+  readonly #expiryTicks = new Map<Key, Tick>();
   /** Keys whose time has passed, and that have not been processed yet. */
-  readonly #expired: Key[] = [];
+  readonly #expiredKeys: Key[] = [];
 
   constructor(
     self: NodeId,
@@ -52,21 +52,21 @@ export class Expiry {
   }
 
   recordChanged(key: Key, record: StoredRecord | undefined): void {
-    if (record?.expires !== undefined) this.#due.set(key, record.expires);
-    else if (this.#due.size > 0) this.#due.delete(key);
+    if (record?.expires !== undefined) this.#expiryTicks.set(key, record.expires);
+    else if (this.#expiryTicks.size > 0) this.#expiryTicks.delete(key);
   }
 
   elapsed(now: Tick, effects: Effects): void {
-    if (this.#expired.length === 0)
-      for (const [key, due] of this.#due) if (due <= now) this.#expired.push(key);
+    if (this.#expiredKeys.length === 0)
+      for (const [key, due] of this.#expiryTicks) if (due <= now) this.#expiredKeys.push(key);
     this.expireNext(now, effects);
   }
 
   /** Deletes a limited number of expired values, since clients would have to wait for a step that deletes many. */
   expireNext(now: Tick, effects: Effects): void {
     const { offersAtOnce, stabilizeDelayTicks } = this.#settings;
-    for (const key of this.#expired.splice(0, offersAtOnce)) this.#expire(key, now, effects);
-    if (this.#expired.length > 0) effects.setTimer(EXPIRY_TIMER, stabilizeDelayTicks);
+    for (const key of this.#expiredKeys.splice(0, offersAtOnce)) this.#expire(key, now, effects);
+    if (this.#expiredKeys.length > 0) effects.setTimer(EXPIRY_TIMER, stabilizeDelayTicks);
   }
 
   #expire(key: Key, now: Tick, effects: Effects): void {

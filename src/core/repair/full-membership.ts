@@ -26,7 +26,10 @@ export class FullMembership {
     for (const member of log.state.metNodes) this.#everMet.add(member);
   }
 
-  /** @returns whether this node did not know the member */
+  /**
+   * Remembers a member durably, unless the ring is agreed on.
+   * @returns whether it is new
+   */
   add(member: NodeId, effects: Effects): boolean {
     if (this.#isAgreed || this.#everMet.has(member)) return false;
     this.#everMet.add(member);

@@ -32,6 +32,7 @@ interface TreeChange {
 }
 
 /**
+ * The change of the trees when the version of a key changes.
  * @param before undefined if the key was not there
  * @param after undefined if the key is gone
  */
@@ -103,6 +104,6 @@ function hashVersion(key: number, version: Version | undefined): number {
   if (version === undefined) return 0;
   const { counter, writer, incarnation, expired } = version;
   const high = Math.floor(counter / 0x1_0000_0000);
-  const word = absorb(absorb(absorb(absorb(key, counter), high), writer), incarnation);
-  return finish(expired === true ? ~word : word);
+  const hash = absorb(absorb(absorb(absorb(key, counter), high), writer), incarnation);
+  return finish(expired === true ? ~hash : hash);
 }

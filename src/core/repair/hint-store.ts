@@ -27,7 +27,7 @@ export class HintStore {
     return this.#bytes;
   }
 
-  /** In ascending order. */
+  /** The replicas for which there are hints, ascending. */
   owners(): readonly NodeId[] {
     return [...this.#byOwner.keys()].sort((a, b) => a - b);
   }

@@ -2,11 +2,14 @@ import { compareText } from '../../lib/order.ts';
 import type { Key, NodeId } from '../ids.ts';
 import type { Tick } from '../time.ts';
 
-/** Offers that were not confirmed yet: which key to which replica, and the tick at which the offer is sent next. */
+/**
+ * An offer names a record that its receiver should hold. These are the offers that were not confirmed yet: which key to
+ * which replica, and the tick at which the offer is sent next.
+ */
 export class PendingOffers {
-  readonly #due = new Map<NodeId, Map<Key, number>>();
+  readonly #dueTicks = new Map<NodeId, Map<Key, number>>();
   #size = 0;
-  /** Offers that were added since `keepOnly` looked at all or at the new ones. */
+  /** Offers that were added since the last call of `keepOnly`. */
   #newOffers: (readonly [to: NodeId, key: Key])[] = [];
 
   /** Number of open offers; a key that is offered to two replicas counts twice. */
@@ -16,10 +19,10 @@ export class PendingOffers {
 
   /** Adds an offer. One that is already open keeps its time. */
   add(to: NodeId, key: Key, due: number): void {
-    let keys = this.#due.get(to);
+    let keys = this.#dueTicks.get(to);
     if (keys === undefined) {
       keys = new Map();
-      this.#due.set(to, keys);
+      this.#dueTicks.set(to, keys);
     }
     if (keys.has(key)) return;
     keys.set(key, due);
@@ -29,14 +32,14 @@ export class PendingOffers {
 
   /** @returns whether that offer was open */
   confirm(to: NodeId, key: Key): boolean {
-    const wasPending = this.#due.get(to)?.delete(key) ?? false;
+    const wasPending = this.#dueTicks.get(to)?.delete(key) ?? false;
     if (wasPending) this.#size -= 1;
     return wasPending;
   }
 
   /** Whether any replica has yet to confirm the key. */
   isPending(key: Key): boolean {
-    for (const keys of this.#due.values()) if (keys.has(key)) return true;
+    for (const keys of this.#dueTicks.values()) if (keys.has(key)) return true;
     return false;
   }
 
@@ -48,21 +51,22 @@ export class PendingOffers {
     if (which === 'new')
       for (const [to, key] of this.#newOffers) if (!isNeeded(key, to)) this.confirm(to, key);
     if (which === 'all')
-      for (const [to, keys] of this.#due)
+      for (const [to, keys] of this.#dueTicks)
         for (const key of [...keys.keys()]) if (!isNeeded(key, to)) this.confirm(to, key);
     this.#newOffers = [];
   }
 
   /** Whether some offer is open that meets the condition; ends at the first one. */
   some(condition: (key: Key, to: NodeId) => boolean): boolean {
-    for (const [to, keys] of this.#due) for (const key of keys.keys()) if (condition(key, to)) return true;
+    for (const [to, keys] of this.#dueTicks)
+      for (const key of keys.keys()) if (condition(key, to)) return true;
     return false;
   }
 
   /** For each key the replicas that have yet to confirm it. */
   targetsByKey(): ReadonlyMap<Key, readonly NodeId[]> {
     const targets = new Map<Key, NodeId[]>();
-    for (const [to, keys] of this.#due) {
+    for (const [to, keys] of this.#dueTicks) {
       for (const key of keys.keys()) {
         const nodes = targets.get(key);
         if (nodes === undefined) targets.set(key, [to]);
@@ -78,7 +82,7 @@ export class PendingOffers {
    */
   takeDue(now: Tick, retryAfter: number, maxKeys: number): readonly (readonly [NodeId, readonly Key[]])[] {
     const batches: [NodeId, Key[]][] = [];
-    for (const [to, keys] of this.#due) {
+    for (const [to, keys] of this.#dueTicks) {
       const batch: Key[] = [];
       for (const [key, due] of keys) {
         if (batch.length >= maxKeys) break;

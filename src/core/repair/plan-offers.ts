@@ -1,5 +1,6 @@
 import type { NodeId } from '../ids.ts';
 
+/** To which replicas a node offers one of its keys, and how soon. */
 export interface OfferPlan {
   /** Replicas that may lack the key. */
   readonly targets: readonly NodeId[];
@@ -10,8 +11,9 @@ export interface OfferPlan {
 const NO_OFFERS: OfferPlan = { targets: [], rank: 0 };
 
 /**
- * The replicas to which a holder of a key offers it while a ring change is pending. If the change gives the key
- * other replicas, that is all of them, since each must confirm that it holds the key.
+ * The replicas to which a holder of a key offers it while a ring change is pending. If the change gives the key other
+ * replicas, that is all of them, since each must confirm that it holds the key.
+ * @param before the replicas in the ring in effect
  * @param next the replicas in the new ring
  */
 export function planHandOver(self: NodeId, before: readonly NodeId[], next: readonly NodeId[]): OfferPlan {
@@ -50,9 +52,9 @@ function planOffersAfterMove(self: NodeId, before: readonly NodeId[], after: rea
  * are compared first.
  */
 function isSubset(subset: readonly NodeId[], superset: readonly NodeId[]): boolean {
-  for (let nth = 0; nth < subset.length; nth += 1) {
-    const node = subset[nth] as NodeId;
-    if (node !== superset[nth] && !superset.includes(node)) return false;
+  for (let index = 0; index < subset.length; index += 1) {
+    const node = subset[index] as NodeId;
+    if (node !== superset[index] && !superset.includes(node)) return false;
   }
   return true;
 }

@@ -17,8 +17,8 @@ import { planHandOver, planOffers } from './plan-offers.ts';
 const STABILIZE_TIMER = timer('stabilize');
 
 /**
- * Restores N replicas of every key after the ring has changed, and deletes surplus copies, while it moves as few
- * records as possible.
+ * Stabilization (rebalancing): restores N replicas of every key after the ring has changed, and deletes surplus copies,
+ * while it moves as few records as possible.
  *
  * Each holder of a key offers it to the new replicas: the first remaining replica at once, the others a little later,
  * so that normally one node sends the record and the others find it confirmed. A holder that is no longer a replica
@@ -124,6 +124,7 @@ export class Stabilizer {
     if (this.#offers.size > 0) this.#schedule(effects);
   }
 
+  /** A replica replies to an offer: it confirms some records, and is sent those that it wants. */
   offered(from: NodeId, message: Extract<Message, { kind: 'offered' }>, effects: Effects): void {
     this.#confirm(from, message.held, effects);
     const records: StoredRecord[] = [];
@@ -136,7 +137,10 @@ export class Stabilizer {
     effects.send(from, { kind: 'store', request: undefined, records });
   }
 
-  /** Looks at all offers only after a change that may end some: many steps may be needed to send them. */
+  /**
+   * Removes offers that are no longer needed. Checking all of them in each step would be slow, so older ones are only
+   * checked after the ring has changed or a record was removed.
+   */
   #keepNeededOffers(): void {
     const { ring } = this.#view;
     const { removedCount } = this.#store;
@@ -199,6 +203,7 @@ export class Stabilizer {
     return this.#view.getNextReplicas(key) === undefined ? undefined : this.#store.promisedTo(key);
   }
 
+  /** Closes the offers that a replica has confirmed, and drops surplus copies that all replicas now hold. */
   #confirm(from: NodeId, entries: readonly KeyVersion[], effects: Effects): void {
     for (const { key, version } of entries) {
       const record = this.#store.newest(key);
@@ -210,7 +215,7 @@ export class Stabilizer {
       if (this.#view.getReplicas(key).includes(this.#self) || record === undefined) continue;
       effects.note({ kind: 'record-dropped', key });
       this.#store.drop(key, effects);
-      // No offer of this key is open.
+      // This removal ends no open offer, so `#keepNeededOffers` need not check them all because of it.
       this.#checkedRemovedCount += 1;
     }
   }

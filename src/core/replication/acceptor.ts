@@ -16,13 +16,13 @@ import { findKnownVersions, highestKnownVersion } from './version-check.ts';
  */
 export class Acceptor {
   readonly #store: RecordStore;
-  readonly #guard: PurgeGuard;
+  readonly #purgeGuard: PurgeGuard;
   readonly #keepsPromises: boolean;
 
   /** @param keepsPromises false only to reproduce the bug that promises prevent */
-  constructor(store: RecordStore, guard: PurgeGuard, keepsPromises: boolean) {
+  constructor(store: RecordStore, purgeGuard: PurgeGuard, keepsPromises: boolean) {
     this.#store = store;
-    this.#guard = guard;
+    this.#purgeGuard = purgeGuard;
     this.#keepsPromises = keepsPromises;
   }
 
@@ -64,7 +64,7 @@ export class Acceptor {
   #findHigherBallot(key: Key, ballot: Version): Version | undefined {
     const entry = { key, version: ballot };
     const highest = highestKnownVersion(
-      findKnownVersions(entry, this.#store, this.#guard, this.bindingPromise(key)),
+      findKnownVersions(entry, this.#store, this.#purgeGuard, this.bindingPromise(key)),
     );
     return highest !== undefined && compareVersion(highest, ballot) > 0 ? highest : undefined;
   }

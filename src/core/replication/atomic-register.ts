@@ -30,19 +30,20 @@ interface PendingRequest extends ClientRequest {
   /** The targets of both rounds. Only replicas whose incarnation was unknown are added when they report it. */
   targets: TargetIncarnations;
   /** Whether replicas of an earlier epoch may have stored the record of a put. */
-  restarted: boolean;
+  mayBeStoredInOldEpoch: boolean;
   stage: 'querying' | 'storing';
   /** The record that a majority must store before the reply: a new one, or the one that a read has found. */
   record: StoredRecord | undefined;
   readonly replies: ReadReply[];
+  /** Replicas that hold `record`, and those that have refused it because of a promise. */
   readonly holders: NodeId[];
   readonly refused: NodeId[];
 }
 
 /**
- * Treats keys as atomic registers with many writers, without consensus. A put asks a majority for the newest
- * version and stores the next one at a majority. A read asks a majority for the newest record and makes sure
- * that a majority holds it.
+ * Reads and puts of level `linearizable`: each key is a multi-writer atomic register (ABD), without consensus. A put
+ * asks a majority for the newest version and stores the next one at a majority. A read asks a majority for the newest
+ * record and makes sure that a majority holds it.
  *
  * A key for which any ballot was ever promised is a consensus register, and its operations continue there.
  * Sources: Attiya, Bar-Noy, Dolev, JACM 1995; Lynch and Shvartsman, FTCS 1997.
@@ -78,7 +79,7 @@ export class AtomicRegister {
       deadline,
       quorumOfKey,
       targets,
-      restarted: false,
+      mayBeStoredInOldEpoch: false,
       stage: 'querying',
       record: undefined,
       replies: [],
@@ -97,14 +98,14 @@ export class AtomicRegister {
    * The ring has changed, so the present replicas are asked again. A put that has its version keeps it, because
    * the new replicas know all promises.
    */
-  restart(effects: Effects): void {
+  ringChanged(effects: Effects): void {
     for (const pending of this.#pending.values()) {
       const { operation, record, replies, holders, refused } = pending;
       pending.quorumOfKey = this.#findQuorum(operation);
       pending.targets = targetIncarnations(pending.quorumOfKey.replicas, this.#view, this.#settings);
       for (const list of [replies, holders, refused]) list.length = 0;
       if (operation.kind !== 'read' && record !== undefined) {
-        pending.restarted = true;
+        pending.mayBeStoredInOldEpoch = true;
         this.#store(pending, record, effects);
       } else {
         pending.stage = 'querying';
@@ -128,6 +129,7 @@ export class AtomicRegister {
     for (const replica of quorumOfKey.replicas) effects.send(replica, message);
   }
 
+  /** A replica replies to the query. */
   fetched(from: NodeId, message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
     const { request, record, promised } = message;
     const pending = this.#pending.get(request);
@@ -140,6 +142,7 @@ export class AtomicRegister {
     else this.#write(pending, now, effects);
   }
 
+  /** A replica replies to the write of a put. */
   replicated(
     from: NodeId,
     message: Extract<Message, { kind: 'replicated' }>,
@@ -162,20 +165,22 @@ export class AtomicRegister {
       if (!replied.includes(replica)) effects.send(replica, write);
   }
 
+  /** A replica replies to a read repair. */
   stored(from: NodeId, message: Extract<Message, { kind: 'stored' }>, now: Tick, effects: Effects): void {
     const pending = this.#pending.get(message.request);
     if (pending !== undefined)
       this.#addStoreReply(pending, from, message.promised === undefined, now, effects);
   }
 
+  /** The deadline has passed. */
   expire(request: RequestId, effects: Effects): void {
     const pending = this.#pending.get(request);
     if (pending === undefined) return;
     const mayHappen = pending.stage === 'storing' && pending.operation.kind !== 'read';
-    const outcome: OperationResult = mayHappen
+    const result: OperationResult = mayHappen
       ? { kind: 'unknown', reason: pending.holders.length > 0 ? 'partial-write' : 'timeout' }
       : UNAVAILABLE;
-    this.#reply(pending, outcome, effects);
+    this.#reply(pending, result, effects);
   }
 
   #write(pending: PendingRequest, now: Tick, effects: Effects): void {
@@ -204,16 +209,16 @@ export class AtomicRegister {
   }
 
   #finishQuery(pending: PendingRequest, effects: Effects): void {
-    const { base, isUnanimous } = findNewestRecord(pending.replies, pending.receivedAt);
+    const { newest, isUnanimous } = findNewestRecord(pending.replies, pending.receivedAt);
     pending.stage = 'storing';
-    pending.record = base;
-    if (base === undefined || isUnanimous || !this.#settings.readWriteBack) {
-      return this.#reply(pending, readResult(base), effects);
+    pending.record = newest;
+    if (newest === undefined || isUnanimous || !this.#settings.readWriteBack) {
+      return this.#reply(pending, readResult(newest), effects);
     }
     for (const reply of pending.replies) this.#addLateReply(pending, reply, effects);
     for (const replica of pending.quorumOfKey.replicas) {
       const hasReplied = pending.replies.some(({ from }) => from === replica);
-      if (!hasReplied) this.#writeBack(pending, replica, effects);
+      if (!hasReplied) this.#sendRepair(pending, replica, effects);
     }
   }
 
@@ -224,12 +229,12 @@ export class AtomicRegister {
   #addLateReply(pending: PendingRequest, { from, record }: ReadReply, effects: Effects): void {
     const chosen = pending.record;
     if (pending.operation.kind !== 'read' || chosen === undefined) return;
-    if (record === undefined || isNewer(chosen, record)) this.#writeBack(pending, from, effects);
+    if (record === undefined || isNewer(chosen, record)) this.#sendRepair(pending, from, effects);
     else if (compareVersion(chosen.version, record.version) === 0)
       this.#addStoreReply(pending, from, true, undefined, effects);
   }
 
-  #writeBack({ request, record, targets }: PendingRequest, to: NodeId, effects: Effects): void {
+  #sendRepair({ request, record, targets }: PendingRequest, to: NodeId, effects: Effects): void {
     if (record !== undefined) effects.send(to, { kind: 'store', request, records: [record], ...targets });
   }
 
@@ -245,16 +250,16 @@ export class AtomicRegister {
     (success ? holders : refused).push(from);
     const isRead = operation.kind === 'read';
     if (quorumOfKey.isReachedBy(holders)) {
-      const outcome: OperationResult = isRead
+      const result: OperationResult = isRead
         ? readResult(record)
         : { kind: 'ok', value: writtenValue(operation) };
-      return this.#reply(pending, outcome, effects);
+      return this.#reply(pending, result, effects);
     }
     if (success || now === undefined || !quorumOfKey.isImpossibleWithout(refused)) return;
     const { replicas } = quorumOfKey;
     // Meanwhile the key became a consensus register. A read continues there, and so does a put that no replica
     // has stored.
-    const isStoredNowhere = refused.length === replicas.length && !pending.restarted;
+    const isStoredNowhere = refused.length === replicas.length && !pending.mayBeStoredInOldEpoch;
     if (isRead || isStoredNowhere) this.#moveToConsensus(pending, now, effects);
     else if (holders.length + refused.length === replicas.length)
       this.#reply(pending, { kind: 'unknown', reason: 'partial-write' }, effects);
@@ -266,14 +271,14 @@ export class AtomicRegister {
     this.#continueInConsensus(pending, now, effects);
   }
 
-  #reply(pending: PendingRequest, outcome: OperationResult, effects: Effects): void {
+  #reply(pending: PendingRequest, result: OperationResult, effects: Effects): void {
     this.#pending.delete(pending.request);
     effects.cancelTimer(timer('operation', pending.request));
     const { request, operation, quorumOfKey, record, holders } = pending;
     const copies = operation.kind === 'read' ? undefined : holders.length;
     replyToClient(
       { request, operation, replicas: quorumOfKey.replicas, copies },
-      outcome,
+      result,
       record?.version,
       effects,
     );

@@ -29,18 +29,18 @@ export function readResult(found: StoredRecord | undefined): OperationResult {
 
 /**
  * Records the decision in the trace and replies to the client.
- * @param version of the record that was read or written, if known
+ * @param version the version of the record that was read or written, if known
  */
 export function replyToClient(
   decided: DecidedOperation,
-  outcome: OperationResult,
+  result: OperationResult,
   version: Version | undefined,
   effects: Effects,
 ): void {
-  const success = outcome.kind === 'ok';
-  const value = success ? outcome.value : writtenValue(decided.operation);
+  const success = result.kind === 'ok';
+  const value = success ? result.value : writtenValue(decided.operation);
   recordDecision(decided, { success, value, version }, effects);
-  effects.reply(decided.request, outcome);
+  effects.reply(decided.request, result);
 }
 
 /** Records the decision in the trace. */

@@ -25,7 +25,7 @@ export interface ProposalPlan {
   readonly record: StoredRecord | undefined;
   /** Whether the record is the client's own change, not the value that was found. */
   readonly isClientChange: boolean;
-  readonly outcome: OperationResult;
+  readonly result: OperationResult;
   /** The version under which the operation was applied, or that it read. */
   readonly version: Version | undefined;
 }
@@ -40,7 +40,7 @@ const NO_QUORUM = new KeyQuorum([]);
  * the operation may have to wait for other operations of this node on the same key (`waiting`).
  */
 export class ConsensusProposal {
-  /** Also the number of its timer. */
+  /** Unique at this node. Also the instance of the proposal's timer. */
   readonly number: number;
   /** Undefined if no client waits, as for a repair. */
   readonly request: RequestId | undefined;
@@ -48,6 +48,7 @@ export class ConsensusProposal {
   /** Identifies the write in the record's lineage. */
   readonly id: string;
   readonly deadline: Tick;
+  /** A new proposal sends nothing until `begin` is called. */
   stage: 'querying' | 'waiting' | 'preparing' | 'accepting' | 'pausing' = 'pausing';
   ballot: Version | undefined;
   /** Empty before the first ballot. */
@@ -55,7 +56,7 @@ export class ConsensusProposal {
   /** The targets of both phases of a ballot. */
   targets: TargetIncarnations = {};
   /** The number of rejected ballots. */
-  lostBallots = 0;
+  rejectedBallots = 0;
   /** The number of ballots that timed out. */
   timedOutBallots = 0;
   /** The first ballot under which the client's change was sent. From then on the change may be applied. */
@@ -130,46 +131,46 @@ export function planProposal(
   now: Tick,
 ): ProposalPlan {
   const { operation, id, replies, firstSentBallot } = proposal;
-  const { base, isUnanimous } = findNewestRecord(replies, now);
-  const value = base?.value ?? null;
+  const { newest, isUnanimous } = findNewestRecord(replies, now);
+  const value = newest?.value ?? null;
   const isDecided = isUnanimous && firstSentBallot === undefined && proposal.request !== undefined;
-  const unchanged = base === undefined || isDecided ? undefined : { ...base, version: ballot };
+  const unchanged = newest === undefined || isDecided ? undefined : { ...newest, version: ballot };
   const noChange = { record: unchanged, isClientChange: false };
   if (operation.kind === 'read') {
-    return { ...noChange, outcome: readResult(base), version: unchanged?.version ?? base?.version };
+    return { ...noChange, result: readResult(newest), version: unchanged?.version ?? newest?.version };
   }
-  const applied = findAppliedVersion(base, id);
+  const applied = findAppliedVersion(newest, id);
   const fingerprint = computeFingerprint(operation);
-  if (applied !== undefined && base !== undefined) {
-    if (hasOtherFingerprint(base, applied, fingerprint))
-      return { ...noChange, outcome: { kind: 'failed', reason: 'token-reused' }, version: undefined };
-    const outcome: OperationResult = { kind: 'ok', value: writtenValue(operation) };
-    return { record: { ...base, version: ballot }, isClientChange: false, outcome, version: applied };
+  if (applied !== undefined && newest !== undefined) {
+    if (hasOtherFingerprint(newest, applied, fingerprint))
+      return { ...noChange, result: { kind: 'failed', reason: 'token-reused' }, version: undefined };
+    const result: OperationResult = { kind: 'ok', value: writtenValue(operation) };
+    return { record: { ...newest, version: ballot }, isClientChange: false, result, version: applied };
   }
-  if (lineageLength > 0 && mayHaveBeenApplied(proposal, base)) {
+  if (lineageLength > 0 && mayHaveBeenApplied(proposal, newest)) {
     return {
       ...noChange,
       record: undefined,
-      outcome: { kind: 'unknown', reason: 'timeout' },
+      result: { kind: 'unknown', reason: 'timeout' },
       version: undefined,
     };
   }
   const reason = checkPrecondition(operation, value);
   if (reason !== undefined) {
     // No record was found that could be proposed to override the change that was sent earlier.
-    const mayBeApplied = firstSentBallot !== undefined && base === undefined;
-    const outcome: OperationResult = mayBeApplied
+    const mayBeApplied = firstSentBallot !== undefined && newest === undefined;
+    const result: OperationResult = mayBeApplied
       ? { kind: 'unknown', reason: 'timeout' }
       : { kind: 'failed', reason };
-    return { ...noChange, outcome, version: undefined };
+    return { ...noChange, result, version: undefined };
   }
-  const lineage = extendLineage(base, id, ballot, lineageLength, fingerprint);
+  const lineage = extendLineage(newest, id, ballot, lineageLength, fingerprint);
   const record = createRecord(operation, ballot, now);
-  const outcome: OperationResult = { kind: 'ok', value: record.value };
+  const result: OperationResult = { kind: 'ok', value: record.value };
   return {
     record: lineage === undefined ? record : { ...record, lineage },
     isClientChange: true,
-    outcome,
+    result,
     version: ballot,
   };
 }
@@ -182,18 +183,18 @@ export function findNewestRecord(
   replies: readonly ReadReply[],
   now: Tick,
 ): {
-  readonly base: StoredRecord | undefined;
+  readonly newest: StoredRecord | undefined;
   readonly isUnanimous: boolean;
 } {
-  let base: StoredRecord | undefined;
+  let newest: StoredRecord | undefined;
   let isUnanimous = true;
-  for (const [nth, { record }] of replies.entries()) {
-    const order = compareRecords(record, base);
-    if (nth > 0 && order !== 0) isUnanimous = false;
-    if (order > 0) base = record;
+  for (const [index, { record }] of replies.entries()) {
+    const order = compareRecords(record, newest);
+    if (index > 0 && order !== 0) isUnanimous = false;
+    if (order > 0) newest = record;
   }
-  const current = recordAt(base, now);
-  return { base: current, isUnanimous: isUnanimous && current === base };
+  const current = recordAt(newest, now);
+  return { newest: current, isUnanimous: isUnanimous && current === newest };
 }
 
 function compareRecords(a: StoredRecord | undefined, b: StoredRecord | undefined): number {
@@ -204,10 +205,10 @@ function compareRecords(a: StoredRecord | undefined, b: StoredRecord | undefined
 /** Whether the operation may have been applied earlier without being listed in the record any more. */
 function mayHaveBeenApplied(
   { operation, firstSentBallot }: ConsensusProposal,
-  base: StoredRecord | undefined,
+  newest: StoredRecord | undefined,
 ): boolean {
-  if (firstSentBallot !== undefined && mayHaveForgotten(base, firstSentBallot)) return true;
-  return operation.token?.repeated === true && forgottenUpTo(base) !== undefined;
+  if (firstSentBallot !== undefined && mayHaveForgotten(newest, firstSentBallot)) return true;
+  return operation.token?.repeated === true && forgottenUpTo(newest) !== undefined;
 }
 
 /**

@@ -22,6 +22,7 @@ import { findQuorum } from './key-quorum.ts';
 import { targetIncarnations } from './target-incarnations.ts';
 import type { VersionClock } from './version-clock.ts';
 
+/** What the protocols of all consistency levels need of their node. */
 export interface RegisterOptions {
   readonly id: NodeId;
   readonly incarnation: number;
@@ -39,7 +40,7 @@ export interface RegisterOptions {
 export type Repropose = (key: Key, now: Tick, effects: Effects, onDecided: () => void) => void;
 
 /** The result for the client, with its version. */
-type ProposalResult = Pick<ProposalPlan, 'outcome' | 'version'>;
+type ProposalEnd = Pick<ProposalPlan, 'result' | 'version'>;
 
 /** Pauses and timeouts double at most this many times. */
 const MAX_DOUBLINGS = 4;
@@ -79,7 +80,7 @@ export class ConsensusRegister {
   }
 
   /** The ring has changed: ballots of earlier epochs are void. */
-  restart(now: Tick, effects: Effects): void {
+  ringChanged(now: Tick, effects: Effects): void {
     for (const proposal of [...this.#proposals.values()]) {
       const { stage, isAsking } = proposal;
       proposal.resetQuorum();
@@ -99,6 +100,7 @@ export class ConsensusRegister {
     this.#prepare(this.#createProposal(undefined, { kind: 'read', key }, '', deadline), now, effects);
   }
 
+  /** A replica replies to the query of a read. */
   fetched(from: NodeId, message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
     const proposal = this.#findByRequest(message.request);
     if (proposal?.stage !== 'querying' || !this.#isExpectedReply(proposal, from)) return;
@@ -109,6 +111,7 @@ export class ConsensusRegister {
     this.#conclude(proposal, now, effects);
   }
 
+  /** A replica replies in phase 1. */
   promised(from: NodeId, message: Extract<Message, { kind: 'promised' }>, now: Tick, effects: Effects): void {
     const proposal = this.#findByBallot(message.ballot, 'preparing');
     if (proposal === undefined || !this.#isExpectedReply(proposal, from)) return;
@@ -117,6 +120,7 @@ export class ConsensusRegister {
     if (proposal.hasMajority) this.#propose(proposal, now, effects);
   }
 
+  /** A replica replies in phase 2. */
   accepted(from: NodeId, message: Extract<Message, { kind: 'accepted' }>, now: Tick, effects: Effects): void {
     const proposal = this.#findByBallot(message.ballot, 'accepting');
     if (proposal === undefined || !this.#isExpectedReply(proposal, from)) return;
@@ -133,7 +137,7 @@ export class ConsensusRegister {
     const proposal = this.#proposals.get(number);
     if (proposal === undefined) return;
     if (now >= proposal.deadline)
-      return this.#finish(proposal, { outcome: proposal.failure, version: undefined }, now, effects);
+      return this.#finish(proposal, { result: proposal.failure, version: undefined }, now, effects);
     if (proposal.isAsking) proposal.timedOutBallots += 1;
     this.#prepare(proposal, now, effects);
   }
@@ -197,7 +201,7 @@ export class ConsensusRegister {
         ? proposal.quorumOfKey
         : findQuorum(view, proposal.operation.key, 'majority');
     if (quorumOfKey.isImpossible) {
-      this.#finish(proposal, { outcome: proposal.failure, version: undefined }, now, effects);
+      this.#finish(proposal, { result: proposal.failure, version: undefined }, now, effects);
       return false;
     }
     const targets = targetIncarnations(quorumOfKey.replicas, view, settings);
@@ -236,9 +240,9 @@ export class ConsensusRegister {
     if (!proposal.isRejected) return;
     const { settings, openRandom } = this.#options;
     this.#random ??= openRandom();
-    const maxPause = settings.ballotBackoffTicks << Math.min(proposal.lostBallots, MAX_DOUBLINGS);
-    const pause = 1 + scale(draw(this.#random, proposal.number, proposal.lostBallots, 0, 0), maxPause);
-    proposal.lostBallots += 1;
+    const maxPause = settings.ballotBackoffTicks << Math.min(proposal.rejectedBallots, MAX_DOUBLINGS);
+    const pause = 1 + scale(draw(this.#random, proposal.number, proposal.rejectedBallots, 0, 0), maxPause);
+    proposal.rejectedBallots += 1;
     proposal.stage = 'pausing';
     this.#wait(proposal, ticks(pause), now, effects);
   }
@@ -248,14 +252,16 @@ export class ConsensusRegister {
     effects.setTimer(timer('register', proposal.number), ticks(Math.min(ticksToWait, remainingTicks)));
   }
 
+  /** The plan of the proposal is decided. */
   #conclude(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
     const plan = must(proposal.plan, 'plan');
     if (proposal.request === undefined) this.#reproposing.get(proposal.operation.key)?.();
     this.#finish(proposal, plan, now, effects);
   }
 
-  #finish(proposal: ConsensusProposal, result: ProposalResult, now: Tick, effects: Effects): void {
-    this.#replyToClient(proposal, result, effects);
+  /** Replies to the client, and starts the operations that have waited for the same key. */
+  #finish(proposal: ConsensusProposal, end: ProposalEnd, now: Tick, effects: Effects): void {
+    this.#replyToClient(proposal, end, effects);
     const { key } = proposal.operation;
     for (
       let next = this.#queue.leave(key, proposal);
@@ -269,7 +275,7 @@ export class ConsensusRegister {
     }
   }
 
-  #replyToClient(proposal: ConsensusProposal, { outcome, version }: ProposalResult, effects: Effects): void {
+  #replyToClient(proposal: ConsensusProposal, { result, version }: ProposalEnd, effects: Effects): void {
     const { number, request, operation, quorumOfKey } = proposal;
     this.#proposals.delete(number);
     effects.cancelTimer(timer('register', number));
@@ -277,11 +283,11 @@ export class ConsensusRegister {
       this.#reproposing.delete(operation.key);
       return;
     }
-    const decidedVersion = outcome.kind === 'ok' ? version : undefined;
+    const decidedVersion = result.kind === 'ok' ? version : undefined;
     const copies = operation.kind === 'read' ? undefined : proposal.accepted.length;
     replyToClient(
       { request, operation, replicas: quorumOfKey.replicas, copies },
-      outcome,
+      result,
       decidedVersion,
       effects,
     );
@@ -291,7 +297,7 @@ export class ConsensusRegister {
   #isExpectedReply(proposal: ConsensusProposal, from: NodeId): boolean {
     const { quorumOfKey, replies, accepted, refused, stage } = proposal;
     if (!quorumOfKey.replicas.includes(from) || refused.includes(from)) return false;
-    return stage === 'accepting' ? !accepted.includes(from) : !replies.some((answer) => answer.from === from);
+    return stage === 'accepting' ? !accepted.includes(from) : !replies.some((reply) => reply.from === from);
   }
 
   #findByRequest(request: RequestId): ConsensusProposal | undefined {

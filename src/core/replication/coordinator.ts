@@ -65,6 +65,7 @@ export class Coordinator {
     this.#sendRequests(pending, effects, pending.setSpare(spare));
   }
 
+  /** A replica replies to a write. */
   replicated(
     from: NodeId,
     message: Extract<Message, { kind: 'replicated' }>,
@@ -90,10 +91,12 @@ export class Coordinator {
     const pending = this.#pending.get(message.request);
     if (pending?.record === undefined || !addTargetIncarnation(pending, from, message.incarnation)) return;
     const repeated = this.#createRequest(pending);
-    // Replicas that had helped that one to relearn have ignored the first request too.
+    // All silent replicas get it again: those that have helped this replica to recover from a damaged disk ignore
+    // requests that do not name its new incarnation.
     for (const replica of pending.silent) effects.send(replica, repeated);
   }
 
+  /** A replica replies to a read, or to the read before a conditional write. */
   fetched(from: NodeId, message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
     const { record } = message;
     const pending = this.#pending.get(message.request);
@@ -128,7 +131,7 @@ export class Coordinator {
   /** Whether a replica holds a newer record than the one that a read is about to return. */
   isOutdatedBy({ request, record }: Extract<Message, { kind: 'fetched' }>): boolean {
     const pending = this.#pending.get(request);
-    return pending?.stage === 'writing-back' && record !== undefined && isNewer(record, pending.found);
+    return pending?.stage === 'repairing' && record !== undefined && isNewer(record, pending.found);
   }
 
   /**
@@ -137,16 +140,16 @@ export class Coordinator {
    */
   release(request: RequestId, effects: Effects): ClientRequest | undefined {
     const pending = this.#pending.get(request);
-    if (pending?.stage !== 'writing-back') return undefined;
+    if (pending?.stage !== 'repairing') return undefined;
     this.#end(request, effects);
     return pending;
   }
 
   /** The ring has changed, so open requests are sent to the present replicas. */
-  restart(effects: Effects): void {
+  ringChanged(effects: Effects): void {
     for (const pending of [...this.#pending.values()]) {
       const { request, operation, record, stage } = pending;
-      if (stage === 'asking' || stage === 'writing-back') {
+      if (stage === 'asking' || stage === 'repairing') {
         const quorumOfKey = this.#findQuorum(operation);
         this.#sendRequests(this.#createPending(pending, quorumOfKey, record, record !== undefined), effects);
       } else {
@@ -160,10 +163,11 @@ export class Coordinator {
   /** A removed member will not reply any more. */
   memberRemoved(member: NodeId, effects: Effects): void {
     for (const pending of [...this.#pending.values()]) {
-      if (pending.markLost(member)) this.#advance(pending, effects);
+      if (pending.markRemoved(member)) this.#advance(pending, effects);
     }
   }
 
+  /** The timer of an operation has elapsed: spare replicas are asked, or the operation ends at its deadline. */
   expire(request: RequestId, effects: Effects): void {
     const pending = this.#pending.get(request);
     if (pending === undefined) return;
@@ -173,9 +177,8 @@ export class Coordinator {
       return;
     }
     if (pending.isApplied) this.#hintSender.sendHints(pending, pending.silent, effects);
-    if (pending.stage === 'asking' || pending.stage === 'writing-back')
-      pending.recordDecision(false, effects);
-    if (pending.stage !== 'answered') effects.reply(request, pending.failureResult());
+    if (pending.stage === 'asking' || pending.stage === 'repairing') pending.recordDecision(false, effects);
+    if (pending.stage !== 'replied') effects.reply(request, pending.failureResult());
     this.#pending.delete(request);
   }
 
@@ -281,9 +284,9 @@ export class Coordinator {
         pending.recordDecision(false, effects);
       }
     }
-    if (pending.stage === 'writing-back' && pending.quorumOfKey.isReachedBy(pending.holders))
+    if (pending.stage === 'repairing' && pending.quorumOfKey.isReachedBy(pending.holders))
       this.#reply(pending, effects);
-    if (!pending.isComplete || pending.stage === 'writing-back') return;
+    if (!pending.isComplete || pending.stage === 'repairing') return;
     if (pending.stage === 'asking' && this.#askSpareReplicas(pending, effects)) return;
     if (pending.stage === 'refused') effects.reply(pending.request, pending.failureResult());
     this.#end(pending.request, effects);
@@ -309,13 +312,13 @@ export class Coordinator {
   }
 
   #reply(pending: PendingOperation, effects: Effects): void {
-    pending.stage = 'answered';
+    pending.stage = 'replied';
     const { operation, record, found, request } = pending;
-    // A write without a record failed after its read.
-    const outcome: OperationResult =
+    // Without a record it is a read, or a conditional write that found its key expired: that fails with `not-found`.
+    const result: OperationResult =
       record === undefined ? readResult(found) : { kind: 'ok', value: writtenValue(operation) };
-    pending.recordDecision(outcome.kind === 'ok', effects);
-    effects.reply(request, outcome);
+    pending.recordDecision(result.kind === 'ok', effects);
+    effects.reply(request, result);
   }
 }
 

@@ -11,8 +11,8 @@ interface RingQuorum {
   readonly needed: number;
 }
 
-/** The state of a replica's reply. `lost`: it will never reply. */
-export type ReplyState = 'silent' | 'success' | 'refusal' | 'lost';
+/** The state of a replica's reply. `removed`: the replica is no member any more, and will never reply. */
+export type ReplyState = 'silent' | 'success' | 'refusal' | 'removed';
 
 /**
  * The quorum for one key. While a ring change is pending, it needs a quorum of the replicas in the present ring
@@ -20,6 +20,7 @@ export type ReplyState = 'silent' | 'success' | 'refusal' | 'lost';
  * Source: Ongaro, Ousterhout, Raft, ATC 2014, §6 (joint consensus); Lynch, Shvartsman, RAMBO, DISC 2002.
  */
 export class KeyQuorum {
+  /** One for the ring in effect, and one for the next ring while a change is pending. */
   readonly parts: readonly RingQuorum[];
   /** All replicas of both rings, PRIMARY first. */
   readonly replicas: readonly NodeId[];
@@ -63,14 +64,14 @@ export class KeyQuorum {
   }
 
   #decidePart({ replicas, needed }: RingQuorum, states: readonly ReplyState[]): QuorumDecision {
-    let [succeeded, refused, lost] = [0, 0, 0];
+    let [succeeded, refused, removed] = [0, 0, 0];
     for (const replica of replicas) {
       const state = states[this.replicas.indexOf(replica)];
       if (state === 'success') succeeded += 1;
       else if (state === 'refusal') refused += 1;
-      else if (state === 'lost') lost += 1;
+      else if (state === 'removed') removed += 1;
     }
-    return decideQuorum({ asked: replicas.length, needed, succeeded, refused, lost });
+    return decideQuorum({ asked: replicas.length, needed, succeeded, refused, removed });
   }
 }
 

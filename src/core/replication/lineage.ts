@@ -22,7 +22,7 @@ export function computeFingerprint(operation: Operation): string | undefined {
 /**
  * The lineage of a record that is written on top of `base`.
  * @param max how many writes it lists
- * @param fingerprint of what is written, if the client sent a token
+ * @param fingerprint the fingerprint of what is written, if the client sent a token
  */
 export function extendLineage(
   base: StoredRecord | undefined,

@@ -17,12 +17,12 @@ export class MemoryEstimate {
   #records = 0;
 
   constructor(
-    store: { records(): Iterable<StoredRecord>; watch(watcher: RecordListener): void },
+    store: { records(): Iterable<StoredRecord>; addListener(listener: RecordListener): void },
     state: DurableState,
   ) {
     this.#state = state;
     for (const record of store.records()) this.#records += estimateBytes(record);
-    store.watch((_, before, after) => {
+    store.addListener((_, before, after) => {
       this.#records += estimateBytes(after) - estimateBytes(before);
     });
   }

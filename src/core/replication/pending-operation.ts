@@ -11,6 +11,7 @@ import type { KeyQuorum, ReplyState } from './key-quorum.ts';
 import type { QuorumDecision, ReadReply } from './quorum.ts';
 import type { TargetIncarnations } from './target-incarnations.ts';
 
+/** The reply of a replica to a read or write. */
 export interface ReplicaReply extends ReadReply {
   readonly success: boolean;
   readonly refusal?: 'absent' | 'exists' | 'superseded' | 'promised';
@@ -19,9 +20,9 @@ export interface ReplicaReply extends ReadReply {
 }
 
 /**
- * One operation of a client at its coordinator. The stages of a write are asking → answered. Those of a read are
- * asking → writing-back → answered, or asking → answered if no replica is stale. An operation that can no longer
- * succeed is `refused` until the client gets its reply.
+ * One operation of a client at its coordinator. The stages of a write are asking → replied. Those of a read are asking
+ * → repairing → replied, or asking → replied if no replica is stale. An operation that can no longer succeed is
+ * `refused` until the client gets its reply.
  */
 export class PendingOperation implements ClientRequest {
   readonly request: RequestId;
@@ -42,7 +43,7 @@ export class PendingOperation implements ClientRequest {
   readonly record: StoredRecord | undefined;
   /** Whether replicas may hold an earlier version of the same write. */
   readonly repeated: boolean;
-  stage: 'asking' | 'writing-back' | 'refused' | 'answered' = 'asking';
+  stage: 'asking' | 'repairing' | 'refused' | 'replied' = 'asking';
   /** The record that a read is about to return. */
   found: StoredRecord | undefined;
   /** Replicas known to hold `found`, durably. */
@@ -51,9 +52,9 @@ export class PendingOperation implements ClientRequest {
   hinted = NO_NODES;
   /** Replicas that a read asks only if the others do not reply in time. */
   #spare = NO_NODES;
-  /** One for each replica, in their order. */
+  /** The state of each replica's reply, in the order of `replicas`. */
   readonly #replyStates: ReplyState[];
-  /** In order of arrival, without replies that only confirm a write. */
+  /** The replies in order of arrival, without replies that only confirm a write. */
   readonly #replies: ReplicaReply[] = [];
 
   constructor(
@@ -103,7 +104,10 @@ export class PendingOperation implements ClientRequest {
     return this.#countReplicasIn('silent') <= this.#spare.length;
   }
 
-  /** @returns the replicas to ask now */
+  /**
+   * Sets the replicas that are asked later, if at all.
+   * @returns the others, which are asked now
+   */
   setSpare(spare: readonly NodeId[]): readonly NodeId[] {
     this.#spare = spare;
     return spare.length === 0 ? this.replicas : this.replicas.filter((replica) => !spare.includes(replica));
@@ -126,10 +130,10 @@ export class PendingOperation implements ClientRequest {
   }
 
   /** @returns false if no reply was expected from that node */
-  markLost(replica: NodeId): boolean {
+  markRemoved(replica: NodeId): boolean {
     const index = this.#findSilentIndex(replica);
     if (index === -1) return false;
-    this.#replyStates[index] = 'lost';
+    this.#replyStates[index] = 'removed';
     return true;
   }
 
@@ -144,7 +148,7 @@ export class PendingOperation implements ClientRequest {
       const absent = this.quorumOfKey.isReachedBy(this.#replicasIn('refusal'));
       return { kind: 'failed', reason: absent ? 'not-found' : 'unavailable' };
     }
-    const mayHaveApplied = this.#replies.some((answer) => answer.mayHaveApplied === true);
+    const mayHaveApplied = this.#replies.some((reply) => reply.mayHaveApplied === true);
     if (this.repeated || mayHaveApplied || this.isApplied)
       return { kind: 'unknown', reason: 'partial-write' };
     // A replica that did not reply may have applied the write, or may still do so.

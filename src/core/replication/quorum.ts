@@ -2,6 +2,7 @@ import { assert } from '../../lib/assert.ts';
 import type { NodeId } from '../ids.ts';
 import type { StoredRecord } from '../record.ts';
 
+/** The replies to one request so far. */
 interface ReplyCounts {
   /** How many replicas were asked. */
   readonly asked: number;
@@ -10,7 +11,7 @@ interface ReplyCounts {
   readonly succeeded: number;
   readonly refused: number;
   /** How many will never reply because they were removed from the group. */
-  readonly lost: number;
+  readonly removed: number;
 }
 
 export type QuorumDecision = 'waiting' | 'met' | 'impossible';
@@ -20,11 +21,11 @@ export type QuorumDecision = 'waiting' | 'met' | 'impossible';
  * every write quorum.
  * Source: DeCandia et al., Dynamo, SOSP 2007, §4.5.
  */
-export function decideQuorum(tally: ReplyCounts): QuorumDecision {
-  const answered = tally.succeeded + tally.refused + tally.lost;
-  assert(answered <= tally.asked, 'more replies than replicas:', answered);
-  if (tally.succeeded >= tally.needed) return 'met';
-  return tally.asked - tally.refused - tally.lost < tally.needed ? 'impossible' : 'waiting';
+export function decideQuorum(counts: ReplyCounts): QuorumDecision {
+  const answered = counts.succeeded + counts.refused + counts.removed;
+  assert(answered <= counts.asked, 'more replies than replicas:', answered);
+  if (counts.succeeded >= counts.needed) return 'met';
+  return counts.asked - counts.refused - counts.removed < counts.needed ? 'impossible' : 'waiting';
 }
 
 /** The reply of one replica to a read: its record, or undefined if it has none. */

@@ -42,7 +42,7 @@ export function beginReadRepair(
 ): void {
   read.found = found;
   for (const { from } of read.replies) if (!stale.includes(from)) read.holders.push(from);
-  read.stage = 'writing-back';
+  read.stage = 'repairing';
   for (const replica of stale) sendRepair(read, found, replica, effects);
 }
 

@@ -34,6 +34,7 @@ const MAX_UNSORTED_KEYS = 200_000;
  */
 export class RecordStore implements StorageSize {
   readonly #log: WriteAheadLog;
+  /** The newest record of each key that was appended but is not durable yet. */
   readonly #unsynced = new ChurnMap<Key, StoredRecord>();
   /** The highest promised ballot of each key, as soon as it is appended. */
   readonly #promises: Map<Key, Version>;
@@ -51,16 +52,16 @@ export class RecordStore implements StorageSize {
   constructor(log: WriteAheadLog) {
     this.#log = log;
     this.#promises = new Map(log.state.promises);
-    this.watch((key, _, durable) => {
+    this.addListener((key, _, durable) => {
       if (durable !== undefined && this.#unsynced.get(key) === durable) this.#unsynced.delete(key);
       this.#sortIfLarge();
     });
     this.#sortIfLarge();
   }
 
-  /** @param watcher called after each change of a durable record */
-  watch(watcher: RecordListener): void {
-    this.#log.state.listeners.push(watcher);
+  /** @param listener called after each change of a durable record */
+  addListener(listener: RecordListener): void {
+    this.#log.state.listeners.push(listener);
   }
 
   /** The durable record of a key, which may be a tombstone. */
@@ -133,7 +134,7 @@ export class RecordStore implements StorageSize {
 
   #createSortedKeys(): SortedTexts<Key> {
     const sortedKeys = new SortedTexts(this.#log.state.records.keys());
-    this.watch((key, previousRecord, newRecord) => {
+    this.addListener((key, previousRecord, newRecord) => {
       if (newRecord === undefined) sortedKeys.delete(key);
       else if (previousRecord === undefined) sortedKeys.add(key);
     });

@@ -25,7 +25,7 @@ export class Replica {
   /** When each record was last requested from some node. */
   readonly #requestedAt = new Map<Key, Tick>();
   readonly #refusals = new RecentRefusals();
-  readonly #guard: PurgeGuard;
+  readonly #purgeGuard: PurgeGuard;
 
   /**
    * @param requestTimeoutTicks how long a requested record is not requested from another node
@@ -34,15 +34,16 @@ export class Replica {
   constructor(
     store: RecordStore,
     requestTimeoutTicks: number,
-    guard: PurgeGuard,
+    purgeGuard: PurgeGuard,
     bindingPromise: (key: Key) => Version | undefined,
   ) {
     this.#store = store;
     this.#bindingPromise = bindingPromise;
     this.#requestTimeoutTicks = requestTimeoutTicks;
-    this.#guard = guard;
+    this.#purgeGuard = purgeGuard;
   }
 
+  /** Applies or refuses a client's write, and replies when the result is durable. */
   replicate(from: NodeId, message: Replicate, effects: Effects): void {
     const { request, record, verb } = message;
     const { key, value, version } = record;
@@ -57,6 +58,7 @@ export class Replica {
     this.#store.acknowledge({ to: from, message: reply, keys: [key], notes: [note] }, effects);
   }
 
+  /** Replies to a read with the durable record. */
   fetch(from: NodeId, message: Extract<Message, { kind: 'fetch' }>, effects: Effects): void {
     const { request, key } = message;
     const record = this.#store.get(key);
@@ -70,8 +72,8 @@ export class Replica {
   }
 
   /**
-   * @returns keys whose records were refused because of a promise, so that only a consensus operation can
-   * repair them
+   * Stores records from read repair, stabilization or hinted handoff, where they are newer than its own.
+   * @returns keys whose records were refused because of a promise, so that only a consensus operation can repair them
    */
   store(from: NodeId, message: Extract<Message, { kind: 'store' }>, effects: Effects): readonly Key[] {
     const blockedKeys: Key[] = [];
@@ -111,7 +113,7 @@ export class Replica {
   }
 
   #findKnownVersions(entry: KeyVersion): KnownVersions {
-    return findKnownVersions(entry, this.#store, this.#guard, this.#bindingPromise(entry.key));
+    return findKnownVersions(entry, this.#store, this.#purgeGuard, this.#bindingPromise(entry.key));
   }
 
   /**
@@ -131,7 +133,7 @@ export class Replica {
       if (this.#holds(entry)) {
         this.#requestedAt.delete(entry.key);
         held.push(entry);
-      } else if (this.#claim(entry.key, now)) wanted.push(entry);
+      } else if (this.#markRequested(entry.key, now)) wanted.push(entry);
     }
     this.#store.acknowledge({ to: from, message: { kind: 'offered', held, wanted } }, effects);
   }
@@ -144,18 +146,19 @@ export class Replica {
   }
 
   /** Returns the records that were not requested yet, and marks them as requested. */
-  claimMissing(entries: readonly KeyVersion[], now: Tick): readonly KeyVersion[] {
-    return entries.filter(({ key }) => this.#claim(key, now));
+  takeUnrequested(entries: readonly KeyVersion[], now: Tick): readonly KeyVersion[] {
+    return entries.filter(({ key }) => this.#markRequested(key, now));
   }
 
   /** Whether the record is held durably in this version or a newer one, or was purged. */
   #holds(entry: KeyVersion): boolean {
     const record = this.#store.get(entry.key);
-    if (record === undefined) return this.#guard.getFloor(entry) !== undefined;
+    if (record === undefined) return this.#purgeGuard.getFloor(entry) !== undefined;
     return compareVersion(record.version, entry.version) >= 0;
   }
 
-  #claim(key: Key, now: Tick): boolean {
+  /** @returns false if the record was requested from some node a short time ago */
+  #markRequested(key: Key, now: Tick): boolean {
     const lastRequestedAt = this.#requestedAt.get(key);
     if (lastRequestedAt !== undefined && now - lastRequestedAt < this.#requestTimeoutTicks) return false;
     this.#requestedAt.set(key, now);

@@ -29,7 +29,7 @@ export class RequestDispatcher {
   readonly #singleReads: SingleReads;
   readonly #atomicRegister: AtomicRegister;
   readonly coordinator: Coordinator;
-  readonly register: ConsensusRegister;
+  readonly consensus: ConsensusRegister;
 
   constructor(options: RegisterOptions, store: RecordStore) {
     const { id, settings, view, clock } = options;
@@ -37,9 +37,9 @@ export class RequestDispatcher {
     this.#store = store;
     this.#singleReads = new SingleReads(id, settings, view);
     this.coordinator = new Coordinator(settings, view, clock);
-    this.register = new ConsensusRegister(options);
+    this.consensus = new ConsensusRegister(options);
     this.#atomicRegister = new AtomicRegister(settings, view, clock, (...args) =>
-      this.register.request(...args),
+      this.consensus.request(...args),
     );
   }
 
@@ -61,7 +61,7 @@ export class RequestDispatcher {
       case 'atomic':
         return this.#atomicRegister.request(clientRequest, effects);
       case 'register':
-        return this.register.request(clientRequest, now, effects);
+        return this.consensus.request(clientRequest, now, effects);
       default:
         return unreachable(path);
     }
@@ -86,7 +86,7 @@ export class RequestDispatcher {
           this.#continueInConsensus(message.request, now, effects);
         else this.coordinator.fetched(from, message, now, effects);
         this.#singleReads.fetched(message, now, effects);
-        this.register.fetched(from, message, now, effects);
+        this.consensus.fetched(from, message, now, effects);
         return this.#atomicRegister.fetched(from, message, now, effects);
       case 'stored':
         clock.observe(message.promised);
@@ -96,21 +96,21 @@ export class RequestDispatcher {
       case 'promised':
         clock.observe(message.higher);
         clock.observe(message.record?.version);
-        return this.register.promised(from, message, now, effects);
+        return this.consensus.promised(from, message, now, effects);
       case 'accepted':
         clock.observe(message.higher);
-        return this.register.accepted(from, message, now, effects);
+        return this.consensus.accepted(from, message, now, effects);
       default:
         return unreachable(message);
     }
   }
 
   /** The ring has changed, so open requests are sent again. */
-  restart(now: Tick, effects: Effects): void {
-    this.coordinator.restart(effects);
-    this.#singleReads.restart(now, effects);
-    this.#atomicRegister.restart(effects);
-    this.register.restart(now, effects);
+  ringChanged(now: Tick, effects: Effects): void {
+    this.coordinator.ringChanged(effects);
+    this.#singleReads.ringChanged(now, effects);
+    this.#atomicRegister.ringChanged(effects);
+    this.consensus.ringChanged(now, effects);
   }
 
   expire(request: RequestId, now: Tick, effects: Effects): void {
@@ -125,6 +125,6 @@ export class RequestDispatcher {
    */
   #continueInConsensus(request: RequestId, now: Tick, effects: Effects): void {
     const clientRequest = this.coordinator.release(request, effects);
-    if (clientRequest !== undefined) this.register.request(clientRequest, now, effects);
+    if (clientRequest !== undefined) this.consensus.request(clientRequest, now, effects);
   }
 }

@@ -41,7 +41,7 @@ export class SingleReads {
   }
 
   /** The ring has changed, so the present replicas are asked from the first one on. */
-  restart(now: Tick, effects: Effects): void {
+  ringChanged(now: Tick, effects: Effects): void {
     for (const [request, pending] of [...this.#pending]) {
       pending.replicas = this.#sortReplicas(pending.operation);
       pending.askedCount = 0;
@@ -74,9 +74,9 @@ export class SingleReads {
     this.#reply(pending, readResult(recordAt(message.record, now)), effects);
   }
 
-  #reply(pending: PendingRead, outcome: OperationResult, effects: Effects): void {
+  #reply(pending: PendingRead, result: OperationResult, effects: Effects): void {
     this.#pending.delete(pending.request);
     effects.cancelTimer(timer('operation', pending.request));
-    replyToClient(pending, outcome, undefined, effects);
+    replyToClient(pending, result, undefined, effects);
   }
 }

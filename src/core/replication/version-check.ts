@@ -22,14 +22,15 @@ export interface KnownVersions {
   readonly promised: Version | undefined;
 }
 
+/** @param promised the ballot that binds the replica for this key */
 export function findKnownVersions(
   entry: KeyVersion,
   store: RecordStore,
-  guard: PurgeGuard,
+  purgeGuard: PurgeGuard,
   promised: Version | undefined,
 ): KnownVersions {
   const held = store.newest(entry.key);
-  return { held, floor: held === undefined ? guard.getFloor(entry) : undefined, promised };
+  return { held, floor: held === undefined ? purgeGuard.getFloor(entry) : undefined, promised };
 }
 
 /**

@@ -11,14 +11,14 @@ import type { Version } from '../version.ts';
 export class VersionClock {
   readonly #writer: NodeId;
   readonly #incarnation: number;
-  readonly #learns: boolean;
+  readonly #observesVersions: boolean;
   #counter = 0;
 
-  /** @param learns false only to reproduce the bug of ordering writes by time alone */
-  constructor(writer: NodeId, incarnation: number, learns: boolean) {
+  /** @param observesVersions false only to reproduce the bug of ordering writes by time alone */
+  constructor(writer: NodeId, incarnation: number, observesVersions: boolean) {
     this.#writer = writer;
     this.#incarnation = incarnation;
-    this.#learns = learns;
+    this.#observesVersions = observesVersions;
   }
 
   /** Every version issued from now on has a higher counter. */
@@ -31,7 +31,7 @@ export class VersionClock {
   }
 
   observeCounter(counter: number): void {
-    if (this.#learns) this.#counter = Math.max(this.#counter, counter);
+    if (this.#observesVersions) this.#counter = Math.max(this.#counter, counter);
   }
 
   next(now: Tick): Version {

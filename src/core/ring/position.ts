@@ -17,11 +17,11 @@ const NODE_LOW = 0x1b873593;
 export const KEY_HIGH = 0x2545f491;
 const KEY_LOW = 0x6c8e9cf5;
 
-/** The position of the `nth` token of a node. It depends on nothing else, so a token never moves. */
-export function tokenPosition(node: NodeId, nth: number): RingPosition {
+/** The position of the token of a node with this index. It depends on nothing else, so a token never moves. */
+export function tokenPosition(node: NodeId, index: number): RingPosition {
   return {
-    high: finish(absorb(absorb(NODE_HIGH, node), nth)) >>> 0,
-    low: finish(absorb(absorb(NODE_LOW, node), nth)) >>> 0,
+    high: finish(absorb(absorb(NODE_HIGH, node), index)) >>> 0,
+    low: finish(absorb(absorb(NODE_LOW, node), index)) >>> 0,
   };
 }
 

@@ -1,6 +1,6 @@
 import { plainSeats } from '../membership/seat.ts';
 
-/** The members of a ring, as columns: row by row an identity and its seat. */
+/** The members of a ring, as two arrays of equal length: member `ids[i]` has the seat `seats[i]`. */
 export interface RingMembers {
   /** Distinct identities. */
   readonly ids: Int32Array;

@@ -67,18 +67,18 @@ export class Ring {
     const high = keyHigh(key);
     const arc = findTokenAtOrAfter(this.#tokens, { high, low: 0 });
     // The lower half matters only if a token has the same upper half.
-    const nth = this.#tokens.high[arc] === high ? findTokenAtOrAfter(this.#tokens, keyPosition(key)) : arc;
-    return nth === this.arcCount ? 0 : nth;
+    const token = this.#tokens.high[arc] === high ? findTokenAtOrAfter(this.#tokens, keyPosition(key)) : arc;
+    return token === this.arcCount ? 0 : token;
   }
 
-  /** The preference list of an arc, 0 ≤ nth ≤ arcCount. The arc after the last token is the first one. */
-  preferenceListOfArc(nth: number, count: number): readonly NodeId[] {
+  /** The preference list of an arc, 0 ≤ index ≤ arcCount. The arc after the last token is the first one. */
+  preferenceListOfArc(index: number, count: number): readonly NodeId[] {
     assert(count >= 1, 'a key needs at least one replica, not', count);
     if (this.#listLength !== count) {
       this.#preferenceLists.length = 0;
       this.#listLength = count;
     }
-    const arc = nth === this.arcCount ? 0 : nth;
+    const arc = index === this.arcCount ? 0 : index;
     // V8 is slow at reading beyond the end of an array.
     const cachedList = arc < this.#preferenceLists.length ? this.#preferenceLists[arc] : undefined;
     if (cachedList !== undefined) return cachedList;
@@ -125,6 +125,7 @@ export class Ring {
     return owners[token < owners.length ? token : token - owners.length] as NodeId;
   }
 
+  /** The tokens of a ring with other members. Those of members that remain at the same seat are reused. */
   #tokensWith(members: RingMembers, tokensPerNode: number): Tokens {
     assert(tokensPerNode === this.#tokensPerNode, 'a ring keeps its number of tokens');
     if (this.hasMembers(members)) return this.#tokens;

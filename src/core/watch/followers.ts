@@ -21,8 +21,8 @@ interface Follower {
 const MAX_MISSED_INTERVALS = 3;
 
 /**
- * Reports changes of this replica to watches at other nodes, as soon as there are any. Each request gets one
- * reply, so a follower that is slow to ask again costs nothing.
+ * The source side of watches (long polling): reports changes of this replica to the watches that follow it, as soon as
+ * there are any. Each request gets one reply, so a follower that is slow to ask again costs nothing.
  */
 export class Followers {
   readonly #incarnation: number;
@@ -95,7 +95,7 @@ export class Followers {
   get #changeLog(): ChangeLog {
     if (this.#changes !== undefined) return this.#changes;
     const changes = new ChangeLog(this.#store.keys());
-    this.#store.watch((key, _, after) => {
+    this.#store.addListener((key, _, after) => {
       if (after === undefined) changes.remove(key);
       else changes.add(key);
     });

@@ -66,6 +66,7 @@ export class Watch {
   readonly #oldestChange = new Map<Key, Version>();
   #poll: QuorumPoll | undefined;
   #pollCount = 0;
+  /** How many more events the client accepts. */
   #credit: number;
   /**
    * While this is set, members are only asked for the present end of their changes, because the client does not
@@ -88,8 +89,8 @@ export class Watch {
   }
 
   /**
-   * Asks all members for changes and repeats unanswered requests, so anything that was lost is recovered within
-   * an interval.
+   * Called at the start, once in each interval, and when the ring has changed. Asks all members for changes and repeats
+   * unanswered requests, so anything that was lost is recovered within an interval.
    */
   refresh(effects: Effects): void {
     effects.setTimer(timer('operation', this.#options.watch), this.#settings.watchIntervalTicks);
@@ -108,6 +109,7 @@ export class Watch {
     this.#advance(effects);
   }
 
+  /** A member reports which keys have changed. */
   followed(from: NodeId, message: Extract<Message, { kind: 'followed' }>, effects: Effects): void {
     const { incarnation, after, upTo, changed } = message;
     const cursor = this.#getCursor(from);
@@ -130,6 +132,7 @@ export class Watch {
     this.#advance(effects);
   }
 
+  /** A replica replies to a poll with its records. */
   peeked(from: NodeId, message: Extract<Message, { kind: 'peeked' }>, effects: Effects): void {
     if (message.poll !== this.#poll?.number) return;
     for (const confirmed of this.#poll.addReply(from, message.records, message.absentKeys))

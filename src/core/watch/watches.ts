@@ -52,7 +52,7 @@ export class Watches {
   }
 
   /** The ring has changed, so keys may have other replicas. */
-  restart(effects: Effects): void {
+  ringChanged(effects: Effects): void {
     for (const watch of this.#watches.values()) watch.refresh(effects);
   }
 

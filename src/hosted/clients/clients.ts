@@ -17,12 +17,12 @@ import { Watchers } from './watchers.ts';
 /** The functions of the simulator that clients use. */
 export interface ClientsWorld extends WatchersWorld {
   readonly now: number;
-  /** Sends all operations at once. Each gets its own reply, addressed to the name of its client. */
+  /** Sends all operations at once. Each gets its own reply, addressed to its client number. */
   send(host: number, operations: readonly ClientOperation[]): void;
   sendListing(host: number, client: number, request: number, listing: Listing): void;
   /** Calls `wake(client)` after this number of ticks. */
   scheduleWake(client: number, after: number): void;
-  /** Calls `expire(client, request)` after this number of ticks. */
+  /** Calls `handleTimeout(client, request)` after this number of ticks. */
   scheduleTimeout(client: number, request: number, after: number): void;
   recordTimeout(client: number, request: number): void;
 }
@@ -30,7 +30,7 @@ export interface ClientsWorld extends WatchersWorld {
 /** Keys per page when a client lists keys. */
 const KEYS_PER_PAGE = 8;
 
-/** An operation with its request number, and the client name that the trace uses for it. */
+/** An operation with its request number, and the client number that the trace uses for it. */
 export interface ClientOperation {
   readonly client: number;
   readonly request: number;
@@ -40,10 +40,11 @@ export interface ClientOperation {
 interface Client {
   readonly number: number;
   readonly plannedOperations: number;
-  /** Number of operations begun, not of turns. */
+  /** Number of operations that were begun; a turn begins a whole batch. */
   startedOperations: number;
   /** The current turn, from 1. */
   turn: number;
+  /** How often the operations of this turn were sent. */
   attempts: number;
   readonly knownValues: KnownValues;
   readonly openOperations: ClientOperation[];
@@ -58,12 +59,11 @@ const COORDINATOR_DRAW = 4;
 const LISTING_DRAW = 5;
 
 /**
- * The simulated clients of a workload. Each executes its operations one after the other: it chooses a
- * coordinator, waits for the reply, and retries after a definite failure. A write with an unknown result is
- * never retried.
+ * The simulated clients of a workload. Each executes its operations one after the other: it chooses a coordinator,
+ * waits for the reply, and retries after a definite failure. A write with an unknown result is never retried.
  *
- * A client that sends several operations at once has several names, since each name waits for only one reply at
- * a time: with C clients, client i is also called i + C, i + 2C …
+ * In a turn a client sends one batch of operations. Checkers expect that a client waits for one reply at a time, so
+ * each operation of a batch has a client number of its own: with C clients, client i also uses i + C, i + 2C …
  */
 export class Clients {
   readonly #plan: WorkloadPlan;
@@ -115,10 +115,10 @@ export class Clients {
       this.#nextRequest += 1;
       return this.#nextRequest - 1;
     };
-    const firstName = this.#plan.clients * this.#batchSize + 1;
+    const firstNumber = this.#plan.clients * this.#batchSize + 1;
     return new Watchers(plan, this.#world, {
       stream: random.openStream('watchers'),
-      firstName,
+      firstNumber,
       nextNumber: takeRequestNumber,
     });
   }
@@ -129,6 +129,7 @@ export class Clients {
     this.watchers?.start(tick);
   }
 
+  /** Begins the next turn of a client. */
   wake(number: number): void {
     if (this.#world.now > this.#lastTick) return;
     const client = this.#getClient(number);
@@ -159,12 +160,12 @@ export class Clients {
     );
   }
 
-  handleReply(number: number, request: number, outcome: OperationResult): void {
+  handleReply(number: number, request: number, result: OperationResult): void {
     const client = this.#getClient(number);
     const finished = this.#removeOpenOperation(client, request);
     if (finished === undefined) return;
-    client.knownValues.update(finished.operation, outcome);
-    const isUnavailable = outcome.kind === 'failed' && outcome.reason === 'unavailable';
+    client.knownValues.update(finished.operation, result);
+    const isUnavailable = result.kind === 'failed' && result.reason === 'unavailable';
     if (isUnavailable && client.attempts <= this.#plan.retries) this.#send(client, [finished]);
     else this.#scheduleNextTurn(client);
   }

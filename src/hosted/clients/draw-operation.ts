@@ -72,7 +72,7 @@ function drawOperation(
   const writableIndex = plan.singleWriter && !isRead ? findWritableKey(plan, client, index) : index;
   const key = keyNamed(`k${writableIndex ?? index}`);
   if (isRead || writableIndex === undefined || plan.kind === 'counters') return { kind: 'read', key };
-  // A random number below 6, since each verb has some sixths of the writes.
+  // Each kind of write gets a number of sixths of all writes.
   const verb = scale(drawFor(VERB_DRAW), 6);
   switch (plan.kind) {
     case 'crud':

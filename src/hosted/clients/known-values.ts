@@ -19,12 +19,12 @@ export class KnownValues {
     return [...this.#values.keys()].at(-1);
   }
 
-  update(operation: Operation, outcome: OperationResult): void {
+  update(operation: Operation, result: OperationResult): void {
     const { key } = operation;
     this.#values.delete(key);
-    if (outcome.kind === 'ok')
-      this.#values.set(key, operation.kind === 'read' ? outcome.value : writtenValue(operation));
-    if (operation.kind === 'read' && outcome.kind === 'failed' && outcome.reason === 'not-found')
+    if (result.kind === 'ok')
+      this.#values.set(key, operation.kind === 'read' ? result.value : writtenValue(operation));
+    if (operation.kind === 'read' && result.kind === 'failed' && result.reason === 'not-found')
       this.#values.set(key, null);
   }
 

@@ -12,7 +12,7 @@ import type { Host } from '../../sim/host.ts';
 import type { ExternalRequests } from '../../sim/hosting.ts';
 import type { World } from '../../sim/world.ts';
 import type { Recorder } from '../../trace/recorder.ts';
-import type { ClientRequest, ServedNode } from '../served-node.ts';
+import type { ClientInput, ServedNode } from '../served-node.ts';
 import type { ClientOperation, Clients, ClientsWorld } from './clients.ts';
 import type { WatchRequest } from './watchers.ts';
 
@@ -22,8 +22,8 @@ type ServedHost = Host<ServedNode>;
 const TIMER_KIND = { wake: 0, expire: 1, checkCoordinator: 2, consumed: 3 } as const;
 
 /**
- * Passes requests of clients to hosts and replies to clients, records both in the trace, and knows which client
- * waits for which reply.
+ * Connects simulated clients with simulated nodes. Passes requests of clients to hosts and replies to clients, records
+ * both in the trace, and knows which client waits for which reply.
  */
 export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> {
   readonly #world: World<ServedNode>;
@@ -57,7 +57,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
   /** Sends a request of the scenario itself. */
   play({ request, operation, expected }: Extract<Act, { kind: 'request' }>, host: ServedHost): void {
     this.#recordRequest(host, request, operation, expected);
-    const clientRequest: ClientRequest = { kind: 'requested', request: requestId(request), operation };
+    const clientRequest: ClientInput = { kind: 'requested', request: requestId(request), operation };
     this.#world.request(host, (node, now) => node.request(clientRequest, now));
   }
 
@@ -185,7 +185,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
     this.#recorder.rare(client === undefined ? event : { client, ...event });
   }
 
-  #deliverNext(host: ServedHost, request: ClientRequest): void {
+  #deliverNext(host: ServedHost, request: ClientInput): void {
     this.#world.requestNext(host, (node, now) => node.request(request, now));
   }
 

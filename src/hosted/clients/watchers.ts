@@ -51,20 +51,24 @@ export class Watchers {
   readonly #watchers: readonly Watcher[];
 
   /**
-   * @param options.firstName the number of the first watcher in the trace; the others follow
+   * @param options.firstNumber the number of the first watcher in the trace; the others follow
    * @param options.nextNumber number of the next watch
    */
   constructor(
     plan: WatchPlan,
     world: WatchersWorld,
-    options: { readonly stream: RandomStream; readonly firstName: number; readonly nextNumber: () => number },
+    options: {
+      readonly stream: RandomStream;
+      readonly firstNumber: number;
+      readonly nextNumber: () => number;
+    },
   ) {
     this.#plan = plan;
     this.#world = world;
     this.#stream = options.stream;
     this.#nextNumber = options.nextNumber;
     this.#watchers = Array.from({ length: plan.watchers }, (_, index) => ({
-      number: options.firstName + index,
+      number: options.firstNumber + index,
       watch: undefined,
       position: undefined,
       openedWatches: 0,

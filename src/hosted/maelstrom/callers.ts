@@ -4,7 +4,7 @@ import type { Host } from '../../sim/host.ts';
 import type { World } from '../../sim/world.ts';
 import type { Recorder } from '../../trace/recorder.ts';
 import type { Conversation } from './conversation.ts';
-import { ClientMemory } from './conversation.ts';
+import { ClientState } from './conversation.ts';
 import type { MaelstromNode, MessageBody } from './maelstrom-protocol.ts';
 import { formatContent } from './maelstrom-protocol.ts';
 
@@ -13,7 +13,7 @@ export const CALL_TIMEOUT_EVENT = 16;
 
 interface Caller {
   readonly number: number;
-  readonly memory: ClientMemory;
+  readonly state: ClientState;
   /** The call that waits for a reply; undefined if there is none. */
   openCall: OpenCall | undefined;
   /** Final reads that follow the open call. Other calls are skipped while one is open. */
@@ -31,8 +31,8 @@ interface OpenCall {
 }
 
 /**
- * Clients of Maelstrom. Each waits for the reply to one request at a time. No message between a client and its node
- * is lost or late, since that would hide errors of nodes. Source: maelstrom/net.clj.
+ * The simulated clients of Maelstrom's workloads. Each waits for the reply to one request at a time. No message between
+ * a client and its node is lost or late, since that would hide errors of nodes. Source: maelstrom/net.clj.
  */
 export class Callers {
   readonly #world: World<MaelstromNode>;
@@ -71,7 +71,7 @@ export class Callers {
   }
 
   #beginCall(caller: Caller, call: ProgramCall, host: Host<MaelstromNode>): void {
-    const conversation = caller.memory.converse(JSON.parse(call.body) as CallBody);
+    const conversation = caller.state.startConversation(JSON.parse(call.body) as CallBody);
     const openCall: OpenCall = { call, host, conversation, callNumber: 0, messageId: 0 };
     caller.openCall = openCall;
     const firstRequest = conversation.next();
@@ -123,7 +123,7 @@ export class Callers {
     if (existing !== undefined) return existing;
     const caller: Caller = {
       number,
-      memory: new ClientMemory(this.#logs),
+      state: new ClientState(this.#logs),
       openCall: undefined,
       waitingCalls: [],
       messageCount: 0,

@@ -1,7 +1,10 @@
 import type { CallBody } from '../../scenario/maelstrom/call-workload.ts';
 import type { MessageBody } from './maelstrom-protocol.ts';
 
-/** The requests of one call. Each `yield` returns the reply; after a timeout the conversation is not continued. */
+/**
+ * The requests that a client sends for one call of its workload; most calls need only one. Each `yield` returns the
+ * reply; after a timeout the conversation is not continued.
+ */
 export type Conversation = Generator<CallBody, void, MessageBody | undefined>;
 
 type Offsets = Record<string, number>;
@@ -13,7 +16,7 @@ const MAX_FINAL_POLLS = 1000;
  * The state of one client of Maelstrom. In the workload `kafka` these are its offsets in the logs that it reads; all
  * other workloads need none. Source: `Client` in maelstrom/workload/kafka.clj.
  */
-export class ClientMemory {
+export class ClientState {
   /** Where the client continues reading, by log. */
   #offsets: Offsets = {};
   readonly #logs: Set<string>;
@@ -23,7 +26,7 @@ export class ClientMemory {
     this.#logs = logs;
   }
 
-  *converse(body: CallBody): Conversation {
+  *startConversation(body: CallBody): Conversation {
     switch (body.type) {
       case 'send':
         this.#logs.add(String(body['key']));

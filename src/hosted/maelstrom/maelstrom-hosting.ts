@@ -108,7 +108,10 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     return node;
   }
 
-  /** @param boots counts the starts of the host */
+  /**
+   * Starts the program of a node.
+   * @param boots how often its host has started
+   */
   #start(node: string, boots: number, keepsFolder: boolean): SteppedProgram {
     const dice = new Dice(this.#world.random.openStream(`program/${node}/${boots}`));
     const seed = dice.below(0x1_0000) * 0x1_0000 + dice.below(0x1_0000);

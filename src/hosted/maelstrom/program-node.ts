@@ -7,14 +7,14 @@ import type { Host } from '../../sim/host.ts';
 import type { HostEffects, HostInput, NodeView } from '../../sim/hosted-node.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import type { RequestQueue } from '../clients/request-queue.ts';
-import type { ClientRequest } from '../served-node.ts';
+import type { ClientInput } from '../served-node.ts';
 import type { Callers } from './callers.ts';
 import type { HostNames } from './host-names.ts';
 import type { MaelstromNode, MessageBody } from './maelstrom-protocol.ts';
 import { parseMessage } from './maelstrom-protocol.ts';
-import { createRequestBody, getRequestNumber, parseOutcome, STORE_CLIENT } from './store-client.ts';
+import { createRequestBody, getRequestNumber, parseResult, STORE_CLIENT } from './store-client.ts';
 
-/** The environment that a host provides to its program. */
+/** What a host provides to its program. */
 interface ProgramNodeOptions {
   readonly name: string;
   readonly host: Host;
@@ -29,6 +29,7 @@ interface ProgramNodeOptions {
 }
 
 const TIMERS = { wake: 0, ownMessages: 1, init: 2 } as const;
+/** How the trace shows each of `TIMERS`. */
 const TIMER_LABELS = ['wakes', 'hears itself', 'init is due'];
 /** The time in which a program must reply to `init`. Source: `rpc!` in maelstrom/db.clj. */
 const INIT_TIMEOUT_TICKS = 10_000 as Ticks;
@@ -84,7 +85,7 @@ export class ProgramNode implements MaelstromNode {
   }
 
   /** Clients of Orrery's own workloads use the store that the workload `lin-kv` tests. */
-  request(request: ClientRequest, now: Tick): void {
+  request(request: ClientInput, now: Tick): void {
     const clientRequests = request.kind === 'requested-many' ? request.requests : [request];
     const { requests, host } = this.#options;
     for (const clientRequest of clientRequests) {
@@ -208,7 +209,7 @@ export class ProgramNode implements MaelstromNode {
     const operation = this.#operations.get(request);
     this.#operations.delete(request);
     if (operation !== undefined)
-      this.#options.requests.reply(this.#options.host, request, parseOutcome(operation, body));
+      this.#options.requests.reply(this.#options.host, request, parseResult(operation, body));
     return undefined;
   }
 

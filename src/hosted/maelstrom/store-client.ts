@@ -27,7 +27,8 @@ export function getRequestNumber(body: MessageBody): RequestId {
   return (Number(body['in_reply_to']) - FIRST_REQUEST_MESSAGE) as RequestId;
 }
 
-export function parseOutcome(operation: Operation, { type, code, value }: MessageBody): OperationResult {
+/** Converts a program's reply. Maelstrom's error 20 is `key-does-not-exist`, and 22 is `precondition-failed`. */
+export function parseResult(operation: Operation, { type, code, value }: MessageBody): OperationResult {
   const isRead = operation.kind === 'read';
   if (type !== 'error') return { kind: 'ok', value: isRead ? formatValue(value) : writtenValue(operation) };
   if (code === 20) return isRead ? { kind: 'ok', value: null } : { kind: 'failed', reason: 'not-found' };

@@ -74,14 +74,14 @@ export function createProgram(
     realm,
     Object.getOwnPropertyDescriptors({ ...shared.globals, ...globals }),
   );
-  let isReading = false;
+  let isLoading = false;
   const evaluate = (): unknown => {
-    const scope = createScope(parts, globalPrototype, () => isReading);
-    isReading = true;
+    const scope = createScope(parts, globalPrototype, () => isLoading);
+    isLoading = true;
     try {
       bundle(scope);
     } finally {
-      isReading = false;
+      isLoading = false;
     }
     return scope.module.exports;
   };
@@ -129,12 +129,12 @@ const MUTABLE_GLOBALS = ['console', 'crypto', 'performance', 'process'] as const
 /**
  * Each evaluation gets its own objects, so that nodes share none.
  * @param globalPrototype prototype of `globalThis`
- * @param isReading whether the files are being evaluated
+ * @param isLoading whether the files are being evaluated
  */
 export function createScope(
   { globals, modules, helpers }: Omit<SimulatedEnvironment, 'promise'>,
   globalPrototype: object,
-  isReading = () => true,
+  isLoading = () => true,
 ): Scope {
   const module = { exports: {} };
   const findModule = (name: string): unknown => modules[name.replace(/^node:/, '')];
@@ -146,8 +146,8 @@ export function createScope(
   const orPlaceholder = (name: string): unknown => {
     const foundModule = findModule(name);
     return typeof foundModule === 'object' && foundModule !== null
-      ? createTolerantModule(foundModule, name, isReading)
-      : (foundModule ?? createPlaceholderModule(name, isReading));
+      ? createTolerantModule(foundModule, name, isLoading)
+      : (foundModule ?? createPlaceholderModule(name, isLoading));
   };
   const ownGlobals = Object.create(globalPrototype);
   for (const name of MUTABLE_GLOBALS) ownGlobals[name] = { ...(globals[name] as object) };

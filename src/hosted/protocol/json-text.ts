@@ -20,7 +20,7 @@ function checkMember(name: string, value: unknown): unknown {
   );
 }
 
-/** Properties that are undefined are left out, as usual. */
+/** The types that JSON keeps. `Undefined` is allowed, since such properties are simply left out. */
 const JSON_TYPES = new Set(['String', 'Number', 'Boolean', 'Null', 'Array', 'Object', 'Undefined']);
 
 /** Converts any value to a readable text. */

@@ -9,8 +9,8 @@ const HANDLERS: readonly string[] = [
 ] satisfies (keyof Handlers)[];
 
 /**
- * Finds the method that was probably meant to be a handler: one letter is different. Methods such as `request`
- * may have another purpose.
+ * Finds a method of a protocol that was probably meant to be the missing handler. Only one letter may differ, since a
+ * method such as `request` may have another purpose than the handler `requested`.
  */
 export function findMisspelt(handlers: object, missing: keyof Handlers): string | undefined {
   return findSimilarName(
@@ -23,7 +23,7 @@ export function findMisspelt(handlers: object, missing: keyof Handlers): string 
 /** Names of all methods, with those that classes inherit. */
 function listMethods(handlers: object): readonly string[] {
   const prototype: unknown = Object.getPrototypeOf(handlers);
-  // The methods of `Object` itself.
+  // The end of the prototype chain: the methods of `Object.prototype` are no handlers.
   if (typeof prototype !== 'object' || prototype === null) return [];
   const ownProperties = Object.entries(Object.getOwnPropertyDescriptors(handlers));
   return [

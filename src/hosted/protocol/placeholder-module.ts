@@ -6,9 +6,9 @@ import { CustomProtocolError } from './custom-protocol-error.ts';
  * protocol. While the file is loaded, all uses of the module do nothing. If a node uses it later, an error is
  * thrown.
  */
-export function createPlaceholderModule(name: string, isReading: () => boolean): unknown {
+export function createPlaceholderModule(name: string, isLoading: () => boolean): unknown {
   const use = (): unknown => {
-    if (isReading()) return placeholder;
+    if (isLoading()) return placeholder;
     throw new CustomProtocolError(`${name} is not for nodes`);
   };
   const get = (_: object, key: string | symbol): unknown => {
@@ -23,12 +23,12 @@ export function createPlaceholderModule(name: string, isReading: () => boolean):
  * Wraps a module that nodes have. If one of its functions fails while the file is loaded, for example because
  * an argument is a placeholder, the result is a placeholder as well.
  */
-export function createTolerantModule(module: object, name: string, isReading: () => boolean): object {
+export function createTolerantModule(module: object, name: string, isLoading: () => boolean): object {
   const apply = (method: (...args: unknown[]) => unknown, self: unknown, args: unknown[]): unknown => {
     try {
       return Reflect.apply(method, self, args);
     } catch (error) {
-      if (isReading()) return createPlaceholderModule(name, isReading);
+      if (isLoading()) return createPlaceholderModule(name, isLoading);
       throw error;
     }
   };

@@ -8,7 +8,7 @@ import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
 import type { HostInput, NodeView } from '../../sim/hosted-node.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import { formatValue } from '../globals/format-value.ts';
-import type { ClientRequest, ServedNode } from '../served-node.ts';
+import type { ClientInput, ServedNode } from '../served-node.ts';
 import { CustomProtocolError } from './custom-protocol-error.ts';
 import { stringify } from './json-text.ts';
 import { findMisspelt } from './misspelt-handler.ts';
@@ -40,7 +40,7 @@ export class ProtocolNode implements ServedNode {
     this.#runStep(input.now, () => this.#handleInput(input));
   }
 
-  request(request: ClientRequest, now: Tick): void {
+  request(request: ClientInput, now: Tick): void {
     this.#runStep(now, () => this.#handleRequest(request));
   }
 
@@ -75,7 +75,7 @@ export class ProtocolNode implements ServedNode {
     return handlers.state === undefined ? undefined : this.#locateErrors(() => stringify(handlers.state?.()));
   }
 
-  /** The state of a custom protocol is not visible. */
+  /** Only the members that the protocol has reported: it has no records that the simulator could see. */
   view(): NodeView {
     return { members: this.#runtime.members(), records: [] };
   }
@@ -110,7 +110,7 @@ export class ProtocolNode implements ServedNode {
     crash();
   }
 
-  /** Includes the jobs of promises that follow. */
+  /** Runs the callback, and then the promise jobs that it causes. */
   #runWithPromises(callback: () => void): void {
     if (this.#program.runStep === undefined) callback();
     else this.#program.runStep(this.#runtime, callback);
@@ -168,7 +168,7 @@ export class ProtocolNode implements ServedNode {
     else this.#rejectPromise(this.#handlers.elapsed(this.timerName(timer)));
   }
 
-  /** A misspelt handler would be ignored. @throws CustomProtocolError */
+  /** @throws CustomProtocolError if the missing handler seems to be misspelt, which would silently disable it */
   #checkSpelling(handler: keyof Handlers): void {
     const misspelt = findMisspelt(this.#handlers, handler);
     if (misspelt !== undefined)
@@ -177,7 +177,7 @@ export class ProtocolNode implements ServedNode {
       );
   }
 
-  #handleRequest(request: ClientRequest): void {
+  #handleRequest(request: ClientInput): void {
     switch (request.kind) {
       case 'requested':
         return this.#handleOperation(request);

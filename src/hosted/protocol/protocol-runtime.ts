@@ -42,7 +42,7 @@ export interface ProtocolNodeOptions {
   readonly parseJson: (text: string) => unknown;
 }
 
-/** Error for real promises: the simulator cannot control when they continue. */
+/** The error for a protocol that uses real promises: the simulator cannot control when they continue. */
 export const ASYNC_NOT_EXPORTED =
   'an asynchronous protocol cannot run from where it is defined; export it from a file of its own, and import it';
 
@@ -75,6 +75,7 @@ export class ProtocolRuntime implements NodeRuntime {
   /** For each host the identity that its node had when it joined. */
   readonly #members: Map<number, NodeId>;
 
+  /** An object that stands for the host, and stays the same when it restarts. */
   get hostKey(): object {
     return this.#options.host;
   }
@@ -148,7 +149,7 @@ export class ProtocolRuntime implements NodeRuntime {
     return this.#expectations[0]?.error;
   }
 
-  /** In ascending order. */
+  /** The members that the protocol has reported, ascending. */
   members(): readonly NodeId[] {
     return [...this.#members.values()].sort((a, b) => a - b);
   }

@@ -1,6 +1,6 @@
 import type { Handlers, NodeContext, Protocol, ProtocolClass } from '../../scenario/protocol.ts';
 
-/** Starts one node of a protocol. */
+/** Starts one node of a custom protocol, which is a function or a class. */
 export function startProtocol(protocol: Protocol | ProtocolClass, node: NodeContext): Handlers {
   return isClass(protocol) ? new protocol(node) : protocol(node);
 }

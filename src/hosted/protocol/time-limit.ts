@@ -11,7 +11,7 @@ import type { Progress } from './protocol-runtime.ts';
 const TICK_LIMIT_MS = 1_200;
 /** Additional time for each node, since all can act in one tick, and load their files in the first. */
 const EXTRA_MS_PER_NODE = 100;
-/** This number of ticks without any step takes less than 1 ms. */
+/** While no node executes a step, the time is checked only once in this many ticks, which take less than 1 ms. */
 const UNCHECKED_IDLE_TICKS = 1_000;
 /** Time limit if the loop is already known. */
 const KNOWN_LOOP_LIMIT_MS = 100;
@@ -34,8 +34,8 @@ interface EndlessTick {
 const endlessTicks = new WeakMap<ProtocolProgram, EndlessTick>();
 
 /**
- * Executes a run until its last tick.
- * @param open starts the run, also a second time
+ * Executes a run of a custom protocol until its last tick, and detects endless loops in the protocol.
+ * @param open creates the run; called a second time to locate a loop
  * @throws CustomProtocolError if a tick does not end
  */
 export function simulateWithTimeLimit(
@@ -99,7 +99,7 @@ export function findEndlessTick(
   return undefined;
 }
 
-/** For programs that cannot be interrupted. */
+/** Replaces `runWithTimeLimit` for programs that cannot be interrupted: plays without a limit. */
 function playAll(play: (isLate: () => boolean) => void): boolean {
   play(() => false);
   return true;

@@ -12,8 +12,8 @@ import { StoreEffects } from './store-effects.ts';
 import { StoreNode } from './store-node.ts';
 
 /**
- * A store process if two processes can claim the same identity. It accepts messages from only one of them, and
- * tells the other.
+ * A process of the store, in scenarios in which two processes may run as the same node because a disk was copied. It
+ * accepts messages from only one of two such rivals, and refuses the claims of the other.
  */
 export class ConnectedNode extends StoreNode {
   readonly #connected: ConnectedEffects;
@@ -33,13 +33,14 @@ export class ConnectedNode extends StoreNode {
 /** Ticks until a supervisor restarts a process that has ended. */
 const RESTART_DELAY_TICKS = 200;
 /**
- * Upper limit of the random time after which a process closes its connections if another process has the same
- * identity and the grants are divided between them; and the time for which it then stays silent. Unit: ticks.
+ * If two rivals each got some of the grants, one must back off: after a random time below this it closes its
+ * connections, and stays silent for this long. Unit: ticks.
  */
 const MAX_YIELD_TICKS = 150;
 
 /**
- * Effects of a store process if two processes can claim the same identity. They behave as `src/live/notes.ts`.
+ * The effects of a `ConnectedNode`. They simulate what a real process does (`src/live/notes.ts`): it sends to the
+ * process that it has accepted for a node, backs off if a rival holds its identity, and ends when it is superseded.
  */
 export class ConnectedEffects extends StoreEffects {
   readonly #connections: Connections;

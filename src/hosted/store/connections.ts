@@ -12,10 +12,11 @@ export interface StoreProcess {
    * node's disk.
    */
   readonly node: NodeId;
+  /** The nonce of the process: see `NodeOptions.name`. */
   readonly name: number;
-  /** Whether it remembers this process as that node. */
+  /** Whether this process remembers the process with that nonce as the one that runs as `node`. */
   readonly isKnown: (node: NodeId, name: number) => boolean;
-  /** Whether its host is up, and it has not given up. */
+  /** Whether the process still runs. */
   readonly isUp: () => boolean;
 }
 
@@ -26,9 +27,9 @@ interface Peer {
 }
 
 /**
- * Decides which process is accepted if two claim the same identity. As in `src/live/grpc/mesh.ts`, each process
- * accepts one of them: the first, until that one has ended or was silent for longer than a connection lasts, or
- * until the other is remembered as the node.
+ * Simulates the connections between real processes, to decide which one is accepted if two claim the same identity. As
+ * in `src/live/grpc/mesh.ts`, each process accepts one of them: the first, until that one has ended or was silent for
+ * longer than a connection lasts, or until the other is remembered as the node.
  */
 export class Connections {
   readonly #now: () => number;

@@ -51,8 +51,8 @@ export class StoreEffects implements Effects {
     this.#effects.note(note);
   }
 
-  reply(request: RequestId, outcome: OperationResult): void {
-    this.#requests.reply(this.#host, request, outcome);
+  reply(request: RequestId, result: OperationResult): void {
+    this.#requests.reply(this.#host, request, result);
   }
 
   replyKeys(request: RequestId, page: KeyPage): void {

@@ -107,7 +107,7 @@ export class StoreHosting implements Hosting<StoreNode> {
   }
 
   /**
-   * If a scenario restores copies of disks, a process has a name, and its disk determines the incarnation, as
+   * If a scenario restores copies of disks, a process has a nonce (`name`), and its disk determines the incarnation, as
    * on real machines. Otherwise the host counts incarnations, and no process has to claim its identity.
    */
   #identifyProcess({

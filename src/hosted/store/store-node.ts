@@ -6,7 +6,7 @@ import type { Epoch } from '../../core/ownership/epoch.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
 import type { NodeId, Tick } from '../../lib/numbers.ts';
 import type { HostedNode, HostInput, NodeView } from '../../sim/hosted-node.ts';
-import type { ClientRequest, ServedNode } from '../served-node.ts';
+import type { ClientInput, ServedNode } from '../served-node.ts';
 
 /** A store node on a simulated host. */
 export class StoreNode implements ServedNode {
@@ -41,7 +41,7 @@ export class StoreNode implements ServedNode {
     else this.#process.step({ kind: 'received', now, from, message }, this.#effects);
   }
 
-  request(request: ClientRequest, now: Tick): void {
+  request(request: ClientInput, now: Tick): void {
     this.#process.step({ now, ...request }, this.#effects);
   }
 

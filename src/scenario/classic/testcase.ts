@@ -88,7 +88,7 @@ export function parseClassic(text: string, file: string): ClassicTestcase {
     dropProbability: readField(lines, 'MSG_DROP_PROB', FIELDS.MSG_DROP_PROB, mistakes) ?? NEVER,
     crud,
   };
-  // An invalid line may be meant to be this setting.
+  // Not reported if some line is invalid, since that line may have been meant as MAX_NNB.
   if (!lines.has('MAX_NNB') && isAllRead) {
     // The last line; a line feed at its end does not begin another one.
     const line = Math.max(1, text.split('\n').length - (text.endsWith('\n') ? 1 : 0));
@@ -111,7 +111,7 @@ function listRemarks(
   return losesNothing ? ['DROP_MSG loses nothing: MSG_DROP_PROB is 0, as it is if not given'] : [];
 }
 
-/** @param mistakes receives the errors */
+/** The line of each setting. Unknown and repeated names are added to `mistakes`. */
 function groupByName(lines: readonly ConfLine[], mistakes: ScenarioMistake[]): ReadonlyMap<string, ConfLine> {
   const linesByName = new Map<string, ConfLine>();
   for (const line of lines) {

@@ -29,7 +29,7 @@ export function countDamage({ torn, rotten, snapshot }: Recovery): {
   };
 }
 
-/** A durable entry. Its random numbers depend on its index and, in a snapshot, on its row. */
+/** A durable entry. `index` and `row` are the coordinates of the random number that decides whether it rots. */
 interface StoredEntry {
   readonly entry: AnyLogEntry;
   readonly row: number;

@@ -55,6 +55,7 @@ const SNAPSHOT_SYNCS = 4;
  * Source: DeWitt et al., "Implementation techniques for main memory database systems", SIGMOD 1984 (group commit).
  */
 export class HostDisk {
+  /** Ticks of a sync on a sound disk. */
   readonly #latency: number;
   readonly #random: RandomStream;
   #content: DiskContent;
@@ -67,6 +68,7 @@ export class HostDisk {
   /** When the current sync began. */
   #syncStartedAt = 0;
   #state: 'running' | 'stall' | 'full' = 'running';
+  /** Ticks of a sync now, which is more than `#latency` on a slow disk. */
   #delay: number;
   #tearsAtCrash = false;
   /** Entries whose random number is below this become corrupt. */

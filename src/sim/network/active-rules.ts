@@ -26,15 +26,15 @@ interface LinkRule {
 /** The active rules in order: by stage, then by installation. */
 export class ActiveRules {
   #rules: readonly LinkRule[] = [];
-  #isPlain = true;
+  #hasNoFaults = true;
 
   get rules(): readonly LinkRule[] {
     return this.#rules;
   }
 
   /** Whether only the permanent rules are active. */
-  get isPlain(): boolean {
-    return this.#isPlain;
+  get hasNoFaults(): boolean {
+    return this.#hasNoFaults;
   }
 
   add(rule: LinkRule): void {
@@ -59,12 +59,17 @@ export class ActiveRules {
 
   #set(rules: readonly LinkRule[]): void {
     this.#rules = rules;
-    this.#isPlain = rules.every((rule) => rule.fault === PERMANENT);
+    this.#hasNoFaults = rules.every((rule) => rule.fault === PERMANENT);
   }
 }
 
 /** Creates the rule of a fault among hosts 1 … `hosts`. */
-export function ruleFor(random: RandomStreams, fault: number, linkFault: LinkFault, hosts: number): LinkRule {
+export function createLinkRule(
+  random: RandomStreams,
+  fault: number,
+  linkFault: LinkFault,
+  hosts: number,
+): LinkRule {
   assert(Number.isSafeInteger(fault) && fault >= 0, `not the number of a fault: ${fault}`);
   const kind = getLinkFault(linkFault);
   const stage = kind.stage(linkFault);

@@ -10,10 +10,13 @@ import { RandomShare } from './random-share.ts';
 /** Returns the latency of a packet in ticks, at least 1. It depends only on the packet's identity. */
 export type LatencySource = (packet: Packet) => number;
 
-/** So that products with a 32-bit number or a table entry remain exact. */
+/** The longest latency, in ticks: small enough that its products with a 32-bit number or a table entry are exact. */
 const MAX_LATENCY = 0x10_0000;
 
-/** @param name prefix of its random streams, as a path */
+/**
+ * Creates the latencies of one distribution.
+ * @param name prefix of its random streams, as a path
+ */
 export function openLatency(shape: LatencyShape, random: RandomStreams, name: string): LatencySource {
   switch (shape.kind) {
     case 'uniform':

@@ -8,20 +8,21 @@ const NEARBY_SLOTS = 4;
 const MAX_PROBES = 24;
 
 /**
- * Counts the packets of each link within one tick, in an open-addressing hash table. A slot with an earlier tick
- * counts as empty, so the table is never cleared. The links of a sender are stored near each other, since a node
- * often sends to several others at once; links that do not fit there may be anywhere (bench: kernel, 100 000 nodes).
+ * Numbers the packets of each link within one tick, so that each gets random numbers of its own. The counts are in an
+ * open-addressing hash table. A slot with an earlier tick counts as empty, so the table is never cleared. The links of
+ * a sender are stored near each other, since a node often sends to several others at once; links that do not fit there
+ * may be anywhere (bench: kernel, 100 000 nodes).
  */
 export class LinkCounter {
-  /** Binary logarithm of the number of slots near each other. */
+  /** Each sender has 2 to the power of this many neighbouring slots. */
   #bits = 2;
   #words: Int32Array;
 
   /** @param hosts approximate number of senders */
   constructor(hosts: number) {
-    let room = MIN_HOSTS;
-    while (room <= hosts) room *= 2;
-    this.#words = new Int32Array(room * SLOTS_PER_HOST * SLOT_WORDS).fill(-1);
+    let capacity = MIN_HOSTS;
+    while (capacity <= hosts) capacity *= 2;
+    this.#words = new Int32Array(capacity * SLOTS_PER_HOST * SLOT_WORDS).fill(-1);
   }
 
   /** The number of earlier calls for the same link and tick. Ticks must not decrease. */

@@ -9,7 +9,7 @@ import type { Packet } from '../../scenario/faults/links/link-rule.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import type { DropReason } from '../../trace/event.ts';
 import type { RandomStreams } from '../random-streams.ts';
-import { ActiveRules, PERMANENT, ruleFor } from './active-rules.ts';
+import { ActiveRules, createLinkRule, PERMANENT } from './active-rules.ts';
 import type { LatencySource } from './latency-shape.ts';
 import { openLatency } from './latency-shape.ts';
 import { LinkCounter } from './link-counter.ts';
@@ -34,7 +34,7 @@ export class Network {
   readonly #random: RandomStreams;
   readonly #hosts: number;
   /** The share of packets that are lost on all links. */
-  readonly #lost: RandomShare;
+  readonly #lostPackets: RandomShare;
   /** The latency if no fault changes it. */
   readonly #latency: LatencySource;
   /** The latency in ticks, if it is constant. */
@@ -54,7 +54,7 @@ export class Network {
     this.#hosts = hosts;
     this.#counter = new LinkCounter(hosts);
     const lost = new RandomShare(random.openStream('network/loss'), NEVER);
-    this.#lost = lost;
+    this.#lostPackets = lost;
     this.#activeRules.add({
       stage: 'loss',
       fault: PERMANENT,
@@ -92,8 +92,8 @@ export class Network {
     packet.corrupt = false;
     packet.leavesAt = sentAt;
     packet.extraDelay = 0;
-    if (this.#activeRules.isPlain) this.#passPlainly(packet, message, receiver);
-    else this.#pass(packet, message, 0, receiver);
+    if (this.#activeRules.hasNoFaults) this.#applyPermanentRules(packet, message, receiver);
+    else this.#applyRules(packet, message, 0, receiver);
   }
 
   /**
@@ -108,13 +108,13 @@ export class Network {
 
   /** Sets the share of packets that are lost on all links; NEVER: none. */
   setLoss(ratio: Ratio): void {
-    this.#lost.set(ratio);
+    this.#lostPackets.set(ratio);
     this.#rulesChanged();
   }
 
   /** @param fault installation number, for its random streams and its removal; unique among active faults */
   install(fault: number, linkFault: LinkFault): void {
-    this.#activeRules.add(ruleFor(this.#random, fault, linkFault, this.#hosts));
+    this.#activeRules.add(createLinkRule(this.#random, fault, linkFault, this.#hosts));
     this.#rulesChanged();
   }
 
@@ -128,13 +128,13 @@ export class Network {
   /** Ends all faults and the loss of packets. */
   clear(now: Tick, receiver: PacketReceiver): void {
     this.#activeRules.clear();
-    this.#lost.set(NEVER);
+    this.#lostPackets.set(NEVER);
     this.#rulesChanged();
     this.#release(now, receiver);
   }
 
   #rulesChanged(): void {
-    const needsRandomNumbers = !this.#activeRules.isPlain || !this.#lost.isEmpty;
+    const needsRandomNumbers = !this.#activeRules.hasNoFaults || !this.#lostPackets.isEmpty;
     this.#commonLatency = needsRandomNumbers ? undefined : this.#constantLatency;
   }
 
@@ -144,21 +144,21 @@ export class Network {
     this.#heldPackets = [];
     for (const held of heldPackets) {
       held.packet.leavesAt = now;
-      this.#pass(held.packet, held.message, 0, receiver);
+      this.#applyRules(held.packet, held.message, 0, receiver);
     }
   }
 
   /**
-   * `#pass` for the common case that no fault is active: calls the permanent rules directly (bench: kernel).
+   * `#applyRules` for the common case that no fault is active: calls the permanent rules directly (bench: kernel).
    */
-  #passPlainly(packet: Packet, message: AnyMessage, receiver: PacketReceiver): void {
+  #applyPermanentRules(packet: Packet, message: AnyMessage, receiver: PacketReceiver): void {
     const { from, to, sentAt } = packet;
-    if (this.#lost.includes(packet)) return receiver.drop(from, to, message, 'loss');
+    if (this.#lostPackets.includes(packet)) return receiver.drop(from, to, message, 'loss');
     receiver.arrive(sentAt + this.#latency(packet), from, to, message, false);
   }
 
   /** Applies all rules from `firstRule` on. */
-  #pass(packet: Packet, message: AnyMessage, firstRule: number, receiver: PacketReceiver): void {
+  #applyRules(packet: Packet, message: AnyMessage, firstRule: number, receiver: PacketReceiver): void {
     const { rules } = this.#activeRules;
     for (let ruleIndex = firstRule; ruleIndex < rules.length; ruleIndex += 1) {
       const rule = rules[ruleIndex];
@@ -169,8 +169,8 @@ export class Network {
         this.#heldPackets.push({ packet: copyPacket(packet), message });
       } else if (verdict === 'duplicate') {
         const copy = duplicatePacket(packet, rule.fault);
-        this.#pass(packet, message, ruleIndex + 1, receiver);
-        this.#pass(copy, message, ruleIndex + 1, receiver);
+        this.#applyRules(packet, message, ruleIndex + 1, receiver);
+        this.#applyRules(copy, message, ruleIndex + 1, receiver);
       } else {
         receiver.drop(packet.from, packet.to, message, verdict);
       }

@@ -1,6 +1,6 @@
 /**
- * Above this group size the classic logs are shortened: only joins of the introducer, and only totals of
- * messages.
+ * Above this number of nodes the classic logs are shortened: `dbg.log` has only the joins that the introducer sees, and
+ * `msgcount.log` only totals.
  */
 export const MAX_DETAILED_GROUP = 1000;
 

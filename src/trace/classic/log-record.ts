@@ -30,7 +30,7 @@ export interface OperationRecord {
   readonly value: string | null;
 }
 
-/** The result at a replica or the coordinator. */
+/** The result of an operation at a replica (`server`) or at its coordinator. */
 export interface AnswerRecord {
   readonly kind: 'server' | 'coordinator';
   readonly node: number;

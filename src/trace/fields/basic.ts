@@ -3,40 +3,40 @@ import type { Field } from './field.ts';
 
 /** An integer from 0 to 2^53 − 1. */
 export const uint: Field<number> = {
-  write: (to, value) => to.uint(value),
-  read: (from) => from.uint(),
+  write: (writer, value) => writer.uint(value),
+  read: (reader) => reader.uint(),
   digest: absorb,
   toJson: (value) => value,
 };
 
 export const int32: Field<number> = {
-  write: (to, value) => to.int32(value),
-  read: (from) => from.int32(),
+  write: (writer, value) => writer.int32(value),
+  read: (reader) => reader.int32(),
   digest: absorb,
   toJson: (value) => value,
 };
 
 export const text: Field<string> = {
-  write: (to, value) => to.text(value),
-  read: (from) => from.text(),
+  write: (writer, value) => writer.text(value),
+  read: (reader) => reader.text(),
   digest: (h, value) => hashText(value, h),
   toJson: (value) => value,
 };
 
 export const flag: Field<boolean> = {
-  write: (to, value) => to.byte(value ? 1 : 0),
-  read: (from) => {
-    const byte = from.byte();
-    return byte > 1 ? from.refuse(`a flag is ${byte}`) : byte === 1;
+  write: (writer, value) => writer.byte(value ? 1 : 0),
+  read: (reader) => {
+    const byte = reader.byte();
+    return byte > 1 ? reader.refuse(`a flag is ${byte}`) : byte === 1;
   },
   digest: (h, value) => absorb(h, value ? 1 : 0),
   toJson: (value) => value,
 };
 
-/** A member that is only present if it is true. */
+/** For an optional property whose only value is `true`. */
 export const trueIfPresent: Field<true> = {
-  write: (to) => to.byte(1),
-  read: (from) => from.byte() === 1 || from.refuse('not true'),
+  write: (writer) => writer.byte(1),
+  read: (reader) => reader.byte() === 1 || reader.refuse('not true'),
   digest: (h) => absorb(h, 1),
   toJson: (value) => value,
 };
@@ -44,10 +44,10 @@ export const trueIfPresent: Field<true> = {
 /** One of several words, stored by its index: add new ones at the end. */
 export function oneOf<const Word extends string>(words: readonly Word[]): Field<Word> {
   return {
-    write: (to, word) => to.byte(words.indexOf(word)),
-    read: (from) => {
-      const byte = from.byte();
-      return words[byte] ?? from.refuse(`there is no word ${byte}`);
+    write: (writer, word) => writer.byte(words.indexOf(word)),
+    read: (reader) => {
+      const byte = reader.byte();
+      return words[byte] ?? reader.refuse(`there is no word ${byte}`);
     },
     digest: (h, word) => absorb(h, words.indexOf(word) + 1),
     toJson: (word) => word,
@@ -65,9 +65,9 @@ export function narrow<General, T extends General>(
 ): Field<T> {
   return {
     ...field,
-    read: (from) => {
-      const value = field.read(from);
-      return check(value) ? value : from.refuse(`not ${allowedValues}: ${String(value)}`);
+    read: (reader) => {
+      const value = field.read(reader);
+      return check(value) ? value : reader.refuse(`not ${allowedValues}: ${String(value)}`);
     },
   };
 }

@@ -24,8 +24,8 @@ export interface ByteReader {
  * `trace.ndjson`.
  */
 export interface Field<T> {
-  readonly write: (to: ByteWriter, value: T) => void;
-  readonly read: (from: ByteReader) => T;
+  readonly write: (writer: ByteWriter, value: T) => void;
+  readonly read: (reader: ByteReader) => T;
   /** Adds the value to the hash `h`. */
   readonly digest: (h: number, value: T) => number;
   /** The value for JSON.stringify. Members that are `undefined` are left out. */

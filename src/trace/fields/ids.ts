@@ -9,26 +9,27 @@ import type { Field } from './field.ts';
 const isNode = (value: number): value is NodeId => value >= 1 && value <= 0x7fff_ffff;
 /** A seat is `zone * 1024 + weight`, with a weight of at least 1; see `core/membership/seat.ts`. */
 const isSeat = (value: number): value is Seat => value % 1024 >= 1 && value < 0x4000_0000;
-const isAny = <T extends number>(value: number): value is T => value >= 0;
+const isNotNegative = <T extends number>(value: number): value is T => value >= 0;
 
 export const node = narrow(uint, isNode, 'a node');
 export const seat = narrow(uint, isSeat, 'a seat');
-export const tick: Field<Tick> = narrow(uint, isAny<Tick>, 'a tick');
+export const tick: Field<Tick> = narrow(uint, isNotNegative<Tick>, 'a tick');
 
-export const request: Field<RequestId> = narrow(uint, isAny<RequestId>, 'a request');
+export const request: Field<RequestId> = narrow(uint, isNotNegative<RequestId>, 'a request');
+/** A request number, or none for messages of repairs. */
 export const maybeRequest: Field<RequestId | undefined> = {
   ...orNull(request),
   digest: (h, value) => absorb(h, value ?? -1),
 };
 
 /** A request of a client, or one of the sender itself, with a number below 0. */
-export const requestNumber: Field<RequestId> = {
+export const signedRequest: Field<RequestId> = {
   ...request,
-  write: (to, value) => {
-    to.byte(value < 0 ? 1 : 0);
-    to.uint(Math.abs(value));
+  write: (writer, value) => {
+    writer.byte(value < 0 ? 1 : 0);
+    writer.uint(Math.abs(value));
   },
-  read: (from) => (from.byte() === 1 ? 0 - from.uint() : from.uint()) as RequestId,
+  read: (reader) => (reader.byte() === 1 ? 0 - reader.uint() : reader.uint()) as RequestId,
 };
 
 /** A key, hashed separately and then added as one word. */

@@ -5,10 +5,12 @@ import { atLeastOne, flag, text, trueIfPresent, uint } from './basic.ts';
 import { list, maybe, optional } from './compound.ts';
 import type { Field } from './field.ts';
 import { key, node } from './ids.ts';
-import { record } from './record.ts';
-import { keyVersion, version } from './records.ts';
+import { object } from './object.ts';
+import { keyVersion, version } from './record.ts';
 
-export const listing = record<Listing>(
+// Fields of listings and watches.
+
+export const listing = object<Listing>(
   { prefix: text, after: maybe(key), limit: atLeastOne },
   { digest: (h, value) => absorb(h, hashListing(value)) },
 );
@@ -17,11 +19,11 @@ export function hashListing({ prefix, after, limit }: Listing): number {
   return absorb(hashText(prefix, after === undefined ? 1 : hashText(after, 2)), limit);
 }
 
-export const listedKey = record<ListedKey>({ key, version, live: flag }, { digest: keyVersion.digest });
-export const selection = record<Selection>(
+export const listedKey = object<ListedKey>({ key, version, live: flag }, { digest: keyVersion.digest });
+export const selection = object<Selection>(
   { prefix: text, isSingleKey: optional({ ...trueIfPresent, jsonName: 'exactly' }) },
   { digest: (h, { prefix, isSingleKey }) => absorb(hashText(prefix, h), isSingleKey === true ? 1 : 0) },
 );
 export const position: Field<WatchPosition> = list(
-  record<WatchPosition[number]>({ member: node, incarnation: uint, upTo: uint }),
+  object<WatchPosition[number]>({ member: node, incarnation: uint, upTo: uint }),
 );

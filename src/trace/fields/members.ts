@@ -7,6 +7,7 @@ import type { ByteReader, Field } from './field.ts';
 import { node, seat, tick } from './ids.ts';
 
 const MIN_ROW_BYTES = 11;
+/** Copies of constants of the core, whose code this room may not import. */
 const NO_NEWS: typeof NoNews = -1;
 /** The seat of a member without a zone and with weight 1. */
 const PLAIN_SEAT = 1;
@@ -17,31 +18,31 @@ const PLAIN_SEAT = 1;
  * incarnation, heartbeat, its age in ticks, and its seat if it has one.
  */
 export const heartbeats: Field<HeartbeatList> = {
-  write: (to, { memberRows, createdAt, words, start }) => {
+  write: (writer, { memberRows, createdAt, words, start }) => {
     const rows = memberRows.ids.length;
-    to.uint(createdAt);
-    to.uint(rows);
+    writer.uint(createdAt);
+    writer.uint(rows);
     for (let row = 0; row < rows; row += 1) {
-      to.uint(memberRows.ids[row] ?? 0);
-      to.uint(memberRows.incarnations[row] ?? 0);
-      to.uint(memberRows.seats[row] ?? 0);
-      to.int32(words[start + row] ?? 0);
-      to.int32(words[start + rows + row] ?? 0);
+      writer.uint(memberRows.ids[row] ?? 0);
+      writer.uint(memberRows.incarnations[row] ?? 0);
+      writer.uint(memberRows.seats[row] ?? 0);
+      writer.int32(words[start + row] ?? 0);
+      writer.int32(words[start + rows + row] ?? 0);
     }
   },
-  read: (from) => {
-    const createdAt = tick.read(from);
-    const rows = from.count(MIN_ROW_BYTES);
+  read: (reader) => {
+    const createdAt = tick.read(reader);
+    const rows = reader.count(MIN_ROW_BYTES);
     const ids = new Int32Array(rows);
     const incarnations = new Int32Array(rows);
     const seats = new Int32Array(rows);
     const words = new Int32Array(2 * rows);
     for (let row = 0; row < rows; row += 1) {
-      ids[row] = requireAscending(node.read(from), ids[row - 1] ?? 0, from);
-      incarnations[row] = from.uint();
-      seats[row] = seat.read(from);
-      words[row] = from.int32();
-      words[rows + row] = from.int32();
+      ids[row] = requireAscending(node.read(reader), ids[row - 1] ?? 0, reader);
+      incarnations[row] = reader.uint();
+      seats[row] = seat.read(reader);
+      words[row] = reader.int32();
+      words[rows + row] = reader.int32();
     }
     const fingerprint = hashColumns(ids, incarnations);
     return { memberRows: { ids, incarnations, seats, fingerprint }, createdAt, words, start: 0 };
@@ -64,34 +65,34 @@ export const heartbeats: Field<HeartbeatList> = {
   },
 };
 
-function requireAscending(id: number, previousId: number, from: ByteReader): number {
-  return id > previousId ? id : from.refuse(`member ${id} behind ${previousId}`);
+function requireAscending(id: number, previousId: number, reader: ByteReader): number {
+  return id > previousId ? id : reader.refuse(`member ${id} behind ${previousId}`);
 }
 
 /** Records of SWIM messages, as 32-bit words. */
 export const memberRecords: Field<Int32Array> = {
-  write: (to, words) => {
-    to.uint(words.length);
-    for (const word of words) to.int32(word);
+  write: (writer, words) => {
+    writer.uint(words.length);
+    for (const word of words) writer.int32(word);
   },
-  read: (from) => Int32Array.from({ length: from.count(4) }, () => from.int32()),
+  read: (reader) => Int32Array.from({ length: reader.count(4) }, () => reader.int32()),
   digest: (h, words) => words.reduce(absorb, h),
   toJson: memberRecordsToJson,
 };
 
 /** The waves of a node. Only the words of this list are encoded, not others in the same array. */
 export const waves: Field<Waves> = {
-  write: (to, { newestTick, count, width, words, start }) => {
-    to.uint(newestTick);
-    to.uint(width);
-    memberRecords.write(to, words.subarray(start, start + count * width));
+  write: (writer, { newestTick, count, width, words, start }) => {
+    writer.uint(newestTick);
+    writer.uint(width);
+    memberRecords.write(writer, words.subarray(start, start + count * width));
   },
-  read: (from) => {
-    const newestTick = tick.read(from);
-    const width = atLeastOne.read(from);
-    const words = memberRecords.read(from);
+  read: (reader) => {
+    const newestTick = tick.read(reader);
+    const width = atLeastOne.read(reader);
+    const words = memberRecords.read(reader);
     const count = words.length / width;
-    if (!Number.isInteger(count)) from.refuse(`${words.length} words in waves of ${width}`);
+    if (!Number.isInteger(count)) reader.refuse(`${words.length} words in waves of ${width}`);
     return { newestTick, count, width, words, start: 0 };
   },
   // The newest wave contains only the sender, so the one before it is hashed.

@@ -6,15 +6,15 @@ import { flag, narrow, oneOf, text, uint } from './basic.ts';
 import { list, maybe, omittedFromJson, optional, orNull } from './compound.ts';
 import { key, tick } from './ids.ts';
 import { position } from './listing.ts';
-import { record, unionByIndex } from './record.ts';
-import { value, version } from './records.ts';
+import { object, unionByIndex } from './object.ts';
+import { value, version } from './record.ts';
 
 export const verb = oneOf(['create', 'update', 'put', 'delete', 'read', 'cas']);
 
 const ttl = optional(narrow(uint, (span): span is Ticks => span >= 0, 'a span of ticks'));
 const requestOptions = {
   level: optional(oneOf(['one', 'quorum', 'linearizable', 'cas'])),
-  token: optional(record<Token>({ id: text, repeated: flag })),
+  token: optional(object<Token>({ id: text, repeated: flag })),
   sloppy: optional(flag),
 };
 

@@ -1,150 +1,65 @@
-import { assert, missing } from '../../lib/assert.ts';
-import { absorb } from '../../lib/hash.ts';
-import type { OptionalField } from './compound.ts';
+import type { Lineage, StoredRecord } from '../../core/record.ts';
+import type { NodeIncarnation } from '../../core/replication/target-incarnations.ts';
+import type { KeyVersion, Version } from '../../core/version.ts';
+import { absorb, hashText } from '../../lib/hash.ts';
+import { text, trueIfPresent, uint } from './basic.ts';
+import { list, omittedFromJson, optional } from './compound.ts';
 import type { Field } from './field.ts';
+import { key, node, tick } from './ids.ts';
+import type { Fields } from './object.ts';
+import { object } from './object.ts';
 
-type FieldOf<T, Name extends keyof T> =
-  Record<never, never> extends Pick<T, Name> ? OptionalField<Exclude<T[Name], undefined>> : Field<T[Name]>;
+// Fields of versions and stored records.
 
-/** The fields of an object, in the order in which they are encoded. A missing property does not compile. */
-export type Fields<T> = { readonly [Name in keyof T]-?: FieldOf<T, Name> };
+export const version = object<Version>(
+  { counter: uint, writer: node, incarnation: uint, expired: optional(trueIfPresent) },
+  { digest: (h, value) => absorb(h, hashVersion(value)) },
+);
 
-export type Kind = { readonly kind: string };
-export type Variant<T extends Kind, K extends T['kind']> = Extract<T, { readonly kind: K }>;
-
-/** The fields of each variant of a union by `kind`. A missing variant does not compile. */
-type Variants<T extends Kind> = { readonly [K in T['kind']]: Fields<Omit<Variant<T, K>, 'kind'>> };
-
-/**
- * The field for an object. By default its JSON is an object with the same members, and its hash includes all fields
- * in order.
- * @param overrides another JSON or hash
- */
-export function record<T extends object>(
-  fields: Fields<T>,
-  overrides: Partial<Pick<Field<T>, 'digest' | 'toJson'>> = {},
-): Field<T> {
-  return Object.assign(createObjectField<T>(fields), overrides);
+export function hashVersion({ counter, writer, incarnation, expired }: Version): number {
+  const hash = absorb(absorb(absorb(1, counter), writer), incarnation);
+  // Inverted, so that the tombstone of an expired value has another hash than the value. Recorded digests depend on it.
+  return expired === true ? ~hash : hash;
 }
 
-/**
- * The field for a union by `kind`, encoded as the index of the kind in one byte, and then its fields. Add new kinds
- * at the end.
- */
-export function unionByIndex<T extends Kind>(variants: Variants<T>): Field<T> {
-  return unionByCode(
-    Object.entries<object>(variants).map(([kind, fields], code) => ({ kind, code, fields })),
-  );
+/** The value of a record: a text, or null for a tombstone. */
+export const value: Field<string | null> = {
+  write: (writer, content) => {
+    writer.byte(content === null ? 0 : 1);
+    if (content !== null) writer.text(content);
+  },
+  read: (reader) => (reader.byte() === 0 ? null : reader.text()),
+  digest: (h, content) => hashText(content ?? '', absorb(h, content === null ? 1 : 0)),
+  toJson: (content) => content,
+};
+
+const lineage = object<Lineage>({
+  recent: list(object({ id: text, version })),
+  forgotten: optional(version),
+});
+
+export const RECORD_FIELDS: Fields<StoredRecord> = {
+  key,
+  version,
+  value,
+  expires: optional(tick),
+  lineage: optional(lineage),
+};
+
+export const storedRecord = object<StoredRecord>(RECORD_FIELDS, {
+  digest: (h, value) => absorb(h, hashRecord(value)),
+});
+
+/** Hashes a record without its lineage, which follows from the rest. */
+export function hashRecord({ key, version, value, expires }: StoredRecord): number {
+  const keyAndValueHash = hashText(key, hashText(value ?? '', value === null ? 1 : 0));
+  const hash = absorb(keyAndValueHash, hashVersion(version));
+  return expires === undefined ? hash : absorb(hash, expires);
 }
 
-/** The field for a union by `kind`, encoded as the code of the kind in one byte, and then its fields. */
-export function unionByCode<T extends Kind>(
-  variants: readonly { readonly kind: string; readonly code: number; readonly fields: object }[],
-): Field<T> {
-  const byKind = new Map<string, { readonly code: number; readonly field: Field<T> }>();
-  const byCode: Field<T>[] = [];
-  for (const { kind, code, fields } of variants) {
-    assert(byCode[code] === undefined, `a second kind has the code of ${kind}:`, code);
-    byCode[code] = createObjectField<T>(fields, kind);
-    byKind.set(kind, { code, field: byCode[code] });
-  }
-  return {
-    write: (to, value) => {
-      const variant = byKind.get(value.kind) ?? missing('kind', value.kind);
-      to.byte(variant.code);
-      variant.field.write(to, value);
-    },
-    read: (from) => {
-      const code = from.byte();
-      const variant = byCode[code] ?? from.refuse(`there is no kind ${code}`);
-      return variant.read(from);
-    },
-    digest: (h, value) => {
-      const variant = byKind.get(value.kind) ?? missing('kind', value.kind);
-      return variant.field.digest(absorb(h, variant.code), value);
-    },
-    toJson: (value) => (byKind.get(value.kind) ?? missing('kind', value.kind)).field.toJson(value),
-  };
-}
+export const keyVersion = object<KeyVersion>({ key, version });
 
-/** A field with its name. */
-interface Column {
-  readonly name: string;
-  readonly field: Field<unknown>;
-  readonly isOptional: boolean;
-}
-
-function createObjectField<T extends object>(fields: object, kind?: string): Field<T> {
-  const columns = Object.entries<Field<unknown> | OptionalField<unknown>>(fields as never).map(
-    ([name, field]): Column =>
-      'optional' in field
-        ? { name, field: field.optional, isOptional: true }
-        : { name, field, isOptional: false },
-  );
-  // The functions are only generated when a live node first needs them: browsers may forbid code that is generated
-  // from text.
-  let codec: BinaryCodec<T> | undefined;
-  const getCodec = (): BinaryCodec<T> => {
-    if (codec !== undefined) return codec;
-    codec = compileCodec<T>(columns, kind);
-    return Object.assign(objectField, codec);
-  };
-  const objectField: Field<T> = {
-    write: (to, value) => getCodec().write(to, value),
-    read: (from) => getCodec().read(from),
-    digest: (h, value) => {
-      const values = value as Readonly<Record<string, unknown>>;
-      let word = h;
-      for (const { name, field, isOptional } of columns) {
-        const part = values[name];
-        if (!isOptional || part !== undefined) word = field.digest(word, part);
-      }
-      return word;
-    },
-    toJson: (value) => {
-      const line: Record<string, unknown> = kind === undefined ? {} : { kind };
-      const values = value as Readonly<Record<string, unknown>>;
-      for (const { name, field, isOptional } of columns)
-        if (!isOptional || values[name] !== undefined)
-          line[field.jsonName ?? name] = field.toJson(values[name]);
-      return line;
-    },
-  };
-  return objectField;
-}
-
-type BinaryCodec<T> = Pick<Field<T>, 'write' | 'read'>;
-
-/**
- * Generates two functions whose source names each field. A loop over the table would access objects of all shapes at
- * the same place, which is several times slower in V8.
- */
-function compileCodec<T>(columns: readonly Column[], kind: string | undefined): BinaryCodec<T> {
-  const variables = columns.map(({ name, isOptional }, nth) => ({
-    name: JSON.stringify(name),
-    field: `f${nth}`,
-    isOptional,
-  }));
-  const emptyProperties = variables
-    .filter(({ isOptional }) => !isOptional)
-    .map(({ name }) => `${name}: undefined`);
-  if (kind !== undefined) emptyProperties.unshift(`kind: ${JSON.stringify(kind)}`);
-  const writes = variables.map(({ name, field, isOptional }) =>
-    isOptional
-      ? `if (row[${name}] === undefined) to.byte(0); else { to.byte(1); ${field}.write(to, row[${name}]); }`
-      : `${field}.write(to, row[${name}]);`,
-  );
-  const reads = variables.map(({ name, field, isOptional }) =>
-    isOptional
-      ? `if (from.byte() === 1) row[${name}] = ${field}.read(from);`
-      : `row[${name}] = ${field}.read(from);`,
-  );
-  const createCodec = new Function(
-    ...variables.map(({ field }) => field),
-    `return {
-      write: (to, row) => { ${writes.join(' ')} },
-      read: (from) => { const row = { ${emptyProperties.join(', ')} }; ${reads.join(' ')} return row; },
-    };`,
-  );
-  return createCodec(...columns.map(({ field }) => field)) as BinaryCodec<T>;
-}
+/** The incarnations that a request is addressed to. */
+export const targetIncarnations = optional(
+  omittedFromJson(list(object<NodeIncarnation>({ node, incarnation: uint }))),
+);

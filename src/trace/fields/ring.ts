@@ -6,26 +6,28 @@ import { flag, text, trueIfPresent, uint } from './basic.ts';
 import { list, optional } from './compound.ts';
 import type { Field } from './field.ts';
 import { node, seat } from './ids.ts';
-import { record, unionByIndex } from './record.ts';
-import { version } from './records.ts';
+import { object, unionByIndex } from './object.ts';
+import { version } from './record.ts';
 
-const owner = record<Owner>({ id: node, seat, since: uint, stays: optional(uint) });
+// Fields of epochs, of votes on them, and of ring change requests.
+
+const owner = object<Owner>({ id: node, seat, since: uint, stays: optional(uint) });
 
 const owners = list(owner);
 
-export const epoch = record<Epoch>(
+export const epoch = object<Epoch>(
   { cluster: text, number: uint, owners, target: optional(owners), paused: optional(trueIfPresent) },
   {
     digest: (h, { cluster, number, owners: own, target = [], paused }) => {
-      const word = absorb(absorb(hashText(cluster, h), number), paused === true ? 1 : 0);
-      return owners.digest(owners.digest(word, own), target);
+      const hash = absorb(absorb(hashText(cluster, h), number), paused === true ? 1 : 0);
+      return owners.digest(owners.digest(hash, own), target);
     },
   },
 );
 
-export const accepted = record<NonNullable<EpochVote['accepted']>>({ ballot: version, epoch });
+export const accepted = object<NonNullable<EpochVote['accepted']>>({ ballot: version, epoch });
 
-export const vote = record<EpochVote>({ slot: uint, promised: version, accepted: optional(accepted) });
+export const vote = object<EpochVote>({ slot: uint, promised: version, accepted: optional(accepted) });
 
 export const ringChangeRequest: Field<RingChangeRequest> = {
   ...unionByIndex<RingChangeRequest>({
@@ -35,11 +37,11 @@ export const ringChangeRequest: Field<RingChangeRequest> = {
     halt: { epoch: uint, halt: flag },
   }),
   digest: (h, value) => {
-    const word = hashText(value.kind, h);
+    const hash = hashText(value.kind, h);
     if (value.kind === 'leave')
-      return absorb(absorb(word, value.lost === true ? -value.node : value.node), value.epoch);
+      return absorb(absorb(hash, value.lost === true ? -value.node : value.node), value.epoch);
     if (value.kind === 'join')
-      return (value.replaces ?? []).reduce(absorb, absorb(absorb(word, value.node), value.seat));
-    return absorb(absorb(word, value.epoch), value.kind === 'halt' && value.halt ? 1 : 0);
+      return (value.replaces ?? []).reduce(absorb, absorb(absorb(hash, value.node), value.seat));
+    return absorb(absorb(hash, value.epoch), value.kind === 'halt' && value.halt ? 1 : 0);
   },
 };

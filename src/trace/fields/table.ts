@@ -1,7 +1,7 @@
 import { missing } from '../../lib/assert.ts';
 import type { Field } from './field.ts';
-import type { Fields, Kind, Variant } from './record.ts';
-import { record, unionByCode } from './record.ts';
+import type { Fields, Kind, Variant } from './object.ts';
+import { object, unionByCode } from './object.ts';
 
 /** One kind of a union: its fields, and its text for people. */
 interface KindDefinition<T extends Kind, Implied extends PropertyKey = 'kind'> {
@@ -53,7 +53,7 @@ export function hashByTable<T extends Kind, Implied extends PropertyKey>(
       const hashedFields = Object.fromEntries(
         names.map((name) => [name, fields[name as keyof typeof fields]]),
       );
-      const { digest } = record<T>(hashedFields as unknown as Fields<T>);
+      const { digest } = object<T>(hashedFields as unknown as Fields<T>);
       return [kind, (value: T) => digest(word, value)];
     }),
   );

@@ -4,14 +4,14 @@ import type { Epoch, Owner } from '../../core/ownership/epoch.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
 import { oneOf, trueIfPresent, uint } from '../fields/basic.ts';
 import { optional } from '../fields/compound.ts';
-import { record } from '../fields/record.ts';
-import { version } from '../fields/records.ts';
+import { object } from '../fields/object.ts';
+import { version } from '../fields/record.ts';
 import { accepted, epoch, ringChangeRequest } from '../fields/ring.ts';
 import type { Table } from '../fields/table.ts';
 import { nodeName, versionName } from '../format/name.ts';
 
 const higher = optional(version);
-const namedIncarnation = record<NamedIncarnation>({ incarnation: uint, name: uint });
+const namedIncarnation = object<NamedIncarnation>({ incarnation: uint, name: uint });
 
 /** Messages about the owners of the ring, and about which process runs as which owner. */
 export const OWNERSHIP_MESSAGES = {

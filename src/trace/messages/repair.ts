@@ -3,20 +3,20 @@ import { hashText } from '../../lib/hash.ts';
 import { flag, int32, uint } from '../fields/basic.ts';
 import { list, maybe, optional } from '../fields/compound.ts';
 import { keyByCharacters, maybeRequest, node, request } from '../fields/ids.ts';
-import { record } from '../fields/record.ts';
-import { keyVersion, storedRecord, version } from '../fields/records.ts';
+import { object } from '../fields/object.ts';
+import { keyVersion, storedRecord, version } from '../fields/record.ts';
 import type { Table } from '../fields/table.ts';
 import { keyName, nodeName } from '../format/name.ts';
 import { formatKeyVersions, formatRecord } from '../format/record.ts';
 
-const treeHash = record<TreeHash>(
+const treeHash = object<TreeHash>(
   { treeNode: uint, high: int32, low: int32 },
   { toJson: ({ treeNode, high, low }) => [treeNode, high, low] },
 );
 
 /** The last key of a page; undefined before the first page and after the last. */
 const cursor = { ...maybe(keyByCharacters), digest: (h: number, key = '') => hashText(key, h) };
-const sliceList = record<SliceList>({ slice: uint, floor: optional(version), entries: list(keyVersion) });
+const sliceList = object<SliceList>({ slice: uint, floor: optional(version), entries: list(keyVersion) });
 
 /** Messages that restore all replicas of each key. */
 export const REPAIR_MESSAGES = {

@@ -4,7 +4,7 @@ import { list, optional, orNull } from '../fields/compound.ts';
 import { key, maybeRequest, node, request } from '../fields/ids.ts';
 import { listedKey, listing } from '../fields/listing.ts';
 import { verb } from '../fields/operation.ts';
-import { storedRecord, targetIncarnations, version } from '../fields/records.ts';
+import { storedRecord, targetIncarnations, version } from '../fields/record.ts';
 import type { Table } from '../fields/table.ts';
 import { formatListing } from '../format/listing.ts';
 import { keyName, versionName } from '../format/name.ts';

@@ -1,9 +1,9 @@
 import type { SingleMessage } from '../../core/message.ts';
 import { flag, trueIfPresent, uint } from '../fields/basic.ts';
 import { list, optional, orNull } from '../fields/compound.ts';
-import { keyByCharacters as key, request, requestNumber } from '../fields/ids.ts';
+import { keyByCharacters as key, request, signedRequest } from '../fields/ids.ts';
 import { selection } from '../fields/listing.ts';
-import { keyVersion, storedRecord, targetIncarnations, version } from '../fields/records.ts';
+import { keyVersion, storedRecord, targetIncarnations, version } from '../fields/record.ts';
 import type { Table } from '../fields/table.ts';
 import { formatSelection } from '../format/listing.ts';
 import { keyName, valueName, versionName } from '../format/name.ts';
@@ -45,7 +45,7 @@ export const WATCH_AND_CACHE_MESSAGES = {
   borrow: {
     code: 47,
     fields: {
-      queryNumber: { ...requestNumber, jsonName: 'question' },
+      queryNumber: { ...signedRequest, jsonName: 'question' },
       incarnation: uint,
       key,
       isRead: optional(trueIfPresent),
@@ -60,7 +60,7 @@ export const WATCH_AND_CACHE_MESSAGES = {
   lent: {
     code: 48,
     fields: {
-      queryNumber: { ...requestNumber, jsonName: 'question' },
+      queryNumber: { ...signedRequest, jsonName: 'question' },
       incarnation: uint,
       record: orNull(storedRecord),
       isUnchanged: optional({ ...trueIfPresent, jsonName: 'same' }),

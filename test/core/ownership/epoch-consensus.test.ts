@@ -101,7 +101,7 @@ function receiveMessage(log: readonly LogEntry[], question: EpochConsensusMessag
   const consensus = new EpochConsensus({
     id: nodeId(1),
     incarnation: 2,
-    pause: ticks(1),
+    intervalTicks: ticks(1),
     log: journal,
     random,
   });

@@ -41,7 +41,7 @@ class Voter {
     this.consensus = new EpochConsensus({
       id: nodeId(id),
       incarnation,
-      pause: ticks(1),
+      intervalTicks: ticks(1),
       log: this.#log,
       random: openStream(1, `n${id}`),
     });

@@ -59,10 +59,10 @@ const CREATE: Operation = { kind: 'create', key: SOME_KEY, value: 'new' };
 const FAILED = { kind: 'failed', reason: 'mismatch' } as const;
 
 test('a precondition is judged by the newest record of a majority, and the change is proposed under the ballot', (t) => {
-  const { record, isClientChange, outcome } = plan(CAS, [recordAt(3), recordAt(9)]);
+  const { record, isClientChange, result } = plan(CAS, [recordAt(3), recordAt(9)]);
   t.true(isClientChange);
   t.like(record, { value: 'new', version: BALLOT });
-  t.deepEqual(outcome, { kind: 'ok', value: 'new' });
+  t.deepEqual(result, { kind: 'ok', value: 'new' });
 });
 
 test('a new value can have a time to live, and a deletion has none', (t) => {
@@ -82,23 +82,23 @@ test('a failed precondition is reported at once only if a majority agrees', (t) 
   t.deepEqual(plan(CAS, [recordAt(3), recordAt(3)]), {
     record: undefined,
     isClientChange: false,
-    outcome: FAILED,
+    result: FAILED,
     version: undefined,
   });
   const found = plan(CAS, [recordAt(3), undefined]);
-  t.deepEqual([found.outcome, found.isClientChange], [FAILED, false]);
+  t.deepEqual([found.result, found.isClientChange], [FAILED, false]);
   t.like(found.record, { value: 'v3', version: BALLOT });
 });
 
 test('if a change was sent before, a failure first proposes the found value again to override it', (t) => {
   const found = plan(CAS, [led(12, 'other'), led(12, 'other')], { sent: 11 });
   t.like(found.record, { version: BALLOT, value: 'v12' });
-  t.deepEqual(found.outcome, FAILED);
+  t.deepEqual(found.result, FAILED);
 });
 
 test('a request that is listed in the decided record is complete, and is not applied again', (t) => {
   const found = plan(CAS, [led(12, MINE, 'other'), led(12, MINE, 'other')], { sent: 11 });
-  t.deepEqual(found.outcome, { kind: 'ok', value: 'new' });
+  t.deepEqual(found.result, { kind: 'ok', value: 'new' });
   t.false(found.isClientChange);
   t.like(found.record, { value: 'v12', version: BALLOT });
   t.deepEqual(found.version, recordAt(11).version);
@@ -107,33 +107,30 @@ test('a request that is listed in the decided record is complete, and is not app
 test('if the record may have dropped the request from its list, the result is unknown', (t) => {
   const unknown = { kind: 'unknown', reason: 'timeout' };
   const long = led(20, 'a', 'b', 'c', 'd', 'e');
-  t.deepEqual(plan(CAS, [long, long], { sent: 16 }).outcome as object, unknown);
-  t.deepEqual(plan(CAS, [long, long], { sent: 18 }).outcome, FAILED);
-  t.deepEqual(
-    plan(CREATE, [recordAt(20, null), recordAt(20, null)], { sent: 19 }).outcome as object,
-    unknown,
-  );
-  t.deepEqual(plan(CREATE, [recordAt(20, null)], { repeated: true }).outcome as object, unknown);
+  t.deepEqual(plan(CAS, [long, long], { sent: 16 }).result as object, unknown);
+  t.deepEqual(plan(CAS, [long, long], { sent: 18 }).result, FAILED);
+  t.deepEqual(plan(CREATE, [recordAt(20, null), recordAt(20, null)], { sent: 19 }).result as object, unknown);
+  t.deepEqual(plan(CREATE, [recordAt(20, null)], { repeated: true }).result as object, unknown);
 });
 
 test('a client’s repeated request is applied once', (t) => {
   const [before, after] = [led(12, 'other'), led(13, 'other', MINE, 'third')];
   t.true(plan({ ...CAS, expected: 'v12' }, [before, before], { repeated: true }).isClientChange);
-  t.like(plan(CAS, [after, after], { repeated: true }), { isClientChange: false, outcome: { kind: 'ok' } });
+  t.like(plan(CAS, [after, after], { repeated: true }), { isClientChange: false, result: { kind: 'ok' } });
 });
 
 test('without lineage a repeated request is applied twice, which reproduces the bug', (t) => {
   const found = plan(CAS, [recordAt(12), recordAt(12)], { sent: 11, length: 0 });
-  t.deepEqual(found.outcome, FAILED);
+  t.deepEqual(found.result, FAILED);
 });
 
 test('a read proposes the found value again, unless a majority agrees', (t) => {
   t.deepEqual(plan(READ, [recordAt(9), recordAt(9)]).record, undefined);
   t.like(plan(READ, [recordAt(9), recordAt(3)]), {
     record: { value: 'v9', version: BALLOT },
-    outcome: { kind: 'ok', value: 'v9' },
+    result: { kind: 'ok', value: 'v9' },
   });
-  t.deepEqual(plan(READ, [undefined, undefined]).outcome, { kind: 'failed', reason: 'not-found' });
+  t.deepEqual(plan(READ, [undefined, undefined]).result, { kind: 'failed', reason: 'not-found' });
 });
 
 const CONDITIONS: readonly (readonly [Operation, held: string | null, reason: string | undefined])[] = [
@@ -150,8 +147,8 @@ const CONDITIONS: readonly (readonly [Operation, held: string | null, reason: st
 
 for (const [operation, held, reason] of CONDITIONS) {
   test(`${operation.kind} over ${held ?? 'a tombstone'} is ${reason ?? 'done'}: ${JSON.stringify(operation)}`, (t) => {
-    const { outcome } = plan(operation, [recordAt(3, held), recordAt(3, held)]);
-    t.is(outcome.kind === 'ok' ? undefined : outcome.reason, reason as never);
+    const { result } = plan(operation, [recordAt(3, held), recordAt(3, held)]);
+    t.is(result.kind === 'ok' ? undefined : result.reason, reason as never);
   });
 }
 
@@ -171,6 +168,6 @@ test('fingerprints do not reduce the number of writes that a record lists', (t) 
 });
 
 test('a write without a fingerprint, as 0.1.0 stored it, counts as the same write', (t) => {
-  const { outcome } = plan(CAS, [led(9, MINE), led(9, MINE)], { repeated: true });
-  t.deepEqual(outcome, { kind: 'ok', value: 'new' });
+  const { result } = plan(CAS, [led(9, MINE), led(9, MINE)], { repeated: true });
+  t.deepEqual(result, { kind: 'ok', value: 'new' });
 });

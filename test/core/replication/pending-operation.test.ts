@@ -34,7 +34,7 @@ function pendingWith(kind: Counted, answers: readonly Answer[]): PendingOperatio
   });
   answers.forEach((answer, i) => {
     const from = nodeId(i + 1);
-    if (answer === 'lost') pending.markLost(from);
+    if (answer === 'lost') pending.markRemoved(from);
     else if (answer === 'ok') pending.addReply({ from, record: recordAt(1), success: true });
     else if (answer !== 'silent')
       pending.addReply({ from, record: undefined, success: false, refusal: answer });
@@ -79,7 +79,7 @@ test('a reply counts once, and only from a replica that was asked and not remove
   const pending = pendingWith('create', ['ok', 'lost', 'silent']);
   const again = (from: number) => pending.addReply({ from: nodeId(from), record: undefined, success: true });
   t.deepEqual([1, 2, 7].map(again), [false, false, false]);
-  t.false(pending.markLost(nodeId(1)));
+  t.false(pending.markRemoved(nodeId(1)));
   t.is(pending.decide(), 'waiting');
   t.false(pending.isComplete);
   t.true(again(3));

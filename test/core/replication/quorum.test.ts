@@ -9,7 +9,7 @@ import { tick } from '../../../src/core/time.ts';
 import { InvariantError } from '../../../src/lib/assert.ts';
 import { recordAt } from './records.ts';
 
-type Counts = readonly [asked: number, needed: number, succeeded: number, refused: number, lost: number];
+type Counts = readonly [asked: number, needed: number, succeeded: number, refused: number, removed: number];
 
 const DECISIONS: Readonly<Record<string, readonly [Counts, QuorumDecision]>> = {
   'nothing yet': [[3, 2, 0, 0, 0], 'waiting'],
@@ -25,29 +25,29 @@ const DECISIONS: Readonly<Record<string, readonly [Counts, QuorumDecision]>> = {
   'a refusal of two asked': [[2, 2, 0, 1, 0], 'impossible'],
 };
 
-for (const [title, [[asked, needed, succeeded, refused, lost], decision]] of Object.entries(DECISIONS)) {
+for (const [title, [[asked, needed, succeeded, refused, removed], decision]] of Object.entries(DECISIONS)) {
   test(`${title} of ${asked} replicas decides: ${decision}`, (t) => {
-    t.is(decideQuorum({ asked, needed, succeeded, refused, lost }), decision);
+    t.is(decideQuorum({ asked, needed, succeeded, refused, removed }), decision);
   });
 }
 
 test('a decision is final: no further answer overturns it', (t) => {
   const counts = fc.tuple(fc.nat(5), fc.nat(5), fc.nat(5), fc.nat(5), fc.integer({ min: 1, max: 5 }));
   fc.assert(
-    fc.property(counts, ([succeeded, refused, lost, open, needed]) => {
-      const asked = succeeded + refused + lost + open;
-      const decision = decideQuorum({ asked, needed, succeeded, refused, lost });
+    fc.property(counts, ([succeeded, refused, removed, open, needed]) => {
+      const asked = succeeded + refused + removed + open;
+      const decision = decideQuorum({ asked, needed, succeeded, refused, removed });
       if (open === 0) return decision !== 'waiting';
       const next = [
-        decideQuorum({ asked, needed, succeeded: succeeded + 1, refused, lost }),
-        decideQuorum({ asked, needed, succeeded, refused: refused + 1, lost }),
-        decideQuorum({ asked, needed, succeeded, refused, lost: lost + 1 }),
+        decideQuorum({ asked, needed, succeeded: succeeded + 1, refused, removed }),
+        decideQuorum({ asked, needed, succeeded, refused: refused + 1, removed }),
+        decideQuorum({ asked, needed, succeeded, refused, removed: removed + 1 }),
       ];
       return decision === 'waiting' || next.every((later) => later === decision);
     }),
     { seed: 1, numRuns: 500 },
   );
-  t.throws(() => decideQuorum({ asked: 1, needed: 1, succeeded: 1, refused: 1, lost: 0 }), {
+  t.throws(() => decideQuorum({ asked: 1, needed: 1, succeeded: 1, refused: 1, removed: 0 }), {
     instanceOf: InvariantError,
   });
 });

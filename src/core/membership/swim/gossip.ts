@@ -16,12 +16,12 @@ const PEERS_DRAW = 5;
 const SPREAD_TIMER = swimTimer(SPREAD);
 
 /**
- * Chooses the records that each message carries, and spreads news.
+ * The dissemination component of SWIM: chooses the member records that each message carries, and spreads news.
  *
- * Every message begins with the sender's own record. If the receiver is suspected or down here, its record
- * comes next, so that it is the first to know (buddy system, Lifeguard, §IV-C). Then comes the news that was
- * sent least often. Each piece is sent λ · ⌈log₂(N + 1)⌉ times in all (SWIM, §4.1). As long as there is news,
- * some random peers also get it in messages of its own.
+ * Every message begins with the sender's own record. If the receiver is suspected or down here, its record comes next,
+ * so that it is the first to know (buddy system, Lifeguard, §IV-C). Then comes the news that was sent least often. Each
+ * piece is sent λ · ⌈log₂(N + 1)⌉ times in all (SWIM, §4.1). As long as there is news, some random peers also get it in
+ * messages of its own.
  */
 export class Gossip {
   readonly #settings: Settings;
@@ -47,7 +47,7 @@ export class Gossip {
    * because nodes ask introducers for new members.
    */
   queueNews(member: NodeId, effects: Effects): void {
-    if (this.#settings.introductionTicks > 0 && this.#table.isPlain(member)) return;
+    if (this.#settings.introductionTicks > 0 && this.#table.hasDefaultRecord(member)) return;
     this.#queue.add(member);
     if (this.#isSpreading) return;
     this.#isSpreading = true;
@@ -70,14 +70,15 @@ export class Gossip {
   }
 
   /**
-   * Records of all members with news since this point of the history, or of all known members if it does not
-   * reach back so far.
+   * Records of all members with news since this position in the introducer's history, or of all known members if it
+   * does not reach back so far.
    */
   recordsSince(point: number | undefined): Int32Array {
     const members = point === undefined ? undefined : this.#table.history?.since(point);
     return members === undefined ? this.allRecords() : this.#collectRecords(members);
   }
 
+  /** Sends the news to some random peers, and schedules the next round if news is left. */
   spread(effects: Effects): void {
     this.#isSpreading = false;
     if (this.#queue.isEmpty) return;
@@ -85,7 +86,7 @@ export class Gossip {
     const others = this.#table.size - 1;
     const peers = sampleBelow(others, this.#settings.gossipFanout, this.#random, this.#round, PEERS_DRAW);
     const records = this.#collectRecords(this.#takeNews(Math.max(1, peers.length)));
-    for (const nth of peers) this.send(this.#table.other(nth), { kind: 'rumours', records }, effects);
+    for (const index of peers) this.send(this.#table.other(index), { kind: 'rumours', records }, effects);
     if (this.#queue.isEmpty) return;
     this.#isSpreading = true;
     effects.setTimer(SPREAD_TIMER, this.#settings.rumourIntervalTicks);

@@ -3,8 +3,8 @@ import type { NodeId } from '../../ids.ts';
 const INITIAL_CAPACITY = 16;
 
 /**
- * An ascending set of node identities, each with a row number. Optimized for many identities that are mostly
- * consecutive.
+ * A sorted set of node numbers. The row of a node is its position in that order. Optimized for many identities that are
+ * mostly consecutive.
  */
 export class Identities {
   #ids = new Int32Array(INITIAL_CAPACITY);

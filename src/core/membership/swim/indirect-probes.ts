@@ -34,6 +34,7 @@ export class IndirectProbes {
     this.#gossip = gossip;
   }
 
+  /** Probes the target for another node. */
   probe(request: IndirectProbe, target: NodeId, effects: Effects): void {
     this.#lastSequence += 2;
     const sequence = this.#lastSequence;
@@ -56,7 +57,7 @@ export class IndirectProbes {
 
   /**
    * The target has not replied in time, so the asking node is sent a nack.
-   * @param instance of the timer
+   * @param instance of the timer: `INDIRECT_PROBES` plus the sequence number of the probe
    */
   elapsed(instance: number, effects: Effects): void {
     const request = this.#take(instance - INDIRECT_PROBES);

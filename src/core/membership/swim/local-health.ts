@@ -20,7 +20,7 @@ export class LocalHealth {
     return this.#score;
   }
 
-  /** @param by positive if the health got worse */
+  /** @param by added to the score: positive if the health got worse */
   change(by: number): void {
     this.#score = Math.max(0, Math.min(this.#settings.healthLimit, this.#score + by));
   }

@@ -21,7 +21,7 @@ export class MemberHistory {
     return this.#firstPosition + this.#members.length;
   }
 
-  /** @param size of the group */
+  /** @param size the number of members */
   add(member: number, size: number): void {
     this.#members.push(member);
     if (this.#members.length < EXTRA_ENTRIES + MAX_ENTRIES_PER_MEMBER * size) return;

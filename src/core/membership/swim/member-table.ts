@@ -12,7 +12,7 @@ import { ACCUSER, INCARNATION, RECORD_WORDS, REFUTATION, SEAT, STANDING, STANDIN
 const { alive, suspected, down } = STANDINGS;
 
 /** The node itself when it boots, and the members that it remembers. */
-interface FirstMembers {
+interface InitialMembers {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly seat: Seat;
@@ -58,7 +58,7 @@ export class MemberTable implements MembershipView {
   /** Cached until a member goes down or comes back. */
   #cachedExcluded: Int32Array | undefined;
 
-  constructor(initial: FirstMembers, now: Tick, listener: MembershipListener, history?: MemberHistory) {
+  constructor(initial: InitialMembers, now: Tick, listener: MembershipListener, history?: MemberHistory) {
     this.self = initial.id;
     this.history = history;
     this.#listener = listener;
@@ -101,17 +101,17 @@ export class MemberTable implements MembershipView {
     return this.other(wantedRank < rank ? wantedRank : wantedRank - 1);
   }
 
-  /** The `nth` of the others, by identity; 0 ≤ nth < size − 1. Found without a list of them. */
-  other(nth: number): NodeId {
+  /** The other member at this index, in order of identity; 0 ≤ index < size − 1. Found without a list of them. */
+  other(index: number): NodeId {
     const excluded = this.#excludedMembers;
     let low = 0;
     let high = excluded.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if (this.#identities.findRow(excluded[middle] as number) - middle <= nth) low = middle + 1;
+      if (this.#identities.findRow(excluded[middle] as number) - middle <= index) low = middle + 1;
       else high = middle;
     }
-    return this.#identities.at(nth + low);
+    return this.#identities.at(index + low);
   }
 
   isMember(id: NodeId): boolean {
@@ -127,7 +127,7 @@ export class MemberTable implements MembershipView {
   }
 
   /** Whether only the identity of the node is stored: it is in its first incarnation and was never suspected. */
-  isPlain(id: NodeId): boolean {
+  hasDefaultRecord(id: NodeId): boolean {
     return !this.#otherRecords.has(id);
   }
 
@@ -246,12 +246,13 @@ export class MemberTable implements MembershipView {
     const incarnation = words[offset + INCARNATION] as number;
     const refutation = words[offset + REFUTATION] as number;
     const seat = words[offset + SEAT] as number;
-    const isPlain =
+    const hasDefaultRecord =
       incarnation === DEFAULT_RECORD.incarnation &&
       refutation === 0 &&
       seat === PLAIN_SEAT &&
       standing === alive;
-    if (!isPlain) this.#otherRecords.set(id, { incarnation, refutation, seat, standing, receivedAt: now });
+    if (!hasDefaultRecord)
+      this.#otherRecords.set(id, { incarnation, refutation, seat, standing, receivedAt: now });
     else if (!isNew) this.#otherRecords.delete(id);
     const isDown = standing === down;
     if (isNew || wasDown !== isDown) this.#others = undefined;

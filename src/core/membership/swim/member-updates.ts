@@ -18,13 +18,14 @@ interface MemberUpdatesParts {
 }
 
 /**
- * Applies records from other nodes. A higher record is taken over and passed on; one that calls this node
- * suspected or down is refuted. Each further accuser shortens the time in which a suspected member can refute,
- * and after that time the member is down.
+ * Applies the member records that SWIM messages carry. A higher record is taken over and passed on; one that calls this
+ * node suspected or down is refuted. Each further accuser shortens the time in which a suspected member can refute, and
+ * after that time the member is down.
  */
 export class MemberUpdates {
   readonly #parts: MemberUpdatesParts;
   #refutation = 0;
+  /** Set while a node without members applies its first full list, which is no news to anybody else. */
   #isNewcomer = false;
 
   constructor(parts: MemberUpdatesParts) {
@@ -76,7 +77,7 @@ export class MemberUpdates {
   ): void {
     const { table } = this.#parts;
     const standing = words[offset + STANDING] as number;
-    // A node that was away for long takes many members for down that are alive. They get time to refute.
+    // A sender that was away for long may list live members as down. So these are only suspected, and can refute.
     if (isComplete && standing === down && table.isMember(words[offset] as NodeId))
       this.#mergeSuspicion(words, offset, from, now, effects);
     else if (standing === suspected)
@@ -108,7 +109,7 @@ export class MemberUpdates {
     if (!this.#isNewcomer) gossip.queueNews(member, effects);
   }
 
-  /** Another node takes this one for suspected or down, or has heard so. */
+  /** Handles a record about this node itself. If it says suspected or down, the node gossips a higher one. */
   #refute(words: Int32Array, offset: number, effects: Effects): void {
     const { incarnation, table, gossip, health } = this.#parts;
     if (words[offset + STANDING] === alive || words[offset + INCARNATION] !== incarnation) return;

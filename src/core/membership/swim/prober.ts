@@ -36,7 +36,7 @@ interface Probe {
   /**
    * Whether the probe proves nothing against its target: it was answered, or this node was paused meanwhile.
    */
-  settled: boolean;
+  isOver: boolean;
 }
 
 /**
@@ -64,13 +64,14 @@ export class Prober {
     if (this.#steps === undefined) this.#order.add(member);
   }
 
+  /** Begins a round: probes the next member. */
   begin(now: Tick, effects: Effects): void {
     const { settings, gossip, health } = this.#parts;
     const target = this.#steps === undefined ? this.#nextInOrder() : this.#steps.next(now);
     if (target === undefined) return;
     this.#sequence += 2;
     const sequence = this.#sequence;
-    this.#probe = { target, sequence, helpers: undefined, unansweredHelpers: 0, settled: false };
+    this.#probe = { target, sequence, helpers: undefined, unansweredHelpers: 0, isOver: false };
     gossip.send(target, { kind: 'probe', sequence, records: gossip.recordsFor(target) }, effects);
     effects.setTimer(REPLY_TIMER, health.stretch(settings.probeTimeoutTicks));
   }
@@ -90,15 +91,15 @@ export class Prober {
   startIndirectProbes(effects: Effects): void {
     const { settings, table, gossip, random } = this.#parts;
     const probe = this.#probe;
-    if (probe === undefined || probe.settled) return;
+    if (probe === undefined || probe.isOver) return;
     const { target, sequence } = probe;
     const candidates = table
       .others()
       .filter((member) => member !== target && !table.isSuspected(member as NodeId));
     const helpers = sampleBelow(candidates.length, settings.indirectProbes, random, sequence, HELPERS_DRAW);
     probe.helpers = helpers.length;
-    for (const nth of helpers) {
-      const helper = must(candidates[nth], 'a helper') as NodeId;
+    for (const index of helpers) {
+      const helper = must(candidates[index], 'a helper') as NodeId;
       const records = gossip.recordsFor(helper);
       gossip.send(helper, { kind: 'probe-for-me', sequence, target, records }, effects);
     }
@@ -107,8 +108,8 @@ export class Prober {
   /** The target has replied (an ack in SWIM) to this node or to a helper. */
   answered(sequence: number, effects: Effects): void {
     const probe = this.#probe;
-    if (probe === undefined || probe.settled || probe.sequence !== sequence) return;
-    probe.settled = true;
+    if (probe === undefined || probe.isOver || probe.sequence !== sequence) return;
+    probe.isOver = true;
     effects.cancelTimer(REPLY_TIMER);
     this.#parts.health.change(-1);
   }
@@ -120,12 +121,12 @@ export class Prober {
 
   /** Whether the direct reply may still come in time. */
   get isWaiting(): boolean {
-    return this.#probe !== undefined && !this.#probe.settled && this.#probe.helpers === undefined;
+    return this.#probe !== undefined && !this.#probe.isOver && this.#probe.helpers === undefined;
   }
 
   /** This node was paused and could not receive a reply, so the probe proves nothing against its target. */
   cancelProbe(): void {
-    if (this.#probe !== undefined) this.#probe.settled = true;
+    if (this.#probe !== undefined) this.#probe.isOver = true;
   }
 
   /**
@@ -135,7 +136,7 @@ export class Prober {
   endRound(now: Tick, effects: Effects): void {
     const probe = this.#probe;
     this.#probe = undefined;
-    if (probe === undefined || probe.settled) return;
+    if (probe === undefined || probe.isOver) return;
     const { table, memberUpdates, health } = this.#parts;
     const { helpers = 0, unansweredHelpers } = probe;
     health.change(helpers === 0 ? 1 : Math.max(0, helpers - unansweredHelpers));

@@ -8,7 +8,7 @@ interface Rumour {
  * Rumours that were sent equally often, in order of queueing. An entry is obsolete if its `sentCount` has
  * changed since.
  */
-interface Pile {
+interface Bucket {
   rumours: Rumour[];
   /** How many entries were taken already. */
   takenCount: number;
@@ -22,7 +22,7 @@ interface Pile {
 export class RumourQueue {
   readonly #rumours = new Map<number, Rumour>();
   /** Indexed by how often their rumours were sent. */
-  readonly #piles: Pile[] = [];
+  readonly #buckets: Bucket[] = [];
 
   get isEmpty(): boolean {
     return this.#rumours.size === 0;
@@ -35,7 +35,7 @@ export class RumourQueue {
     const rumour = queuedRumour ?? { member, sentCount: 0 };
     rumour.sentCount = 0;
     if (queuedRumour === undefined) this.#rumours.set(member, rumour);
-    this.#pile(0).rumours.push(rumour);
+    this.#bucket(0).rumours.push(rumour);
   }
 
   /**
@@ -46,32 +46,32 @@ export class RumourQueue {
   take(max: number, copies: number, limit: number): readonly number[] {
     if (this.isEmpty) return [];
     const taken: Rumour[] = [];
-    for (let sentCount = 0; sentCount < this.#piles.length && taken.length < max; sentCount += 1) {
-      const pile = this.#pile(sentCount);
-      for (; pile.takenCount < pile.rumours.length && taken.length < max; pile.takenCount += 1) {
-        const rumour = pile.rumours[pile.takenCount] as Rumour;
+    for (let sentCount = 0; sentCount < this.#buckets.length && taken.length < max; sentCount += 1) {
+      const bucket = this.#bucket(sentCount);
+      for (; bucket.takenCount < bucket.rumours.length && taken.length < max; bucket.takenCount += 1) {
+        const rumour = bucket.rumours[bucket.takenCount] as Rumour;
         if (rumour.sentCount !== sentCount) continue;
         taken.push(rumour);
         rumour.sentCount += copies;
       }
-      shorten(pile);
+      shorten(bucket);
     }
     for (const rumour of taken) {
       if (rumour.sentCount >= limit) this.#rumours.delete(rumour.member);
-      else this.#pile(rumour.sentCount).rumours.push(rumour);
+      else this.#bucket(rumour.sentCount).rumours.push(rumour);
     }
     return taken.map(({ member }) => member);
   }
 
-  #pile(sent: number): Pile {
-    while (this.#piles.length <= sent) this.#piles.push({ rumours: [], takenCount: 0 });
-    return this.#piles[sent] as Pile;
+  #bucket(sent: number): Bucket {
+    while (this.#buckets.length <= sent) this.#buckets.push({ rumours: [], takenCount: 0 });
+    return this.#buckets[sent] as Bucket;
   }
 }
 
-/** Frees the entries that were taken, when they are at least half of the pile. */
-function shorten(pile: Pile): void {
-  if (2 * pile.takenCount < pile.rumours.length) return;
-  pile.rumours = pile.rumours.slice(pile.takenCount);
-  pile.takenCount = 0;
+/** Frees the entries that were taken, when they are at least half of the bucket. */
+function shorten(bucket: Bucket): void {
+  if (2 * bucket.takenCount < bucket.rumours.length) return;
+  bucket.rumours = bucket.rumours.slice(bucket.takenCount);
+  bucket.takenCount = 0;
 }

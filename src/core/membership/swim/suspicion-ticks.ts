@@ -1,7 +1,7 @@
 import { binaryLogarithm } from '../../../lib/binary-logarithm.ts';
 import type { Settings } from '../../settings.ts';
 
-/** log₂ 10, in the unit of `binaryLogarithm`. */
+/** log₂ 10, in the unit of `binaryLogarithm`: dividing by it gives log₁₀. */
 const DECADE = binaryLogarithm(10);
 
 /**
@@ -41,10 +41,10 @@ const MAX_ROUNDS = 32;
 const SPREADING_ROUNDS = 10;
 
 /**
- * The longest time from the failure of a member until all others have removed it, in ticks, if the network and
- * the others work well. Each of the others probes it within two passes and suspects it a round later; then it
- * has its time to refute, and the rumour spreads.
- * @param isConfirmed whether all others can suspect it too; if not, it may have the longest time to refute
+ * The longest time from the failure of a member until all others have removed it, in ticks, if the network and the
+ * others work well. Each of the others probes it within two passes and suspects it a round later; then it has its time
+ * to refute, and the rumour spreads.
+ * @param isConfirmed whether all others can suspect the member too; if not, it may have the longest time to refute
  */
 export function longestRemoval(settings: Settings, size: number, isConfirmed: boolean): number {
   const passes = 2 * Math.max(1, size - 1);

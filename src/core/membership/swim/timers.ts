@@ -1,7 +1,7 @@
 import type { Timer } from '../../timer.ts';
 import { timer } from '../../timer.ts';
 
-// Instances of the `gossip` timer.
+// The timers of SWIM. All have the purpose `gossip`, and these numbers as their instances.
 
 /** The next protocol period begins. */
 export const ROUND = 0;

@@ -79,12 +79,12 @@ export class WaveTable implements MembershipView {
     return this.#others;
   }
 
-  /** The `nth` of the others, by identity; 0 ≤ nth < size − 1. Found without a list of them. */
-  other(nth: number): NodeId {
-    assert(nth >= 0 && nth < this.#size - 1, 'no other member number', nth);
+  /** The other member at this index, in order of identity; 0 ≤ index < size − 1. Found without a list of them. */
+  other(index: number): NodeId {
+    assert(index >= 0 && index < this.#size - 1, 'no other member number', index);
     let wordNumber = 0;
     /** Members to skip before the wanted one, from the current word on. */
-    let membersToSkip = nth;
+    let membersToSkip = index;
     for (
       let size = countBits(this.#othersIn(0));
       membersToSkip >= size;
@@ -130,7 +130,7 @@ export class WaveTable implements MembershipView {
     return PLAIN_SEAT;
   }
 
-  /** Adds a heartbeat that came from its owner directly. */
+  /** Adds the heartbeat of this node, or of one that asks for admission. */
   admit(id: NodeId, sentAt: Tick, now: Tick): void {
     assert(id < MAX_MEMBERS, 'an identity too large for waves:', id);
     this.#advance(now);
@@ -184,32 +184,32 @@ export class WaveTable implements MembershipView {
     const words = this.#words;
     // A wave contains all members of the later ones, so the oldest gossiped wave has every member with a recent heartbeat.
     const oldestGossipedWave = this.#presentWave - (this.#gossipedWaves - 1) * width;
-    for (let nth = 0; nth < width; nth += 1) {
-      const recent = words[oldestGossipedWave + nth] as number;
-      const members = this.#members[nth] as number;
-      const suspected = this.#suspected[nth] as number;
+    for (let index = 0; index < width; index += 1) {
+      const recent = words[oldestGossipedWave + index] as number;
+      const members = this.#members[index] as number;
+      const suspected = this.#suspected[index] as number;
       if (recent === members && suspected === 0) continue;
       let inAnyWave = recent;
       const oldest = this.#presentWave - (this.#keptWaves - 1) * width;
-      for (let position = oldest + nth; position < oldestGossipedWave; position += width)
+      for (let position = oldest + index; position < oldestGossipedWave; position += width)
         inAnyWave |= words[position] as number;
       // An unknown node becomes a member only by a recent heartbeat.
       const present = recent | (inAnyWave & members);
-      this.#members[nth] = present;
-      this.#suspected[nth] = present & ~recent;
+      this.#members[index] = present;
+      this.#suspected[index] = present & ~recent;
       if (present !== members) this.#others = undefined;
-      this.#notifyListener('joined', present & ~members, nth);
-      this.#notifyListener('cleared', suspected & recent, nth);
-      this.#notifyListener('suspected', present & ~recent & ~suspected, nth);
-      this.#notifyListener('removed', members & ~present, nth);
+      this.#notifyListener('joined', present & ~members, index);
+      this.#notifyListener('cleared', suspected & recent, index);
+      this.#notifyListener('suspected', present & ~recent & ~suspected, index);
+      this.#notifyListener('removed', members & ~present, index);
     }
   }
 
-  #notifyListener(change: Parameters<MembershipListener>[0], members: number, nth: number): void {
+  #notifyListener(change: Parameters<MembershipListener>[0], members: number, index: number): void {
     for (let remaining = members; remaining !== 0; remaining &= remaining - 1) {
       if (change === 'joined') this.#size += 1;
       if (change === 'removed') this.#size -= 1;
-      this.#listener(change, lowestMember(remaining, nth) as NodeId);
+      this.#listener(change, lowestMember(remaining, index) as NodeId);
     }
   }
 

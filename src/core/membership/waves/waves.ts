@@ -16,7 +16,7 @@ export interface Waves {
   readonly start: number;
 }
 
-// Sets of small numbers as bits, 32 in a word: 70 is bit 6 of word 2.
+// A wave is a bit set of members, 32 in a word: member 70 is bit 6 of word 2.
 
 /** The index of the word that has the bit of a member. */
 export function wordIndex(member: number): number {
@@ -33,10 +33,10 @@ export function has(set: Int32Array, member: number): boolean {
 
 /**
  * The lowest member in a word, which must not be 0.
- * @param nth the position of the word in its set
+ * @param index the position of the word in its set
  */
-export function lowestMember(word: number, nth: number): number {
-  return 32 * nth + 31 - Math.clz32(word & -word);
+export function lowestMember(word: number, index: number): number {
+  return 32 * index + 31 - Math.clz32(word & -word);
 }
 
 /**
@@ -46,9 +46,9 @@ export function lowestMember(word: number, nth: number): number {
 export function listMembers(set: Int32Array, size: number): Int32Array {
   const members = new Int32Array(size);
   let found = 0;
-  for (let nth = 0; nth < set.length; nth += 1)
-    for (let left = set[nth] as number; left !== 0; left &= left - 1) {
-      members[found] = lowestMember(left, nth);
+  for (let index = 0; index < set.length; index += 1)
+    for (let left = set[index] as number; left !== 0; left &= left - 1) {
+      members[found] = lowestMember(left, index);
       found += 1;
     }
   return members;

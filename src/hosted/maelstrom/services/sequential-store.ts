@@ -65,7 +65,7 @@ export class SequentialStore implements Service {
     const versions = this.#versions.get(key) ?? [];
     this.#versions.set(key, versions);
     versions.push({ firstState: this.#latestState, value });
-    // The newest of those that the oldest state has must stay.
+    // Drops versions that no remembered state can see. The newest version before the oldest state is still visible.
     while ((versions[1]?.firstState ?? Infinity) <= this.#latestState - REMEMBERED_STATES + 1)
       versions.shift();
   }

@@ -4,7 +4,10 @@ import type { MessageBody } from '../maelstrom-protocol.ts';
 
 /** A service to which nodes send requests. Source: maelstrom/service.clj. */
 export interface Service {
-  /** @param client the name of the node that asks @returns the body of the reply */
+  /**
+   * @param client the name of the node that asks
+   * @returns the body of the reply
+   */
   handle(request: MessageBody, client: string): MessageBody;
 }
 

@@ -4,7 +4,7 @@ const PAGE_SIZE = 1 << PAGE_BITS;
 /** Number of pages after the current one that are checked for reuse. */
 const PAGES_TO_CHECK = 4;
 
-/** References that were added at about the same time. */
+/** ReferenceTable that were added at about the same time. */
 class Page {
   /** Allocated at its full length, since an array that grows is copied. */
   readonly references: unknown[] = new Array(PAGE_SIZE);
@@ -19,7 +19,7 @@ class Page {
  * stored once, and the many records of the queue contain no pointers for the garbage collector to follow. Pages that
  * are full are not written to any more, since that would cost write barriers (bench: kernel).
  */
-export class References {
+export class ReferenceTable {
   readonly #pages = [new Page()];
   /** The current page. */
   #page = this.#pages[0] as Page;

@@ -7,14 +7,14 @@ import type { AnyNote } from './custom-protocol.ts';
 import type { RareEvent } from './event.ts';
 import { hashListing, position, selection } from './fields/listing.ts';
 import { heartbeats, waves } from './fields/members.ts';
-import { hashRecord, hashVersion, keyVersion } from './fields/records.ts';
+import { hashRecord, hashVersion, keyVersion } from './fields/record.ts';
 import type { LegacyHashLayouts } from './fields/table.ts';
 
 /**
- * Legacy hash layouts of messages, frozen because recorded digests depend on them. New kinds of messages need no entry
- * here.
+ * How the older kinds of messages are hashed; `LegacyHashLayouts` explains the forms. The numbers are arbitrary seeds,
+ * frozen because recorded digests depend on them. New kinds need no entry here.
  */
-export const MESSAGE_DIGESTS: LegacyHashLayouts<SingleMessage> = {
+export const LEGACY_MESSAGE_HASHES: LegacyHashLayouts<SingleMessage> = {
   join: 1,
   joined: 20,
   // Most messages are gossip, so this avoids the loop over the fields.
@@ -65,8 +65,8 @@ export const MESSAGE_DIGESTS: LegacyHashLayouts<SingleMessage> = {
   compared: ({ round, ring, counter, settled, nodes, slices, omittedSlices }) => {
     const head = absorb(absorb(absorb(12, round), ring), counter * 2 + (settled ? 1 : 0));
     const slicesHash = slices.reduce((h, { slice, floor, entries }) => {
-      const word = absorb(absorb(h, slice), floor === undefined ? 0 : hashVersion(floor));
-      return entries.reduce(keyVersion.digest, word);
+      const hash = absorb(absorb(h, slice), floor === undefined ? 0 : hashVersion(floor));
+      return entries.reduce(keyVersion.digest, hash);
     }, head);
     return nodes.reduce(
       (h, { treeNode, high, low }) => absorb(absorb(absorb(h, treeNode), high), low),
@@ -75,8 +75,8 @@ export const MESSAGE_DIGESTS: LegacyHashLayouts<SingleMessage> = {
   },
   borrow: [81, 'key', 'queryNumber', 'incarnation', 'isRead', 'known'],
   lent: ({ queryNumber, incarnation, record, isUnchanged, willNotify }) => {
-    const word = absorb(absorb(82, queryNumber), incarnation);
-    const withRecord = absorb(word, record === undefined ? 0 : hashRecord(record));
+    const hash = absorb(absorb(82, queryNumber), incarnation);
+    const withRecord = absorb(hash, record === undefined ? 0 : hashRecord(record));
     return absorb(withRecord, (isUnchanged === true ? 2 : 0) + (willNotify ? 1 : 0));
   },
   revoke: 83,
@@ -85,8 +85,8 @@ export const MESSAGE_DIGESTS: LegacyHashLayouts<SingleMessage> = {
   'hot-keys': 86,
 };
 
-function hashCluster(word: number, cluster: string | undefined): number {
-  return cluster === undefined ? word : hashText(cluster, word);
+function hashCluster(hash: number, cluster: string | undefined): number {
+  return cluster === undefined ? hash : hashText(cluster, hash);
 }
 
 type OperationNote = Extract<Note, { readonly kind: 'operation-judged' | 'operation-decided' }>;
@@ -95,13 +95,13 @@ const hashOperationNote =
   (code: number) =>
   ({ request, verb, key, value, success, version, cached }: OperationNote): number => {
     const text = hashText(verb, hashText(key, hashText(value ?? '', value === null ? 1 : 0)));
-    const word = absorb(absorb(absorb(code, request), success ? 1 : 0), text);
-    const withVersion = absorb(word, version === undefined ? 0 : hashVersion(version));
+    const hash = absorb(absorb(absorb(code, request), success ? 1 : 0), text);
+    const withVersion = absorb(hash, version === undefined ? 0 : hashVersion(version));
     return cached === true ? absorb(withVersion, 1) : withVersion;
   };
 
 /** Legacy hash layouts of notes. */
-export const NOTE_DIGESTS: LegacyHashLayouts<AnyNote> = {
+export const LEGACY_NOTE_HASHES: LegacyHashLayouts<AnyNote> = {
   'operation-judged': hashOperationNote(0x17),
   'operation-decided': hashOperationNote(0x18),
   'hint-dropped': ({ owner, key, reason }) => absorb(absorb(0x43, owner), hashText(key, hashText(reason, 0))),
@@ -113,7 +113,7 @@ export const NOTE_DIGESTS: LegacyHashLayouts<AnyNote> = {
 };
 
 /** Legacy hash layouts of rare events. The recorder itself hashes their kind, tick and node. */
-export const EVENT_DIGESTS: LegacyHashLayouts<RareEvent, 'kind' | 'tick' | 'node'> = {
+export const LEGACY_EVENT_HASHES: LegacyHashLayouts<RareEvent, 'kind' | 'tick' | 'node'> = {
   'host-created': 0,
   'host-started': 0,
   'host-crashed': 0,
@@ -153,9 +153,9 @@ function hashOperation(operation: Operation): number {
   const written = hashText(operation.kind, hashText(operation.key, hashText(value, 12)));
   const withExpected = operation.kind === 'cas' ? hashText(operation.expected ?? '', written) : written;
   const withLevel = operation.level === undefined ? withExpected : hashText(operation.level, withExpected);
-  const word = operation.sloppy === true ? absorb(withLevel, 1) : withLevel;
+  const hash = operation.sloppy === true ? absorb(withLevel, 1) : withLevel;
   const ttl = 'ttl' in operation ? operation.ttl : undefined;
-  return ttl === undefined ? word : absorb(word, ttl);
+  return ttl === undefined ? hash : absorb(hash, ttl);
 }
 
 function hashOutcome(outcome: OperationResult): number {
@@ -166,6 +166,6 @@ function hashOutcome(outcome: OperationResult): number {
 function hashWatchEvent(event: WatchEvent): number {
   if (event.kind === 'reached') return position.digest(2, event.position);
   const { key, value, version } = event;
-  const word = hashText(key, hashText(value ?? '', value === null ? 1 : 0));
-  return absorb(word, version === undefined ? 0 : hashVersion(version));
+  const hash = hashText(key, hashText(value ?? '', value === null ? 1 : 0));
+  return absorb(hash, version === undefined ? 0 : hashVersion(version));
 }

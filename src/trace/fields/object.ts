@@ -1,0 +1,150 @@
+import { assert, missing } from '../../lib/assert.ts';
+import { absorb } from '../../lib/hash.ts';
+import type { OptionalField } from './compound.ts';
+import type { Field } from './field.ts';
+
+type FieldOf<T, Name extends keyof T> =
+  Record<never, never> extends Pick<T, Name> ? OptionalField<Exclude<T[Name], undefined>> : Field<T[Name]>;
+
+/** The fields of an object, in the order in which they are encoded. A missing property does not compile. */
+export type Fields<T> = { readonly [Name in keyof T]-?: FieldOf<T, Name> };
+
+export type Kind = { readonly kind: string };
+export type Variant<T extends Kind, K extends T['kind']> = Extract<T, { readonly kind: K }>;
+
+/** The fields of each variant of a union by `kind`. A missing variant does not compile. */
+type Variants<T extends Kind> = { readonly [K in T['kind']]: Fields<Omit<Variant<T, K>, 'kind'>> };
+
+/**
+ * The field for an object. By default its JSON is an object with the same members, and its hash includes all fields in
+ * order.
+ * @param overrides replace the default JSON or hash
+ */
+export function object<T extends object>(
+  fields: Fields<T>,
+  overrides: Partial<Pick<Field<T>, 'digest' | 'toJson'>> = {},
+): Field<T> {
+  return Object.assign(createObjectField<T>(fields), overrides);
+}
+
+/**
+ * The field for a union by `kind`, encoded as the index of the kind in one byte, and then its fields. Add new kinds
+ * at the end.
+ */
+export function unionByIndex<T extends Kind>(variants: Variants<T>): Field<T> {
+  return unionByCode(
+    Object.entries<object>(variants).map(([kind, fields], code) => ({ kind, code, fields })),
+  );
+}
+
+/** The field for a union by `kind`, encoded as the code of the kind in one byte, and then its fields. */
+export function unionByCode<T extends Kind>(
+  variants: readonly { readonly kind: string; readonly code: number; readonly fields: object }[],
+): Field<T> {
+  const byKind = new Map<string, { readonly code: number; readonly field: Field<T> }>();
+  const byCode: Field<T>[] = [];
+  for (const { kind, code, fields } of variants) {
+    assert(byCode[code] === undefined, `a second kind has the code of ${kind}:`, code);
+    byCode[code] = createObjectField<T>(fields, kind);
+    byKind.set(kind, { code, field: byCode[code] });
+  }
+  return {
+    write: (writer, value) => {
+      const variant = byKind.get(value.kind) ?? missing('kind', value.kind);
+      writer.byte(variant.code);
+      variant.field.write(writer, value);
+    },
+    read: (reader) => {
+      const code = reader.byte();
+      const variant = byCode[code] ?? reader.refuse(`there is no kind ${code}`);
+      return variant.read(reader);
+    },
+    digest: (h, value) => {
+      const variant = byKind.get(value.kind) ?? missing('kind', value.kind);
+      return variant.field.digest(absorb(h, variant.code), value);
+    },
+    toJson: (value) => (byKind.get(value.kind) ?? missing('kind', value.kind)).field.toJson(value),
+  };
+}
+
+/** A field with its name. */
+interface Column {
+  readonly name: string;
+  readonly field: Field<unknown>;
+  readonly isOptional: boolean;
+}
+
+function createObjectField<T extends object>(fields: object, kind?: string): Field<T> {
+  const columns = Object.entries<Field<unknown> | OptionalField<unknown>>(fields as never).map(
+    ([name, field]): Column =>
+      'optional' in field
+        ? { name, field: field.optional, isOptional: true }
+        : { name, field, isOptional: false },
+  );
+  // The functions are only generated when a live node first needs them: browsers may forbid code that is generated
+  // from text.
+  let codec: BinaryCodec<T> | undefined;
+  const getCodec = (): BinaryCodec<T> => {
+    if (codec !== undefined) return codec;
+    codec = compileCodec<T>(columns, kind);
+    return Object.assign(objectField, codec);
+  };
+  const objectField: Field<T> = {
+    write: (writer, value) => getCodec().write(writer, value),
+    read: (reader) => getCodec().read(reader),
+    digest: (h, value) => {
+      const values = value as Readonly<Record<string, unknown>>;
+      let hash = h;
+      for (const { name, field, isOptional } of columns) {
+        const part = values[name];
+        if (!isOptional || part !== undefined) hash = field.digest(hash, part);
+      }
+      return hash;
+    },
+    toJson: (value) => {
+      const line: Record<string, unknown> = kind === undefined ? {} : { kind };
+      const values = value as Readonly<Record<string, unknown>>;
+      for (const { name, field, isOptional } of columns)
+        if (!isOptional || values[name] !== undefined)
+          line[field.jsonName ?? name] = field.toJson(values[name]);
+      return line;
+    },
+  };
+  return objectField;
+}
+
+type BinaryCodec<T> = Pick<Field<T>, 'write' | 'read'>;
+
+/**
+ * Generates two functions whose source names each field. A loop over the table would access objects of all shapes at
+ * the same place, which is several times slower in V8.
+ */
+function compileCodec<T>(columns: readonly Column[], kind: string | undefined): BinaryCodec<T> {
+  const variables = columns.map(({ name, isOptional }, index) => ({
+    name: JSON.stringify(name),
+    field: `f${index}`,
+    isOptional,
+  }));
+  const emptyProperties = variables
+    .filter(({ isOptional }) => !isOptional)
+    .map(({ name }) => `${name}: undefined`);
+  if (kind !== undefined) emptyProperties.unshift(`kind: ${JSON.stringify(kind)}`);
+  const writes = variables.map(({ name, field, isOptional }) =>
+    isOptional
+      ? `if (row[${name}] === undefined) writer.byte(0); else { writer.byte(1); ${field}.write(writer, row[${name}]); }`
+      : `${field}.write(writer, row[${name}]);`,
+  );
+  const reads = variables.map(({ name, field, isOptional }) =>
+    isOptional
+      ? `if (reader.byte() === 1) row[${name}] = ${field}.read(reader);`
+      : `row[${name}] = ${field}.read(reader);`,
+  );
+  const createCodec = new Function(
+    ...variables.map(({ field }) => field),
+    `return {
+      write: (writer, row) => { ${writes.join(' ')} },
+      read: (reader) => { const row = { ${emptyProperties.join(', ')} }; ${reads.join(' ')} return row; },
+    };`,
+  );
+  return createCodec(...columns.map(({ field }) => field)) as BinaryCodec<T>;
+}
