@@ -1,8 +1,8 @@
 import test from 'ava';
 import { must } from '../../src/lib/assert.ts';
 import { CoreBundler } from './core-bundler.ts';
-import { putToWork } from './put-to-work.ts';
-import { huntsFor, MUTANTS } from './subjects.ts';
+import { runInWorker } from './run-in-worker.ts';
+import { listHunts, MUTANTS } from './subjects.ts';
 
 const bundler = new CoreBundler();
 
@@ -19,9 +19,9 @@ for (const [name, report] of quick) {
       MUTANTS.find((one) => one.name === name),
       name,
     );
-    const findings = await putToWork(
+    const findings = await runInWorker(
       await bundler.script(mutant),
-      { kind: 'hunt', hunts: huntsFor(mutant), seeds: 10 },
+      { kind: 'hunt', hunts: listHunts(mutant), seeds: 10 },
       (finding) => finding.kind === 'hunted' && finding.catches.length > 0,
     );
     const reports = findings.flatMap((finding) => (finding.kind === 'hunted' ? finding.catches : []));

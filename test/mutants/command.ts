@@ -8,73 +8,78 @@ import { badUsage } from '../../src/cli/user-error.ts';
 import { CoreBundler } from './core-bundler.ts';
 import type { Catch } from './hunt.ts';
 import type { Mutant } from './mutant.ts';
-import { pageOfMutants } from './page.ts';
-import { putToWork } from './put-to-work.ts';
-import { HUNTS, huntsFor, MUTANTS } from './subjects.ts';
-import type { MutantFate, MutantsReport } from './table.ts';
-import { tellMutants } from './table.ts';
-import type { Finding } from './work.ts';
+import { formatMutantsPage } from './page.ts';
+import { runInWorker } from './run-in-worker.ts';
+import { HUNTS, listHunts, MUTANTS } from './subjects.ts';
+import type { MutantResult, MutantsReport } from './table.ts';
+import { formatMutants } from './table.ts';
+import type { Finding } from './worker.ts';
 
 const SHRINK_RUNS = 5000;
 
 /**
- * Puts each mutant to the hunts of its subject until a checker reports it, and then the core as it is to all hunts, under as
- * many seeds.
+ * Runs the hunts for each mutant until a checker reports it. Then runs all hunts on the unchanged core, under as many
+ * seeds, to rule out false alarms.
  */
 export async function testMutants(request: MutantsRequest): Promise<ExitStatus> {
-  const mutants = request.sound ? [] : mutantsNamed(request.names);
+  const mutants = request.sound ? [] : findMutants(request.names);
   const bundler = new CoreBundler();
   const paint = await choosePaint(request.colour);
   const progress = new ProgressLine(mutants.length + 1);
-  const fates: MutantFate[] = [];
+  const fates: MutantResult[] = [];
   for (const mutant of mutants) {
     progress.step(mutant.name);
-    fates.push(await tryOne(bundler, mutant, request));
+    fates.push(await testMutant(bundler, mutant, request));
   }
   progress.step('the core as it is');
   const seeds = request.sound ? request.seeds : fates.reduce((most, fate) => Math.max(most, fate.seeds), 1);
   const script = await bundler.script(undefined);
   const hunts = HUNTS.map(({ name }) => name);
-  const baseline = await putToWork(script, { kind: 'hunt', hunts, seeds }, () => false);
-  const report: MutantsReport = { fates, sound: { seeds, catches: catchesOf(baseline) } };
+  const baseline = await runInWorker(script, { kind: 'hunt', hunts, seeds }, () => false);
+  const report: MutantsReport = { fates, sound: { seeds, catches: listCatches(baseline) } };
   progress.clear();
   if (request.json) out.line(JSON.stringify(report, undefined, 2));
   else
-    for (const line of request.markdown ? pageOfMutants(report) : tellMutants(report, paint)) out.line(line);
+    for (const line of request.markdown ? formatMutantsPage(report) : formatMutants(report, paint))
+      out.line(line);
   if (report.sound.catches.length > 0) return EXIT.broken;
   return fates.every(({ mutant, catches }) => mutant.escapes !== undefined || catches.length > 0)
     ? EXIT.holds
     : EXIT.broken;
 }
 
-async function tryOne(bundler: CoreBundler, mutant: Mutant, request: MutantsRequest): Promise<MutantFate> {
+async function testMutant(
+  bundler: CoreBundler,
+  mutant: Mutant,
+  request: MutantsRequest,
+): Promise<MutantResult> {
   const script = await bundler.script(mutant);
-  const hunted = await putToWork(
+  const hunted = await runInWorker(
     script,
-    { kind: 'hunt', hunts: huntsFor(mutant), seeds: request.seeds },
+    { kind: 'hunt', hunts: listHunts(mutant), seeds: request.seeds },
     (finding) => finding.kind === 'hunted' && finding.catches.length > 0,
   );
-  const catches = catchesOf(hunted);
+  const catches = listCatches(hunted);
   const seeds = hunted.reduce((last, finding) => (finding.kind === 'hunted' ? finding.seed : last), 0);
   const fate = { mutant, seeds, catches };
   const [caught] = catches;
   if (!request.shrink || caught === undefined || caught.seed === 0) return fate;
   const start = performance.now();
-  const order = { kind: 'shrink', caught, runs: SHRINK_RUNS } as const;
-  const [shrunk] = await putToWork(script, order, () => false);
+  const job = { kind: 'shrink', caught, runs: SHRINK_RUNS } as const;
+  const [shrunk] = await runInWorker(script, job, () => false);
   const milliseconds = Math.round(performance.now() - start);
   return shrunk === undefined ? fate : { ...fate, shrunk, milliseconds };
 }
 
-/** What was caught; a core that hangs is caught by the clock. */
-function catchesOf(findings: readonly Finding[]): readonly Catch[] {
+/** The failures among the findings. A core that hangs or crashes counts as caught. */
+function listCatches(findings: readonly Finding[]): readonly Catch[] {
   return findings.flatMap((finding) => {
     if (finding.kind === 'hunted') return finding.catches;
     return finding.kind === 'lost' ? [{ hunt: '', seed: 0, fingerprint: `clock: ${finding.reason}` }] : [];
   });
 }
 
-function mutantsNamed(names: readonly string[]): readonly Mutant[] {
+function findMutants(names: readonly string[]): readonly Mutant[] {
   const known = MUTANTS.map(({ name }) => name);
   const wrong = names.find((name) => !known.includes(name));
   if (wrong !== undefined) throw badUsage(`no mutant is called ${wrong}; allowed: ${known.join(', ')}`);

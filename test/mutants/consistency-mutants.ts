@@ -1,13 +1,13 @@
 import type { Mutant } from './mutant.ts';
 
-/** Mistakes in what the levels `linearizable` and `cas` promise. */
+/** Bugs in the levels `linearizable` and `cas`. */
 export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'promise-before-durable',
     file: 'src/core/replication/acceptor.ts',
     find: 'this.#store.acknowledge({ to: from, message: reply, keys: [key], notes }, effects);',
     replace: 'for (const said of notes) effects.note(said);\n    effects.send(from, reply);',
-    breaks: 'a replica tells a promise that a crash still takes away',
+    breaks: 'a replica sends a promise before it is durable',
   },
   {
     name: 'accepted-below-promise',
@@ -21,14 +21,14 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
     file: 'src/core/replication/record-store.ts',
     find: 'this.#promises = new Map(log.state.promises);',
     replace: 'this.#promises = new Map();',
-    breaks: 'a node that starts again does not know what it had promised',
+    breaks: 'a restarted node has forgotten its promises',
   },
   {
     name: 'snapshot-without-promises',
     file: 'src/core/durability/durable-state.ts',
     find: "...Array.from(this.promises, ([key, ballot]): LogEntry => ({ kind: 'promise', key, ballot })),",
     replace: '',
-    breaks: 'promises go with the part of the log that a snapshot replaces',
+    breaks: 'a snapshot drops the promises of the log that it replaces',
   },
   {
     name: 'barred-is-past',
@@ -56,7 +56,7 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
     file: 'src/core/replication/consensus-proposal.ts',
     find: 'const applied = findAppliedVersion(newest, id);',
     replace: 'const applied = undefined;',
-    breaks: 'a proposal that a rival has brought through is made once more',
+    breaks: 'a proposal that a competing proposer has completed is applied a second time',
   },
   {
     name: 'forgotten-means-never',
@@ -78,7 +78,7 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
     find: 'isUnanimous && firstSentBallot === undefined && proposal.request',
     replace: 'isUnanimous && proposal.request',
     breaks:
-      'a condition is told to have failed while an earlier ballot of the same request may yet be chosen',
+      'a condition is reported as failed while an earlier ballot of the same request may still be chosen',
   },
   {
     name: 'sent-change-failed',
@@ -92,7 +92,7 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
     file: 'src/core/replication/consensus-proposal.ts',
     find: 'const reason = checkPrecondition(operation, value);',
     replace: 'const reason = undefined;',
-    breaks: 'a conditional write is done whatever is there',
+    breaks: 'a conditional write ignores its condition',
   },
   {
     name: 'ballot-short-by-one',
@@ -106,9 +106,9 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
     file: 'src/core/durability/durable-state.ts',
     find: 'this.#observeCounter(entry.ballot.counter);',
     replace: '',
-    breaks: 'a node that starts again issues ballots below those that it has promised',
+    breaks: 'a restarted node issues ballots below those that it has promised',
     escapes:
-      'a ballot names the life that issued it, and is refused by whoever promised a higher one: slower, not wrong',
+      'a ballot names the incarnation that issued it, and replicas refuse it if they promised a higher one: slower, not wrong',
   },
   {
     name: 'atomic-majority-short-by-one',
@@ -136,7 +136,7 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
     file: 'src/core/replication/atomic-register.ts',
     find: 'message.promised === undefined, now',
     replace: 'true, now',
-    breaks: 'an atomic read counts a replica that refused its write-back because of a promise',
+    breaks: 'an atomic read counts a replica that refused its read repair because of a promise',
   },
   {
     name: 'atomic-read-without-write-back',
@@ -150,7 +150,7 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
     file: 'src/core/replication/level.ts',
     find: "if (level === 'linearizable') return",
     replace: 'if (false) return',
-    breaks: 'operations of level linearizable go the way of level quorum',
+    breaks: 'operations of level linearizable use the protocol of level quorum',
   },
   {
     name: 'quorum-read-asks-one',

@@ -6,15 +6,15 @@ import { build } from 'esbuild';
 import { must } from '../../src/lib/assert.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import type { Mutant } from './mutant.ts';
-import { mutated } from './mutant.ts';
+import { applyMutant } from './mutant.ts';
 
-/** What the script leaves under the name `sound`: how the core as it is fares. */
+/** The entry of the unchanged core. The script has it under the global name `sound`, for comparison. */
 const SOUND = "export { failuresOf } from './src/explore/failures.ts';";
-/** What a worker does with the core that has the mistake. */
+/** The entry of the core with the bug, which runs the job of a worker. */
 const MUTANT = `
 import { parentPort, workerData } from 'node:worker_threads';
-import { work } from './test/mutants/work.ts';
-work(workerData, (finding) => parentPort.postMessage(finding), sound.failuresOf);
+import { runJob } from './test/mutants/worker.ts';
+runJob(workerData, (finding) => parentPort.postMessage(finding), sound.failuresOf);
 `;
 
 /** Makes scripts for workers out of the sources. */
@@ -22,8 +22,8 @@ export class CoreBundler {
   #sound: string | undefined;
 
   /**
-   * The simulator as one script, with the mistake of a mutant in its core or, without one, as it is; and the sound one
-   * beside it. The tree stays untouched: the mutated file exists in memory only.
+   * Bundles the simulator with a mutant's bug, or without one, and the unchanged simulator beside it. The mutated file
+   * exists only in memory.
    */
   async script(mutant: Mutant | undefined): Promise<string> {
     this.#sound ??= await bundle(SOUND, undefined, { format: 'iife', globalName: 'sound' });
@@ -45,15 +45,15 @@ async function bundle(
     define: { 'import.meta.url': JSON.stringify(pathToFileURL(join(repositoryRoot, 'script')).href) },
     write: false,
     logLevel: 'silent',
-    plugins: mutant === undefined ? [] : [plantedIn(mutant)],
+    plugins: mutant === undefined ? [] : [mutationPlugin(mutant)],
   });
   return must(outputFiles[0], 'a bundle').text;
 }
 
-function plantedIn(mutant: Mutant): Plugin {
+function mutationPlugin(mutant: Mutant): Plugin {
   const path = join(repositoryRoot, mutant.file);
   const contents = must(
-    mutated(mutant, readFileSync(path, 'utf8')),
+    applyMutant(mutant, readFileSync(path, 'utf8')),
     `text of ${mutant.name}, once, in ${path}`,
   );
   return {

@@ -1,27 +1,27 @@
 import type { Mutant } from './mutant.ts';
 
-/** Mistakes in what a node still knows when it starts again. */
+/** Bugs in the write-ahead log, and in recovery after a restart. */
 export const DURABILITY_MUTANTS: readonly Mutant[] = [
   {
     name: 'acknowledged-before-durable',
     file: 'src/core/durability/write-ahead-log.ts',
     find: 'if (this.#unsynced.length === 0 || ',
     replace: 'if (true || ',
-    breaks: 'a replica acknowledges what a crash still takes away',
+    breaks: 'a replica acknowledges a write before it is durable',
   },
   {
     name: 'log-not-read',
     file: 'src/core/durability/write-ahead-log.ts',
     find: 'for (const entry of recovered.entries) this.state.apply(entry);',
     replace: '',
-    breaks: 'a node starts again with an empty store',
+    breaks: 'a node restarts with an empty store',
   },
   {
     name: 'snapshot-covers-the-unsynced',
     file: 'src/core/durability/write-ahead-log.ts',
     find: 'const upTo = this.durableLength;',
     replace: 'const upTo = this.#nextIndex;',
-    breaks: 'a snapshot stands for entries that it does not have',
+    breaks: 'a snapshot replaces entries that it does not contain',
   },
   {
     name: 'life-left-out-of-version',
@@ -35,21 +35,21 @@ export const DURABILITY_MUTANTS: readonly Mutant[] = [
     file: 'src/core/node-parts.ts',
     find: 'settings.rememberMembers ? log.state.members : []',
     replace: '[]',
-    breaks: 'a node that starts again takes those it has met since for the whole ring',
+    breaks: 'a restarted node takes the first members that it meets for the whole ring',
   },
   {
     name: 'restarts-not-fenced',
     file: 'src/core/message-router.ts',
     find: '(findTargetIncarnation(targets, this.#id) ?? this.#incarnation) === this.#incarnation',
     replace: 'true',
-    breaks: 'a write that was meant for a replica’s earlier life is judged by its next one',
+    breaks: 'a replica judges a write that was addressed to its previous incarnation',
   },
   {
     name: 'refusal-not-remembered',
     file: 'src/core/replication/replica.ts',
     find: 'this.#refusals.find(record) ?? judge(message, knownVersions);',
     replace: 'judge(message, knownVersions);',
-    breaks: 'a replica takes the second copy of a write that it has refused',
+    breaks: 'a replica applies the duplicate of a write that it has refused',
   },
   {
     name: 'rot-vouched-for',
@@ -63,7 +63,7 @@ export const DURABILITY_MUTANTS: readonly Mutant[] = [
     file: 'src/core/durability/relearning.ts',
     find: 'return finishedCount > replicas.length - this.#view.quorum;',
     replace: 'return finishedCount > 0;',
-    breaks: 'a replica whose disk lost entries believes the first who tells it something',
+    breaks: 'a replica whose disk lost entries serves again after the report of a single peer',
   },
   {
     name: 'relearnt-page-not-held',
@@ -71,7 +71,7 @@ export const DURABILITY_MUTANTS: readonly Mutant[] = [
     find: 'if (missingEntries.length > 0) {',
     replace: 'if (false) {',
     breaks:
-      'a replica whose disk lost entries takes names for records: it vouches for what it has only heard of',
+      'a replica whose disk lost entries serves again before it has received the records that peers listed',
   },
   {
     name: 'relearnt-without-comparing',

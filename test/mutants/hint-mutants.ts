@@ -1,20 +1,20 @@
 import type { Mutant } from './mutant.ts';
 
-/** Mistakes in keeping writes for replicas that are away. */
+/** Bugs in hinted handoff. */
 export const HINT_MUTANTS: readonly Mutant[] = [
   {
     name: 'hint-counted',
     file: 'src/core/replication/hint-sender.ts',
     find: 'return this.#settings.countHints || operation.sloppy === true;',
     replace: 'return true;',
-    breaks: 'what a keeper holds for an absent replica counts for the quorum',
+    breaks: 'a hint counts towards the quorum of every write',
   },
   {
     name: 'snapshot-without-hints',
     file: 'src/core/durability/durable-state.ts',
     find: '        this.hints,\n',
     replace: '        [],\n',
-    breaks: 'hints go with the part of the log that a snapshot replaces',
+    breaks: 'a snapshot drops the hints of the log that it replaces',
   },
   {
     name: 'hint-over-when-sent',
@@ -22,7 +22,7 @@ export const HINT_MUTANTS: readonly Mutant[] = [
     find: "effects.send(owner, { kind: 'store', request: undefined, records });",
     replace:
       "effects.send(owner, { kind: 'store', request: undefined, records });\n    for (const { key, version } of records) this.#log.append({ kind: 'hint-over', owner, key, version }, effects);",
-    breaks: 'a keeper forgets a hint that it has sent, arrived or not',
+    breaks: 'a node drops a hint as soon as it has sent it, without a confirmation',
   },
   {
     name: 'older-hint-wins',

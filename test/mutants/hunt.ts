@@ -1,14 +1,14 @@
 import { findFailures } from '../../src/explore/failures.ts';
-import type { Hunt } from './hunts/ground.ts';
+import type { Hunt } from './hunts/hunt-plan.ts';
 
-/** What a hunt caught: a claim that a run broke, or an assertion that it tripped. */
+/** A failure that a hunt has found: a checker's verdict or a failed assertion. */
 export interface Catch {
   readonly hunt: string;
   readonly seed: number;
   readonly fingerprint: string;
 }
 
-/** What a hunt catches under one seed. */
-export function huntUnder({ name, build }: Hunt, seed: number): readonly Catch[] {
+/** Runs the scenario of a hunt for one seed, and returns its failures. */
+export function runHunt({ name, build }: Hunt, seed: number): readonly Catch[] {
   return findFailures(build(seed)).map(({ fingerprint }) => ({ hunt: name, seed, fingerprint }));
 }

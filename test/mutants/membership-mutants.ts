@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts';
 
-/** Mistakes in knowing who is there. */
+/** Bugs in admission and in the failure detector `heartbeat`. */
 export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
   {
     name: 'removed-in-haste',
@@ -8,7 +8,7 @@ export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
     find: 'const suspectBefore = now - this.#settings.suspectAfterTicks;\n    const removeBefore = now - this.#settings.removeAfterTicks;',
     replace:
       'const suspectBefore = now - this.#settings.gossipIntervalTicks;\n    const removeBefore = now - this.#settings.suspectAfterTicks / 2;',
-    breaks: 'members are removed before their heartbeats can have come round',
+    breaks: 'members are removed before their heartbeats can have spread',
   },
   {
     name: 'removed-late',
@@ -22,14 +22,14 @@ export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
     file: 'src/core/membership/heartbeat-table.ts',
     find: "this.#listener(isRemoved ? 'removed' : 'suspected', this.#memberRows.ids[row] as NodeId);",
     replace: "if (!isRemoved) this.#listener('suspected', this.#memberRows.ids[row] as NodeId);",
-    breaks: 'nobody else is told of a removal: the ring keeps the dead',
+    breaks: 'the failure detector does not report removals, so the ring keeps dead nodes',
   },
   {
     name: 'removal-counts-from-news',
     file: 'src/core/membership/heartbeat-table.ts',
     find: 'const isRemoved = !isAfter(this.#sentAt[row] as number, removeBefore);',
     replace: 'const isRemoved = !isAfter(this.#receivedAt[row] as number, removeBefore);',
-    breaks: 'the time until removal counts from when a beat was heard, not from when it was sent',
+    breaks: 'the time until removal counts from when a heartbeat was received, not from when it was sent',
   },
   {
     name: 'join-not-retried',
@@ -43,15 +43,15 @@ export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
     file: 'src/core/membership/heartbeat-detector.ts',
     find: "const message = { kind: 'join', incarnation, beat } as const;",
     replace: "const message = { kind: 'join', incarnation: 1, beat: 0 } as const;",
-    breaks: 'a node that is back asks to join as if it had never been there',
-    escapes: 'its next round of gossip says which life it is, and is believed',
+    breaks: 'a restarted node asks for admission with its first incarnation',
+    escapes: 'its next round of gossip has the right incarnation',
   },
   {
     name: 'new-life-ignored',
     file: 'src/core/membership/heartbeat-table.ts',
     find: 'else if (id !== this.self) this.#updateIncarnation(row, list.memberRows, theirRow);',
     replace: '',
-    breaks: 'a node that is back is taken for its former self, and its beats for old ones',
+    breaks: 'a restarted node is taken for its previous incarnation, so its heartbeats seem old',
   },
   {
     name: 'no-knocking',
@@ -65,7 +65,7 @@ export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
     file: 'src/core/membership/heartbeat-table.ts',
     find: 'if (state === REMOVED && isAfter(now - this.#settings.suspectAfterTicks, sentAt)) return;',
     replace: '',
-    breaks: 'the tail of an old rumour brings a removed member back for a moment',
+    breaks: 'late gossip makes a removed node a member again for a moment',
     escapes: 'it is a member for a moment and is removed again in time; no checker counts how often',
   },
   {
@@ -74,6 +74,6 @@ export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
     find: 'words[start + row] = NO_NEWS;',
     replace: '',
     breaks: 'suspected and removed members are gossiped about',
-    escapes: 'a beat says when it was sent, so that telling an old one again changes nothing',
+    escapes: 'a heartbeat says when it was sent, so repeating an old one changes nothing',
   },
 ];

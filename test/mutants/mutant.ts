@@ -1,4 +1,4 @@
-/** One small mistake planted in the core: in `file`, the text `find`, which stands there once, becomes `replace`. */
+/** One small bug that is put into the core: in `file`, the text `find`, which occurs once, becomes `replace`. */
 export interface Mutant {
   readonly name: string;
   readonly file: string;
@@ -10,8 +10,8 @@ export interface Mutant {
   readonly escapes?: string;
 }
 
-/** The source of a mutant's file with the mistake in it; undefined where the text does not stand there exactly once. */
-export function mutated({ find, replace }: Mutant, source: string): string | undefined {
+/** The source of a mutant's file with the bug in it; undefined unless the text occurs exactly once. */
+export function applyMutant({ find, replace }: Mutant, source: string): string | undefined {
   const [before, after, ...more] = source.split(find);
   return before === undefined || after === undefined || more.length > 0
     ? undefined

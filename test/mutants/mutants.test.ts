@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import test from 'ava';
 import { transformSync } from 'esbuild';
 import { repositoryRoot } from '../tidy/repository.ts';
-import { huntUnder } from './hunt.ts';
-import { mutated } from './mutant.ts';
+import { runHunt } from './hunt.ts';
+import { applyMutant } from './mutant.ts';
 import { HUNTS, MUTANTS } from './subjects.ts';
 
-test('the text of each mutant stands in its file exactly once, and is changed', (t) => {
+test('the text of each mutant occurs in its file exactly once, and is changed', (t) => {
   for (const mutant of MUTANTS) {
     const source = readFileSync(join(repositoryRoot, mutant.file), 'utf8');
-    const changed = mutated(mutant, source);
+    const changed = applyMutant(mutant, source);
     t.not(changed, undefined, `${mutant.name}: ${mutant.find}`);
     t.not(changed, source, mutant.name);
   }
@@ -19,7 +19,7 @@ test('the text of each mutant stands in its file exactly once, and is changed', 
 test('a mutant is still a program', (t) => {
   for (const mutant of MUTANTS) {
     const source = readFileSync(join(repositoryRoot, mutant.file), 'utf8');
-    t.notThrows(() => transformSync(mutated(mutant, source) ?? '', { loader: 'ts' }), mutant.name);
+    t.notThrows(() => transformSync(applyMutant(mutant, source) ?? '', { loader: 'ts' }), mutant.name);
   }
 });
 
@@ -29,7 +29,7 @@ test('each mutant has a name of its own, touches the core, and there are enough 
   t.true(MUTANTS.length >= 30);
 });
 
-test('the page of who reports what is about these mutants and hunts', (t) => {
+test('reported.md lists exactly these mutants, with their hunts', (t) => {
   const page = readFileSync(join(repositoryRoot, 'test/mutants/reported.md'), 'utf8');
   const rows = page.split('\n').flatMap((line) => {
     const [, name, , hunt = ''] = /^\| `(.+?)` \| (.+?) \| (.+?) \|/.exec(line) ?? [];
@@ -42,6 +42,6 @@ test('the page of who reports what is about these mutants and hunts', (t) => {
   }
 });
 
-test('the core as it is breaks no claim of any hunt', (t) => {
-  for (const seed of [1, 2]) for (const hunt of HUNTS) t.deepEqual(huntUnder(hunt, seed), []);
+test('no check of any hunt fails on the unchanged core', (t) => {
+  for (const seed of [1, 2]) for (const hunt of HUNTS) t.deepEqual(runHunt(hunt, seed), []);
 });

@@ -2,7 +2,7 @@ import type { Mutant } from './mutant.ts';
 
 const OWNERSHIP = 'src/core/ownership';
 
-/** Mistakes in deciding who owns the ring: votes, the chair, and who may have a say in which epoch. */
+/** Bugs in epoch consensus and in the ring leader. */
 const DECIDING: readonly Mutant[] = [
   {
     name: 'epoch-decided-by-less',
@@ -16,7 +16,7 @@ const DECIDING: readonly Mutant[] = [
     file: `${OWNERSHIP}/epoch-proposal.ts`,
     find: 'this.#acceptedBefore = accepted;',
     replace: 'accepted.epoch;',
-    breaks: 'a proposer puts through its own wish where another one may have been decided',
+    breaks: 'a proposer proposes its own epoch although another one may have been decided',
   },
   {
     name: 'lower-ballot-found',
@@ -37,21 +37,21 @@ const DECIDING: readonly Mutant[] = [
     file: `${OWNERSHIP}/epoch-consensus.ts`,
     find: 'this.#log.acknowledge({ to: from, message: reply }, effects);',
     replace: 'effects.send(from, reply);',
-    breaks: 'a voter says how it votes before that is on the disk',
+    breaks: 'a voter sends its vote before it is durable',
   },
   {
     name: 'vote-forgotten-at-restart',
     file: `${OWNERSHIP}/epoch-consensus.ts`,
     find: 'this.#vote = options.log.state.vote;',
     replace: '',
-    breaks: 'who starts again votes as if it had never voted',
+    breaks: 'a restarted node has forgotten its vote',
   },
   {
     name: 'vote-lost-with-the-rest',
     file: `${OWNERSHIP}/epoch-consensus.ts`,
     find: 'return !lostKeys.has(undefined) && slot > abstainUpTo;',
     replace: 'return slot > 0 || lostKeys.size > abstainUpTo;',
-    breaks: 'who may have lost its vote to a rotten disk votes again',
+    breaks: 'a node whose damaged disk may have lost a vote votes again',
   },
   {
     name: 'two-changes-at-once',
@@ -65,21 +65,21 @@ const DECIDING: readonly Mutant[] = [
     file: `${OWNERSHIP}/ring-leader.ts`,
     find: 'if (this.#hasLostNewcomer(epoch, leaving, now))',
     replace: 'if (leaving.length < 0)',
-    breaks: 'a change waits for ever for somebody who is gone',
+    breaks: 'a change waits for ever for a joining node that is gone',
   },
   {
     name: 'dead-owner-stays',
     file: `${OWNERSHIP}/ring-leader.ts`,
     find: 'leave: [...leave, ...this.#ownersToRemove(epoch, now)]',
     replace: 'leave',
-    breaks: 'who is gone for good owns its ranges for ever',
+    breaks: 'a dead owner is never removed from the ring',
   },
   {
     name: 'ring-not-told',
     file: `${OWNERSHIP}/ownership.ts`,
     find: 'this.#gossip(now, effects);',
     replace: '',
-    breaks: 'who missed an epoch hears of it only when it asks for something',
+    breaks: 'a node that missed an epoch learns of it only when it sends a request',
   },
   {
     name: 'adopted-before-durable',
@@ -87,25 +87,25 @@ const DECIDING: readonly Mutant[] = [
     find: "log.append({ kind: 'epoch', epoch, anew: mustDiscardData }, effects, () => {",
     replace:
       "log.append({ kind: 'epoch', epoch, anew: mustDiscardData }, effects);\n    log.state.apply({ kind: 'epoch', epoch, anew: mustDiscardData });\n    [epoch].forEach(() => {",
-    breaks: 'an epoch is in effect before it is on the disk, and not any more after a crash',
+    breaks: 'an epoch takes effect before it is durable, so a crash takes it back',
   },
 ];
 
-/** Mistakes in who is asked, and who hears whom, while the ring changes. */
+/** Bugs in quorums and in the fencing of epochs while the ring changes. */
 const ASKING: readonly Mutant[] = [
   {
     name: 'stale-epoch-accepted',
     file: `${OWNERSHIP}/ownership.ts`,
     find: "effects.send(from, { kind: 'ring', epoch });\n      return false;",
     replace: "effects.send(from, { kind: 'ring', epoch });\n      return true;",
-    breaks: 'a replica does what was meant for an earlier epoch',
+    breaks: 'a replica executes requests of an earlier epoch',
   },
   {
     name: 'pending-asks-only-the-next',
     file: 'src/core/replication/key-quorum.ts',
     find: 'placements.map(',
     replace: 'placements.slice(-1).map(',
-    breaks: 'while a change is pending a quorum of the ring to come is enough',
+    breaks: 'while a change is pending, a quorum of the next ring is enough',
   },
   {
     name: 'pending-asks-only-the-old',
@@ -119,7 +119,7 @@ const ASKING: readonly Mutant[] = [
     file: 'src/core/node.ts',
     find: 'parts.requests.ringChanged(now, effects);',
     replace: '',
-    breaks: 'what was open when an epoch came into effect waits for quorums of the one before',
+    breaks: 'open requests are not sent again when a new epoch takes effect',
   },
   {
     name: 'ballot-outlives-its-epoch',
@@ -133,7 +133,7 @@ const ASKING: readonly Mutant[] = [
     file: 'src/core/message.ts',
     find: "'replicate',\n  'replicated',\n  'fetch',\n  'fetched',",
     replace: "'replicate', 'fetch',",
-    breaks: 'an answer of the epoch before counts in a quorum of this one',
+    breaks: 'a reply of the previous epoch counts in a quorum of this one',
   },
   {
     name: 'ballots-not-fenced',
@@ -144,7 +144,7 @@ const ASKING: readonly Mutant[] = [
   },
 ];
 
-/** Mistakes in handing over, and in who begins with what. */
+/** Bugs in the handover of records, and in discarding the data of former owners. */
 const HANDING_OVER: readonly Mutant[] = [
   {
     name: 'old-owners-not-counted',
@@ -159,14 +159,14 @@ const HANDING_OVER: readonly Mutant[] = [
     find: 'if (finishedReplicas.length < Math.min(this.#requiredReplicas(epoch), remainingReplicas.length))\n        return false;',
     replace:
       'if (finishedReplicas.length + ring.preferenceListOfArc(arc, replicas).length - remainingReplicas.length < this.#requiredReplicas(epoch)) return false;',
-    breaks: 'replicas that are given up count as if they had handed over, and who is left of them need not',
+    breaks: 'replicas that were declared lost count as handed over, so the remaining ones need not hand over',
   },
   {
     name: 'given-up-though-there',
     file: `${OWNERSHIP}/ring-leader.ts`,
     find: '!this.#isUp(id) && requests.some(',
     replace: 'requests.some(',
-    breaks: 'nobody waits for an owner that is said to be lost, though it is there',
+    breaks: 'the leader does not wait for an owner that was declared lost but is up',
   },
   {
     name: 'counted-before-handed-over',
@@ -180,28 +180,28 @@ const HANDING_OVER: readonly Mutant[] = [
     file: 'src/core/repair/stabilizer.ts',
     find: 'if (this.#isScheduled && this.#stabilizedRing !== this.#view.ring) return false;',
     replace: '',
-    breaks: 'an old owner that has not yet looked what to hand over says that it is done',
+    breaks: 'an old owner reports its handover as done before it has planned it',
   },
   {
     name: 'done-without-quorum',
     file: 'src/core/repair/stabilizer.ts',
     find: 'if (holders.length < (nextReplicaSet?.quorum ?? 0)) return false;',
     replace: 'if (holders.length < 0) return false;',
-    breaks: 'an old owner is done though most of the next replicas of a key are away and hold nothing',
+    breaks: 'an old owner reports its handover as done although no quorum of the next replicas holds the key',
   },
   {
     name: 'late-report-counts',
     file: `${OWNERSHIP}/ownership.ts`,
     find: 'if (message.epoch === number) this.#leader.recordHandOver(from, number);',
     replace: 'this.#leader.recordHandOver(from, number);',
-    breaks: 'what was handed over in one change counts in the next',
+    breaks: 'a late report of the previous change counts for the present one',
   },
   {
     name: 'reports-of-the-change-before',
     file: `${OWNERSHIP}/ring-leader.ts`,
     find: 'if (this.#handedOverIn !== epoch) this.#handedOver.clear();',
     replace: '',
-    breaks: 'who has handed over once counts in each later change',
+    breaks: 'an owner that has handed over once counts in every later change',
   },
   {
     name: 'nothing-handed-over',
@@ -232,30 +232,30 @@ const HANDING_OVER: readonly Mutant[] = [
     find: 'return { cluster, number: since, owners, target };',
     replace:
       'return joining.length === 0 ? { cluster, number: since, owners: target } : { cluster, number: since, owners, target };',
-    breaks: 'who wishes to leave is let go at once, with all that it holds',
+    breaks: 'a leaving owner is removed at once, without a handover',
   },
   {
     name: 'undone-is-completed',
     file: `${OWNERSHIP}/next-epoch.ts`,
     find: ': { cluster, number: number + 1, owners };',
     replace: ': { cluster, number: number + 1, owners: target };',
-    breaks: 'a change that is given up takes effect all the same',
+    breaks: 'a change that is undone takes effect all the same',
   },
   {
     name: 'out-and-in-with-everything',
     file: `${OWNERSHIP}/ownership.ts`,
     find: 'settings.discardWhenOut && !hasBeenOwnerSince(previousEpoch, epoch, id)',
     replace: 'settings.discardWhenOut && epoch.number < 0',
-    breaks: 'who was no owner for a time comes back with what it held',
+    breaks: 'a node that lost ownership keeps its data when it joins again',
   },
   {
     name: 'absence-not-remembered',
     file: `${OWNERSHIP}/ownership.ts`,
     find: ' && owner.since === previousOwner.since',
     replace: '',
-    breaks: 'who was put out and let in again without noticing keeps what it held',
+    breaks: 'a node that was removed and added again without noticing keeps its data',
   },
 ];
 
-/** Mistakes in the ring that is agreed on. */
+/** Bugs in the agreed ring. */
 export const OWNERSHIP_MUTANTS: readonly Mutant[] = [...DECIDING, ...ASKING, ...HANDING_OVER];

@@ -1,11 +1,11 @@
 import test from 'ava';
-import { pageOfMutants } from './page.ts';
+import { formatMutantsPage } from './page.ts';
 
 const mutant = { name: 'quorum-of-one', file: '', find: '', replace: '', breaks: '' };
 const caught = (fingerprint: string) => ({ hunt: 'steady group', seed: 3, fingerprint });
 
-test('the page of mutants tells who reports each, and why nothing reports the others', (t) => {
-  const page = pageOfMutants({
+test('the page names the checkers that report each mutant, and why the others escape', (t) => {
+  const page = formatMutantsPage({
     fates: [
       { mutant, seeds: 3, catches: [caught('register: x'), caught('register: y'), caught('watches: z')] },
       { mutant: { ...mutant, name: 'no-knocking', escapes: 'others knock' }, seeds: 100, catches: [] },

@@ -1,69 +1,70 @@
 import type { Mutant } from './mutant.ts';
 
-/** Mistakes in forgetting what was deleted or has expired. */
+/** Bugs in purging tombstones and in the expiry of values. */
 export const PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'purged-by-age',
     file: 'src/core/repair/tombstone-purge.ts',
     find: 'const comparedAt = purgeCompares ? allSettledSince(results) : now;',
     replace: 'const comparedAt = now;',
-    breaks: 'a tombstone is purged when it is old, whoever is away',
+    breaks: 'a tombstone is purged by its age alone, even while a replica is away',
   },
   {
     name: 'unlike-slice-purged',
     file: 'src/core/repair/tombstone-purge.ts',
     find: '(purgeCompares && isDiffering(slice, results))',
     replace: '(false)',
-    breaks: 'a tombstone is purged though its slice was found unlike elsewhere',
+    breaks: 'a tombstone is purged although its slice differs at another replica',
   },
   {
     name: 'purged-before-its-time',
     file: 'src/core/repair/tombstone-purge.ts',
     find: 'if (seenAt + hintLifeTicks > comparedAt) break;',
     replace: 'if (seenAt > comparedAt) break;',
-    breaks: 'a tombstone is purged while writes of before it may be under way',
+    breaks: 'a tombstone is purged while older writes may still be in flight',
   },
   {
     name: 'nobody-is-missing',
     file: 'src/core/repair/full-membership.ts',
     find: '[...this.#everMet].every((member) => this.#view.isMember(member))',
     replace: 'true',
-    breaks: 'tombstones are purged without asking those who were removed and will be back',
+    breaks: 'tombstones are purged while a removed member, which may come back, is absent',
   },
   {
     name: 'always-settled',
     file: 'src/core/repair/anti-entropy.ts',
     find: 'return this.#fullMembership.isComplete && this.#stabilizer.isIdle && this.#log.state.lostKeys.size === 0;',
     replace: 'return true;',
-    breaks: 'a node counts as settled though somebody is missing, or it owes or has lost records',
+    breaks:
+      'a node counts as settled although a member is absent, or it has records to send or has lost some',
   },
   {
     name: 'floor-for-everybody',
     file: 'src/core/repair/purge-floors.ts',
     find: 'return this.#fullMembership.ring?.preferenceList(key, this.#settings.replicas).includes(member) ?? false;',
     replace: 'return true;',
-    breaks: 'the floor of who only stands in for an owner refuses what it never held',
+    breaks: 'a node that only stands in for an owner refuses records below its floor, which it never held',
   },
   {
     name: 'floor-after-loss',
     file: 'src/core/durability/durable-state.ts',
     find: 'return this.lostKeys.size > 0 ? undefined : this.#purgeFloors.get(slice);',
     replace: 'return this.#purgeFloors.get(slice);',
-    breaks: 'a replica refuses below its floors what its disk has lost',
+    breaks: 'the floors of a replica refuse records that its disk has lost',
   },
   {
     name: 'floor-refuses-nothing',
     file: 'src/core/repair/purge-floors.ts',
     find: 'return this.appliesTo(key, this.#self) ? floor : undefined;',
     replace: 'return undefined;',
-    breaks: 'what comes late is stored again though it was purged',
+    breaks: 'a purged record that arrives late is stored again',
   },
   {
     name: 'floor-unknown-to-clocks',
     file: 'src/core/repair/anti-entropy.ts',
     find: 'return { ring: this.#view.fingerprint, counter: this.#clock.counter };',
     replace: 'return { ring: this.#view.fingerprint, counter: 0 };',
-    breaks: 'versions are issued below a floor, and atomic puts acknowledged for being past it',
+    breaks: 'versions are issued below a purge floor, so atomic puts are acknowledged and lost',
   },
   {
     name: 'refuted-value-kept',
@@ -77,13 +78,13 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
     file: 'src/core/replication/replica.ts',
     find: 'if (message.request !== undefined && record.value !== null) return [];',
     replace: '',
-    breaks: 'a reader is told that a purged value counts',
+    breaks: 'a replica confirms the read repair of a purged value',
   },
   {
     name: 'expiry-names-a-write',
     file: 'src/core/repair/expiry.ts',
     find: 'const tombstone = recordAt(record, now);',
     replace: 'const tombstone = { ...recordAt(record, now), version: { ...record.version, counter: now } };',
-    breaks: 'the end of a value takes its version from the clock, and ends whatever was written since',
+    breaks: 'the tombstone of an expired value takes its version from the clock, and deletes later writes',
   },
 ];

@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts';
 
-/** Mistakes in giving every key its replicas back. */
+/** Bugs in stabilization, which restores the replicas of each key. */
 export const REPAIR_MUTANTS: readonly Mutant[] = [
   {
     name: 'surplus-kept',
@@ -14,7 +14,7 @@ export const REPAIR_MUTANTS: readonly Mutant[] = [
     file: 'src/core/repair/stabilizer.ts',
     find: 'this.recordArrived(key, this.#view.getReplicas(key), now, effects);',
     replace: '',
-    breaks: 'a node that starts again offers nothing that it offered when it crashed',
+    breaks: 'a restarted node does not repeat the offers that were open at its crash',
   },
   {
     name: 'stale-ring',
@@ -35,7 +35,7 @@ export const REPAIR_MUTANTS: readonly Mutant[] = [
     file: 'src/core/repair/plan-offers.ts',
     find: 'if (!after.includes(self)) return { targets: after, rank: survivors.length };',
     replace: 'if (!after.includes(self)) return { targets: [], rank: survivors.length };',
-    breaks: 'who owns a key no longer offers it to nobody, and so never lets go',
+    breaks: 'a former owner offers its key to no replica, and so never drops it',
   },
   {
     name: 'offer-not-repeated',
@@ -56,7 +56,7 @@ export const REPAIR_MUTANTS: readonly Mutant[] = [
     file: 'src/core/repair/stabilizer.ts',
     find: 'if (this.#stabilizedRing !== this.#view.ring) continue;',
     replace: '',
-    breaks: 'a former owner drops its copy when the replicas of a ring that is over have confirmed',
+    breaks: 'a former owner drops its copy when the replicas of an outdated ring have confirmed',
     escapes:
       'they hold it, and offer it on: a copy fewer until then, which takes a second loss at that moment to be seen',
   },
@@ -86,14 +86,14 @@ export const REPAIR_MUTANTS: readonly Mutant[] = [
     file: 'src/core/replication/replica.ts',
     find: 'if (lastRequestedAt !== undefined && now - lastRequestedAt < this.#requestTimeoutTicks) return false;',
     replace: '',
-    breaks: 'a replica asks each who offers for a copy that is already on its way',
+    breaks: 'a replica requests a record from every node that offers it',
   },
   {
     name: 'wanted-only-once',
     file: 'src/core/replication/replica.ts',
     find: 'if (lastRequestedAt !== undefined && now - lastRequestedAt < this.#requestTimeoutTicks) return false;',
     replace: 'if (lastRequestedAt !== undefined) return false;',
-    breaks: 'a replica whose copy got lost on its way never asks for it again',
+    breaks: 'a replica never requests a record again whose message was lost',
   },
   {
     name: 'everything-wanted',

@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts';
 
-/** Mistakes in counting and ordering writes. */
+/** Bugs in quorums, versions and read repair. */
 export const REPLICATION_MUTANTS: readonly Mutant[] = [
   {
     name: 'quorum-of-one',
@@ -21,21 +21,21 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
     file: 'src/core/replication/coordinator.ts',
     find: 'if (newest !== undefined && this.#settings.readWriteBack)',
     replace: 'if (newest !== undefined && this.#settings.readWriteBack === undefined)',
-    breaks: 'a read answers with what only one replica holds, and does not give it to the others',
+    breaks: 'a read returns what only one replica holds, without read repair',
   },
   {
     name: 'write-back-to-nobody',
     file: 'src/core/replication/read-repair.ts',
     find: 'stale: replies.filter(({ record }) => isNewer(current, record)).map(({ from }) => from),',
     replace: 'stale: [],',
-    breaks: 'no replica counts as stale: each that answered is taken for a holder',
+    breaks: 'read repair takes every replica that replied for up to date',
   },
   {
     name: 'write-back-unsent',
     file: 'src/core/replication/read-repair.ts',
     find: "effects.send(to, { kind: 'store', request, records: [record], ...targets });",
     replace: '',
-    breaks: 'a read waits for a write-back that never leaves: late and refused reads, nothing false',
+    breaks: 'a read waits for a read repair that is never sent: reads are late or fail, but none is wrong',
   },
   {
     name: 'first-answer-wins',
@@ -63,7 +63,7 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
     file: 'src/core/replication/pending-operation.ts',
     find: 'if (this.repeated || mayHaveApplied ||',
     replace: 'if (this.repeated ||',
-    breaks: 'a refusal by who may have taken an earlier copy of the write counts as definite',
+    breaks: 'a refusal counts as definite although the replica may have applied an earlier copy of the write',
   },
   {
     name: 'silence-means-failed',

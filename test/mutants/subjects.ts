@@ -3,16 +3,24 @@ import { CACHE_MUTANTS } from './cache-mutants.ts';
 import { CONSISTENCY_MUTANTS } from './consistency-mutants.ts';
 import { DURABILITY_MUTANTS } from './durability-mutants.ts';
 import { HINT_MUTANTS } from './hint-mutants.ts';
-import { FORGETFUL, LENDERS } from './hunts/cache-hunts.ts';
-import { COPIES, PROMPT, STEADY } from './hunts/client-hunts.ts';
-import { FLICKER, ROT } from './hunts/disk-hunts.ts';
-import type { Hunt } from './hunts/ground.ts';
-import { KEEPERS } from './hunts/hint-hunts.ts';
-import { BALLOTS, MIXED, RIVALS } from './hunts/level-hunts.ts';
-import { CROWD, LOSSLESS, MOVING } from './hunts/member-hunts.ts';
-import { PLOTS } from './hunts/plot-hunts.ts';
-import { BESIDE, EXPIRY, LATE, ROT_AFTER_PURGE, SLEEPER, STAND_IN, UNMET } from './hunts/purge-hunts.ts';
-import { CHANGING, DISPUTED, TURNS } from './hunts/ring-hunts.ts';
+import { LEASES_OVER_RESTARTS, LEASES_UNDER_FAULTS } from './hunts/cache-hunts.ts';
+import { LATE_DUPLICATES, ONE_REPLICA_DOWN, STEADY_GROUP } from './hunts/client-hunts.ts';
+import { DISK_ROT, REPEATED_POWER_CUTS } from './hunts/disk-hunts.ts';
+import { HINTS_ONLY } from './hunts/hint-hunts.ts';
+import type { Hunt } from './hunts/hunt-plan.ts';
+import { INTERLEAVED_ROUNDS } from './hunts/interleaving-hunts.ts';
+import { COMPETING_BALLOTS, MIXED_LEVELS, PROMISES_OVER_CRASHES } from './hunts/level-hunts.ts';
+import { LOSSLESS_STABILIZATION, MANY_JOINS, MEMBER_CHURN } from './hunts/member-hunts.ts';
+import {
+  EXPIRY_WITH_SKEW,
+  LATE_REPAIR_AFTER_PURGE,
+  LATE_WRITES_AFTER_PURGE,
+  PURGE_WITH_ABSENT_REPLICA,
+  ROT_AFTER_PURGE,
+  STAND_IN_AFTER_PURGE,
+  WRITES_BESIDE_TOMBSTONE,
+} from './hunts/purge-hunts.ts';
+import { CHANGING_RING, COMPETING_LEADERS, SUCCESSIVE_CHANGES } from './hunts/ring-hunts.ts';
 import { readHunt } from './hunts/scenario-hunt.ts';
 import { MEMBERSHIP_MUTANTS } from './membership-mutants.ts';
 import type { Mutant } from './mutant.ts';
@@ -23,48 +31,83 @@ import { REPLICATION_MUTANTS } from './replication-mutants.ts';
 import { SWIM_MUTANTS } from './swim-mutants.ts';
 import { WATCH_MUTANTS } from './watch-mutants.ts';
 
-/** Mistakes of one kind, and the hunts that look for them, in the order of hunting. */
+/** The mutants of one part of the core, and the hunts that look for them, in the order in which they run. */
 export interface Subject {
   readonly mutants: readonly Mutant[];
   readonly hunts: readonly Hunt[];
 }
 
-const DOORS = readHunt('dead and foreign doors');
+const BAD_INTRODUCERS = readHunt('dead and foreign doors');
 const POWER_CUT = readHunt('power cut');
 
-/** The mistakes by which the checkers are checked. */
+/** All mutants, by the part of the core that they break. */
 export const SUBJECTS: readonly Subject[] = [
   {
     mutants: REPLICATION_MUTANTS,
-    hunts: [STEADY, readHunt('skewed clocks'), COPIES, PROMPT, MOVING, FLICKER],
+    hunts: [
+      STEADY_GROUP,
+      readHunt('skewed clocks'),
+      LATE_DUPLICATES,
+      ONE_REPLICA_DOWN,
+      MEMBER_CHURN,
+      REPEATED_POWER_CUTS,
+    ],
   },
   {
     mutants: CONSISTENCY_MUTANTS,
-    hunts: [RIVALS, PLOTS, readHunt('atomic registers'), MIXED, BALLOTS, POWER_CUT],
+    hunts: [
+      COMPETING_BALLOTS,
+      INTERLEAVED_ROUNDS,
+      readHunt('atomic registers'),
+      MIXED_LEVELS,
+      PROMISES_OVER_CRASHES,
+      POWER_CUT,
+    ],
   },
   {
     mutants: DURABILITY_MUTANTS,
-    hunts: [POWER_CUT, FLICKER, readHunt('restart of all'), COPIES, ROT, ROT_AFTER_PURGE],
+    hunts: [
+      POWER_CUT,
+      REPEATED_POWER_CUTS,
+      readHunt('restart of all'),
+      LATE_DUPLICATES,
+      DISK_ROT,
+      ROT_AFTER_PURGE,
+    ],
   },
   {
     mutants: REPAIR_MUTANTS,
-    hunts: [LOSSLESS, readHunt('offers that cross'), readHunt('missed while away'), CROWD, MOVING],
+    hunts: [
+      LOSSLESS_STABILIZATION,
+      readHunt('offers that cross'),
+      readHunt('missed while away'),
+      MANY_JOINS,
+      MEMBER_CHURN,
+    ],
   },
   {
     mutants: PURGE_MUTANTS,
-    hunts: [SLEEPER, ROT_AFTER_PURGE, STAND_IN, BESIDE, LATE, UNMET, EXPIRY],
+    hunts: [
+      PURGE_WITH_ABSENT_REPLICA,
+      ROT_AFTER_PURGE,
+      STAND_IN_AFTER_PURGE,
+      WRITES_BESIDE_TOMBSTONE,
+      LATE_WRITES_AFTER_PURGE,
+      LATE_REPAIR_AFTER_PURGE,
+      EXPIRY_WITH_SKEW,
+    ],
   },
-  { mutants: HINT_MUTANTS, hunts: [KEEPERS] },
+  { mutants: HINT_MUTANTS, hunts: [HINTS_ONLY] },
   {
     mutants: MEMBERSHIP_MUTANTS,
     hunts: [
       readHunt('back at the door'),
-      LOSSLESS,
-      CROWD,
+      LOSSLESS_STABILIZATION,
+      MANY_JOINS,
       readHunt('classic group'),
       readHunt('slow rumours'),
-      DOORS,
-      MOVING,
+      BAD_INTRODUCERS,
+      MEMBER_CHURN,
     ],
   },
   {
@@ -75,18 +118,29 @@ export const SUBJECTS: readonly Subject[] = [
       readHunt('parts that meet again'),
       readHunt('halves that meet again'),
       readHunt('one life after the other'),
-      DOORS,
+      BAD_INTRODUCERS,
       readHunt('asleep over a suspicion'),
     ],
   },
   {
     mutants: OWNERSHIP_MUTANTS,
-    hunts: [readHunt('changes written out'), readHunt('legacies written out'), DISPUTED, TURNS, CHANGING],
+    hunts: [
+      readHunt('changes written out'),
+      readHunt('legacies written out'),
+      COMPETING_LEADERS,
+      SUCCESSIVE_CHANGES,
+      CHANGING_RING,
+    ],
   },
   { mutants: WATCH_MUTANTS, hunts: [readHunt('watchers')] },
   {
     mutants: CACHE_MUTANTS,
-    hunts: [readHunt('lenders that leave'), LENDERS, readHunt('copies called back'), FORGETFUL],
+    hunts: [
+      readHunt('lenders that leave'),
+      LEASES_UNDER_FAULTS,
+      readHunt('copies called back'),
+      LEASES_OVER_RESTARTS,
+    ],
   },
 ];
 
@@ -94,8 +148,8 @@ export const MUTANTS: readonly Mutant[] = SUBJECTS.flatMap(({ mutants }) => muta
 
 export const HUNTS: readonly Hunt[] = [...new Set(SUBJECTS.flatMap(({ hunts }) => hunts))];
 
-/** Names of the hunts that look for a mistake. */
-export function huntsFor(mutant: Mutant): readonly string[] {
+/** Names of the hunts that look for a mutant. */
+export function listHunts(mutant: Mutant): readonly string[] {
   const { hunts } = must(
     SUBJECTS.find(({ mutants }) => mutants.includes(mutant)),
     `subject of ${mutant.name}`,

@@ -2,7 +2,7 @@ import type { Mutant } from './mutant.ts';
 
 const SWIM = 'src/core/membership/swim';
 
-/** Mistakes in the way in, in probing, and in what is believed of it. */
+/** Bugs in admission and in the failure detector `swim`. */
 export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'first-introducer-only',
@@ -23,15 +23,15 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
     file: `${SWIM}/member-updates.ts`,
     find: 'table.refute(refutation);',
     replace: '',
-    breaks: 'who is suspected though it lives cannot say so',
+    breaks: 'a live node cannot refute a suspicion',
   },
   {
     name: 'refutation-kept-secret',
     file: `${SWIM}/member-updates.ts`,
     find: 'health.change(1);\n    gossip.queueNews(table.self, effects);',
     replace: 'health.change(1);',
-    breaks: 'a refutation goes only where a probe happens to go',
-    escapes: 'every message begins with the record of its sender, which makes it round within a pass',
+    breaks: 'a refutation is not gossiped, and travels only with probes',
+    escapes: 'every message begins with the record of its sender, so probes spread it within one pass',
   },
   {
     name: 'refuted-suspicion-runs-on',
@@ -52,21 +52,21 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
     file: `${SWIM}/member-updates.ts`,
     find: 'for (const member of suspicions.findExpired(now)) {',
     replace: 'for (const member of suspicions.findExpired(0 as Tick)) {',
-    breaks: 'who is suspected is never removed',
+    breaks: 'a suspected member is never removed',
   },
   {
     name: 'suspicion-is-removal',
     file: `${SWIM}/suspicions.ts`,
     find: 'now - begunAt >= suspicionTicks(this.#settings, size, accusers.length - 1),',
     replace: 'now - begunAt >= suspicionTicks(this.#settings, size, accusers.length - 1) * 0,',
-    breaks: 'who is suspected has no time to refute',
+    breaks: 'a suspected member has no time to refute',
   },
   {
     name: 'whole-tables-kill',
     file: `${SWIM}/member-updates.ts`,
     find: 'if (isComplete && standing === down && table.isMember(words[offset] as NodeId))',
     replace: 'if (isComplete && standing === down && words[offset] === 0)',
-    breaks: 'halves that meet again take over from each other whom they had removed',
+    breaks: 'the sides of a healed partition take over each other’s removals of live members',
   },
   {
     name: 'dead-beats-higher-incarnation',
@@ -74,21 +74,21 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
     find: '(words[offset + INCARNATION] as number) - knownRecord.incarnation ||',
     replace:
       '(knownRecord.standing === down && standing !== down ? -1 : 0) ||\n      (words[offset + INCARNATION] as number) - knownRecord.incarnation ||',
-    breaks: 'who was removed never comes back, neither by a refutation nor by a new life',
+    breaks: 'a removed member never comes back, neither by a refutation nor by a new incarnation',
   },
   {
     name: 'new-life-not-told-apart',
     file: `${SWIM}/member-table.ts`,
     find: '(words[offset + INCARNATION] as number) - knownRecord.incarnation ||',
     replace: '',
-    breaks: 'a new life counts no more than the one before',
+    breaks: 'a record of a new incarnation does not override one of the previous incarnation',
   },
   {
     name: 'helpers-answer-lost',
     file: `${SWIM}/indirect-probes.ts`,
     find: "this.#gossip.send(request.asker, { kind: 'probed', sequence: request.sequence, records }, effects);",
     replace: 'records.slice(0, 0);',
-    breaks: 'an answer to an indirect probe does not reach who asked for it',
+    breaks: 'the reply to an indirect probe is not passed on to the node that asked for it',
   },
   {
     name: 'helpers-answer-ignored',
@@ -96,7 +96,7 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
     find: 'if (probe === undefined || probe.isOver || probe.sequence !== sequence) return;',
     replace:
       'if (probe === undefined || probe.isOver || probe.sequence !== sequence || probe.helpers !== undefined) return;',
-    breaks: 'an answer that comes by way of others does not count',
+    breaks: 'the reply to an indirect probe does not count',
   },
   {
     name: 'nobody-helps',
@@ -110,7 +110,7 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
     file: `${SWIM}/swim-detector.ts`,
     find: 'this.#suspicions.extendDeadlines(now - this.#lastActiveAt);',
     replace: '',
-    breaks: 'who slept takes its own sleep for the silence of those it suspects',
+    breaks: 'a node that was paused counts the pause against the members that it suspects',
   },
   {
     name: 'swim-without-knocking',
@@ -124,28 +124,28 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
     file: `${SWIM}/swim-detector.ts`,
     find: 'if (!isComplete && wasDown && this.view.isMember(from)) this.#exchange(from, effects);',
     replace: '',
-    breaks: 'who comes back tells nothing of the others that it came back with',
+    breaks: 'a member that comes back is not asked for the members that it knows',
   },
   {
     name: 'dead-forgotten-at-once',
     file: `${SWIM}/swim-detector.ts`,
     find: 'this.view.forget(now - settings.forgetAfterTicks);',
     replace: 'this.view.forget(now);',
-    breaks: 'who is down becomes a stranger, whom nobody knocks at',
-    escapes: 'whoever remembers it tells of it at the next exchange of whole tables',
+    breaks: 'a member that is down is forgotten at once, and never probed again',
+    escapes: 'nodes that remember it send its record at the next full exchange',
   },
   {
     name: 'health-never-mends',
     file: `${SWIM}/local-health.ts`,
     find: 'Math.min(this.#settings.healthLimit, this.#score + by)',
     replace: 'Math.min(this.#settings.healthLimit, this.#score + Math.abs(by))',
-    breaks: 'after a few probes every node is as slow as it may become',
+    breaks: 'local health only gets worse, so every node soon probes as slowly as it may',
   },
   {
     name: 'rumours-not-passed-on',
     file: `${SWIM}/member-updates.ts`,
     find: 'if (!this.#isNewcomer) gossip.queueNews(member, effects);',
     replace: '',
-    breaks: 'what a node hears ends with it',
+    breaks: 'a node does not pass on the rumours that it receives',
   },
 ];

@@ -5,45 +5,46 @@ import type { Cell } from '../../src/report/terminal/table.ts';
 import { formatTable } from '../../src/report/terminal/table.ts';
 import type { Catch } from './hunt.ts';
 import type { Mutant } from './mutant.ts';
-import type { Finding } from './work.ts';
+import type { Finding } from './worker.ts';
 
-/** What became of one mutant. */
-export interface MutantFate {
+/** The result of testing one mutant. */
+export interface MutantResult {
   readonly mutant: Mutant;
-  /** Seeds that were needed to catch it, or that it escaped under. */
+  /** The number of seeds until it was caught, or all that were tried. */
   readonly seeds: number;
-  /** What the checkers said under the last seed; empty where it escaped. */
+  /** The failures under the last seed; empty if the mutant escaped. */
   readonly catches: readonly Catch[];
   readonly shrunk?: Finding;
   readonly milliseconds?: number;
 }
 
 export interface MutantsReport {
-  readonly fates: readonly MutantFate[];
-  /** How the core as it is fared under the same seeds. */
+  readonly fates: readonly MutantResult[];
+  /** The failures of the unchanged core under the same seeds. */
   readonly sound: { readonly seeds: number; readonly catches: readonly Catch[] };
 }
 
-/** The table of mistakes, which checker reported them in which hunt, and after how many seeds. */
-export function tellMutants({ fates, sound }: MutantsReport, paint: Paint): readonly string[] {
-  if (fates.length === 0) return [tellSound(sound, paint)];
+/** The table of mutants, which checker reported them in which hunt, and after how many seeds. */
+export function formatMutants({ fates, sound }: MutantsReport, paint: Paint): readonly string[] {
+  if (fates.length === 0) return [formatBaseline(sound, paint)];
   const escaped = fates.filter(({ catches }) => catches.length === 0);
   return [
-    ...formatTable([HEAD, ...fates.map((fate) => rowOf(fate, paint))]),
+    ...formatTable([HEAD, ...fates.map((fate) => formatRow(fate, paint))]),
     '',
-    ...fates.flatMap(tellShrunk),
+    ...fates.flatMap(formatShrunk),
     ...escaped.map(
-      ({ mutant, seeds }) => `  ${mutant.name} escaped under ${count(seeds, 'seed')}: ${whyOf(mutant)}`,
+      ({ mutant, seeds }) =>
+        `  ${mutant.name} escaped under ${count(seeds, 'seed')}: ${getEscapeReason(mutant)}`,
     ),
     `  ${count(fates.length - escaped.length, 'mutant')} of ${fates.length} caught`,
-    tellSound(sound, paint),
-    ...tellTimes(fates),
+    formatBaseline(sound, paint),
+    ...formatTimes(fates),
   ];
 }
 
 const HEAD: readonly Cell[] = ['', '', 'mutant', 'seeds', 'hunt', 'reported by'].map((text) => ({ text }));
 
-function rowOf({ mutant, seeds, catches }: MutantFate, paint: Paint): readonly Cell[] {
+function formatRow({ mutant, seeds, catches }: MutantResult, paint: Paint): readonly Cell[] {
   const [first] = catches;
   const mark =
     first !== undefined
@@ -57,20 +58,20 @@ function rowOf({ mutant, seeds, catches }: MutantFate, paint: Paint): readonly C
     { text: mutant.name },
     { text: `${seeds}`, right: true },
     { text: first?.hunt ?? '' },
-    { text: checkersIn(catches).join(', ') },
+    { text: listCheckers(catches).join(', ') },
   ];
 }
 
-/** Who said that something was wrong. */
-export function checkersIn(catches: readonly Catch[]): readonly string[] {
+/** The names of the checkers that reported these failures. */
+export function listCheckers(catches: readonly Catch[]): readonly string[] {
   return [...new Set(catches.map(({ fingerprint }) => fingerprint.split(':')[0] ?? ''))];
 }
 
-export function whyOf(mutant: Mutant): string {
+export function getEscapeReason(mutant: Mutant): string {
   return mutant.escapes ?? 'a checker or a hunt is missing';
 }
 
-function tellShrunk({ mutant, shrunk, milliseconds = 0 }: MutantFate): readonly string[] {
+function formatShrunk({ mutant, shrunk, milliseconds = 0 }: MutantResult): readonly string[] {
   if (shrunk?.kind !== 'shrunk') return [];
   const { before, after, runs, text } = shrunk;
   return [
@@ -83,14 +84,14 @@ function tellShrunk({ mutant, shrunk, milliseconds = 0 }: MutantFate): readonly 
   ];
 }
 
-function tellTimes(fates: readonly MutantFate[]): readonly string[] {
+function formatTimes(fates: readonly MutantResult[]): readonly string[] {
   const times = fates.flatMap(({ milliseconds }) => milliseconds ?? []).sort((a, b) => a - b);
   const median = times[Math.floor(times.length / 2)];
   if (median === undefined) return [];
   return [`  shrinking took ${median} ms in the median of ${times.length}, ${times.at(-1)} ms at most`];
 }
 
-function tellSound({ seeds, catches }: MutantsReport['sound'], paint: Paint): string {
+function formatBaseline({ seeds, catches }: MutantsReport['sound'], paint: Paint): string {
   if (catches.length === 0)
     return `  ${paint.good('nothing')} is reported of the core as it is, under ${count(seeds, 'seed')}`;
   const all = catches.map(({ hunt, seed, fingerprint }) => `${hunt}, seed ${seed}: ${fingerprint}`);

@@ -1,27 +1,26 @@
 import { ticks } from '../../../src/core/time.ts';
+import type { Dice } from '../../../src/lib/random.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { WorkloadPlan } from '../../../src/scenario/workload.ts';
-import { huntDice } from '../hunt-dice.ts';
-import type { Dated, Hunt } from './ground.ts';
-import { holds, PATIENT, scenarioOf, share, WORKLOAD } from './ground.ts';
-import { powerCuts } from './host-troubles.ts';
-import { Links } from './links.ts';
-import { accidents, cuts, only } from './troubles.ts';
+import { only, powerCuts } from './host-faults.ts';
+import type { Hunt, TimedAction } from './hunt-plan.ts';
+import { buildScenario, holds, huntDice, NO_REMOVALS, share, WORKLOAD } from './hunt-plan.ts';
+import { isolations, LinkFaults, packetFaults } from './link-faults.ts';
 
 /**
- * Readers that rely on leases, and writers that would rather not wait: packets are lost, late and doubled, hosts are cut
- * off, stand still and lose power for less than a lease. Nobody reads what is outdated.
+ * Reads from leased copies while packets are lost, delayed and duplicated, and hosts are cut off, pause and crash for
+ * less than a lease. No read may be stale.
  */
-export const LENDERS: Hunt = {
+export const LEASES_UNDER_FAULTS: Hunt = {
   name: 'lenders',
   build: (seed) => {
     const dice = huntDice(seed, 'lenders');
     const hosts = 3 + dice.below(2);
-    return scenarioOf(seed, {
+    return buildScenario(seed, {
       title: 'a copy under a lease is never outdated',
       hosts,
       settings: {
-        ...PATIENT,
+        ...NO_REMOVALS,
         cacheCoherence: 'lease',
         level: 'linearizable',
         cachePrefetch: dice.pick(['none', 'sequential'] as const),
@@ -37,13 +36,13 @@ export const LENDERS: Hunt = {
         loop: { kind: 'closed', thinkTicks: 1 + dice.below(6) },
       },
       actions: [
-        ...accidents(dice, [2, 8]),
-        ...cuts(dice, { hosts, count: 2, from: 200, within: 600, longest: 150 }),
+        ...packetFaults(dice, [2, 8]),
+        ...isolations(dice, { hosts, count: 2, from: 200, within: 600, longest: 150 }),
         ...pauses(dice, hosts),
         ...powerCuts(dice, { hosts, count: 4, from: 200, within: 400, longest: 30 }),
       ],
       heal: 1000,
-      converge: 900,
+      convergeTicks: 900,
       claims: [{ checker: 'register', wanted: 'linearizable' }, ...holds('staleness', 'convergence')],
     });
   },
@@ -69,16 +68,16 @@ const READERS: WorkloadPlan = {
 };
 
 /**
- * One of two who have lent a copy to a reader loses power for a moment, and then the reader is cut off: whoever started
- * again must not take part in a write with the one that has lent nothing.
+ * Two replicas grant a lease. One of them crashes for a moment, and then the reader is cut off. The restarted replica
+ * must not acknowledge a write together with the third one, which granted no lease.
  */
-export const FORGETFUL: Hunt = {
+export const LEASES_OVER_RESTARTS: Hunt = {
   name: 'lenders that start again',
   build: (seed) => {
     const dice = huntDice(seed, 'forgetful');
-    const links = new Links(10);
-    // What n1 has lent to n3 is over before n2 loses power.
-    const actions = [400, 1500].flatMap((from): readonly Dated[] => {
+    const links = new LinkFaults(10);
+    // The lease of n1 for n3 has expired before n2 crashes.
+    const actions = [400, 1500].flatMap((from): readonly TimedAction[] => {
       const off = from + 350 + dice.below(200);
       const until = off + 350;
       return [
@@ -90,22 +89,22 @@ export const FORGETFUL: Hunt = {
         ...links.cut([2], [3], off + 1, until),
       ];
     });
-    return scenarioOf(seed, {
-      title: 'who starts again waits for the leases of its earlier life',
+    return buildScenario(seed, {
+      title: 'a restarted replica waits for the leases of its previous incarnation',
       hosts: 3,
-      settings: { ...PATIENT, ...LONG_LEASES },
+      settings: { ...NO_REMOVALS, ...LONG_LEASES },
       latency: { kind: 'uniform', min: 1, max: 4 },
       workload: { ...READERS, clients: 3, keys: 1, singleWriter: true },
       actions,
       heal: 2500,
-      converge: 900,
+      convergeTicks: 900,
       claims: [{ checker: 'register', wanted: 'linearizable' }, ...holds('staleness')],
     });
   },
 };
 
-/** Each stands still for about as long as a lease lasts. */
-function pauses(dice: ReturnType<typeof huntDice>, hosts: number): readonly Dated[] {
+/** Three pauses of random hosts, each about as long as a lease. */
+function pauses(dice: Dice, hosts: number): readonly TimedAction[] {
   return [250, 450, 650].flatMap((from) => {
     const host = only(1 + dice.below(hosts));
     const at = from + dice.below(100);

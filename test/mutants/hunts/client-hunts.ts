@@ -1,11 +1,10 @@
 import { key } from '../../../src/core/ids.ts';
 import { ticks } from '../../../src/core/time.ts';
-import { huntDice } from '../hunt-dice.ts';
-import { asked } from './asked.ts';
-import type { Hunt } from './ground.ts';
-import { holds, PATIENT, scenarioOf, share, WORKLOAD } from './ground.ts';
-import { everybody, lyingClocks, powerCuts } from './host-troubles.ts';
-import { accidents, away, cuts, outages } from './troubles.ts';
+import { allHosts, away, outages, powerCuts, skewedClocks } from './host-faults.ts';
+import type { Hunt } from './hunt-plan.ts';
+import { buildScenario, holds, huntDice, NO_REMOVALS, share, WORKLOAD } from './hunt-plan.ts';
+import { isolations, packetFaults } from './link-faults.ts';
+import { toActions } from './requests.ts';
 
 const ORDERS = [
   [1, 2, 3],
@@ -13,26 +12,26 @@ const ORDERS = [
   [3, 1, 2],
 ] as const;
 
-/** Nobody is removed, packets are lost, late and doubled, hosts crash and are cut off: what clients see is in order. */
-export const STEADY: Hunt = {
+/** Packets are lost, delayed and duplicated, and hosts crash and are cut off, but no member is removed. */
+export const STEADY_GROUP: Hunt = {
   name: 'steady group',
   build: (seed) => {
     const dice = huntDice(seed, 'steady');
     const hosts = 3 + dice.below(3);
     const singleWriter = dice.below(2) === 0;
-    return scenarioOf(seed, {
+    return buildScenario(seed, {
       title: 'clients of a steady group read what was written',
       hosts,
-      settings: PATIENT,
+      settings: NO_REMOVALS,
       latency: { kind: 'bimodal', fast: { min: 1, max: 6 }, slow: { min: 40, max: 160 }, tail: share(1, 8) },
       workload: { ...WORKLOAD, singleWriter, keys: 1 + dice.below(2), reads: share(3, 5) },
       actions: [
-        ...accidents(dice, [1, 2]),
+        ...packetFaults(dice, [1, 2]),
         ...outages(dice, { hosts, count: 2, from: 200, within: 600, longest: 150 }),
-        ...cuts(dice, { hosts, count: 1, from: 200, within: 600, longest: 250 }),
+        ...isolations(dice, { hosts, count: 1, from: 200, within: 600, longest: 250 }),
       ],
       heal: 1200,
-      converge: 1000,
+      convergeTicks: 1000,
       claims: [
         {
           checker: 'register',
@@ -44,20 +43,23 @@ export const STEADY: Hunt = {
   },
 };
 
-/** Replicas judge by what they hold, and second copies of a question come late, to a later life too: one outcome stays. */
-export const COPIES: Hunt = {
+/**
+ * Replicas judge writes by their own records, and duplicates arrive late, even after a restart. Each operation must
+ * still have one result.
+ */
+export const LATE_DUPLICATES: Hunt = {
   name: 'late second copies',
   build: (seed) => {
     const dice = huntDice(seed, 'copies');
     const links = {};
-    return scenarioOf(seed, {
-      title: 'what was refused once is refused for good',
+    return buildScenario(seed, {
+      title: 'a write that was refused once is refused again',
       hosts: 5,
-      settings: { ...PATIENT, judgeByQuorum: false },
+      settings: { ...NO_REMOVALS, judgeByQuorum: false },
       latency: { kind: 'uniform', min: 1, max: 3 },
       workload: { ...WORKLOAD, kind: 'churn', clients: 4, keys: 1, operations: 100, retries: 0 },
       actions: [
-        ...lyingClocks(dice, 5),
+        ...skewedClocks(dice, 5),
         {
           kind: 'install-fault',
           at: 0,
@@ -73,20 +75,20 @@ export const COPIES: Hunt = {
         ...powerCuts(dice, { hosts: 5, count: 8, from: 200, within: 400, longest: 4 }),
       ],
       heal: 900,
-      converge: 900,
+      convergeTicks: 900,
       claims: holds('convergence'),
     });
   },
 };
 
-/** Of hosts 1 to 4 its replicas are the first three. */
-const LIME = key('lime');
+/** A key whose replicas are the first three of four hosts. */
+const KEY = key('lime');
 
 /**
- * One replica is away for a put, and for the read after it another one that has it; then a stranger writes, whose clock is
- * far behind. Each of them is answered, and soon.
+ * One replica is down during a put, and another one during the next read. Then the fourth host writes, whose clock is
+ * far behind. Each operation must get its reply soon.
  */
-export const PROMPT: Hunt = {
+export const ONE_REPLICA_DOWN: Hunt = {
   name: 'one away after the other',
   build: (seed) => {
     const dice = huntDice(seed, 'prompt');
@@ -96,25 +98,25 @@ export const PROMPT: Hunt = {
       return {
         actions: [...away(first, at, at + 100), ...away(second, at + 120, at + 300)],
         requests: [
-          { at: at + 10, by, operation: { kind: 'put', key: LIME, value: `${nth}` } },
-          { at: at + 150, by, operation: { kind: 'read', key: LIME } },
-          { at: at + 310, by: 4, operation: { kind: 'put', key: LIME, value: `${nth} again` } },
+          { at: at + 10, by, operation: { kind: 'put', key: KEY, value: `${nth}` } },
+          { at: at + 150, by, operation: { kind: 'read', key: KEY } },
+          { at: at + 310, by: 4, operation: { kind: 'put', key: KEY, value: `${nth} again` } },
         ] as const,
       };
     });
-    return scenarioOf(seed, {
-      title: 'while one is away the others answer',
+    return buildScenario(seed, {
+      title: 'operations get their replies while one replica is down',
       hosts: 4,
-      settings: { ...PATIENT, antiEntropyIntervalTicks: ticks(0), hintLifeTicks: ticks(0) },
+      settings: { ...NO_REMOVALS, antiEntropyIntervalTicks: ticks(0), hintLifeTicks: ticks(0) },
       latency: { kind: 'uniform', min: 15, max: 25 },
       workload: undefined,
       actions: [
-        { kind: 'set-clock', at: 1, hosts: everybody(3), clock: { kind: 'offset', ticks: 1000 } },
+        { kind: 'set-clock', at: 1, hosts: allHosts(3), clock: { kind: 'offset', ticks: 1000 } },
         ...rounds.flatMap(({ actions }) => actions),
-        ...asked(rounds.flatMap(({ requests }) => requests)),
+        ...toActions(rounds.flatMap(({ requests }) => requests)),
       ],
       heal: 1700,
-      converge: 300,
+      convergeTicks: 300,
       claims: holds('bounded-stall'),
     });
   },

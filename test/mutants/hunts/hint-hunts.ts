@@ -1,20 +1,18 @@
 import { key } from '../../../src/core/ids.ts';
 import { ticks } from '../../../src/core/time.ts';
-import { huntDice } from '../hunt-dice.ts';
-import { asked } from './asked.ts';
-import type { Hunt } from './ground.ts';
-import { holds, PATIENT, scenarioOf, share } from './ground.ts';
+import type { Hunt } from './hunt-plan.ts';
+import { buildScenario, holds, huntDice, NO_REMOVALS, share } from './hunt-plan.ts';
+import { toActions } from './requests.ts';
 
 const HOSTS = 6;
 const WRITES = 60;
 
 /**
- * One or two hosts miss all that is written, keepers lose power, and only hints bring it to those that were away. Writes
- * begin when everybody suspects the absent, which takes up to 160 ticks here: a hint for one absent host that goes to the
- * other one is lost, and nobody repeats it, for hints are help and never counted upon. What is claimed here without
- * comparing hash trees holds only of hints that somebody keeps.
+ * One or two hosts miss all writes, the nodes that keep their hints crash, and anti-entropy is off, so only hints can
+ * repair them. Writes begin when all nodes suspect the absent ones, which takes up to 160 ticks here: a hint that is
+ * sent to another absent host is lost and not repeated.
  */
-export const KEEPERS: Hunt = {
+export const HINTS_ONLY: Hunt = {
   name: 'kept for the absent',
   build: (seed) => {
     const dice = huntDice(seed, 'keepers');
@@ -30,22 +28,22 @@ export const KEEPERS: Hunt = {
       return { at: 500 + 4 * nth, by: 1 + dice.below(present), operation };
     });
     const loss = { kind: 'loss', links: { to: [...absent] }, ratio: share(1, 3) } as const;
-    return scenarioOf(seed, {
-      title: 'what a host missed is handed over, and counts for nothing before',
+    return buildScenario(seed, {
+      title: 'hints repair a host that was down, and never count towards a quorum',
       hosts: HOSTS,
-      settings: { ...PATIENT, antiEntropyIntervalTicks: ticks(0), suspectAfterTicks: ticks(100) },
+      settings: { ...NO_REMOVALS, antiEntropyIntervalTicks: ticks(0), suspectAfterTicks: ticks(100) },
       latency: { kind: 'uniform', min: 1, max: 20 },
       workload: undefined,
       actions: [
         { kind: 'crash', at: 300, hosts: away },
-        ...asked(requests),
+        ...toActions(requests),
         { kind: 'crash', at: 1000, hosts: keepers },
         { kind: 'restart', at: 1010, hosts: keepers, disk: { kind: 'kept' } },
         { kind: 'install-fault', at: 1050, fault: 1, linkFault: loss },
         { kind: 'restart', at: 1100, hosts: away, disk: { kind: 'kept' } },
       ],
       heal: 1600,
-      converge: 1000,
+      convergeTicks: 1000,
       claims: holds('acknowledged-writes', 'convergence', 'exact-replicas'),
     });
   },

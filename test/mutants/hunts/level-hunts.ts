@@ -1,11 +1,10 @@
 import { key } from '../../../src/core/ids.ts';
 import { ticks } from '../../../src/core/time.ts';
-import { huntDice } from '../hunt-dice.ts';
-import { asked } from './asked.ts';
-import type { Hunt } from './ground.ts';
-import { holds, PATIENT, scenarioOf, share, WORKLOAD } from './ground.ts';
-import { lyingClocks, slowDisks } from './host-troubles.ts';
-import { accidents, only } from './troubles.ts';
+import { only, skewedClocks, slowDisks } from './host-faults.ts';
+import type { Hunt } from './hunt-plan.ts';
+import { buildScenario, holds, huntDice, NO_REMOVALS, share, WORKLOAD } from './hunt-plan.ts';
+import { packetFaults } from './link-faults.ts';
+import { toActions } from './requests.ts';
 
 const LINEARIZABLE = { checker: 'register', wanted: 'linearizable' } as const;
 
@@ -14,16 +13,16 @@ const SLOW_TAIL = { kind: 'bimodal', fast: { min: 1, max: 6 }, slow: { min: 30, 
 const NO_PAUSE = { kind: 'closed', thinkTicks: 1 } as const;
 
 /** Clients compare and set one key, and ballots are lost all the time: a change is done once or not at all. */
-export const RIVALS: Hunt = {
+export const COMPETING_BALLOTS: Hunt = {
   name: 'rival ballots',
   build: (seed) => {
     const dice = huntDice(seed, 'rivals');
     const kind = dice.pick(['counters', 'cas'] as const);
-    return scenarioOf(seed, {
+    return buildScenario(seed, {
       title: 'a change is done once or not at all, however many ballots it takes',
       hosts: 3,
       settings: {
-        ...PATIENT,
+        ...NO_REMOVALS,
         ballotPatienceTicks: ticks(dice.pick([12, 30, 60] as const)),
         lineageLength: dice.pick([1, 2, 32] as const),
         operationTimeoutTicks: ticks(dice.pick([60, 200, 1000] as const)),
@@ -38,16 +37,19 @@ export const RIVALS: Hunt = {
         timeoutTicks: 1200,
         loop: NO_PAUSE,
       },
-      actions: accidents(dice, [0, 4]),
+      actions: packetFaults(dice, [0, 4]),
       heal: 1500,
-      converge: 700,
+      convergeTicks: 700,
       claims: [LINEARIZABLE, ...holds('acknowledged-writes', ...COUNTED[kind])],
     });
   },
 };
 
-/** Two rivals want each key, and a replica that has promised it to one of them crashes: it is bound when it is back. */
-export const BALLOTS: Hunt = {
+/**
+ * Two coordinators compete for each key, and a replica crashes after its promise, which must still bind it after the
+ * restart.
+ */
+export const PROMISES_OVER_CRASHES: Hunt = {
   name: 'promises through crashes',
   build: (seed) => {
     const dice = huntDice(seed, 'ballots');
@@ -70,27 +72,27 @@ export const BALLOTS: Hunt = {
         ] as const,
       };
     });
-    return scenarioOf(seed, {
-      title: 'what is compared and set is exact, whoever crashes after a promise',
+    return buildScenario(seed, {
+      title: 'compare-and-set is exact although a replica crashes after its promise',
       hosts: 3,
-      settings: { ...PATIENT, snapshotAfterEntries: 2, snapshotGrowth: dice.pick([1, 2] as const) },
+      settings: { ...NO_REMOVALS, snapshotAfterEntries: 2, snapshotGrowth: dice.pick([1, 2] as const) },
       latency: { ...SLOW_TAIL, tail: share(1, 3) },
       workload: undefined,
       actions: [
         ...slowDisks(dice, 3),
-        ...asked(rounds.flatMap(({ requests }) => requests)),
+        ...toActions(rounds.flatMap(({ requests }) => requests)),
         ...rounds.flatMap(({ crash }) => crash),
       ],
-      // Links stay slow, and a repair that a promise keeps out takes a ballot of its own.
+      // Links stay slow, and a repair that a promise blocks needs a ballot of its own.
       heal: 1600,
-      converge: 1500,
+      convergeTicks: 1500,
       claims: [LINEARIZABLE, ...holds('acknowledged-writes', 'convergence')],
     });
   },
 };
 
 /** Puts meet the first ballot of their key half-way, over and over, each time on another key. */
-export const MIXED: Hunt = {
+export const MIXED_LEVELS: Hunt = {
   name: 'puts beside ballots',
   build: (seed) => {
     const dice = huntDice(seed, 'mixed');
@@ -124,16 +126,16 @@ export const MIXED: Hunt = {
         }),
       ];
     });
-    return scenarioOf(seed, {
+    return buildScenario(seed, {
       title: 'puts and compare-and-set share a key as one register',
       hosts: 3,
-      settings: PATIENT,
+      settings: NO_REMOVALS,
       latency: { ...SLOW_TAIL, tail: share(1, 3) },
       workload: undefined,
-      actions: [...lyingClocks(dice, 3), ...accidents(dice, [0, 3]), ...asked(requests.flat())],
-      // Links stay slow, and a repair that a promise keeps out takes a ballot of its own.
+      actions: [...skewedClocks(dice, 3), ...packetFaults(dice, [0, 3]), ...toActions(requests.flat())],
+      // Links stay slow, and a repair that a promise blocks needs a ballot of its own.
       heal: 1600,
-      converge: 1500,
+      convergeTicks: 1500,
       claims: [LINEARIZABLE, ...holds('acknowledged-writes', 'convergence')],
     });
   },

@@ -1,14 +1,12 @@
 import { ticks } from '../../../src/core/time.ts';
+import type { Dice } from '../../../src/lib/random.ts';
 import type { Expectation } from '../../../src/scenario/expectation.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { WorkloadPlan } from '../../../src/scenario/workload.ts';
-import type { HuntDice } from '../hunt-dice.ts';
-import { huntDice } from '../hunt-dice.ts';
-import type { Dated, Hunt } from './ground.ts';
-import { holds, scenarioOf, share, WORKLOAD } from './ground.ts';
-import { slowDisks } from './host-troubles.ts';
-import { Links } from './links.ts';
-import { accidents, cuts, only } from './troubles.ts';
+import { only, slowDisks } from './host-faults.ts';
+import type { Hunt, TimedAction } from './hunt-plan.ts';
+import { buildScenario, holds, huntDice, share, WORKLOAD } from './hunt-plan.ts';
+import { isolations, LinkFaults, packetFaults } from './link-faults.ts';
 
 const AGREED: Scenario['settings'] = {
   agreedRing: true,
@@ -18,9 +16,9 @@ const AGREED: Scenario['settings'] = {
   joinPatienceTicks: ticks(300),
 };
 
-/** What clients ask for, and what they were promised. */
-function promise(
-  dice: HuntDice,
+/** Draws a workload of one consistency level, with the checks for that level. */
+function drawWorkload(
+  dice: Dice,
   of: Partial<WorkloadPlan>,
 ): {
   readonly workload: WorkloadPlan;
@@ -52,13 +50,13 @@ function promise(
 }
 
 /**
- * Hosts come and go: some leave, one is told to be gone, some crash and come back with their disk, one of them without: of
- * two at once the copies that nobody else has would be gone, and of two owners one that is lost for good is no minority.
+ * Draws three changes: a host leaves, is dismissed, pauses or crashes, or an operator steers the pending change. At
+ * most one disk is lost, and only while there are more than two owners: otherwise data or the majority would be gone.
  */
-function comings(dice: HuntDice, hosts: number, founders: number): readonly Dated[] {
+function drawMemberChanges(dice: Dice, hosts: number, founders: number): readonly TimedAction[] {
   let disks = 1;
   let owners = founders;
-  return Array.from({ length: 3 }, (_, nth): readonly Dated[] => {
+  return Array.from({ length: 3 }, (_, nth): readonly TimedAction[] => {
     const at = 700 + nth * 700 + dice.below(500);
     const host = only(2 + dice.below(hosts - 1));
     const until = at + 20 + dice.below(600);
@@ -100,7 +98,7 @@ function comings(dice: HuntDice, hosts: number, founders: number): readonly Date
 }
 
 /** The ring changes, by agreement, under faults and load: what each level promises holds throughout. */
-export const CHANGING: Hunt = {
+export const CHANGING_RING: Hunt = {
   name: 'changing ring',
   build: (seed) => {
     const dice = huntDice(seed, 'changing');
@@ -109,8 +107,8 @@ export const CHANGING: Hunt = {
       { length: 1 + dice.below(2) },
       (_, nth) => [hosts - nth, 500 + dice.below(1500)] as const,
     );
-    const { workload, claims } = promise(dice, { keys: 4, operations: 260, startTick: 300 });
-    return scenarioOf(seed, {
+    const { workload, claims } = drawWorkload(dice, { keys: 4, operations: 260, startTick: 300 });
+    return buildScenario(seed, {
       title: 'what is promised holds while the ring changes',
       hosts,
       starts: Object.fromEntries(late),
@@ -119,13 +117,13 @@ export const CHANGING: Hunt = {
       latency: { kind: 'uniform', min: 1, max: 8 },
       workload,
       actions: [
-        ...accidents(dice, [0, 6]),
-        ...comings(dice, hosts, hosts - late.length),
+        ...packetFaults(dice, [0, 6]),
+        ...drawMemberChanges(dice, hosts, hosts - late.length),
         { kind: 'steer', at: 3190, how: 'go-on' },
-        ...cuts(dice, { hosts, count: dice.below(3), from: 600, within: 2000, longest: 500 }),
+        ...isolations(dice, { hosts, count: dice.below(3), from: 600, within: 2000, longest: 500 }),
       ],
       heal: 3200,
-      converge: 3500,
+      convergeTicks: 3500,
       claims: [
         ...claims,
         ...holds(
@@ -142,10 +140,10 @@ export const CHANGING: Hunt = {
 };
 
 /**
- * What n1 says is lost or held up from some moment of an attempt on, so that the next one takes the chair, who has heard of
- * another wish. Now and then all voters lose power meanwhile, or the second one is cut off too and a third takes over.
+ * The packets of the leader n1 are lost or held in the middle of a proposal, so the next owner becomes leader and
+ * proposes another change. Sometimes all voters crash meanwhile, or the second leader is cut off too.
  */
-function dispute(dice: HuntDice, links: Links): readonly Dated[] {
+function drawLeaderDispute(dice: Dice, links: LinkFaults): readonly TimedAction[] {
   const others = [2, 3, 4, 5];
   const cut = 520 + dice.below(130);
   const until = cut + 170 + dice.below(250);
@@ -153,7 +151,7 @@ function dispute(dice: HuntDice, links: Links): readonly Dated[] {
   const again = cut + 150 + dice.below(150);
   return [
     { kind: 'leave', at: 500, hosts: only(5) },
-    // Some hear nothing of the attempt from the beginning.
+    // Some voters get no message of the first proposal at all.
     ...(dice.below(3) === 0 ? links.cut([1], [2, 4], 500, until) : []),
     ...(dice.below(2) === 0
       ? links.cut([1], others, cut, until)
@@ -180,13 +178,13 @@ function dispute(dice: HuntDice, links: Links): readonly Dated[] {
   ];
 }
 
-/** Two who preside propose different changes, one after the other and at once: each epoch is decided once. */
-export const DISPUTED: Hunt = {
+/** Two ring leaders propose different changes, in turn and at once. Each epoch must be decided once. */
+export const COMPETING_LEADERS: Hunt = {
   name: 'disputed chair',
   build: (seed) => {
     const dice = huntDice(seed, 'disputed');
-    return scenarioOf(seed, {
-      title: 'each epoch is decided once, whoever presides',
+    return buildScenario(seed, {
+      title: 'each epoch is decided once although two leaders compete',
       hosts: 5,
       settings: {
         ...AGREED,
@@ -198,27 +196,27 @@ export const DISPUTED: Hunt = {
       latency: { kind: 'uniform', min: 8, max: 20 },
       workload: undefined,
       actions: [
-        ...(dice.below(3) === 0 ? accidents(dice, [5, 30]) : []),
+        ...(dice.below(3) === 0 ? packetFaults(dice, [5, 30]) : []),
         ...(dice.below(2) === 0 ? slowDisks(dice, 5) : []),
-        ...dispute(dice, new Links(10)),
+        ...drawLeaderDispute(dice, new LinkFaults(10)),
       ],
       heal: 1150,
-      converge: 900,
+      convergeTicks: 900,
       claims: holds('agreed-ring'),
     });
   },
 };
 
-/** One after the other is gone for so long that it is put out, and comes back; somebody joins, and somebody leaves. */
-function turns(dice: HuntDice, hosts: number, links: Links): readonly Dated[] {
-  return Array.from({ length: 5 }, (_, nth): readonly Dated[] => {
+/** Draws five changes in quick succession: a host leaves, or is away for so long that it is removed and joins again. */
+function drawSuccessiveChanges(dice: Dice, hosts: number, links: LinkFaults): readonly TimedAction[] {
+  return Array.from({ length: 5 }, (_, nth): readonly TimedAction[] => {
     const at = 420 + nth * 300 + dice.below(80);
     const host = 1 + dice.below(hosts);
     const others = Array.from({ length: hosts }, (_, index) => index + 1).filter((one) => one !== host);
     const lagging = dice.pick(others);
     const until = at + 100 + dice.below(180);
     const lag = until - 40 + dice.below(80);
-    const deaf = links.cut([...others, host], [lagging], lag, lag + 20 + dice.below(60));
+    const unreachable = links.cut([...others, host], [lagging], lag, lag + 20 + dice.below(60));
     switch (dice.below(6)) {
       case 0:
         return [{ kind: 'leave', at, hosts: only(host) }];
@@ -226,25 +224,25 @@ function turns(dice: HuntDice, hosts: number, links: Links): readonly Dated[] {
         return [
           ...links.cut([host], others, at, until),
           ...links.cut(others, [host], at, until + dice.below(40)),
-          ...deaf,
+          ...unreachable,
         ];
       default:
         return [
           { kind: 'crash', at, hosts: only(host) },
           { kind: 'restart', at: until, hosts: only(host), disk: { kind: 'kept' } },
-          ...deaf,
+          ...unreachable,
         ];
     }
   }).flat();
 }
 
 /** Changes follow each other while clients read without pause and hand-overs take long: no promise is broken by any. */
-export const TURNS: Hunt = {
+export const SUCCESSIVE_CHANGES: Hunt = {
   name: 'one change after the other',
   build: (seed) => {
     const dice = huntDice(seed, 'turns');
     const hosts = 4 + dice.below(2);
-    const { workload, claims } = promise(dice, {
+    const { workload, claims } = drawWorkload(dice, {
       clients: 6,
       keys: 6,
       operations: 420,
@@ -253,7 +251,7 @@ export const TURNS: Hunt = {
       timeoutTicks: 120,
       loop: { kind: 'closed', thinkTicks: 6 },
     });
-    return scenarioOf(seed, {
+    return buildScenario(seed, {
       title: 'what is promised holds while one change follows the other',
       hosts,
       starts: { [hosts]: 450 + dice.below(200) },
@@ -268,9 +266,9 @@ export const TURNS: Hunt = {
       },
       latency: { kind: 'uniform', min: 1, max: 12 },
       workload,
-      actions: [...slowDisks(dice, hosts), ...turns(dice, hosts, new Links(10))],
+      actions: [...slowDisks(dice, hosts), ...drawSuccessiveChanges(dice, hosts, new LinkFaults(10))],
       heal: 2000,
-      converge: 1600,
+      convergeTicks: 1600,
       claims: [...claims, ...holds('acknowledged-writes', 'agreed-ring')],
     });
   },

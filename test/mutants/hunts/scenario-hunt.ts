@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { must } from '../../../src/lib/assert.ts';
 import { readScenarioFile } from '../../../src/scenario/file/read.ts';
 import { filesUnder, repositoryRoot } from '../../tidy/repository.ts';
-import type { Hunt } from './ground.ts';
+import type { Hunt } from './hunt-plan.ts';
 
 /**
  * The hunt whose scenarios are files, in a folder of its name: seeds take them in turn, and draw what each leaves open,

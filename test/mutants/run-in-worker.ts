@@ -1,24 +1,24 @@
 import { Worker } from 'node:worker_threads';
-import type { Finding, Order } from './work.ts';
+import type { Finding, Job } from './worker.ts';
 
-/** A mistake may make a node go round in circles. */
-const PATIENCE_MS = 120_000;
+/** A mutant may loop for ever. */
+const SILENCE_TIMEOUT_MS = 120_000;
 
 /**
- * Runs a script in a worker of its own until it is done, or `enough` says so, or it is silent for too long.
- * @returns what it told; the last is `lost` where it did not come to an end
+ * Runs a script in a worker until it ends, `isEnough` accepts a finding, or it is silent for too long.
+ * @returns its findings; the last one is `lost` if it crashed or hung
  */
-export function putToWork(
+export function runInWorker(
   script: string,
-  order: Order,
-  enough: (finding: Finding) => boolean,
+  job: Job,
+  isEnough: (finding: Finding) => boolean,
 ): Promise<readonly Finding[]> {
   return new Promise((resolve) => {
     const findings: Finding[] = [];
-    const worker = new Worker(script, { eval: true, workerData: order });
-    let alarm = setTimeout(giveUp, PATIENCE_MS);
+    const worker = new Worker(script, { eval: true, workerData: job });
+    let timeout = setTimeout(giveUp, SILENCE_TIMEOUT_MS);
     function finish(last?: Finding): void {
-      clearTimeout(alarm);
+      clearTimeout(timeout);
       if (last !== undefined) findings.push(last);
       worker.removeAllListeners();
       void worker.terminate().then(() => resolve(findings));
@@ -27,10 +27,10 @@ export function putToWork(
       finish({ kind: 'lost', reason: 'it hangs' });
     }
     worker.on('message', (finding: Finding) => {
-      clearTimeout(alarm);
-      alarm = setTimeout(giveUp, PATIENCE_MS);
+      clearTimeout(timeout);
+      timeout = setTimeout(giveUp, SILENCE_TIMEOUT_MS);
       findings.push(finding);
-      if (enough(finding)) finish();
+      if (isEnough(finding)) finish();
     });
     worker.on('error', (error) => finish({ kind: 'lost', reason: error.message }));
     worker.on('exit', () => finish());

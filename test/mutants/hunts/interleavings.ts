@@ -1,40 +1,40 @@
 import type { Key } from '../../../src/core/ids.ts';
 import type { Operation } from '../../../src/core/operation.ts';
-import type { HuntDice } from '../hunt-dice.ts';
-import type { Asked } from './asked.ts';
-import type { Dated } from './ground.ts';
-import type { Links } from './links.ts';
-import { only } from './troubles.ts';
+import type { Dice } from '../../../src/lib/random.ts';
+import { only } from './host-faults.ts';
+import type { TimedAction } from './hunt-plan.ts';
+import type { LinkFaults } from './link-faults.ts';
+import type { PlannedRequest } from './requests.ts';
 
-/** One key and three hosts, in an order that is drawn, from a tick on. */
-export interface Stage {
-  readonly dice: HuntDice;
+/** The key, the three hosts in their roles, and the first tick of an interleaving. */
+export interface Setup {
+  readonly dice: Dice;
   readonly key: Key;
   readonly at: number;
   readonly hosts: readonly [number, number, number];
-  readonly links: Links;
+  readonly links: LinkFaults;
 }
 
-/** What happens, written out: the order of messages that shows what a line of the core is for. */
-export interface Plot {
-  readonly requests: readonly Asked[];
-  readonly actions: readonly Dated[];
+/** Requests and faults that force one order of messages, which a certain line of the core must handle. */
+export interface Interleaving {
+  readonly requests: readonly PlannedRequest[];
+  readonly actions: readonly TimedAction[];
 }
 
-export type Plotter = (stage: Stage) => Plot;
+export type DrawInterleaving = (stage: Setup) => Interleaving;
 
 const cas = (key: Key, expected: string | null, value: string): Operation => {
   return { kind: 'cas', key, expected, value };
 };
 
 /**
- * Two rivals who do not hear each other need the same voter. It promises the second one, shortens its log, and crashes;
- * then the proposal of the first arrives, and after it that of the second.
+ * Two proposers that cannot reach each other need the same voter. It promises the second one, writes a snapshot, and
+ * crashes. Then the proposal of the first arrives, and after it that of the second.
  */
-export const voterForgets: Plotter = ({ dice, key, at, hosts: [first, second, voter], links }) => {
+export const voterForgets: DrawInterleaving = ({ dice, key, at, hosts: [first, second, voter], links }) => {
   const promised = at + 9 + dice.below(4);
   const crash = promised + 16 + dice.below(12);
-  const noise = Array.from({ length: 16 }, (_, nth): Asked => {
+  const noise = Array.from({ length: 16 }, (_, nth): PlannedRequest => {
     const operation: Operation = { kind: 'put', key: `${key}noise` as Key, value: `${nth}` };
     return { at: promised + 4 + nth, by: voter, operation };
   });
@@ -57,10 +57,17 @@ export const voterForgets: Plotter = ({ dice, key, at, hosts: [first, second, vo
 };
 
 /**
- * A proposer finds a write that nobody else has, and its proposal on top of that reaches nobody else either. Under its next
- * ballot two others agree that nothing of the kind is there: then its condition fails, but what was sent must be buried.
+ * A proposer finds a write that only its own replica has, and its proposal on top of that reaches no other replica
+ * either. In its next ballot the two others report the older value, so its condition fails. The earlier proposal must
+ * then be overridden.
  */
-export const proposalSurvives: Plotter = ({ dice, key, at, hosts: [proposer, one, other], links }) => {
+export const proposalSurvives: DrawInterleaving = ({
+  dice,
+  key,
+  at,
+  hosts: [proposer, one, other],
+  links,
+}) => {
   const others = [one, other];
   const found = at + 36 + dice.below(3);
   return {
@@ -81,10 +88,16 @@ export const proposalSurvives: Plotter = ({ dice, key, at, hosts: [proposer, one
 };
 
 /**
- * A reader finds a put that nobody else has, and writes it back slowly. Before it arrives, the others hold the key's first
- * ballot among themselves: what comes late counts for nothing any more.
+ * A reader finds a put that only its own replica has, and its read repair is delayed. Meanwhile the other replicas
+ * decide the key's first ballot, so the late repair must not count.
  */
-export const ballotBetweenRounds: Plotter = ({ dice, key, at, hosts: [reader, one, rival], links }) => {
+export const ballotBetweenRounds: DrawInterleaving = ({
+  dice,
+  key,
+  at,
+  hosts: [reader, one, rival],
+  links,
+}) => {
   const others = [one, rival];
   const read = at + 20 + dice.below(4);
   const level = 'linearizable';
