@@ -13,9 +13,7 @@ import type { WatchEvent } from './watch/watch-event.ts';
  * before the next input, and never calls `step` from inside one of these functions.
  */
 export interface Effects {
-  /**
-   * Best effort: the message may be lost, delayed, repeated or reordered. Never addressed to the node itself.
-   */
+  /** Best effort: the message may be lost, delayed, repeated or reordered. Never addressed to the node itself. */
   send(to: NodeId, message: Message): void;
   /** Sends the same message to several nodes, in this order. */
   sendAll(to: readonly NodeId[], message: Message): void;

@@ -110,9 +110,7 @@ type RequestMessage =
       /** Set if there is no promise: the higher ballot that was promised or stored. */
       readonly higher?: Version;
     }
-  /**
-   * Phase 2: store the record under its ballot. `verb` is `read` if the record is the one that phase 1 found.
-   */
+  /** Phase 2: store the record under its ballot. `verb` is `read` if the record is the one that phase 1 found. */
   | ({
       readonly kind: 'accept';
       readonly request: RequestId | undefined;
@@ -220,9 +218,7 @@ export type CacheMessage =
       /** Whether the sender will report the next change. */
       readonly willNotify: boolean;
     }
-  /**
-   * To the holder of a copy: this record has a newer version. With coherence `update` the record is included.
-   */
+  /** To the holder of a copy: this record has a newer version. With coherence `update` the record is included. */
   | {
       readonly kind: 'revoke';
       readonly key: Key;

@@ -96,9 +96,7 @@ export interface Settings extends CacheSettings, Protections {
   readonly suspicionMaxMultiplier: number;
   /** SWIM: K, the number of other nodes that must suspect a member until only the shortest time is left. */
   readonly suspicionConfirmations: number;
-  /**
-   * SWIM: a node that may be slow itself multiplies its intervals and timeouts by up to this number plus one.
-   */
+  /** SWIM: a node that may be slow itself multiplies its intervals and timeouts by up to this number plus one. */
   readonly healthLimit: number;
   /** SWIM: λ, a node sends each rumour λ · ⌈log₂(N + 1)⌉ times. */
   readonly rumourMultiplier: number;
@@ -122,9 +120,7 @@ export interface Settings extends CacheSettings, Protections {
   readonly antiEntropyIntervalTicks: Ticks;
   /** Interval at which a watch polls a member without news. Lost messages are made up for within it. */
   readonly watchIntervalTicks: Ticks;
-  /**
-   * Number of keys whose reported versions a watch remembers. A version of another key may be reported twice.
-   */
+  /** Number of keys whose reported versions a watch remembers. A version of another key may be reported twice. */
   readonly watchMemoryKeys: number;
   /**
    * The longest lifetime of a hint, and the shortest of a tombstone. 0: no hints are kept, and tombstones are never

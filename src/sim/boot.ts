@@ -34,9 +34,7 @@ export function readDisk(
   return host.disk.recover(unreadable);
 }
 
-/**
- * Boots from a copy of another host's disk. Does nothing if that host has never started or runs from a copy itself.
- */
+/** Boots from a copy of another host's disk. Does nothing if that host has never started or runs from a copy itself. */
 function useCopy(host: Host, other: Host, tick: number): void {
   if (other === host || other.state === 'waiting' || other.copyOf !== undefined) return;
   host.disk.useCopyOf(other.disk, tick);

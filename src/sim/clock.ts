@@ -28,9 +28,7 @@ export class HostClock {
   #minReading = 0;
   /** Whether `#minReading` increases, at half speed, after a fault has ended. */
   #isCatchingUp = false;
-  /**
-   * How far the clock is ahead, while it runs at normal speed. A shortcut, since the clock is read for every event.
-   */
+  /** How far the clock is ahead, while it runs at normal speed. A shortcut, since the clock is read for every event. */
   #ahead: number | undefined = 0;
 
   /** The reading at a tick of the simulation, which must not be before the last fault. */

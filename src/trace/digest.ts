@@ -2,9 +2,7 @@ import { absorb, finish } from '../lib/hash.ts';
 
 /** Number of events between two checkpoints; a power of two. */
 const CHECKPOINT_EVENTS = 4096;
-/**
- * The number of events that are buffered and then hashed together; a power of two, at most `CHECKPOINT_EVENTS`.
- */
+/** The number of events that are buffered and then hashed together; a power of two, at most `CHECKPOINT_EVENTS`. */
 const BATCH_EVENTS = 256;
 /** The size of a buffered event in words: tick and kind, sender and receiver, a hash of the content, and the node. */
 export const EVENT_WORDS = 4;

@@ -50,9 +50,7 @@ export type RareEvent =
       readonly groups?: readonly (readonly number[])[];
     }
   | { readonly kind: 'fault-removed'; readonly tick: Tick; readonly fault: number }
-  /**
-   * Records and members of a running node at the end of the run. For checkers; taken without changing the node.
-   */
+  /** Records and members of a running node at the end of the run. For checkers; taken without changing the node. */
   | {
       readonly kind: 'surveyed';
       readonly tick: Tick;

@@ -76,9 +76,7 @@ export const LAN_CACHE: CacheSettings = {
   capacityBytes: 0,
 };
 
-/**
- * How copies at coordinators follow changes of the records. docs/consistency.md says what each choice promises.
- */
+/** How copies at coordinators follow changes of the records. docs/consistency.md says what each choice promises. */
 export type Coherence = 'off' | 'ttl' | 'validate' | 'invalidate' | 'update' | 'lease';
 
 /** Which keys a coordinator reads before a client asks for them. */

@@ -82,9 +82,7 @@ export class Cache {
     return true;
   }
 
-  /**
-   * Called before this node writes the key, so that its clients do not read the value from before their write.
-   */
+  /** Called before this node writes the key, so that its clients do not read the value from before their write. */
   writeStarted(key: Key): void {
     this.#copies.delete(key);
     for (const query of this.#queries.values()) if (query.key === key) query.isOutdated = true;

@@ -30,9 +30,7 @@ export class DurableState {
   /** The other members of the ring, with their zones and weights. */
   readonly members = new Map<NodeId, Seat>();
   hints = new HintStore();
-  /**
-   * The keys of entries that the disk can no longer read; `undefined` stands for entries whose key is unknown.
-   */
+  /** The keys of entries that the disk can no longer read; `undefined` stands for entries whose key is unknown. */
   readonly lostKeys = new Set<Key | undefined>();
   /** One entry for each unreadable one: several may concern the same key, or an unknown one. */
   readonly #lostEntries: LogEntry[] = [];

@@ -55,9 +55,7 @@ export class Claim {
     return this.#process.incarnation;
   }
 
-  /**
-   * Whether the disk is older than what other nodes remember, so that the process must relearn what it lacks.
-   */
+  /** Whether the disk is older than what other nodes remember, so that the process must relearn what it lacks. */
   get relearns(): boolean {
     return this.#relearns;
   }
@@ -67,9 +65,7 @@ export class Claim {
     return this.#registrars.some((id) => this.#isRefusedBy(id, now));
   }
 
-  /**
-   * Writes the name of this process to its disk, so that the next process there can prove to be its successor.
-   */
+  /** Writes the name of this process to its disk, so that the next process there can prove to be its successor. */
   start(effects: Effects): void {
     this.#log.append(toProcessEntry(this.#options.id, this.#process), effects);
   }

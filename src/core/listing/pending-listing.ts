@@ -90,9 +90,7 @@ export class PendingListing {
     return true;
   }
 
-  /**
-   * Takes the first keys, deleted ones included, so the end of a page does not depend on the order of replies.
-   */
+  /** Takes the first keys, deleted ones included, so the end of a page does not depend on the order of replies. */
   #buildPage(): KeyPage {
     const completeUpTo = this.#completeUpTo;
     const completeKeys = [...this.#newest.values()]

@@ -105,9 +105,7 @@ export class HeartbeatDetector implements FailureDetector {
     if (this.#options.remembered.size > 0) this.#announceRestart(now, effects);
   }
 
-  /**
-   * A restarted node informs all members at once, because requests must be addressed to its new incarnation.
-   */
+  /** A restarted node informs all members at once, because requests must be addressed to its new incarnation. */
   #announceRestart(now: Tick, effects: Effects): void {
     const message = this.#withCluster({ kind: 'gossip', members: this.#checkMembers(now) });
     effects.sendAll([...this.view.others()] as NodeId[], message);

@@ -5,9 +5,7 @@ import type { Epoch } from './epoch.ts';
 import type { RingChangeRequest } from './ring-change-request.ts';
 import { isFulfilled, requestKey } from './ring-change-request.ts';
 
-/**
- * Ring change requests that operators sent to this node. They stay on disk until they are fulfilled or void.
- */
+/** Ring change requests that operators sent to this node. They stay on disk until they are fulfilled or void. */
 export class OperatorRequests {
   readonly #log: WriteAheadLog;
   readonly #open: Map<string, RingChangeRequest>;

@@ -76,9 +76,7 @@ export class RingView {
     return this.#ring;
   }
 
-  /**
-   * The ring in effect, together with the next one while a change is pending. Each change makes a new object.
-   */
+  /** The ring in effect, together with the next one while a change is pending. Each change makes a new object. */
   get ring(): ReplicaPlacement {
     const nextOwners = this.epoch?.target;
     if (nextOwners === undefined) return this.inEffect;

@@ -15,9 +15,7 @@ import { findMisspelt } from './misspelt-handler.ts';
 import type { ProtocolNodeOptions } from './protocol-runtime.ts';
 import { ASYNC_NOT_EXPORTED, ProtocolRuntime } from './protocol-runtime.ts';
 
-/**
- * If a node sends itself more messages than this in one step, they are assumed to cause each other endlessly.
- */
+/** If a node sends itself more messages than this in one step, they are assumed to cause each other endlessly. */
 const MAX_OWN_MESSAGES = 10_000;
 
 /**

@@ -12,9 +12,7 @@ export interface Recovery {
   readonly torn: number | undefined;
   /** The indexes of durable entries that are unreadable, in order. */
   readonly rotten: readonly number[];
-  /**
-   * Whether an incomplete snapshot was deleted, and the positions of unreadable entries in the complete one.
-   */
+  /** Whether an incomplete snapshot was deleted, and the positions of unreadable entries in the complete one. */
   readonly snapshot: { readonly torn: boolean; readonly rotten: readonly number[] };
 }
 

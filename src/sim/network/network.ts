@@ -75,9 +75,7 @@ export class Network {
     this.#rulesChanged();
   }
 
-  /**
-   * Sends a packet. Ticks must not decrease from call to call. `receiver` is notified of each arrival or loss.
-   */
+  /** Sends a packet. Ticks must not decrease from call to call. `receiver` is notified of each arrival or loss. */
   send(from: number, to: number, sentAt: Tick, message: AnyMessage, receiver: PacketReceiver): void {
     const indexInTick = this.#counter.next(from, to, sentAt);
     if (this.#commonLatency !== undefined) {
@@ -148,9 +146,7 @@ export class Network {
     }
   }
 
-  /**
-   * `#applyRules` for the common case that no fault is active: calls the permanent rules directly (bench: kernel).
-   */
+  /** `#applyRules` for the common case that no fault is active: calls the permanent rules directly (bench: kernel). */
   #applyPermanentRules(packet: Packet, message: AnyMessage, receiver: PacketReceiver): void {
     const { from, to, sentAt } = packet;
     if (this.#lostPackets.includes(packet)) return receiver.drop(from, to, message, 'loss');

@@ -33,9 +33,7 @@ interface Probe {
   helpers: number | undefined;
   /** How many helpers have reported that the target does not reply. */
   unansweredHelpers: number;
-  /**
-   * Whether the probe proves nothing against its target: it was answered, or this node was paused meanwhile.
-   */
+  /** Whether the probe proves nothing against its target: it was answered, or this node was paused meanwhile. */
   isOver: boolean;
 }
 
