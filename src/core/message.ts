@@ -31,6 +31,13 @@ export type Message = (
 export type SingleMessage =
   | MembershipMessage
   | OwnershipMessage
+  | RequestMessage
+  | WatchMessage
+  | CacheMessage
+  | RepairMessage;
+
+/** Messages between a coordinator and replicas about the request of a client. */
+type RequestMessage =
   /**
    * A client's write, from its coordinator. `replicas` is the preference list of the key as the coordinator sees it.
    */
@@ -41,12 +48,12 @@ export type SingleMessage =
       readonly record: StoredRecord;
       readonly replicas: readonly NodeId[];
       /**
-       * For atomic registers: a replica that holds a newer version acknowledges the write too, since the
-       * register has moved on.
+       * Set for level `linearizable`: a replica that holds a newer version acknowledges the write too, which then
+       * counts as overwritten.
        */
       readonly atomic?: true;
-      // The write names target incarnations: if one incarnation refused it, a later one must not apply a late
-      // copy, because the client may know already that it failed.
+      // Why a write names target incarnations: if one incarnation refused it, the client may know already that it
+      // failed, so a later incarnation must not apply a delayed copy.
     } & TargetIncarnations)
   | {
       readonly kind: 'replicated';
@@ -103,9 +110,7 @@ export type SingleMessage =
       /** Set if there is no promise: the higher ballot that was promised or stored. */
       readonly higher?: Version;
     }
-  /**
-   * Phase 2: store the record under its ballot. `verb` is `read` if the record is the one that phase 1 found.
-   */
+  /** Phase 2: store the record under its ballot. `verb` is `read` if the record is the one that phase 1 found. */
   | ({
       readonly kind: 'accept';
       readonly request: RequestId | undefined;
@@ -139,7 +144,10 @@ export type SingleMessage =
       readonly request: RequestId;
       readonly keys: readonly ListedKey[];
       readonly done: boolean;
-    }
+    };
+
+/** Messages between a watch and the members that report changes to it. */
+export type WatchMessage =
   /**
    * For a watch: list up to `limit` keys that changed after the change with number `after`, now or as soon as there
    * is one.
@@ -181,7 +189,10 @@ export type SingleMessage =
       readonly records: readonly StoredRecord[];
       /** Keys of which the sender holds no record. */
       readonly absentKeys: readonly Key[];
-    }
+    };
+
+/** Messages between caches and replicas. */
+export type CacheMessage =
   /** From a cache: send your durable record of this key, and promise to report when it changes. */
   | ({
       readonly kind: 'borrow';
@@ -207,9 +218,7 @@ export type SingleMessage =
       /** Whether the sender will report the next change. */
       readonly willNotify: boolean;
     }
-  /**
-   * To the holder of a copy: this record has a newer version. With coherence `update` the record is included.
-   */
+  /** To the holder of a copy: this record has a newer version. With coherence `update` the record is included. */
   | {
       readonly kind: 'revoke';
       readonly key: Key;
@@ -221,7 +230,10 @@ export type SingleMessage =
   /** To another cache: which keys do your clients read? */
   | { readonly kind: 'hot-keys-wanted' }
   /** The most recently read key comes first. */
-  | { readonly kind: 'hot-keys'; readonly keys: readonly Key[] }
+  | { readonly kind: 'hot-keys'; readonly keys: readonly Key[] };
+
+/** Messages between replicas: stabilization, relearning after a damaged disk, and anti-entropy. */
+type RepairMessage =
   /** Keys and versions that the receiver should hold. It replies which of them it lacks. */
   | {
       readonly kind: 'offer';
@@ -252,7 +264,7 @@ export type SingleMessage =
     }
   /** The reply to `offer`: which of the records the sender holds, and which it requests. */
   | { readonly kind: 'offered'; readonly held: readonly KeyVersion[]; readonly wanted: readonly KeyVersion[] }
-  /** Anti-entropy: hashes of the sender's tree over the keys that both nodes own. */
+  /** Anti-entropy: hashes of the sender's tree over the keys that both nodes own. `round` numbers the request. */
   | {
       readonly kind: 'compare';
       readonly round: number;
@@ -262,7 +274,7 @@ export type SingleMessage =
       readonly counter: number;
       readonly nodes: readonly TreeHash[];
     }
-  /** The reply: for each difference the hashes one level below, or the contents of a slice. */
+  /** The reply to `compare`: for each difference the hashes one level below, or the contents of a slice. */
   | {
       readonly kind: 'compared';
       readonly round: number;
@@ -316,6 +328,7 @@ export interface TreeHash {
   readonly low: number;
 }
 
+/** The keys and versions that a node holds in one slice of the key space. */
 export interface SliceList {
   readonly slice: number;
   /**

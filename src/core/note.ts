@@ -1,5 +1,6 @@
 import type { Key, NodeId, RequestId } from './ids.ts';
 import type { OperationKind } from './operation.ts';
+import type { StoredRecord } from './record.ts';
 import type { Version } from './version.ts';
 
 /** How the view of a member has changed. `cleared`: it is no longer suspected. */
@@ -29,8 +30,8 @@ export type Note =
       readonly kind: 'owners-given-up';
       readonly owners: readonly NodeId[];
       /**
-       * How many of all ranges (`of`) have fewer than N − W + 1 replicas left, so that their latest writes may
-       * be lost.
+       * `arcs` of the ring's `of` arcs have fewer than N − W + 1 replicas left, so that their latest writes may be
+       * lost.
        */
       readonly arcs: number;
       readonly of: number;
@@ -97,9 +98,28 @@ interface OperationNote<Kind> {
   readonly cached?: true | undefined;
 }
 
+/** The note of a replica that has read its record of a key for a client's request. */
+export function createReadNote(
+  request: RequestId,
+  key: Key,
+  record: StoredRecord | undefined,
+  version?: Version,
+): Note {
+  const value = record?.value ?? null;
+  const note = {
+    kind: 'operation-judged',
+    request,
+    verb: 'read',
+    success: value !== null,
+    key,
+    value,
+  } as const;
+  return version === undefined ? note : { version, ...note };
+}
+
 /**
- * A table instead of a computed text: large groups record millions of changes, and computed texts are slow to
- * compare.
+ * The kind of note for each change. A table, since large groups record millions of changes, and texts that are put
+ * together at run time are slow to compare.
  */
 export const NOTE_KINDS = {
   joined: 'member-joined',

@@ -22,14 +22,14 @@ export interface Settings extends CacheSettings, Protections {
   readonly gossipIntervalTicks: Ticks;
   /** Number of peers that get gossip in one round. News reaches N nodes in about log₍fanout+1₎ N rounds. */
   readonly gossipFanout: number;
-  /** TFAIL: silence after which a member is suspected and left out of gossip. */
+  /** Heartbeat: silence after which a member is suspected and left out of gossip (TFAIL in the course). */
   readonly suspectAfterTicks: Ticks;
   /**
-   * Whether silence counts from when the newest known heartbeat was sent, as for TREMOVE, or from when it was
-   * received.
+   * Whether silence counts from when the newest known heartbeat was sent, as for `removeAfterTicks`, or from when it
+   * was received.
    */
   readonly suspectBySending: boolean;
-  /** TREMOVE: a member is removed when its newest known heartbeat was sent this long ago. */
+  /** Heartbeat: a member is removed when its newest known heartbeat was sent this long ago (TREMOVE in the course). */
   readonly removeAfterTicks: Ticks;
   /** Delay before a join request is repeated. */
   readonly joinRetryTicks: Ticks;
@@ -60,7 +60,7 @@ export interface Settings extends CacheSettings, Protections {
   readonly quorum: number;
   /** Timeout of an operation at its coordinator. */
   readonly operationTimeoutTicks: Ticks;
-  /** Number of tokens of a node on the ring. */
+  /** Number of tokens (virtual nodes) of a node on the ring. */
   readonly tokensPerNode: number;
   /**
    * Delay between a change of the ring and the first offer, so that changes in quick succession are handled
@@ -96,9 +96,7 @@ export interface Settings extends CacheSettings, Protections {
   readonly suspicionMaxMultiplier: number;
   /** SWIM: K, the number of other nodes that must suspect a member until only the shortest time is left. */
   readonly suspicionConfirmations: number;
-  /**
-   * SWIM: a node that may be slow itself multiplies its intervals and timeouts by up to this number plus one.
-   */
+  /** SWIM: a node that may be slow itself multiplies its intervals and timeouts by up to this number plus one. */
   readonly healthLimit: number;
   /** SWIM: λ, a node sends each rumour λ · ⌈log₂(N + 1)⌉ times. */
   readonly rumourMultiplier: number;
@@ -122,9 +120,7 @@ export interface Settings extends CacheSettings, Protections {
   readonly antiEntropyIntervalTicks: Ticks;
   /** Interval at which a watch polls a member without news. Lost messages are made up for within it. */
   readonly watchIntervalTicks: Ticks;
-  /**
-   * Number of keys whose reported versions a watch remembers. A version of another key may be reported twice.
-   */
+  /** Number of keys whose reported versions a watch remembers. A version of another key may be reported twice. */
   readonly watchMemoryKeys: number;
   /**
    * The longest lifetime of a hint, and the shortest of a tombstone. 0: no hints are kept, and tombstones are never

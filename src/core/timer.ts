@@ -2,6 +2,7 @@ import type { Timer } from '../lib/numbers.ts';
 
 export type { Timer } from '../lib/numbers.ts';
 
+/** Which part of the node a timer belongs to. The order is part of the digests of runs. */
 const PURPOSES = [
   'join',
   'gossip',
@@ -14,7 +15,7 @@ const PURPOSES = [
   'ring',
 ] as const;
 
-export type TimerPurpose = (typeof PURPOSES)[number];
+type TimerPurpose = (typeof PURPOSES)[number];
 
 /**
  * Encodes the purpose of a timer and its instance in one number. For operations the instance is the request number,
@@ -34,3 +35,7 @@ export function timerPurpose(timer: Timer): TimerPurpose | undefined {
 export function timerInstance(timer: Timer): number {
   return Math.floor(timer / PURPOSES.length);
 }
+
+/** Passed to the functions of `trace` that format events, since that room may not run code of the core. */
+export const TIMER_NAMES = { getPurpose: timerPurpose, getInstance: timerInstance };
+export type TimerNames = typeof TIMER_NAMES;

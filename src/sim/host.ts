@@ -39,8 +39,8 @@ export interface Host<Node extends HostedNode = HostedNode> {
   openRequests: number;
 }
 
-/** A deferred event, with the fields of the queue. */
-export interface DeferredEvent {
+/** An event that waits at a paused host, with the fields that it had in `EventQueue`. */
+interface DeferredEvent {
   readonly kind: number;
   /**
    * Node number or host. Packets are for a node number, and the host may run another node by the time it

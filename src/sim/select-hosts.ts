@@ -5,7 +5,7 @@ import type { HostSelector } from '../scenario/host-selector.ts';
 export type SelectedHosts<Host> = { readonly hosts: readonly Host[] } | { readonly skipReason: string };
 
 /** The hosts to choose from, simulated ones or real processes. */
-export type Candidates<Host> = {
+type Candidates<Host> = {
   readonly host: (number: number) => Host;
   /** Running hosts without known pending operations. */
   readonly idle: readonly Host[];
@@ -17,6 +17,7 @@ export type Candidates<Host> = {
   readonly includesCrashed: boolean;
 };
 
+/** Chooses the hosts of an act when it is executed, in the simulator and among real processes alike. */
 export function selectHosts<Host extends { readonly state: string }>(
   selector: HostSelector,
   { host, idle, replicas, selected, includesCrashed }: Candidates<Host>,

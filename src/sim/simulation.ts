@@ -21,12 +21,12 @@ export class Simulation<Node extends HostedNode> {
   #startedHosts = 0;
   #playedActs = 0;
 
-  /** @param open called before the first event */
+  /** @param open creates the software that the hosts run; called before the first event */
   constructor(scenario: Scenario, recorder: Recorder, open: (world: World<Node>) => Hosting<Node>) {
     this.#scenario = scenario;
     this.#recorder = recorder;
     this.world = new World(scenario, recorder, open);
-    this.#faultInjector = new FaultInjector(this.world, recorder, this.world.random);
+    this.#faultInjector = new FaultInjector(this.world, recorder);
     for (const { number } of scenario.hosts)
       recorder.rare({ kind: 'host-created', tick: 0 as Tick, node: firstNodeId(number) });
     this.#starts = [...scenario.hosts].sort((a, b) => a.startTick - b.startTick || a.number - b.number);
@@ -40,10 +40,10 @@ export class Simulation<Node extends HostedNode> {
   /** Simulates the rest of the current tick, and moves to the next. */
   playTick(): void {
     const { world } = this;
-    world.settle();
+    world.processDueEvents();
     this.#startHosts();
     this.#playActs();
-    world.settle();
+    world.processDueEvents();
     world.advance();
   }
 
@@ -79,6 +79,7 @@ export class Simulation<Node extends HostedNode> {
     return this.world;
   }
 
+  /** Records the members and records of each running node, for the checkers. */
   #survey(): void {
     for (const { node, nodeId } of this.world.live()) {
       const view = node?.view?.();

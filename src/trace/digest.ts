@@ -2,9 +2,7 @@ import { absorb, finish } from '../lib/hash.ts';
 
 /** Number of events between two checkpoints; a power of two. */
 const CHECKPOINT_EVENTS = 4096;
-/**
- * The number of events that are buffered and then hashed together; a power of two, at most `CHECKPOINT_EVENTS`.
- */
+/** The number of events that are buffered and then hashed together; a power of two, at most `CHECKPOINT_EVENTS`. */
 const BATCH_EVENTS = 256;
 /** The size of a buffered event in words: tick and kind, sender and receiver, a hash of the content, and the node. */
 export const EVENT_WORDS = 4;
@@ -56,9 +54,9 @@ export class Digest {
 
   /**
    * Adds an event.
-   * @param kind below 32
-   * @param tick of which the lowest 27 bits are hashed
-   * @param node to which the event happened
+   * @param kind a number below 32
+   * @param tick only its lowest 27 bits are hashed
+   * @param node the node to which the event happened
    * @param peerOrNumber the other node of a packet, or the number of a timer, entry or kind of rare event
    */
   add(kind: number, tick: number, node: number, peerOrNumber: number, contentHash: number): void {
@@ -66,7 +64,7 @@ export class Digest {
     const offset = (events & (BATCH_EVENTS - 1)) * EVENT_WORDS;
     const buffer = this.#buffer;
     buffer[offset] = kind ^ (tick << KIND_BITS);
-    // Its halves are swapped, so that a packet and its reply differ.
+    // The 16-bit halves of the peer are swapped, so that a packet and its reply differ.
     buffer[offset | 1] = node ^ ((peerOrNumber << 16) | (peerOrNumber >>> 16));
     buffer[offset | 2] = contentHash | 0;
     buffer[offset | 3] = node | 0;

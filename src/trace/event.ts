@@ -17,7 +17,10 @@ export type DropReason = 'loss' | 'receiver-down' | 'partition' | 'corrupt' | 'q
 /** An event of a run. `tick` is the time of the simulation, `node` the node that it happened to. */
 export type TraceEvent = RareEvent | PacketEvent;
 
-/** Events that people and checkers need, of which objects are always created. */
+/**
+ * Events that people and checkers need: faults, requests, replies and notes. They are rare compared to packets, so an
+ * object is created for each.
+ */
 export type RareEvent =
   | { readonly kind: 'host-created'; readonly tick: Tick; readonly node: NodeId }
   | { readonly kind: 'host-started'; readonly tick: Tick; readonly node: NodeId }
@@ -47,9 +50,7 @@ export type RareEvent =
       readonly groups?: readonly (readonly number[])[];
     }
   | { readonly kind: 'fault-removed'; readonly tick: Tick; readonly fault: number }
-  /**
-   * Records and members of a running node at the end of the run. For checkers; taken without changing the node.
-   */
+  /** Records and members of a running node at the end of the run. For checkers; taken without changing the node. */
   | {
       readonly kind: 'surveyed';
       readonly tick: Tick;

@@ -1,12 +1,12 @@
 import type { Mutant } from './mutant.ts';
 
-/** Mistakes in counting and ordering writes. */
+/** Bugs in quorums, versions and read repair. */
 export const REPLICATION_MUTANTS: readonly Mutant[] = [
   {
     name: 'quorum-of-one',
     file: 'src/core/replication/quorum.ts',
-    find: 'tally.succeeded >= tally.needed',
-    replace: 'tally.succeeded >= 1',
+    find: 'counts.succeeded >= counts.needed',
+    replace: 'counts.succeeded >= 1',
     breaks: 'a coordinator answers after one replica',
   },
   {
@@ -21,25 +21,25 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
     file: 'src/core/replication/coordinator.ts',
     find: 'if (newest !== undefined && this.#settings.readWriteBack)',
     replace: 'if (newest !== undefined && this.#settings.readWriteBack === undefined)',
-    breaks: 'a read answers with what only one replica holds, and does not give it to the others',
+    breaks: 'a read returns what only one replica holds, without read repair',
   },
   {
     name: 'write-back-to-nobody',
-    file: 'src/core/replication/quorum.ts',
+    file: 'src/core/replication/read-repair.ts',
     find: 'stale: replies.filter(({ record }) => isNewer(current, record)).map(({ from }) => from),',
     replace: 'stale: [],',
-    breaks: 'no replica counts as stale: each that answered is taken for a holder',
+    breaks: 'read repair takes every replica that replied for up to date',
   },
   {
     name: 'write-back-unsent',
-    file: 'src/core/replication/coordinator.ts',
+    file: 'src/core/replication/read-repair.ts',
     find: "effects.send(to, { kind: 'store', request, records: [record], ...targets });",
     replace: '',
-    breaks: 'a read waits for a write-back that never leaves: late and refused reads, nothing false',
+    breaks: 'a read waits for a read repair that is never sent: reads are late or fail, but none is wrong',
   },
   {
     name: 'first-answer-wins',
-    file: 'src/core/replication/quorum.ts',
+    file: 'src/core/replication/read-repair.ts',
     find: 'isCounted(record) && isNewer(record, newest)',
     replace: 'isCounted(record) && newest === undefined',
     breaks: 'a read returns the first answer instead of the newest',
@@ -63,7 +63,7 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
     file: 'src/core/replication/pending-operation.ts',
     find: 'if (this.repeated || mayHaveApplied ||',
     replace: 'if (this.repeated ||',
-    breaks: 'a refusal by who may have taken an earlier copy of the write counts as definite',
+    breaks: 'a refusal counts as definite although the replica may have applied an earlier copy of the write',
   },
   {
     name: 'silence-means-failed',
@@ -81,8 +81,8 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'outdated-answer-counts',
-    file: 'src/core/replication/coordinator.ts',
-    find: "return judgement === 'applied' ? order !== 0 : isOvertaken(judgement) && order < 0;",
+    file: 'src/core/replication/write-reply.ts',
+    find: "return judgement === 'applied' ? order !== 0 : isOvertaken(message) && order < 0;",
     replace: 'return false;',
     breaks: 'an answer to the first try of a write counts for the second',
   },
@@ -95,9 +95,9 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'superseded-is-acknowledged',
-    file: 'src/core/replication/coordinator.ts',
-    find: "judgement === 'applied'\n        ? { from",
-    replace: "judgement === 'applied' || judgement === 'superseded'\n        ? { from",
+    file: 'src/core/replication/write-reply.ts',
+    find: "if (judgement === 'applied') return {",
+    replace: "if (judgement === 'applied' || judgement === 'superseded') return {",
     breaks: 'a refusal counts as an acknowledgement',
   },
   {

@@ -76,13 +76,11 @@ export const LAN_CACHE: CacheSettings = {
   capacityBytes: 0,
 };
 
-/**
- * How copies at coordinators follow changes of the records. docs/consistency.md says what each choice promises.
- */
+/** How copies at coordinators follow changes of the records. docs/consistency.md says what each choice promises. */
 export type Coherence = 'off' | 'ttl' | 'validate' | 'invalidate' | 'update' | 'lease';
 
 /** Which keys a coordinator reads before a client asks for them. */
-export type Prefetch = 'none' | 'sequential' | 'refresh-ahead' | 'successors' | 'warm-start';
+type Prefetch = 'none' | 'sequential' | 'refresh-ahead' | 'successors' | 'warm-start';
 
 /** Whether replicas remember which coordinators have a copy. */
 export function tracksCopies(coherence: Coherence): boolean {

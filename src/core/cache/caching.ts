@@ -2,9 +2,8 @@ import { unreachable } from '../../lib/assert.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { NodeId, RequestId } from '../ids.ts';
-import type { Message } from '../message.ts';
-import type { Note } from '../note.ts';
-import type { StoredRecord } from '../record.ts';
+import type { CacheMessage, Message } from '../message.ts';
+import { createReadNote } from '../note.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Tick } from '../time.ts';
@@ -13,13 +12,7 @@ import type { CacheParts } from './cache.ts';
 import { Cache } from './cache.ts';
 import { CopyDirectory } from './copy-directory.ts';
 
-/** Messages between caches and replicas. */
-export type CacheMessage = Extract<
-  Message,
-  { readonly kind: 'borrow' | 'lent' | 'revoke' | 'revoked' | 'hot-keys-wanted' | 'hot-keys' }
->;
-
-export interface CachingParts extends CacheParts {
+interface CachingParts extends CacheParts {
   readonly store: RecordStore;
   readonly log: WriteAheadLog;
   /** The effects of the step in progress. */
@@ -48,7 +41,7 @@ export class Caching {
     });
     log.holdsBack = (acknowledgement) => this.directory.holdsBack(acknowledgement);
     store.onAppended = (record) => this.directory.recordAppended(record, now(), effects);
-    store.watch((_, __, record) => {
+    store.addListener((_, __, record) => {
       if (record !== undefined) this.directory.recordDurable(record, now(), effects);
     });
     this.#view = view;
@@ -79,26 +72,18 @@ export class Caching {
     this.cache.expire(request, now, effects);
   }
 
+  /** Replies to a query for a copy, as a replica. */
   #lendCopy(from: NodeId, message: Extract<Message, { kind: 'borrow' }>, now: Tick, effects: Effects): void {
     const { queryNumber, incarnation, key, known, isRead } = message;
     const record = this.#store.get(key);
-    const isSettled = this.#store.newest(key) === record && this.#view.epoch?.target === undefined;
-    const willNotify = this.directory.addHolder(from, key, isSettled, now);
+    const isRecordStable = this.#store.newest(key) === record && this.#view.epoch?.target === undefined;
+    const willNotify = this.directory.addHolder(from, key, isRecordStable, now);
     const isUnchanged =
       record !== undefined && known !== undefined && compareVersion(record.version, known) === 0;
     const reply: Message = isUnchanged
       ? { kind: 'lent', queryNumber, incarnation, record: undefined, isUnchanged, willNotify }
       : { kind: 'lent', queryNumber, incarnation, record, willNotify };
-    const notes = isRead === true ? [readNote(message, record)] : [];
+    const notes = isRead === true ? [createReadNote(queryNumber, key, record)] : [];
     this.#store.send({ to: from, message: reply, keys: [key], notes }, effects);
   }
-}
-
-/** Records the read at the replica in the trace, as for a normal read. */
-function readNote(
-  { queryNumber: request, key }: Extract<Message, { kind: 'borrow' }>,
-  record: StoredRecord | undefined,
-): Note {
-  const value = record?.value ?? null;
-  return { kind: 'operation-judged', request, verb: 'read', success: value !== null, key, value };
 }

@@ -24,10 +24,7 @@ export interface Acknowledgement {
   readonly keys?: readonly Key[];
 }
 
-export type SnapshotSettings = Pick<
-  Settings,
-  'snapshotAfterEntries' | 'snapshotGrowth' | 'acknowledgeDurable'
->;
+type SnapshotSettings = Pick<Settings, 'snapshotAfterEntries' | 'snapshotGrowth' | 'acknowledgeDurable'>;
 
 /**
  * The write-ahead log of a node: what was appended, how much of that is durable, and which acknowledgements
@@ -47,6 +44,7 @@ export class WriteAheadLog {
    */
   holdsBack: ((acknowledgement: Acknowledgement) => boolean) | undefined;
   readonly #settings: SnapshotSettings;
+  /** Entries that were appended but are not durable yet, in order. */
   readonly #unsynced = new Queue<{
     readonly entry: LogEntry;
     readonly onDurable: (() => void) | undefined;

@@ -3,7 +3,7 @@ import type { NodeId } from '../ids.ts';
 import type { Input } from '../input.ts';
 import { Node } from '../node.ts';
 import type { NodeOptions } from '../node-options.ts';
-import type { OperationResult } from '../operation.ts';
+import { UNAVAILABLE } from '../operation.ts';
 import type { Epoch } from '../ownership/epoch.ts';
 import { replyWithEpoch } from '../ownership/epoch-fence.ts';
 import type { Tick } from '../time.ts';
@@ -14,12 +14,11 @@ type Received = Extract<Input, { readonly kind: 'received' }>;
 
 /** Timer for repeating the claim. It is the ring timer, which the node itself uses only after the claim is granted. */
 const CLAIM_RETRY = timer('ring');
-const UNAVAILABLE = { kind: 'failed', reason: 'unavailable' } as const satisfies OperationResult;
 
 /**
- * A process that runs as a node as soon as the others grant it. Until then it behaves as if it were down,
- * except that it judges the claims of others: all nodes of a ring may start at once. A process without a name
- * runs as the node immediately.
+ * A process that runs as a node as soon as the others grant it. Until then it behaves as if it were down, except that
+ * it judges the claims of others: all nodes of a ring may start at once. A process without a `name`, the nonce of
+ * `NodeOptions`, runs as the node immediately.
  */
 export class NamedNode {
   readonly #options: NodeOptions;
@@ -47,12 +46,12 @@ export class NamedNode {
     return this.#identity?.claim.incarnation ?? this.#options.incarnation;
   }
 
-  /** Whether its disk was older than what other nodes remember, and it has not relearned everything yet. */
+  /** Whether the disk was older than what other nodes remember, and the node has not relearned everything yet. */
   get isRelearning(): boolean {
     return this.#identity?.claim.relearns === true && this.hasLosses;
   }
 
-  /** Whether part of its log is unreadable. It does not answer for such keys before it has relearned them. */
+  /** Whether part of the log is unreadable. The node does not answer for such keys before it has relearned them. */
   get hasLosses(): boolean {
     return this.#identity !== undefined && this.#identity.log.state.lostEntryCount > 0;
   }

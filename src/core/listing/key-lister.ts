@@ -1,6 +1,7 @@
 import type { Effects } from '../effect.ts';
 import type { NodeId, RequestId } from '../ids.ts';
 import type { Message } from '../message.ts';
+import { UNAVAILABLE } from '../operation.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { timer } from '../timer.ts';
@@ -27,7 +28,7 @@ export class KeyLister {
   }
 
   /** The ring has changed: all members are asked again. */
-  restart(effects: Effects): void {
+  ringChanged(effects: Effects): void {
     for (const [request, { listing }] of [...this.#pending]) this.#scanMembers(request, listing, effects);
   }
 
@@ -40,6 +41,7 @@ export class KeyLister {
     for (const member of members) effects.send(member, message);
   }
 
+  /** A member replies with its first keys. */
   scanned(from: NodeId, message: Extract<Message, { kind: 'scanned' }>, effects: Effects): void {
     const pending = this.#pending.get(message.request);
     if (pending === undefined) return;
@@ -56,7 +58,7 @@ export class KeyLister {
   }
 
   expire(request: RequestId, effects: Effects): void {
-    if (this.#pending.delete(request)) effects.replyKeys(request, { kind: 'failed', reason: 'unavailable' });
+    if (this.#pending.delete(request)) effects.replyKeys(request, UNAVAILABLE);
   }
 
   #replyIfComplete(request: RequestId, pending: PendingListing, effects: Effects): void {

@@ -4,7 +4,7 @@ import type { NodeId } from '../ids.ts';
 import type { Tick } from '../time.ts';
 import { GOSSIP } from '../timer.ts';
 import type { DetectorOptions, FailureDetector, MembershipListener } from './detector.ts';
-import { drawPeers } from './draw-peers.ts';
+import { drawPeers } from './gossip-round.ts';
 import type { HeartbeatList } from './heartbeat-list.ts';
 import { HeartbeatTable } from './heartbeat-table.ts';
 import type { MembershipMessage } from './membership-message.ts';
@@ -105,9 +105,7 @@ export class HeartbeatDetector implements FailureDetector {
     if (this.#options.remembered.size > 0) this.#announceRestart(now, effects);
   }
 
-  /**
-   * A restarted node informs all members at once, because requests must be addressed to its new incarnation.
-   */
+  /** A restarted node informs all members at once, because requests must be addressed to its new incarnation. */
   #announceRestart(now: Tick, effects: Effects): void {
     const message = this.#withCluster({ kind: 'gossip', members: this.#checkMembers(now) });
     effects.sendAll([...this.view.others()] as NodeId[], message);

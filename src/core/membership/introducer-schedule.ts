@@ -5,26 +5,22 @@ import type { Settings } from '../settings.ts';
 import type { Ticks } from '../time.ts';
 import { ticks } from '../time.ts';
 
-/**
- * The wait doubles at most this many times. A node whose admission was lost on the way must ask again before it is
- * removed.
- */
-const MAX_DOUBLINGS = 1;
 /** Coordinates that distinguish these random numbers from others in the stream of the node. */
 const FIRST_INTRODUCER_DRAW = 2;
 const WAIT_DRAW = 3;
 
-export interface JoinAttempt {
+/** One request for admission. */
+interface JoinAttempt {
   readonly introducer: NodeId;
   /** How long to wait before the next attempt. */
   readonly wait: Ticks;
 }
 
 /**
- * Decides which introducer a node asks for admission, and how long it waits for the reply. It asks all of them
- * in turn, without end. The first one is random, so that many new nodes spread over all introducers.
+ * Decides which introducer a node asks for admission, and how long it waits for the reply. It asks all of them in turn,
+ * without end. The first one is random, so that many new nodes spread over all introducers.
  *
- * In the first turn each wait is `joinRetryTicks`. Later it is random, between that and twice as much, so that
+ * Until each was asked once, the wait is `joinRetryTicks`. Later it is random, between that and twice as much, so that
  * nodes that asked at the same time do not do so again.
  */
 export class IntroducerSchedule {
@@ -48,13 +44,12 @@ export class IntroducerSchedule {
     const introducer = this.#contacts[(first + attempt) % length];
     if (introducer === undefined) return undefined;
     this.#attempt += 1;
-    return { introducer, wait: this.#wait(attempt, Math.floor(attempt / length)) };
+    return { introducer, wait: this.#wait(attempt) };
   }
 
-  #wait(attempt: number, turn: number): Ticks {
-    const firstWait = this.#settings.joinRetryTicks;
-    if (turn === 0) return firstWait;
-    const shortestWait = firstWait * (1 << (Math.min(turn, MAX_DOUBLINGS) - 1));
-    return ticks(shortestWait + scale(draw(this.#random, attempt, 0, WAIT_DRAW, 0), shortestWait + 1));
+  #wait(attempt: number): Ticks {
+    const { joinRetryTicks } = this.#settings;
+    if (attempt < this.#contacts.length) return joinRetryTicks;
+    return ticks(joinRetryTicks + scale(draw(this.#random, attempt, 0, WAIT_DRAW, 0), joinRetryTicks + 1));
   }
 }

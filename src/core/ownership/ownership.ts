@@ -26,7 +26,7 @@ import { RingLeader } from './ring-leader.ts';
 const RING_TIMER = timer('ring');
 
 /** Options of `Ownership`, with the functions of other parts of the node that it calls. */
-export interface OwnershipOptions {
+interface OwnershipOptions {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly seat: Seat;
@@ -57,7 +57,7 @@ export interface OwnershipOptions {
    * Called when another epoch takes effect. `mustDiscardData`: this node was not an owner all the time since its last
    * epoch, so its records may be outdated.
    */
-  readonly onEpochAdopted: (epoch: Epoch, mustDiscardData: boolean) => void;
+  readonly onEpochAdopted: (mustDiscardData: boolean) => void;
 }
 
 /**
@@ -94,7 +94,7 @@ export class Ownership {
       incarnation,
       log,
       random,
-      pause: settings.ringIntervalTicks,
+      intervalTicks: settings.ringIntervalTicks,
     });
     this.#operatorRequests = new OperatorRequests(log);
     this.#updateHasLeft();
@@ -105,6 +105,7 @@ export class Ownership {
     return this.#options.log.state.epoch;
   }
 
+  /** The number of the epoch in effect; 0 if there is none. */
   get number(): number {
     return this.epoch?.number ?? 0;
   }
@@ -152,7 +153,7 @@ export class Ownership {
    * A node has joined the cluster. In the first epoch no node can have been removed, so an unknown node wants to join
    * the ring; the leader need not wait for its request.
    */
-  introduced(node: NodeId, seat: Seat, now: Tick): void {
+  memberJoined(node: NodeId, seat: Seat, now: Tick): void {
     const { epoch } = this;
     if (epoch?.number !== 1 || !isTooSmall(epoch, this.#options.settings.replicas)) return;
     if (findOwner(epoch, node) === undefined) this.#leader.addRequest({ kind: 'join', node, seat }, now);
@@ -264,7 +265,7 @@ export class Ownership {
         owners: epoch.owners.map((owner) => owner.id),
         ...(epoch.target === undefined ? {} : { target: epoch.target.map((owner) => owner.id) }),
       });
-      onEpochAdopted(epoch, mustDiscardData);
+      onEpochAdopted(mustDiscardData);
     });
   }
 

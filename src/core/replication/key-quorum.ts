@@ -1,4 +1,5 @@
 import type { Key, NodeId } from '../ids.ts';
+import { NO_NODES } from '../ids.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { QuorumSize } from './level.ts';
 import type { QuorumDecision } from './quorum.ts';
@@ -10,8 +11,8 @@ interface RingQuorum {
   readonly needed: number;
 }
 
-/** The state of a replica's reply. `lost`: it will never reply. */
-export type ReplyState = 'silent' | 'success' | 'refusal' | 'lost';
+/** The state of a replica's reply. `removed`: the replica is no member any more, and will never reply. */
+export type ReplyState = 'silent' | 'success' | 'refusal' | 'removed';
 
 /**
  * The quorum for one key. While a ring change is pending, it needs a quorum of the replicas in the present ring
@@ -19,6 +20,7 @@ export type ReplyState = 'silent' | 'success' | 'refusal' | 'lost';
  * Source: Ongaro, Ousterhout, Raft, ATC 2014, §6 (joint consensus); Lynch, Shvartsman, RAMBO, DISC 2002.
  */
 export class KeyQuorum {
+  /** One for the ring in effect, and one for the next ring while a change is pending. */
   readonly parts: readonly RingQuorum[];
   /** All replicas of both rings, PRIMARY first. */
   readonly replicas: readonly NodeId[];
@@ -36,6 +38,11 @@ export class KeyQuorum {
   isReachedBy(nodes: readonly NodeId[]): boolean {
     for (const { replicas, needed } of this.parts) if (countIn(replicas, nodes) < needed) return false;
     return true;
+  }
+
+  /** Whether some ring has too few replicas for a quorum, even if all of them reply. */
+  get isImpossible(): boolean {
+    return this.isImpossibleWithout(NO_NODES);
   }
 
   /** Whether some ring has no quorum without these replicas. */
@@ -57,14 +64,14 @@ export class KeyQuorum {
   }
 
   #decidePart({ replicas, needed }: RingQuorum, states: readonly ReplyState[]): QuorumDecision {
-    let [succeeded, refused, lost] = [0, 0, 0];
+    let [succeeded, refused, removed] = [0, 0, 0];
     for (const replica of replicas) {
       const state = states[this.replicas.indexOf(replica)];
       if (state === 'success') succeeded += 1;
       else if (state === 'refusal') refused += 1;
-      else if (state === 'lost') lost += 1;
+      else if (state === 'removed') removed += 1;
     }
-    return decideQuorum({ asked: replicas.length, needed, succeeded, refused, lost });
+    return decideQuorum({ asked: replicas.length, needed, succeeded, refused, removed });
   }
 }
 

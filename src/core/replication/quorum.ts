@@ -1,10 +1,9 @@
 import { assert } from '../../lib/assert.ts';
 import type { NodeId } from '../ids.ts';
 import type { StoredRecord } from '../record.ts';
-import { isNewer, recordAt } from '../record.ts';
-import type { Tick } from '../time.ts';
 
-export interface ReplyCounts {
+/** The replies to one request so far. */
+interface ReplyCounts {
   /** How many replicas were asked. */
   readonly asked: number;
   /** How many must succeed (W or R). */
@@ -12,7 +11,7 @@ export interface ReplyCounts {
   readonly succeeded: number;
   readonly refused: number;
   /** How many will never reply because they were removed from the group. */
-  readonly lost: number;
+  readonly removed: number;
 }
 
 export type QuorumDecision = 'waiting' | 'met' | 'impossible';
@@ -22,40 +21,15 @@ export type QuorumDecision = 'waiting' | 'met' | 'impossible';
  * every write quorum.
  * Source: DeCandia et al., Dynamo, SOSP 2007, §4.5.
  */
-export function decideQuorum(tally: ReplyCounts): QuorumDecision {
-  const answered = tally.succeeded + tally.refused + tally.lost;
-  assert(answered <= tally.asked, 'more replies than replicas:', answered);
-  if (tally.succeeded >= tally.needed) return 'met';
-  return tally.asked - tally.refused - tally.lost < tally.needed ? 'impossible' : 'waiting';
+export function decideQuorum(counts: ReplyCounts): QuorumDecision {
+  const answered = counts.succeeded + counts.refused + counts.removed;
+  assert(answered <= counts.asked, 'more replies than replicas:', answered);
+  if (counts.succeeded >= counts.needed) return 'met';
+  return counts.asked - counts.refused - counts.removed < counts.needed ? 'impossible' : 'waiting';
 }
 
 /** The reply of one replica to a read: its record, or undefined if it has none. */
 export interface ReadReply {
   readonly from: NodeId;
   readonly record: StoredRecord | undefined;
-}
-
-/**
- * Finds the newest record among the replies, and the replicas that replied with an older one.
- * @param isCounted which records count; in the classic profile only those with a value
- * @param now a value that has expired by then is replaced by its tombstone, which every replica should get
- */
-export function planReadRepair(
-  replies: readonly ReadReply[],
-  isCounted: (record: StoredRecord) => boolean,
-  now: Tick,
-): {
-  readonly newest: StoredRecord | undefined;
-  readonly stale: readonly NodeId[];
-} {
-  let newest: StoredRecord | undefined;
-  for (const { record } of replies) {
-    if (record !== undefined && isCounted(record) && isNewer(record, newest)) newest = record;
-  }
-  if (newest === undefined) return { newest, stale: [] };
-  const current = recordAt(newest, now);
-  return {
-    newest: current,
-    stale: replies.filter(({ record }) => isNewer(current, record)).map(({ from }) => from),
-  };
 }

@@ -2,12 +2,12 @@ import type { Effects } from '../effect.ts';
 import type { Key, NodeId } from '../ids.ts';
 import type { Message, WriteJudgement } from '../message.ts';
 import type { Note } from '../note.ts';
+import { createReadNote } from '../note.ts';
 import type { StoredRecord } from '../record.ts';
 import { isNewer } from '../record.ts';
 import type { Tick } from '../time.ts';
 import type { KeyVersion, Version } from '../version.ts';
-import { compareVersion } from '../version.ts';
-import { RecentRefusals } from './recent-refusals.ts';
+import { compareVersion, formatVersion } from '../version.ts';
 import type { RecordStore } from './record-store.ts';
 import type { KnownVersions, PurgeGuard } from './version-check.ts';
 import { checkVersion, findKnownVersions, highestKnownVersion } from './version-check.ts';
@@ -25,7 +25,7 @@ export class Replica {
   /** When each record was last requested from some node. */
   readonly #requestedAt = new Map<Key, Tick>();
   readonly #refusals = new RecentRefusals();
-  readonly #guard: PurgeGuard;
+  readonly #purgeGuard: PurgeGuard;
 
   /**
    * @param requestTimeoutTicks how long a requested record is not requested from another node
@@ -34,15 +34,16 @@ export class Replica {
   constructor(
     store: RecordStore,
     requestTimeoutTicks: number,
-    guard: PurgeGuard,
+    purgeGuard: PurgeGuard,
     bindingPromise: (key: Key) => Version | undefined,
   ) {
     this.#store = store;
     this.#bindingPromise = bindingPromise;
     this.#requestTimeoutTicks = requestTimeoutTicks;
-    this.#guard = guard;
+    this.#purgeGuard = purgeGuard;
   }
 
+  /** Applies or refuses a client's write, and replies when the result is durable. */
   replicate(from: NodeId, message: Replicate, effects: Effects): void {
     const { request, record, verb } = message;
     const { key, value, version } = record;
@@ -57,13 +58,11 @@ export class Replica {
     this.#store.acknowledge({ to: from, message: reply, keys: [key], notes: [note] }, effects);
   }
 
+  /** Replies to a read with the durable record. */
   fetch(from: NodeId, message: Extract<Message, { kind: 'fetch' }>, effects: Effects): void {
-    const record = this.#store.get(message.key);
-    const value = record?.value ?? null;
     const { request, key } = message;
-    const notes = [
-      { kind: 'operation-judged', request, verb: 'read', success: value !== null, key, value } as const,
-    ];
+    const record = this.#store.get(key);
+    const notes = [createReadNote(request, key, record)];
     const promised = this.#bindingPromise(key);
     const reply: Message = { kind: 'fetched', request, record };
     this.#store.send(
@@ -73,8 +72,8 @@ export class Replica {
   }
 
   /**
-   * @returns keys whose records were refused because of a promise, so that only a consensus operation can
-   * repair them
+   * Stores records from read repair, stabilization or hinted handoff, where they are newer than its own.
+   * @returns keys whose records were refused because of a promise, so that only a consensus operation can repair them
    */
   store(from: NodeId, message: Extract<Message, { kind: 'store' }>, effects: Effects): readonly Key[] {
     const blockedKeys: Key[] = [];
@@ -114,7 +113,7 @@ export class Replica {
   }
 
   #findKnownVersions(entry: KeyVersion): KnownVersions {
-    return findKnownVersions(entry, this.#store, this.#guard, this.#bindingPromise(entry.key));
+    return findKnownVersions(entry, this.#store, this.#purgeGuard, this.#bindingPromise(entry.key));
   }
 
   /**
@@ -134,7 +133,7 @@ export class Replica {
       if (this.#holds(entry)) {
         this.#requestedAt.delete(entry.key);
         held.push(entry);
-      } else if (this.#claim(entry.key, now)) wanted.push(entry);
+      } else if (this.#markRequested(entry.key, now)) wanted.push(entry);
     }
     this.#store.acknowledge({ to: from, message: { kind: 'offered', held, wanted } }, effects);
   }
@@ -147,18 +146,19 @@ export class Replica {
   }
 
   /** Returns the records that were not requested yet, and marks them as requested. */
-  claimMissing(entries: readonly KeyVersion[], now: Tick): readonly KeyVersion[] {
-    return entries.filter(({ key }) => this.#claim(key, now));
+  takeUnrequested(entries: readonly KeyVersion[], now: Tick): readonly KeyVersion[] {
+    return entries.filter(({ key }) => this.#markRequested(key, now));
   }
 
   /** Whether the record is held durably in this version or a newer one, or was purged. */
   #holds(entry: KeyVersion): boolean {
     const record = this.#store.get(entry.key);
-    if (record === undefined) return this.#guard.getFloor(entry) !== undefined;
+    if (record === undefined) return this.#purgeGuard.getFloor(entry) !== undefined;
     return compareVersion(record.version, entry.version) >= 0;
   }
 
-  #claim(key: Key, now: Tick): boolean {
+  /** @returns false if the record was requested from some node a short time ago */
+  #markRequested(key: Key, now: Tick): boolean {
     const lastRequestedAt = this.#requestedAt.get(key);
     if (lastRequestedAt !== undefined && now - lastRequestedAt < this.#requestTimeoutTicks) return false;
     this.#requestedAt.set(key, now);
@@ -194,4 +194,34 @@ export function judgeWrite(
   if (verb === 'create' && exists) return 'exists';
   if ((verb === 'update' || verb === 'delete') && !exists) return 'absent';
   return order > 0 ? 'applied' : 'superseded';
+}
+
+/** The number of refusals to remember: many more than occur while a message is under way. */
+const MAX_REFUSALS = 1024;
+
+/**
+ * Remembers which writes a replica refused lately. A repeated copy of such a message must be refused again,
+ * even if the key has changed, because the client may know already that the write failed. This need not be
+ * durable: a write targets one incarnation of the replica, so a copy that arrives after a restart is ignored.
+ */
+class RecentRefusals {
+  readonly #judgements = new Map<string, WriteJudgement>();
+
+  /** The judgement of an earlier copy, if it was refused. */
+  find(record: StoredRecord): WriteJudgement | undefined {
+    return this.#judgements.size === 0 ? undefined : this.#judgements.get(writeKey(record));
+  }
+
+  add(record: StoredRecord, judgement: WriteJudgement): void {
+    this.#judgements.set(writeKey(record), judgement);
+    if (this.#judgements.size <= MAX_REFUSALS) return;
+    for (const oldest of this.#judgements.keys()) {
+      this.#judgements.delete(oldest);
+      return;
+    }
+  }
+}
+
+function writeKey({ key, version }: StoredRecord): string {
+  return `${formatVersion(version)} ${key}`;
 }

@@ -2,6 +2,7 @@ import type { Effects } from '../effect.ts';
 import type { NodeId, RequestId } from '../ids.ts';
 import type { Message } from '../message.ts';
 import type { Operation, OperationResult } from '../operation.ts';
+import { UNAVAILABLE } from '../operation.ts';
 import { recordAt } from '../record.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
@@ -9,6 +10,7 @@ import type { Tick, Ticks } from '../time.ts';
 import { timer } from '../timer.ts';
 import { readResult, replyToClient } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
+import { sortForReading } from './read-order.ts';
 
 interface PendingRead extends ClientRequest {
   /** In the order in which they are asked. */
@@ -39,7 +41,7 @@ export class SingleReads {
   }
 
   /** The ring has changed, so the present replicas are asked from the first one on. */
-  restart(now: Tick, effects: Effects): void {
+  ringChanged(now: Tick, effects: Effects): void {
     for (const [request, pending] of [...this.#pending]) {
       pending.replicas = this.#sortReplicas(pending.operation);
       pending.askedCount = 0;
@@ -56,8 +58,7 @@ export class SingleReads {
     const pending = this.#pending.get(request);
     if (pending === undefined) return;
     const { operation, replicas, deadline, askedCount } = pending;
-    if (replicas.length === 0 || now >= deadline)
-      return this.#reply(pending, { kind: 'failed', reason: 'unavailable' }, effects);
+    if (replicas.length === 0 || now >= deadline) return this.#reply(pending, UNAVAILABLE, effects);
     const next = replicas[askedCount];
     const remainingTicks = deadline - now;
     const wait =
@@ -73,28 +74,9 @@ export class SingleReads {
     this.#reply(pending, readResult(recordAt(message.record, now)), effects);
   }
 
-  #reply(pending: PendingRead, outcome: OperationResult, effects: Effects): void {
+  #reply(pending: PendingRead, result: OperationResult, effects: Effects): void {
     this.#pending.delete(pending.request);
     effects.cancelTimer(timer('operation', pending.request));
-    replyToClient(pending, outcome, undefined, effects);
+    replyToClient(pending, result, undefined, effects);
   }
-}
-
-/**
- * Sorts replicas for reading: this node, then nodes that are not suspected, then the others, each group in the
- * order of the preference list.
- */
-export function sortForReading(
-  replicas: readonly NodeId[],
-  self: NodeId,
-  isSuspect: (node: NodeId) => boolean,
-): readonly NodeId[] {
-  const trustedReplicas: NodeId[] = [];
-  const suspectedReplicas: NodeId[] = [];
-  for (const node of replicas) {
-    if (node === self) trustedReplicas.unshift(node);
-    else if (isSuspect(node)) suspectedReplicas.push(node);
-    else trustedReplicas.push(node);
-  }
-  return suspectedReplicas.length === 0 ? trustedReplicas : [...trustedReplicas, ...suspectedReplicas];
 }

@@ -22,14 +22,15 @@ export interface KnownVersions {
   readonly promised: Version | undefined;
 }
 
+/** @param promised the ballot that binds the replica for this key */
 export function findKnownVersions(
   entry: KeyVersion,
   store: RecordStore,
-  guard: PurgeGuard,
+  purgeGuard: PurgeGuard,
   promised: Version | undefined,
 ): KnownVersions {
   const held = store.newest(entry.key);
-  return { held, floor: held === undefined ? guard.getFloor(entry) : undefined, promised };
+  return { held, floor: held === undefined ? purgeGuard.getFloor(entry) : undefined, promised };
 }
 
 /**
@@ -40,7 +41,7 @@ export function findKnownVersions(
  * higher ballot, or has a newer version and any promise. A proposer may know of neither, so the replica acknowledges
  * nothing that it does not hold.
  */
-export type VersionCheck = 'held' | 'storable' | 'superseded' | 'blocked-by-promise';
+type VersionCheck = 'held' | 'storable' | 'superseded' | 'blocked-by-promise';
 
 export function checkVersion(version: Version, { held, floor, promised }: KnownVersions): VersionCheck {
   const order = held !== undefined ? compareVersion(version, held.version) : floor === undefined ? 1 : -1;

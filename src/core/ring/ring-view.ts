@@ -12,7 +12,7 @@ import type { RingCache } from './ring-cache.ts';
 import type { RingMembers } from './ring-members.ts';
 
 /** The replicas of a key in one ring, and how many of them make a quorum. */
-export interface ReplicaSet {
+interface ReplicaSet {
   readonly replicas: readonly NodeId[];
   /** How many of them must reply to a write (W) or a read (R). */
   readonly quorum: number;
@@ -76,9 +76,7 @@ export class RingView {
     return this.#ring;
   }
 
-  /**
-   * The ring in effect, together with the next one while a change is pending. Each change makes a new object.
-   */
+  /** The ring in effect, together with the next one while a change is pending. Each change makes a new object. */
   get ring(): ReplicaPlacement {
     const nextOwners = this.epoch?.target;
     if (nextOwners === undefined) return this.inEffect;

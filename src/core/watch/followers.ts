@@ -21,8 +21,8 @@ interface Follower {
 const MAX_MISSED_INTERVALS = 3;
 
 /**
- * Reports changes of this replica to watches at other nodes, as soon as there are any. Each request gets one
- * reply, so a follower that is slow to ask again costs nothing.
+ * The source side of watches (long polling): reports changes of this replica to the watches that follow it, as soon as
+ * there are any. Each request gets one reply, so a follower that is slow to ask again costs nothing.
  */
 export class Followers {
   readonly #incarnation: number;
@@ -81,15 +81,21 @@ export class Followers {
       const record = this.#store.get(key);
       return record === undefined ? [] : [{ key, version: record.version }];
     });
-    const range = { incarnation: this.#incarnation, after, upTo: found.upTo };
-    effects.send(from, { kind: 'followed', watch, ...range, changed });
+    effects.send(from, {
+      kind: 'followed',
+      watch,
+      incarnation: this.#incarnation,
+      after,
+      upTo: found.upTo,
+      changed,
+    });
     return true;
   }
 
   get #changeLog(): ChangeLog {
     if (this.#changes !== undefined) return this.#changes;
     const changes = new ChangeLog(this.#store.keys());
-    this.#store.watch((key, _, after) => {
+    this.#store.addListener((key, _, after) => {
       if (after === undefined) changes.remove(key);
       else changes.add(key);
     });

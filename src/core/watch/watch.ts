@@ -66,6 +66,7 @@ export class Watch {
   readonly #oldestChange = new Map<Key, Version>();
   #poll: QuorumPoll | undefined;
   #pollCount = 0;
+  /** How many more events the client accepts. */
   #credit: number;
   /**
    * While this is set, members are only asked for the present end of their changes, because the client does not
@@ -87,15 +88,11 @@ export class Watch {
     this.#cursors = new Map((options.after ?? []).map(({ member, ...cursor }) => [member, cursor]));
   }
 
-  start(effects: Effects): void {
-    this.elapsed(effects);
-  }
-
   /**
-   * Asks all members for changes and repeats unanswered requests, so anything that was lost is recovered within
-   * an interval.
+   * Called at the start, once in each interval, and when the ring has changed. Asks all members for changes and repeats
+   * unanswered requests, so anything that was lost is recovered within an interval.
    */
-  elapsed(effects: Effects): void {
+  refresh(effects: Effects): void {
     effects.setTimer(timer('operation', this.#options.watch), this.#settings.watchIntervalTicks);
     this.#ticksSinceCheckpoint += this.#settings.watchIntervalTicks;
     if (this.#ticksSinceCheckpoint >= REPORT_INTERVAL_TICKS) this.#needsCheckpoint = true;
@@ -112,6 +109,7 @@ export class Watch {
     this.#advance(effects);
   }
 
+  /** A member reports which keys have changed. */
   followed(from: NodeId, message: Extract<Message, { kind: 'followed' }>, effects: Effects): void {
     const { incarnation, after, upTo, changed } = message;
     const cursor = this.#getCursor(from);
@@ -134,6 +132,7 @@ export class Watch {
     this.#advance(effects);
   }
 
+  /** A replica replies to a poll with its records. */
   peeked(from: NodeId, message: Extract<Message, { kind: 'peeked' }>, effects: Effects): void {
     if (message.poll !== this.#poll?.number) return;
     for (const confirmed of this.#poll.addReply(from, message.records, message.absentKeys))
@@ -141,11 +140,6 @@ export class Watch {
     if (!this.#poll.isOver((replica) => this.#view.isSuspected(replica))) return;
     this.#endPoll();
     this.#advance(effects);
-  }
-
-  /** The ring has changed, so keys may have other replicas. */
-  restart(effects: Effects): void {
-    this.elapsed(effects);
   }
 
   /** Asks members for changes while there is room for more keys. */
@@ -156,8 +150,7 @@ export class Watch {
       this.#membersToFollow.delete(member);
       const { incarnation, upTo } = this.#getCursor(member);
       const limit = this.#isStartingNow && !this.#cursors.has(member) ? 0 : MAX_CHANGED_KEYS;
-      const request = { watch, selection, incarnation, after: upTo, limit };
-      effects.send(member, { kind: 'follow', ...request });
+      effects.send(member, { kind: 'follow', watch, selection, incarnation, after: upTo, limit });
     }
   }
 

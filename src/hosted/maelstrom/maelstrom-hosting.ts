@@ -13,14 +13,13 @@ import type { RequestQueue } from '../clients/request-queue.ts';
 import { CustomProtocolError } from '../protocol/custom-protocol-error.ts';
 import { CALL_TIMEOUT_EVENT, Callers } from './callers.ts';
 import { HostNames } from './host-names.ts';
-import type { MaelstromNode } from './maelstrom-node.ts';
+import type { MaelstromNode } from './maelstrom-protocol.ts';
 import { ProgramNode } from './program-node.ts';
 import { ServiceNode } from './service-node.ts';
 import { LastWriteWinsStore } from './services/last-write-wins-store.ts';
-import { LinearizableStore } from './services/linearizable-store.ts';
+import { LinearizableStore, TimestampOracle } from './services/linearizable-services.ts';
 import { SequentialStore } from './services/sequential-store.ts';
 import type { Service } from './services/service.ts';
-import { TimestampOracle } from './services/timestamp-oracle.ts';
 
 const SERVICES: Readonly<Record<ServiceName, new (dice: Dice) => Service>> = {
   'lin-kv': LinearizableStore,
@@ -84,7 +83,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     const service = this.#hosts[number - 1]?.service;
     if (service !== undefined) {
       const dice = new Dice(this.#world.random.openStream(`service/${name}`));
-      return new ServiceNode(name, new SERVICES[service](dice), this.#world);
+      return new ServiceNode(name, new SERVICES[service](dice), this.#world.effects);
     }
     this.#nodes.get(number)?.end();
     const program = this.#preparedPrograms.get(number) ?? this.#start(name, host.boots, host.incarnation > 1);
@@ -95,7 +94,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
       names: this.#names,
       callers: this.#callers,
       requests: this.#queue,
-      effects: this.#world,
+      effects: this.#world.effects,
       runSoon: () => {
         this.#dueNodes.push(node);
         this.#world.requestNext(host, (_, now) => {
@@ -109,7 +108,10 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     return node;
   }
 
-  /** @param boots counts the starts of the host */
+  /**
+   * Starts the program of a node.
+   * @param boots how often its host has started
+   */
   #start(node: string, boots: number, keepsFolder: boolean): SteppedProgram {
     const dice = new Dice(this.#world.random.openStream(`program/${node}/${boots}`));
     const seed = dice.below(0x1_0000) * 0x1_0000 + dice.below(0x1_0000);
@@ -128,7 +130,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
       const hint = errorOutput === '' ? '' : `\nIt wrote last to its standard error:\n${errorOutput}`;
       throw new CustomProtocolError(`${name}, tick ${now}: ${problem}${hint}`);
     }
-    this.#world.note({ kind: 'said', text: `fails: ${problem}` });
+    this.#world.effects.note({ kind: 'said', text: `fails: ${problem}` });
     this.#world.crash(host);
     if (typeof this.#onError === 'object') this.#world.startLater(host, this.#onError.restart);
   }

@@ -1,4 +1,5 @@
 import type { Operation } from '../../core/operation.ts';
+import { UNAVAILABLE } from '../../core/operation.ts';
 import { assert } from '../../lib/assert.ts';
 import type { NodeId, Tick, Ticks, Timer } from '../../lib/numbers.ts';
 import type { SteppedProgram } from '../../scenario/stepped-program.ts';
@@ -6,16 +7,15 @@ import type { Host } from '../../sim/host.ts';
 import type { HostEffects, HostInput, NodeView } from '../../sim/hosted-node.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import type { RequestQueue } from '../clients/request-queue.ts';
-import type { ClientRequest } from '../served-node.ts';
+import type { ClientInput } from '../served-node.ts';
 import type { Callers } from './callers.ts';
 import type { HostNames } from './host-names.ts';
-import type { MaelstromNode } from './maelstrom-node.ts';
-import type { MessageBody } from './program-message.ts';
-import { parseMessage } from './program-message.ts';
-import { createRequestBody, getRequestNumber, parseOutcome, STORE_CLIENT } from './store-client.ts';
+import type { MaelstromNode, MessageBody } from './maelstrom-protocol.ts';
+import { parseMessage } from './maelstrom-protocol.ts';
+import { createRequestBody, getRequestNumber, parseResult, STORE_CLIENT } from './store-client.ts';
 
-/** The environment that a host provides to its program. */
-export interface ProgramNodeOptions {
+/** What a host provides to its program. */
+interface ProgramNodeOptions {
   readonly name: string;
   readonly host: Host;
   readonly names: HostNames;
@@ -29,7 +29,8 @@ export interface ProgramNodeOptions {
 }
 
 const TIMERS = { wake: 0, ownMessages: 1, init: 2 } as const;
-const TIMER_NAMES = ['wakes', 'hears itself', 'init is due'];
+/** How the trace shows each of `TIMERS`. */
+const TIMER_LABELS = ['wakes', 'hears itself', 'init is due'];
 /** The time in which a program must reply to `init`. Source: `rpc!` in maelstrom/db.clj. */
 const INIT_TIMEOUT_TICKS = 10_000 as Ticks;
 const INIT_MESSAGE_ID = 1;
@@ -84,14 +85,13 @@ export class ProgramNode implements MaelstromNode {
   }
 
   /** Clients of Orrery's own workloads use the store that the workload `lin-kv` tests. */
-  request(request: ClientRequest, now: Tick): void {
+  request(request: ClientInput, now: Tick): void {
     const clientRequests = request.kind === 'requested-many' ? request.requests : [request];
     const { requests, host } = this.#options;
     for (const clientRequest of clientRequests) {
       if (!('operation' in clientRequest)) continue;
       const body = createRequestBody(clientRequest.request, clientRequest.operation);
-      if (body === undefined)
-        requests.reply(host, clientRequest.request, { kind: 'failed', reason: 'unavailable' });
+      if (body === undefined) requests.reply(host, clientRequest.request, UNAVAILABLE);
       else {
         this.#operations.set(clientRequest.request, clientRequest.operation);
         this.call(STORE_CLIENT, body, now);
@@ -114,7 +114,7 @@ export class ProgramNode implements MaelstromNode {
   }
 
   timerName(timer: Timer): string {
-    return TIMER_NAMES[timer] ?? '';
+    return TIMER_LABELS[timer] ?? '';
   }
 
   view(): NodeView {
@@ -209,7 +209,7 @@ export class ProgramNode implements MaelstromNode {
     const operation = this.#operations.get(request);
     this.#operations.delete(request);
     if (operation !== undefined)
-      this.#options.requests.reply(this.#options.host, request, parseOutcome(operation, body));
+      this.#options.requests.reply(this.#options.host, request, parseResult(operation, body));
     return undefined;
   }
 

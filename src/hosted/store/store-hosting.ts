@@ -22,8 +22,7 @@ import type { World } from '../../sim/world.ts';
 import type { AnyLogEntry } from '../../trace/custom-protocol.ts';
 import type { RequestQueue } from '../clients/request-queue.ts';
 import { assignSeats } from './assign-seats.ts';
-import { ConnectedEffects } from './connected-effects.ts';
-import { ConnectedNode } from './connected-node.ts';
+import { ConnectedEffects, ConnectedNode } from './connected-node.ts';
 import type { StoreProcess } from './connections.ts';
 import { Connections } from './connections.ts';
 import { StoreEffects } from './store-effects.ts';
@@ -77,7 +76,7 @@ export class StoreHosting implements Hosting<StoreNode> {
     const namedNode = new NamedNode(options, now);
     if (this.#connections !== undefined)
       return this.#connect(host, namedNode, { node: id, name: options.name ?? 0 }, this.#connections);
-    return new StoreNode(namedNode, new StoreEffects(host, this.#world, this.requests));
+    return new StoreNode(namedNode, new StoreEffects(host, this.#world.effects, this.requests));
   }
 
   #connect(
@@ -108,7 +107,7 @@ export class StoreHosting implements Hosting<StoreNode> {
   }
 
   /**
-   * If a scenario restores copies of disks, a process has a name, and its disk determines the incarnation, as
+   * If a scenario restores copies of disks, a process has a nonce (`name`), and its disk determines the incarnation, as
    * on real machines. Otherwise the host counts incarnations, and no process has to claim its identity.
    */
   #identifyProcess({

@@ -12,9 +12,7 @@ export interface Recovery {
   readonly torn: number | undefined;
   /** The indexes of durable entries that are unreadable, in order. */
   readonly rotten: readonly number[];
-  /**
-   * Whether an incomplete snapshot was deleted, and the positions of unreadable entries in the complete one.
-   */
+  /** Whether an incomplete snapshot was deleted, and the positions of unreadable entries in the complete one. */
   readonly snapshot: { readonly torn: boolean; readonly rotten: readonly number[] };
 }
 
@@ -29,7 +27,7 @@ export function countDamage({ torn, rotten, snapshot }: Recovery): {
   };
 }
 
-/** A durable entry. Its random numbers depend on its index and, in a snapshot, on its row. */
+/** A durable entry. `index` and `row` are the coordinates of the random number that decides whether it rots. */
 interface StoredEntry {
   readonly entry: AnyLogEntry;
   readonly row: number;

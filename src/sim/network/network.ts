@@ -1,4 +1,5 @@
 import { assert } from '../../lib/assert.ts';
+import { absorb } from '../../lib/hash.ts';
 import type { Tick } from '../../lib/numbers.ts';
 import type { Ratio } from '../../lib/ratio.ts';
 import { NEVER } from '../../lib/ratio.ts';
@@ -8,12 +9,11 @@ import type { Packet } from '../../scenario/faults/links/link-rule.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import type { DropReason } from '../../trace/event.ts';
 import type { RandomStreams } from '../random-streams.ts';
-import { ActiveRules, PERMANENT, ruleFor } from './active-rules.ts';
+import { ActiveRules, createLinkRule, PERMANENT } from './active-rules.ts';
 import type { LatencySource } from './latency-shape.ts';
 import { openLatency } from './latency-shape.ts';
 import { LinkCounter } from './link-counter.ts';
-import { copyPacket, createPacket, duplicatePacket } from './packet.ts';
-import { RandomShare } from './share.ts';
+import { RandomShare } from './random-share.ts';
 
 /** Receives the packets that arrive, and notifications of lost ones. `from` and `to` are node numbers. */
 export interface PacketReceiver {
@@ -34,7 +34,7 @@ export class Network {
   readonly #random: RandomStreams;
   readonly #hosts: number;
   /** The share of packets that are lost on all links. */
-  readonly #lost: RandomShare;
+  readonly #lostPackets: RandomShare;
   /** The latency if no fault changes it. */
   readonly #latency: LatencySource;
   /** The latency in ticks, if it is constant. */
@@ -54,7 +54,7 @@ export class Network {
     this.#hosts = hosts;
     this.#counter = new LinkCounter(hosts);
     const lost = new RandomShare(random.openStream('network/loss'), NEVER);
-    this.#lost = lost;
+    this.#lostPackets = lost;
     this.#activeRules.add({
       stage: 'loss',
       fault: PERMANENT,
@@ -75,9 +75,7 @@ export class Network {
     this.#rulesChanged();
   }
 
-  /**
-   * Sends a packet. Ticks must not decrease from call to call. `receiver` is notified of each arrival or loss.
-   */
+  /** Sends a packet. Ticks must not decrease from call to call. `receiver` is notified of each arrival or loss. */
   send(from: number, to: number, sentAt: Tick, message: AnyMessage, receiver: PacketReceiver): void {
     const indexInTick = this.#counter.next(from, to, sentAt);
     if (this.#commonLatency !== undefined) {
@@ -92,8 +90,8 @@ export class Network {
     packet.corrupt = false;
     packet.leavesAt = sentAt;
     packet.extraDelay = 0;
-    if (this.#activeRules.isPlain) this.#passPlainly(packet, message, receiver);
-    else this.#pass(packet, message, 0, receiver);
+    if (this.#activeRules.hasNoFaults) this.#applyPermanentRules(packet, message, receiver);
+    else this.#applyRules(packet, message, 0, receiver);
   }
 
   /**
@@ -108,13 +106,13 @@ export class Network {
 
   /** Sets the share of packets that are lost on all links; NEVER: none. */
   setLoss(ratio: Ratio): void {
-    this.#lost.set(ratio);
+    this.#lostPackets.set(ratio);
     this.#rulesChanged();
   }
 
   /** @param fault installation number, for its random streams and its removal; unique among active faults */
   install(fault: number, linkFault: LinkFault): void {
-    this.#activeRules.add(ruleFor(this.#random, fault, linkFault, this.#hosts));
+    this.#activeRules.add(createLinkRule(this.#random, fault, linkFault, this.#hosts));
     this.#rulesChanged();
   }
 
@@ -128,13 +126,13 @@ export class Network {
   /** Ends all faults and the loss of packets. */
   clear(now: Tick, receiver: PacketReceiver): void {
     this.#activeRules.clear();
-    this.#lost.set(NEVER);
+    this.#lostPackets.set(NEVER);
     this.#rulesChanged();
     this.#release(now, receiver);
   }
 
   #rulesChanged(): void {
-    const needsRandomNumbers = !this.#activeRules.isPlain || !this.#lost.isEmpty;
+    const needsRandomNumbers = !this.#activeRules.hasNoFaults || !this.#lostPackets.isEmpty;
     this.#commonLatency = needsRandomNumbers ? undefined : this.#constantLatency;
   }
 
@@ -144,21 +142,19 @@ export class Network {
     this.#heldPackets = [];
     for (const held of heldPackets) {
       held.packet.leavesAt = now;
-      this.#pass(held.packet, held.message, 0, receiver);
+      this.#applyRules(held.packet, held.message, 0, receiver);
     }
   }
 
-  /**
-   * `#pass` for the common case that no fault is active: calls the permanent rules directly (bench: kernel).
-   */
-  #passPlainly(packet: Packet, message: AnyMessage, receiver: PacketReceiver): void {
+  /** `#applyRules` for the common case that no fault is active: calls the permanent rules directly (bench: kernel). */
+  #applyPermanentRules(packet: Packet, message: AnyMessage, receiver: PacketReceiver): void {
     const { from, to, sentAt } = packet;
-    if (this.#lost.includes(packet)) return receiver.drop(from, to, message, 'loss');
+    if (this.#lostPackets.includes(packet)) return receiver.drop(from, to, message, 'loss');
     receiver.arrive(sentAt + this.#latency(packet), from, to, message, false);
   }
 
   /** Applies all rules from `firstRule` on. */
-  #pass(packet: Packet, message: AnyMessage, firstRule: number, receiver: PacketReceiver): void {
+  #applyRules(packet: Packet, message: AnyMessage, firstRule: number, receiver: PacketReceiver): void {
     const { rules } = this.#activeRules;
     for (let ruleIndex = firstRule; ruleIndex < rules.length; ruleIndex += 1) {
       const rule = rules[ruleIndex];
@@ -169,8 +165,8 @@ export class Network {
         this.#heldPackets.push({ packet: copyPacket(packet), message });
       } else if (verdict === 'duplicate') {
         const copy = duplicatePacket(packet, rule.fault);
-        this.#pass(packet, message, ruleIndex + 1, receiver);
-        this.#pass(copy, message, ruleIndex + 1, receiver);
+        this.#applyRules(packet, message, ruleIndex + 1, receiver);
+        this.#applyRules(copy, message, ruleIndex + 1, receiver);
       } else {
         receiver.drop(packet.from, packet.to, message, verdict);
       }
@@ -180,4 +176,24 @@ export class Network {
     const arrivalTick = packet.leavesAt + packet.extraDelay + packet.latency;
     receiver.arrive(arrivalTick, packet.from, packet.to, message, packet.corrupt);
   }
+}
+
+export function createPacket(from: number, to: number, sentAt: Tick, indexInTick: number): Packet {
+  return { from, to, sentAt, indexInTick, corrupt: false, leavesAt: sentAt, extraDelay: 0, latency: 0 };
+}
+
+/** A copy that can be stored, since packets are reused. */
+function copyPacket(original: Packet): Packet {
+  const copy = createPacket(original.from, original.to, original.sentAt, original.indexInTick);
+  copy.corrupt = original.corrupt;
+  copy.leavesAt = original.leavesAt;
+  copy.extraDelay = original.extraDelay;
+  return copy;
+}
+
+/** A duplicate with the same content, and with random choices of its own from now on. */
+function duplicatePacket(original: Packet, fault: number): Packet {
+  const copy = copyPacket(original);
+  copy.indexInTick = absorb(original.indexInTick, fault + 1);
+  return copy;
 }

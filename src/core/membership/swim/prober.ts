@@ -1,6 +1,6 @@
 import { must } from '../../../lib/assert.ts';
 import type { RandomStream } from '../../../lib/random.ts';
-import { sampleBelow } from '../../../lib/sample.ts';
+import { sampleBelow } from '../../../lib/random.ts';
 import type { Effects } from '../../effect.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Settings } from '../../settings.ts';
@@ -9,15 +9,14 @@ import type { Gossip } from './gossip.ts';
 import type { LocalHealth } from './local-health.ts';
 import type { MemberTable } from './member-table.ts';
 import type { MemberUpdates } from './member-updates.ts';
-import { ProbeOrder } from './probe-order.ts';
-import { ProbeSteps } from './probe-steps.ts';
+import { ProbeOrder, ProbeSteps } from './probe-order.ts';
 import { PROBE_TIMEOUT, swimTimer } from './timers.ts';
 
 /** A coordinate that distinguishes these random numbers from others in the stream of the node. */
 const HELPERS_DRAW = 6;
 const REPLY_TIMER = swimTimer(PROBE_TIMEOUT);
 
-export interface ProberParts {
+interface ProberParts {
   readonly settings: Settings;
   readonly table: MemberTable;
   readonly memberUpdates: MemberUpdates;
@@ -34,10 +33,8 @@ interface Probe {
   helpers: number | undefined;
   /** How many helpers have reported that the target does not reply. */
   unansweredHelpers: number;
-  /**
-   * Whether the probe proves nothing against its target: it was answered, or this node was paused meanwhile.
-   */
-  settled: boolean;
+  /** Whether the probe proves nothing against its target: it was answered, or this node was paused meanwhile. */
+  isOver: boolean;
 }
 
 /**
@@ -65,13 +62,14 @@ export class Prober {
     if (this.#steps === undefined) this.#order.add(member);
   }
 
+  /** Begins a round: probes the next member. */
   begin(now: Tick, effects: Effects): void {
     const { settings, gossip, health } = this.#parts;
     const target = this.#steps === undefined ? this.#nextInOrder() : this.#steps.next(now);
     if (target === undefined) return;
     this.#sequence += 2;
     const sequence = this.#sequence;
-    this.#probe = { target, sequence, helpers: undefined, unansweredHelpers: 0, settled: false };
+    this.#probe = { target, sequence, helpers: undefined, unansweredHelpers: 0, isOver: false };
     gossip.send(target, { kind: 'probe', sequence, records: gossip.recordsFor(target) }, effects);
     effects.setTimer(REPLY_TIMER, health.stretch(settings.probeTimeoutTicks));
   }
@@ -91,15 +89,15 @@ export class Prober {
   startIndirectProbes(effects: Effects): void {
     const { settings, table, gossip, random } = this.#parts;
     const probe = this.#probe;
-    if (probe === undefined || probe.settled) return;
+    if (probe === undefined || probe.isOver) return;
     const { target, sequence } = probe;
     const candidates = table
       .others()
       .filter((member) => member !== target && !table.isSuspected(member as NodeId));
     const helpers = sampleBelow(candidates.length, settings.indirectProbes, random, sequence, HELPERS_DRAW);
     probe.helpers = helpers.length;
-    for (const nth of helpers) {
-      const helper = must(candidates[nth], 'a helper') as NodeId;
+    for (const index of helpers) {
+      const helper = must(candidates[index], 'a helper') as NodeId;
       const records = gossip.recordsFor(helper);
       gossip.send(helper, { kind: 'probe-for-me', sequence, target, records }, effects);
     }
@@ -108,8 +106,8 @@ export class Prober {
   /** The target has replied (an ack in SWIM) to this node or to a helper. */
   answered(sequence: number, effects: Effects): void {
     const probe = this.#probe;
-    if (probe === undefined || probe.settled || probe.sequence !== sequence) return;
-    probe.settled = true;
+    if (probe === undefined || probe.isOver || probe.sequence !== sequence) return;
+    probe.isOver = true;
     effects.cancelTimer(REPLY_TIMER);
     this.#parts.health.change(-1);
   }
@@ -121,12 +119,12 @@ export class Prober {
 
   /** Whether the direct reply may still come in time. */
   get isWaiting(): boolean {
-    return this.#probe !== undefined && !this.#probe.settled && this.#probe.helpers === undefined;
+    return this.#probe !== undefined && !this.#probe.isOver && this.#probe.helpers === undefined;
   }
 
   /** This node was paused and could not receive a reply, so the probe proves nothing against its target. */
   cancelProbe(): void {
-    if (this.#probe !== undefined) this.#probe.settled = true;
+    if (this.#probe !== undefined) this.#probe.isOver = true;
   }
 
   /**
@@ -136,7 +134,7 @@ export class Prober {
   endRound(now: Tick, effects: Effects): void {
     const probe = this.#probe;
     this.#probe = undefined;
-    if (probe === undefined || probe.settled) return;
+    if (probe === undefined || probe.isOver) return;
     const { table, memberUpdates, health } = this.#parts;
     const { helpers = 0, unansweredHelpers } = probe;
     health.change(helpers === 0 ? 1 : Math.max(0, helpers - unansweredHelpers));

@@ -1,7 +1,7 @@
 import type { Json } from '../../../lib/json.ts';
 import { canonicalText } from '../../../lib/json.ts';
 import type { Dice } from '../../../lib/random.ts';
-import type { MessageBody } from '../program-message.ts';
+import type { MessageBody } from '../maelstrom-protocol.ts';
 import type { Service } from './service.ts';
 import { applyToKey, createUnsupportedReply, getKey } from './service.ts';
 
@@ -65,7 +65,7 @@ export class SequentialStore implements Service {
     const versions = this.#versions.get(key) ?? [];
     this.#versions.set(key, versions);
     versions.push({ firstState: this.#latestState, value });
-    // The newest of those that the oldest state has must stay.
+    // Drops versions that no remembered state can see. The newest version before the oldest state is still visible.
     while ((versions[1]?.firstState ?? Infinity) <= this.#latestState - REMEMBERED_STATES + 1)
       versions.shift();
   }
