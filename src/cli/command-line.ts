@@ -2,37 +2,92 @@ import { existsSync } from 'node:fs';
 import type { CommandModule } from 'yargs';
 import yargs from 'yargs';
 import { findSimilarName } from '../lib/similar-name.ts';
-import { checkCommand, nameStandardInput } from './commands/check.ts';
-import { declareClusterCommands } from './commands/cluster-commands.ts';
+import type { OptionsSource } from './arguments.ts';
+import {
+  checkRepeatedFlags,
+  checkSwitches,
+  listFlags,
+  markOperands,
+  nameStandardInput,
+  removeMarks,
+  restoreOperands,
+} from './arguments.ts';
+import { restoreCommand, snapshotCommand } from './commands/backup.ts';
+import { checkCommand } from './commands/check.ts';
+import {
+  createPageCommand,
+  deleteCommand,
+  getCommand,
+  putCommand,
+  shellCommand,
+  watchCommand,
+} from './commands/client.ts';
+import { clusterCommand } from './commands/cluster.ts';
 import { examplesCommand } from './commands/examples.ts';
 import { explainCommand } from './commands/explain.ts';
 import { exploreCommand } from './commands/explore.ts';
-import type { GlobalFlags, OptionsSource } from './commands/flags.ts';
-import { checkRepeatedFlags, checkSwitches, listFlags } from './commands/flags.ts';
+import type { Command, GlobalFlags } from './commands/flags.ts';
 import { gradeCommand } from './commands/grade.ts';
-import { HELP_COLUMNS, helpCommand, schemaCommand } from './commands/help.ts';
+import { healthCommand } from './commands/health.ts';
+import { createHelpCommand, HELP_COLUMNS, schemaCommand } from './commands/help.ts';
 import { maelstromCommand } from './commands/maelstrom.ts';
+import { addNodeCommand, removeNodeCommand } from './commands/membership.ts';
 import { mutantsCommand } from './commands/mutants.ts';
 import { playCommand } from './commands/play.ts';
 import { printIncidentCommand } from './commands/print-incident.ts';
 import { replayCommand } from './commands/replay.ts';
 import { runCommand } from './commands/run.ts';
+import { serveCommand } from './commands/serve.ts';
 import { shrinkCommand } from './commands/shrink.ts';
-import { sweepCommand } from './commands/sweep.ts';
-import { sweepWorkerCommand } from './commands/sweep-worker.ts';
+import { sweepCommand, sweepWorkerCommand } from './commands/sweep.ts';
 import { tortureCommand } from './commands/torture.ts';
-import { verifyCommand } from './commands/verify.ts';
-import { witnessCommand } from './commands/witness.ts';
+import { verifyCommand, witnessCommand } from './commands/verify.ts';
 import { workerCommand } from './commands/worker.ts';
 import type { ExitStatus } from './exit-status.ts';
 import { EXIT } from './exit-status.ts';
 import { applicationCommand } from './home.ts';
-import { markOperands, removeMarks, restoreOperands } from './operands.ts';
 import { out } from './output.ts';
 import { locateTestcase } from './testcase/examples.ts';
 import { formatUsageError } from './usage-error.ts';
 import { badUsage } from './user-error.ts';
 import { version } from './version.ts';
+
+/** All commands besides those for help, in the order in which `--help` lists them. */
+const COMMANDS: readonly Command[] = [
+  runCommand,
+  examplesCommand,
+  gradeCommand,
+  verifyCommand,
+  shrinkCommand,
+  mutantsCommand,
+  checkCommand,
+  sweepCommand,
+  exploreCommand,
+  workerCommand,
+  sweepWorkerCommand,
+  printIncidentCommand,
+  explainCommand,
+  replayCommand,
+  playCommand,
+  witnessCommand,
+  tortureCommand,
+  maelstromCommand,
+  clusterCommand,
+  serveCommand,
+  getCommand,
+  putCommand,
+  deleteCommand,
+  watchCommand,
+  createPageCommand('status', 'show the state of a node'),
+  createPageCommand('nodes', 'list the nodes of a running cluster'),
+  createPageCommand('ring', 'show which node owns how much of the ring'),
+  healthCommand,
+  addNodeCommand,
+  removeNodeCommand,
+  snapshotCommand,
+  restoreCommand,
+  shellCommand,
+];
 
 /** Numbers are parsed by the commands, which check their range. */
 const KEEP_ARGUMENTS_AS_TYPED = {
@@ -54,41 +109,24 @@ export async function runCommandLine(
   onCommand: (module: CommandModule<GlobalFlags, never>) => void = () => {},
 ): Promise<ExitStatus> {
   let status: ExitStatus = EXIT.holds;
-  const finish = (commandStatus: ExitStatus): void => {
-    status = commandStatus;
-  };
-  const commands: string[] = [];
-  const register = <Flags>(module: CommandModule<GlobalFlags, Flags>): typeof module => {
-    if (module.describe !== false) commands.push(getCommandName(module));
-    onCommand(module as CommandModule<GlobalFlags, never>);
-    return module;
-  };
-  const declaration = yargs([])
+  const commandNames: string[] = [];
+  const parser = yargs([])
     .scriptName(applicationCommand())
     .parserConfiguration(KEEP_ARGUMENTS_AS_TYPED)
     .detectLocale(false)
-    .option('color', { type: 'boolean', defaultDescription: 'on a terminal', describe: 'colour the output' })
-    .command(register(runCommand(finish)))
-    .command(register(examplesCommand(finish)))
-    .command(register(gradeCommand(finish)))
-    .command(register(verifyCommand(finish)))
-    .command(register(shrinkCommand(finish)))
-    .command(register(mutantsCommand(finish)))
-    .command(register(checkCommand(finish)))
-    .command(register(sweepCommand(finish)))
-    .command(register(exploreCommand(finish)))
-    .command(register(workerCommand(finish)))
-    .command(register(sweepWorkerCommand()))
-    .command(register(printIncidentCommand(finish)))
-    .command(register(explainCommand(finish)))
-    .command(register(replayCommand(finish)))
-    .command(register(playCommand(finish)))
-    .command(register(witnessCommand(finish)))
-    .command(register(tortureCommand(finish)))
-    .command(register(maelstromCommand(finish)));
-  const parser = declareClusterCommands(declaration, finish, register)
-    .command(register(helpCommand(finish, commands)))
-    .command(register(schemaCommand(finish)))
+    .option('color', { type: 'boolean', defaultDescription: 'on a terminal', describe: 'colour the output' });
+  for (const { run, ...declaration } of [...COMMANDS, createHelpCommand(commandNames), schemaCommand]) {
+    const module: CommandModule<GlobalFlags, never> = {
+      ...declaration,
+      handler: async (flags) => {
+        status = await run(flags);
+      },
+    };
+    if (declaration.describe !== false) commandNames.push(getCommandName(declaration));
+    onCommand(module);
+    parser.command(module);
+  }
+  parser
     .check((flags, options: unknown) => {
       checkSwitches(markedArgs, listFlags(options).switches);
       return checkRepeatedFlags(flags);
@@ -108,11 +146,11 @@ export async function runCommandLine(
       args: markedArgs,
       flags,
     });
-    throw badUsage(`${problem}; for help: ${formatHelpCommand(markedArgs, commands)}`);
+    throw badUsage(`${problem}; for help: ${formatHelpCommand(markedArgs, commandNames)}`);
   });
   // Defined after the parser, whose functions above use it only while parsing.
-  const markedArgs = markOperands(nameStandardInput(expandHelpCommand(args, commands)));
-  checkCommandName(markedArgs, commands);
+  const markedArgs = markOperands(nameStandardInput(expandHelpCommand(args, commandNames)));
+  checkCommandName(markedArgs, commandNames);
   // The callback receives what yargs would print: help and version.
   await parser.parseAsync(markedArgs, {}, (_error, _flags, printed) => {
     if (printed !== '') out.line(printed);
@@ -121,11 +159,7 @@ export async function runCommandLine(
 }
 
 /** The name of a command without its parameters: `run` for `run [testcases..]`. */
-function getCommandName({
-  command = '',
-}: {
-  readonly command?: string | readonly string[] | undefined;
-}): string {
+function getCommandName({ command }: Pick<Command, 'command'>): string {
   const forms = typeof command === 'string' ? [command] : command;
   return forms.map((form) => form.split(' ')[0] ?? '').find((name) => name !== '$0') ?? '';
 }

@@ -1,12 +1,13 @@
-import type { Argv, CommandModule } from 'yargs';
+import type { Argv } from 'yargs';
 import type { ModelName } from '../../check/models/judge.ts';
 import { ISOLATION_LEVELS } from '../../check/transactions/isolation.ts';
 import type { Json } from '../../lib/json.ts';
-import type { ExitStatus } from '../exit-status.ts';
+import { STANDARD_INPUT } from '../arguments.ts';
 import { badUsage } from '../user-error.ts';
-import type { FlagsOf, GlobalFlags } from './flags.ts';
+import type { GlobalFlags } from './flags.ts';
+import { defineCommand, switchFlag, textFlag } from './flags.ts';
 
-/** A copy of the checkers' list, so that help does not load them. A test compares both. */
+/** A copy of `modelNames` in `check/models/judge.ts`, so that help does not load the checkers. A test compares both. */
 export const MODELS = [
   'register',
   'cas-register',
@@ -30,7 +31,7 @@ export const MODELS = [
   'rw-register',
 ] as const satisfies readonly ModelName[];
 
-const declare = (parser: Argv<GlobalFlags>) =>
+const declareFlags = (parser: Argv<GlobalFlags>) =>
   parser
     .positional('history', {
       type: 'string',
@@ -42,17 +43,9 @@ const declare = (parser: Argv<GlobalFlags>) =>
       requiresArg: true,
       describe: 'kind of object that was tested; guessed from the operations if not given',
     })
-    .option('initial', {
-      type: 'string',
-      requiresArg: true,
-      describe: 'value before the first write; for registers, guessed from the first reads',
-    })
+    .option('initial', textFlag('value before the first write; for registers, guessed from the first reads'))
     .option('absent', { type: 'string', describe: 'value that a get returns for a missing key, such as ""' })
-    .option('sort-by-time', {
-      type: 'boolean',
-      default: false,
-      describe: 'order events by their times instead of their lines',
-    })
+    .option('sort-by-time', switchFlag('order events by their times instead of their lines'))
     .option('independent', {
       type: 'boolean',
       describe: 'values are [key, value] pairs; detected from the calls if not given',
@@ -70,12 +63,8 @@ const declare = (parser: Argv<GlobalFlags>) =>
       type: 'boolean',
       describe: 'read all files as one history, by time; detected from their clients',
     })
-    .option('report', {
-      type: 'string',
-      requiresArg: true,
-      describe: 'write an HTML page with a picture to this file',
-    })
-    .option('json', { type: 'boolean', default: false, describe: 'print JSON' })
+    .option('report', textFlag('write an HTML page with a picture to this file'))
+    .option('json', switchFlag('print JSON'))
     .example('$0 check history.edn', 'check a history of Jepsen')
     .example('$0 check store/etcd/latest --report check.html', 'the same, with a picture')
     .example('$0 check histories --json', 'check every history in a folder')
@@ -88,49 +77,25 @@ const declare = (parser: Argv<GlobalFlags>) =>
       ].join('\n'),
     );
 
-const STANDARD_INPUT = '/dev/stdin';
-
-/** Replaces the operand `-`, which yargs would drop. After `--absent` and `--initial` it is a value. */
-export function nameStandardInput(args: readonly string[]): readonly string[] {
-  if (args[0] !== 'check') return args;
-  return args.map((arg, i) =>
-    arg === '-' && !/^--(absent|initial)$/.test(args[i - 1] ?? '') ? STANDARD_INPUT : arg,
-  );
-}
-
 /** `./Application check <history..>`: checks what clients recorded of another system. */
-export function checkCommand(
-  finish: (status: ExitStatus) => void,
-): CommandModule<GlobalFlags, FlagsOf<typeof declare>> {
-  return {
-    command: 'check [history..]',
-    describe: 'check recorded histories for linearizability and lost data',
-    builder: declare,
-    handler: async ({ history = [], initial, absent, color, ...flags }) => {
-      const paths = history.map((path) => (path === STANDARD_INPUT ? '-' : path));
-      if (paths.length === 0)
-        throw badUsage('no history is named; allowed: files, folders, or - for the standard input');
-      const { check } = await import('../check/check.ts');
-      const { model, sortByTime, independent, strictCas, isolation, merge, report, json } = flags;
-      finish(
-        await check({
-          paths,
-          model,
-          sortByTime,
-          independent,
-          strictCas,
-          isolation,
-          merge,
-          report,
-          json,
-          colour: color,
-          initial: parseValue(initial),
-          absent: parseValue(absent),
-        }),
-      );
-    },
-  };
-}
+export const checkCommand = defineCommand({
+  command: 'check [history..]',
+  describe: 'check recorded histories for linearizability and lost data',
+  builder: declareFlags,
+  run: async ({ history = [], initial, absent, color, ...flags }) => {
+    const paths = history.map((path) => (path === STANDARD_INPUT ? '-' : path));
+    if (paths.length === 0)
+      throw badUsage('no history is named; allowed: files, folders, or - for the standard input');
+    const { check } = await import('../check/check.ts');
+    return check({
+      ...flags,
+      paths,
+      colour: color,
+      initial: parseValue(initial),
+      absent: parseValue(absent),
+    });
+  },
+});
 
 /** Parses a value as JSON, or else takes it as a text. */
 function parseValue(text: string | undefined): Json | undefined {

@@ -1,10 +1,9 @@
-import type { Argv, CommandModule } from 'yargs';
-import type { ExitStatus } from '../exit-status.ts';
-import type { FlagsOf, GlobalFlags } from './flags.ts';
-import { formatExamples } from './help-examples.ts';
-import { declareNodeFlags, textFlag } from './serve-flags.ts';
+import type { Argv } from 'yargs';
+import type { GlobalFlags } from './flags.ts';
+import { defineCommand, formatExamples, textFlag } from './flags.ts';
+import { declareNodeFlags } from './serve-flags.ts';
 
-const declare = (parser: Argv<GlobalFlags>) =>
+const declareFlags = (parser: Argv<GlobalFlags>) =>
   declareNodeFlags(parser)
     .option('data', textFlag('folder for the data of all nodes', 'out/cluster'))
     .option('flight', textFlag('file that records every input, one a node: all.rec as all-n1.rec'))
@@ -15,16 +14,12 @@ const declare = (parser: Argv<GlobalFlags>) =>
     .epilogue('\nA node that exits is restarted. Ctrl-C stops all nodes and keeps their data.');
 
 /** `./Application cluster`: runs a whole cluster on this machine. */
-export function clusterCommand(
-  finish: (status: ExitStatus) => void,
-): CommandModule<GlobalFlags, FlagsOf<typeof declare>> {
-  return {
-    command: 'cluster',
-    describe: 'run a whole cluster on this machine, and keep it running',
-    builder: declare,
-    handler: async (flags) => {
-      const { useLiveBundle } = await import('../live/live-bundle.ts');
-      finish(await useLiveBundle((live) => live.cluster(flags)));
-    },
-  };
-}
+export const clusterCommand = defineCommand({
+  command: 'cluster',
+  describe: 'run a whole cluster on this machine, and keep it running',
+  builder: declareFlags,
+  run: async (flags) => {
+    const { useLiveBundle } = await import('../live/live-bundle.ts');
+    return useLiveBundle((live) => live.cluster(flags));
+  },
+});

@@ -1,49 +1,53 @@
-import type { Argv } from 'yargs';
-import { badUsage } from '../user-error.ts';
+/** What all commands are declared with. */
+import type { ArgumentsCamelCase, Argv } from 'yargs';
+import type { ExitStatus } from '../exit-status.ts';
 
 /** Flags that every command takes. */
 export interface GlobalFlags {
   color: boolean | undefined;
 }
 
-/** The type of a command's flags, inferred from its declaration. */
-export type FlagsOf<Declare extends (parser: Argv<GlobalFlags>) => unknown> =
-  ReturnType<Declare> extends Argv<infer Flags> ? Flags : never;
-
-/** Operands that take several values. */
-const REPEATABLE_OPERANDS = ['_', 'testcases', 'names', 'history', 'args'];
-
-/** Refuses a flag that is given twice. yargs would pass a list of its values. */
-export function checkRepeatedFlags(flags: object): true {
-  for (const [name, value] of Object.entries(flags)) {
-    if (Array.isArray(value) && !REPEATABLE_OPERANDS.includes(name))
-      throw badUsage(`--${name} is given ${value.length} times; allowed is once`);
-  }
-  return true;
+/** A command: what yargs needs to parse it, and what it does. */
+export interface Command<Flags = never> {
+  /** Its name with its operands, such as `explain [run]`; several forms for aliases. */
+  readonly command: string | readonly string[];
+  /** One line for `--help`; false hides the command. */
+  readonly describe: string | false;
+  readonly builder?: (parser: Argv<GlobalFlags>) => Argv<Flags>;
+  /** Imports its modules itself, so that no other command pays for loading them. */
+  readonly run: (flags: ArgumentsCamelCase<Flags>) => Promise<ExitStatus>;
 }
 
-/** A method of yargs that is missing in its types. */
-export interface OptionsSource {
-  readonly getOptions: () => unknown;
+/** Infers the type of the flags from `builder`, and hides it, so that all commands fit into one list. */
+export function defineCommand<Flags = GlobalFlags>(command: Command<Flags>): Command {
+  return command as unknown as Command;
 }
 
-/** The names of all flags of a command, and of its boolean ones. */
-export function listFlags(options: unknown): {
-  readonly names: readonly string[];
-  readonly switches: readonly string[];
-} {
-  const { key, boolean } = options as {
-    readonly key: Readonly<Record<string, unknown>>;
-    readonly boolean: readonly string[];
-  };
-  return { names: Object.keys(key), switches: boolean };
-}
+/** A flag with a value, which the command parses. @param defaultDescription what help shows as its default */
+export const textFlag = (describe: string, defaultDescription?: string) =>
+  ({
+    type: 'string',
+    requiresArg: true,
+    describe,
+    ...(defaultDescription === undefined ? {} : { defaultDescription }),
+  }) as const;
 
-/** Refuses odd values of boolean flags, which yargs would read as false. @param names of the boolean flags */
-export function checkSwitches(args: readonly string[], names: readonly string[]): void {
-  for (const arg of args) {
-    const [, flag = '', name = '', value] = /^(--(?:no-)?([^=]+))=(.*)$/s.exec(arg) ?? [];
-    if (value !== undefined && names.includes(name) && !['true', 'false'].includes(value))
-      throw badUsage(`${flag} is '${value}'; allowed: ${flag} alone, or with true or false`);
-  }
+/** A flag with a value, which is `defaultValue` if the flag is left out. */
+export const textFlagWithDefault = <const Default extends string>(describe: string, defaultValue: Default) =>
+  ({ type: 'string', requiresArg: true, describe, default: defaultValue }) as const;
+
+/** A flag without a value, which is false if it is left out. */
+export const switchFlag = (describe: string) =>
+  ({ type: 'boolean', default: false as boolean, describe }) as const;
+
+/** The default of `--out`: the folder for the files of runs. */
+export const DEFAULT_OUT = 'out';
+
+/**
+ * Formats examples for the end of a help page: a command line that can be copied, and its purpose below it.
+ * @param rows command lines without the name of the program, which yargs puts in place of `$0`
+ */
+export function formatExamples(...rows: readonly (readonly [args: string, purpose: string])[]): string {
+  const lines = rows.flatMap(([args, purpose]) => [`  $0 ${args}`, `      ${purpose}`]);
+  return ['Examples:', ...lines].join('\n');
 }

@@ -1,20 +1,20 @@
-import type { Argv, CommandModule } from 'yargs';
+import type { Argv } from 'yargs';
 import { findSimilarName } from '../../lib/similar-name.ts';
 import { wrapLines } from '../../report/terminal/wrap.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { out } from '../output.ts';
 import { badUsage } from '../user-error.ts';
-import type { FlagsOf, GlobalFlags } from './flags.ts';
-import { formatExamples } from './help-examples.ts';
+import type { GlobalFlags } from './flags.ts';
+import { defineCommand, formatExamples, switchFlag } from './flags.ts';
 
 export const HELP_COLUMNS = 80;
 const TOPICS = ['scenario'];
 
-const declare = (parser: Argv<GlobalFlags>) =>
+const declareFlags = (parser: Argv<GlobalFlags>) =>
   parser
     .positional('topic', { type: 'string', describe: `command, or ${TOPICS.join(', ')}` })
-    .option('json', { type: 'boolean', default: false, describe: 'print a JSON Schema, for editors' })
+    .option('json', switchFlag('print a JSON Schema, for editors'))
     .epilogue(
       formatExamples(
         ['help scenario', 'list everything that a scenario file may hold'],
@@ -23,15 +23,12 @@ const declare = (parser: Argv<GlobalFlags>) =>
     );
 
 /** `./Application help scenario`: the format of scenario files. @param commands filled by the time that help is requested */
-export function helpCommand(
-  finish: (status: ExitStatus) => void,
-  commands: readonly string[],
-): CommandModule<GlobalFlags, FlagsOf<typeof declare>> {
-  return {
+export const createHelpCommand = (commands: readonly string[]) =>
+  defineCommand({
     command: 'help <topic>',
     describe: 'show help for a command, or the format of scenario files',
-    builder: declare,
-    handler: async ({ topic = '', json }) => {
+    builder: declareFlags,
+    run: async ({ topic = '', json }) => {
       if (!TOPICS.includes(topic)) {
         const suggestion = findSimilarName(topic, [...TOPICS, ...commands]);
         const hint = suggestion === undefined ? '' : ` (did you mean ${suggestion}?)`;
@@ -39,28 +36,22 @@ export function helpCommand(
           `no help on '${topic}'${hint}; allowed: a command, or ${TOPICS.join(', ')}; --help lists the commands`,
         );
       }
-      await printScenarioFormat(json);
-      finish(EXIT.holds);
+      return printScenarioFormat(json);
     },
-  };
-}
+  });
 
 /** `./Application schema`: the format of scenario files as a JSON Schema. */
-export function schemaCommand(finish: (status: ExitStatus) => void): CommandModule<GlobalFlags> {
-  return {
-    command: 'schema',
-    describe: 'print the JSON Schema of scenario files, for editors',
-    builder: (parser) =>
-      parser.epilogue(formatExamples(['schema > scenario.schema.json', 'save it where an editor finds it'])),
-    handler: async () => {
-      await printScenarioFormat(true);
-      finish(EXIT.holds);
-    },
-  };
-}
+export const schemaCommand = defineCommand({
+  command: 'schema',
+  describe: 'print the JSON Schema of scenario files, for editors',
+  builder: (parser) =>
+    parser.epilogue(formatExamples(['schema > scenario.schema.json', 'save it where an editor finds it'])),
+  run: () => printScenarioFormat(true),
+});
 
-async function printScenarioFormat(json: boolean): Promise<void> {
+async function printScenarioFormat(json: boolean): Promise<ExitStatus> {
   const { helpScenario, scenarioJsonSchema } = await import('../../scenario/file/help.ts');
   if (json) out.line(JSON.stringify(scenarioJsonSchema(), undefined, 2));
   else out.write(wrapLines(helpScenario(), HELP_COLUMNS));
+  return EXIT.holds;
 }

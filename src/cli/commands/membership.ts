@@ -1,8 +1,9 @@
-import type { Argv, CommandModule } from 'yargs';
-import type { ExitStatus } from '../exit-status.ts';
+/** The commands that add a node to a running cluster, and remove one. */
+import type { Argv } from 'yargs';
 import { parseInteger } from '../parse-number.ts';
 import { declareCluster } from './client.ts';
-import type { FlagsOf, GlobalFlags } from './flags.ts';
+import type { GlobalFlags } from './flags.ts';
+import { defineCommand } from './flags.ts';
 
 /** The largest signed integer of 32 bits. */
 const MAX_NODE_ID = 0x7fff_ffff;
@@ -25,31 +26,25 @@ const declareRemove = (parser: Argv<GlobalFlags>) =>
         'give up the vote of a lost node, and data that only lost nodes held; repeat for each lost node',
     });
 
-type Finish = (status: ExitStatus) => void;
-
 /** `./Application add-node`. */
-export function addNodeCommand(finish: Finish): CommandModule<GlobalFlags, FlagsOf<typeof declareAdd>> {
-  return {
-    command: 'add-node',
-    describe: 'start one more node, and wait until it owns its part of the ring',
-    builder: declareAdd,
-    handler: async (flags) => {
-      const { addNode } = await import('../client/membership.ts');
-      finish(await addNode(flags));
-    },
-  };
-}
+export const addNodeCommand = defineCommand({
+  command: 'add-node',
+  describe: 'start one more node, and wait until it owns its part of the ring',
+  builder: declareAdd,
+  run: async (flags) => {
+    const { addNode } = await import('../client/membership.ts');
+    return addNode(flags);
+  },
+});
 
 /** `./Application remove-node <node>`. */
-export function removeNodeCommand(finish: Finish): CommandModule<GlobalFlags, FlagsOf<typeof declareRemove>> {
-  return {
-    command: 'remove-node <node>',
-    describe: 'hand over the data of a node, then remove and stop it',
-    builder: declareRemove,
-    handler: async ({ node, dead = false, force = false, ...flags }) => {
-      const { removeNode } = await import('../client/membership.ts');
-      const query = force ? '?dead=true&force=true' : dead ? '?dead=true' : '';
-      finish(await removeNode(flags, parseInteger(node, 'the node', 1, MAX_NODE_ID), query));
-    },
-  };
-}
+export const removeNodeCommand = defineCommand({
+  command: 'remove-node <node>',
+  describe: 'hand over the data of a node, then remove and stop it',
+  builder: declareRemove,
+  run: async ({ node, dead = false, force = false, ...flags }) => {
+    const { removeNode } = await import('../client/membership.ts');
+    const query = force ? '?dead=true&force=true' : dead ? '?dead=true' : '';
+    return removeNode(flags, parseInteger(node, 'the node', 1, MAX_NODE_ID), query);
+  },
+});

@@ -1,40 +1,21 @@
-import type { Argv, CommandModule } from 'yargs';
-import type { ExitStatus } from '../exit-status.ts';
+import type { Argv } from 'yargs';
 import { parseInteger, parseSeed } from '../parse-number.ts';
 import { badUsage } from '../user-error.ts';
-import type { FlagsOf, GlobalFlags } from './flags.ts';
-import { formatExamples } from './help-examples.ts';
+import type { GlobalFlags } from './flags.ts';
+import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 
-const declare = (parser: Argv<GlobalFlags>) =>
+const declareFlags = (parser: Argv<GlobalFlags>) =>
   parser
     .positional('run', {
       type: 'string',
       describe: 'folder of a run, testcase file, or flight record (.rec)',
     })
-    .option('seed', {
-      type: 'string',
-      requiresArg: true,
-      defaultDescription: 'of the run or testcase',
-      describe: 'random seed',
-    })
-    .option('from', { type: 'string', requiresArg: true, default: '0', describe: 'first tick to show' })
-    .option('until', {
-      type: 'string',
-      requiresArg: true,
-      defaultDescription: 'end of the run',
-      describe: 'last tick to show',
-    })
-    .option('node', {
-      type: 'string',
-      requiresArg: true,
-      describe: 'node or host to show alone, such as n3 or shop1, with its state at the end',
-    })
-    .option('kind', {
-      type: 'string',
-      requiresArg: true,
-      describe: 'kinds of events or messages to show, such as sent,dropped,gossip',
-    })
-    .option('key', { type: 'string', requiresArg: true, describe: 'key to show alone' })
+    .option('seed', textFlag('random seed', 'of the run or testcase'))
+    .option('from', textFlagWithDefault('first tick to show', '0'))
+    .option('until', textFlag('last tick to show', 'end of the run'))
+    .option('node', textFlag('node or host to show alone, such as n3 or shop1, with its state at the end'))
+    .option('kind', textFlag('kinds of events or messages to show, such as sent,dropped,gossip'))
+    .option('key', textFlag('key to show alone'))
     .epilogue(
       formatExamples(
         ['replay testcases/read.conf --from 150 --until 152 --key 0FsU9', 'show one operation'],
@@ -44,30 +25,24 @@ const declare = (parser: Argv<GlobalFlags>) =>
     );
 
 /** `./Application replay <run>`: prints the events of a run, a line each. */
-export function replayCommand(
-  finish: (status: ExitStatus) => void,
-): CommandModule<GlobalFlags, FlagsOf<typeof declare>> {
-  return {
-    command: 'replay [run]',
-    describe: 'step through the events of a run, or print them',
-    builder: declare,
-    handler: async ({ run, seed, from, until, node, kind, key, color }) => {
-      if (run === undefined)
-        throw badUsage('no run is named; allowed: the folder of a run, a testcase file, or a flight record');
-      const parseTick = (text: string, flag: string) => parseInteger(text, flag, 0, Number.MAX_SAFE_INTEGER);
-      const { replay } = await import('../replay/replay.ts');
-      finish(
-        await replay({
-          target: run,
-          seed: seed === undefined ? undefined : parseSeed(seed),
-          from: parseTick(from, '--from'),
-          until: until === undefined ? undefined : parseTick(until, '--until'),
-          node,
-          kinds: kind?.split(','),
-          key,
-          colour: color,
-        }),
-      );
-    },
-  };
-}
+export const replayCommand = defineCommand({
+  command: 'replay [run]',
+  describe: 'step through the events of a run, or print them',
+  builder: declareFlags,
+  run: async ({ run, seed, from, until, node, kind, key, color }) => {
+    if (run === undefined)
+      throw badUsage('no run is named; allowed: the folder of a run, a testcase file, or a flight record');
+    const parseTick = (text: string, flag: string) => parseInteger(text, flag, 0, Number.MAX_SAFE_INTEGER);
+    const { replay } = await import('../replay/replay.ts');
+    return replay({
+      target: run,
+      seed: seed === undefined ? undefined : parseSeed(seed),
+      from: parseTick(from, '--from'),
+      until: until === undefined ? undefined : parseTick(until, '--until'),
+      node,
+      kinds: kind?.split(','),
+      key,
+      colour: color,
+    });
+  },
+});

@@ -1,44 +1,34 @@
-import type { Argv, CommandModule } from 'yargs';
+import type { Argv } from 'yargs';
 import { DEFAULT_SEED } from '../../scenario/read.ts';
-import type { ExitStatus } from '../exit-status.ts';
 import { applicationCommand } from '../home.ts';
 import { parseSeed } from '../parse-number.ts';
-import { RUN_DEFAULTS } from '../run/defaults.ts';
 import { badUsage } from '../user-error.ts';
-import type { FlagsOf, GlobalFlags } from './flags.ts';
-import { formatExamples } from './help-examples.ts';
+import type { GlobalFlags } from './flags.ts';
+import {
+  DEFAULT_OUT,
+  defineCommand,
+  formatExamples,
+  switchFlag,
+  textFlag,
+  textFlagWithDefault,
+} from './flags.ts';
 
-const declare = (parser: Argv<GlobalFlags>) =>
+const declareFlags = (parser: Argv<GlobalFlags>) =>
   parser
     .positional('testcases', {
       type: 'string',
       array: true,
       describe: 'testcase files, or folders of them',
     })
-    .option('seed', {
-      type: 'string',
-      requiresArg: true,
-      defaultDescription: `of the testcase, or ${DEFAULT_SEED}`,
-      describe: 'random seed, 0 to 2^53 - 1',
-    })
-    .option('out', {
-      type: 'string',
-      requiresArg: true,
-      default: RUN_DEFAULTS.out,
-      describe: 'folder for the files of each run, in <testcase>/<seed>/',
-    })
-    .option('quiet', { type: 'boolean', default: false, describe: 'print failures only' })
-    .option('trace', { type: 'boolean', default: false, describe: 'write each event to trace.ndjson' })
-    .option('report', {
-      type: 'boolean',
-      default: false,
-      describe: 'write a page about each run, report.html',
-    })
-    .option('live', {
-      type: 'boolean',
-      default: false,
-      describe: 'run on real processes and in the simulator, and compare both',
-    })
+    .option('seed', textFlag('random seed, 0 to 2^53 - 1', `of the testcase, or ${DEFAULT_SEED}`))
+    .option(
+      'out',
+      textFlagWithDefault('folder for the files of each run, in <testcase>/<seed>/', DEFAULT_OUT),
+    )
+    .option('quiet', switchFlag('print failures only'))
+    .option('trace', switchFlag('write each event to trace.ndjson'))
+    .option('report', switchFlag('write a page about each run, report.html'))
+    .option('live', switchFlag('run on real processes and in the simulator, and compare both'))
     .epilogue(
       formatExamples(
         ['testcases/read.conf', 'run one testcase'],
@@ -47,28 +37,24 @@ const declare = (parser: Argv<GlobalFlags>) =>
     );
 
 /** `./Application <testcases..>`: the default command. */
-export function runCommand(
-  finish: (status: ExitStatus) => void,
-): CommandModule<GlobalFlags, FlagsOf<typeof declare>> {
-  return {
-    command: ['$0 [testcases..]', 'run [testcases..]'],
-    describe: 'run testcases, and check what they claim',
-    builder: declare,
-    handler: async ({ testcases = [], seed, out, quiet, trace, report, live, color }) => {
-      if (testcases.length === 0)
-        throw badUsage(
-          `no testcase is named; allowed: testcase files, or folders of them\n${formatFirstSteps()}`,
-        );
-      const seedNumber = seed === undefined ? undefined : parseSeed(seed);
-      if (live) {
-        const { tortureAll } = await import('../torture/torture.ts');
-        return finish(await tortureAll({ paths: testcases, seed: seedNumber, out, colour: color }));
-      }
-      const { run } = await import('../run/run.ts');
-      finish(await run({ paths: testcases, seed: seedNumber, out, quiet, trace, report, colour: color }));
-    },
-  };
-}
+export const runCommand = defineCommand({
+  command: ['$0 [testcases..]', 'run [testcases..]'],
+  describe: 'run testcases, and check what they claim',
+  builder: declareFlags,
+  run: async ({ testcases = [], seed, out, quiet, trace, report, live, color }) => {
+    if (testcases.length === 0)
+      throw badUsage(
+        `no testcase is named; allowed: testcase files, or folders of them\n${formatFirstSteps()}`,
+      );
+    const seedNumber = seed === undefined ? undefined : parseSeed(seed);
+    if (live) {
+      const { tortureAll } = await import('../torture/torture.ts');
+      return tortureAll({ paths: testcases, seed: seedNumber, out, colour: color });
+    }
+    const { run } = await import('../run/run.ts');
+    return run({ paths: testcases, seed: seedNumber, out, quiet, trace, report, colour: color });
+  },
+});
 
 /** Commands for a new user to try, which work as they are. */
 function formatFirstSteps(): string {

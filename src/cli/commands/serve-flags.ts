@@ -1,3 +1,4 @@
+/** Derives the flags of `serve` and `cluster` from the settings of a node. */
 import type { Argv, Options } from 'yargs';
 import { either } from '../../lib/words.ts';
 import { toKebabCase } from '../../live/configuration.ts';
@@ -5,15 +6,7 @@ import type { NodeSetting } from '../../live/node-settings.ts';
 import { SETTINGS } from '../../live/node-settings.ts';
 import { BOOLEAN_TYPE } from '../../live/value-types.ts';
 import type { GlobalFlags } from './flags.ts';
-
-/** A flag with a value. @param defaultDescription its default, as help shows it */
-export const textFlag = (describe: string, defaultDescription?: string) =>
-  ({
-    type: 'string',
-    requiresArg: true,
-    describe,
-    ...(defaultDescription === undefined ? {} : { defaultDescription }),
-  }) as const;
+import { textFlag } from './flags.ts';
 
 /** Declares the flags of every node, in `serve` and `cluster`. Their values are checked when the node is configured. */
 export const declareNodeFlags = (parser: Argv<GlobalFlags>) =>

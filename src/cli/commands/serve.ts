@@ -1,10 +1,9 @@
-import type { Argv, CommandModule } from 'yargs';
-import type { ExitStatus } from '../exit-status.ts';
-import type { FlagsOf, GlobalFlags } from './flags.ts';
-import { formatExamples } from './help-examples.ts';
+import type { Argv } from 'yargs';
+import type { GlobalFlags } from './flags.ts';
+import { defineCommand, formatExamples } from './flags.ts';
 import { declareNodeFlags, declareServeFlags } from './serve-flags.ts';
 
-const declare = (parser: Argv<GlobalFlags>) =>
+const declareFlags = (parser: Argv<GlobalFlags>) =>
   declareServeFlags(declareNodeFlags(parser))
     .epilogue(
       formatExamples(
@@ -15,16 +14,12 @@ const declare = (parser: Argv<GlobalFlags>) =>
     .epilogue('\nEach flag can be set in the environment too: --max-value-bytes as\nORRERY_MAX_VALUE_BYTES.');
 
 /** `./Application serve`: runs one node of a real cluster. Its flags are defined in `live/node-settings.ts`. */
-export function serveCommand(
-  finish: (status: ExitStatus) => void,
-): CommandModule<GlobalFlags, FlagsOf<typeof declare>> {
-  return {
-    command: 'serve',
-    describe: 'run one node of a real cluster',
-    builder: declare,
-    handler: async (flags) => {
-      const { useLiveBundle } = await import('../live/live-bundle.ts');
-      finish(await useLiveBundle((live) => live.serve(flags)));
-    },
-  };
-}
+export const serveCommand = defineCommand({
+  command: 'serve',
+  describe: 'run one node of a real cluster',
+  builder: declareFlags,
+  run: async (flags) => {
+    const { useLiveBundle } = await import('../live/live-bundle.ts');
+    return useLiveBundle((live) => live.serve(flags));
+  },
+});

@@ -1,38 +1,56 @@
-import type { Argv, CommandModule } from 'yargs';
+import type { Argv } from 'yargs';
 import { DEFAULT_SEED } from '../../scenario/read.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { parseSeed } from '../parse-number.ts';
+import { parseInteger, parseSeed } from '../parse-number.ts';
 import { locateTestcase } from '../testcase/examples.ts';
 import { badUsage } from '../user-error.ts';
-import type { FlagsOf, GlobalFlags } from './flags.ts';
-import { formatExamples } from './help-examples.ts';
+import type { GlobalFlags } from './flags.ts';
+import { defineCommand, formatExamples, textFlag } from './flags.ts';
 
-const declare = (parser: Argv<GlobalFlags>) =>
+const declareFlags = (parser: Argv<GlobalFlags>) =>
   parser
     .positional('testcase', { type: 'string', describe: 'testcase file' })
-    .option('seed', {
-      type: 'string',
-      requiresArg: true,
-      defaultDescription: `of the testcase, or ${DEFAULT_SEED}`,
-      describe: 'random seed',
-    })
+    .option('seed', textFlag('random seed', `of the testcase, or ${DEFAULT_SEED}`))
     .epilogue(
       formatExamples(['verify testcases/read.conf --seed 7', 'show that a run can be reproduced exactly']),
     );
 
 /** `./Application verify <testcase>`: compares the same run in two processes with different environments. */
-export function verifyCommand(
-  finish: (status: ExitStatus) => void,
-): CommandModule<GlobalFlags, FlagsOf<typeof declare>> {
-  return {
-    command: 'verify [testcase]',
-    describe: 'run a testcase in two processes, and show the first event that differs',
-    builder: declare,
-    handler: async ({ testcase, seed, color }) => {
-      if (testcase === undefined) throw badUsage('no testcase is named; allowed: a testcase file');
-      const seedNumber = seed === undefined ? undefined : parseSeed(seed);
-      const { verify } = await import('../verify/verify.ts');
-      finish(await verify(locateTestcase(testcase), seedNumber, color));
-    },
-  };
-}
+export const verifyCommand = defineCommand({
+  command: 'verify [testcase]',
+  describe: 'run a testcase in two processes, and show the first event that differs',
+  builder: declareFlags,
+  run: async ({ testcase, seed, color }) => {
+    if (testcase === undefined) throw badUsage('no testcase is named; allowed: a testcase file');
+    const seedNumber = seed === undefined ? undefined : parseSeed(seed);
+    const { verify } = await import('../verify/verify.ts');
+    return verify(locateTestcase(testcase), seedNumber, color);
+  },
+});
+
+const declareWitness = (parser: Argv<GlobalFlags>) =>
+  parser
+    .positional('testcase', { type: 'string', describe: 'testcase file' })
+    .option('seed', { type: 'string', demandOption: true, describe: 'random seed' })
+    .option('from', { type: 'string', describe: 'event before the first one to show' })
+    .option('to', { type: 'string', describe: 'last event to show' })
+    .epilogue(
+      formatExamples(['witness testcases/read.conf --seed 7', 'print digest and checkpoints as JSON']),
+    );
+
+/** `./Application witness <testcase>`: the second process of `verify`. Hidden in the help. */
+export const witnessCommand = defineCommand({
+  command: 'witness [testcase]',
+  describe: false,
+  builder: declareWitness,
+  run: async ({ testcase, seed, from, to }) => {
+    if (testcase === undefined) throw badUsage('no testcase is named; allowed: a testcase file');
+    const { printObservedRun } = await import('../verify/observe-run.ts');
+    const parseEventIndex = (text: string, flag: string) =>
+      parseInteger(text, flag, 0, Number.MAX_SAFE_INTEGER);
+    const window =
+      from === undefined || to === undefined
+        ? undefined
+        : { from: parseEventIndex(from, '--from'), to: parseEventIndex(to, '--to') };
+    return printObservedRun(testcase, parseSeed(seed), window);
+  },
+});

@@ -1,30 +1,22 @@
 import { availableParallelism } from 'node:os';
-import type { Argv, CommandModule } from 'yargs';
-import type { ExitStatus } from '../exit-status.ts';
+import type { Argv } from 'yargs';
 import { parseInteger } from '../parse-number.ts';
 import { badUsage } from '../user-error.ts';
-import type { FlagsOf, GlobalFlags } from './flags.ts';
-import { formatExamples } from './help-examples.ts';
+import type { GlobalFlags } from './flags.ts';
+import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 
 const MAX_WORKERS = 1024;
 /** Far above the time for which a busy machine may suspend this process. */
 const DEFAULT_LEASE = '10s';
 
-const declare = (parser: Argv<GlobalFlags>) =>
+const declareFlags = (parser: Argv<GlobalFlags>) =>
   parser
-    .option('queue', { type: 'string', requiresArg: true, describe: 'URL of Redis: redis://host:6379' })
-    .option('workers', {
-      type: 'string',
-      requiresArg: true,
-      defaultDescription: 'one per core',
-      describe: 'number of worker processes',
-    })
-    .option('lease', {
-      type: 'string',
-      requiresArg: true,
-      default: DEFAULT_LEASE,
-      describe: 'time without a sign of life after which others take over',
-    })
+    .option('queue', textFlag('URL of Redis: redis://host:6379'))
+    .option('workers', textFlag('number of worker processes', 'one per core'))
+    .option(
+      'lease',
+      textFlagWithDefault('time without a sign of life after which others take over', DEFAULT_LEASE),
+    )
     .epilogue(
       formatExamples(
         ['worker --queue redis://10.0.0.5', 'work for sweeps on all cores, until Ctrl-C'],
@@ -33,25 +25,21 @@ const declare = (parser: Argv<GlobalFlags>) =>
     );
 
 /** `./Application worker --queue redis://…`: works for sweeps that other machines have started. */
-export function workerCommand(
-  finish: (status: ExitStatus) => void,
-): CommandModule<GlobalFlags, FlagsOf<typeof declare>> {
-  return {
-    command: 'worker',
-    describe: 'work for sweeps that were started with --queue, on any machine',
-    builder: declare,
-    handler: async ({ queue, workers, lease }) => {
-      if (queue === undefined) throw badUsage('--queue is missing; allowed: redis://host:6379');
-      const { parseDuration } = await import('../sweep/parse-limits.ts');
-      const { checkQueueUrl } = await import('../sweep/redis.ts');
-      const flags = {
-        queue: checkQueueUrl(queue),
-        workers:
-          workers === undefined ? availableParallelism() : parseInteger(workers, '--workers', 1, MAX_WORKERS),
-        leaseMs: parseDuration(lease, '--lease'),
-      };
-      const { runWorkerCommand } = await import('../sweep/queue-worker.ts');
-      finish(await runWorkerCommand(flags));
-    },
-  };
-}
+export const workerCommand = defineCommand({
+  command: 'worker',
+  describe: 'work for sweeps that were started with --queue, on any machine',
+  builder: declareFlags,
+  run: async ({ queue, workers, lease }) => {
+    if (queue === undefined) throw badUsage('--queue is missing; allowed: redis://host:6379');
+    const { parseDuration } = await import('../sweep/parse-limits.ts');
+    const { checkQueueUrl } = await import('../sweep/redis.ts');
+    const flags = {
+      queue: checkQueueUrl(queue),
+      workers:
+        workers === undefined ? availableParallelism() : parseInteger(workers, '--workers', 1, MAX_WORKERS),
+      leaseMs: parseDuration(lease, '--lease'),
+    };
+    const { runWorkerCommand } = await import('../sweep/queue-worker.ts');
+    return runWorkerCommand(flags);
+  },
+});

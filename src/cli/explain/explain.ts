@@ -17,13 +17,13 @@ import { formatHeadline } from '../../report/terminal/run.ts';
 import { formatStory } from '../../report/terminal/story.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { runInMacrotask } from '../../sweep/run-in-macrotask.ts';
+import { DEFAULT_OUT } from '../commands/flags.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { InternalError } from '../internal-error.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { writeReport } from '../report/write-report.ts';
-import { RUN_DEFAULTS } from '../run/defaults.ts';
 import type { OpenedRun } from '../testcase/open-run.ts';
 import { openRun, warnIfRunDiffers } from '../testcase/open-run.ts';
 import { formatRunCommand } from '../testcase/run-command.ts';
@@ -71,7 +71,7 @@ function explainOpened(opened: OpenedRun, options: ExplainOptions, paint: Paint)
       options.checker === undefined ? 'no checker found anything' : `${options.checker} found nothing`;
     out.line(`  nothing to explain: ${finding} broken`);
   }
-  const folder = options.report ?? opened.saved?.folder ?? join(RUN_DEFAULTS.out, name, `${scenario.seed}`);
+  const folder = options.report ?? opened.saved?.folder ?? join(DEFAULT_OUT, name, `${scenario.seed}`);
   const page = writeReport(folder, {
     testcase: opened,
     command,

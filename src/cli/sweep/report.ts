@@ -2,9 +2,9 @@ import { must } from '../../lib/assert.ts';
 import type { SweepReport } from '../../report/sweep-result.ts';
 import { combineDigests } from '../../sweep/summary.ts';
 import type { SweepSummary } from '../../sweep/sweep.ts';
+import { DEFAULT_OUT } from '../commands/flags.ts';
 import { applicationCommand } from '../home.ts';
 import { quote, quotePath } from '../quote.ts';
-import { RUN_DEFAULTS } from '../run/defaults.ts';
 import { formatRunCommand } from '../testcase/run-command.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { testcaseName } from '../testcase/testcase-name.ts';
@@ -45,7 +45,7 @@ export function createSweepReport(summary: SweepSummary, loaded: readonly Testca
 }
 
 /** The worst verdict of all runs. A sweep that was stopped, or whose claims were vacuous, is undecided at best. */
-export function summarizeVerdict({ testcases, ended }: SweepSummary): SweepReport['verdict'] {
+function summarizeVerdict({ testcases, ended }: SweepSummary): SweepReport['verdict'] {
   if (testcases.some(({ crashed }) => crashed > 0)) return 'crashed';
   if (testcases.some(({ broken }) => broken > 0)) return 'broken';
   if (
@@ -72,7 +72,7 @@ export function formatResumeCommand(flags: SweepFlags): string {
     ...(seeds === undefined ? [] : ['--seeds', `${seeds.from}..${seeds.to}`]),
     ...(timeMs === undefined ? [] : ['--time', `${Math.ceil(timeMs / 1_000)}s`]),
     ...(queue === undefined ? ['--workers', `${workers}`] : ['--queue', quote(maskPassword(queue))]),
-    ...(out === RUN_DEFAULTS.out ? [] : ['--out', quote(out)]),
+    ...(out === DEFAULT_OUT ? [] : ['--out', quote(out)]),
     ...(json ? ['--json'] : []),
     ...(junit === undefined ? [] : ['--junit', quote(junit)]),
     '--resume',
