@@ -1,13 +1,16 @@
-import { existsSync } from 'node:fs';
-import { isAbsolute, join, relative } from 'node:path';
+import { existsSync, writeFileSync } from 'node:fs';
+import { isAbsolute, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { formatRunCommand } from '../cli/testcase/run-command.ts';
-import { suggestFile } from '../cli/testcase/suggest-file.ts';
+import { makeFolder } from '../cli/make-folder.ts';
+import { explainFailedWrite } from '../cli/system-error.ts';
+import { suggestFile } from '../cli/testcase/find.ts';
+import { formatRunCommand } from '../cli/testcase/open-run.ts';
 import type { Testcase } from '../cli/testcase/testcase.ts';
 import { loadTestcase, prepareTestcase } from '../cli/testcase/testcase.ts';
 import { badInput } from '../cli/user-error.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { stringify } from '../hosted/protocol/json-text.ts';
+import { moveCommand } from '../programs/command-words.ts';
 import { ScenarioError } from '../scenario/scenario-error.ts';
 import type { ExportedProtocol } from './find-export.ts';
 import { findExport } from './find-export.ts';
@@ -132,4 +135,37 @@ function createFolderName(title: string): string {
 /** Also recognizes URLs of other realms, which test runners use. */
 function isUrl(value: unknown): value is URL {
   return typeof value === 'object' && value !== null && 'href' in value && 'searchParams' in value;
+}
+
+/** `result.json` in the same folder has this name. */
+const RESULT_NAME = 'result';
+
+/**
+ * Saves a scenario that is an object to the folder of its run, so that the commands `explain`, `replay` and
+ * `shrink` can read it. A scenario whose protocol is a function is not saved, since it would be incomplete.
+ */
+export function saveScenario(opened: OpenedScenario, runFolder: string): OpenedScenario {
+  const { testcase, folder, inProcessProtocol, isFile } = opened;
+  if (isFile || inProcessProtocol !== undefined) return opened;
+  // Named after the title, as the files that other commands write for it.
+  const file = join(runFolder, testcase.name === RESULT_NAME ? DEFAULT_FILE_NAME : `${testcase.name}.json`);
+  const { protocol, ...fields } = JSON.parse(testcase.source.text) as {
+    readonly protocol?: string | ProgramCommand;
+  };
+  const movedFields = protocol === undefined ? {} : { protocol: moveProtocol(folder, runFolder, protocol) };
+  explainFailedWrite(file, 'out names another folder', () => {
+    makeFolder(runFolder);
+    writeFileSync(file, `${JSON.stringify({ ...fields, ...movedFields }, undefined, 2)}\n`);
+  });
+  return { ...opened, testcase: { ...testcase, file }, commandFor: (seed) => formatRunCommand(file, seed) };
+}
+
+/** The protocol with its path relative to another folder. */
+function moveProtocol(
+  folder: string,
+  to: string,
+  protocol: string | ProgramCommand,
+): string | ProgramCommand {
+  if (typeof protocol === 'string') return relative(to, resolve(folder, protocol));
+  return { ...protocol, command: moveCommand(protocol.command, resolve(folder), resolve(to)) };
 }

@@ -1,26 +1,28 @@
 import { join } from 'node:path';
 import type { HistoryEvent } from '../check/history/event.ts';
+import { formatLeadUp } from '../cli/explain/lead-up.ts';
+import { InternalError } from '../cli/internal-error.ts';
 import { runTestcase } from '../cli/run/run-testcase.ts';
 import { ClientHistory, chooseHistoryFamily } from '../explore/client-history.ts';
 import type { Recording } from '../explore/explain/recording.ts';
 import { recordRun } from '../explore/explain/recording.ts';
 import { Judge } from '../explore/judge.ts';
+import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { simulate } from '../hosted/simulate.ts';
 import { MAX_SEED } from '../lib/random.ts';
-import type { Scenario as PlayedScenario } from '../scenario/scenario.ts';
+import { PLAIN } from '../report/terminal/paint.ts';
+import type { Scenario as PlayedScenario, Scenario } from '../scenario/scenario.ts';
 import { SERVICES } from '../scenario/services.ts';
 import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { Recorder } from '../trace/recorder.ts';
-import { checkDeterministic } from './check-deterministic.ts';
 import { explainRun } from './explain.ts';
+import { checkDeterministic } from './in-process-protocol.ts';
 import type { OpenedScenario, ScenarioSource } from './open.ts';
-import { openScenario } from './open.ts';
+import { openScenario, saveScenario } from './open.ts';
 import { rejectUnknownOptions, requireInteger, resolveFolder } from './options.ts';
-import { withReproduction } from './protocol-error.ts';
 import type { RunResult } from './result.ts';
 import { getVerdict, listChecks, toPlainEvent } from './result.ts';
-import { saveScenario } from './save-scenario.ts';
 
 export interface RunOptions {
   /** The seed of all random choices. Default: the seed of the scenario, or 1. */
@@ -95,4 +97,33 @@ function recordHistory(scenario: PlayedScenario): readonly HistoryEvent[] {
   };
   simulate(scenario, new Recorder({ onRareEvent }));
   return history;
+}
+
+/**
+ * The error that users of `run` get if a protocol throws, or does something that protocols cannot do. Inside the
+ * simulator that is a `CustomProtocolError`; this one adds the last events and the command that reproduces it.
+ * `cause` is the error that the protocol has thrown.
+ */
+class ProtocolError extends Error {
+  override readonly name = 'ProtocolError';
+}
+
+/** More events would hide the stack of the error. */
+const MAX_EVENTS = 10;
+
+/**
+ * Executes a part of a run. Errors are reported with the events that led to them, and with the command that
+ * reproduces them.
+ */
+function withReproduction<T>(scenario: Scenario, command: string, work: () => T): T {
+  try {
+    return InternalError.guard(command, work);
+  } catch (error) {
+    if (!(error instanceof CustomProtocolError)) throw error;
+    // If the simulator itself rejected something, the cause is a nested `CustomProtocolError` that only repeats the message.
+    const cause = error.cause instanceof CustomProtocolError ? {} : { cause: error.cause };
+    const events = formatLeadUp(scenario, MAX_EVENTS, PLAIN);
+    const story = events.length === 0 ? [] : ['the last events that led to it:', ...events];
+    throw new ProtocolError([error.message, ...story, `reproduce: ${command}`].join('\n'), cause);
+  }
 }

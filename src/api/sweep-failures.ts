@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { formatLeadUp } from '../cli/explain/lead-up.ts';
+import { computeDigest } from '../cli/run/simulate-run.ts';
 import { canShrink } from '../cli/sweep/shrink-failures.ts';
 import type { ShrinkResult } from '../cli/sweep/shrink-in-worker.ts';
 import { shrinkInWorker, shrinkSeed } from '../cli/sweep/shrink-in-worker.ts';
@@ -12,7 +13,6 @@ import { readYaml } from '../scenario/file/yaml-text.ts';
 import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import type { FailureGroup, TestcaseSummary } from '../sweep/summary.ts';
 import { STUCK_WORKER } from '../sweep/worker-pool.ts';
-import { computeDigest } from './check-deterministic.ts';
 import { formatEvents } from './explain.ts';
 import type { OpenedScenario } from './open.ts';
 import { DEFAULT_FILE_NAME, openScenario } from './open.ts';

@@ -1,13 +1,16 @@
 import { availableParallelism } from 'node:os';
-import { parseDuration } from '../cli/sweep/parse-limits.ts';
+import { parseDuration } from '../cli/parse-number.ts';
+import { computeDigest } from '../cli/run/simulate-run.ts';
 import { defaultSeeds } from '../cli/sweep/resume.ts';
 import { createLocalExecutor } from '../cli/sweep/spawn-worker.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { must } from '../lib/assert.ts';
+import type { Executor } from '../sweep/backlog.ts';
 import { runSeed } from '../sweep/run-seed.ts';
 import { sweep } from '../sweep/sweep.ts';
-import { checkDeterministic, computeDigest } from './check-deterministic.ts';
-import { createInThreadExecutor } from './in-thread-executor.ts';
+import type { RunSeed } from '../sweep/worker.ts';
+import { runBatch } from '../sweep/worker.ts';
+import { checkDeterministic } from './in-process-protocol.ts';
 import type { OpenedScenario, ScenarioSource } from './open.ts';
 import { openScenario } from './open.ts';
 import { parseSeeds, rejectUnknownOptions, requireInteger, resolveFolder } from './options.ts';
@@ -124,4 +127,28 @@ function parseTimeLimit({ time }: SweepOptions): number | undefined {
   return time === undefined
     ? undefined
     : parseDuration(typeof time === 'number' ? `${time}ms` : time, 'time');
+}
+
+/**
+ * Runs a sweep in this thread, since functions cannot be sent to other processes. Other work of the event loop
+ * can run after each report.
+ */
+function createInThreadExecutor(run: RunSeed): Executor {
+  return (backlog, onResult) => {
+    let isOver = false;
+    const runAll = async (): Promise<void> => {
+      for (let next = backlog.take(); next !== undefined; next = isOver ? undefined : backlog.take())
+        await runBatch(next.batch, run, {
+          send: (report) => {
+            if (report.kind === 'ran' && !isOver) onResult(report.result, report.millis);
+          },
+        });
+    };
+    return {
+      ended: runAll(),
+      stop: () => {
+        isOver = true;
+      },
+    };
+  };
 }

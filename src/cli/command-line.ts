@@ -45,12 +45,11 @@ import { verifyCommand, witnessCommand } from './commands/verify.ts';
 import { workerCommand } from './commands/worker.ts';
 import type { ExitStatus } from './exit-status.ts';
 import { EXIT } from './exit-status.ts';
-import { applicationCommand } from './home.ts';
+import { applicationCommand, version } from './home.ts';
 import { out } from './output.ts';
 import { locateTestcase } from './testcase/examples.ts';
 import { formatUsageError } from './usage-error.ts';
 import { badUsage } from './user-error.ts';
-import { version } from './version.ts';
 
 /** All commands besides those for help, in the order in which `--help` lists them. */
 const COMMANDS: readonly Command[] = [

@@ -1,4 +1,5 @@
-import { existsSync } from 'node:fs';
+/** Where this program is installed, how it is started, and its version. */
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { quotePath } from './quote.ts';
@@ -40,3 +41,11 @@ function findHome(folder: string): string {
  * the other workers. Flags that change the heap would make V8 refuse its code cache.
  */
 export const WORKER_FLAGS = ['--single-threaded-gc'];
+
+/** The version of the package. */
+export const version = readVersion();
+
+function readVersion(): string {
+  const text = readFileSync(join(homeFolder(), 'package.json'), 'utf8');
+  return (JSON.parse(text) as { readonly version: string }).version;
+}

@@ -1,18 +1,19 @@
 import { fstatSync, statSync, writeSync } from 'node:fs';
-import { sleepSync } from './sleep.ts';
+
 import { describeSystemError, isSystemError } from './system-error.ts';
 import { badInput } from './user-error.ts';
 
 const STANDARD_OUTPUT = 1;
 const STANDARD_ERROR = 2;
-/** Pause before writing again to a pipe that is full. */
-const RETRY_DELAY_MS = 2;
+const PIPE_RETRY_DELAY_MS = 2;
 
+/** Moves the cursor of a terminal to the start of its line, and erases the line. */
+export const ERASE_LINE = '\r\u001b[K';
 /**
  * Standard output or standard error, written synchronously. After its reader has closed it, as `| head` does, output is
  * dropped, and the command ends with its usual status. Other write errors end the command, except on standard error.
  */
-export class Output {
+class Output {
   readonly #fd: number;
   #isOpen = true;
 
@@ -55,7 +56,7 @@ export class Output {
       if (!isSystemError(error)) throw error;
       if (error.code === 'EAGAIN') {
         // The pipe is full, and another process that shares it has made it non-blocking.
-        sleepSync(RETRY_DELAY_MS);
+        waitForPipe();
         return 0;
       }
       this.#isOpen = false;
@@ -68,3 +69,10 @@ export class Output {
 
 export const out = new Output(STANDARD_OUTPUT);
 export const err = new Output(STANDARD_ERROR);
+
+/** Blocks this thread for a moment, before another attempt on a pipe that was full or empty. */
+export function waitForPipe(): void {
+  // A wait for a cell that nobody changes ends with its timeout.
+  const cell = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  Atomics.wait(cell, 0, 0, PIPE_RETRY_DELAY_MS);
+}

@@ -1,4 +1,4 @@
-import { err } from './output.ts';
+import { ERASE_LINE, err } from './output.ts';
 
 const UPDATE_INTERVAL_MS = 100;
 
@@ -20,11 +20,11 @@ export class ProgressLine {
     const now = performance.now();
     if (now - this.#lastPrintedAt < UPDATE_INTERVAL_MS) return;
     this.#lastPrintedAt = now;
-    // Carriage return, then the escape sequence that erases the line.
-    err.write(`\r\u001b[K${this.#done} of ${total}  ${label}`);
+
+    err.write(`${ERASE_LINE}${this.#done} of ${total}  ${label}`);
   }
 
   clear(): void {
-    if (this.#isTerminal && this.#lastPrintedAt > 0) err.write('\r\u001b[K');
+    if (this.#isTerminal && this.#lastPrintedAt > 0) err.write(ERASE_LINE);
   }
 }

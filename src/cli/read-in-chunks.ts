@@ -1,15 +1,12 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import type { FileDecoder } from './decode-text.ts';
 import { NotTextError, TextFileDecoder } from './decode-text.ts';
-import { sleepSync } from './sleep.ts';
+import { waitForPipe } from './output.ts';
 import { describeSystemError, isSystemError } from './system-error.ts';
 import { badInput } from './user-error.ts';
 
 const CHUNK_BYTES = 1 << 16;
 const STANDARD_INPUT = 0;
-/** Pause before reading again from a pipe that is empty. */
-const RETRY_DELAY_MS = 2;
-
 /**
  * Reads a text file in chunks, which may end anywhere.
  * @param path `-` for the standard input
@@ -62,7 +59,7 @@ function readSome(fd: number, buffer: Buffer, from: number): number {
     } catch (error) {
       if (!isSystemError(error) || error.code !== 'EAGAIN') throw error;
       // The pipe is empty, and another process that shares it has made it non-blocking.
-      sleepSync(RETRY_DELAY_MS);
+      waitForPipe();
     }
   }
 }

@@ -1,3 +1,7 @@
+/** Errors of the operating system, in words for the user. */
+
+import { badInput } from './user-error.ts';
+
 /** An error of the operating system, as Node reports it. */
 export interface SystemError extends Error {
   readonly code: string;
@@ -28,4 +32,21 @@ const REASONS: Readonly<Record<string, string>> = {
 export function describeSystemError(error: SystemError): string {
   if (error.code === 'ENOENT' && error.syscall === 'mkdir') return 'no folder can be created there';
   return REASONS[error.code] ?? error.code;
+}
+
+/**
+ * Calls `work`, and turns an error of the operating system into one for the user.
+ * @param formatMessage gets the reason, such as `permission denied`
+ */
+export function explainSystemError<T>(work: () => T, formatMessage: (reason: string) => string): T {
+  try {
+    return work();
+  } catch (error) {
+    throw isSystemError(error) ? badInput(formatMessage(describeSystemError(error))) : error;
+  }
+}
+
+/** The same for writing a file. @param advice what the user can do, such as `choose another file with --out FILE` */
+export function explainFailedWrite<T>(path: string, advice: string, write: () => T): T {
+  return explainSystemError(write, (reason) => `${path}: cannot be written, ${reason}; ${advice}`);
 }

@@ -10,7 +10,3 @@ export function findTracer(): string | undefined {
     ? TRACER_PATH
     : undefined;
 }
-
-/** Tells the user which programs are reproducible without the tracer. */
-export const WITHOUT_TRACER =
-  'no tracer for this machine (it needs Linux on x86-64): programs still run, and those that use no clock, randomness or threads of their own repeat';

@@ -9,7 +9,7 @@ export interface ProgramPlan {
   readonly environment: Readonly<Record<string, string>>;
   /** The file to which its standard error is appended. */
   readonly errorFile: string;
-  /** The random seed of the program, 32 bits. */
+  /** The random seed, 32 bits. Only a traced program follows it. */
   readonly seed: number;
   readonly limits: ProgramLimits;
 }

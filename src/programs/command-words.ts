@@ -47,6 +47,7 @@ function addDot(path: string): string {
   return path.startsWith('..') ? path : `./${path}`;
 }
 
-function quoteWord(word: string): string {
+/** Quotes a word for a shell, if it needs that. */
+export function quoteWord(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }

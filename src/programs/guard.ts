@@ -2,6 +2,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { closeSync, constants, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { quoteWord } from './command-words.ts';
 
 /**
  * Reads commands from a pipe until the writing process has ended, also by SIGKILL. Then it kills all programs and their child
@@ -78,9 +79,4 @@ let shared: Guard | undefined;
 export function getGuard(): Guard {
   shared ??= new Guard();
   return shared;
-}
-
-/** Quotes a word for a shell script. */
-export function quoteWord(word: string): string {
-  return `'${word.replaceAll("'", `'\\''`)}'`;
 }

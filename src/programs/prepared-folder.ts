@@ -3,9 +3,9 @@ import { mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
 import type { ToProgram } from '../pace/traced-server.ts';
 import { TracedServer } from '../pace/traced-server.ts';
+import { findProgram, serverEnvironment } from './environment.ts';
 import { ProgramError } from './program-error.ts';
-import { findProgram, LIMITS, lastLines } from './program-runner.ts';
-import { serverEnvironment } from './server-environment.ts';
+import { LIMITS, lastLines } from './program-runner.ts';
 
 /** All runs share the prepared folder, so its content must not depend on the seed of a run. */
 const SEED = 1;

@@ -1,29 +1,30 @@
 import {
-  accessSync,
   appendFileSync,
-  constants,
   copyFileSync,
   existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
   rmSync,
-  statSync,
 } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
+import { findTracer } from '../pace/find-tracer.ts';
+import type { ProgramLimits, ProgramPlan } from '../pace/program-plan.ts';
+import { TracedProgram } from '../pace/traced-program.ts';
 import type { ProgramOptions, ProgramRunner, SteppedProgram } from '../scenario/stepped-program.ts';
 import { resolveWords, splitCommand } from './command-words.ts';
+import { createEnvironment, findProgram } from './environment.ts';
 import { getGuard } from './guard.ts';
-import { ProgramError } from './program-error.ts';
-import { searchPath } from './search-path.ts';
-import { startProgram } from './start-program.ts';
-import type { ProgramLimits, StartProgram } from './stepped-program.ts';
+import { WatchedProgram } from './watched-program.ts';
 
 const MIB = 1024 * 1024;
 export const LIMITS: ProgramLimits = { memoryBytes: 1024 * MIB, outputBytes: 256 * MIB, stepMs: 20_000 };
 /** The number of lines of standard error that an error message quotes. */
 const MAX_ERROR_LINES = 12;
 const LOG_EXTENSION = '.log';
+
+/** Starts a program. It may already run before the first call of `run`. @throws ProgramError if it cannot be started */
+type StartProgram = (plan: ProgramPlan) => SteppedProgram;
 
 /** The number of runners so far, for the names of their folders. */
 let runnerCount = 0;
@@ -107,45 +108,11 @@ export function lastLines(text: string): string {
   return text.trimEnd().split('\n').slice(-MAX_ERROR_LINES).join('\n');
 }
 
-/** Finds the executable file of a program. @throws ProgramError if there is none */
-export function findProgram(program: string, command: string): string {
-  const isPath = program.includes('/');
-  const folders = isPath ? [''] : searchPath().split(delimiter);
-  const candidates = folders.map((folder) => join(folder, program));
-  const path = candidates.find(isExecutable);
-  if (path !== undefined) return path;
-  const isFile = isPath && existsSync(program);
-  const advice = isFile ? `it is no executable file; try chmod +x ${program}` : 'there is no such program';
-  throw new ProgramError(`${command}: ${advice}`);
-}
-
-function isExecutable(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return statSync(path).isFile();
-  } catch {
-    return false;
-  }
-}
-
 /**
- * Creates the environment of a program. It is the same on each machine, except for PATH and HOME, where programs find their toolchains.
- * Other variables of this process are left out, since a run could depend on them.
- * @param own variables that the scenario sets
+ * Starts a program with the tracer, if there is one for this machine. The simulation then controls its clock, sleeps, randomness and
+ * threads. Without a tracer the program is only watched.
  */
-export function createEnvironment(
-  seed: number,
-  own: Readonly<Record<string, string>> = {},
-): Readonly<Record<string, string>> {
-  const { PATH = '', HOME = '/' } = process.env;
-  return {
-    PATH,
-    HOME,
-    LANG: 'C.UTF-8',
-    TZ: 'UTC',
-    PYTHONHASHSEED: `${seed}`,
-    // Otherwise the first run would write compiled files, and later runs would skip that work.
-    PYTHONDONTWRITEBYTECODE: '1',
-    ...own,
-  };
-}
+const startProgram: StartProgram = (plan) => {
+  const tracer = findTracer();
+  return tracer === undefined ? new WatchedProgram(plan) : new TracedProgram(tracer, plan);
+};

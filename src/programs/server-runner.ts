@@ -4,12 +4,12 @@ import { findTracer } from '../pace/find-tracer.ts';
 import type { ServerStep, ToProgram } from '../pace/traced-server.ts';
 import { TracedServer } from '../pace/traced-server.ts';
 import { resolveWords, splitCommand } from './command-words.ts';
+import { findProgram, serverEnvironment } from './environment.ts';
 import { getGuard } from './guard.ts';
 import type { PreparedFolder } from './prepared-folder.ts';
 import { getPreparedFolder } from './prepared-folder.ts';
 import { ProgramError } from './program-error.ts';
-import { findProgram, LIMITS, lastLines } from './program-runner.ts';
-import { serverEnvironment } from './server-environment.ts';
+import { LIMITS, lastLines } from './program-runner.ts';
 
 /** How to start the server of a host. */
 export interface ServerStart {

@@ -11,12 +11,12 @@ import {
   writeSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import type { ProgramPlan } from '../pace/program-plan.ts';
+import type { ProgramStep, SteppedProgram } from '../scenario/stepped-program.ts';
+import { quoteWord } from './command-words.ts';
 import type { Guard } from './guard.ts';
-import { getGuard, quoteWord } from './guard.ts';
-import { pause } from './pause.ts';
-import { ProcessWatch } from './process-watch.ts';
-import type { ProgramPlan, ProgramStep, SteppedProgram } from './stepped-program.ts';
-import { waitsForTime } from './timed-wait.ts';
+import { getGuard } from './guard.ts';
+import { ProcessWatch, waitsForTime } from './process-watch.ts';
 
 /** The first step may take this many times as long as others, since some languages compile the program first. */
 const START_FACTOR = 3;
@@ -271,4 +271,12 @@ function describeExit(process: number): string {
   const status = Number(fields.at(-1));
   const signal = status & 0x7f;
   return signal === 0 ? `exit status ${status >> 8}` : `signal ${signal}`;
+}
+
+/** Never changes, so that a wait for it is a sleep. */
+const cell = new Int32Array(new SharedArrayBuffer(4));
+
+/** Blocks this thread for some milliseconds. */
+export function pause(ms: number): void {
+  Atomics.wait(cell, 0, 0, ms);
 }

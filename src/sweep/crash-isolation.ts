@@ -1,7 +1,6 @@
 import type { BatchSource } from './backlog.ts';
 import type { Batch, BatchResult } from './batch.ts';
-import { BatchTally } from './batch.ts';
-import { crashedOutcome } from './seed-outcome.ts';
+import { BatchTally, crashedOutcome } from './batch.ts';
 
 /** Number of workers that a seed must crash in isolation to count as crashed. */
 const MAX_CRASHES = 2;

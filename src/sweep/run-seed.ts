@@ -8,8 +8,8 @@ import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts
 import { simulate } from '../hosted/simulate.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { Recorder } from '../trace/recorder.ts';
-import type { SeedOutcome } from './seed-outcome.ts';
-import { crashedOutcome } from './seed-outcome.ts';
+import type { SeedOutcome } from './batch.ts';
+import { crashedOutcome } from './batch.ts';
 
 /** A testcase of a sweep. A classic one is judged by points, a scenario by its expectations. */
 export interface SweptTestcase {

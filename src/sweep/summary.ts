@@ -1,8 +1,7 @@
 import { compareText } from '../lib/order.ts';
-import type { BatchResult } from './batch.ts';
+import type { BatchResult, FailureKind } from './batch.ts';
+import { FAILURE_KINDS } from './batch.ts';
 import { DigestSum } from './digest-sum.ts';
-import type { FailureKind } from './seed-outcome.ts';
-import { FAILURE_KINDS } from './seed-outcome.ts';
 
 /** Runs that failed in the same way. */
 export interface FailureGroup {

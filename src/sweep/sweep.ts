@@ -1,6 +1,6 @@
+import type { Executor } from './backlog.ts';
 import { Backlog } from './backlog.ts';
 import type { BatchResult } from './batch.ts';
-import type { Executor } from './executor.ts';
 import type { Journal, StoredJournal } from './journal.ts';
 import type { SeedRange } from './seed-range.ts';
 import { countSeeds, findGaps, withoutOverlaps } from './seed-range.ts';

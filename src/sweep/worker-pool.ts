@@ -1,8 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
-import type { BatchSource } from './backlog.ts';
+import type { BatchSource, Execution, OnBatchResult } from './backlog.ts';
 import type { Batch } from './batch.ts';
 import { CrashIsolation } from './crash-isolation.ts';
-import type { Execution, OnBatchResult } from './executor.ts';
 import type { TestcaseText, WorkerReport, WorkerRequest } from './worker.ts';
 
 export interface WorkerPoolOptions {

@@ -1,7 +1,6 @@
-import type { Batch, BatchResult } from './batch.ts';
+import type { Batch, BatchResult, SeedOutcome } from './batch.ts';
 import { BatchTally } from './batch.ts';
 import { runInMacrotask } from './run-in-macrotask.ts';
-import type { SeedOutcome } from './seed-outcome.ts';
 
 /** A testcase as it is sent to workers: the text of its file when the sweep began. */
 export interface TestcaseText {

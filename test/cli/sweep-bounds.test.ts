@@ -1,5 +1,5 @@
 import test from 'ava';
-import { parseDuration, parseSeeds } from '../../src/cli/sweep/parse-limits.ts';
+import { parseDuration, parseSeeds } from '../../src/cli/parse-number.ts';
 
 test('--seeds takes a range or a number', (t) => {
   t.deepEqual(parseSeeds('3..17'), { from: 3, to: 17 });

@@ -1,7 +1,7 @@
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { findTracer } from '../../src/pace/find-tracer.ts';
-import { findProgram } from '../../src/programs/program-runner.ts';
+import { findProgram } from '../../src/programs/environment.ts';
 import { runPrograms } from '../services/run-programs.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 

@@ -1,6 +1,6 @@
 import test from 'ava';
+import type { ProgramPlan } from '../../src/pace/program-plan.ts';
 import { CommandRunner } from '../../src/programs/program-runner.ts';
-import type { ProgramPlan } from '../../src/programs/stepped-program.ts';
 
 test('a program gets a fixed environment and what its scenario names, whatever the shell has', (t) => {
   const started: ProgramPlan[] = [];

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
-import type { ProgramLimits } from '../../src/programs/stepped-program.ts';
+import type { ProgramLimits } from '../../src/pace/program-plan.ts';
 import { WatchedProgram } from '../../src/programs/watched-program.ts';
 
 const MIB = 1024 * 1024;

@@ -1,11 +1,11 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ExecutionContext } from 'ava';
-import type { Executor } from '../../src/sweep/executor.ts';
+import type { Executor } from '../../src/sweep/backlog.ts';
 import { Broker } from '../../src/sweep/queue/broker.ts';
-import type { Build } from '../../src/sweep/queue/build.ts';
 import { QueueDispatcher } from '../../src/sweep/queue/dispatcher.ts';
 import type { QueueWorkerOptions } from '../../src/sweep/queue/queue-worker.ts';
 import { runQueueWorker } from '../../src/sweep/queue/queue-worker.ts';
+import type { Build } from '../../src/sweep/queue/sweep-registry.ts';
 import type { WorkerScript } from './scripted-worker.ts';
 import { scriptedTestcase, spawnScriptedWorker } from './scripted-worker.ts';
 

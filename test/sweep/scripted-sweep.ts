@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
+import type { Executor } from '../../src/sweep/backlog.ts';
 import type { BatchResult } from '../../src/sweep/batch.ts';
-import type { Executor } from '../../src/sweep/executor.ts';
 import type { StoredJournal } from '../../src/sweep/journal.ts';
 import { countSeeds } from '../../src/sweep/seed-range.ts';
 import type { SweepSummary } from '../../src/sweep/sweep.ts';

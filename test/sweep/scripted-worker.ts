@@ -1,7 +1,7 @@
 import { fork } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { SeedOutcome } from '../../src/sweep/seed-outcome.ts';
+import type { SeedOutcome } from '../../src/sweep/batch.ts';
 import type { TestcaseText, WorkerReport, WorkerRequest } from '../../src/sweep/worker.ts';
 import { serveRequests } from '../../src/sweep/worker.ts';
 import { repositoryRoot } from '../tidy/repository.ts';

@@ -4,7 +4,7 @@ import { open } from 'node:fs/promises';
 import type { Interface } from 'node:readline';
 import * as v from 'valibot';
 import { tryParseJson } from '../../lib/json.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
+import { describeSystemError, explainSystemError, isSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
 
 /** A key with its value, as a snapshot holds it. */
@@ -42,11 +42,10 @@ export class SnapshotWriter {
   constructor(path: string) {
     if (existsSync(path)) throw badInput(`${path} exists already: move it away, or choose another file`);
     this.#path = path;
-    try {
-      this.#file = openSync(this.#partialPath, 'w');
-    } catch (error) {
-      throw isSystemError(error) ? badInput(`${path}: ${describeSystemError(error)}`) : error;
-    }
+    this.#file = explainSystemError(
+      () => openSync(this.#partialPath, 'w'),
+      (reason) => `${path}: ${reason}`,
+    );
     this.#write({ orrery: 'snapshot', format: FORMAT_VERSION });
   }
 
@@ -81,12 +80,11 @@ export class SnapshotWriter {
 
   #flush(): void {
     this.#hash.update(this.#buffer);
-    try {
-      // Unlike `writeSync`, this writes all of it.
-      writeFileSync(this.#file, this.#buffer);
-    } catch (error) {
-      throw isSystemError(error) ? badInput(`${this.#path}: ${describeSystemError(error)}`) : error;
-    }
+    // Unlike `writeSync`, this writes all of it.
+    explainSystemError(
+      () => writeFileSync(this.#file, this.#buffer),
+      (reason) => `${this.#path}: ${reason}`,
+    );
     this.#buffer = '';
   }
 }

@@ -1,16 +1,25 @@
+import { writeFileSync } from 'node:fs';
+import { operationsNear } from '../../check/history/client-operations.ts';
+import type { EventTable } from '../../check/history/event-table.ts';
+import type { Operation } from '../../check/history/history.ts';
 import type { CheckOptions } from '../../check/judged-events.ts';
+import type { ClientOperation } from '../../check/operation.ts';
+import type { Json } from '../../lib/json.ts';
+import { formatHistoryPage } from '../../report/html/history-page.ts';
 import type { CheckedHistory, UnreadFile } from '../../report/terminal/check.ts';
 import { formatCheck, formatChecks } from '../../report/terminal/check.ts';
+import { describeHistory } from '../../report/terminal/history-report.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
+import { version } from '../home.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
+import { pageParts } from '../report/page-parts.ts';
+import { explainFailedWrite } from '../system-error.ts';
 import { badInput, badUsage } from '../user-error.ts';
-import { checkToJson } from './check-json.ts';
 import { HistoryFiles } from './history-files.ts';
 import { findInputs } from './input-files.ts';
 import { judgeHistory, judgeSeparately } from './judge-histories.ts';
-import { writeHistoryPage } from './write-history-page.ts';
 
 export interface CheckCommandOptions extends CheckOptions {
   /** Files, folders, or `-` for the standard input. */
@@ -73,4 +82,56 @@ function chooseExitStatus(checked: readonly CheckedHistory[], unread: readonly U
   if (kinds.has('broken')) return EXIT.broken;
   if (unread.length > 0) return EXIT.badInput;
   return kinds.has('undecided') ? EXIT.undecided : EXIT.holds;
+}
+
+/** Converts the verdict on a history to JSON. */
+function checkToJson({ name, judged }: CheckedHistory): { readonly [name: string]: Json } {
+  const { model, operations, keys, verdict, notes } = judged;
+  const head = {
+    file: name,
+    model,
+    operations,
+    keys,
+    verdict: verdict.kind,
+    ...(notes.length === 0 ? {} : { notes }),
+  };
+  if (verdict.kind === 'holds') return head;
+  if (verdict.kind === 'undecided') return { ...head, reason: verdict.why };
+  const { why, anomaly, operations: witness, longest, rows } = verdict;
+  return {
+    ...head,
+    why,
+    anomaly,
+    witness: mergeRows(witness, rows?.operations),
+    ...(longest === undefined ? {} : { longest: mergeRows(longest, rows?.longest) }),
+  };
+}
+
+/** Operations on registers and stores have the fields of rows too: `verb`, `observed` and `written`. */
+function mergeRows(
+  operations: readonly ClientOperation[],
+  rows: readonly Operation[] | undefined,
+): readonly Json[] {
+  return operations.map((operation, index) => {
+    const row = rows?.[index];
+    return row === undefined ? { ...operation } : { ...row, line: operation.line };
+  });
+}
+
+/** More bars than this would be unreadable. */
+const MAX_OPERATIONS = 500;
+
+/** Writes a page with the verdict and a picture of the history. @param table the events of the history */
+function writeHistoryPage(path: string, checked: CheckedHistory, table: EventTable): void {
+  const { verdict } = checked.judged;
+  const operations = operationsNear(
+    table,
+    verdict.kind === 'broken' ? verdict.operations : [],
+    MAX_OPERATIONS,
+  );
+  const report = describeHistory(checked, table);
+  const page = formatHistoryPage({ ...checked, operations, report, version }, pageParts());
+  explainFailedWrite(path, 'choose another file with --report FILE', () => {
+    writeFileSync(path, page);
+  });
 }

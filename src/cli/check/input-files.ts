@@ -2,7 +2,7 @@ import type { Dirent } from 'node:fs';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { compareText } from '../../lib/order.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
+import { explainSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
 
 /** A file to read. One that was found in a folder may be no history. */
@@ -51,10 +51,8 @@ function listFilesBelow(folder: string): readonly string[] {
 }
 
 function readEntries(folder: string): readonly Dirent[] {
-  try {
-    return readdirSync(folder, { withFileTypes: true }).sort((a, b) => compareText(a.name, b.name));
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    throw badInput(`${folder}: ${describeSystemError(error)}; allowed: a folder that can be read`);
-  }
+  return explainSystemError(
+    () => readdirSync(folder, { withFileTypes: true }).sort((a, b) => compareText(a.name, b.name)),
+    (reason) => `${folder}: ${reason}; allowed: a folder that can be read`,
+  );
 }

@@ -3,9 +3,9 @@ import { count } from '../../lib/words.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { err, out } from '../output.ts';
+import { formatRing } from './format-pages.ts';
 import type { ClientFlags } from './request.ts';
 import { createClient, printAnswer, sendRequest } from './request.ts';
-import { formatRing } from './ring-page.ts';
 
 const POLL_MS = 200;
 const OWNER_STATE = 'owner';

@@ -1,3 +1,4 @@
+/** Sends the request of a command to a running cluster, and prints the response. */
 import { readFileSync } from 'node:fs';
 import type { Answer } from '../../client/answer.ts';
 import { Client } from '../../client/client.ts';
@@ -7,10 +8,8 @@ import { readVariable } from '../environment.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { err, out } from '../output.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
+import { explainSystemError } from '../system-error.ts';
 import { badInput, badUsage } from '../user-error.ts';
-import type { FormatBody } from './response-text.ts';
-import { findProblem, formatResponse } from './response-text.ts';
 
 export interface ClientFlags {
   readonly at: string;
@@ -36,11 +35,10 @@ export function createClient({
 }
 
 function readPem(path: string): string {
-  try {
-    return readFileSync(path, 'utf8');
-  } catch (error) {
-    throw isSystemError(error) ? badInput(`--tls-ca ${path}: ${describeSystemError(error)}`) : error;
-  }
+  return explainSystemError(
+    () => readFileSync(path, 'utf8'),
+    (reason) => `--tls-ca ${path}: ${reason}`,
+  );
 }
 
 /** Sends a request, and prints the response. @throws UserError if no node can be reached */
@@ -93,4 +91,28 @@ export function parseTypedValue(text: string): unknown {
   throw badInput(
     `${lossyNumber} does not fit into a floating-point number of 64 bits: write it as a text, '"${lossyNumber}"'`,
   );
+}
+
+/** Formats the body of a response for people. Returns no lines if it has another form than expected. */
+export type FormatBody = (body: unknown) => readonly string[];
+
+/** Formats the body of a response for people, or else as JSON. */
+export function formatResponse(body: unknown, formatBody: FormatBody = () => []): string {
+  const lines = formatBody(body);
+  if (lines.length > 0) return lines.join('\n');
+  return typeof body === 'string' ? body : JSON.stringify(body);
+}
+
+/** Returns the message of an error response (RFC 9457), or undefined for another response. */
+export function findProblem(body: unknown): string | undefined {
+  const isProblem = typeof body === 'object' && body !== null && 'title' in body && 'detail' in body;
+  if (!isProblem) return undefined;
+  return formatProblem('status' in body ? Number(body.status) : 0, String(body.detail));
+}
+
+/** @param detail the message for HTTP clients; that about tokens is replaced by one for the command line */
+export function formatProblem(status: number, detail: string): string {
+  return status === 401
+    ? 'the cluster requires its token, which is missing or wrong: set --token or ORRERY_TOKEN'
+    : detail;
 }

@@ -4,8 +4,8 @@ import type { Client } from '../../client/client.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { out } from '../output.ts';
-import { parseTypedValue, sendRequest } from './request.ts';
-import { findProblem, formatResponse, PAGE_FORMATS } from './response-text.ts';
+import { PAGE_FORMATS } from './format-pages.ts';
+import { findProblem, formatResponse, parseTypedValue, sendRequest } from './request.ts';
 
 const HELP = 'insert KEY VALUE · get KEY · delete KEY · info · ring · times · exit';
 
@@ -89,7 +89,7 @@ function createRequest(
 }
 
 /** Records the durations of requests by their kind, in milliseconds. */
-export class RequestTimes {
+class RequestTimes {
   readonly #durations = new Map<string, number[]>();
 
   add(kind: string, milliseconds: number): void {

@@ -6,8 +6,7 @@ import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { err, out } from '../output.ts';
 import { badInput } from '../user-error.ts';
-import { sendRequest } from './request.ts';
-import { formatProblem } from './response-text.ts';
+import { formatProblem, sendRequest } from './request.ts';
 
 /** Prints a line for each change until its output is closed. @throws UserError */
 export async function watch(

@@ -83,7 +83,7 @@ export const createPageCommand = (page: 'status' | 'nodes' | 'ring', describe: s
     builder: declarePage,
     run: async ({ json = false, ...flags }) => {
       const { sendAndPrint, createClient } = await import('../client/request.ts');
-      const { PAGE_FORMATS } = await import('../client/response-text.ts');
+      const { PAGE_FORMATS } = await import('../client/format-pages.ts');
       const send = () => createClient(flags).ask('GET', `/${page}`);
       return sendAndPrint(send, json ? undefined : PAGE_FORMATS[page]);
     },

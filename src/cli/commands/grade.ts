@@ -1,6 +1,6 @@
 import type { Argv } from 'yargs';
 import { countSeeds } from '../../sweep/seed-range.ts';
-import { parseSeed } from '../parse-number.ts';
+import { parseSeed, parseSeeds } from '../parse-number.ts';
 import { badUsage } from '../user-error.ts';
 import type { GlobalFlags } from './flags.ts';
 import { DEFAULT_OUT, defineCommand, switchFlag, textFlag, textFlagWithDefault } from './flags.ts';
@@ -32,7 +32,6 @@ export const gradeCommand = defineCommand({
   describe: 'grade testcases from their logs, under many seeds',
   builder: declareFlags,
   run: async ({ testcases = [], seeds, from, out, json, log, csv, as, nodes, strict, color }) => {
-    const { parseSeeds } = await import('../sweep/parse-limits.ts');
     const range = parseSeeds(seeds);
     if (from !== undefined && seeds.includes('..'))
       throw badUsage(`--seeds ${seeds} names the first seed already; leave --from out`);

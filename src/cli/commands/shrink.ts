@@ -1,6 +1,6 @@
 import type { Argv } from 'yargs';
 import { CHECKER_NAMES } from '../../scenario/expectation.ts';
-import { parseInteger, parseSeed } from '../parse-number.ts';
+import { parseDuration, parseInteger, parseSeed } from '../parse-number.ts';
 import { badUsage } from '../user-error.ts';
 import type { GlobalFlags } from './flags.ts';
 import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
@@ -34,7 +34,6 @@ export const shrinkCommand = defineCommand({
     if (run === undefined) throw badUsage('no run is named; allowed: the folder of a run, or a testcase');
     if (checker !== undefined && !CHECKER_NAMES.some((checkerName) => checkerName === checker))
       throw badUsage(`--checker is '${checker}'; allowed: ${CHECKER_NAMES.join(', ')}`);
-    const { parseDuration } = await import('../sweep/parse-limits.ts');
     const { shrinkRun } = await import('../shrink/shrink.ts');
     return shrinkRun({
       target: run,

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import type { Argv } from 'yargs';
-import { parseInteger } from '../parse-number.ts';
+import { parseDuration, parseInteger, parseSeeds } from '../parse-number.ts';
 import { badUsage } from '../user-error.ts';
 import type { GlobalFlags } from './flags.ts';
 import {
@@ -55,7 +55,6 @@ export const sweepCommand = defineCommand({
       throw badUsage('no testcase is named; allowed: testcase files, or folders of them');
     if (queue !== undefined && workers !== undefined)
       throw badUsage('--workers is for this machine; with --queue, the command worker takes it');
-    const { parseSeeds, parseDuration } = await import('../sweep/parse-limits.ts');
     const { checkQueueUrl } = await import('../sweep/redis.ts');
     const options = {
       paths: testcases,

@@ -1,6 +1,6 @@
 import type { Argv } from 'yargs';
 import { STORAGES } from '../../live/storage/engine.ts';
-import { parseInteger, parseSeed } from '../parse-number.ts';
+import { parseDuration, parseInteger, parseSeed } from '../parse-number.ts';
 import { locateTestcase } from '../testcase/examples.ts';
 import { badUsage } from '../user-error.ts';
 import type { GlobalFlags } from './flags.ts';
@@ -47,7 +47,6 @@ export const tortureCommand = defineCommand({
     if (scenario === undefined) throw badUsage('no scenario is named; allowed: a scenario file');
     if (!STORAGES.some((storageName) => storageName === storage))
       throw badUsage(`--storage is '${storage}'; allowed: ${STORAGES.join(', ')}`);
-    const { parseDuration } = await import('../sweep/parse-limits.ts');
     const { torture } = await import('../torture/torture.ts');
     return torture({
       target: locateTestcase(scenario),

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import type { Argv } from 'yargs';
-import { parseInteger } from '../parse-number.ts';
+import { parseDuration, parseInteger } from '../parse-number.ts';
 import { badUsage } from '../user-error.ts';
 import type { GlobalFlags } from './flags.ts';
 import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
@@ -31,7 +31,6 @@ export const workerCommand = defineCommand({
   builder: declareFlags,
   run: async ({ queue, workers, lease }) => {
     if (queue === undefined) throw badUsage('--queue is missing; allowed: redis://host:6379');
-    const { parseDuration } = await import('../sweep/parse-limits.ts');
     const { checkQueueUrl } = await import('../sweep/redis.ts');
     const flags = {
       queue: checkQueueUrl(queue),

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { TraceWitness } from '../../check/trace/witness.ts';
 import type { FailureOdds, FuturesPlan } from '../../explore/explain/futures.ts';
-import { findOdds, findSteepestRise } from '../../explore/explain/futures.ts';
+import { findOdds, findSteepestRise, MOMENTS } from '../../explore/explain/futures.ts';
 import type { Recording } from '../../explore/explain/recording.ts';
 import { chooseRowToExplain, recordRun } from '../../explore/explain/recording.ts';
 import type { Story } from '../../explore/explain/story.ts';
@@ -21,15 +21,13 @@ import { DEFAULT_OUT } from '../commands/flags.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { InternalError } from '../internal-error.ts';
-import { err, out } from '../output.ts';
+import { ERASE_LINE, err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { writeReport } from '../report/write-report.ts';
 import type { OpenedRun } from '../testcase/open-run.ts';
-import { openRun, warnIfRunDiffers } from '../testcase/open-run.ts';
-import { formatRunCommand } from '../testcase/run-command.ts';
+import { formatRunCommand, openRun, warnIfRunDiffers } from '../testcase/open-run.ts';
 import { badUsage } from '../user-error.ts';
 import { formatLeadUp } from './lead-up.ts';
-import { planFutures } from './plan-futures.ts';
 
 /** Number of events to print before the error of a custom protocol. */
 const MAX_EVENTS_BEFORE_ERROR = 20;
@@ -134,9 +132,9 @@ function printExplanation(
 function tryFutures(scenario: Scenario, row: JudgedRow, plan: FuturesPlan): readonly FailureOdds[] {
   if (!err.isTerminal) return findOdds(scenario, row, plan);
   const onProgress = (done: number, total: number): void =>
-    err.write(done === total ? '\r\u001b[K' : `\r  trying futures, ${done} of ${total} moments`);
+    err.write(done === total ? ERASE_LINE : `\r  trying futures, ${done} of ${total} moments`);
   const odds = findOdds(scenario, row, { ...plan, onProgress });
-  err.write('\r\u001b[K');
+  err.write(ERASE_LINE);
   return odds;
 }
 
@@ -146,4 +144,34 @@ function findRow({ judged }: Recording, checker: string | undefined): JudgedRow 
   if (row !== undefined) return row;
   const allowed = judged.rows.map((candidate) => candidate.checker).join(', ');
   throw badUsage(`--checker is '${checker}'; allowed here: ${allowed}`);
+}
+
+const MAX_FUTURES = 200;
+const MIN_FUTURES = 10;
+/**
+ * Events to simulate in all futures together, which takes ten to thirty seconds. The limit is no time, so that every machine
+ * simulates the same futures.
+ */
+const EVENT_BUDGET = 20_000_000;
+
+/** Chooses the number of futures to simulate from each moment, with a remark if the budget reduces it. */
+function planFutures(
+  requested: number | undefined,
+  eventsOfRun: number,
+  runsPrograms: boolean,
+): { readonly futures: number; readonly remark: string | undefined } {
+  if (requested !== undefined) return { futures: requested, remark: undefined };
+  // Each future starts all programs again and waits for them, which takes long.
+  if (runsPrograms)
+    return {
+      futures: 0,
+      remark: 'how likely it was: --futures 10 runs the programs some hundred times more',
+    };
+  const affordable = Math.floor(EVENT_BUDGET / (MOMENTS * Math.max(1, eventsOfRun)));
+  if (affordable >= MAX_FUTURES) return { futures: MAX_FUTURES, remark: undefined };
+  const futures = Math.max(MIN_FUTURES, affordable);
+  return {
+    futures,
+    remark: `${futures} futures instead of ${MAX_FUTURES}, to finish within seconds; --futures ${MAX_FUTURES} simulates them all`,
+  };
 }

@@ -16,10 +16,9 @@ import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
 import { relocateProtocol } from '../protocol/relocate.ts';
 import { run } from '../run/run.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
+import { explainFailedWrite } from '../system-error.ts';
 import type { OpenedRun } from '../testcase/open-run.ts';
-import { openRun } from '../testcase/open-run.ts';
-import { formatRunCommand } from '../testcase/run-command.ts';
+import { formatRunCommand, openRun } from '../testcase/open-run.ts';
 import { badInput } from '../user-error.ts';
 
 export interface ExploreOptions {
@@ -83,14 +82,9 @@ function explainTooManyRuns(
 /** @returns the path of the file */
 function writeTestcase({ name, file }: OpenedRun, failing: Scenario, folder: string): string {
   const path = join(folder, 'explore', `${name}-${failing.seed}.yaml`);
-  try {
+  explainFailedWrite(path, '--out DIR names another folder', () => {
     makeFolder(dirname(path));
     writeFileSync(path, formatScenario(relocateProtocol(failing, file, path)));
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    throw badInput(
-      `${path}: cannot be written, ${describeSystemError(error)}; --out DIR names another folder`,
-    );
-  }
+  });
   return path;
 }

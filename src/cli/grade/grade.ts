@@ -15,7 +15,7 @@ import { ProgressLine } from '../progress-line.ts';
 import { runTestcase } from '../run/run-testcase.ts';
 import { examplesFolder } from '../testcase/examples.ts';
 import { findTestcases } from '../testcase/find.ts';
-import { formatRunCommand } from '../testcase/run-command.ts';
+import { formatRunCommand } from '../testcase/open-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { loadTestcases } from '../testcase/testcase.ts';
 import { badInput } from '../user-error.ts';

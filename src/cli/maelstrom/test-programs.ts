@@ -9,7 +9,7 @@ import { makeFolder } from '../make-folder.ts';
 import { out } from '../output.ts';
 import { parseInteger, parseSeed } from '../parse-number.ts';
 import { run } from '../run/run.ts';
-import { formatRunCommand } from '../testcase/run-command.ts';
+import { formatRunCommand } from '../testcase/open-run.ts';
 import { testcaseName } from '../testcase/testcase-name.ts';
 import type { MaelstromOptions } from './scenario-file.ts';
 import { createScenarioFile } from './scenario-file.ts';

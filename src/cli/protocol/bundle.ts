@@ -8,7 +8,7 @@ import { createScope, parseProtocolName } from '../../hosted/protocol/create-pro
 import { must } from '../../lib/assert.ts';
 import { loadEsbuild } from '../esbuild.ts';
 import { homeFolder } from '../home.ts';
-import { suggestFile } from '../testcase/suggest-file.ts';
+import { suggestFile } from '../testcase/find.ts';
 import { badInput } from '../user-error.ts';
 import { findEntry } from './entry.ts';
 import { SHARED_PARTS, suggestAlternative } from './node-modules.ts';

@@ -9,7 +9,7 @@ import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { useLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
-import { suggestFile } from '../testcase/suggest-file.ts';
+import { suggestFile } from '../testcase/find.ts';
 import { TIMER_NAMES } from '../trace-line.ts';
 import { badInput, badUsage } from '../user-error.ts';
 import { printAll } from './print-events.ts';

@@ -19,13 +19,12 @@ import type { ReportContent, ReportRow } from '../../report/html/page.ts';
 import { formatPage } from '../../report/html/page.ts';
 import { formatTotal } from '../../report/terminal/points.ts';
 import { formatScenario } from '../../scenario/format/format.ts';
+import { version } from '../home.ts';
 import { makeFolder } from '../make-folder.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
-import { formatRunCommand } from '../testcase/run-command.ts';
+import { explainFailedWrite } from '../system-error.ts';
+import { formatRunCommand } from '../testcase/open-run.ts';
 import { formatPathFromRun } from '../testcase/saved-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
-import { badInput } from '../user-error.ts';
-import { version } from '../version.ts';
 import { pageParts } from './page-parts.ts';
 
 export interface RunReport {
@@ -54,15 +53,10 @@ const MAX_FAILED_KEYS = 10;
 export function writeReport(folder: string, report: RunReport): string {
   const path = join(folder, REPORT_FILE);
   const page = formatPage(createContent(report, folder), pageParts());
-  try {
+  explainFailedWrite(path, 'choose another folder with --report DIR', () => {
     makeFolder(folder);
     writeFileSync(path, page);
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    throw badInput(
-      `${path}: cannot be written, ${describeSystemError(error)}; choose another folder with --report DIR`,
-    );
-  }
+  });
   return path;
 }
 

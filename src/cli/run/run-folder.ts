@@ -1,11 +1,11 @@
 import { closeSync, openSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeFolder } from '../make-folder.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
-import { badInput } from '../user-error.ts';
+import { explainFailedWrite, isSystemError } from '../system-error.ts';
 import type { WriteChunk } from './simulate-run.ts';
 
 const RESULT_FILE = 'result.json';
+const ADVICE = 'choose another folder with --out DIR';
 
 /**
  * The folder of one run, `out/<testcase>/<seed>/`. `result.json` is removed first and written last, so that the other files
@@ -17,7 +17,7 @@ export class RunFolder {
 
   constructor(path: string) {
     this.path = path;
-    explainFailedWrite(path, () => {
+    explainFailedWrite(path, ADVICE, () => {
       makeFolder(path);
       for (const name of [RESULT_FILE, 'history.ndjson', 'trace.ndjson', 'report.html'])
         remove(join(path, name));
@@ -27,10 +27,10 @@ export class RunFolder {
   /** Creates or truncates a file of the folder. */
   open(name: string): WriteChunk {
     const path = join(this.path, name);
-    const fd = explainFailedWrite(path, () => openSync(path, 'w'));
+    const fd = explainFailedWrite(path, ADVICE, () => openSync(path, 'w'));
     this.#files.set(name, fd);
     return (chunk) => {
-      explainFailedWrite(path, () => writeFileSync(fd, chunk));
+      explainFailedWrite(path, ADVICE, () => writeFileSync(fd, chunk));
     };
   }
 
@@ -42,7 +42,7 @@ export class RunFolder {
   /** Writes `result.json`. Call it after all other files are written. */
   finish(result: string): void {
     const path = join(this.path, RESULT_FILE);
-    explainFailedWrite(path, () => writeFileSync(path, result));
+    explainFailedWrite(path, ADVICE, () => writeFileSync(path, result));
   }
 }
 
@@ -52,17 +52,5 @@ function remove(path: string): void {
     unlinkSync(path);
   } catch (error) {
     if (!isSystemError(error) || error.code !== 'ENOENT') throw error;
-  }
-}
-
-/** Turns errors of the file system into messages that tell the user what to change. */
-function explainFailedWrite<T>(path: string, write: () => T): T {
-  try {
-    return write();
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    throw badInput(
-      `${path}: cannot be written, ${describeSystemError(error)}; choose another folder with --out DIR`,
-    );
   }
 }

@@ -11,10 +11,10 @@ import { formatClassicJson, formatScenarioJson } from '../../report/result.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { LineBuffer } from '../../trace/line-buffer.ts';
+import { version } from '../home.ts';
 import { formatPathFromRun } from '../testcase/saved-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { formatTraceLine } from '../trace-line.ts';
-import { version } from '../version.ts';
 import { RunFolder } from './run-folder.ts';
 import type { RunListeners, SimulatedRun } from './simulate-run.ts';
 import { simulateRun } from './simulate-run.ts';
@@ -131,7 +131,7 @@ function openFiles(folder: RunFolder, { scenario, judge, trace: isTraced }: RunP
 }
 
 /** Counts the requests of clients by their outcome. */
-export class RequestCounter {
+class RequestCounter {
   #requested = 0;
   #ok = 0;
   #failed = 0;

@@ -11,14 +11,13 @@ import { InternalError } from '../internal-error.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { runAndWriteReport } from '../report/write-report.ts';
-import { formatRunCommand } from '../testcase/run-command.ts';
+import { formatRunCommand } from '../testcase/open-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { loadTestcases } from '../testcase/testcase.ts';
-import { classicPrinter } from './classic-printer.ts';
 import { describeActs } from './describe-acts.ts';
 import type { RunPrinter } from './run-printer.ts';
+import { PRINTERS } from './run-printer.ts';
 import { runTestcase } from './run-testcase.ts';
-import { scenarioPrinter } from './scenario-printer.ts';
 
 export interface RunOptions {
   /** Testcase files and folders, as typed. */
@@ -34,11 +33,6 @@ export interface RunOptions {
   /** undefined: depends on terminal and environment. */
   readonly colour: boolean | undefined;
 }
-
-const PRINTERS: Readonly<Record<Testcase['kind'], RunPrinter>> = {
-  classic: classicPrinter,
-  scenario: scenarioPrinter,
-};
 
 /** Runs testcases one after another. */
 export async function run(options: RunOptions): Promise<ExitStatus> {

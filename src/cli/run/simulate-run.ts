@@ -58,3 +58,10 @@ export function simulateRun(scenario: Scenario, listeners: RunListeners): Simula
   const { sentCount: sent, receivedCount: received } = recorder;
   return { digest: recorder.digest, messages: { sent, received, undelivered: sent - received } };
 }
+
+/** Simulates a scenario only for the digest of its run. */
+export function computeDigest(scenario: Scenario): string {
+  const recorder = new Recorder();
+  simulate(scenario, recorder);
+  return `${recorder.digest}`;
+}

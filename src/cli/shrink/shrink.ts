@@ -5,13 +5,13 @@ import type { Failure } from '../../explore/failures.ts';
 import { findFailures } from '../../explore/failures.ts';
 import { parseFingerprint } from '../../explore/fingerprint.ts';
 import { gradeRun } from '../../explore/run-grader.ts';
-import { regressionName } from '../../explore/shrink/regression.ts';
-import { simulate } from '../../hosted/simulate.ts';
+import { formatRegression, regressionName } from '../../explore/shrink/regression.ts';
+import type { ShrinkOptions, Shrunk } from '../../explore/shrink/shrink.ts';
+import { shrink } from '../../explore/shrink/shrink.ts';
+import { must } from '../../lib/assert.ts';
 import { formatShrunk, formatSize } from '../../report/terminal/shrink.ts';
 import { formatDuration } from '../../report/terminal/sweep.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
 import { runInMacrotask } from '../../sweep/run-in-macrotask.ts';
-import { Recorder } from '../../trace/recorder.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { applicationCommand } from '../home.ts';
@@ -19,13 +19,13 @@ import { InternalError } from '../internal-error.ts';
 import { makeFolder } from '../make-folder.ts';
 import { err, out } from '../output.ts';
 import { ProgressLine } from '../progress-line.ts';
+import { relocateProtocol } from '../protocol/relocate.ts';
 import { quotePath } from '../quote.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
+import { computeDigest } from '../run/simulate-run.ts';
+import { explainFailedWrite } from '../system-error.ts';
 import type { OpenedRun } from '../testcase/open-run.ts';
-import { openRun, warnIfRunDiffers } from '../testcase/open-run.ts';
-import { formatExplainHint, formatRunCommand } from '../testcase/run-command.ts';
+import { formatExplainHint, formatRunCommand, openRun, warnIfRunDiffers } from '../testcase/open-run.ts';
 import { badInput } from '../user-error.ts';
-import { shrinkFailure } from './shrink-failure.ts';
 
 export interface ShrinkRunOptions {
   /** The folder of a run, or a testcase. */
@@ -87,12 +87,6 @@ function shrinkOpened(opened: OpenedRun, options: ShrinkRunOptions): ExitStatus 
   return EXIT.holds;
 }
 
-function computeDigest(scenario: Scenario): string {
-  const recorder = new Recorder({});
-  simulate(scenario, recorder);
-  return `${recorder.digest}`;
-}
-
 /** Explains why there is nothing to shrink, and what to do instead. */
 function explainNoFailure({ name, file, scenario }: OpenedRun, checker: string | undefined): string {
   const run = `${name} with seed ${scenario.seed}`;
@@ -115,13 +109,25 @@ function chooseFailure(failures: readonly Failure[], checker: string | undefined
 }
 
 function writeTestcase(file: string, text: string): void {
-  try {
+  explainFailedWrite(file, 'choose another file with --out FILE', () => {
     makeFolder(dirname(file));
     writeFileSync(file, text, { flag: 'wx' });
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    throw badInput(
-      `${file}: cannot be written, ${describeSystemError(error)}; choose another file with --out FILE`,
-    );
-  }
+  });
+}
+
+/** A shrunk scenario, and the text of its testcase file. */
+export interface ShrunkTestcase extends Shrunk {
+  readonly text: string;
+}
+
+/** Finds the smallest scenario that fails in the same way as a run. @param path of the testcase file to be written */
+export function shrinkFailure(
+  { file, name, scenario }: Pick<OpenedRun, 'file' | 'name' | 'scenario'>,
+  { fingerprint }: Failure,
+  path: string,
+  options: ShrinkOptions,
+): ShrunkTestcase {
+  const shrunk = must(shrink(scenario, fingerprint, options), 'the failure, the second time');
+  const relocated = { ...shrunk, scenario: relocateProtocol(shrunk.scenario, file, path) };
+  return { ...shrunk, text: formatRegression(relocated, { testcase: name, seed: scenario.seed }) };
 }

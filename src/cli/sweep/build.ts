@@ -1,11 +1,10 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Build } from '../../sweep/queue/build.ts';
+import type { Build } from '../../sweep/queue/sweep-registry.ts';
 import { runSeed } from '../../sweep/run-seed.ts';
-import { programFile } from '../home.ts';
+import { programFile, version } from '../home.ts';
 import { prepareTestcase } from '../testcase/testcase.ts';
-import { version } from '../version.ts';
 
 /** A short run that uses most of the simulator. Machines that compute the same digest for it may share a sweep. */
 const PROBE_TESTCASE = `

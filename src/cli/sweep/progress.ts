@@ -1,6 +1,6 @@
 import { formatProgress } from '../../report/terminal/sweep.ts';
 import type { SweepProgress } from '../../sweep/sweep.ts';
-import { err } from '../output.ts';
+import { ERASE_LINE, err } from '../output.ts';
 
 const TERMINAL_INTERVAL_MS = 200;
 const LOG_INTERVAL_MS = 10_000;
@@ -40,7 +40,7 @@ export class ProgressPrinter {
 
   end(): void {
     clearInterval(this.#timer);
-    if (this.#isTerminal) err.write('\r\u001b[K');
+    if (this.#isTerminal) err.write(ERASE_LINE);
   }
 
   #print(): void {
@@ -49,7 +49,7 @@ export class ProgressPrinter {
       timeMs: this.#timeMs,
       workers: this.#workers,
     });
-    if (this.#isTerminal) err.write(`\r\u001b[K${text}`);
+    if (this.#isTerminal) err.write(`${ERASE_LINE}${text}`);
     else err.line(text);
   }
 }

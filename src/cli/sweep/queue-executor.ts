@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import type { Executor } from '../../sweep/executor.ts';
+import type { Executor } from '../../sweep/backlog.ts';
 import type { Journal, JournalHeader, StoredJournal } from '../../sweep/journal.ts';
 import type { Broker } from '../../sweep/queue/broker.ts';
 import { QueueDispatcher } from '../../sweep/queue/dispatcher.ts';

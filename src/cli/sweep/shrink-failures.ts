@@ -7,7 +7,7 @@ import { isScenarioFile } from '../../scenario/read.ts';
 import type { FailureGroup } from '../../sweep/summary.ts';
 import { makeFolder } from '../make-folder.ts';
 import { err } from '../output.ts';
-import { formatExplainHint } from '../testcase/run-command.ts';
+import { formatExplainHint } from '../testcase/open-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import type { ShrinkRequest } from './shrink-in-worker.ts';
 import { shrinkInWorker } from './shrink-in-worker.ts';

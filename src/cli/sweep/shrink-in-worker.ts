@@ -1,8 +1,8 @@
 import { findFailures } from '../../explore/failures.ts';
 import { parseFingerprint } from '../../explore/fingerprint.ts';
 import type { TestcaseText } from '../../sweep/worker.ts';
-import type { ShrunkTestcase } from '../shrink/shrink-failure.ts';
-import { shrinkFailure } from '../shrink/shrink-failure.ts';
+import type { ShrunkTestcase } from '../shrink/shrink.ts';
+import { shrinkFailure } from '../shrink/shrink.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { prepareTestcase } from '../testcase/testcase.ts';
 import type { SpawnOptions } from './spawn-worker.ts';

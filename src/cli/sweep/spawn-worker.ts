@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import { fork } from 'node:child_process';
-import type { Executor } from '../../sweep/executor.ts';
+import type { Executor } from '../../sweep/backlog.ts';
 import type { TestcaseText } from '../../sweep/worker.ts';
 import { WorkerPool } from '../../sweep/worker-pool.ts';
 import { programFile, WORKER_FLAGS } from '../home.ts';

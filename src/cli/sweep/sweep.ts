@@ -5,7 +5,7 @@ import type { SweepReport } from '../../report/sweep-result.ts';
 import { formatSweepJson } from '../../report/sweep-result.ts';
 import { formatSweep } from '../../report/terminal/sweep.ts';
 import { FOLDER_ENDINGS } from '../../scenario/read.ts';
-import type { Executor } from '../../sweep/executor.ts';
+import type { Executor } from '../../sweep/backlog.ts';
 import type { JournalHeader, StoredJournal } from '../../sweep/journal.ts';
 import { Journal } from '../../sweep/journal.ts';
 import type { Broker } from '../../sweep/queue/broker.ts';
@@ -22,10 +22,11 @@ import type { Testcase } from '../testcase/testcase.ts';
 import { loadTestcase } from '../testcase/testcase.ts';
 import { badInput, badUsage } from '../user-error.ts';
 import type { SweepFlags } from './flags.ts';
+import { formatResumeCommand, formatSweepName, formatWorkerCommand } from './flags.ts';
 import { ProgressPrinter } from './progress.ts';
 import { createQueueExecutor, createQueueName, fetchQueuedResults, readQueueName } from './queue-executor.ts';
 import { connectToRedis } from './redis.ts';
-import { createSweepReport, formatResumeCommand, formatSweepName, formatWorkerCommand } from './report.ts';
+import { createSweepReport } from './report.ts';
 import { createHeader, readJournalToResume, requireNoInterruptedSweep, summaryPath } from './resume.ts';
 import { shrinkFailures } from './shrink-failures.ts';
 import { createLocalExecutor } from './spawn-worker.ts';
@@ -49,25 +50,25 @@ export async function sweepTestcases(flags: SweepFlags): Promise<ExitStatus> {
   requireNoProtocols(testcases, queue);
   const headerWithoutQueue = createHeader(flags, testcases, previous);
   if (previous === undefined)
-    await explainFailedWrite(folder, () => requireNoInterruptedSweep(folder, headerWithoutQueue));
+    await explainIoError(folder, () => requireNoInterruptedSweep(folder, headerWithoutQueue));
   const header =
     queue === undefined ? headerWithoutQueue : { ...headerWithoutQueue, queue: createQueueName() };
   const broker = queue === undefined ? undefined : await connectToRedis(queue);
-  if (junit !== undefined) await explainFailedWrite(junit, () => closeSync(openSync(junit, 'a')));
+  if (junit !== undefined) await explainIoError(junit, () => closeSync(openSync(junit, 'a')));
   const progress = new ProgressPrinter(flags.timeMs);
-  const summary = await explainFailedWrite(folder, () =>
+  const summary = await explainIoError(folder, () =>
     runSweep(flags, { testcases, header, previous, folder, broker }, progress),
   ).finally(() => {
     progress.end();
     broker?.close();
   });
   const report = createSweepReport(summary, testcases);
-  await explainFailedWrite(folder, () => writeFileSync(summaryPath(folder), formatSweepJson(report)));
+  await explainIoError(folder, () => writeFileSync(summaryPath(folder), formatSweepJson(report)));
   if (junit !== undefined)
-    await explainFailedWrite(junit, () => writeFileSync(junit, formatJUnit(report, progress.pace.millis)));
+    await explainIoError(junit, () => writeFileSync(junit, formatJUnit(report, progress.pace.millis)));
   const canShrink = flags.shrink && summary.ended !== 'stopped';
   const shrunk = canShrink
-    ? await explainFailedWrite(folder, () => shrinkFailures(report, testcases, folder, flags))
+    ? await explainIoError(folder, () => shrinkFailures(report, testcases, folder, flags))
     : [];
   if (flags.json) out.write(formatSweepJson(report));
   else {
@@ -146,7 +147,7 @@ function announceToQueue(
 }
 
 /** Turns errors of the file system and of Redis into messages that tell the user what to change. */
-async function explainFailedWrite<T>(path: string, write: () => T): Promise<Awaited<T>> {
+async function explainIoError<T>(path: string, write: () => T): Promise<Awaited<T>> {
   try {
     return await write();
   } catch (error) {

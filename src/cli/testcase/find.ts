@@ -1,10 +1,11 @@
+/** Finds the testcase files that arguments name. */
 import { readdirSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { compareText } from '../../lib/order.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
+import { findSimilarName } from '../../lib/similar-name.ts';
+import { explainSystemError, isSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
 import { locateTestcase } from './examples.ts';
-import { suggestFile } from './suggest-file.ts';
 
 /**
  * Lists the testcase files that arguments name, each once. A folder stands for all testcases below it, in byte order of
@@ -23,14 +24,11 @@ export function findTestcases(paths: readonly string[], endings: readonly string
 
 /** @param endings for the message if there is no such path */
 function getKind(path: string, endings: readonly string[]): 'file' | 'folder' {
-  try {
-    return statSync(path).isDirectory() ? 'folder' : 'file';
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    throw badInput(
-      `${path}: ${describeSystemError(error)}${suggestFile(path)}; allowed: a testcase file or a folder of ${formatWildcards(endings)} files`,
-    );
-  }
+  return explainSystemError(
+    () => (statSync(path).isDirectory() ? 'folder' : 'file'),
+    (reason) =>
+      `${path}: ${reason}${suggestFile(path)}; allowed: a testcase file or a folder of ${formatWildcards(endings)} files`,
+  );
 }
 
 function listFilesBelow(folder: string, endings: readonly string[]): readonly string[] {
@@ -41,20 +39,34 @@ function listFilesBelow(folder: string, endings: readonly string[]): readonly st
 }
 
 function readFilesBelow(folder: string, endings: readonly string[]): string[] {
-  try {
-    return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-      const path = join(folder, entry.name);
-      if (entry.isDirectory()) return readFilesBelow(path, endings);
-      return endings.some((ending) => entry.name.endsWith(ending)) ? [path] : [];
-    });
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    throw badInput(
-      `${folder}: ${describeSystemError(error)}; allowed: a folder of ${formatWildcards(endings)} files`,
-    );
-  }
+  return explainSystemError(
+    () =>
+      readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+        const path = join(folder, entry.name);
+        if (entry.isDirectory()) return readFilesBelow(path, endings);
+        return endings.some((ending) => entry.name.endsWith(ending)) ? [path] : [];
+      }),
+    (reason) => `${folder}: ${reason}; allowed: a folder of ${formatWildcards(endings)} files`,
+  );
 }
 
 function formatWildcards(endings: readonly string[]): string {
   return endings.map((ending) => `*${ending}`).join(', ');
+}
+
+/** Returns ` (did you mean …?)` if the folder of a missing path has a file with a similar name, or else an empty text. */
+export function suggestFile(path: string): string {
+  const similarName = findSimilarName(basename(path), listNames(dirname(path)));
+  return similarName === undefined
+    ? ''
+    : ` (did you mean ${path.includes('/') ? join(dirname(path), similarName) : similarName}?)`;
+}
+
+function listNames(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder).sort(compareText);
+  } catch (error) {
+    if (!isSystemError(error)) throw error;
+    return [];
+  }
 }

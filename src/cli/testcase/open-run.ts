@@ -1,11 +1,13 @@
+/** Opens the run that an argument names, and formats the command that reproduces a run. */
 import { existsSync, statSync } from 'node:fs';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { applicationCommand, version } from '../home.ts';
 import { err } from '../output.ts';
+import { quotePath } from '../quote.ts';
 import { badInput } from '../user-error.ts';
-import { version } from '../version.ts';
-import { locateTestcase } from './examples.ts';
+import { locateTestcase, shortenPath } from './examples.ts';
+import { suggestFile } from './find.ts';
 import { findTestcaseOfRun, readSavedRun } from './saved-run.ts';
-import { suggestFile } from './suggest-file.ts';
 import { loadTestcase } from './testcase.ts';
 
 /** A run that can be reproduced: a testcase under a seed. */
@@ -58,4 +60,14 @@ export function warnIfRunDiffers({ file, saved }: OpenedRun, digest: string): vo
   err.line(
     `this run differs from the saved one, with digest ${digest} instead of ${saved.digest}: ${file} has changed since, ${program}`,
   );
+}
+
+/** Formats the command line that reproduces a run. @param command by default that which runs the testcase */
+export function formatRunCommand(file: string, seed: number, ...command: readonly string[]): string {
+  return [applicationCommand(), ...command, quotePath(shortenPath(file)), '--seed', seed].join(' ');
+}
+
+/** The hint for missed points, which cannot be shrunk. */
+export function formatExplainHint(file: string, seed: number): string {
+  return `to see which: ${formatRunCommand(file, seed, 'explain')}`;
 }

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { TESTCASE_ENDINGS } from '../../scenario/read.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
+import { explainSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
 import { examplesFolder } from './examples.ts';
 import { readTestcaseText } from './read-text.ts';
@@ -32,12 +32,10 @@ export function readSavedRun(folder: string): SavedRun | undefined {
 
 /** Reads a page, which may be longer than `readTestcaseText` allows. */
 function readPage(path: string): string {
-  try {
-    return readFileSync(path, 'latin1');
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    throw badInput(`${path}: ${describeSystemError(error)}; allowed: ${ALLOWED}`);
-  }
+  return explainSystemError(
+    () => readFileSync(path, 'latin1'),
+    (reason) => `${path}: ${reason}; allowed: ${ALLOWED}`,
+  );
 }
 
 function parseSavedRun(text: string, path: string): SavedRun {

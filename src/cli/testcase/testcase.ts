@@ -1,3 +1,7 @@
+import { dirname, resolve } from 'node:path';
+import { must } from '../../lib/assert.ts';
+import { ProgramError } from '../../programs/program-error.ts';
+import { CommandRunner } from '../../programs/program-runner.ts';
 import { readScenarioFile } from '../../scenario/file/read.ts';
 import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
 import { DEFAULT_SEED, FOLDER_ENDINGS, isScenarioFile, readTestcase } from '../../scenario/read.ts';
@@ -7,7 +11,6 @@ import type { TestcaseText } from '../../sweep/worker.ts';
 import { isUserFault } from '../internal-error.ts';
 import { bundleProtocol } from '../protocol/bundle.ts';
 import { loadProgram } from '../protocol/load.ts';
-import { addProgramRunner } from '../protocol/start-programs.ts';
 import { bundleServices, loadServices } from '../services/load.ts';
 import { badInput, badUsage } from '../user-error.ts';
 import { findTestcases } from './find.ts';
@@ -103,4 +106,29 @@ export function prepareTestcase(source: TestcaseText, inProcessProtocol?: Protoc
     build: withProtocol(loadProgram(program, protocol)),
     source: { file, text, program },
   };
+}
+
+/**
+ * Adds the function that starts programs to scenarios whose hosts run them.
+ * @param file the testcase: paths in the command are relative to its folder
+ * @throws UserError if the program does not exist
+ */
+function addProgramRunner(
+  build: (seed: number) => Scenario,
+  command: string,
+  file: string,
+): (seed: number) => Scenario {
+  const runner = openRunner(command, file);
+  return (seed) => {
+    const scenario = build(seed);
+    return { ...scenario, protocol: { ...must(scenario.protocol, 'protocol'), runner } };
+  };
+}
+
+function openRunner(command: string, file: string): CommandRunner {
+  try {
+    return new CommandRunner(command, resolve(dirname(file)));
+  } catch (error) {
+    throw error instanceof ProgramError ? badInput(`${file}: ${error.message}`) : error;
+  }
 }

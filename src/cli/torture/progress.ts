@@ -2,7 +2,7 @@ import { ActFormatter } from '../../report/terminal/act-formatter.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { RareEvent } from '../../trace/event.ts';
-import { err, out } from '../output.ts';
+import { ERASE_LINE, err, out } from '../output.ts';
 import { describeActs } from '../run/describe-acts.ts';
 
 const TERMINAL_INTERVAL_MS = 200;
@@ -37,12 +37,12 @@ export class TortureProgress {
 
   end(): void {
     clearInterval(this.#timer);
-    if (this.#isTerminal) err.write('\r\u001b[K');
+    if (this.#isTerminal) err.write(ERASE_LINE);
     this.#printLines(this.#acts.end());
   }
 
   #printLines(lines: readonly string[]): void {
-    if (lines.length > 0 && this.#isTerminal) err.write('\r\u001b[K');
+    if (lines.length > 0 && this.#isTerminal) err.write(ERASE_LINE);
     for (const line of lines) out.line(line);
   }
 
@@ -53,7 +53,7 @@ export class TortureProgress {
         ? `starting, ${formatSeconds(performance.now() - this.#startedAt)}`
         : `${formatSeconds(this.#currentTick)} of ${formatSeconds(this.#endTick)}`;
     const text = `  ${timeText}: ${asked} asked, ${ok} ok, ${failed} failed, ${unknown} unknown`;
-    if (this.#isTerminal) err.write(`\r\u001b[K${text}`);
+    if (this.#isTerminal) err.write(`${ERASE_LINE}${text}`);
     else err.line(text);
   }
 }

@@ -29,7 +29,7 @@ import { writeReport } from '../report/write-report.ts';
 import { runTestcase } from '../run/run-testcase.ts';
 import type { RunListeners, SimulatedRun } from '../run/simulate-run.ts';
 import { simulateRun } from '../run/simulate-run.ts';
-import { formatRunCommand } from '../testcase/run-command.ts';
+import { formatRunCommand } from '../testcase/open-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { loadTestcase, loadTestcases } from '../testcase/testcase.ts';
 import { badInput } from '../user-error.ts';

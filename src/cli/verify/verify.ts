@@ -10,7 +10,7 @@ import { programFile } from '../home.ts';
 import { InternalError } from '../internal-error.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
-import { formatRunCommand } from '../testcase/run-command.ts';
+import { formatRunCommand } from '../testcase/open-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { loadTestcase } from '../testcase/testcase.ts';
 import type { ObservedRun } from './observe-run.ts';

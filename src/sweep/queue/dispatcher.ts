@@ -1,9 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Job, Queue } from 'bullmq';
-import type { Assignment, Backlog } from '../backlog.ts';
+import type { Assignment, Backlog, Execution, OnBatchResult } from '../backlog.ts';
 import type { Batch } from '../batch.ts';
 import { CrashIsolation } from '../crash-isolation.ts';
-import type { Execution, OnBatchResult } from '../executor.ts';
 import type { Broker } from './broker.ts';
 import type { PartialResult } from './job.ts';
 import { isWholeBatch, parseProcessCount } from './job.ts';

@@ -4,14 +4,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Batch } from '../batch.ts';
 import { WorkerPool } from '../worker-pool.ts';
 import type { Broker } from './broker.ts';
-import type { Build } from './build.ts';
-import { describeMismatch } from './build.ts';
 import { QueueInbox } from './inbox.ts';
 import type { PartialResult } from './job.ts';
 import { formatWorkerName } from './job.ts';
 import { deleteWorkerKeys } from './leftovers.ts';
-import type { QueuedSweep } from './sweep-registry.ts';
-import { SweepRegistry } from './sweep-registry.ts';
+import type { Build, QueuedSweep } from './sweep-registry.ts';
+import { describeMismatch, SweepRegistry } from './sweep-registry.ts';
 
 export interface QueueWorkerOptions {
   readonly build: Build;
