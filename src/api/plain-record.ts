@@ -1,7 +1,6 @@
 import type { RawRecord } from '../check/formats/field-names.ts';
 import { findPurpose } from '../check/formats/field-names.ts';
-import { shorten } from '../check/formats/shorten.ts';
-import { HistoryError } from '../check/history/history-error.ts';
+import { HistoryError, shorten } from '../check/history/history-error.ts';
 import type { Json } from '../lib/json.ts';
 import { canonicalText } from '../lib/json.ts';
 import { compareText } from '../lib/order.ts';

@@ -1,14 +1,12 @@
-import { ignoreEarlyReads, markRefusedAsFailed } from './history/adjust-results.ts';
+import { dropVersions, ignoreEarlyReads, markRefusedAsFailed } from './history/adjust-results.ts';
 import { clientOperationAt } from './history/client-operations.ts';
-import { dropVersions } from './history/etcd-versions.ts';
 import type { EventTable } from './history/event-table.ts';
-import type { Evidence } from './history/evidence.ts';
-import { collectEvidence } from './history/evidence.ts';
+import { eventCode } from './history/event-table.ts';
 import { HistoryError } from './history/history-error.ts';
 import { splitTuples } from './history/independent-keys.ts';
 import { findDecreasingTime, orderByTime } from './history/order-by-time.ts';
 import type { PairedEvents } from './history/pair-events.ts';
-import { pairEvents } from './history/pair-events.ts';
+import { NO_END, pairEvents } from './history/pair-events.ts';
 import { commonFamily, normalizeVerbs } from './history/verb-names.ts';
 import { isColumnar, judgeRegisters } from './judge-registers.ts';
 import type { CheckOptions, JudgedEvents, JudgedVerdict } from './judged-events.ts';
@@ -149,4 +147,34 @@ function guessColumnModel(table: EventTable, verbs: readonly string[]): ModelNam
   let row = 0;
   while (row < table.size && (table.valueAt(row) ?? null) === null) row++;
   return typeof (table.valueAt(row) ?? '') === 'object' ? undefined : 'register';
+}
+
+/** Which operations of a history have results, so that a violation could show at all. */
+export interface Evidence {
+  /** Whether any operation succeeded. */
+  readonly hasResults: boolean;
+  /** Whether all successful operations were writes, which are possible in any state. */
+  readonly hasOnlyWriteResults: boolean;
+  /** Whether there are any reads, with or without a result. */
+  readonly hasReads: boolean;
+}
+
+const WRITES = ['write', 'put', 'append'];
+const READS = ['read', 'get'];
+
+function collectEvidence({ type, verb, verbs }: EventTable, { size, call, end }: PairedEvents): Evidence {
+  const succeeded = new Uint8Array(verbs.length);
+  const called = new Uint8Array(verbs.length);
+  for (let id = 0; id < size; id++) {
+    const endRow = end[id] ?? NO_END;
+    const verbNumber = verb[call[id] ?? 0] ?? 0;
+    called[verbNumber] = 1;
+    if (endRow !== NO_END && type[endRow] === eventCode.ok) succeeded[verbNumber] = 1;
+  }
+  const succeededVerbs = verbs.filter((_, number) => succeeded[number] === 1);
+  return {
+    hasResults: succeededVerbs.length > 0,
+    hasOnlyWriteResults: succeededVerbs.length > 0 && succeededVerbs.every((name) => WRITES.includes(name)),
+    hasReads: verbs.some((name, number) => called[number] === 1 && READS.includes(name)),
+  };
 }

@@ -1,23 +1,21 @@
 import type { Json } from '../lib/json.ts';
-import { canonicalText } from '../lib/json.ts';
+import { canonicalText, isList } from '../lib/json.ts';
 import { guessAbsentValues, removeAbsentValues } from './history/absent-values.ts';
 import { clientOperationAt } from './history/client-operations.ts';
 import type { EventTable } from './history/event-table.ts';
 import type { History, Operation } from './history/history.ts';
-import { operationAt } from './history/history.ts';
+import { operationAt, outcomeCode } from './history/history.ts';
 import { HistoryError } from './history/history-error.ts';
 import { alignInitialValues, guessInitialValues } from './history/initial-values.ts';
-import { withMismatches } from './history/mismatches.ts';
 import type { PairedEvents } from './history/pair-events.ts';
 import { toHistory } from './history/to-history.ts';
 import { ABSENT } from './history/value-table.ts';
-import { verbCode } from './history/verb.ts';
+import { MISMATCH, verbCode } from './history/verb.ts';
 import type { CheckOptions, JudgedEvents, JudgedVerdict } from './judged-events.ts';
-import { checkLinearizable } from './linearizable/check.ts';
-import { addLongestOrder } from './linearizable/longest-order.ts';
+import { addLongestOrder, checkLinearizable } from './linearizable/check.ts';
 import type { ModelName } from './models/judge.ts';
-import { explainStaleRead } from './stale-read.ts';
-import type { HistoryWitness } from './witness.ts';
+import type { ClientOperation } from './operation.ts';
+import type { HistoryWitness } from './verdict.ts';
 
 const verbsByModel: Readonly<Partial<Record<ModelName, readonly string[]>>> = {
   register: ['read', 'write'],
@@ -146,4 +144,79 @@ function withIdempotentDeletes(history: History): History {
     verb: history.verb.map((code, id) => (isDelete(id) ? verbCode.put : code)),
     written: history.written.map((value, id) => (isDelete(id) ? ABSENT : value)),
   };
+}
+
+/**
+ * Marks each failed compare-and-set as a mismatch: as proof that the key had another value than the expected one. Only
+ * if its end repeats the value of the call, since otherwise it failed because of an error. One without an expected
+ * value proves nothing, since registers may begin with any value.
+ * @returns undefined if there is no mismatch
+ */
+function withMismatches(
+  history: History,
+  table: EventTable,
+  { call, end }: PairedEvents,
+): History | undefined {
+  const verb = history.verb.slice();
+  const outcome = history.outcome.slice();
+  let count = 0;
+  for (let id = 0; id < history.size; id++) {
+    if (verb[id] !== verbCode.cas || outcome[id] !== outcomeCode.failed) continue;
+    const callRow = call[id] ?? 0;
+    const endRow = end[id] ?? 0;
+    const isRepeated =
+      table.head[endRow] === table.head[callRow] && table.value[endRow] === table.value[callRow];
+    if (!isRepeated || (history.values.at(history.observed[id] ?? ABSENT) ?? null) === null) continue;
+    verb[id] = MISMATCH;
+    outcome[id] = outcomeCode.ok;
+    count++;
+  }
+  return count === 0 ? undefined : { ...history, verb, outcome };
+}
+
+/**
+ * Describes a stale read, the simplest anomaly, if the operations of a witness show one: a read returned a
+ * value that had certainly been replaced. Undefined if they show something else.
+ */
+function explainStaleRead(witness: readonly ClientOperation[]): string | undefined {
+  // The result of an append depends on the value before.
+  if (witness.some(({ f }) => f === 'append')) return undefined;
+  for (const read of witness) {
+    if (!isAnsweredRead(read)) continue;
+    const readValue = formatValue(read.output);
+    const sources = witness.filter(
+      (operation) => operation.outcome !== 'failed' && formatWrittenValue(operation) === readValue,
+    );
+    const newerOperation = witness.find(
+      (operation) =>
+        operation.outcome === 'ok' &&
+        (operation.return ?? Number.POSITIVE_INFINITY) < read.call &&
+        formatValueAfter(operation) !== readValue &&
+        sources.every((source) => (source.return ?? Number.POSITIVE_INFINITY) < operation.call),
+    );
+    const replacement = newerOperation === undefined ? undefined : formatValueAfter(newerOperation);
+    if (replacement !== undefined)
+      return `a read returned ${readValue} after ${replacement} had taken its place`;
+  }
+  return undefined;
+}
+
+function isAnsweredRead({ f, outcome }: ClientOperation): boolean {
+  return (f === 'read' || f === 'get') && outcome === 'ok';
+}
+
+/** The value that the object certainly had when the operation happened. */
+function formatValueAfter(operation: ClientOperation): string | undefined {
+  return isAnsweredRead(operation) ? formatValue(operation.output) : formatWrittenValue(operation);
+}
+
+function formatWrittenValue({ f, input }: ClientOperation): string | undefined {
+  if (f === 'write' || f === 'put' || f === 'create' || f === 'update') return formatValue(input);
+  if (f === 'delete') return formatValue(undefined);
+  if (f === 'cas' && input !== undefined && input !== null && isList(input)) return formatValue(input[1]);
+  return undefined;
+}
+
+function formatValue(value: Json | undefined): string {
+  return value === undefined ? 'nothing' : canonicalText(value);
 }

@@ -1,3 +1,6 @@
+import type { History, Operation } from './history/history.ts';
+import { operationAt } from './history/history.ts';
+
 /**
  * The result of a checker. `broken` has a witness: a proof that a reader can follow by hand. `undecided` means that
  * the search exceeded its budget, or that the recording lacks information.
@@ -37,4 +40,20 @@ export function mergeVerdicts<Witness>(verdicts: Iterable<Verdict<Witness>>): Ve
     if (verdict.kind === 'undecided' && merged.kind === 'holds') merged = verdict;
   }
   return merged;
+}
+
+/** The proof that a history violates a model. */
+export interface HistoryWitness {
+  /** One sentence. */
+  readonly why: string;
+  /** The usual name in one or two words, such as `stale read`. */
+  readonly anomaly?: string;
+  /** Operations that contradict each other, by their calls; as few as could be found. */
+  readonly operations: readonly Operation[];
+  /** The longest legal order of the key's operations that the search found; undefined if it was decided without one. */
+  readonly longest?: readonly Operation[];
+}
+
+export function createHistoryWitness(history: History, why: string, ids: Iterable<number>): HistoryWitness {
+  return { why, operations: Array.from(ids, (id) => operationAt(history, id)) };
 }

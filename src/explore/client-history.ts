@@ -2,7 +2,7 @@ import type { EventType, HistoryEvent, ProcessName } from '../check/history/even
 import type { History, Operation as HistoryOperation } from '../check/history/history.ts';
 import { HistoryBuilder } from '../check/history/history-builder.ts';
 import type { Verb } from '../check/history/verb.ts';
-import { getReadValue } from '../check/trace/read-value.ts';
+import { getReadValue } from '../check/trace/trace-index.ts';
 import type { Operation, OperationResult } from '../core/operation.ts';
 import { assert, must } from '../lib/assert.ts';
 import type { Scenario } from '../scenario/scenario.ts';

@@ -1,13 +1,11 @@
-import { checkModel } from '../check/consistency/check-model.ts';
+import type { SingleModel } from '../check/consistency/check-model.ts';
+import { CONSISTENCY_MODELS, checkModel, SINGLE_MODELS } from '../check/consistency/check-model.ts';
 import { consistencyByKey } from '../check/consistency/consistency-by-key.ts';
-import type { SingleModel } from '../check/consistency/models.ts';
-import { CONSISTENCY_MODELS, SINGLE_MODELS } from '../check/consistency/models.ts';
 import { outcomeCode } from '../check/history/history.ts';
 import type { Budget } from '../check/linearizable/search-in-turns.ts';
 import type { Judgement, TraceWitness } from '../check/trace/witness.ts';
-import type { Verdict } from '../check/verdict.ts';
+import type { HistoryWitness, Verdict } from '../check/verdict.ts';
 import { broken, mergeVerdicts, undecided, vacuous } from '../check/verdict.ts';
-import type { HistoryWitness } from '../check/witness.ts';
 import type { Key } from '../core/ids.ts';
 import type { Level, Operation } from '../core/operation.ts';
 import { count } from '../lib/words.ts';

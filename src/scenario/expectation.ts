@@ -1,4 +1,4 @@
-import { WORKLOAD_NAMES } from './maelstrom/workload-names.ts';
+import { WORKLOAD_NAMES } from './maelstrom/call-workload.ts';
 
 /** The verdict that a checker must reach in a scenario. */
 export interface Expectation {

@@ -8,9 +8,9 @@ import { createFaultForms } from '../../src/scenario/file/fault-field.ts';
 import { scenarioJsonSchema } from '../../src/scenario/file/help.ts';
 import { hostSchemas } from '../../src/scenario/file/hosts.ts';
 import { latency } from '../../src/scenario/file/network-fields.ts';
-import { share } from '../../src/scenario/file/numbers.ts';
 import { createOutline, toJsonSchema } from '../../src/scenario/file/outline.ts';
-import type { Json } from '../../src/scenario/file/schema-metadata.ts';
+import { share } from '../../src/scenario/file/scalars.ts';
+import type { Json } from '../../src/scenario/file/schema-builders.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 /** What a JSON Schema says of one field. */

@@ -2,7 +2,7 @@ import test from 'ava';
 import { FaultTimeline } from '../../src/check/trace/fault-timeline.ts';
 import { TraceIndex } from '../../src/check/trace/trace-index.ts';
 import { key } from '../../src/core/ids.ts';
-import { createLinkExcuse } from '../../src/explore/link-excuse.ts';
+import { createLinkExcuse } from '../../src/explore/detector-limits.ts';
 import { simulate } from '../../src/hosted/simulate.ts';
 import type { LinkFault } from '../../src/scenario/faults/link-faults.ts';
 import { Recorder } from '../../src/trace/recorder.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { runAndJudge } from '../../src/explore/explain/recording.ts';
 import { CommandRunner } from '../../src/programs/program-runner.ts';
 import { readScenarioFile } from '../../src/scenario/file/read.ts';
-import { WORKLOAD_NAMES } from '../../src/scenario/maelstrom/workload-names.ts';
+import { WORKLOAD_NAMES } from '../../src/scenario/maelstrom/call-workload.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 const folder = join(repositoryRoot, 'testcases/programs');

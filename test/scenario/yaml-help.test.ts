@@ -4,7 +4,7 @@ import { CHECKER_NAMES, REQUIRED_STORE_CHECKERS } from '../../src/scenario/expec
 import { EXAMPLE } from '../../src/scenario/file/guide.ts';
 import { helpScenario, scenarioJsonSchema } from '../../src/scenario/file/help.ts';
 import { parseScenario } from '../../src/scenario/file/parse.ts';
-import { LEVELS } from '../../src/scenario/file/texts.ts';
+import { LEVELS } from '../../src/scenario/file/scalars.ts';
 
 test('the help names every field, every fault and every default', (t) => {
   const help = helpScenario();

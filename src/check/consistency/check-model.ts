@@ -7,15 +7,35 @@ import { defaultBudget } from '../linearizable/search-in-turns.ts';
 import { ZoneChecker } from '../linearizable/zones.ts';
 import { createKAtomicRegister } from '../specification/k-atomic.ts';
 import { findInitialValue } from '../specification/register.ts';
-import type { Verdict } from '../verdict.ts';
+import type { HistoryWitness, Verdict } from '../verdict.ts';
 import { holds, mergeVerdicts, undecided, vacuous } from '../verdict.ts';
-import type { HistoryWitness } from '../witness.ts';
 import { checkConvergent } from './convergent.ts';
 import type { KeyHistory } from './key-history.ts';
 import { buildKeyHistory } from './key-history.ts';
-import type { SingleModel } from './models.ts';
 import { checkRegular } from './regular.ts';
 import { checkSession } from './session.ts';
+
+/**
+ * The consistency models from strong to weak, spelt as in scenarios. `regular` and `k-atomic` do not imply each other.
+ */
+export const CONSISTENCY_MODELS = [
+  'linearizable',
+  'regular',
+  'k-atomic',
+  'monotonic reads and read your writes',
+  'monotonic reads',
+  'read your writes',
+  'convergent',
+] as const;
+
+export type ConsistencyModel = (typeof CONSISTENCY_MODELS)[number];
+
+/** A model that is checked by itself. */
+export type SingleModel = Exclude<ConsistencyModel, 'monotonic reads and read your writes'>;
+
+export const SINGLE_MODELS = CONSISTENCY_MODELS.filter(
+  (model): model is SingleModel => model !== 'monotonic reads and read your writes',
+);
 
 export interface ModelCheckOptions {
   /** Initial value of registers. Default `null`. */

@@ -2,16 +2,17 @@ import type { Json } from '../../lib/json.ts';
 import type { History } from '../history/history.ts';
 import { partitionByKey } from '../history/partition.ts';
 import type { Budget } from '../linearizable/search-in-turns.ts';
-import { defaultBudget } from '../linearizable/search-in-turns.ts';
+import { defaultBudget, searchInTurns } from '../linearizable/search-in-turns.ts';
+import { createSubHistory } from '../linearizable/sub-history.ts';
+import { removeUnreadWrites } from '../linearizable/unread-writes.ts';
 import { ZoneChecker } from '../linearizable/zones.ts';
+import { createKAtomicFrom } from '../specification/k-atomic.ts';
 import { findInitialValue } from '../specification/register.ts';
-import type { Atomicity } from './atomicity.ts';
-import { findSmallestK } from './atomicity.ts';
+import type { ConsistencyModel } from './check-model.ts';
+import { CONSISTENCY_MODELS } from './check-model.ts';
 import { checkConvergent } from './convergent.ts';
 import type { KeyHistory } from './key-history.ts';
 import { buildKeyHistory } from './key-history.ts';
-import type { ConsistencyModel } from './models.ts';
-import { CONSISTENCY_MODELS } from './models.ts';
 import { checkRegular } from './regular.ts';
 import { checkSession } from './session.ts';
 
@@ -76,4 +77,29 @@ function isSatisfied(
   const monotonicReads = model !== 'read your writes';
   const readYourWrites = model !== 'monotonic reads';
   return checkSession(history, { monotonicReads, readYourWrites, writesAppear: 'once' }).kind === 'holds';
+}
+
+/** The smallest k for which a key is k-atomic. `above` means that it is not even `max`-atomic. */
+export type Atomicity =
+  | { readonly kind: 'atomic'; readonly k: number }
+  | { readonly kind: 'above'; readonly max: number }
+  | { readonly kind: 'undecided'; readonly reason: string };
+
+/**
+ * The smallest k from `min` to `max` for which the key is k-atomic: in some order that respects real time,
+ * every read returns one of the k latest values. Found by search, with the whole budget for each k. There is a
+ * fast algorithm for k = 2 (Golab, Li and Shah, 2011), but none is known for larger k.
+ */
+export function findSmallestK(history: KeyHistory, min: number, max: number, budget: Budget): Atomicity {
+  const subHistory = removeUnreadWrites(createSubHistory(history.operations, history.ids));
+  for (let k = min; k <= max; k++) {
+    const result = searchInTurns(
+      [subHistory],
+      createKAtomicFrom(history.operations, k, history.initial),
+      budget,
+    );
+    if (result.kind === 'holds') return { kind: 'atomic', k };
+    if (result.kind === 'undecided') return { kind: 'undecided', reason: `${k}-atomic: ${result.reason}` };
+  }
+  return { kind: 'above', max };
 }

@@ -1,8 +1,6 @@
 import { NO_RETURN } from '../history/history.ts';
-import type { Verdict } from '../verdict.ts';
-import { broken, holds, undecided } from '../verdict.ts';
-import type { HistoryWitness } from '../witness.ts';
-import { createHistoryWitness } from '../witness.ts';
+import type { HistoryWitness, Verdict } from '../verdict.ts';
+import { broken, createHistoryWitness, holds, undecided } from '../verdict.ts';
 import type { KeyHistory } from './key-history.ts';
 import { getCall, getReturn, INITIAL } from './key-history.ts';
 

@@ -4,10 +4,8 @@ import { outcomeCode } from '../history/history.ts';
 import { ABSENT } from '../history/value-table.ts';
 import { verbCode } from '../history/verb.ts';
 import { findInitialValue } from '../specification/register.ts';
-import type { Verdict } from '../verdict.ts';
-import { broken, holds } from '../verdict.ts';
-import type { HistoryWitness } from '../witness.ts';
-import { createHistoryWitness } from '../witness.ts';
+import type { HistoryWitness, Verdict } from '../verdict.ts';
+import { broken, createHistoryWitness, holds } from '../verdict.ts';
 
 /**
  * Every observed value must have been written to that key before, by an operation that did not fail, or be the

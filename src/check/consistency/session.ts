@@ -1,10 +1,8 @@
 import { must } from '../../lib/assert.ts';
 import { outcomeCode } from '../history/history.ts';
 import { isReadOnly } from '../history/verb.ts';
-import type { Verdict } from '../verdict.ts';
-import { broken, holds } from '../verdict.ts';
-import type { HistoryWitness } from '../witness.ts';
-import { createHistoryWitness } from '../witness.ts';
+import type { HistoryWitness, Verdict } from '../verdict.ts';
+import { broken, createHistoryWitness, holds } from '../verdict.ts';
 import type { KeyHistory } from './key-history.ts';
 import { findImpossibleRead, getCall, getReturn } from './key-history.ts';
 import type { OrderEdge } from './version-order.ts';

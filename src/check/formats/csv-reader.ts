@@ -3,8 +3,7 @@ import { isRounded } from '../../lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { findPurpose } from './field-names.ts';
 import type { FormatReader } from './format-reader.ts';
-import { isTruncatedRecord } from './format-reader.ts';
-import { LineSplitter } from './line-splitter.ts';
+import { isTruncatedRecord, LineSplitter } from './format-reader.ts';
 import { addRecord } from './record.ts';
 
 const DURATIONS = ['duration', 'nanoseconds', 'microseconds', 'milliseconds', 'seconds'] as const;

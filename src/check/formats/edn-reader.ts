@@ -1,13 +1,12 @@
 import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
 import type { EventTable } from '../history/event-table.ts';
-import { HistoryError } from '../history/history-error.ts';
+import { HistoryError, shorten } from '../history/history-error.ts';
 import { EdnCursor, EdnError, UnfinishedError } from './edn.ts';
 import { EdnEventParser } from './edn-event.ts';
 import type { FormatReader } from './format-reader.ts';
 import { isTruncatedRecord } from './format-reader.ts';
 import { addRecord } from './record.ts';
-import { shorten } from './shorten.ts';
 
 const LINE_FEED = 10;
 

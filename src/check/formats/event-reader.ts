@@ -1,6 +1,8 @@
 import { EventTable } from '../history/event-table.ts';
 import { CsvReader, findDelimiter } from './csv-reader.ts';
 import { EdnReader } from './edn-reader.ts';
+import type { Purpose } from './field-names.ts';
+import { findPurpose } from './field-names.ts';
 import type { FormatReader } from './format-reader.ts';
 import { JepsenLogReader } from './jepsen-log-reader.ts';
 import { JsonReader } from './json-reader.ts';
@@ -67,4 +69,30 @@ function createReader(head: string, table: EventTable, line: number): FormatRead
     return new CsvReader(table, line);
   // Anything else is a log of Jepsen, or else refused by this reader.
   return new JepsenLogReader(table, line);
+}
+
+/** A name with the text before its value: `"op":`, `'op': `, `op=`, `:op `. */
+const NAMED = /["']?([\p{L}_][\p{L}\p{N}_-]*)["']?\s*[:=]|:([\p{L}_][\p{L}\p{N}_-]*)\s/gu;
+const CELLS = /[,;\t|]/;
+
+/**
+ * Whether a text in an unknown format contains records of operations by clients. Other files, such as settings
+ * or server logs, do not have all of these names in one record.
+ */
+export function looksLikeHistory(text: string): boolean {
+  const isDocument = /^[\s[(]*\{/.test(text);
+  return text.split(isDocument ? '}' : '\n').some((record) => {
+    const names = [...record.matchAll(NAMED)].map(([, name, keyword]) => name ?? keyword ?? '');
+    return (
+      hasRequiredFields(names.map(findPurpose)) || hasRequiredFields(record.split(CELLS).map(findPurpose))
+    );
+  });
+}
+
+function hasRequiredFields(purposes: readonly (Purpose | undefined)[]): boolean {
+  return (
+    purposes.includes('process') &&
+    purposes.includes('operation') &&
+    (purposes.includes('key') || purposes.includes('value'))
+  );
 }

@@ -1,10 +1,9 @@
 import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
 import type { ProcessName } from '../history/event.ts';
-import { HistoryError } from '../history/history-error.ts';
+import { HistoryError, shorten } from '../history/history-error.ts';
 import type { Purpose } from './field-names.ts';
 import { groupByPurpose } from './field-names.ts';
-import { shorten } from './shorten.ts';
 
 /** Converts the key of a record to text. @throws HistoryError if it is neither text nor a whole number */
 export function parseKey(key: Json | undefined, line: number): string | undefined {

@@ -1,7 +1,6 @@
 import type { Json } from '../../lib/json.ts';
-import { HistoryError } from '../history/history-error.ts';
+import { HistoryError, shorten } from '../history/history-error.ts';
 import type { FieldsByPurpose } from './field-names.ts';
-import { shorten } from './shorten.ts';
 import { readTime, readTimeRemainder } from './time.ts';
 
 /** A time as a number, and its rounding error. */

@@ -2,13 +2,12 @@ import type { Json } from '../../lib/json.ts';
 import { removeTerminalCodes } from '../../lib/terminal-codes.ts';
 import type { EventType } from '../history/event.ts';
 import type { EventTable } from '../history/event-table.ts';
-import { HistoryError } from '../history/history-error.ts';
+import { HistoryError, shortenText } from '../history/history-error.ts';
 import { EdnCursor, EdnError, UnfinishedError } from './edn.ts';
 import { EdnReader } from './edn-reader.ts';
 import type { FormatReader } from './format-reader.ts';
+import { LineSplitter } from './format-reader.ts';
 import { JsonReader } from './json-reader.ts';
-import { LineSplitter } from './line-splitter.ts';
-import { shortenText } from './shorten.ts';
 
 /**
  * Process, type, operation and value as `jepsen.util/op->str` prints them, after any text of the logger; old

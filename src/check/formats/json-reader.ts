@@ -2,15 +2,13 @@ import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
 import { hasLongNumber, keepLongNumbers } from '../../lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
-import { HistoryError } from '../history/history-error.ts';
+import { HistoryError, shortenText } from '../history/history-error.ts';
 import { FastLineParser } from './fast-line.ts';
 import type { RawRecord } from './field-names.ts';
 import { groupByPurpose } from './field-names.ts';
 import type { FormatReader } from './format-reader.ts';
 import { isTruncatedRecord } from './format-reader.ts';
 import { addRecord } from './record.ts';
-import { findRecordLines } from './record-lines.ts';
-import { shortenText } from './shorten.ts';
 
 const LINE_FEED = 10;
 const QUOTE = 34;
@@ -219,4 +217,26 @@ function findTextEnd(text: string, start: number): number {
     if (code === BACKSLASH) p++;
   }
   return -1;
+}
+
+const TOKEN = /"(?:[^"\\]|\\.)*"|[[\]{}\n]/g;
+
+/** For each list in a JSON document, the number of line feeds before each of its objects. */
+function findRecordLines(document: string): readonly (readonly number[])[] {
+  const lists: number[][] = [];
+  let line = 0;
+  let depth = 0;
+  let list: number[] | undefined;
+  for (const [token] of document.matchAll(TOKEN)) {
+    if (token === '\n') line++;
+    else if (token === ']' || token === '}') depth--;
+    else if (token === '[' || token === '{') {
+      depth++;
+      if (depth === 2) {
+        list = token === '[' ? [] : undefined;
+        if (list !== undefined) lists.push(list);
+      } else if (depth === 3 && token === '{') list?.push(line);
+    }
+  }
+  return lists;
 }

@@ -1,14 +1,13 @@
 import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
 import type { EventTable } from '../history/event-table.ts';
-import { HistoryError } from '../history/history-error.ts';
+import { HistoryError, shorten } from '../history/history-error.ts';
 import type { FieldsByPurpose } from './field-names.ts';
 import { groupByPurpose } from './field-names.ts';
 import { isCas, isProcess, parseKey, toCasPair } from './field-values.ts';
 import { parseInterval } from './interval.ts';
 import type { Outcome } from './outcome.ts';
 import { isError, parseStatus } from './outcome.ts';
-import { shorten } from './shorten.ts';
 
 /** Operations by their numbers in Porcupine's example of a key-value store, whose format many programs use. */
 const porcupineVerbs = ['get', 'put', 'append'];

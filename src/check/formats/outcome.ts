@@ -1,7 +1,6 @@
 import type { Json } from '../../lib/json.ts';
 import type { EventType } from '../history/event.ts';
-import { HistoryError } from '../history/history-error.ts';
-import { shorten } from './shorten.ts';
+import { HistoryError, shorten } from '../history/history-error.ts';
 
 /** How an operation ended. `missing`: the key does not exist. */
 export type Outcome = Exclude<EventType, 'invoke'> | 'missing';

@@ -3,14 +3,13 @@ import { isList } from '../../lib/json.ts';
 import type { EventType } from '../history/event.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { eventTypes } from '../history/event-table.ts';
-import { HistoryError } from '../history/history-error.ts';
+import { HistoryError, shorten } from '../history/history-error.ts';
 import type { RawRecord } from './field-names.ts';
 import { groupByPurpose } from './field-names.ts';
 import { isCas, isProcess, parseKey, toCasPair } from './field-values.ts';
 import { hasDuration } from './interval.ts';
 import { addOperation } from './operation-record.ts';
 import { isError, parseStatus } from './outcome.ts';
-import { shorten } from './shorten.ts';
 import { readTime, readTimeRemainder } from './time.ts';
 
 const types = new Map<Json | undefined, EventType>([

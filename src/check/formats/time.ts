@@ -1,6 +1,5 @@
 import type { Json } from '../../lib/json.ts';
-import { HistoryError } from '../history/history-error.ts';
-import { shorten } from './shorten.ts';
+import { HistoryError, shorten } from '../history/history-error.ts';
 
 const DATE =
   /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?)?\s*(Z|[+-]\d\d(?::?\d\d)?)?$/;

@@ -1,6 +1,7 @@
 import { must } from '../../lib/assert.ts';
 import type { Json } from '../../lib/json.ts';
-import type { History } from '../history/history.ts';
+import { canonicalText } from '../../lib/json.ts';
+import type { History, Operation } from '../history/history.ts';
 import { operationAt, outcomeCode } from '../history/history.ts';
 import type { OperationsByKey } from '../history/partition.ts';
 import { groupByKey, idsOfKey, partitionByKey, rowsOfKey } from '../history/partition.ts';
@@ -8,11 +9,8 @@ import { isReadOnly, verbCode } from '../history/verb.ts';
 import { createRegister, findInitialValue } from '../specification/register.ts';
 import type { CreateSpecification, Specification } from '../specification/specification.ts';
 import { createStoreKey } from '../specification/store-key.ts';
-import type { Verdict } from '../verdict.ts';
-import { broken, holds, undecided } from '../verdict.ts';
-import type { HistoryWitness } from '../witness.ts';
-import { createHistoryWitness } from '../witness.ts';
-import { nameAnomaly } from './name-anomaly.ts';
+import type { HistoryWitness, Verdict } from '../verdict.ts';
+import { broken, createHistoryWitness, holds, undecided } from '../verdict.ts';
 import type { Budget, TurnsResult } from './search-in-turns.ts';
 import { defaultBudget, searchInTurns } from './search-in-turns.ts';
 import { findLongestOrder, shrink } from './shrink.ts';
@@ -185,4 +183,52 @@ function findFailedWrite(history: History, read: number): number | undefined {
       return id;
   }
   return undefined;
+}
+
+/**
+ * The usual name of an anomaly: a stale read if the last operation read a value that was replaced before,
+ * otherwise another contradiction between results.
+ */
+function nameAnomaly(operations: readonly Operation[]): string {
+  const lastOperation = operations.at(-1);
+  if (lastOperation === undefined || (lastOperation.verb !== 'read' && lastOperation.verb !== 'get'))
+    return 'not linearizable';
+  const writes = operations.filter(({ written }) => written !== undefined);
+  const sources = writes.filter(({ written }) => isSame(written, lastOperation.observed));
+  const replaced = writes.some(
+    (write) =>
+      !sources.includes(write) &&
+      returnPosition(write) < lastOperation.call &&
+      sources.every((source) => returnPosition(source) < write.call),
+  );
+  return replaced ? 'stale read' : 'not linearizable';
+}
+
+function isSame(a: Operation['written'], b: Operation['observed']): boolean {
+  return a !== undefined && b !== undefined && canonicalText(a) === canonicalText(b);
+}
+
+function returnPosition({ return: end = Number.POSITIVE_INFINITY }: Operation): number {
+  return end;
+}
+
+/**
+ * Adds the longest legal order of the key's operations that a short search finds. Does nothing if the witness already has
+ * one: it only lacks it if the key was decided by zones.
+ */
+export function addLongestOrder(
+  history: History,
+  witness: HistoryWitness,
+  initial: Json = null,
+): HistoryWitness {
+  const [firstOperation] = witness.operations;
+  if (witness.longest !== undefined || firstOperation === undefined) return witness;
+  const specification =
+    history.family === 'store' ? createStoreKey(history) : createRegister(initial)(history);
+  const key = must(history.key[firstOperation.id], 'key of an operation');
+  const sub = createSubHistory(history, idsOfKey(partitionByKey(history), key));
+  return {
+    ...witness,
+    longest: Array.from(findLongestOrder(sub, specification), (id): Operation => operationAt(history, id)),
+  };
 }

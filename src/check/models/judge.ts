@@ -16,8 +16,7 @@ import { mutex } from './mutex.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import { ownerMutex, reentrantMutex } from './owner-mutex.ts';
 import { casRegister, register } from './register.ts';
-import { set } from './set.ts';
-import { gSet, setFull } from './set-full.ts';
+import { gSet, set, setFull } from './set.ts';
 import { totalQueue } from './total-queue.ts';
 import { unorderedQueue } from './unordered-queue.ts';
 

@@ -1,6 +1,7 @@
 import { holds } from '../verdict.ts';
 import type { ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
-import { SetHistory } from './set/set-history.ts';
+import type { SetRead } from './set-history.ts';
+import { findFirstProofs, SetHistory } from './set-history.ts';
 import { returnPosition } from './timeline.ts';
 import { createBrokenVerdict, createUnreadVerdict, judgeEach } from './verdicts.ts';
 
@@ -37,4 +38,51 @@ function judgeLastRead(operations: ObjectHistory): ModelVerdict {
   if (unexpected === undefined) return holds;
   const why = `the last read has ${JSON.stringify(unexpected)}, which nobody asked to be added`;
   return createBrokenVerdict('unexpected', why, [lastRead]);
+}
+
+/**
+ * Jepsen's `set-full` checker: once an add has ended or a read has returned an element, the element must not be
+ * lost. Reads may return it late; use `linearizable-set` for sets that promise more. A read with an element
+ * that was never added is an error here, whereas Jepsen checks that only in `set`.
+ */
+export const setFull = {
+  name: 'set-full',
+  claim: 'no element that was added is lost; reads may find it late',
+  verbs: ['add', 'read'],
+  isLikely: (operations) => operations.some(({ f, output }) => f === 'read' && Array.isArray(output)),
+  judge: (objects) => judgeEach(objects, judgeElements),
+} as const satisfies ObjectModel;
+
+/** Maelstrom's workload `g-set`, which has the same checker. */
+export const gSet = { ...setFull, name: 'g-set', isLikely: () => false } as const satisfies ObjectModel;
+
+function judgeElements(operations: ObjectHistory): ModelVerdict {
+  const history = new SetHistory(operations);
+  const reads = history.reads.map((operation) => history.read(operation));
+  for (const read of reads) {
+    const fault = history.findFault(read);
+    if (fault !== undefined) return fault;
+  }
+  let readElements = 0;
+  for (const [element, provenBy] of findFirstProofs(history, reads).entries()) {
+    const add = history.firstAdd(element);
+    const lastRead = findLastRead(reads, add.call);
+    if (lastRead?.elements.has(element) === true) readElements++;
+    else if (
+      lastRead !== undefined &&
+      provenBy !== undefined &&
+      returnPosition(provenBy) < lastRead.operation.call
+    ) {
+      const why = `${history.formatElement(element)} was there, and the last read does not have it`;
+      return createBrokenVerdict('lost', why, [add, provenBy, lastRead.operation]);
+    }
+  }
+  return readElements > 0
+    ? holds
+    : createUnreadVerdict('no read found an element that was added, and none had to');
+}
+
+/** The last read by call, of those that ended after the first add of the element was called. */
+function findLastRead(reads: readonly SetRead[], addCall: number): SetRead | undefined {
+  return reads.findLast(({ operation }) => returnPosition(operation) > addCall);
 }

@@ -7,17 +7,20 @@ import { judgeOperation } from './judge-operation.ts';
 import type { LoggedOperation, OperationLog } from './operation-log.ts';
 import type { Finding, PointsRow } from './points-table.ts';
 import { createGradedRow } from './points-table.ts';
+import type { StoreAct, StoreClaim } from './store-plan.ts';
 import {
   CREATE_CLAIM,
   CREATED,
   DELETE_CLAIM,
   DELETED,
+  failTicks,
   gradeClaim,
   INVALID_DELETE_CLAIM,
   INVALID_KEY,
-} from './store-claims.ts';
-import type { StoreAct, StoreClaim } from './store-plan.ts';
-import { failTicks, listStoreActs, QUORUM, WHOLE_GROUP } from './store-plan.ts';
+  listStoreActs,
+  QUORUM,
+  WHOLE_GROUP,
+} from './store-plan.ts';
 
 export const CREATE_TICK = 100;
 export const DELETE_TICK = 150;

@@ -7,13 +7,13 @@ import {
   LOSSLESS_POINTS,
   LOSSY_POINTS,
 } from './grade-membership.ts';
-import { gradeCreate, gradeDelete, gradeReadsOrUpdates } from './grade-store.ts';
+import { CREATE_TICK, DELETE_TICK, gradeCreate, gradeDelete, gradeReadsOrUpdates } from './grade-store.ts';
 import { Group } from './group.ts';
-import { findLastActTick } from './last-act.ts';
 import { MembershipLog } from './membership-log.ts';
 import { OperationLog } from './operation-log.ts';
 import type { PointsRow, PointsTable } from './points-table.ts';
 import { createPointsTable } from './points-table.ts';
+import { listStoreActs } from './store-plan.ts';
 import type { ClassicSubject } from './subject.ts';
 
 /**
@@ -123,4 +123,21 @@ function getSortPosition({ kind, tick }: LogRecord): number {
   if (kind === 'app') return -1;
   // Half a tick puts results after all operations of their tick, and before the next tick.
   return kind === 'operation' ? tick : tick + 0.5;
+}
+
+/** The tick at which the last part of a testcase begins, in a small group. */
+export function findLastActTick(subject: ClassicSubject): number {
+  switch (subject) {
+    case 'create':
+      return CREATE_TICK;
+    case 'delete':
+      return DELETE_TICK;
+    case 'read':
+    case 'update':
+      return Math.max(...listStoreActs(subject).map(({ at }) => at));
+    case 'single-failure':
+    case 'multi-failure':
+    case 'lossy-single-failure':
+      return FAILURE_TICK;
+  }
 }

@@ -7,10 +7,15 @@ import type { Copy } from './survey.ts';
 import { findCopiesByKey, findNewestCopy, toSurveyEvent } from './survey.ts';
 import { Tombstones } from './tombstones.ts';
 import type { TraceIndex } from './trace-index.ts';
-import { compareVersions, formatVersion } from './versions.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 import type { AcknowledgedWrite } from './writes.ts';
-import { findAcknowledgedWrites, newestWriteByKey, RequestsByVersion } from './writes.ts';
+import {
+  compareVersions,
+  findAcknowledgedWrites,
+  formatVersion,
+  newestWriteByKey,
+  RequestsByVersion,
+} from './writes.ts';
 
 /**
  * No acknowledged write is lost. Three rules apply to the newest version of each key among the running replicas at the

@@ -7,8 +7,8 @@ import type { Copy } from './survey.ts';
 import { findCopiesByKey, toSurveyEvent } from './survey.ts';
 import { Tombstones } from './tombstones.ts';
 import type { TraceIndex } from './trace-index.ts';
-import { compareVersions, formatVersion } from './versions.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
+import { compareVersions, formatVersion } from './writes.ts';
 
 /**
  * At the end, all running replicas of each key have the same version and value, no other node has the key, and

@@ -1,8 +1,8 @@
 import type { RequestId } from '../../core/ids.ts';
 import { count } from '../../lib/words.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
-import { getReadValue } from './read-value.ts';
 import type { TraceIndex } from './trace-index.ts';
+import { getReadValue } from './trace-index.ts';
 import type { Judgement } from './witness.ts';
 
 /** Each read returns the value that the scenario expects. @param expected by request number; null: nothing */

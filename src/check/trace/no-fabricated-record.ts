@@ -4,8 +4,8 @@ import { broken, holds } from '../verdict.ts';
 import type { Copy } from './survey.ts';
 import { findCopiesByKey, toSurveyEvent } from './survey.ts';
 import type { TraceIndex } from './trace-index.ts';
-import { formatVersion } from './versions.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
+import { formatVersion } from './writes.ts';
 import { WrittenValues } from './written-values.ts';
 
 /** All records of running nodes at the end were written to their key by an operation that did not fail. */

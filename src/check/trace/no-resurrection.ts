@@ -7,10 +7,9 @@ import { broken, holds, undecided, vacuous } from '../verdict.ts';
 import type { Copy } from './survey.ts';
 import { findCopiesByKey, toSurveyEvent } from './survey.ts';
 import type { RequestEvents, TraceIndex } from './trace-index.ts';
-import { compareVersions, formatVersion } from './versions.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 import type { AcknowledgedWrite } from './writes.ts';
-import { findAcknowledgedWrites, newestWriteByKey } from './writes.ts';
+import { compareVersions, findAcknowledgedWrites, formatVersion, newestWriteByKey } from './writes.ts';
 
 /**
  * Deleted values stay deleted. A key counts as deleted if its newest write, by version, is an acknowledged deletion or the

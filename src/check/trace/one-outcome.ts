@@ -2,8 +2,8 @@ import { count } from '../../lib/words.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds } from '../verdict.ts';
 import type { IndexedEvent, IndexedNote, RequestEvents, TraceIndex } from './trace-index.ts';
-import { compareVersions } from './versions.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
+import { compareVersions } from './writes.ts';
 
 /**
  * Each operation has one result: one decision and at most one consistent reply, from the node that got the

@@ -6,8 +6,8 @@ import type { PreferenceLists } from './movement-needs.ts';
 import type { Quorum } from './request-rings.ts';
 import { RequestRings } from './request-rings.ts';
 import type { IndexedNote, RequestEvents, TraceIndex } from './trace-index.ts';
-import { compareVersions, formatVersion } from './versions.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
+import { compareVersions, formatVersion } from './writes.ts';
 
 export interface QuorumOptions {
   /** Number of distinct replicas that must have replied before a coordinator may report success. */

@@ -2,10 +2,10 @@ import type { Key } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 import { count } from '../../lib/words.ts';
 import { broken, holds, undecided } from '../verdict.ts';
-import { getReadValue } from './read-value.ts';
 import type { RequestEvents, TraceIndex } from './trace-index.ts';
-import { compareVersions } from './versions.ts';
+import { getReadValue } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
+import { compareVersions } from './writes.ts';
 
 export interface StalenessOptions {
   /**

@@ -2,7 +2,7 @@ import type { Key, NodeId } from '../../core/ids.ts';
 import { compareText } from '../../lib/order.ts';
 import type { RareEvent, SurveyedRecord } from '../../trace/event.ts';
 import type { TraceIndex } from './trace-index.ts';
-import { compareVersions } from './versions.ts';
+import { compareVersions } from './writes.ts';
 
 type SurveyEvent = Extract<RareEvent, { readonly kind: 'surveyed' }>;
 

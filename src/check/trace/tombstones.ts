@@ -2,7 +2,7 @@ import type { Key, NodeId } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 import type { Copy } from './survey.ts';
 import type { TraceIndex } from './trace-index.ts';
-import { compareVersions } from './versions.ts';
+import { compareVersions } from './writes.ts';
 
 /** The tombstones that nodes have purged, according to their notes. */
 export class Tombstones {

@@ -1,4 +1,5 @@
 import type { NodeId, RequestId } from '../../core/ids.ts';
+import type { OperationResult } from '../../core/operation.ts';
 import type { Tick } from '../../core/time.ts';
 import type { AnyNote } from '../../trace/custom-protocol.ts';
 import type { RareEvent } from '../../trace/event.ts';
@@ -206,4 +207,10 @@ export class TraceIndex {
     this.requests.set(id, created);
     return created;
   }
+}
+
+/** The value that a read returned: null if the key was missing, undefined if the result is unknown. */
+export function getReadValue(outcome: OperationResult): string | null | undefined {
+  if (outcome.kind === 'ok') return outcome.value;
+  return outcome.kind === 'failed' && outcome.reason === 'not-found' ? null : undefined;
 }

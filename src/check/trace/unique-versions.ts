@@ -6,8 +6,8 @@ import type { Verdict } from '../verdict.ts';
 import { broken, holds } from '../verdict.ts';
 import { findCopiesByKey, toSurveyEvent } from './survey.ts';
 import type { IndexedNote, RequestEvents, TraceIndex } from './trace-index.ts';
-import { compareVersions, formatVersion } from './versions.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
+import { compareVersions, formatVersion } from './writes.ts';
 
 /**
  * No two writes of a key share a version, and no version has two values. A version names the coordinator that chose it.

@@ -7,8 +7,8 @@ import { broken, holds, undecided } from '../verdict.ts';
 import type { Copy } from './survey.ts';
 import { findCopiesByKey, findNewestCopy, toSurveyEvent } from './survey.ts';
 import type { TraceIndex } from './trace-index.ts';
-import { compareVersions, formatVersion } from './versions.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
+import { compareVersions, formatVersion } from './writes.ts';
 import { WrittenValues } from './written-values.ts';
 
 type WatchOpened = Extract<RareEvent, { readonly kind: 'watch-opened' }>;

@@ -1,8 +1,7 @@
 import type { Json } from '../../lib/json.ts';
 import type { Anomaly } from './anomaly.ts';
 import { AnomalyList } from './anomaly.ts';
-import type { AppendedList } from './appended-list.ts';
-import type { Lists } from './list-history.ts';
+import type { AppendedList, Lists } from './appended-list.ts';
 import { findInternalContradiction, getReadList, isSame } from './list-reads.ts';
 import type { Transaction } from './transaction.ts';
 import { hasKnownReads, isRead, valueId } from './transaction.ts';

@@ -1,7 +1,6 @@
-import type { Append, AppendedList } from './appended-list.ts';
+import type { Append, AppendedList, Lists } from './appended-list.ts';
 import type { Subjects } from './cycle-anomaly.ts';
 import { DEPENDENCY, DependencyGraph } from './dependency-graph.ts';
-import type { Lists } from './list-history.ts';
 import { addRealTime } from './real-time.ts';
 import type { Transaction } from './transaction.ts';
 import { isRead, valueId } from './transaction.ts';

@@ -1,6 +1,5 @@
 import { statSync } from 'node:fs';
-import { EventReader } from '../../check/formats/event-reader.ts';
-import { looksLikeHistory } from '../../check/formats/looks-like-history.ts';
+import { EventReader, looksLikeHistory } from '../../check/formats/event-reader.ts';
 import { EventTable } from '../../check/history/event-table.ts';
 import { HistoryError } from '../../check/history/history-error.ts';
 import { readInChunks } from '../read-in-chunks.ts';

@@ -1,6 +1,5 @@
 import type { Argv } from 'yargs';
-import { TOPOLOGIES } from '../../scenario/maelstrom/call-workload.ts';
-import { WORKLOAD_NAMES } from '../../scenario/maelstrom/workload-names.ts';
+import { TOPOLOGIES, WORKLOAD_NAMES } from '../../scenario/maelstrom/call-workload.ts';
 import { badUsage } from '../user-error.ts';
 import type { GlobalFlags } from './flags.ts';
 import {

@@ -1,6 +1,5 @@
 import { ISOLATION_LEVELS } from '../../scenario/file/expectation-fields.ts';
-import type { TopologyName } from '../../scenario/maelstrom/call-workload.ts';
-import type { MaelstromWorkload } from '../../scenario/maelstrom/workload-names.ts';
+import type { MaelstromWorkload, TopologyName } from '../../scenario/maelstrom/call-workload.ts';
 import { parseInteger } from '../parse-number.ts';
 import { quote } from '../quote.ts';
 import { badUsage } from '../user-error.ts';

@@ -1,5 +1,5 @@
 import type { Act } from '../../scenario/act.ts';
-import { withoutNode } from '../../scenario/maelstrom/without-node.ts';
+import { withoutNode } from '../../scenario/maelstrom/topology.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { changeHosts } from './act-hosts.ts';
 import type { Trial } from './trial.ts';

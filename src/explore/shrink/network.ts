@@ -6,9 +6,8 @@ import { estimateMaxLatency } from '../../scenario/faults/links/latency.ts';
 import type { LatencyShape } from '../../scenario/faults/links/latency-shape.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { minimizeNumber } from './ddmin.ts';
-import { removeParts } from './fewer-parts.ts';
 import { toPacketFaults } from './packets.ts';
-import { changeActs } from './parts.ts';
+import { changeActs, removeParts } from './parts.ts';
 import type { Trial } from './trial.ts';
 
 /** Makes the latency constant, or at least reduces its range. */

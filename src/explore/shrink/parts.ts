@@ -1,7 +1,10 @@
 import type { Act } from '../../scenario/act.ts';
 import { isEndOf } from '../../scenario/faults/end-acts.ts';
-import { isTopology } from '../../scenario/maelstrom/without-node.ts';
+import { isTopology } from '../../scenario/maelstrom/topology.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { changeHosts, listHosts } from './act-hosts.ts';
+import { ddmin } from './ddmin.ts';
+import type { Trial } from './trial.ts';
 
 /** Acts that are removed together: a fault and its end, or a single act. */
 export type Part = readonly Act[];
@@ -24,7 +27,7 @@ export function splitIntoParts({ acts }: Pick<Scenario, 'acts'>): readonly Part[
 }
 
 /** The same scenario with only these parts. */
-export function keepParts(scenario: Scenario, parts: readonly Part[]): Scenario {
+function keepParts(scenario: Scenario, parts: readonly Part[]): Scenario {
   const remainingActs = new Set(parts.flat());
   return { ...scenario, acts: scenario.acts.filter((act) => remainingActs.has(act)) };
 }
@@ -39,7 +42,7 @@ export function sortActs(acts: readonly Act[]): readonly Act[] {
 }
 
 /** Whether a run needs the part: the end of all faults, and the topology of programs. */
-export function isRequired(part: Part): boolean {
+function isRequired(part: Part): boolean {
   const [act] = part;
   return isHealing(part) || (act?.kind === 'call' && isTopology(act));
 }
@@ -47,4 +50,31 @@ export function isRequired(part: Part): boolean {
 /** Whether the part ends all faults. */
 export function isHealing(part: Part): boolean {
   return part[0]?.kind === 'heal';
+}
+
+/** Removes faults with their ends, and requests, until all that remain are needed. */
+export function removeParts(trial: Trial): void {
+  const scenario = trial.best;
+  const parts = splitIntoParts(scenario);
+  const requiredParts = parts.filter(isRequired);
+  const optionalParts = parts.filter((part) => !isRequired(part));
+  ddmin(optionalParts, (remaining) => trial.adopt(keepParts(scenario, [...remaining, ...requiredParts])));
+}
+
+/** Reduces the hosts and links of each remaining fault. */
+export function removeHostsFromFaults(trial: Trial): void {
+  for (const part of splitIntoParts(trial.best)) {
+    let current = part;
+    for (const host of part.slice(0, 1).flatMap(listHosts)) {
+      const reduced = current.flatMap(
+        (act) => changeHosts(act, (hosts) => hosts.filter((other) => other !== host)) ?? [],
+      );
+      if (reduced.length < current.length) continue;
+      if (trial.adopt(replacePart(trial.best, current, reduced))) current = reduced;
+    }
+  }
+}
+
+function replacePart(scenario: Scenario, previousPart: Part, newPart: Part): Scenario {
+  return changeActs(scenario, (act) => newPart[previousPart.indexOf(act)] ?? act);
 }

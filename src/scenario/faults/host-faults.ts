@@ -1,14 +1,13 @@
 import { must } from '../../lib/assert.ts';
-import type { Entries } from '../file/field-kit.ts';
+import type { Entries } from '../file/schema-builders.ts';
 import { clock } from './hosts/clock.ts';
 import { crash } from './hosts/crash.ts';
 import { disk } from './hosts/disk.ts';
 import { dismiss } from './hosts/dismiss.ts';
 import type { HostFault } from './hosts/host-fault.ts';
 import { leave } from './hosts/leave.ts';
-import { pause } from './hosts/pause.ts';
+import { pause, resume } from './hosts/pause.ts';
 import { restart } from './hosts/restart.ts';
-import { resume } from './hosts/resume.ts';
 import { slow } from './hosts/slow.ts';
 
 /** All faults of hosts, by their name in a file. */

@@ -1,8 +1,6 @@
-import * as v from 'valibot';
 import type { HostSchemas } from './hosts.ts';
-import { integer, tick } from './numbers.ts';
-import { choice, described, listOf, objectOf } from './schema-builders.ts';
-import { LEVELS, oneOf, text } from './texts.ts';
+import { integer, LEVELS, oneOf, text, tick } from './scalars.ts';
+import { choice, listOf, objectOf, optional } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
 export const MAX_GROUP_SIZE = 10_000;
@@ -14,8 +12,8 @@ export const DEFAULT_QUORUM = 2;
 /** The number of hosts, and when they start. */
 export function clusterField({ list }: HostSchemas) {
   const startsInGroups = objectOf({
-    together: v.exactOptional(described(integer(1, MAX_GROUP_SIZE), 'number of hosts that start at once'), 4),
-    every: v.exactOptional(described(integer(0, 100_000, ' of ticks'), 'ticks until the next ones start'), 1),
+    together: optional(integer(1, MAX_GROUP_SIZE), 'number of hosts that start at once', 4),
+    every: optional(integer(0, 100_000, ' of ticks'), 'ticks until the next ones start', 1),
   });
   const tickPerHost = listOf(tick, 'a list of ticks, one for each host');
   const starts = choice(
@@ -30,31 +28,26 @@ export function clusterField({ list }: HostSchemas) {
   );
   return withCheck(
     objectOf({
-      nodes: v.exactOptional(
-        described(integer(1, MAX_GROUP_SIZE), 'number of hosts, n1 … nN'),
-        DEFAULT_NODES,
+      nodes: optional(integer(1, MAX_GROUP_SIZE), 'number of hosts, n1 … nN', DEFAULT_NODES),
+      replicas: optional(integer(1, 100), 'replication factor N; a quorum is its majority'),
+      tokens: optional(integer(1, 4096), 'virtual nodes (tokens) of each node on the ring'),
+      starts: optional(starts, 'when the hosts start', { together: 4, every: 1 }),
+      zones: optional(
+        listOf(text(40, 1), 'a list of zones', 1),
+        'zones of the hosts, in turn; none if left out',
       ),
-      replicas: v.exactOptional(described(integer(1, 100), 'replication factor N; a quorum is its majority')),
-      tokens: v.exactOptional(described(integer(1, 4096), 'virtual nodes (tokens) of each node on the ring')),
-      starts: v.exactOptional(described(starts, 'when the hosts start'), { together: 4, every: 1 }),
-      zones: v.exactOptional(
-        described(listOf(text(40, 1), 'a list of zones', 1), 'zones of the hosts, in turn; none if left out'),
+      weights: optional(
+        listOf(integer(1, 64), 'a list of weights', 1),
+        'weights of the hosts, in turn: a node of weight 2 has twice the tokens',
       ),
-      weights: v.exactOptional(
-        described(
-          listOf(integer(1, 64), 'a list of weights', 1),
-          'weights of the hosts, in turn: a node of weight 2 has twice the tokens',
-        ),
+      names: optional(
+        listOf(text(64, 1), 'a list of names', 1),
+        'names of the clusters that the hosts belong to, in turn',
       ),
-      names: v.exactOptional(
-        described(
-          listOf(text(64, 1), 'a list of names', 1),
-          'names of the clusters that the hosts belong to, in turn',
-        ),
-      ),
-      introducers: v.exactOptional(described(list, 'hosts that new nodes ask to join (introducers)'), ['n1']),
-      consistency: v.exactOptional(
-        described(oneOf(LEVELS), 'consistency level of operations that name none; quorum by default'),
+      introducers: optional(list, 'hosts that new nodes ask to join (introducers)', ['n1']),
+      consistency: optional(
+        oneOf(LEVELS),
+        'consistency level of operations that name none; quorum by default',
       ),
     }),
     ({ nodes, starts: startTicks, zones = [], weights = [], names = [] }, reportMistake) => {

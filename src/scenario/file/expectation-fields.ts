@@ -3,7 +3,7 @@ import { either } from '../../lib/words.ts';
 import type { Expectation } from '../expectation.ts';
 import { CHECKER_NAMES } from '../expectation.ts';
 import { parseShare } from './exact-ratio.ts';
-import type { ValueDescription } from './schema-metadata.ts';
+import type { ValueDescription } from './schema-builders.ts';
 
 /** Verdicts that may be expected of every checker. */
 const VERDICTS = ['holds', 'broken'];

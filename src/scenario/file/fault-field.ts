@@ -3,18 +3,19 @@ import { findSimilarName } from '../../lib/similar-name.ts';
 import type { CompoundFault, EntryTimes } from '../faults/compound/compound-fault.ts';
 import type { Fault } from '../faults/forms.ts';
 import { FAULT_FORMS } from '../faults/forms.ts';
-import type { Entries } from './field-kit.ts';
 import { actNumber, createFieldKit, linkUntil } from './field-kit.ts';
-import { tick } from './numbers.ts';
-import { choice, described, objectOf } from './schema-builders.ts';
+import { tick } from './scalars.ts';
+import type { Entries, Schema } from './schema-builders.ts';
+import { choice, described, objectOf, optional } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
 const HOST_UNTIL_MEANING =
   'when it ends; by default at heal or at the end of the run. The process, clock or disk is sound again then, whatever else was done to it';
 const FIRST_FIELDS = { at: described(tick, 'when it begins') };
 const LAST_FIELDS = {
-  number: v.exactOptional(
-    described(actNumber, 'names the fault for its random draws; 1000 × its place in the list by default'),
+  number: optional(
+    actNumber,
+    'names the fault for its random draws; 1000 × its place in the list by default',
   ),
 };
 /** Fields of all faults, by how they last. */
@@ -22,10 +23,10 @@ const END_FIELDS: Readonly<
   Record<CompoundFault<Entries>['end'], readonly [before: Entries, after: Entries]>
 > = {
   once: [{}, {}],
-  until: [{ until: v.exactOptional(described(tick, HOST_UNTIL_MEANING)) }, {}],
+  until: [{ until: optional(tick, HOST_UNTIL_MEANING) }, {}],
   links: [
     { until: v.exactOptional(linkUntil) },
-    { fault: v.exactOptional(described(actNumber, 'name by which remove ends it; its number by default')) },
+    { fault: optional(actNumber, 'name by which remove ends it; its number by default') },
   ],
 };
 
@@ -33,7 +34,7 @@ interface Form {
   readonly meaning: string;
   /** The names of its fields. */
   readonly names: readonly string[];
-  readonly schema: v.GenericSchema<unknown, unknown>;
+  readonly schema: Schema;
 }
 
 /** All forms of a fault in a file with this many hosts: used for checks and help. */
@@ -81,14 +82,11 @@ export function faultField(nodes: number, hosts?: readonly string[]) {
   );
 }
 
-function rejectValue(allowed: string): v.GenericSchema<unknown, unknown> {
+function rejectValue(allowed: string): Schema {
   return v.custom<unknown>(() => false, allowed);
 }
 
-function reportNoFault(
-  namesInEntry: readonly string[],
-  names: readonly string[],
-): v.GenericSchema<unknown, unknown> {
+function reportNoFault(namesInEntry: readonly string[], names: readonly string[]): Schema {
   const unknown = namesInEntry.find((name) => !['at', 'until', 'number', 'fault'].includes(name));
   return withCheck(v.unknown(), (_, reportMistake) => {
     if (unknown === undefined) return reportMistake([], 'no fault is named', names.join(', '));
@@ -102,7 +100,7 @@ function reportNoFault(
   });
 }
 
-function reportTwoFaults(faultNames: readonly string[]): v.GenericSchema<unknown, unknown> {
+function reportTwoFaults(faultNames: readonly string[]): Schema {
   return withCheck(v.unknown(), (_, reportMistake) => {
     reportMistake(
       [faultNames[1] ?? ''],

@@ -1,9 +1,22 @@
-import * as v from 'valibot';
+import type * as v from 'valibot';
 import { hostSchemas } from './hosts.ts';
 import { bandwidth, latency } from './network-fields.ts';
-import { clockRate, duration, durationOrZero, integer, share, tick } from './numbers.ts';
-import { choice, described, listOf, objectOf, scalar, valueOrObject } from './schema-builders.ts';
-import { boolean, key, LEVELS, oneOf, text, trueOnly } from './texts.ts';
+import {
+  boolean,
+  clockRate,
+  duration,
+  durationOrZero,
+  integer,
+  key,
+  LEVELS,
+  oneOf,
+  share,
+  text,
+  tick,
+  trueOnly,
+} from './scalars.ts';
+import type { Entries } from './schema-builders.ts';
+import { choice, described, listOf, objectOf, optional, scalar, valueOrObject } from './schema-builders.ts';
 import { requireOne, withCheck } from './with-check.ts';
 
 /** Numbers of acts, and names of faults for their removal. */
@@ -18,8 +31,8 @@ export const linkUntil = described(tick, 'when it ends; by default at heal or at
 export function createFieldKit(nodes: number, names?: readonly string[]) {
   const hosts = hostSchemas(nodes, names);
   const links = {
-    from: v.exactOptional(described(hosts.fixed, 'senders; all hosts by default')),
-    to: v.exactOptional(described(hosts.fixed, 'receivers; all hosts by default')),
+    from: optional(hosts.fixed, 'senders; all hosts by default'),
+    to: optional(hosts.fixed, 'receivers; all hosts by default'),
   };
   return {
     ...hosts,
@@ -37,7 +50,7 @@ export function createFieldKit(nodes: number, names?: readonly string[]) {
     key,
     latency,
     requireOne,
-    optional: v.exactOptional,
+    optional,
     durationOrZero,
     valueOrObject,
     clockRate,
@@ -54,7 +67,5 @@ export function createFieldKit(nodes: number, names?: readonly string[]) {
 }
 
 export type FieldKit = ReturnType<typeof createFieldKit>;
-/** Fields of a file by their names. */
-export type Entries = Readonly<Record<string, v.GenericSchema<unknown, unknown>>>;
 /** The values of these fields, checked and complete. */
 export type FieldValues<Fields extends Entries> = v.InferOutput<v.StrictObjectSchema<Fields, undefined>>;

@@ -2,7 +2,7 @@ import { either } from '../../lib/words.ts';
 import { CHECKER_MEANINGS, CHECKER_NAMES, REQUIRED_STORE_CHECKERS } from '../expectation.ts';
 import { PARTITION_SHAPES } from '../faults/compound/partition-shapes.ts';
 import { listExpectations } from './expectation-fields.ts';
-import type { LEVELS } from './texts.ts';
+import type { LEVELS } from './scalars.ts';
 
 /** Explanations that belong to no single field, and an example of a whole file. */
 export function formatGuide(): readonly string[] {

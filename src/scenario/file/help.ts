@@ -4,7 +4,7 @@ import { formatGuide } from './guide.ts';
 import type { Outline, OutlineField } from './outline.ts';
 import { createOutline, toJsonSchema } from './outline.ts';
 import { scenarioFields } from './scenario-fields.ts';
-import type { Json } from './schema-metadata.ts';
+import type { Json } from './schema-builders.ts';
 
 const JSON_SCHEMA_DIALECT = 'https://json-schema.org/draft/2020-12/schema';
 const INDENT = '  ';

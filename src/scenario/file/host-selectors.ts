@@ -1,8 +1,7 @@
 import * as v from 'valibot';
 import { either } from '../../lib/words.ts';
-import { integer } from './numbers.ts';
+import { integer, key } from './scalars.ts';
 import { choice, described, listOf, objectOf, scalar } from './schema-builders.ts';
-import { key } from './texts.ts';
 
 const RANKS = ['primary', 'secondary', 'tertiary'];
 const MAX_RANKS = 100;

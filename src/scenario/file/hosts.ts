@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { all, bystander, chosen, random, replicas } from './host-selectors.ts';
-import { integer } from './numbers.ts';
+import { integer } from './scalars.ts';
 import { choice, described, listOf, objectOf, scalar } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 

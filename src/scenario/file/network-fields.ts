@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { LatencyShape } from '../faults/links/latency-shape.ts';
-import { integer, share } from './numbers.ts';
-import { choice, described, objectOf } from './schema-builders.ts';
+import { integer, share } from './scalars.ts';
+import { choice, described, objectOf, optional } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
 const delay = integer(1, 1_000_000, ' of ticks');
@@ -44,28 +44,25 @@ export const latency = choice(
   },
 );
 
-export const reordering = objectOf({
+const reordering = objectOf({
   share: described(share, 'share of packets that later ones overtake'),
-  by: v.exactOptional(described(delay, 'longest additional delay'), 10),
+  by: optional(delay, 'longest additional delay', 10),
 });
 
 const PER_TICK = 'packets that a link carries in a tick';
 export const bandwidth = objectOf({
   packetsPerTick: described(integer(1, 1_000_000), PER_TICK),
-  queue: v.exactOptional(
-    described(integer(0, 1_000_000), 'packets that wait at a link; more are lost'),
-    1000,
-  ),
+  queue: optional(integer(0, 1_000_000), 'packets that wait at a link; more are lost', 1000),
 });
 
 /** The baseline conditions of the network, from the first tick until `heal`. */
 export const networkField = objectOf({
-  latency: v.exactOptional(described(latency, 'delay of packets'), 1),
-  loss: v.exactOptional(described(share, 'share of packets that are lost')),
-  duplicate: v.exactOptional(described(share, 'share of packets that arrive twice')),
-  corrupt: v.exactOptional(described(share, 'share of packets that arrive damaged and are discarded')),
-  reorder: v.exactOptional(described(reordering, 'packets that later ones overtake')),
-  bandwidth: v.exactOptional(described(bandwidth, 'capacity of a link')),
+  latency: optional(latency, 'delay of packets', 1),
+  loss: optional(share, 'share of packets that are lost'),
+  duplicate: optional(share, 'share of packets that arrive twice'),
+  corrupt: optional(share, 'share of packets that arrive damaged and are discarded'),
+  reorder: optional(reordering, 'packets that later ones overtake'),
+  bandwidth: optional(bandwidth, 'capacity of a link'),
 });
 
 export type NetworkPlan = v.InferOutput<typeof networkField>;

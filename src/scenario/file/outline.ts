@@ -1,9 +1,7 @@
 import * as v from 'valibot';
 import { unreachable } from '../../lib/assert.ts';
-import type { Json, ValueDescription } from './schema-metadata.ts';
-import { getMetadata } from './schema-metadata.ts';
-
-type Schema = v.GenericSchema<unknown, unknown>;
+import type { Entries, Json, Schema, ValueDescription } from './schema-builders.ts';
+import { getMetadata } from './schema-builders.ts';
 
 /** The structure of a schema, for help and JSON Schema. */
 export type Outline =
@@ -37,8 +35,6 @@ export function createOutline(schema: Schema): Outline {
 }
 
 type NamedSchema = Schema & { readonly value: Schema };
-type Entries = Readonly<Record<string, Schema>>;
-
 function createField([name, schema]: readonly [string, Schema]): OutlineField {
   const required = schema.type !== 'exact_optional';
   const { wrapped = schema, default: fallback } = schema as {

@@ -6,12 +6,11 @@ import { faultField } from './fault-field.ts';
 import { hostSchemas } from './hosts.ts';
 import { maelstromField } from './maelstrom-fields.ts';
 import { networkField } from './network-fields.ts';
-import { duration, durationOrZero, integer, tick } from './numbers.ts';
-import { described, listOf, objectOf, recordOf, valueOrObject } from './schema-builders.ts';
+import { boolean, duration, durationOrZero, integer, oneOf, text, tick } from './scalars.ts';
+import { described, listOf, objectOf, optional, recordOf, valueOrObject } from './schema-builders.ts';
 import { clientsField, servicesField } from './service-fields.ts';
 import { settingsField } from './settings-fields.ts';
 import { swarmField } from './swarm-fields.ts';
-import { boolean, oneOf, text } from './texts.ts';
 import { workloadField } from './workload-fields.ts';
 
 const GRADINGS = [
@@ -25,17 +24,14 @@ const healAt = v.pipe(
 );
 const healPlan = objectOf({
   at: described(tick, 'when'),
-  play: v.exactOptional(
-    described(boolean, 'false: faults stay, and only the time to converge is counted from here'),
-    true,
-  ),
+  play: optional(boolean, 'false: faults stay, and only the time to converge is counted from here', true),
 });
 const heal = valueOrObject('a tick, or { at, play }', healAt, healPlan);
 
 const programOf = objectOf({
   command: described(text(1000, 1), 'command that starts a node; paths begin at the folder of the testcase'),
   speaks: described(oneOf(['maelstrom']), 'protocol that it speaks on standard input and output'),
-  env: v.exactOptional(described(recordOf(text(10_000), 'variables and their values'), 'its environment')),
+  env: optional(recordOf(text(10_000), 'variables and their values'), 'its environment'),
 });
 const protocol = valueOrObject('a file, or { command, speaks, env }', text(1000, 1), programOf);
 
@@ -54,51 +50,37 @@ export function scenarioFields(nodes: number, names?: readonly string[]) {
   const hosts = hostSchemas(nodes, names);
   return objectOf({
     title: described(text(200, 1), 'the claim that the scenario tests'),
-    why: v.exactOptional(described(text(4000), 'why the claim should hold'), ''),
-    source: v.exactOptional(described(text(4000), 'where the claim comes from, such as a paper'), ''),
-    seed: v.exactOptional(described(integer(0, MAX_SEED), 'random seed of a run that names none'), 1),
-    profile: v.exactOptional(
-      described(oneOf(['drill', 'lan', 'classic']), 'settings to start from'),
-      'drill',
+    why: optional(text(4000), 'why the claim should hold', ''),
+    source: optional(text(4000), 'where the claim comes from, such as a paper', ''),
+    seed: optional(integer(0, MAX_SEED), 'random seed of a run that names none', 1),
+    profile: optional(oneOf(['drill', 'lan', 'classic']), 'settings to start from', 'drill'),
+    settings: optional(settingsField, 'single settings that differ from the profile', {}),
+    protocol: optional(
+      protocol,
+      'what the hosts run in place of the store: a custom protocol, or a program in any language',
     ),
-    settings: v.exactOptional(described(settingsField, 'single settings that differ from the profile'), {}),
-    protocol: v.exactOptional(
-      described(
-        protocol,
-        'what the hosts run in place of the store: a custom protocol, or a program in any language',
-      ),
+    services: optional(
+      servicesField,
+      'ordinary programs of Node by { file }, or a simulated server by { use: redis }, each on hosts of its own',
     ),
-    services: v.exactOptional(
-      described(
-        servicesField,
-        'ordinary programs of Node by { file }, or a simulated server by { use: redis }, each on hosts of its own',
-      ),
-    ),
-    clients: v.exactOptional(
-      described(clientsField, 'programs that use the services, on hosts of their own'),
-    ),
-    onError: v.exactOptional(
-      described(onError, 'let a node crash where code of its protocol throws; else that ends the run'),
-    ),
-    cluster: v.exactOptional(described(clusterField(hosts), 'the hosts'), {}),
-    network: v.exactOptional(described(networkField, 'state of the network until heal'), {}),
-    workload: v.exactOptional(
-      described(workloadField, 'what simulated clients do; without it there are none'),
-    ),
-    maelstrom: v.exactOptional(described(maelstromField, 'what clients of Maelstrom ask of programs')),
-    faults: v.exactOptional(
-      described(listOf(faultField(nodes, names), 'a list of faults'), 'what goes wrong, in any order'),
+    clients: optional(clientsField, 'programs that use the services, on hosts of their own'),
+    onError: optional(onError, 'let a node crash where code of its protocol throws; else that ends the run'),
+    cluster: optional(clusterField(hosts), 'the hosts', {}),
+    network: optional(networkField, 'state of the network until heal', {}),
+    workload: optional(workloadField, 'what simulated clients do; without it there are none'),
+    maelstrom: optional(maelstromField, 'what clients of Maelstrom ask of programs'),
+    faults: optional(
+      listOf(faultField(nodes, names), 'a list of faults'),
+      'what goes wrong, in any order',
       [],
     ),
-    heal: v.exactOptional(described(heal, 'when all faults end and all hosts are up again')),
-    converge: v.exactOptional(
-      described(durationOrZero, 'time to converge after heal; 1000 by default, 20000 in profile lan'),
-    ),
-    end: v.exactOptional(described(duration, 'length of the run; heal + converge by default')),
-    swarm: v.exactOptional(described(swarmField, 'let the seed draw what the file does not state'), false),
-    expect: v.exactOptional(described(expectField, 'checkers, and the verdict that each must reach'), {}),
-    grading: v.exactOptional(described(oneOf(GRADINGS), 'classic testcase whose points the run earns')),
-    remarks: v.exactOptional(described(listOf(text(1000), 'a list of texts'), 'notes for the reader'), []),
+    heal: optional(heal, 'when all faults end and all hosts are up again'),
+    converge: optional(durationOrZero, 'time to converge after heal; 1000 by default, 20000 in profile lan'),
+    end: optional(duration, 'length of the run; heal + converge by default'),
+    swarm: optional(swarmField, 'let the seed draw what the file does not state', false),
+    expect: optional(expectField, 'checkers, and the verdict that each must reach', {}),
+    grading: optional(oneOf(GRADINGS), 'classic testcase whose points the run earns'),
+    remarks: optional(listOf(text(1000), 'a list of texts'), 'notes for the reader', []),
   });
 }
 

@@ -1,8 +1,38 @@
+/** Builds the schemas (valibot) of scenario files. Each carries its allowed values in words, for messages and help. */
 import * as v from 'valibot';
-import type { ValueDescription } from './schema-metadata.ts';
-import { getAllowed } from './schema-metadata.ts';
 
-type Entries = Readonly<Record<string, v.GenericSchema<unknown, unknown>>>;
+export type Schema = v.GenericSchema<unknown, unknown>;
+
+/** The schemas of the fields of an object, by their names. */
+export type Entries = Readonly<Record<string, Schema>>;
+
+/** A part of a JSON Schema for editors. */
+export type Json = { readonly [name: string]: unknown };
+
+/** Describes what a schema allows, for help and for JSON Schema. */
+export interface ValueDescription {
+  /** The allowed values, in words. */
+  readonly allowed: string;
+  readonly json: Json;
+}
+
+/** Returns the metadata of a schema, also if it is wrapped as optional. */
+export function getMetadata(schema: Schema): SchemaMetadata {
+  const { wrapped } = schema as { readonly wrapped?: Schema };
+  return v.getMetadata(wrapped ?? schema) as SchemaMetadata;
+}
+
+export interface SchemaMetadata {
+  readonly description?: ValueDescription;
+  readonly options?: readonly Schema[];
+  readonly allowed?: string;
+}
+
+/** The values that a schema allows, in words. */
+function getAllowed(schema: Schema | undefined): string | undefined {
+  const notes = schema === undefined ? {} : getMetadata(schema);
+  return notes.description?.allowed ?? notes.allowed;
+}
 
 /** A value parsed by a function, which returns undefined if it is not allowed. */
 export function scalar<T>(parse: (input: unknown) => T | undefined, description: ValueDescription) {
@@ -36,7 +66,7 @@ export function objectOf<const E extends Entries>(entries: E) {
 }
 
 /** The schema that matches the type of the input. `options` lists all of them for help. */
-export function choice<const S extends v.GenericSchema<unknown, unknown>>(
+export function choice<const S extends Schema>(
   allowed: string,
   options: readonly S[],
   choose: (input: unknown) => S,
@@ -48,22 +78,37 @@ export function choice<const S extends v.GenericSchema<unknown, unknown>>(
 }
 
 /** A plain value, or an object. */
-export function valueOrObject<
-  const Plain extends v.GenericSchema<unknown, unknown>,
-  const Group extends v.GenericSchema<unknown, unknown>,
->(allowed: string, plain: Plain, named: Group) {
+export function valueOrObject<const Plain extends Schema, const Group extends Schema>(
+  allowed: string,
+  plain: Plain,
+  named: Group,
+) {
   return choice<Plain | Group>(allowed, [plain, named], (input) =>
     typeof input === 'object' && input !== null ? named : plain,
   );
 }
 
 /** A schema with a description. */
-export function described<const S extends v.GenericSchema<unknown, unknown>>(schema: S, meaning: string) {
+export function described<const S extends Schema>(schema: S, meaning: string) {
   return v.pipe(schema, v.description(meaning));
 }
 
+/** A field that a file may leave out. @param fallback its value then, as a file would write it */
+export function optional<const S extends Schema>(
+  schema: S,
+  meaning: string,
+): v.ExactOptionalSchema<S, undefined>;
+export function optional<const S extends Schema, const D extends v.Default<S, never>>(
+  schema: S,
+  meaning: string,
+  fallback: D,
+): v.ExactOptionalSchema<S, D>;
+export function optional(schema: Schema, meaning: string, fallback?: unknown): Schema {
+  return v.exactOptional(described(schema, meaning), fallback);
+}
+
 /** An object with arbitrary names. */
-export function recordOf<const S extends v.GenericSchema<unknown, unknown>>(
+export function recordOf<const S extends Schema>(
   item: S,
   allowed: string,
   name: v.GenericSchema<unknown, string> = v.string(),
@@ -78,7 +123,7 @@ export function recordOf<const S extends v.GenericSchema<unknown, unknown>>(
 }
 
 /** A list of at least `min` items. */
-export function listOf<const S extends v.GenericSchema<unknown, unknown>>(item: S, allowed: string, min = 0) {
+export function listOf<const S extends Schema>(item: S, allowed: string, min = 0) {
   return v.pipe(
     v.custom<unknown[]>((input) => Array.isArray(input) && input.length >= min, allowed),
     v.array(item),

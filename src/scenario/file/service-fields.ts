@@ -2,9 +2,8 @@ import * as v from 'valibot';
 import type { HostPlan } from '../scenario.ts';
 import type { ProcessPlan, ServerName } from '../services.ts';
 import { formatHostNames, SERVER_PORTS } from '../services.ts';
-import { integer, tick } from './numbers.ts';
-import { choice, described, listOf, objectOf, recordOf, scalar } from './schema-builders.ts';
-import { text } from './texts.ts';
+import { integer, text, tick } from './scalars.ts';
+import { choice, described, listOf, objectOf, optional, recordOf, scalar } from './schema-builders.ts';
 
 /** The default name of clients. */
 const DEFAULT_CLIENT_NAME = 'client';
@@ -18,23 +17,17 @@ const server = scalar<ServerName>((input) => (input === 'redis' ? input : undefi
 });
 const file = described(text(1000, 1), 'file with its code, TypeScript or JavaScript');
 const fields = {
-  hosts: v.exactOptional(
-    described(integer(1, MAX_HOSTS), 'number of hosts, each with a process of its own'),
-    1,
-  ),
-  port: v.exactOptional(described(integer(1, 65_535), 'port to listen at, as PORT in its environment')),
-  env: v.exactOptional(described(recordOf(text(10_000), 'variables and their values'), 'its environment')),
-  args: v.exactOptional(described(listOf(text(10_000), 'a list of texts'), 'its arguments')),
+  hosts: optional(integer(1, MAX_HOSTS), 'number of hosts, each with a process of its own', 1),
+  port: optional(integer(1, 65_535), 'port to listen at, as PORT in its environment'),
+  env: optional(recordOf(text(10_000), 'variables and their values'), 'its environment'),
+  args: optional(listOf(text(10_000), 'a list of texts'), 'its arguments'),
 };
-const start = v.exactOptional(described(tick, 'when its hosts start'), 0);
+const start = optional(tick, 'when its hosts start', 0);
 const ownService = objectOf({ file, ...fields, start });
 const usedServer = objectOf({
   use: described(server, 'a server that needs no file: redis, a small simulated one'),
-  hosts: v.exactOptional(
-    described(integer(1, MAX_HOSTS), 'number of hosts, each with a server of its own'),
-    1,
-  ),
-  port: v.exactOptional(described(integer(1, 65_535), 'port to listen at'), SERVER_PORTS.redis),
+  hosts: optional(integer(1, MAX_HOSTS), 'number of hosts, each with a server of its own', 1),
+  port: optional(integer(1, 65_535), 'port to listen at', SERVER_PORTS.redis),
   start,
 });
 const { args: _, ...commandFields } = fields;
@@ -43,11 +36,9 @@ const command = objectOf({
     text(1000, 1),
     'command of a program in any language, such as redis-server --port 6379; its sockets and its clock are simulated',
   ),
-  prepare: v.exactOptional(
-    described(
-      text(1000, 1),
-      'command that fills the folder of a host before its first start, such as initdb -D pgdata; it runs once, and each run gets a copy',
-    ),
+  prepare: optional(
+    text(1000, 1),
+    'command that fills the folder of a host before its first start, such as initdb -D pgdata; it runs once, and each run gets a copy',
   ),
   ...commandFields,
   start,
@@ -59,7 +50,7 @@ const service = choice('{ file }, { command } or { use }', [ownService, command,
 const client = objectOf({
   file,
   ...fields,
-  start: v.exactOptional(described(tick, 'when its hosts start'), CLIENT_START_TICK),
+  start: optional(tick, 'when its hosts start', CLIENT_START_TICK),
 });
 const clientFile = v.pipe(
   text(1000, 1),

@@ -1,9 +1,8 @@
 import * as v from 'valibot';
 import type { Settings } from '../../core/settings.ts';
 import type { SettingsOverrides } from '../scenario.ts';
-import { integer } from './numbers.ts';
-import { described, objectOf, scalar } from './schema-builders.ts';
-import { LEVELS, oneOf, text } from './texts.ts';
+import { integer, LEVELS, oneOf, text } from './scalars.ts';
+import { objectOf, optional, scalar } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
 const ticks = (min: number) => integer(min, 1_000_000, ' of ticks');
@@ -191,7 +190,3 @@ export const settingsField = v.pipe(
   }),
   v.transform((found) => found as SettingsOverrides),
 );
-
-function optional<const S extends v.GenericSchema<unknown, unknown>>(schema: S, meaning: string) {
-  return v.exactOptional(described(schema, meaning));
-}

@@ -1,9 +1,8 @@
 import * as v from 'valibot';
 import { DEFAULT_SWARM_KINDS, SWARM_KINDS } from '../swarm/kinds.ts';
 import { MAX_GROUP_SIZE } from './cluster-fields.ts';
-import { integer, share } from './numbers.ts';
-import { described, listOf, objectOf, valueOrObject } from './schema-builders.ts';
-import { boolean, oneOf } from './texts.ts';
+import { boolean, integer, oneOf, share } from './scalars.ts';
+import { described, listOf, objectOf, optional, valueOrObject } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
 /** A number, or a range from which the seed chooses. */
@@ -31,37 +30,29 @@ const kinds = listOf(oneOf(SWARM_KINDS), `a list of ${SWARM_KINDS.join(', ')}`);
 const ticks = range(1, 1_000_000, ' of ticks');
 
 const ranges = objectOf({
-  nodes: v.exactOptional(described(range(1, MAX_GROUP_SIZE), 'number of hosts'), { min: 3, max: 9 }),
-  replicas: v.exactOptional(described(range(1, 100), 'replication factor; at most the number of hosts'), 3),
-  tokens: v.exactOptional(described(range(1, 4096), 'virtual nodes (tokens) of each node on the ring'), {
+  nodes: optional(range(1, MAX_GROUP_SIZE), 'number of hosts', { min: 3, max: 9 }),
+  replicas: optional(range(1, 100), 'replication factor; at most the number of hosts', 3),
+  tokens: optional(range(1, 4096), 'virtual nodes (tokens) of each node on the ring', {
     min: 1,
     max: 64,
   }),
-  gossip: v.exactOptional(described(ticks, 'ticks between two rounds of gossip'), { min: 10, max: 50 }),
-  fanout: v.exactOptional(described(range(1, 100), 'nodes that a node gossips to in one round'), {
+  gossip: optional(ticks, 'ticks between two rounds of gossip', { min: 10, max: 50 }),
+  fanout: optional(range(1, 100), 'nodes that a node gossips to in one round', {
     min: 2,
     max: 4,
   }),
-  latency: v.exactOptional(described(ticks, 'longest delay of a packet'), { min: 1, max: 20 }),
-  loss: v.exactOptional(described(share, 'largest share of packets that are lost'), '2%'),
-  duplicate: v.exactOptional(described(share, 'largest share of packets that arrive twice'), '1%'),
-  clients: v.exactOptional(described(range(1, 1000), 'number of clients'), { min: 1, max: 5 }),
-  keys: v.exactOptional(described(range(1, 100_000), 'number of keys'), { min: 1, max: 16 }),
-  operations: v.exactOptional(
-    described(range(1, 10_000_000), 'number of operations of all clients together'),
-    {
-      min: 100,
-      max: 400,
-    },
-  ),
-  faults: v.exactOptional(described(kinds, 'kinds of faults; the seed turns each on or off'), [
-    ...DEFAULT_SWARM_KINDS,
-  ]),
-  most: v.exactOptional(described(integer(1, 50), 'most faults of one kind'), 3),
-  majority: v.exactOptional(
-    described(boolean, 'every key always keeps a quorum of replicas that no fault touches'),
-    true,
-  ),
+  latency: optional(ticks, 'longest delay of a packet', { min: 1, max: 20 }),
+  loss: optional(share, 'largest share of packets that are lost', '2%'),
+  duplicate: optional(share, 'largest share of packets that arrive twice', '1%'),
+  clients: optional(range(1, 1000), 'number of clients', { min: 1, max: 5 }),
+  keys: optional(range(1, 100_000), 'number of keys', { min: 1, max: 16 }),
+  operations: optional(range(1, 10_000_000), 'number of operations of all clients together', {
+    min: 100,
+    max: 400,
+  }),
+  faults: optional(kinds, 'kinds of faults; the seed turns each on or off', [...DEFAULT_SWARM_KINDS]),
+  most: optional(integer(1, 50), 'most faults of one kind', 3),
+  majority: optional(boolean, 'every key always keeps a quorum of replicas that no fault touches', true),
 });
 
 const trueOrFalse = v.pipe(

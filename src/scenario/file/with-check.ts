@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { Schema } from './schema-builders.ts';
 
 /** Marks an issue that contains its problem as a text; see `withCheck`. */
 export const CUSTOM_PROBLEM = 'custom problem';
@@ -12,14 +13,11 @@ export type ReportMistake = (
 ) => void;
 
 /** A schema with a check that involves several of its values. */
-export function withCheck<const S extends v.GenericSchema<unknown, unknown>>(
+export function withCheck<const S extends Schema>(
   schema: S,
   check: (value: v.InferOutput<S>, reportMistake: ReportMistake) => void,
 ): v.SchemaWithPipe<readonly [S, v.RawCheckAction<v.InferOutput<S>>]>;
-export function withCheck(
-  schema: v.GenericSchema<unknown, unknown>,
-  check: (value: unknown, reportMistake: ReportMistake) => void,
-) {
+export function withCheck(schema: Schema, check: (value: unknown, reportMistake: ReportMistake) => void) {
   return v.pipe(
     schema,
     v.rawCheck<unknown>(({ dataset, addIssue }) => {

@@ -1,4 +1,4 @@
-import type { Fields } from './act.ts';
+import type { Fields } from './acts.ts';
 
 const HOST = /^n([1-9]\d*)$/;
 

@@ -7,9 +7,8 @@ import { listHostNames } from '../host-names.ts';
 import type { Scenario } from '../scenario.ts';
 import { SERVICES } from '../services.ts';
 import type { WatchPlan, WorkloadPlan } from '../workload.ts';
-import type { Fields } from './act.ts';
-import { formatAct } from './act.ts';
-import { formatActs } from './acts.ts';
+import type { Fields } from './acts.ts';
+import { formatAct, formatActs } from './acts.ts';
 import { renameHosts } from './rename-hosts.ts';
 
 /**

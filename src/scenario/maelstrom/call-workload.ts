@@ -1,6 +1,22 @@
 import type { Json } from '../../lib/json.ts';
 import type { Dice } from '../../lib/random.ts';
 
+/** The workloads of Maelstrom. Source: doc/workloads.md of jepsen-io/maelstrom. */
+export const WORKLOAD_NAMES = [
+  'echo',
+  'unique-ids',
+  'broadcast',
+  'g-set',
+  'g-counter',
+  'pn-counter',
+  'lin-kv',
+  'kafka',
+  'txn-list-append',
+  'txn-rw-register',
+] as const;
+
+export type MaelstromWorkload = (typeof WORKLOAD_NAMES)[number];
+
 /** The body of a request, without the number of the message. */
 export type CallBody = { readonly type: string } & { readonly [name: string]: Json };
 

@@ -1,13 +1,13 @@
 import { drawChange } from '../faults/compound/change.ts';
+import { drawHold } from '../faults/compound/hold.ts';
+import { drawJoin } from '../faults/compound/join.ts';
 import {
   drawFlapping,
   drawIsolatedPrimary,
   drawIsolation,
   drawOneWay,
   drawPartition,
-} from '../faults/compound/draw-partition.ts';
-import { drawHold } from '../faults/compound/hold.ts';
-import { drawJoin } from '../faults/compound/join.ts';
+} from '../faults/compound/partition.ts';
 import { drawSwizzle } from '../faults/compound/swizzle.ts';
 import { drawClock } from '../faults/hosts/clock.ts';
 import {

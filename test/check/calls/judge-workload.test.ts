@@ -5,7 +5,7 @@ import { judgeWorkload } from '../../../src/check/calls/judge-workload.ts';
 import { TraceIndex } from '../../../src/check/trace/trace-index.ts';
 import type { NodeId } from '../../../src/core/ids.ts';
 import { tick } from '../../../src/core/time.ts';
-import type { MaelstromWorkload } from '../../../src/scenario/maelstrom/workload-names.ts';
+import type { MaelstromWorkload } from '../../../src/scenario/maelstrom/call-workload.ts';
 
 /** A call to a node. Without a reply, it ends by a timeout. */
 type Exchange = readonly [node: number, request: MessageBody, reply?: MessageBody, isFinal?: true];

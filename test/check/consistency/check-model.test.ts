@@ -1,7 +1,6 @@
 import test from 'ava';
-import { checkModel } from '../../../src/check/consistency/check-model.ts';
-import type { SingleModel } from '../../../src/check/consistency/models.ts';
-import { SINGLE_MODELS } from '../../../src/check/consistency/models.ts';
+import type { SingleModel } from '../../../src/check/consistency/check-model.ts';
+import { checkModel, SINGLE_MODELS } from '../../../src/check/consistency/check-model.ts';
 import { readHistory } from '../../../src/check/history/history-reader.ts';
 import { formatRegisterHistory } from '../register-history.ts';
 

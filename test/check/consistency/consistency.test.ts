@@ -1,10 +1,9 @@
 import test from 'ava';
-import { findSmallestK } from '../../../src/check/consistency/atomicity.ts';
-import { consistencyByKey } from '../../../src/check/consistency/consistency-by-key.ts';
+import type { ConsistencyModel } from '../../../src/check/consistency/check-model.ts';
+import { consistencyByKey, findSmallestK } from '../../../src/check/consistency/consistency-by-key.ts';
 import { checkConvergent } from '../../../src/check/consistency/convergent.ts';
 import type { KeyHistory } from '../../../src/check/consistency/key-history.ts';
 import { buildKeyHistory } from '../../../src/check/consistency/key-history.ts';
-import type { ConsistencyModel } from '../../../src/check/consistency/models.ts';
 import { checkSession } from '../../../src/check/consistency/session.ts';
 import type { History } from '../../../src/check/history/history.ts';
 import { readHistory } from '../../../src/check/history/history-reader.ts';

@@ -1,10 +1,8 @@
 import test from 'ava';
 import { readScenarioFile } from '../../../src/scenario/file/read.ts';
-import { TOPOLOGIES } from '../../../src/scenario/maelstrom/call-workload.ts';
+import { TOPOLOGIES, WORKLOAD_NAMES } from '../../../src/scenario/maelstrom/call-workload.ts';
 import { findHost, getNodeName, listNodeNames } from '../../../src/scenario/maelstrom/node-names.ts';
-import { createTopology } from '../../../src/scenario/maelstrom/topology.ts';
-import { withoutNode } from '../../../src/scenario/maelstrom/without-node.ts';
-import { WORKLOAD_NAMES } from '../../../src/scenario/maelstrom/workload-names.ts';
+import { createTopology, withoutNode } from '../../../src/scenario/maelstrom/topology.ts';
 
 const build = (maelstrom: object, seed = 1, nodes = 5) =>
   readScenarioFile(

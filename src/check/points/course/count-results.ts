@@ -7,8 +7,9 @@ import {
   gradeClaim,
   INVALID_DELETE_CLAIM,
   INVALID_KEY,
-} from '../store-claims.ts';
-import { listStoreActs, REPLICAS } from '../store-plan.ts';
+  listStoreActs,
+  REPLICAS,
+} from '../store-plan.ts';
 import type { Result, ResultQuery, StoreLines } from './store-lines.ts';
 
 /** Stands for the tick after a part that lasts until the end of the log. */

@@ -1,7 +1,7 @@
 import type { LogRecord } from '../../../trace/classic/log-record.ts';
 import { getStartDelay } from '../deadlines.ts';
 import { LOSSLESS_POINTS, LOSSY_POINTS } from '../grade-membership.ts';
-import { findLastActTick } from '../last-act.ts';
+import { findLastActTick } from '../grader.ts';
 import type { PointsRow, PointsTable } from '../points-table.ts';
 import { createPointsTable } from '../points-table.ts';
 import type { ClassicSubject } from '../subject.ts';

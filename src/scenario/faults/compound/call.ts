@@ -31,10 +31,10 @@ function defineFields({ scalar, host, optional, described, duration, integer, tr
   });
   return {
     call: described(body, 'body of the message, as JSON'),
-    client: optional(described(integer(1, 100_000), 'client that sends it, and waits for the reply'), 1),
+    client: optional(integer(1, 100_000), 'client that sends it, and waits for the reply', 1),
     by: described(host, 'host that the client asks'),
-    timeout: optional(described(duration, 'timeout of the request'), CALL_TIMEOUT_TICKS),
-    final: optional(described(trueOnly, 'it reads what is there in the end, for the checkers')),
+    timeout: optional(duration, 'timeout of the request', CALL_TIMEOUT_TICKS),
+    final: optional(trueOnly, 'it reads what is there in the end, for the checkers'),
   };
 }
 

@@ -1,5 +1,6 @@
 import type { Expansion, UnnumberedAct } from '../../expand/expansion.ts';
-import type { Entries, FieldKit, FieldValues } from '../../file/field-kit.ts';
+import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
+import type { Entries } from '../../file/schema-builders.ts';
 import type { ReportMistake } from '../../file/with-check.ts';
 
 /** When an entry of a file begins, and how it is identified. */

@@ -1,5 +1,5 @@
 import { chooseHosts } from '../../expand/choose-hosts.ts';
-import { installFaults } from '../../expand/install-faults.ts';
+import { installFaults } from '../../expand/expansion.ts';
 import { withVictim } from '../../swarm/fault-slot.ts';
 import type { LinkFault } from '../link-faults.ts';
 import { compoundFault } from './compound-fault.ts';

@@ -80,26 +80,20 @@ function defineFields({
   );
   const field = withCheck(
     objectOf({
-      create: optional(described(key, 'writes a key that must not exist')),
-      read: optional(described(key, 'reads a key')),
-      update: optional(described(key, 'writes a key that must exist')),
-      put: optional(described(key, 'writes a key, whatever is there')),
-      delete: optional(described(key, 'deletes a key')),
-      cas: optional(described(key, 'compare-and-set: writes a key if it holds the value of `from`')),
-      from: optional(described(valueOrNull, 'value that cas expects; null: none')),
-      value: optional(
-        described(valueOrNull, 'value that create, update, put and cas write; null with cas only'),
-      ),
-      level: optional(described(level, 'consistency level; that of the cluster by default')),
-      sloppy: optional(
-        described(trueOnly, 'a write that counts hints for absent replicas; it promises nothing'),
-      ),
-      ttl: optional(described(duration, 'time to live of the written value')),
-      by: optional(described(by, 'host that the client asks; any: a random one that is up'), 'any'),
-      expect: optional(
-        described(expected, 'value that a read must find, for the checker expected-reads; null: none'),
-      ),
-      request: optional(described(actNumber, 'number of the operation, from 0')),
+      create: optional(key, 'writes a key that must not exist'),
+      read: optional(key, 'reads a key'),
+      update: optional(key, 'writes a key that must exist'),
+      put: optional(key, 'writes a key, whatever is there'),
+      delete: optional(key, 'deletes a key'),
+      cas: optional(key, 'compare-and-set: writes a key if it holds the value of `from`'),
+      from: optional(valueOrNull, 'value that cas expects; null: none'),
+      value: optional(valueOrNull, 'value that create, update, put and cas write; null with cas only'),
+      level: optional(level, 'consistency level; that of the cluster by default'),
+      sloppy: optional(trueOnly, 'a write that counts hints for absent replicas; it promises nothing'),
+      ttl: optional(duration, 'time to live of the written value'),
+      by: optional(by, 'host that the client asks; any: a random one that is up', 'any'),
+      expect: optional(expected, 'value that a read must find, for the checker expected-reads; null: none'),
+      request: optional(actNumber, 'number of the operation, from 0'),
     }),
     checkVerb,
   );

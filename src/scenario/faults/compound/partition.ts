@@ -2,10 +2,12 @@ import type { Key } from '../../../core/ids.ts';
 import { either } from '../../../lib/words.ts';
 import { createSelector, listHosts } from '../../expand/choose-hosts.ts';
 import type { Expansion, UnnumberedAct } from '../../expand/expansion.ts';
-import { installFaults } from '../../expand/install-faults.ts';
+import { installFaults } from '../../expand/expansion.ts';
 import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { ReportMistake } from '../../file/with-check.ts';
 import type { HostSelector } from '../../host-selector.ts';
+import type { DrawFault, DrawnFault, FaultSlot } from '../../swarm/fault-slot.ts';
+import { drawTicks, drawVictims, withVictim } from '../../swarm/fault-slot.ts';
 import type { LinkFault } from '../link-faults.ts';
 import type { EntryTimes } from './compound-fault.ts';
 import { compoundFault } from './compound-fault.ts';
@@ -83,8 +85,8 @@ function defineFields({
   });
   return {
     partition: described(division, ALLOWED),
-    oneWay: optional(described(boolean, 'cut only links from an earlier group to a later one'), false),
-    flapping: optional(described(flapping, 'a partition that comes and goes; needs until')),
+    oneWay: optional(boolean, 'cut only links from an earlier group to a later one', false),
+    flapping: optional(flapping, 'a partition that comes and goes; needs until'),
   };
 }
 
@@ -142,3 +144,32 @@ function listPeriods({ at, until, flapping }: Entry): readonly Period[] {
   }
   return periods;
 }
+
+/** Separates victims from the others; if all hosts are victims, a partition of any shape. */
+function drawPartitionFault(slot: FaultSlot): DrawnFault {
+  const partition =
+    slot.untouched.length === 0
+      ? slot.draws.pick('shape', SHAPES)
+      : [[...drawVictims(slot)], [...slot.untouched]];
+  return { what: 'partition', ...slot.period, partition, oneWay: false };
+}
+
+export const drawPartition = withVictim((slot) => [drawPartitionFault(slot)]);
+
+export const drawFlapping = withVictim((slot) => {
+  const half = drawTicks(slot);
+  return [{ ...drawPartitionFault(slot), flapping: { every: 2 * half, for: half } }];
+});
+
+export const drawIsolation = withVictim(({ period, victim }) => [
+  { what: 'partition', ...period, partition: { isolate: [victim] }, oneWay: false },
+]);
+
+export const drawOneWay = withVictim(({ period, victim }) => [
+  { what: 'partition', ...period, partition: { isolate: [victim] }, oneWay: true },
+]);
+
+/** The primary replica is only known during the run, and can be any host. */
+export const drawIsolatedPrimary: DrawFault = ({ period }) => [
+  { what: 'partition', ...period, partition: { 'isolate-primary': 'k0' }, oneWay: false },
+];

@@ -10,7 +10,7 @@ export const rollingRestart = compoundFault({
     const timing = objectOf({
       every: described(duration, 'ticks from one host to the next'),
       down: described(duration, 'time for which each is down'),
-      hosts: optional(described(fixed, 'which hosts, in this order'), 'all'),
+      hosts: optional(fixed, 'which hosts, in this order', 'all'),
     });
     const checkedFields = withCheck(timing, ({ every, down }, reportMistake) => {
       if (down > every)

@@ -1,5 +1,5 @@
 import { chooseHosts, shuffle } from '../../expand/choose-hosts.ts';
-import { installFaults } from '../../expand/install-faults.ts';
+import { installFaults } from '../../expand/expansion.ts';
 import { drawVictims, withVictim } from '../../swarm/fault-slot.ts';
 import { compoundFault } from './compound-fault.ts';
 import { holdLinks } from './hold.ts';
@@ -13,7 +13,7 @@ export const swizzle = compoundFault({
   end: 'once',
   fields: ({ fixed, optional, described, duration, until }) => ({
     swizzle: described(fixed, 'which hosts'),
-    every: optional(described(duration, 'ticks from one host to the next'), 50),
+    every: optional(duration, 'ticks from one host to the next', 50),
     until,
   }),
   check: ({ at, every, swizzle: hosts, until }, reportMistake, expansion) => {

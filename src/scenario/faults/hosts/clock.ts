@@ -17,11 +17,11 @@ export const clock = hostFault({
     const shift = integer(-MAX_OFFSET_TICKS, MAX_OFFSET_TICKS, ' of ticks');
     const clockFields = objectOf({
       host: described(any, 'which hosts'),
-      offset: optional(described(shift, 'constant offset; negative: behind')),
-      drift: optional(described(clockRate, 'speed: 11/10 gains a tick in ten')),
-      step: optional(described(shift, 'single jump')),
-      freeze: optional(described(trueOnly, 'true: the clock stops')),
-      sound: optional(described(trueOnly, 'true: it is right again')),
+      offset: optional(shift, 'constant offset; negative: behind'),
+      drift: optional(clockRate, 'speed: 11/10 gains a tick in ten'),
+      step: optional(shift, 'single jump'),
+      freeze: optional(trueOnly, 'true: the clock stops'),
+      sound: optional(trueOnly, 'true: it is right again'),
     });
     const checkedFields = withCheck(clockFields, requireOne(['offset', 'drift', 'step', 'freeze', 'sound']));
     return { clock: described(checkedFields, 'which hosts, and what is wrong') };

@@ -16,12 +16,12 @@ export const disk = hostFault({
   fields: ({ any, withCheck, objectOf, requireOne, optional, described, share, duration, trueOnly }) => {
     const diskFields = objectOf({
       host: described(any, 'which hosts'),
-      slow: optional(described(duration, 'delay until entries are durable')),
-      stall: optional(described(trueOnly, 'nothing becomes durable')),
-      full: optional(described(trueOnly, 'no more entries are accepted')),
-      torn: optional(described(trueOnly, 'a crash leaves a torn entry')),
-      rot: optional(described(share, 'share of the durable entries that cannot be read at the next start')),
-      sound: optional(described(trueOnly, 'true: it is right again')),
+      slow: optional(duration, 'delay until entries are durable'),
+      stall: optional(trueOnly, 'nothing becomes durable'),
+      full: optional(trueOnly, 'no more entries are accepted'),
+      torn: optional(trueOnly, 'a crash leaves a torn entry'),
+      rot: optional(share, 'share of the durable entries that cannot be read at the next start'),
+      sound: optional(trueOnly, 'true: it is right again'),
     });
     const checkedFields = withCheck(
       diskFields,

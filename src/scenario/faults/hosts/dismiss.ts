@@ -12,7 +12,7 @@ export const dismiss = hostFault({
   meaning: 'an operator removes hosts from the ring that are lost for good',
   fields: ({ any, optional, described, trueOnly }) => ({
     dismiss: described(any, 'which hosts'),
-    lost: optional(described(trueOnly, 'true: nobody waits for what only they held')),
+    lost: optional(trueOnly, 'true: nobody waits for what only they held'),
   }),
   hosts: (entry) => entry.dismiss,
   action: ({ lost }): Dismiss => ({ kind: 'dismiss', ...(lost === true ? { lost } : {}) }),

@@ -1,5 +1,6 @@
-import type { Entries, FieldKit, FieldValues } from '../../file/field-kit.ts';
+import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { AnyHosts } from '../../file/hosts.ts';
+import type { Entries } from '../../file/schema-builders.ts';
 import type { HostControls } from './host-controls.ts';
 
 /** Identifies the variant of a union. */

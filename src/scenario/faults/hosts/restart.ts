@@ -19,7 +19,7 @@ interface OtherDisk {
 
 /** The field `disk` of all faults after which hosts restart. */
 export function defineDiskField(kit: FieldKit) {
-  const { scalar, withCheck, objectOf, host, optional, valueOrObject, described, duration } = kit;
+  const { scalar, withCheck, objectOf, host, optional, valueOrObject, duration } = kit;
   const allowed = 'kept, lost, { swapped: host }, { older: ticks } or { copied: host }';
   const keptOrLost = scalar<'kept' | 'lost'>(
     (input) => (input === 'kept' || input === 'lost' ? input : undefined),
@@ -29,17 +29,15 @@ export function defineDiskField(kit: FieldKit) {
     },
   );
   const otherDisk = objectOf({
-    swapped: optional(described(host, 'host whose disk it gets')),
+    swapped: optional(host, 'host whose disk it gets'),
     older: optional(
-      described(
-        duration,
-        'age of the copy that is put back, counted from when the host stopped; of a copied disk, from now',
-      ),
+      duration,
+      'age of the copy that is put back, counted from when the host stopped; of a copied disk, from now',
     ),
-    copied: optional(described(host, 'host of whose node it runs a second process, from a copy of the disk')),
+    copied: optional(host, 'host of whose node it runs a second process, from a copy of the disk'),
   });
   const diskField = valueOrObject(allowed, keptOrLost, withCheck(otherDisk, checkDiskField(kit)));
-  return optional(described(diskField, 'what is on the disk when the host starts again'), 'kept');
+  return optional(diskField, 'what is on the disk when the host starts again', 'kept');
 }
 
 /** Allows `older` beside `copied`: the copy of another disk may be an older one. */

@@ -1,8 +1,7 @@
 import type { Ratio } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
-import { linkFault } from './link-fault.ts';
+import { describeShare, linkFault, shareSeverity } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';
-import { describeShare, shareSeverity } from './share-of-packets.ts';
 
 /** The packet arrives with a wrong checksum: it is counted, but the node never gets it. */
 export interface Corrupt {

@@ -2,9 +2,8 @@ import type { Ratio } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import type { DrawFault } from '../../swarm/fault-slot.ts';
 import { drawShare } from '../../swarm/fault-slot.ts';
-import { linkFault } from './link-fault.ts';
+import { describeShare, linkFault, shareSeverity } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';
-import { describeShare, shareSeverity } from './share-of-packets.ts';
 
 /** Two such faults on one link may result in four packets. */
 export interface Duplicate {

@@ -1,8 +1,11 @@
 import type { Ratio } from '../../../lib/ratio.ts';
-import type { Entries, FieldKit, FieldValues } from '../../file/field-kit.ts';
+import { formatPercent } from '../../../lib/ratio.ts';
+import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { FixedHosts } from '../../file/hosts.ts';
+import type { Entries } from '../../file/schema-builders.ts';
 import type { ReportMistake } from '../../file/with-check.ts';
 import type { HostNames } from '../format-fault.ts';
+import { formatLinks } from '../format-fault.ts';
 import type { Kind, Severity } from '../hosts/host-fault.ts';
 import type { LatencyShape } from './latency-shape.ts';
 import type { LinkDraws, LinkSet, PacketRule, RuleStage } from './link-rule.ts';
@@ -68,4 +71,20 @@ export function linkFault<Fields extends Entries, Fault extends Kind>(
   fault: SimpleLinkFault<Fields, Fault>,
 ): SimpleLinkFault<Fields, Fault> {
   return fault;
+}
+
+/** A fault that affects a share of all packets on some links. */
+interface ShareFault {
+  readonly links: LinkSet;
+  readonly ratio: Ratio;
+}
+
+/** @param effect past participle that says what happens to these packets, such as `lost` */
+export function describeShare({ links, ratio }: ShareFault, effect: string, names: HostNames): string {
+  return `${formatPercent(ratio)} of packets ${effect} ${formatLinks(links, names)}`;
+}
+
+export function shareSeverity<Fault extends ShareFault>(fault: Fault): Severity<Fault> {
+  const { numerator, denominator } = fault.ratio;
+  return { current: numerator, reduceTo: (to) => ({ ...fault, ratio: { numerator: to, denominator } }) };
 }

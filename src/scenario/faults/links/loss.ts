@@ -1,9 +1,8 @@
 import type { Ratio } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import { drawShare, withVictim } from '../../swarm/fault-slot.ts';
-import { linkFault } from './link-fault.ts';
+import { describeShare, linkFault, shareSeverity } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';
-import { describeShare, shareSeverity } from './share-of-packets.ts';
 
 export interface Loss {
   readonly kind: 'loss';

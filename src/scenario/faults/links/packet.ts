@@ -44,10 +44,10 @@ export const packet = linkFault({
       from: described(host, 'the sender'),
       to: described(host, 'the receiver'),
       sent: described(tick, 'tick in which it is sent, after that of the fault'),
-      nth: optional(described(integer(1, 1_000_000), 'which of the packets of this link and tick'), 1),
-      lost: optional(described(trueOnly, 'it is lost')),
-      twice: optional(described(trueOnly, 'it arrives twice')),
-      late: optional(described(duration, 'additional delay')),
+      nth: optional(integer(1, 1_000_000), 'which of the packets of this link and tick', 1),
+      lost: optional(trueOnly, 'it is lost'),
+      twice: optional(trueOnly, 'it arrives twice'),
+      late: optional(duration, 'additional delay'),
     });
     const checkedFields = withCheck(packetFields, requireOne(['lost', 'twice', 'late']));
     return { packet: described(checkedFields, 'which packet, and what happens to it') };

@@ -4,9 +4,8 @@ import { formatRatio } from '../../file/exact-ratio.ts';
 import type { DrawFault } from '../../swarm/fault-slot.ts';
 import { drawShare, drawTicks } from '../../swarm/fault-slot.ts';
 import { formatTicks } from '../format-fault.ts';
-import { linkFault } from './link-fault.ts';
+import { describeShare, linkFault, shareSeverity } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';
-import { describeShare, shareSeverity } from './share-of-packets.ts';
 
 /**
  * Delays this share of packets by 1 … `by` ticks, so that later ones overtake them. The delay comes after any
@@ -24,7 +23,7 @@ export const reorder = linkFault({
   meaning: 'later packets overtake earlier ones',
   fields: ({ links, optional, described, share, duration }) => ({
     reorder: described(share, 'share of packets'),
-    by: optional(described(duration, 'longest additional delay'), 10),
+    by: optional(duration, 'longest additional delay', 10),
     ...links,
   }),
   createFault: (entry, chooseLinks): Reorder => ({

@@ -1,4 +1,9 @@
+/**
+ * What the checkers allow a failure detector in a scenario: how long it may take, and which faults excuse a mistake.
+ */
+
 import type { LinkFaultInterval } from '../check/trace/fault-timeline.ts';
+import { longestRemoval } from '../core/membership/swim/suspicion-ticks.ts';
 import { resolveSettings } from '../core/profiles.ts';
 import type { LinkFault } from '../scenario/faults/link-faults.ts';
 import { getLinkFault, getLinks } from '../scenario/faults/link-faults.ts';
@@ -6,6 +11,41 @@ import type { LinkSet } from '../scenario/faults/links/link-rule.ts';
 import { separates } from '../scenario/faults/links/partition.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { hostNumber } from '../sim/identity.ts';
+
+/** Maximum number of nodes in a small group. */
+const SMALL_GROUP = 25;
+/** Rounds of gossip until a heartbeat has spread in a small group. Larger groups need one more for each doubling. */
+const ROUNDS = 5;
+
+/**
+ * Time from the last heartbeat of a node until all others must have removed it.
+ *
+ * - Failure detectors with heartbeats need `removeAfterTicks`, and the rounds in which the last heartbeat still spread. In
+ *   the profile `classic` these are the 25 ticks of the course.
+ * - With SWIM, the node must be probed and suspected, and have time to refute that. Then the rumour must reach all nodes.
+ */
+export function removalTicks(scenario: Scenario): number {
+  const settings = resolveSettings(scenario);
+  const { removeAfterTicks, gossipIntervalTicks } = settings;
+  const size = scenario.hosts.length;
+  if (settings.detector === 'swim') return longestRemoval(settings, size, isConfirmed(scenario));
+  let rounds = ROUNDS;
+  if (size > SMALL_GROUP) for (let reached = 1; reached < size; reached *= 2) rounds += 1;
+  return removeAfterTicks + rounds * gossipIntervalTicks;
+}
+
+/** Whether all other nodes can confirm a failure: only one host ever fails, and packets arrive in time. */
+function isConfirmed(scenario: Scenario): boolean {
+  const { latency } = scenario.network;
+  if (latency.kind !== 'uniform' || latency.max >= resolveSettings(scenario).probeTimeoutTicks) return false;
+  const victims = new Set<number>();
+  for (const act of scenario.acts) {
+    if (act.kind === 'request' || act.kind === 'heal' || act.kind === 'restart') continue;
+    if (act.kind !== 'crash' || act.hosts.kind !== 'numbers') return false;
+    for (const host of act.hosts.numbers) victims.add(host);
+  }
+  return victims.size <= 1;
+}
 
 /**
  * Returns a function that decides whether a fault may hold back the heartbeats of one node from another, which excuses a
