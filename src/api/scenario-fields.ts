@@ -141,91 +141,28 @@ export interface ScenarioFields {
   readonly swarm?:
     | boolean
     | {
-        /** Number of hosts. Default: {"min":3,"max":9}. */
-        readonly nodes?:
-          | number
-          | {
-              /** The least. From 1 to 10000. */
-              readonly min: number;
-              /** The most. From 1 to 10000. */
-              readonly max: number;
-            };
-        /** Replication factor; at most the number of hosts. Default: 3. */
-        readonly replicas?:
-          | number
-          | {
-              /** The least. From 1 to 100. */
-              readonly min: number;
-              /** The most. From 1 to 100. */
-              readonly max: number;
-            };
-        /** Virtual nodes (tokens) of each node on the ring. Default: {"min":1,"max":64}. */
-        readonly tokens?:
-          | number
-          | {
-              /** The least. From 1 to 4096. */
-              readonly min: number;
-              /** The most. From 1 to 4096. */
-              readonly max: number;
-            };
-        /** Ticks between two rounds of gossip. Default: {"min":10,"max":50}. */
-        readonly gossip?:
-          | number
-          | {
-              /** The least. From 1 to 1000000. */
-              readonly min: number;
-              /** The most. From 1 to 1000000. */
-              readonly max: number;
-            };
-        /** Nodes that a node gossips to in one round. Default: {"min":2,"max":4}. */
-        readonly fanout?:
-          | number
-          | {
-              /** The least. From 1 to 100. */
-              readonly min: number;
-              /** The most. From 1 to 100. */
-              readonly max: number;
-            };
-        /** Longest delay of a packet. Default: {"min":1,"max":20}. */
-        readonly latency?:
-          | number
-          | {
-              /** The least. From 1 to 1000000. */
-              readonly min: number;
-              /** The most. From 1 to 1000000. */
-              readonly max: number;
-            };
+        /** Number of hosts. From 1 to 10000. Default: {"min":3,"max":9}. */
+        readonly nodes?: Range;
+        /** Replication factor; at most the number of hosts. From 1 to 100. Default: 3. */
+        readonly replicas?: Range;
+        /** Virtual nodes (tokens) of each node on the ring. From 1 to 4096. Default: {"min":1,"max":64}. */
+        readonly tokens?: Range;
+        /** Ticks between two rounds of gossip. From 1 to 1000000. Default: {"min":10,"max":50}. */
+        readonly gossip?: Range;
+        /** Nodes that a node gossips to in one round. From 1 to 100. Default: {"min":2,"max":4}. */
+        readonly fanout?: Range;
+        /** Longest delay of a packet. From 1 to 1000000. Default: {"min":1,"max":20}. */
+        readonly latency?: Range;
         /** Largest share of packets that are lost. Default: "2%". */
         readonly loss?: Share;
         /** Largest share of packets that arrive twice. Default: "1%". */
         readonly duplicate?: Share;
-        /** Number of clients. Default: {"min":1,"max":5}. */
-        readonly clients?:
-          | number
-          | {
-              /** The least. From 1 to 1000. */
-              readonly min: number;
-              /** The most. From 1 to 1000. */
-              readonly max: number;
-            };
-        /** Number of keys. Default: {"min":1,"max":16}. */
-        readonly keys?:
-          | number
-          | {
-              /** The least. From 1 to 100000. */
-              readonly min: number;
-              /** The most. From 1 to 100000. */
-              readonly max: number;
-            };
-        /** Number of operations of all clients together. Default: {"min":100,"max":400}. */
-        readonly operations?:
-          | number
-          | {
-              /** The least. From 1 to 10000000. */
-              readonly min: number;
-              /** The most. From 1 to 10000000. */
-              readonly max: number;
-            };
+        /** Number of clients. From 1 to 1000. Default: {"min":1,"max":5}. */
+        readonly clients?: Range;
+        /** Number of keys. From 1 to 100000. Default: {"min":1,"max":16}. */
+        readonly keys?: Range;
+        /** Number of operations of all clients together. From 1 to 10000000. Default: {"min":100,"max":400}. */
+        readonly operations?: Range;
         /** Kinds of faults; the seed turns each on or off. Default: ["crash","pause","slow","partition","isolate","oneWay","clog","loss","duplicate","reorder","latency","clock","disk","swizzle","flapping"]. */
         readonly faults?: readonly (
           | 'crash'
@@ -518,9 +455,7 @@ export type Fault =
   | CallFault;
 
 /** Power fails, and what is not durable is lost; the hosts start again at until. */
-export interface CrashFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface CrashFault extends FaultStart, HostFaultEnd {
   /** Which hosts. */
   readonly crash: Hosts;
   /** What is on the disk when the host starts again. Default: "kept". */
@@ -535,16 +470,10 @@ export interface CrashFault {
         /** Host of whose node it runs a second process, from a copy of the disk. */
         readonly copied?: Host;
       };
-  /** When it ends; by default at heal or at the end of the run. The process, clock or disk is sound again then, whatever else was done to it. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** Hosts start again; one that is up crashes first. */
-export interface RestartFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface RestartFault extends FaultStart {
   /** Which hosts. */
   readonly restart: Hosts;
   /** What is on the disk when the host starts again. Default: "kept". */
@@ -559,50 +488,30 @@ export interface RestartFault {
         /** Host of whose node it runs a second process, from a copy of the disk. */
         readonly copied?: Host;
       };
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** The process is paused: packets and timers wait. */
-export interface PauseFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface PauseFault extends FaultStart, HostFaultEnd {
   /** Which hosts. */
   readonly pause: Hosts;
-  /** When it ends; by default at heal or at the end of the run. The process, clock or disk is sound again then, whatever else was done to it. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** A paused process continues. */
-export interface ResumeFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface ResumeFault extends FaultStart {
   /** Which hosts. */
   readonly resume: Hosts;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** Everything that arrives at the host is delayed. */
-export interface SlowFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface SlowFault extends FaultStart, HostFaultEnd {
   /** Which hosts. */
   readonly slow: Hosts;
   /** Delay; 0 ends it. From 0 to 100000000. */
   readonly by: number;
-  /** When it ends; by default at heal or at the end of the run. The process, clock or disk is sound again then, whatever else was done to it. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** The clock of a host is wrong. */
-export interface ClockFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface ClockFault extends FaultStart, HostFaultEnd {
   /** Which hosts, and what is wrong. */
   readonly clock: {
     /** Which hosts. */
@@ -618,16 +527,10 @@ export interface ClockFault {
     /** True: it is right again. */
     readonly sound?: true;
   };
-  /** When it ends; by default at heal or at the end of the run. The process, clock or disk is sound again then, whatever else was done to it. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** The disk of a host is slow, full or damaged. */
-export interface DiskFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface DiskFault extends FaultStart, HostFaultEnd {
   /** Which hosts, and what is wrong. */
   readonly disk: {
     /** Which hosts. */
@@ -645,130 +548,56 @@ export interface DiskFault {
     /** True: it is right again. */
     readonly sound?: true;
   };
-  /** When it ends; by default at heal or at the end of the run. The process, clock or disk is sound again then, whatever else was done to it. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** Hosts hand over their keys and leave the ring; needs the setting agreedRing. */
-export interface LeaveFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface LeaveFault extends FaultStart {
   /** Which hosts. */
   readonly leave: Hosts;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** An operator removes hosts from the ring that are lost for good. */
-export interface DismissFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface DismissFault extends FaultStart {
   /** Which hosts. */
   readonly dismiss: Hosts;
   /** True: nobody waits for what only they held. */
   readonly lost?: true;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** Packets are lost. */
-export interface LossFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface LossFault extends FaultStart, LinkFaultEnd, LinkSides {
   /** Share of packets. */
   readonly loss: Share;
-  /** Senders; all hosts by default. */
-  readonly from?: FixedHosts;
-  /** Receivers; all hosts by default. */
-  readonly to?: FixedHosts;
-  /** When it ends; by default at heal or at the end of the run. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
-  /** Name by which remove ends it; its number by default. From 0 to 2000000000. */
-  readonly fault?: number;
 }
 
 /** Packets arrive twice. */
-export interface DuplicateFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface DuplicateFault extends FaultStart, LinkFaultEnd, LinkSides {
   /** Share of packets. */
   readonly duplicate: Share;
-  /** Senders; all hosts by default. */
-  readonly from?: FixedHosts;
-  /** Receivers; all hosts by default. */
-  readonly to?: FixedHosts;
-  /** When it ends; by default at heal or at the end of the run. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
-  /** Name by which remove ends it; its number by default. From 0 to 2000000000. */
-  readonly fault?: number;
 }
 
 /** Packets arrive damaged and are discarded. */
-export interface CorruptFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface CorruptFault extends FaultStart, LinkFaultEnd, LinkSides {
   /** Share of packets. */
   readonly corrupt: Share;
-  /** Senders; all hosts by default. */
-  readonly from?: FixedHosts;
-  /** Receivers; all hosts by default. */
-  readonly to?: FixedHosts;
-  /** When it ends; by default at heal or at the end of the run. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
-  /** Name by which remove ends it; its number by default. From 0 to 2000000000. */
-  readonly fault?: number;
 }
 
 /** Later packets overtake earlier ones. */
-export interface ReorderFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface ReorderFault extends FaultStart, LinkFaultEnd, LinkSides {
   /** Share of packets. */
   readonly reorder: Share;
   /** Longest additional delay. From 1 to 100000000. Default: 10. */
   readonly by?: number;
-  /** Senders; all hosts by default. */
-  readonly from?: FixedHosts;
-  /** Receivers; all hosts by default. */
-  readonly to?: FixedHosts;
-  /** When it ends; by default at heal or at the end of the run. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
-  /** Name by which remove ends it; its number by default. From 0 to 2000000000. */
-  readonly fault?: number;
 }
 
 /** Packets take longer, or shorter. */
-export interface LatencyFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface LatencyFault extends FaultStart, LinkFaultEnd, LinkSides {
   /** How long. */
   readonly latency: Latency;
-  /** Senders; all hosts by default. */
-  readonly from?: FixedHosts;
-  /** Receivers; all hosts by default. */
-  readonly to?: FixedHosts;
-  /** When it ends; by default at heal or at the end of the run. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
-  /** Name by which remove ends it; its number by default. From 0 to 2000000000. */
-  readonly fault?: number;
 }
 
 /** Packets wait at the link, and continue in order when it ends. */
-export interface ClogFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface ClogFault extends FaultStart, LinkFaultEnd {
   /** Which links: { from, to }. */
   readonly clog: {
     /** Senders; all hosts by default. */
@@ -776,18 +605,10 @@ export interface ClogFault {
     /** Receivers; all hosts by default. */
     readonly to?: FixedHosts;
   };
-  /** When it ends; by default at heal or at the end of the run. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
-  /** Name by which remove ends it; its number by default. From 0 to 2000000000. */
-  readonly fault?: number;
 }
 
 /** The capacity of a link is limited. */
-export interface BandwidthFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface BandwidthFault extends FaultStart, LinkFaultEnd, LinkSides {
   /** Packets a tick; more wait in a queue, and are lost beyond its length. */
   readonly bandwidth:
     | number
@@ -797,22 +618,10 @@ export interface BandwidthFault {
         /** Packets that wait at a link; more are lost. From 0 to 1000000. Default: 1000. */
         readonly queue?: number;
       };
-  /** Senders; all hosts by default. */
-  readonly from?: FixedHosts;
-  /** Receivers; all hosts by default. */
-  readonly to?: FixedHosts;
-  /** When it ends; by default at heal or at the end of the run. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
-  /** Name by which remove ends it; its number by default. From 0 to 2000000000. */
-  readonly fault?: number;
 }
 
 /** A single packet is lost, late, or arrives twice. */
-export interface PacketFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface PacketFault extends FaultStart, LinkFaultEnd {
   /** Which packet, and what happens to it. */
   readonly packet: {
     /** The sender. */
@@ -830,18 +639,10 @@ export interface PacketFault {
     /** Additional delay. From 1 to 100000000. */
     readonly late?: number;
   };
-  /** When it ends; by default at heal or at the end of the run. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
-  /** Name by which remove ends it; its number by default. From 0 to 2000000000. */
-  readonly fault?: number;
 }
 
 /** Network partition: hosts of different groups do not reach each other; majority, minority, ring-of-majorities or bridge: the seed chooses the groups. */
-export interface PartitionFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface PartitionFault extends FaultStart, LinkFaultEnd {
   /** Groups of hosts [[n1], [n2, n3]], majority, minority, ring-of-majorities, bridge, { isolate: hosts } or { isolate-primary: key }. */
   readonly partition:
     | readonly (readonly Host[])[]
@@ -866,18 +667,10 @@ export interface PartitionFault {
     /** Ticks that each lasts. From 1 to 100000000. */
     readonly for: number;
   };
-  /** When it ends; by default at heal or at the end of the run. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
-  /** Name by which remove ends it; its number by default. From 0 to 2000000000. */
-  readonly fault?: number;
 }
 
 /** Links are cut in one direction. */
-export interface OneWayFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface OneWayFault extends FaultStart, LinkFaultEnd {
   /** Which links. */
   readonly oneWay: {
     /** Senders. */
@@ -885,44 +678,26 @@ export interface OneWayFault {
     /** Receivers. */
     readonly to: FixedHosts;
   };
-  /** When it ends; by default at heal or at the end of the run. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
-  /** Name by which remove ends it; its number by default. From 0 to 2000000000. */
-  readonly fault?: number;
 }
 
 /** Packets from and to these hosts wait, and continue in order when it ends. */
-export interface HoldFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface HoldFault extends FaultStart, HostFaultEnd {
   /** Which hosts. */
   readonly hold: FixedHosts;
-  /** When it ends; by default at heal or at the end of the run. The process, clock or disk is sound again then, whatever else was done to it. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** Links of hosts are clogged one by one in random order, and opened in another. */
-export interface SwizzleFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface SwizzleFault extends FaultStart {
   /** Which hosts. */
   readonly swizzle: FixedHosts;
   /** Ticks from one host to the next. From 1 to 100000000. Default: 50. */
   readonly every?: number;
   /** When it ends; by default at heal or at the end of the run. From 0 to 100000000. */
   readonly until: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** Hosts restart one after the other. */
-export interface RollingRestartFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface RollingRestartFault extends FaultStart {
   /** How. */
   readonly 'rolling-restart': {
     /** Ticks from one host to the next. From 1 to 100000000. */
@@ -932,14 +707,10 @@ export interface RollingRestartFault {
     /** Which hosts, in this order. Default: "all". */
     readonly hosts?: FixedHosts;
   };
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** Many hosts crash at once, and start again at until. */
-export interface MassFailureFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface MassFailureFault extends FaultStart, HostFaultEnd {
   /** Which hosts, or which share of all. */
   readonly 'mass-failure':
     | {
@@ -950,66 +721,40 @@ export interface MassFailureFault {
         /** Which hosts. */
         readonly hosts: FixedHosts;
       };
-  /** When it ends; by default at heal or at the end of the run. The process, clock or disk is sound again then, whatever else was done to it. From 0 to 100000000. */
-  readonly until?: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** A host starts only now. */
-export interface JoinFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface JoinFault extends FaultStart {
   /** Which host; not the only introducer. */
   readonly join: Host;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** An operator steers a pending change of the ring. */
-export interface ChangeFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface ChangeFault extends FaultStart {
   /** Undo it, stop it, or continue it. */
   readonly change: 'cancel' | 'halt' | 'go-on';
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** Every link loses a share of packets from now on (classic testcases). */
-export interface SetLossFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface SetLossFault extends FaultStart {
   /** Share of packets; 0 ends it. */
   readonly 'set-loss': Share;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** Ends a fault of links early. */
-export interface RemoveFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface RemoveFault extends FaultStart {
   /** Name of the fault. From 0 to 2000000000. */
   readonly remove: number;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** Ends all faults at this moment, besides the heal of the whole file. */
-export interface HealFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface HealFault extends FaultStart {
   /** Always true. */
   readonly heal: true;
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** A client sends one request. */
-export interface OperationFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface OperationFault extends FaultStart {
   /** What it asks for. */
   readonly operation: {
     /** Writes a key that must not exist. */
@@ -1041,14 +786,10 @@ export interface OperationFault {
     /** Number of the operation, from 0. From 0 to 2000000000. */
     readonly request?: number;
   };
-  /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
-  readonly number?: number;
 }
 
 /** A client sends one request to a program, in the words of Maelstrom. */
-export interface CallFault {
-  /** When it begins. From 0 to 100000000. */
-  readonly at: number;
+export interface CallFault extends FaultStart {
   /** Body of the message, as JSON. */
   readonly call: string;
   /** Client that sends it, and waits for the reply. From 1 to 100000. Default: 1. */
@@ -1059,9 +800,40 @@ export interface CallFault {
   readonly timeout?: number;
   /** It reads what is there in the end, for the checkers. */
   readonly final?: true;
+}
+
+/** The fields of every fault. */
+export interface FaultStart {
+  /** When it begins. From 0 to 100000000. */
+  readonly at: number;
   /** Names the fault for its random draws; 1000 × its place in the list by default. From 0 to 2000000000. */
   readonly number?: number;
 }
+
+/** The end of a fault of hosts. */
+export interface HostFaultEnd {
+  /** When it ends; by default at heal or at the end of the run. The process, clock or disk is sound again then, whatever else was done to it. From 0 to 100000000. */
+  readonly until?: number;
+}
+
+/** The end of a fault of links. */
+export interface LinkFaultEnd {
+  /** When it ends; by default at heal or at the end of the run. From 0 to 100000000. */
+  readonly until?: number;
+  /** Name by which remove ends it; its number by default. From 0 to 2000000000. */
+  readonly fault?: number;
+}
+
+/** The links that a fault affects. */
+export interface LinkSides {
+  /** Senders; all hosts by default. */
+  readonly from?: FixedHosts;
+  /** Receivers; all hosts by default. */
+  readonly to?: FixedHosts;
+}
+
+/** A number, or a range from which the seed draws one. */
+export type Range = number | { readonly min: number; readonly max: number };
 
 /** A host of the scenario: `n1` to `nN`, or `shop1` where it runs a service. */
 export type Host = `n${number}` | `${string}${0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9}`;

@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
+import { must } from '../../src/lib/assert.ts';
 import type { Json as Value } from '../../src/lib/json.ts';
 import { canonicalText } from '../../src/lib/json.ts';
 import { CHECKER_MEANINGS } from '../../src/scenario/expectation.ts';
@@ -50,6 +51,40 @@ const NAMED: readonly (readonly [name: string, json: Field | undefined])[] = [
 ];
 const names = new Map(NAMED.map(([name, json]) => [keyOf(json ?? {}), name]));
 
+/** Fields that many faults have, with the same meaning. A fault extends each group whose fields it has. */
+const SHARED_FIELDS = [
+  {
+    name: 'FaultStart',
+    meaning: 'The fields of every fault.',
+    example: 'LossFault',
+    names: ['at', 'number'],
+  },
+  { name: 'HostFaultEnd', meaning: 'The end of a fault of hosts.', example: 'CrashFault', names: ['until'] },
+  {
+    name: 'LinkFaultEnd',
+    meaning: 'The end of a fault of links.',
+    example: 'LossFault',
+    names: ['until', 'fault'],
+  },
+  {
+    name: 'LinkSides',
+    meaning: 'The links that a fault affects.',
+    example: 'LossFault',
+    names: ['from', 'to'],
+  },
+].map(({ name, meaning, example, names }) => ({
+  name,
+  meaning,
+  names,
+  members: membersOf(
+    must(
+      forms.find((form) => form.name === example),
+      example,
+    ).json,
+    names,
+  ),
+}));
+
 const HEAD = `// What a scenario can say, for editors and compilers. Written by test/api/write-scenario-types.ts from the table that scenario
 // files are checked against: change that, and write this anew.
 `;
@@ -72,7 +107,13 @@ function scenarioTypes(): string {
     named('Workload', 'What simulated clients do.'),
     named('Expectations', 'Checks, and what they must say.'),
     declare('Fault', 'Something that happens to hosts or links.', forms.map(({ name }) => name).join(' | ')),
-    ...forms.map(({ name, meaning, json }) => declare(name, sentence(meaning), typeOf(json, false))),
+    ...forms.map(({ name, meaning, json }) => declareFault(name, sentence(meaning), json)),
+    ...SHARED_FIELDS.map(({ name, meaning, members }) => declare(name, meaning, members)),
+    declare(
+      'Range',
+      'A number, or a range from which the seed draws one.',
+      'number | { readonly min: number; readonly max: number }',
+    ),
     declare(
       'Host',
       'A host of the scenario: `n1` to `nN`, or `shop1` where it runs a service.',
@@ -91,6 +132,25 @@ function declare(name: string, meaning: string, body: string): string {
   return `/** ${meaning} */\nexport ${type}\n`;
 }
 
+function declareFault(name: string, meaning: string, json: Field): string {
+  const groups = SHARED_FIELDS.filter(({ names, members }) => membersOf(json, names) === members);
+  const ownNames = Object.keys(json.properties ?? {}).filter(
+    (field) => !groups.some(({ names }) => names.includes(field)),
+  );
+  return declare(
+    `${name} extends ${groups.map((group) => group.name).join(', ')}`,
+    meaning,
+    membersOf(json, ownNames),
+  );
+}
+
+/** The bounds of a field that is a number or `{ min, max }` within them; undefined for any other field. */
+function findRangeBounds({ anyOf = [] }: Field): Field | undefined {
+  const [number, range] = anyOf;
+  const isRange = anyOf.length === 2 && number?.type === 'integer' && range?.required?.join() === 'min,max';
+  return isRange ? number : undefined;
+}
+
 function sentence(text: string): string {
   return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 }
@@ -104,10 +164,11 @@ function keyOf({ description: _, default: __, ...json }: Field): string {
   return canonicalText(json as Value);
 }
 
-/** @param byName whether a type with a name of its own is told by it */
+/** @param byName whether a type that has a name is written as that name */
 function typeOf(json: Field, byName = true): string {
   const name = byName ? names.get(keyOf(json)) : undefined;
   if (name !== undefined) return name;
+  if (findRangeBounds(json) !== undefined) return 'Range';
   const { additionalProperties, anyOf, enum: words, items, properties, type } = json;
   if (anyOf !== undefined) return [...new Set(anyOf.map((option) => typeOf(option)))].join(' | ');
   if (words?.includes(true)) return 'boolean';
@@ -121,27 +182,33 @@ function typeOf(json: Field, byName = true): string {
   return typeof type === 'string' ? type : 'string';
 }
 
-function membersOf({ properties = {}, required = [] }: Field): string {
-  const members = Object.entries(properties).map(([name, field]) => {
-    const key = /^\w+$/.test(name) ? name : `'${name}'`;
-    const mark = required.includes(name) ? '' : '?';
-    // With its only value as type, services in a variable of their own would need `as const`.
-    const type = name === 'use' ? 'string' : typeOf(field);
-    return `/** ${meaningOf(name, field)} */\nreadonly ${key}${mark}: ${type};`;
-  });
+/** @param names of the fields to write; by default all */
+function membersOf({ properties = {}, required = [] }: Field, names = Object.keys(properties)): string {
+  const members = Object.entries(properties)
+    .filter(([name]) => names.includes(name))
+    .map(([name, field]) => {
+      const key = /^\w+$/.test(name) ? name : `'${name}'`;
+      const mark = required.includes(name) ? '' : '?';
+      // With its only value as type, services in a variable of their own would need `as const`.
+      const type = name === 'use' ? 'string' : typeOf(field);
+      return `/** ${meaningOf(name, field)} */\nreadonly ${key}${mark}: ${type};`;
+    });
   return `{\n${members.join('\n')}\n}`;
 }
 
-/** With the bounds and what stands for it where it is left out. */
-function meaningOf(name: string, { description, default: usual, minimum, maximum }: Field): string {
-  const law = (CHECKER_MEANINGS as Readonly<Record<string, string>>)[name] ?? name;
+/** The comment of a field: its description, its bounds and its default. */
+function meaningOf(name: string, field: Field): string {
+  const { description, default: fallback } = field;
+  const { minimum, maximum } = findRangeBounds(field) ?? field;
+  const checkerMeaning = (CHECKER_MEANINGS as Readonly<Record<string, string>>)[name] ?? name;
   const bounds = minimum === undefined ? [] : [`From ${minimum} to ${maximum}.`];
-  const isTold = usual !== undefined && usual !== '' && !/^(\[\]|\{\})$/.test(JSON.stringify(usual));
-  const instead = isTold ? [`Default: ${JSON.stringify(usual)}.`] : [];
-  return [sentence(description ?? law), ...bounds, ...instead].join(' ');
+  const hasDefault =
+    fallback !== undefined && fallback !== '' && !/^(\[\]|\{\})$/.test(JSON.stringify(fallback));
+  const defaults = hasDefault ? [`Default: ${JSON.stringify(fallback)}.`] : [];
+  return [sentence(description ?? checkerMeaning), ...bounds, ...defaults].join(' ');
 }
 
-/** Where they are kept. */
+/** The file with the declared types. */
 export const TYPES_FILE = join(repositoryRoot, 'src/api/scenario-fields.ts');
 
 /** The text of that file. */
