@@ -2,14 +2,42 @@ import ts from 'typescript';
 import type { Rule } from './offence.ts';
 
 const WORLDLY = new Set([
-  ...['Date', 'performance', 'setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask'],
-  ...['Promise', 'Atomics', 'SharedArrayBuffer', 'WeakRef', 'FinalizationRegistry', 'Intl'],
-  ...['console', 'process', 'crypto', 'fetch', 'globalThis', 'window', 'require', 'eval', 'Buffer'],
+  'Date',
+  'performance',
+  'setTimeout',
+  'setInterval',
+  'setImmediate',
+  'queueMicrotask',
+  'Promise',
+  'Atomics',
+  'SharedArrayBuffer',
+  'WeakRef',
+  'FinalizationRegistry',
+  'Intl',
+  'console',
+  'process',
+  'crypto',
+  'fetch',
+  'globalThis',
+  'window',
+  'require',
+  'eval',
+  'Buffer',
 ]);
 
 /** The part of Math that ECMAScript specifies to the bit. The rest may differ between engines. */
 const EXACT_MATH = new Set([
-  ...['abs', 'ceil', 'clz32', 'floor', 'fround', 'imul', 'max', 'min', 'round', 'sign', 'trunc'],
+  'abs',
+  'ceil',
+  'clz32',
+  'floor',
+  'fround',
+  'imul',
+  'max',
+  'min',
+  'round',
+  'sign',
+  'trunc',
 ]);
 
 /** What would let a pure room's outcome depend on the machine, the locale, the hour or the engine. */

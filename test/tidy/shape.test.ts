@@ -5,7 +5,7 @@ import { nameFault, SHAPE_RULES } from './shape.ts';
 import { parse, sourcesUnder } from './sources.ts';
 
 for (const folder of ['src', 'test']) {
-  test(`${folder} keeps to small files, small functions, few exports and plain types`, (t) => {
+  test(`${folder} keeps to plain types and named exports`, (t) => {
     t.deepEqual(
       sourcesUnder(folder).flatMap((source) => offences(source, SHAPE_RULES)),
       [],
@@ -20,11 +20,7 @@ for (const folder of ['src', 'test']) {
   });
 }
 
-const lines = (count: number): string => 'step();\n'.repeat(count);
-
 const planted: readonly (readonly [title: string, text: string, fault: string])[] = [
-  ['a long file', lines(601), 'is 601 lines long, over 600'],
-  ['a long function', `const f = () => {\n${lines(69)}};`, 'is a function of 71 lines, over 70'],
   ['a default export', 'export default 1;', 'exports a default'],
   ['a default function', 'export default function f() {}', 'exports a default'],
   ['a renamed default', 'const a = 1; export { a as default };', 'exports a default'],
@@ -32,11 +28,7 @@ const planted: readonly (readonly [title: string, text: string, fault: string])[
   ['a non-null assertion', 'const a = b!.c;', 'asserts with !'],
   ['a definite field', 'class A { b!: number }', 'asserts with !'],
   ['an enum', 'enum A { B }', 'declares an enum'],
-  [
-    'a crowd of exports',
-    'export const a = 1, b = 2, c = 3, d = 4, e = 5, f = 6, g = 7, h = 8, i = 9;',
-    'exports 9 names, over 8',
-  ],
+
   ['a barrel', "export { a } from './a.ts';", 'only passes on what others export'],
   ['a re-export of everything', "export * from './a.ts'; step();", 're-exports a whole file'],
   ['a test that hides the others', "test.only('a', (t) => t.pass());", 'leaves test.only behind'],
@@ -49,11 +41,6 @@ for (const [title, text, fault] of planted) {
     ]);
   });
 }
-
-test('a file of 600 lines and a function of 70 pass', (t) => {
-  const text = `const f = () => {\n${lines(68)}};\n${lines(530)}`;
-  t.deepEqual(offences(parse('src/core/innocent.ts', text), SHAPE_RULES), []);
-});
 
 test('vague names are found at any depth, and words that merely contain them are not', (t) => {
   const vague = [

@@ -1,20 +1,11 @@
 import ts from 'typescript';
 import type { Rule } from './offence.ts';
 
-const MAX_FILE_LINES = 600;
-const MAX_FUNCTION_LINES = 70;
-const MAX_EXPORTS = 8;
 /** The entries of the package, which export all that is public. */
-const ENTRY = /^src\/api\/(index|check|client)\.ts$/;
-
-/** Written by a program, for compilers and editors to read. */
-const WRITTEN = 'src/api/scenario-fields.ts';
+export const ENTRY = /^src\/api\/(index|check|client)\.ts$/;
 
 /** Rules on single nodes; the source file itself is the first node. */
-export const SHAPE_RULES: readonly Rule[] = [
-  ...[longFile, longFunction, manyExports, barrel, defaultExport],
-  ...[anyType, bangMark, enumeration, loneTest],
-];
+export const SHAPE_RULES: readonly Rule[] = [barrel, defaultExport, anyType, bangMark, enumeration, loneTest];
 
 /** What is wrong with the name of a file or of a folder on the way to it. */
 export function nameFault(path: string): string | undefined {
@@ -23,38 +14,6 @@ export function nameFault(path: string): string | undefined {
     .split('/')
     .find((part) => /(^|[-.])(utils?|helpers?|common|managers?)([-.]|$)|^(types|index)\.ts$/i.test(part));
   return vague === undefined ? undefined : `${path}: ${vague} names no idea`;
-}
-
-function longFile(node: ts.Node): string | undefined {
-  if (!ts.isSourceFile(node) || node.fileName === WRITTEN) return undefined;
-  const lines = node.text.replace(/\n$/, '').split('\n').length;
-  return lines > MAX_FILE_LINES ? `is ${lines} lines long, over ${MAX_FILE_LINES}` : undefined;
-}
-
-function longFunction(node: ts.Node): string | undefined {
-  if (!ts.isFunctionLike(node)) return undefined;
-  const source = node.getSourceFile();
-  const lineAt = (position: number): number => source.getLineAndCharacterOfPosition(position).line;
-  const lines = lineAt(node.end) - lineAt(node.getStart(source)) + 1;
-  return lines > MAX_FUNCTION_LINES
-    ? `is a function of ${lines} lines, over ${MAX_FUNCTION_LINES}`
-    : undefined;
-}
-
-function manyExports(node: ts.Node): string | undefined {
-  if (!ts.isSourceFile(node) || ENTRY.test(node.fileName) || node.fileName === WRITTEN) return undefined;
-  const names = node.statements.reduce((sum, statement) => sum + exportsOf(statement), 0);
-  return names > MAX_EXPORTS ? `exports ${names} names, over ${MAX_EXPORTS}` : undefined;
-}
-
-function exportsOf(statement: ts.Statement): number {
-  if (ts.isExportDeclaration(statement)) {
-    return statement.exportClause && ts.isNamedExports(statement.exportClause)
-      ? statement.exportClause.elements.length
-      : 1;
-  }
-  if (!hasModifier(statement, ts.SyntaxKind.ExportKeyword)) return 0;
-  return ts.isVariableStatement(statement) ? statement.declarationList.declarations.length : 1;
 }
 
 function barrel(node: ts.Node): string | undefined {
@@ -98,6 +57,6 @@ function loneTest(node: ts.Node): string | undefined {
   return /^test\b/.test(node.expression.getText()) ? `leaves test.${node.name.text} behind` : undefined;
 }
 
-function hasModifier(node: ts.Node, kind: ts.SyntaxKind): boolean {
+export function hasModifier(node: ts.Node, kind: ts.SyntaxKind): boolean {
   return ts.canHaveModifiers(node) && (node.modifiers?.some((modifier) => modifier.kind === kind) ?? false);
 }

@@ -5,9 +5,18 @@ import test from 'ava';
 import { foldersIn, repositoryRoot } from './repository.ts';
 
 const ALLOWED = new Set([
-  ...['src', 'testcases', 'test', 'docs', 'docker'],
-  ...['package.json', 'package-lock.json', 'tsconfig.json', 'Makefile'],
-  ...['README.md', 'LICENSE', 'CHANGELOG.md'],
+  'src',
+  'testcases',
+  'test',
+  'docs',
+  'docker',
+  'package.json',
+  'package-lock.json',
+  'tsconfig.json',
+  'Makefile',
+  'README.md',
+  'LICENSE',
+  'CHANGELOG.md',
 ]);
 
 test('the top level holds what it must and nothing more', (t) => {
