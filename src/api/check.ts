@@ -4,6 +4,7 @@ import { EventTable } from '../check/history/event-table.ts';
 import { HistoryError } from '../check/history/history-error.ts';
 import { judgeEvents } from '../check/judge-events.ts';
 import type { CheckOptions } from '../check/judged-events.ts';
+import { CHECK_OPTIONS } from '../check/judged-events.ts';
 import type { ModelName } from '../check/models/judge.ts';
 import { modelNames } from '../check/models/judge.ts';
 import type { ClientOperation } from '../check/operation.ts';
@@ -21,16 +22,6 @@ export type { ClientOperation } from '../check/operation.ts';
 export type { IsolationLevel } from '../check/transactions/isolation.ts';
 export type { Json } from '../lib/json.ts';
 export { HistoryError };
-
-const OPTIONS: Readonly<Record<keyof CheckOptions, true>> = {
-  model: true,
-  initial: true,
-  absent: true,
-  sortByTime: true,
-  independent: true,
-  strictCas: true,
-  isolation: true,
-};
 
 /** The verdict on a history. */
 export interface CheckResult {
@@ -63,7 +54,7 @@ export function checkHistory(
   history: string | Uint8Array | readonly object[],
   options: CheckOptions = {},
 ): CheckResult {
-  rejectUnknownOptions(options, OPTIONS);
+  rejectUnknownOptions(options, CHECK_OPTIONS);
   const { model, isolation } = options;
   if (model !== undefined && !modelNames.includes(model))
     throw badUsage(`model is ${model}; allowed: ${modelNames.join(', ')}`);

@@ -1,6 +1,6 @@
 import { count } from '../lib/words.ts';
 import { wrapText } from '../report/terminal/story.ts';
-import { withoutDefaults } from '../scenario/format/without-defaults.ts';
+import { withoutDefaults } from '../scenario/format/format.ts';
 import type { Scenario } from './scenario.ts';
 
 /** The results of all runs of a sweep. They do not depend on the number of workers. */

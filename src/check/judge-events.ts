@@ -93,14 +93,10 @@ function guessObjectModel(operations: readonly ClientOperation[]): ModelName {
 function judgeObjects(
   model: ModelName,
   operations: readonly ClientOperation[],
-  { initial, absent, isolation }: CheckOptions,
+  options: CheckOptions,
   notes: string[],
 ): Pick<JudgedEvents, 'operations' | 'keys' | 'verdict'> {
-  const modelVerdict = judgeModel(model, operations, {
-    ...(initial === undefined ? {} : { initial }),
-    ...(absent === undefined ? {} : { absent }),
-    ...(isolation === undefined ? {} : { isolation }),
-  });
+  const modelVerdict = judgeModel(model, operations, options);
   if (modelVerdict.kind === 'holds' && modelVerdict.note !== undefined) notes.push(modelVerdict.note);
   return {
     operations: operations.length,

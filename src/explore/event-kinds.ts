@@ -16,5 +16,6 @@ const FREQUENT_EVENTS = [
 export const EVENT_KINDS: readonly string[] = [
   ...FREQUENT_EVENTS,
   ...Object.keys({ ...RARE_EVENTS, ...NOTES, ...MESSAGES }),
-  ...['bundle', 'guest'],
+  'bundle',
+  'guest',
 ];

@@ -1,3 +1,4 @@
+import { addToList } from '../check/collections.ts';
 import type { SinglePacket } from '../scenario/faults/links/packet.ts';
 import { hostNumber } from '../sim/identity.ts';
 import type { AnyMessage } from '../trace/custom-protocol.ts';
@@ -55,9 +56,7 @@ export class PacketTracker {
     const packet = { kind: 'packet', from, to, sentAt: tick, nth: indexInTick } as const;
     const tracked: TrackedPacket = { packet, message, arrivalTicks: [], wasReceived: false, loss: undefined };
     this.packets.push(tracked);
-    const packetsByMessage = this.#packetsByMessage.get(message);
-    if (packetsByMessage === undefined) this.#packetsByMessage.set(message, [tracked]);
-    else packetsByMessage.push(tracked);
+    addToList(this.#packetsByMessage, message, tracked);
   }
 
   #findPacket(message: AnyMessage, node: number, peer: number): TrackedPacket | undefined {

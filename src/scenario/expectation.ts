@@ -91,7 +91,10 @@ export const PROTOCOL_CHECKERS: readonly CheckerName[] = [
   'one-outcome',
   'no-fabricated-value',
   'always',
-  ...(['agreement', 'ring-agreement', 'detector-completeness', 'detector-accuracy'] as const),
+  'agreement',
+  'ring-agreement',
+  'detector-completeness',
+  'detector-accuracy',
   ...WORKLOAD_NAMES,
 ];
 

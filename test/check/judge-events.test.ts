@@ -27,7 +27,9 @@ const done = (
       ['ok', found],
     ] as const
   ).map(([type, held]) => ({
-    ...{ type, process, f },
+    type,
+    process,
+    f,
     ...(key === undefined ? {} : { key }),
     ...(held === undefined ? {} : { value: held }),
   }));

@@ -92,16 +92,13 @@ test('check: a folder gets a line for each history and a total, and other files 
   const folder = temporaryFolder(t);
   mkdirSync(join(folder, 'runs/one'), { recursive: true });
   const files = {
-    ...{
-      'runs/a.ndjson': WRITE,
-      'runs/b.txt': '0 :invoke :read nil\n0 :ok :read 1\n1 :invoke :read nil\n1 :ok :read 2\n',
-    },
-    ...{
-      'runs/notes': 'nothing',
-      'runs/README.md': '-',
-      'runs/odd.edn': '{:type :invoke, :process 0, :f :read}\n{:type :done}',
-    },
-    ...{ 'runs/one/history.edn': '{:type :invoke, :process 0, :f :read}', 'runs/one/jepsen.log': 'not read' },
+    'runs/a.ndjson': WRITE,
+    'runs/b.txt': '0 :invoke :read nil\n0 :ok :read 1\n1 :invoke :read nil\n1 :ok :read 2\n',
+    'runs/notes': 'nothing',
+    'runs/README.md': '-',
+    'runs/odd.edn': '{:type :invoke, :process 0, :f :read}\n{:type :done}',
+    'runs/one/history.edn': '{:type :invoke, :process 0, :f :read}',
+    'runs/one/jepsen.log': 'not read',
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   const { status, stdout } = await follow(['check', 'runs'], folder);

@@ -46,7 +46,10 @@ test('a command line is printed without tokens and passwords', (t) => {
   const shown = ['put', '--token', '***', '--readToken=***', '--queue=***', '--at', '***', 'k'];
   t.deepEqual(maskCredentials(args), shown);
   t.deepEqual(maskCredentials(['get', '--at', '127.0.0.1:1', 'token=x']), [
-    ...['get', '--at', '127.0.0.1:1', 'token=x'],
+    'get',
+    '--at',
+    '127.0.0.1:1',
+    'token=x',
   ]);
 });
 

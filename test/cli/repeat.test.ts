@@ -48,16 +48,20 @@ test('the printed requests to a cluster work in a shell, whatever the path of a 
   const script = `ORRERY_TOKEN=sesame; curl() { printf '%s\\n' "$@"; }; ${requests.join('\n')}`;
   const auth = 'authorization: Bearer sesame';
   t.deepEqual(runShell(script, temporaryFolder(t)).trimEnd().split('\n'), [
-    ...['--cacert', "it's <mine>.pem", '-H', auth, '-X', 'PUT', 'https://127.0.0.1:1/kv/greeting'],
-    ...[
-      '-d',
-      '{"value":"hello"}',
-      '--cacert',
-      "it's <mine>.pem",
-      '-H',
-      auth,
-      'https://127.0.0.1:2/kv/greeting',
-    ],
+    '--cacert',
+    "it's <mine>.pem",
+    '-H',
+    auth,
+    '-X',
+    'PUT',
+    'https://127.0.0.1:1/kv/greeting',
+    '-d',
+    '{"value":"hello"}',
+    '--cacert',
+    "it's <mine>.pem",
+    '-H',
+    auth,
+    'https://127.0.0.1:2/kv/greeting',
   ]);
   t.deepEqual(
     formatFirstRequests({ tlsCert: undefined, tlsCa: undefined, token: undefined }, ['a:1', 'b:2']),

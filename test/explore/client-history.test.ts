@@ -64,7 +64,11 @@ test('create, update and delete keep their names, and may fail', (t) => {
     replied(i, i === 1 ? 'ok b' : 'failed exists'),
   ]);
   t.deepEqual(translate('kv', ...events), [
-    ...['invoke 3 create "a"', 'fail 3 create', 'invoke 3 update "b"', 'ok 3 update', 'invoke 3 delete'],
+    'invoke 3 create "a"',
+    'fail 3 create',
+    'invoke 3 update "b"',
+    'ok 3 update',
+    'invoke 3 delete',
     'fail 3 delete',
   ]);
 });
@@ -85,17 +89,20 @@ test('an acknowledged sloppy write has an unknown result, and is marked', (t) =>
 
 test('a client continues as a new process after an unknown result', (t) => {
   const events = [
-    ...[
-      requested(0, 'put a', 1, 3),
-      replied(0, 'unknown timeout'),
-      requested(1, 'put b', 1, 3),
-      gaveUp(1, 3),
-    ],
-    ...[requested(2, 'read', 1, 3), replied(2, 'ok b')],
+    requested(0, 'put a', 1, 3),
+    replied(0, 'unknown timeout'),
+    requested(1, 'put b', 1, 3),
+    gaveUp(1, 3),
+    requested(2, 'read', 1, 3),
+    replied(2, 'ok b'),
   ];
   t.deepEqual(translate('register', ...events), [
-    ...['invoke 3 write "a"', 'info 3 write', 'invoke 3b write "b"', 'info 3b write'],
-    ...['invoke 3c read', 'ok 3c read "b"'],
+    'invoke 3 write "a"',
+    'info 3 write',
+    'invoke 3b write "b"',
+    'info 3b write',
+    'invoke 3c read',
+    'ok 3c read "b"',
   ]);
 });
 

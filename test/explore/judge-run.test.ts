@@ -254,7 +254,9 @@ test('a failed write is never applied, although packets are duplicated and late'
       linkFault: { kind: 'duplicate', links: {}, ratio: share(5) },
     },
     {
-      ...{ at: 300, kind: 'install-fault', fault: 2 },
+      at: 300,
+      kind: 'install-fault',
+      fault: 2,
       linkFault: { kind: 'latency', links: {}, shape: { kind: 'uniform', min: 1, max: 60 } },
     },
   ];

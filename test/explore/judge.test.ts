@@ -74,8 +74,11 @@ test('a violated expectation outweighs an undecided one', (t) => {
 
 const STALE_READ = [
   ...acknowledgedWrite(0, 'put a', '5@n1'),
-  ...[requested(1, 'read'), judged(1, 'read', 1, undefined, false), judged(1, 'read', 2, undefined, false)],
-  ...[decided(1, 'read', undefined, { success: false }), replied(1, 'failed not-found')],
+  requested(1, 'read'),
+  judged(1, 'read', 1, undefined, false),
+  judged(1, 'read', 2, undefined, false),
+  decided(1, 'read', undefined, { success: false }),
+  replied(1, 'failed not-found'),
   ...surveyedCopies('a 5@n1'),
 ];
 

@@ -1,8 +1,7 @@
 import test from 'ava';
 import { buildScenario } from '../../src/scenario/build.ts';
 import { parseScenario } from '../../src/scenario/file/parse.ts';
-import { formatScenario } from '../../src/scenario/format/format.ts';
-import { withoutDefaults } from '../../src/scenario/format/without-defaults.ts';
+import { formatScenario, withoutDefaults } from '../../src/scenario/format/format.ts';
 
 const SHORT = `title: Short
 cluster: { nodes: 3 }

@@ -1,5 +1,6 @@
 import type { Json } from '../../lib/json.ts';
 import { canonicalText } from '../../lib/json.ts';
+import { addToList } from '../collections.ts';
 import type { CallRecord } from './call-history.ts';
 
 /** Number, quantiles and maximum of some durations, in ticks. */
@@ -29,9 +30,7 @@ export function measureCalls(calls: readonly CallRecord[]): CallMeasures {
     if (reply === undefined || events.returned === undefined) continue;
     const type = String(request['type']);
     if (type === 'topology') continue;
-    const ticks = latencies.get(type) ?? [];
-    latencies.set(type, ticks);
-    ticks.push(events.returned.event.tick - events.called.event.tick);
+    addToList(latencies, type, events.returned.event.tick - events.called.event.tick);
   }
   const countOutcome = (outcome: CallRecord['outcome']) =>
     calls.filter((call) => call.outcome === outcome).length;

@@ -6,6 +6,8 @@ import { idsOfKey } from '../history/partition.ts';
 import { ABSENT } from '../history/value-table.ts';
 import { isBlindWrite, isReadOnly } from '../history/verb.ts';
 import { findInitialValue } from '../specification/register.ts';
+import type { HistoryWitness } from '../verdict.ts';
+import { createHistoryWitness } from '../verdict.ts';
 
 /** Stands for the writer of the initial value. */
 export const INITIAL = -1;
@@ -69,10 +71,14 @@ export function getReturn(history: KeyHistory, id: number): number {
   return id === INITIAL ? -1 : (history.operations.return[id] ?? NO_RETURN);
 }
 
-/** Finds a read of a value whose write had not been called. It violates every model. */
-export function findImpossibleRead(history: KeyHistory): number | undefined {
-  return history.reads.find((read) => {
+/** The witness of a read of a value whose write had not been called, which violates every model. */
+export function findImpossibleRead(history: KeyHistory): HistoryWitness | undefined {
+  const impossible = history.reads.find((read) => {
     const writer = history.writers.get(read);
     return writer === undefined || getCall(history, writer) > getReturn(history, read);
   });
+  if (impossible === undefined) return undefined;
+  return createHistoryWitness(history.operations, 'a read of a value whose write had not been called', [
+    impossible,
+  ]);
 }

@@ -11,12 +11,7 @@ import { findImpossibleRead, getCall, getReturn, INITIAL } from './key-history.t
  */
 export function checkRegular(history: KeyHistory): Verdict<HistoryWitness> {
   const impossibleRead = findImpossibleRead(history);
-  if (impossibleRead !== undefined)
-    return broken(
-      createHistoryWitness(history.operations, 'a read of a value whose write had not been called', [
-        impossibleRead,
-      ]),
-    );
+  if (impossibleRead !== undefined) return broken(impossibleRead);
   const completedWrites = history.writes
     .filter((write) => getReturn(history, write) !== NO_RETURN)
     .sort((a, b) => getReturn(history, a) - getReturn(history, b));

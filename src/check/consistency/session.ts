@@ -28,12 +28,7 @@ export interface SessionGuarantees {
  */
 export function checkSession(history: KeyHistory, guarantees: SessionGuarantees): Verdict<HistoryWitness> {
   const impossibleRead = findImpossibleRead(history);
-  if (impossibleRead !== undefined)
-    return broken(
-      createHistoryWitness(history.operations, 'a read of a value whose write had not been called', [
-        impossibleRead,
-      ]),
-    );
+  if (impossibleRead !== undefined) return broken(impossibleRead);
   const cycle = findCycle(history, findSessionEdges(history, guarantees));
   if (cycle === undefined) return holds;
   return broken(

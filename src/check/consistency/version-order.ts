@@ -1,4 +1,5 @@
 import { must } from '../../lib/assert.ts';
+import { addToList } from '../collections.ts';
 import { NO_RETURN } from '../history/history.ts';
 import type { KeyHistory } from './key-history.ts';
 import { getCall, getReturn, INITIAL } from './key-history.ts';
@@ -132,9 +133,7 @@ class VersionGraph {
   }
 
   #addEdge(from: number, to: number): void {
-    const successors = this.#successors.get(from);
-    if (successors === undefined) this.#successors.set(from, [to]);
-    else successors.push(to);
+    addToList(this.#successors, from, to);
   }
 }
 

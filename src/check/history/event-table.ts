@@ -1,7 +1,7 @@
 import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
+import { growBytes, growFloats, growInts } from '../collections.ts';
 import type { EventType, ProcessName } from './event.ts';
-import { growBytes, growFloats, growInts } from './grow.ts';
 import { ABSENT, ValueTable } from './value-table.ts';
 
 export const eventCode = { invoke: 0, ok: 1, fail: 2, info: 3 } as const satisfies Record<EventType, number>;

@@ -1,6 +1,6 @@
 import type { Json } from '../../lib/json.ts';
 import { canonicalText } from '../../lib/json.ts';
-import { growInts } from './grow.ts';
+import { growInts } from '../collections.ts';
 
 /**
  * Stands for no value: the result of a `get` of a missing key, and the argument of operations without one.

@@ -22,8 +22,8 @@ import { ZoneChecker } from './zones.ts';
 
 export interface LinearizableOptions {
   /** Initial value of registers; keys of a store are missing at first. Default `null`. */
-  readonly initial?: Json;
-  readonly budget?: Budget;
+  readonly initial?: Json | undefined;
+  readonly budget?: Budget | undefined;
 }
 
 /**

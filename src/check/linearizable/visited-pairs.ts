@@ -1,4 +1,4 @@
-import { growInts } from '../history/grow.ts';
+import { growInts } from '../collections.ts';
 import type { LinearizedSet } from './linearized-set.ts';
 
 /**

@@ -1,4 +1,5 @@
 import { must } from '../../lib/assert.ts';
+import { addToList } from '../collections.ts';
 import { HistoryError } from '../history/history-error.ts';
 import type { ClientOperation } from '../operation.ts';
 import { listAppend } from '../transactions/list-append.ts';
@@ -144,9 +145,7 @@ function groupByKey(operations: readonly ClientOperation[]): readonly ObjectHist
   const objects = new Map<string | undefined, ClientOperation[]>();
   const isSorted = operations.every(({ call }, index) => call >= (operations[index - 1]?.call ?? 0));
   for (const operation of isSorted ? operations : [...operations].sort((a, b) => a.call - b.call)) {
-    const keyOperations = objects.get(operation.key);
-    if (keyOperations === undefined) objects.set(operation.key, [operation]);
-    else keyOperations.push(operation);
+    addToList(objects, operation.key, operation);
   }
   return [...objects.values()];
 }

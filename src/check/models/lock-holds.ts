@@ -1,4 +1,5 @@
 import { canonicalText } from '../../lib/json.ts';
+import { addToList } from '../collections.ts';
 import type { ClientOperation } from '../operation.ts';
 import { isObject } from './expect-value.ts';
 import type { ModelVerdict, ObjectHistory } from './object-model.ts';
@@ -28,9 +29,7 @@ export function groupByOwner(operations: ObjectHistory): readonly ObjectHistory[
   for (const operation of operations) {
     if (operation.outcome === 'failed') continue;
     const owner = getOwner(operation);
-    const ownerOperations = owners.get(owner);
-    if (ownerOperations === undefined) owners.set(owner, [operation]);
-    else ownerOperations.push(operation);
+    addToList(owners, owner, operation);
   }
   return [...owners.values()];
 }

@@ -3,7 +3,7 @@ import type { ClientOperation } from '../operation.ts';
 import { isObject } from './expect-value.ts';
 import type { ObjectHistory, ObjectModel } from './object-model.ts';
 import type { Access, GetAccesses, Registers } from './registers/accesses.ts';
-import { isAccessList, parseAccesses } from './registers/accesses.ts';
+import { formatAccess, isAccessList, parseAccesses } from './registers/accesses.ts';
 import { guessInitialRegisters } from './registers/initial-registers.ts';
 import { judgeEachRegister } from './registers/single-registers.ts';
 import type { SearchedObject } from './search/search-objects.ts';
@@ -93,7 +93,7 @@ function createRegisters(getAccesses: GetAccesses, initial: Registers): Searched
  */
 function removeUnreadWrites(operations: ObjectHistory, getAccesses: GetAccesses): ObjectHistory {
   const readValues = new Set<string>();
-  const formatAccess = ({ register, value = null }: Access): string => `${register} ${canonicalText(value)}`;
+
   for (const operation of operations) {
     for (const access of getAccesses(operation))
       if (access.kind === 'read') readValues.add(formatAccess(access));

@@ -7,18 +7,19 @@ import type { IsolationLevel } from '../transactions/isolation.ts';
 /** The operations on one object, in order of their calls. */
 export type ObjectHistory = readonly ClientOperation[];
 
-export interface ModelOptions {
-  /** The value of each object before the first operation. Each model defines its default. */
-  readonly initial?: Json;
-  /**
-   * The value that a read returns for an absent object, such as `""` in Porcupine's stores. By default, a
-   * result without a value.
-   */
-  readonly absent?: Json;
-  /** The isolation level that the database promises. By default strict serializability. */
-  readonly isolation?: IsolationLevel;
+/** What a user knows about the tested objects, besides their history. */
+export interface ObjectOptions {
+  /** The value before the first write. Each model has a default of its own. */
+  readonly initial?: Json | undefined;
+  /** The value that a read of a missing key returns, such as `""`; by default a result without a value. */
+  readonly absent?: Json | undefined;
+  /** Claimed isolation level of transactions; by default `strict-serializable`. */
+  readonly isolation?: IsolationLevel | undefined;
+}
+
+export interface ModelOptions extends ObjectOptions {
   /** Limit for all objects together. */
-  readonly budget?: Budget;
+  readonly budget?: Budget | undefined;
 }
 
 export type ModelVerdict =
@@ -28,17 +29,20 @@ export type ModelVerdict =
       readonly note?: string;
     }
   | { readonly kind: 'undecided'; readonly reason: string }
-  | {
-      readonly kind: 'broken';
-      /** The usual name in one or two words: lost, duplicated, stale read … */
-      readonly anomaly: string;
-      /** One sentence. */
-      readonly why: string;
-      /** The operations that prove it, in order of their calls; as few as could be found. */
-      readonly operations: readonly ClientOperation[];
-      /** For transactions: the cycle of dependencies between them. */
-      readonly cycle?: readonly DependencyStep[];
-    };
+  | Violation;
+
+/** The verdict on a history that its model does not allow, with the proof. */
+export interface Violation {
+  readonly kind: 'broken';
+  /** The usual name in one or two words: lost, duplicated, stale read … */
+  readonly anomaly: string;
+  /** One sentence. */
+  readonly why: string;
+  /** The operations that prove it, in order of their calls; as few as could be found. */
+  readonly operations: readonly ClientOperation[];
+  /** For transactions: the cycle of dependencies between them. */
+  readonly cycle?: readonly DependencyStep[];
+}
 
 export type InitialValue = 'any value' | 'a number' | 'an object' | 'a number or an object';
 

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../core/ids.ts';
 import { count } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
+import { addToList } from '../collections.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
 import type { AgreementOptions } from './ring-agreement.ts';
@@ -23,9 +24,7 @@ export function checkAgreedRing(
   const rings = new Map<string, AdoptedEpoch[]>();
   for (const epoch of trace.adoptedEpochs) {
     const cluster = clusterOf(epoch.event.node);
-    const ring = rings.get(cluster);
-    if (ring === undefined) rings.set(cluster, [epoch]);
-    else ring.push(epoch);
+    addToList(rings, cluster, epoch);
   }
   let verdict: Verdict<TraceWitness> = rings.size === 0 ? vacuous('no ring was agreed on') : holds;
   let epochs = 0;

@@ -31,34 +31,42 @@ function judge(
   tombstones: Tombstones,
 ): Verdict<TraceWitness> {
   for (const [key, copies] of copiesByKey) {
-    const surplusCopy = copies.find(({ isReplica }) => !isReplica);
-    if (surplusCopy !== undefined)
-      return broken(
-        createCopyWitness(
-          'a surplus copy',
-          `node ${surplusCopy.node} is no replica of ${key} and holds it`,
-          copies,
-        ),
-      );
-    const expectedNodes = copies.flatMap(({ record }) => record.replicas);
-    const nodeWithoutCopy = expectedNodes.find(
-      (node) =>
-        runningNodes.has(node) &&
-        !copies.some((copy) => copy.node === node) &&
-        !tombstones.werePurged(key, node, copies),
-    );
-    if (nodeWithoutCopy !== undefined)
-      return broken(
-        createCopyWitness(
-          'a missing copy',
-          `node ${nodeWithoutCopy} is a replica of ${key} and does not hold it`,
-          copies,
-        ),
-      );
-    const differingCopies = findDifferingCopies(key, copies);
-    if (differingCopies !== undefined) return broken(differingCopies);
+    const listedNodes = copies.flatMap(({ record }) => record.replicas);
+    const runningReplicas = listedNodes.filter((node) => runningNodes.has(node));
+    const witness =
+      findSurplusCopy(key, copies) ??
+      findMissingCopy(key, copies, runningReplicas, tombstones) ??
+      findDifferingCopies(key, copies);
+    if (witness !== undefined) return broken(witness);
   }
   return holds;
+}
+
+/** The witness of a copy at a node that is no replica of its key. */
+export function findSurplusCopy(key: Key, copies: readonly Copy[]): TraceWitness | undefined {
+  const surplus = copies.find(({ isReplica }) => !isReplica);
+  return (
+    surplus &&
+    createCopyWitness('a surplus copy', `node ${surplus.node} is no replica of ${key} and holds it`, copies)
+  );
+}
+
+/** The witness of one of these replicas that has no copy, and did not purge it as a tombstone. */
+export function findMissingCopy(
+  key: Key,
+  copies: readonly Copy[],
+  replicas: readonly NodeId[],
+  tombstones: Tombstones,
+): TraceWitness | undefined {
+  const replica = replicas.find(
+    (node) => !copies.some((copy) => copy.node === node) && !tombstones.werePurged(key, node, copies),
+  );
+  if (replica === undefined) return undefined;
+  return createCopyWitness(
+    'a missing copy',
+    `node ${replica} is a replica of ${key} and does not hold it`,
+    copies,
+  );
 }
 
 /** The witness of copies that differ in version or value. */

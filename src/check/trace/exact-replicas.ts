@@ -2,7 +2,7 @@ import type { Key } from '../../core/ids.ts';
 import { count } from '../../lib/words.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds, vacuous } from '../verdict.ts';
-import { createCopyWitness, findDifferingCopies } from './convergence.ts';
+import { createCopyWitness, findDifferingCopies, findMissingCopy, findSurplusCopy } from './convergence.ts';
 import { checkRingAgreement } from './ring-agreement.ts';
 import type { Copy } from './survey.ts';
 import { findCopiesByKey } from './survey.ts';
@@ -37,46 +37,33 @@ function judge(
   tombstones: Tombstones,
 ): Verdict<TraceWitness> {
   for (const [key, copies] of copiesByKey) {
-    const surplusCopy = copies.find(({ isReplica }) => !isReplica);
-    if (surplusCopy !== undefined)
-      return broken(
-        createCopyWitness(
-          'a surplus copy',
-          `node ${surplusCopy.node} is no replica of ${key} and holds it`,
-          copies,
-        ),
-      );
-    const listTexts = copies.map(({ record }) => record.replicas.join());
-    if (new Set(listTexts).size > 1)
-      return broken(
-        createCopyWitness(
-          'preference lists that differ',
-          `the holders of ${key} disagree on its replicas`,
-          copies,
-        ),
-      );
-    const preferenceList = copies[0]?.record.replicas ?? [];
-    if (preferenceList.length !== expectedCount)
-      return broken(
-        createCopyWitness(
-          'a list of the wrong length',
-          `${key} has ${preferenceList.length} of ${expectedCount} replicas`,
-          copies,
-        ),
-      );
-    const nodeWithoutCopy = preferenceList.find(
-      (node) => !copies.some((copy) => copy.node === node) && !tombstones.werePurged(key, node, copies),
-    );
-    if (nodeWithoutCopy !== undefined)
-      return broken(
-        createCopyWitness(
-          'a missing copy',
-          `node ${nodeWithoutCopy} is a replica of ${key} and does not hold it`,
-          copies,
-        ),
-      );
-    const differingCopies = findDifferingCopies(key, copies);
-    if (differingCopies !== undefined) return broken(differingCopies);
+    const witness =
+      findSurplusCopy(key, copies) ??
+      findWrongPreferenceList(key, copies, expectedCount) ??
+      findMissingCopy(key, copies, copies[0]?.record.replicas ?? [], tombstones) ??
+      findDifferingCopies(key, copies);
+    if (witness !== undefined) return broken(witness);
   }
   return holds;
+}
+
+/** The witness of copies that disagree on the replicas of their key, or name a wrong number of them. */
+function findWrongPreferenceList(
+  key: Key,
+  copies: readonly Copy[],
+  expectedCount: number,
+): TraceWitness | undefined {
+  if (new Set(copies.map(({ record }) => record.replicas.join())).size > 1)
+    return createCopyWitness(
+      'preference lists that differ',
+      `the holders of ${key} disagree on its replicas`,
+      copies,
+    );
+  const { length } = copies[0]?.record.replicas ?? [];
+  if (length === expectedCount) return undefined;
+  return createCopyWitness(
+    'a list of the wrong length',
+    `${key} has ${length} of ${expectedCount} replicas`,
+    copies,
+  );
 }

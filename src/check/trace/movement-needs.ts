@@ -1,4 +1,5 @@
 import type { Key, NodeId } from '../../core/ids.ts';
+import { addToList } from '../collections.ts';
 import type { IndexedEvent, TraceIndex } from './trace-index.ts';
 
 /** Returns the preference list of a key in one ring. */
@@ -150,8 +151,7 @@ export class MovementNeeds {
     const sends = new Map<number, number[]>();
     for (const { position, event } of this.#trace.detectorEvents) {
       if (event.kind !== 'noted' || event.note.kind !== 'records-sent') continue;
-      const { target } = event.note;
-      sends.set(target, [...(sends.get(target) ?? []), position]);
+      addToList(sends, event.note.target, position);
     }
     return sends;
   }

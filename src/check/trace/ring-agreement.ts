@@ -1,4 +1,5 @@
 import { count } from '../../lib/words.ts';
+import { addToList } from '../collections.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds, undecided } from '../verdict.ts';
 import type { TraceIndex } from './trace-index.ts';
@@ -21,10 +22,7 @@ export function checkRingAgreement(
   { clusterOf = () => '' }: AgreementOptions = {},
 ): Judgement {
   const clusters = new Map<string, Survey[]>();
-  for (const survey of surveys) {
-    const cluster = clusterOf(survey.node);
-    clusters.set(cluster, [...(clusters.get(cluster) ?? []), survey]);
-  }
+  for (const survey of surveys) addToList(clusters, clusterOf(survey.node), survey);
   let verdict: Verdict<TraceWitness> =
     surveys.length === 0 ? undecided('no live node was surveyed at the end') : holds;
   for (const [cluster, clusterSurveys] of clusters) {

@@ -1,6 +1,7 @@
 import type { Key } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 import { count } from '../../lib/words.ts';
+import { addToList } from '../collections.ts';
 import { broken, holds, undecided } from '../verdict.ts';
 import type { RequestEvents, TraceIndex } from './trace-index.ts';
 import { getReadValue } from './trace-index.ts';
@@ -83,9 +84,14 @@ function collectWrites(trace: TraceIndex): ReadonlyMap<Key, readonly AckedWrite[
     const expires = 'ttl' in operation && operation.ttl !== undefined;
     const { version, value } = decided;
     const { position, event } = replied;
-    const keyWrites = writes.get(operation.key) ?? [];
-    keyWrites.push({ request, version, value, replyPosition: position, replyTick: event.tick, expires });
-    writes.set(operation.key, keyWrites);
+    addToList(writes, operation.key, {
+      request,
+      version,
+      value,
+      replyPosition: position,
+      replyTick: event.tick,
+      expires,
+    });
   }
   return writes;
 }

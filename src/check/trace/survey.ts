@@ -1,6 +1,7 @@
 import type { Key, NodeId } from '../../core/ids.ts';
 import { compareText } from '../../lib/order.ts';
 import type { RareEvent, SurveyedRecord } from '../../trace/event.ts';
+import { addToList } from '../collections.ts';
 import type { TraceIndex } from './trace-index.ts';
 import { compareVersions } from './writes.ts';
 
@@ -22,9 +23,7 @@ export function findCopiesByKey(trace: TraceIndex): ReadonlyMap<Key, readonly Co
     const { node } = survey;
     for (const record of survey.records) {
       const copy = { node, record, isReplica: record.replicas.includes(node), survey };
-      const keyCopies = copies.get(record.key);
-      if (keyCopies === undefined) copies.set(record.key, [copy]);
-      else keyCopies.push(copy);
+      addToList(copies, record.key, copy);
     }
   }
   return new Map([...copies].sort(([a], [b]) => compareText(a, b)));

@@ -2,6 +2,7 @@ import type { Key, NodeId } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 import { count } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
+import { addToList } from '../collections.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds } from '../verdict.ts';
 import { findCopiesByKey, toSurveyEvent } from './survey.ts';
@@ -114,9 +115,7 @@ function findDecreasingVersion(trace: TraceIndex): Verdict<TraceWitness> | undef
   const groups = new Map<string, Decision[]>();
   for (const decision of findDecidedWrites(trace)) {
     const name = groupId(decision.event.node, decision.note.version.incarnation, decision.note.key);
-    const group = groups.get(name);
-    if (group === undefined) groups.set(name, [decision]);
-    else group.push(decision);
+    addToList(groups, name, decision);
   }
   for (const decisions of groups.values()) {
     const byRequest = [...decisions].sort((a, b) => a.requestedAt - b.requestedAt);

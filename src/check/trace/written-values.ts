@@ -1,5 +1,6 @@
 import type { Key } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
+import { addToList } from '../collections.ts';
 import type { RequestEvents, TraceIndex } from './trace-index.ts';
 import { RequestsByVersion } from './writes.ts';
 
@@ -29,7 +30,7 @@ export class WrittenValues {
       const { operation } = event;
       const ids = [valueId(operation.key, operation.kind === 'delete' ? null : operation.value)];
       if ('ttl' in operation && operation.ttl !== undefined) ids.push(expiryId(operation.key));
-      for (const id of ids) this.#requests.set(id, [...(this.#requests.get(id) ?? []), request]);
+      for (const id of ids) addToList(this.#requests, id, request);
     }
   }
 

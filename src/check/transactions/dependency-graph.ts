@@ -1,4 +1,4 @@
-import { growInts } from '../history/grow.ts';
+import { growInts } from '../collections.ts';
 
 /** How one transaction depends on another (ww, wr, rw in Elle). Each kind is a bit, so that a search can exclude some. */
 export const DEPENDENCY = {

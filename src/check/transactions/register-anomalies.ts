@@ -34,7 +34,7 @@ export function findRegisterAnomalies(
           anomalies.add(
             'non-repeatable read',
             'snapshot-isolation',
-            () => `T1 reads ${formatValue(key)} twice, and others changed it meanwhile`,
+            () => `T1 reads ${JSON.stringify(key)} twice, and others changed it meanwhile`,
             number,
           );
       }
@@ -43,7 +43,7 @@ export function findRegisterAnomalies(
         anomalies.add(
           FABRICATED,
           'read-uncommitted',
-          () => `T1 reads ${formatValue(value)} from ${formatValue(key)}, which nobody wrote`,
+          () => `T1 reads ${JSON.stringify(value)} from ${JSON.stringify(key)}, which nobody wrote`,
           number,
         );
       else findReadAnomalies(version, number, transactions, anomalies);
@@ -66,7 +66,7 @@ function findReadAnomalies(
       'G1a aborted read',
       'read-committed',
       (first, second) =>
-        `${second} reads ${formatValue(value)} from ${formatValue(key)}, and ${first}, which wrote it, failed`,
+        `${second} reads ${JSON.stringify(value)} from ${JSON.stringify(key)}, and ${first}, which wrote it, failed`,
       writer,
       reader,
     );
@@ -75,7 +75,7 @@ function findReadAnomalies(
       'G1b intermediate read',
       'read-committed',
       (first, second) =>
-        `${second} reads ${formatValue(value)} from ${formatValue(key)}, which ${first} replaced itself`,
+        `${second} reads ${JSON.stringify(value)} from ${JSON.stringify(key)}, which ${first} replaced itself`,
       writer,
       reader,
     );
@@ -94,12 +94,9 @@ function findLostUpdates(
     anomalies.add(
       'lost update',
       'snapshot-isolation',
-      () => `T1 and T2 both read ${formatValue(value)} from ${formatValue(key)}, and both wrote it then`,
+      () =>
+        `T1 and T2 both read ${JSON.stringify(value)} from ${JSON.stringify(key)}, and both wrote it then`,
       firstUpdater,
       secondUpdater,
     );
-}
-
-function formatValue(value: Json): string {
-  return JSON.stringify(value);
 }

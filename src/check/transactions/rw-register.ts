@@ -86,7 +86,7 @@ function judgeWithInitial(
   return searchSerialOrder(
     transactions.map(({ operation }) => operation),
     isolation,
-    { budget: { steps, words: 1 << 24 }, ...options, initial: Object.fromEntries(initialValues) },
+    { budget: options.budget ?? { steps, words: 1 << 24 }, initial: Object.fromEntries(initialValues) },
   );
 }
 
@@ -95,7 +95,7 @@ function searchSerialOrder(
   isolation: IsolationLevel,
   { budget, initial = {} }: ModelOptions,
 ): ModelVerdict {
-  const options = budget === undefined ? { initial } : { initial, budget };
+  const options = { initial, budget };
   const strictVerdict = multiRegister.judge([operations], options);
   if (strictVerdict.kind === 'holds' || isolation === 'strict-serializable') return strictVerdict;
   // Without real time, all transactions may have been concurrent.

@@ -32,22 +32,13 @@ export interface CheckCommandOptions extends CheckOptions {
   readonly colour: boolean | undefined;
 }
 
-const EXIT_STATUSES = { holds: EXIT.holds, broken: EXIT.broken, undecided: EXIT.undecided } as const;
-
 /** Checks histories that were recorded from other systems. */
 export async function check(options: CheckCommandOptions): Promise<ExitStatus> {
   const inputs = findInputs(options.paths);
-  if (inputs.length === 1 || options.merge === true)
-    return checkOne(
-      inputs.map(({ path }) => path),
-      options,
-    );
+  const paths = inputs.map(({ path }) => path);
+  if (inputs.length === 1 || options.merge === true) return checkOne(paths, options);
   const { checked, unread, others, isOneRun } = judgeSeparately(inputs, options);
-  if (isOneRun && options.merge === undefined)
-    return checkOne(
-      inputs.map(({ path }) => path),
-      options,
-    );
+  if (isOneRun && options.merge === undefined) return checkOne(paths, options);
   if (options.report !== undefined)
     throw badUsage(
       `--report with ${inputs.length} files; allowed: one file, or --merge if they are one history`,
@@ -68,7 +59,7 @@ async function checkOne(paths: readonly string[], options: CheckCommandOptions):
   if (options.json) out.line(JSON.stringify(checkToJson(checked), undefined, 2));
   else for (const line of formatCheck(checked, await choosePaint(options.colour))) out.line(line);
   if (options.report !== undefined) writeHistoryPage(options.report, checked, files.table);
-  return EXIT_STATUSES[checked.judged.verdict.kind];
+  return EXIT[checked.judged.verdict.kind];
 }
 
 function withMergeNote(checked: CheckedHistory): CheckedHistory {

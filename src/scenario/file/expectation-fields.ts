@@ -12,14 +12,22 @@ const VERDICTS = ['holds', 'broken'];
  */
 const REGISTER_EXPECTATIONS = [
   'promised',
-  ...['linearizable', 'regular', 'k-atomic'],
-  ...['monotonic reads and read your writes', 'monotonic reads', 'read your writes', 'convergent'],
+  'linearizable',
+  'regular',
+  'k-atomic',
+  'monotonic reads and read your writes',
+  'monotonic reads',
+  'read your writes',
+  'convergent',
 ];
 
 /** Isolation levels of transactions; strict-serializable by default. */
 export const ISOLATION_LEVELS = [
-  ...(['read-uncommitted', 'read-committed', 'snapshot-isolation'] as const),
-  ...(['serializable', 'strict-serializable'] as const),
+  'read-uncommitted',
+  'read-committed',
+  'snapshot-isolation',
+  'serializable',
+  'strict-serializable',
 ];
 
 /** Share of operations that must succeed while there is a majority of replicas. */

@@ -14,8 +14,13 @@ import { swarmField } from './swarm-fields.ts';
 import { workloadField } from './workload-fields.ts';
 
 const GRADINGS = [
-  ...(['create', 'read', 'update', 'delete'] as const),
-  ...(['single-failure', 'multi-failure', 'lossy-single-failure'] as const),
+  'create',
+  'read',
+  'update',
+  'delete',
+  'single-failure',
+  'multi-failure',
+  'lossy-single-failure',
 ] as const;
 
 const healAt = v.pipe(

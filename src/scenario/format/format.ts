@@ -1,5 +1,5 @@
-import type { Document } from 'yaml';
-import { isCollection, isMap, isPair, isScalar, isSeq, Document as YamlDocument } from 'yaml';
+import type { Document, YAMLMap } from 'yaml';
+import { isCollection, isMap, isPair, isScalar, isSeq, parseDocument, Document as YamlDocument } from 'yaml';
 import { assert } from '../../lib/assert.ts';
 import { canonicalText } from '../../lib/json.ts';
 import { buildScenario } from '../build.ts';
@@ -70,4 +70,36 @@ function setLayout(document: Document): void {
 /** Equal texts for equal scenarios: leaves out undefined values. */
 function canonicalScenario(scenario: Scenario): string {
   return canonicalText(JSON.parse(JSON.stringify(scenario)));
+}
+
+/** Any seed, since both sides of a comparison use the same. */
+const ANY_SEED = 1;
+
+/** Removes fields of a scenario file that have their default value. */
+export function withoutDefaults(text: string): string {
+  const document = parseDocument(text);
+  const meaning = canonicalMeaning(text);
+  if (meaning === undefined || !isMap(document.contents)) return text;
+  const shorten = ({ items }: YAMLMap): void => {
+    for (const pair of [...items]) {
+      const index = items.indexOf(pair);
+      items.splice(index, 1);
+      if (canonicalMeaning(printDocument(document)) === meaning) continue;
+      items.splice(index, 0, pair);
+      if (isMap(pair.value)) shorten(pair.value);
+    }
+  };
+  shorten(document.contents);
+  return printDocument(document);
+}
+
+/** Equal for texts of equal scenarios; undefined if a text is invalid. */
+function canonicalMeaning(text: string): string | undefined {
+  try {
+    const scenario = buildScenario(parseScenario(text, 'the shortened scenario'), ANY_SEED);
+    return canonicalScenario(scenario);
+  } catch (error) {
+    if (error instanceof ScenarioError) return undefined;
+    throw error;
+  }
 }

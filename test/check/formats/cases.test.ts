@@ -27,7 +27,10 @@ const cases: readonly (readonly [string, string, number, number, readonly string
   ['operations-with-call-and-return.json', 'kv', 2, 1, []],
   ['jepsen-independent-keys.ndjson', 'register', 3, 2, []],
   [
-    ...(['register-begins-with-0.ndjson', 'register', 2, 1] as const),
+    'register-begins-with-0.ndjson',
+    'register',
+    2,
+    1,
     ['every key is taken to begin with 0, which the first reads found (--initial null: with nothing)'],
   ],
   ['get-found-null.ndjson', 'kv', 2, 1, ['null from a get is taken for nothing found']],

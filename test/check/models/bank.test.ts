@@ -7,7 +7,13 @@ import { smallBank } from './small-objects.ts';
 
 test('balances may be a list with one number for each account', (t) => {
   const read = (call: number, output: Json): ClientOperation => ({
-    ...{ process: 0, f: 'read', outcome: 'ok', output, call, return: call + 1, line: call + 1 },
+    process: 0,
+    f: 'read',
+    outcome: 'ok',
+    output,
+    call,
+    return: call + 1,
+    line: call + 1,
   });
   t.is(judgeModel('bank', [read(0, [10, 10]), read(2, [15, 5]), read(4, null)]).kind, 'holds');
   t.like(judgeModel('bank', [read(0, [10, 10]), read(2, [15, 10])]), { anomaly: 'wrong total' });

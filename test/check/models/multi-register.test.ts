@@ -28,7 +28,13 @@ function afterLists(first: Registers, { input, outcome, output }: ClientOperatio
 
 test('an initial value of 0 is guessed from the first reads, with a note, but no other value', (t) => {
   const txn = (call: number, output: Json): ClientOperation => ({
-    ...{ process: 0, f: 'txn', outcome: 'ok', output, call, return: call + 1, line: call + 1 },
+    process: 0,
+    f: 'txn',
+    outcome: 'ok',
+    output,
+    call,
+    return: call + 1,
+    line: call + 1,
   });
   const read = (value: Json) => [txn(0, [['read', 'x', value]]), txn(2, [['write', 'y', 1]])];
   const found = judgeModel('multi-register', read(0));

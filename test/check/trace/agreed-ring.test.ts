@@ -20,7 +20,11 @@ const planned = adopted('2: 1 2 3 > 1 2 4', 1, 2, 4);
 const completed = adopted('3: 1 2 4', 1, 2, 4);
 const alive = (...nodes: readonly number[]) => nodes.map((node) => surveyed(node, []));
 const damaged = (rotten: number): RareEvent => ({
-  ...{ ...TICK_0, kind: 'disk-damaged', node: nodeId(1), torn: 1, rotten },
+  ...TICK_0,
+  kind: 'disk-damaged',
+  node: nodeId(1),
+  torn: 1,
+  rotten,
 });
 
 testChecker('agreed ring', (trace) => checkAgreedRing(trace), [

@@ -103,7 +103,10 @@ const accuracy = (trace: Parameters<typeof checkDetectorAccuracy>[0]) =>
 const installed = (name: string): RareEvent => ({ kind: 'fault-installed', tick: tick(0), fault: 7, name });
 const gone: RareEvent = { kind: 'fault-removed', tick: tick(0), fault: 7 };
 const clock = (node: number, fault: string): RareEvent => ({
-  ...{ kind: 'clock-changed', tick: tick(0), node: nodeId(node), fault },
+  kind: 'clock-changed',
+  tick: tick(0),
+  node: nodeId(node),
+  fault,
 });
 const slow = (byTicks: number): RareEvent => ({
   kind: 'host-slowed',
@@ -112,7 +115,9 @@ const slow = (byTicks: number): RareEvent => ({
   byTicks,
 });
 const loss = (numerator: number): RareEvent => ({
-  ...{ kind: 'loss-changed', tick: tick(0), loss: { numerator, denominator: 10 } },
+  kind: 'loss-changed',
+  tick: tick(0),
+  loss: { numerator, denominator: 10 },
 });
 testChecker('detector accuracy', accuracy, [
   { title: 'nobody was removed', events: [startedGroup(1, 2, 3)], expected: 'holds' },

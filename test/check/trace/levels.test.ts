@@ -11,7 +11,10 @@ import { createTrace, KEY } from './trace-events.ts';
 /** The events of an increment to the number `to`, with its reply if there is one. */
 function incremented(request: number, to: number, answer?: string): readonly RareEvent[] {
   const operation: Operation = {
-    ...{ kind: 'cas', key: KEY, expected: to === 1 ? null : `${to - 1}`, value: `${to}` },
+    kind: 'cas',
+    key: KEY,
+    expected: to === 1 ? null : `${to - 1}`,
+    value: `${to}`,
   };
   const readRequest = requested(request, 'read') as Extract<RareEvent, { kind: 'requested' }>;
   const increment: RareEvent = { ...readRequest, operation };

@@ -92,7 +92,9 @@ const quorum = (events: Parameters<typeof checkQuorumArithmetic>[0]) =>
   });
 const inEpoch = (owners: readonly number[], target?: readonly number[]) =>
   noted(1, {
-    ...{ kind: 'epoch-adopted', epoch: 2, owners: owners.map(nodeId) },
+    kind: 'epoch-adopted',
+    epoch: 2,
+    owners: owners.map(nodeId),
     ...(target === undefined ? {} : { target: target.map(nodeId) }),
   });
 const votes = [judged(0, 'put a', 1, '5@n1'), judged(0, 'put a', 2, '5@n1')];
@@ -126,13 +128,11 @@ testChecker('quorum arithmetic', quorum, [
   {
     title: 'a replica of the ring in which the coordinator asked first',
     events: [
-      ...[
-        inEpoch([1, 2, 3]),
-        requested(0, 'put a'),
-        votes,
-        inEpoch([2, 3, 4]),
-        judged(0, 'put a', 3, '5@n1'),
-      ],
+      inEpoch([1, 2, 3]),
+      requested(0, 'put a'),
+      votes,
+      inEpoch([2, 3, 4]),
+      judged(0, 'put a', 3, '5@n1'),
       decided(0, 'put a', '5@n1', { replicas: [2, 3, 4] }),
     ],
     expected: 'holds',
@@ -140,13 +140,11 @@ testChecker('quorum arithmetic', quorum, [
   {
     title: 'a node that was a replica in none of the rings in which the coordinator asked',
     events: [
-      ...[
-        inEpoch([2, 3, 4]),
-        requested(0, 'put a'),
-        votes,
-        inEpoch([2, 3, 5]),
-        judged(0, 'put a', 3, '5@n1'),
-      ],
+      inEpoch([2, 3, 4]),
+      requested(0, 'put a'),
+      votes,
+      inEpoch([2, 3, 5]),
+      judged(0, 'put a', 3, '5@n1'),
       decided(0, 'put a', '5@n1', { replicas: [2, 3, 5] }),
     ],
     expected: { broken: 'a vote of a node that is no replica' },

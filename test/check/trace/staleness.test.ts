@@ -5,11 +5,9 @@ import { acknowledgedWrite, decided, replied, requested } from './operation-even
 import { KEY, noted, parseVersion } from './trace-events.ts';
 
 const read = (request: number, value: string, version: string): readonly RareEvent[] => [
-  ...[
-    requested(request, 'read'),
-    decided(request, `read ${value}`, version),
-    replied(request, `ok ${value}`),
-  ],
+  requested(request, 'read'),
+  decided(request, `read ${value}`, version),
+  replied(request, `ok ${value}`),
 ];
 const readMissing = (request: number): readonly RareEvent[] => [
   requested(request, 'read'),
@@ -81,8 +79,10 @@ testChecker('staleness', (trace) => checkStaleness(trace, { maxAgeTicks: 10 }), 
   {
     title: 'eleven ticks are, counted from the first newer write',
     events: [
-      ...[acknowledgedWrite(0, 'put a', '1@n1'), acknowledgedWrite(1, 'put b', '2@n1')],
-      ...[later(6, acknowledgedWrite(2, 'put c', '3@n1')), later(11, read(3, 'a', '1@n1'))],
+      acknowledgedWrite(0, 'put a', '1@n1'),
+      acknowledgedWrite(1, 'put b', '2@n1'),
+      later(6, acknowledgedWrite(2, 'put c', '3@n1')),
+      later(11, read(3, 'a', '1@n1')),
     ],
     expected: { broken: 'a stale read' },
   },

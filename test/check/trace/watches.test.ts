@@ -9,7 +9,12 @@ import { KEY, parseVersion, TICK_0 } from './trace-events.ts';
 const node = nodeId(1);
 
 const opened = (watch: number, prefix = 'k'): RareEvent => ({
-  ...{ ...TICK_0, kind: 'watch-opened', node, watch: requestId(watch), selection: { prefix }, client: 9 },
+  ...TICK_0,
+  kind: 'watch-opened',
+  node,
+  watch: requestId(watch),
+  selection: { prefix },
+  client: 9,
 });
 
 /** A change that a watcher receives: `a 5@n1`, or `-` for a deletion. Without a version, no node has a record. */
@@ -30,8 +35,12 @@ function changed(text: string, watch = 90): RareEvent {
 }
 
 const written = [
-  ...[requested(1, 'put a'), decided(1, 'put a', '5@n1'), replied(1, 'ok a')],
-  ...[requested(2, 'put b'), decided(2, 'put b', '7@n1'), replied(2, 'ok b')],
+  requested(1, 'put a'),
+  decided(1, 'put a', '5@n1'),
+  replied(1, 'ok a'),
+  requested(2, 'put b'),
+  decided(2, 'put b', '7@n1'),
+  replied(2, 'ok b'),
 ];
 const HEALED: RareEvent = { ...TICK_0, kind: 'healed' };
 const end = [HEALED, ...surveyedCopies('b 7@n1')];

@@ -64,14 +64,12 @@ export function createRandomTransactions(draw: RandomBelow): readonly ClientOper
         return draw(2) === 0 ? ['append', key, serial] : ['r', key, null];
       });
       const transaction: Transaction = {
-        ...{
-          process: operations.length,
-          f: 'txn',
-          input,
-          call: position,
-          outcome: 'unknown',
-          line: position + 1,
-        },
+        process: operations.length,
+        f: 'txn',
+        input,
+        call: position,
+        outcome: 'unknown',
+        line: position + 1,
       };
       position++;
       operations.push(transaction);

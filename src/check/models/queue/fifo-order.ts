@@ -1,3 +1,4 @@
+import { addToList } from '../../collections.ts';
 import type { ClientOperation } from '../../operation.ts';
 import type { ModelVerdict } from '../object-model.ts';
 import { returnPosition } from '../timeline.ts';
@@ -55,9 +56,7 @@ function findDisorderedDrain(elements: readonly QueuedElement[]): ModelVerdict |
   const drains = new Map<ClientOperation, QueuedElement[]>();
   for (const element of elements) {
     if (element.dequeue?.f !== 'drain' || element.dequeue.outcome !== 'ok') continue;
-    const drained = drains.get(element.dequeue);
-    if (drained === undefined) drains.set(element.dequeue, [element]);
-    else drained.push(element);
+    addToList(drains, element.dequeue, element);
   }
   for (const elements of drains.values()) {
     let earliestEnqueued: QueuedElement | undefined;

@@ -1,5 +1,6 @@
 import type { Json } from '../../../lib/json.ts';
 import { canonicalText } from '../../../lib/json.ts';
+import { addToList } from '../../collections.ts';
 import type { ClientOperation } from '../../operation.ts';
 import { expectInput, expectList } from '../expect-value.ts';
 import type { ModelOptions, ObjectHistory } from '../object-model.ts';
@@ -34,9 +35,7 @@ export function readQueue(operations: ObjectHistory, { absent }: ModelOptions): 
   for (const operation of operations) {
     if (operation.f !== 'enqueue') continue;
     const value = canonicalText(expectInput(operation));
-    const sameValue = enqueues.get(value);
-    if (sameValue === undefined) enqueues.set(value, [operation]);
-    else sameValue.push(operation);
+    addToList(enqueues, value, operation);
   }
   const absentText = canonicalText(absent ?? null);
   const isEmpty = (output: Json | undefined): boolean =>

@@ -1,3 +1,4 @@
+import { addToList } from '../../collections.ts';
 import type { ClientOperation } from '../../operation.ts';
 import { returnPosition } from '../timeline.ts';
 import type { DequeuedElement, QueueOperations } from './queue-operations.ts';
@@ -32,9 +33,7 @@ export function matchElements({
   for (const element of [...dequeued].sort(
     (a, b) => returnPosition(a.operation) - returnPosition(b.operation),
   )) {
-    const sameValue = dequeuedByValue.get(element.value);
-    if (sameValue === undefined) dequeuedByValue.set(element.value, [element]);
-    else sameValue.push(element);
+    addToList(dequeuedByValue, element.value, element);
   }
   const elements: QueuedElement[] = [];
   const remainingElements: QueuedElement[] = [];

@@ -54,3 +54,8 @@ function isAccessVerb(verb: Json | undefined): boolean {
 export function formatRegisterName(register: Json): string {
   return typeof register === 'string' ? register : canonicalText(register);
 }
+
+/** A register with a value as one text, for sets and maps. */
+export function formatAccess({ register, value = null }: Access): string {
+  return `${register} ${canonicalText(value)}`;
+}

@@ -1,9 +1,9 @@
 import type { Json } from '../../../lib/json.ts';
-import { canonicalText } from '../../../lib/json.ts';
 import { isCommonInitialValue } from '../../history/initial-values.ts';
 import type { ObjectHistory } from '../object-model.ts';
 import { returnPosition } from '../timeline.ts';
-import type { Access, GetAccesses, Registers } from './accesses.ts';
+import type { GetAccesses, Registers } from './accesses.ts';
+import { formatAccess } from './accesses.ts';
 
 /**
  * Finds what registers held before the first write. A read shows it if it was called before any write of the
@@ -39,8 +39,4 @@ export function guessInitialRegisters(operations: ObjectHistory, getAccesses: Ge
     }
   }
   return initialValues;
-}
-
-function formatAccess({ register, value = null }: Access): string {
-  return `${register} ${canonicalText(value)}`;
 }

@@ -1,4 +1,5 @@
 import { must } from '../../../lib/assert.ts';
+import { addToList } from '../../collections.ts';
 import type { ClientOperation } from '../../operation.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory } from '../object-model.ts';
 import type { Row } from '../search/columns.ts';
@@ -37,7 +38,7 @@ export function judgeEachRegister(
   }
   const parts = [[...rows.keys()]];
   const verdict = judgeLinearizable(parts, 'register', (operation) => must(rows.get(operation), 'row').row, {
-    ...(budget === undefined ? {} : { budget }),
+    budget,
   });
   if (verdict.kind !== 'broken') return verdict;
   const origins = verdict.operations.map((operation) => rows.get(operation)?.origin);
@@ -47,9 +48,7 @@ export function judgeEachRegister(
 function groupByRegister(accesses: readonly Access[]): ReadonlyMap<string, readonly Access[]> {
   const registers = new Map<string, Access[]>();
   for (const access of accesses) {
-    const registerAccesses = registers.get(access.register);
-    if (registerAccesses === undefined) registers.set(access.register, [access]);
-    else registerAccesses.push(access);
+    addToList(registers, access.register, access);
   }
   return registers;
 }

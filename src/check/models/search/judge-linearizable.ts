@@ -17,10 +17,7 @@ export function judgeLinearizable(
   { initial, budget }: ModelOptions,
 ): ModelVerdict {
   const operations = objects.flat().sort((a, b) => a.call - b.call);
-  const verdict = checkLinearizable(toColumns(operations, family, toRow), {
-    ...(initial === undefined ? {} : { initial }),
-    ...(budget === undefined ? {} : { budget }),
-  });
+  const verdict = checkLinearizable(toColumns(operations, family, toRow), { initial, budget });
   if (verdict.kind !== 'broken') return verdict;
   const { anomaly = 'not linearizable', why, operations: witnessOperations } = verdict.witness;
   return createBrokenVerdict(

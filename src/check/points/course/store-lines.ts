@@ -1,4 +1,5 @@
 import type { OperationKind } from '../../../core/operation.ts';
+import { addToList } from '../../collections.ts';
 
 export type Result = 'success' | 'fail';
 
@@ -31,14 +32,16 @@ const KEY = /key=(.*?)(?:, value=|$)/;
 /** The operations of clients, and the lines about their results, as text of any program. */
 export class StoreLines {
   readonly #operations = new Map<string, OperationLine[]>();
-  /** By words such as `read success`. */
+  /** By words in lower case, such as `read success`. */
   readonly #results = new Map<string, ResultLine[]>();
 
   addLine(line: string): void {
     const operation = OPERATION.exec(line);
-    if (operation !== null) addToList(this.#operations, operation[1] ?? '', parseOperation(line, operation));
+    if (operation !== null)
+      addToList(this.#operations, (operation[1] ?? '').toLowerCase(), parseOperation(line, operation));
     const [result] = RESULT.exec(line) ?? [];
-    if (result !== undefined) addToList(this.#results, result, { tick: parseTick(line), text: line });
+    if (result !== undefined)
+      addToList(this.#results, result.toLowerCase(), { tick: parseTick(line), text: line });
   }
 
   /** The operations with this verb, in order of time. */
@@ -73,12 +76,4 @@ function parseOperation(line: string, { 0: words, index }: RegExpExecArray): Ope
 
 function parseTick(line: string): number {
   return Number(TICK.exec(line)?.[1]);
-}
-
-/** Adds a line to the list for its words, in upper or lower case. */
-function addToList<Line>(lines: Map<string, Line[]>, words: string, line: Line): void {
-  const name = words.toLowerCase();
-  const sameWords = lines.get(name) ?? [];
-  lines.set(name, sameWords);
-  sameWords.push(line);
 }
