@@ -20,7 +20,7 @@ interface Sleeper {
 }
 
 /** A condition that the test passed to `eventually`. */
-interface Expectation {
+interface PendingCondition {
   readonly condition: () => unknown;
   readonly error: Error;
 }
@@ -36,7 +36,7 @@ export class InteractiveRun {
   readonly #simulation: ReturnType<typeof openSimulation>;
   readonly #sleepers = new Set<Sleeper>();
   #addedActs = 0;
-  #expectations: readonly Expectation[] = [];
+  #pendingConditions: readonly PendingCondition[] = [];
   #hasContinued = false;
   /** The tick after the last one that began, also if it ended with an error. */
   #endTick = 1;
@@ -99,7 +99,7 @@ export class InteractiveRun {
    * @param error thrown otherwise
    */
   expectEventually(condition: () => unknown, error: Error): void {
-    this.#expectations = [...this.#expectations, { condition, error }];
+    this.#pendingConditions = [...this.#pendingConditions, { condition, error }];
   }
 
   /** Calls `callback` between the current tick and the next one, whose acts the actions of the test become. */
@@ -137,7 +137,7 @@ export class InteractiveRun {
     this.#playUntil(() => this.now > 0);
     endSimulation(this.#simulation);
     this.#removeFulfilled();
-    for (const { error } of this.#expectations) throw error;
+    for (const { error } of this.#pendingConditions) throw error;
   }
 
   /** Ends the run without checks. */
@@ -171,8 +171,8 @@ export class InteractiveRun {
   }
 
   #removeFulfilled(): void {
-    if (this.#expectations.length > 0)
-      this.#expectations = this.#expectations.filter(({ condition }) => !condition());
+    if (this.#pendingConditions.length > 0)
+      this.#pendingConditions = this.#pendingConditions.filter(({ condition }) => !condition());
   }
 
   #playTick(): void {

@@ -1,6 +1,6 @@
 import type { RawRecord } from '../check/formats/field-names.ts';
 import { findPurpose } from '../check/formats/field-names.ts';
-import { HistoryError, shorten } from '../check/history/history-error.ts';
+import { formatShortValue, HistoryError } from '../check/history/history-error.ts';
 import type { Json } from '../lib/json.ts';
 import { canonicalText } from '../lib/json.ts';
 import { compareText } from '../lib/order.ts';
@@ -72,6 +72,6 @@ function createUnclearError(value: unknown, name: string, line: number): History
   const kind = typeof value === 'object' ? (value?.constructor.name ?? 'object') : typeof value;
   return new HistoryError(
     line,
-    `${shorten(name)} is a ${kind}; expected a value that JSON can hold, a Map or a Set`,
+    `${formatShortValue(name)} is a ${kind}; expected a value that JSON can hold, a Map or a Set`,
   );
 }

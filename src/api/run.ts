@@ -11,7 +11,7 @@ import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts
 import { simulate } from '../hosted/simulate.ts';
 import { MAX_SEED } from '../lib/random.ts';
 import { PLAIN } from '../report/terminal/paint.ts';
-import type { Scenario as PlayedScenario, Scenario } from '../scenario/scenario.ts';
+import type { Scenario as BuiltScenario, Scenario } from '../scenario/scenario.ts';
 import { SERVICES } from '../scenario/services.ts';
 import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import type { RareEvent } from '../trace/event.ts';
@@ -52,7 +52,7 @@ export async function runScenario(source: ScenarioSource, options: RunOptions): 
   return runInMacrotask(() => runOpened(opened, scenario, folder));
 }
 
-function runOpened(opened: OpenedScenario, scenario: PlayedScenario, folder: string | undefined): RunResult {
+function runOpened(opened: OpenedScenario, scenario: BuiltScenario, folder: string | undefined): RunResult {
   const { testcase } = opened;
   const { seed } = scenario;
   const judge = testcase.kind === 'scenario' ? new Judge(scenario) : undefined;
@@ -88,7 +88,7 @@ function runOpened(opened: OpenedScenario, scenario: PlayedScenario, folder: str
 }
 
 /** The history of the clients in a run. */
-function recordHistory(scenario: PlayedScenario): readonly HistoryEvent[] {
+function recordHistory(scenario: BuiltScenario): readonly HistoryEvent[] {
   const clients = new ClientHistory(chooseHistoryFamily(scenario));
   const history: HistoryEvent[] = [];
   const onRareEvent = (event: RareEvent): void => {

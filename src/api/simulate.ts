@@ -1,7 +1,7 @@
 import { badUsage } from '../cli/user-error.ts';
 import { judge } from '../explore/judge.ts';
 import { formatFields } from '../scenario/format/scenario.ts';
-import type { Scenario as PlayedScenario } from '../scenario/scenario.ts';
+import type { Scenario as BuiltScenario } from '../scenario/scenario.ts';
 import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import { findTestGoals } from './assertions.ts';
 import { openScenario } from './open.ts';
@@ -119,26 +119,26 @@ function requireArguments(options: unknown, testFunction: unknown): void {
 }
 
 /** Removes clients and settings of the store from a random scenario. */
-function withoutStore(scenario: PlayedScenario): PlayedScenario {
+function withoutStore(scenario: BuiltScenario): BuiltScenario {
   const settings = scenario.protocol === undefined ? scenario.settings : {};
   return { ...scenario, settings, workload: undefined };
 }
 
 /** Sweeps the one seed that failed, whose error has the failed checks and the smallest scenario that fails in the same way. */
 async function sweepFailingSeed(
-  played: PlayedScenario,
+  built: BuiltScenario,
   options: SimulateOptions,
   folder: string,
 ): Promise<{ readonly error: unknown } | undefined> {
-  const { seed } = played;
-  return sweepScenario(toScenarioObject(played, options), { seeds: [seed, seed], folder }).then(
+  const { seed } = built;
+  return sweepScenario(toScenarioObject(built, options), { seeds: [seed, seed], folder }).then(
     () => undefined,
     (error: unknown) => ({ error }),
   );
 }
 
 /** The run without the test function, as an object with the fields of a scenario file. */
-function toScenarioObject(played: PlayedScenario, { protocol }: SimulateOptions): Scenario {
-  const fields = JSON.parse(JSON.stringify(formatFields(played, false))) as Scenario;
+function toScenarioObject(built: BuiltScenario, { protocol }: SimulateOptions): Scenario {
+  const fields = JSON.parse(JSON.stringify(formatFields(built, false))) as Scenario;
   return protocol === undefined ? fields : { ...fields, protocol };
 }

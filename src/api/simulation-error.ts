@@ -3,7 +3,7 @@ import { runUntilFailure } from '../explore/failures.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { simulate } from '../hosted/simulate.ts';
 import { PLAIN } from '../report/terminal/paint.ts';
-import type { Scenario as PlayedScenario } from '../scenario/scenario.ts';
+import type { Scenario as BuiltScenario } from '../scenario/scenario.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { Recorder } from '../trace/recorder.ts';
 import type { Scenario } from './scenario.ts';
@@ -29,14 +29,14 @@ export class SimulationError extends Error {
 
 /** @param scenario the run as an object for `run` */
 export function createSimulationError(
-  played: PlayedScenario,
+  built: BuiltScenario,
   scenario: Scenario,
   cause: unknown,
 ): SimulationError {
-  const { title, seed } = played;
+  const { title, seed } = built;
   const lines = [
     `${title}: failed with seed ${seed}`,
-    ...formatCause(played, cause),
+    ...formatCause(built, cause),
     `reproduce: the same test with the option seeds: [${seed}, ${seed}]`,
   ];
   return new SimulationError(lines.join('\n'), seed, scenario, cause);
@@ -46,12 +46,12 @@ export function createSimulationError(
  * Failed checks are explained by the smallest scenario that fails in the same way, and all other errors by the
  * events before them.
  */
-function formatCause(played: PlayedScenario, cause: unknown): readonly string[] {
+function formatCause(built: BuiltScenario, cause: unknown): readonly string[] {
   if (cause instanceof SweepError)
     return cause.failures.flatMap((failure) => [failure.why, ...formatCounterexample(failure)]);
   const { message = String(cause) } = (cause ?? {}) as Partial<Error>;
   const events =
-    cause instanceof CustomProtocolError ? formatLeadUp(played, MAX_EVENTS, PLAIN) : formatLastEvents(played);
+    cause instanceof CustomProtocolError ? formatLeadUp(built, MAX_EVENTS, PLAIN) : formatLastEvents(built);
   const position = cause instanceof CustomProtocolError ? undefined : findCallerPosition(cause);
   return [
     message,
@@ -74,11 +74,11 @@ const FAULT_EVENTS: readonly RareEvent['kind'][] = [
   'loss-changed',
 ];
 
-function formatLastEvents(played: PlayedScenario): readonly string[] {
+function formatLastEvents(built: BuiltScenario): readonly string[] {
   const events: RareEvent[] = [];
-  runUntilFailure(() => simulate(played, new Recorder({ onRareEvent: (event) => void events.push(event) })));
+  runUntilFailure(() => simulate(built, new Recorder({ onRareEvent: (event) => void events.push(event) })));
   const unusual = events.filter(({ kind }) => !ROUTINE_EVENTS.includes(kind));
-  return formatEventLines(selectLast(unusual), played, PLAIN);
+  return formatEventLines(selectLast(unusual), built, PLAIN);
 }
 
 /** Prefers the actions of clients and nodes: a swarm has many faults, which say little by themselves. */

@@ -63,7 +63,7 @@ export function judgeRegisters(
   if (plainVerdict.kind === 'broken')
     return { ...size, verdict: nameStaleRead(describeWitness(aligned, plainVerdict.witness)) };
   const strictHistory =
-    (options.strictCas ?? table.failsRepeatCalls) ? withMismatches(aligned, table, pairs) : undefined;
+    (options.strictCas ?? table.hasValuesInFailures) ? withMismatches(aligned, table, pairs) : undefined;
   const strictVerdict =
     strictHistory === undefined ? plainVerdict : checkLinearizable(strictHistory, { initial });
   // If only the second search reaches its limit, the result of the first one remains valid.

@@ -5,10 +5,10 @@ const ADDRESS_FLAGS = ['at', 'otlp-endpoint'];
 const MASK = '***';
 
 /** Masks tokens and passwords in the arguments of a command line, so that it can be printed. */
-export function maskCredentials(words: readonly string[]): readonly string[] {
-  return words.map((word, index) => {
+export function maskCredentials(args: readonly string[]): readonly string[] {
+  return args.map((word, index) => {
     // `--token secret`
-    const precedingFlag = parseFlagName(words[index - 1] ?? '');
+    const precedingFlag = parseFlagName(args[index - 1] ?? '');
     if (precedingFlag !== undefined && isSecret(precedingFlag, word)) return MASK;
     // `--token=secret`
     const equalsIndex = word.indexOf('=');
@@ -18,8 +18,8 @@ export function maskCredentials(words: readonly string[]): readonly string[] {
 }
 
 /** Whether a secret flag is given. An unexpected argument may then be a part of its value. */
-export function hasCredentials(words: readonly string[]): boolean {
-  return words.some((word) => SECRET_FLAGS.includes(parseFlagName(word.split('=')[0] ?? '') ?? ''));
+export function hasCredentials(args: readonly string[]): boolean {
+  return args.some((word) => SECRET_FLAGS.includes(parseFlagName(word.split('=')[0] ?? '') ?? ''));
 }
 
 function isSecret(name: string, value: string): boolean {

@@ -4,8 +4,8 @@ import { hasCredentials } from './credentials.ts';
 
 /** The error messages of yargs, and how this program words them. */
 const YARGS_MESSAGES: readonly (readonly [
-  form: RegExp,
-  format: (found: readonly string[], command: TypedCommand) => string | undefined,
+  pattern: RegExp,
+  format: (captures: readonly string[], command: TypedCommand) => string | undefined,
 ])[] = [
   [
     /^Unknown arguments?: (.+)$/,
@@ -14,7 +14,7 @@ const YARGS_MESSAGES: readonly (readonly [
   [/^Not enough arguments following: (.+)$/, ([name]) => `--${name} needs a value`],
   [
     /^Invalid values: Argument: (.+), Given: "(.*)", Choices: (.+)$/,
-    ([name, found, choices = '']) => `--${name} is '${found}'; allowed: ${choices.replaceAll('"', '')}`,
+    ([name, captures, choices = '']) => `--${name} is '${captures}'; allowed: ${choices.replaceAll('"', '')}`,
   ],
   [
     /^Not enough non-option arguments: got (\d+), need at least (\d+)$/,
@@ -44,10 +44,10 @@ interface TypedCommand {
 /** Rewords an error message of yargs. An unknown one is only put on one line. */
 export function formatUsageError(message: string, command: TypedCommand): string {
   const text = message.replaceAll(/\s+/g, ' ').trim();
-  for (const [form, format] of YARGS_MESSAGES) {
+  for (const [pattern, format] of YARGS_MESSAGES) {
     // The first item of a match is the whole text.
-    const reworded = format((form.exec(text) ?? []).slice(1), command);
-    if (form.test(text) && reworded !== undefined) return reworded;
+    const reworded = format((pattern.exec(text) ?? []).slice(1), command);
+    if (pattern.test(text) && reworded !== undefined) return reworded;
   }
   return text;
 }

@@ -28,14 +28,14 @@ export function removalTicks(scenario: Scenario): number {
   const settings = resolveSettings(scenario);
   const { removeAfterTicks, gossipIntervalTicks } = settings;
   const size = scenario.hosts.length;
-  if (settings.detector === 'swim') return longestRemoval(settings, size, isConfirmed(scenario));
+  if (settings.detector === 'swim') return longestRemoval(settings, size, canAllConfirmFailure(scenario));
   let rounds = ROUNDS;
   if (size > SMALL_GROUP) for (let reached = 1; reached < size; reached *= 2) rounds += 1;
   return removeAfterTicks + rounds * gossipIntervalTicks;
 }
 
 /** Whether all other nodes can confirm a failure: only one host ever fails, and packets arrive in time. */
-function isConfirmed(scenario: Scenario): boolean {
+function canAllConfirmFailure(scenario: Scenario): boolean {
   const { latency } = scenario.network;
   if (latency.kind !== 'uniform' || latency.max >= resolveSettings(scenario).probeTimeoutTicks) return false;
   const victims = new Set<number>();
@@ -59,7 +59,7 @@ function isConfirmed(scenario: Scenario): boolean {
  */
 export function createLinkExcuse(
   scenario: Scenario,
-): (trouble: LinkFaultInterval, observer: number, member: number) => boolean {
+): (fault: LinkFaultInterval, observer: number, member: number) => boolean {
   const faults = new Map<string, LinkFault>();
   const faultId = (fault: number, tick: number) => `${fault} ${tick}`;
   for (const act of scenario.acts)

@@ -12,18 +12,20 @@ import { WORKLOAD_NAMES } from '../scenario/maelstrom/call-workload.ts';
 import { getNodeName } from '../scenario/maelstrom/node-names.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { hostNumber } from '../sim/identity.ts';
-import type { FinishedRun } from './finished-run.ts';
+import type { CheckerInput } from './checker-input.ts';
 
 /** The checkers of calls to programs, by the names of their workloads. */
-export function checkWorkloads(): Readonly<Record<MaelstromWorkload, (run: FinishedRun) => Judgement>> {
+export function createWorkloadCheckers(): Readonly<
+  Record<MaelstromWorkload, (run: CheckerInput) => Judgement>
+> {
   const entries = WORKLOAD_NAMES.map((workload) => [
     workload,
-    ({ trace, scenario, wanted }: FinishedRun): Judgement => {
+    ({ trace, scenario, wanted }: CheckerInput): Judgement => {
       const isolation = ISOLATION_LEVELS.find((level) => level === wanted) ?? 'strict-serializable';
       return judgeWorkload(workload, collectCalls(trace, scenario), isolation);
     },
   ]);
-  return Object.fromEntries(entries) as ReturnType<typeof checkWorkloads>;
+  return Object.fromEntries(entries) as ReturnType<typeof createWorkloadCheckers>;
 }
 
 export function collectCalls(trace: TraceIndex, { hosts }: Pick<Scenario, 'hosts'>): readonly CallRecord[] {

@@ -40,16 +40,16 @@ import type { LinkSet } from '../scenario/faults/links/link-rule.ts';
 import { parseShare } from '../scenario/file/exact-ratio.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { hostNumber } from '../sim/identity.ts';
+import type { CheckerInput } from './checker-input.ts';
 import { createLinkExcuse, removalTicks } from './detector-limits.ts';
-import type { FinishedRun } from './finished-run.ts';
-import { checkSuccessfulCalls, checkWorkloads } from './judge-calls.ts';
+import { checkSuccessfulCalls, createWorkloadCheckers } from './judge-calls.ts';
 import { checkRegister, toTraceVerdict } from './judge-register.ts';
 
 /** Maximum duration of an operation: 250 ms in the profiles `lan` and `drill`, for a timeout of 200 ms and round trips. */
 const MAX_STALL_TICKS = 250;
 
 /** The function of each checker, with the settings that it takes from the scenario. */
-export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: FinishedRun) => Judgement>> = {
+export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput) => Judgement>> = {
   'acknowledged-writes': ({ trace }) => checkAcknowledgedWrites(trace),
   'no-fabricated-value': checkNoFabrication,
   'no-resurrection': ({ trace }) => checkNoResurrection(trace),
@@ -84,7 +84,7 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: FinishedRun) 
     checkStaleness(trace, { maxAgeTicks: Number(/[0-9]+/.exec(wanted)?.[0] ?? 0) }),
   convergence: ({ trace }) => checkConvergence(trace),
   register: checkRegister,
-  ...checkWorkloads(),
+  ...createWorkloadCheckers(),
 };
 
 /**
@@ -101,7 +101,7 @@ export function expectedReads({ acts, grading }: Scenario): ReadonlyMap<RequestI
   return reads;
 }
 
-function checkQuorums({ trace, scenario }: FinishedRun): Judgement {
+function checkQuorums({ trace, scenario }: CheckerInput): Judgement {
   const settings = resolveSettings(scenario);
   return checkQuorumArithmetic(trace, {
     requiredReplies: (operation) => getRequiredReplies(settings, operation),
@@ -120,7 +120,7 @@ function usesSingleReplica({ level }: Settings, operation: Operation | undefined
 }
 
 /** Checks the share of completed operations. The expectation names the share; `holds` stands for half of them. */
-function checkCompletedShare({ trace, scenario, wanted }: FinishedRun): Judgement {
+function checkCompletedShare({ trace, scenario, wanted }: CheckerInput): Judgement {
   const minShare = parseShare(wanted) ?? { numerator: 1, denominator: 2 };
   if (scenario.protocol?.speaks !== undefined) return checkSuccessfulCalls(trace, minShare);
   return checkAvailability(trace, {
@@ -153,7 +153,7 @@ function createRingLookup(
 }
 
 /** Checks both what clients read and what nodes have at the end. */
-function checkNoFabrication({ trace, clients }: FinishedRun): Judgement {
+function checkNoFabrication({ trace, clients }: CheckerInput): Judgement {
   const history = clients.history();
   const records = checkNoFabricatedRecord(trace);
   const verdict = mergeVerdicts([toTraceVerdict(checkNoFabricatedValue(history), clients), records.verdict]);

@@ -10,8 +10,8 @@ import type { Key } from '../core/ids.ts';
 import type { Level, Operation } from '../core/operation.ts';
 import { count } from '../lib/words.ts';
 import type { RareEvent } from '../trace/event.ts';
+import type { CheckerInput } from './checker-input.ts';
 import type { ClientHistory } from './client-history.ts';
-import type { FinishedRun } from './finished-run.ts';
 
 /**
  * The guarantee of a level for one key, while its members are fixed and a majority of its replicas is up.
@@ -34,7 +34,7 @@ const STRONGEST_BUDGET: Budget = { steps: 2_000_000, words: 1 << 22 };
  * Checks that the history of each key is allowed by the wanted model; `holds` and `broken` refer to
  * linearizability.
  */
-export function checkRegister(run: FinishedRun): Judgement {
+export function checkRegister(run: CheckerInput): Judgement {
   const { wanted, clients } = run;
   if (wanted === 'promised') return judgeByLevels(run);
   const models = parseModels(wanted);
@@ -43,7 +43,7 @@ export function checkRegister(run: FinishedRun): Judgement {
 }
 
 /** Checks each key against the weakest level of its operations. */
-function judgeByLevels(run: FinishedRun): Judgement {
+function judgeByLevels(run: CheckerInput): Judgement {
   const { clients, scenario } = run;
   const defaultLevel = scenario.settings.level ?? 'quorum';
   // Reads at level one have no guarantee, and do not affect others.
@@ -78,7 +78,7 @@ function judgeByLevels(run: FinishedRun): Judgement {
 }
 
 /** Checks the models. If they only fail because of values with a time to live, the verdict is undecided. */
-function judgeClients(run: FinishedRun, clients: ClientHistory, models: readonly SingleModel[]): Judgement {
+function judgeClients(run: CheckerInput, clients: ClientHistory, models: readonly SingleModel[]): Judgement {
   const judgement = judgeModels(run, clients, models);
   if (judgement.verdict.kind !== 'broken') return judgement;
   const withoutExpiring = clients.withoutExpiringKeys();
@@ -89,7 +89,7 @@ function judgeClients(run: FinishedRun, clients: ClientHistory, models: readonly
 }
 
 function judgeModels(
-  { wanted, trace }: FinishedRun,
+  { wanted, trace }: CheckerInput,
   clients: ClientHistory,
   models: readonly SingleModel[],
 ): Judgement {
@@ -105,7 +105,7 @@ function judgeModels(
   );
   const operations = count(history.size, 'operation');
   if (verdict.kind !== 'broken') return { verdict, seen: `${operations}, ${models.join(' and ')}` };
-  if (wanted === 'promised' && trace.detectorEvents.some(({ event }) => isRemoval(event)))
+  if (wanted === 'promised' && trace.faultAndMemberEvents.some(({ event }) => isRemoval(event)))
     return {
       verdict: undecided('levels guarantee nothing once members are removed, and some were'),
       seen: operations,

@@ -35,7 +35,7 @@ export function gradeRun(scenario: Scenario): PointsTable | undefined {
   return grader.end();
 }
 
-/** Grades a run by the text of its `dbg.log` alone, in pieces as it is written or read. */
+/** Grades a run by the text of its `dbg.log` alone, in chunks as it is written or read. */
 export class LogGrader {
   readonly #grader: Grader;
   readonly #reader: LogReader;
@@ -45,8 +45,8 @@ export class LogGrader {
     this.#reader = new LogReader((record) => this.#grader.add(record));
   }
 
-  feed(piece: string): void {
-    this.#reader.feed(piece);
+  feed(chunk: string): void {
+    this.#reader.feed(chunk);
   }
 
   /** Returns the points after the whole log was passed. */

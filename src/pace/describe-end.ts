@@ -7,8 +7,8 @@ const ENOENT = 2;
 const EACCES = 13;
 
 /** Describes how a program ended for the user, such as `exit status 1`. */
-export function describeEnd({ word, number }: TracerReply, { command, limits }: ProgramPlan): string {
-  switch (word) {
+export function describeEnd({ kind, number }: TracerReply, { command, limits }: ProgramPlan): string {
+  switch (kind) {
     case 'exit':
       return `exit status ${number}`;
     case 'signal':

@@ -1,7 +1,7 @@
 import { describeEnd } from './describe-end.ts';
 import type { ProgramPlan } from './program-plan.ts';
+import { startTracer } from './start-tracer.ts';
 import type { TracerPipes, TracerReply } from './tracer-pipes.ts';
-import { startTracer } from './tracer-server.ts';
 
 /** The result of letting a program run. */
 export interface ProgramStep {
@@ -57,7 +57,7 @@ export class TracedProgram {
     if (!this.#isRunning) this.#sendOrder(now);
     const reply = this.#readReply(this.#tracer);
     this.#isRunning = false;
-    if (reply.word !== 'wait') return this.#finish(reply);
+    if (reply.kind !== 'wait') return this.#finish(reply);
     const lines = this.#takeLines(reply.output);
     if (this.#input.length === 0) return { lines, wakeAt: reply.number < 0 ? undefined : reply.number };
     // This input was written after `begin`, so the program has not got it yet.
@@ -70,7 +70,7 @@ export class TracedProgram {
     if (this.#hasStarted) return tracer.read();
     this.#hasStarted = true;
     const start = tracer.read();
-    return start.word === 'wait' ? tracer.read() : start;
+    return start.kind === 'wait' ? tracer.read() : start;
   }
 
   #sendOrder(now: number): void {

@@ -1,7 +1,7 @@
 import { describeEnd } from './describe-end.ts';
 import type { NetworkedPlan } from './program-plan.ts';
+import { startTracer } from './start-tracer.ts';
 import type { TracerPipes } from './tracer-pipes.ts';
-import { startTracer } from './tracer-server.ts';
 
 /** An event on a connection of a program. `tracer/connections.c` defines `number` and `bytes` for each kind. */
 export interface NetworkRecord<Kind extends string> {
@@ -49,11 +49,11 @@ export class TracedServer {
     if (tracer === undefined) return { records: [], wakeAt: undefined, ended: 'killed' };
     const start = this.#hasStarted ? undefined : tracer.read();
     this.#hasStarted = true;
-    if (start === undefined || start.word === 'wait')
+    if (start === undefined || start.kind === 'wait')
       tracer.order(now, Buffer.concat(records.map(formatRecord)));
-    const reply = start === undefined || start.word === 'wait' ? tracer.read() : start;
+    const reply = start === undefined || start.kind === 'wait' ? tracer.read() : start;
     const step = { records: parseRecords(reply.output) };
-    if (reply.word === 'wait') return { ...step, wakeAt: reply.number < 0 ? undefined : reply.number };
+    if (reply.kind === 'wait') return { ...step, wakeAt: reply.number < 0 ? undefined : reply.number };
     this.kill();
     return { ...step, wakeAt: undefined, ended: describeEnd(reply, this.#plan) };
   }

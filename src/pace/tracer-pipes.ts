@@ -14,7 +14,7 @@ const chunk = Buffer.alloc(65536);
 
 /** A reply of the tracer: a word with a number, and the output of the program since the last reply. `describeEnd` lists the words. */
 export interface TracerReply {
-  readonly word: string;
+  readonly kind: string;
   readonly number: number;
   readonly output: Buffer;
 }
@@ -30,10 +30,10 @@ export class TracerPipes {
   #unparsed: Buffer = EMPTY;
   #isClosed = false;
 
-  /** @param process the id of the tracer. Its pipes may not exist yet */
-  constructor(process: number) {
-    this.#replies = openWhenReady(`/proc/${process}/fd/${REPLIES_FD}`, 'r');
-    this.#orders = openWhenReady(`/proc/${process}/fd/${ORDERS_FD}`, 'w');
+  /** @param pid the id of the tracer. Its pipes may not exist yet */
+  constructor(pid: number) {
+    this.#replies = openWhenReady(`/proc/${pid}/fd/${REPLIES_FD}`, 'r');
+    this.#orders = openWhenReady(`/proc/${pid}/fd/${ORDERS_FD}`, 'w');
   }
 
   order(now: number, input: string | Buffer): void {
@@ -52,7 +52,7 @@ export class TracerPipes {
     let bytes = this.#unparsed.length === 0 ? this.#readChunk() : this.#unparsed;
     while (!bytes.includes(LINE_FEED)) bytes = Buffer.concat([bytes, this.#readChunk()]);
     const start = bytes.indexOf(LINE_FEED) + 1;
-    const [word = '', number, size] = bytes.toString('latin1', 0, start - 1).split(' ');
+    const [kind = '', number, size] = bytes.toString('latin1', 0, start - 1).split(' ');
     const end = start + Number(size);
     const parts = [bytes];
     for (let length = bytes.length; length < end; ) {
@@ -62,7 +62,7 @@ export class TracerPipes {
     }
     const whole = parts.length === 1 ? bytes : Buffer.concat(parts);
     this.#unparsed = whole.subarray(end);
-    return { word, number: Number(number), output: whole.subarray(start, end) };
+    return { kind, number: Number(number), output: whole.subarray(start, end) };
   }
 
   /** Closes the pipes. The tracer then kills its program and ends. */

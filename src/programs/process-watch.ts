@@ -3,7 +3,7 @@ import { ThreadWatch } from './thread-watch.ts';
 
 /** A process with its threads. */
 interface WatchedProcess {
-  readonly process: number;
+  readonly pid: number;
   /** The file descriptor of `/proc/PID/task`. */
   readonly tasks: number;
   /** The number of links to that folder, which changes with the number of threads. */
@@ -45,7 +45,7 @@ export class ProcessWatch {
   }
 
   close(): void {
-    for (const process of this.processes()) this.#remove(process);
+    for (const pid of this.processes()) this.#remove(pid);
   }
 
   /** Whether any thread has run since the previous call. */
@@ -70,7 +70,7 @@ export class ProcessWatch {
       if (links !== watched.links) {
         hasChanged = true;
         watched.links = links;
-        if (!this.#readThreads(watched)) this.#remove(watched.process);
+        if (!this.#readThreads(watched)) this.#remove(watched.pid);
       }
       for (const thread of watched.threads.values()) {
         if (!thread.haveChildrenChanged()) continue;
@@ -81,33 +81,33 @@ export class ProcessWatch {
     return hasChanged;
   }
 
-  #add(process: number): void {
-    if (this.#processes.has(process)) return;
+  #add(pid: number): void {
+    if (this.#processes.has(pid)) return;
     let tasks: number;
     try {
-      tasks = openSync(`/proc/${process}/task`, 'r');
+      tasks = openSync(`/proc/${pid}/task`, 'r');
     } catch {
       // The process has ended.
       return;
     }
-    const watched: WatchedProcess = { process, tasks, links: countLinks(tasks), threads: new Map() };
-    this.#processes.set(process, watched);
+    const watched: WatchedProcess = { pid, tasks, links: countLinks(tasks), threads: new Map() };
+    this.#processes.set(pid, watched);
     this.#readThreads(watched);
   }
 
-  #remove(process: number): void {
-    const watched = this.#processes.get(process);
+  #remove(pid: number): void {
+    const watched = this.#processes.get(pid);
     if (watched === undefined) return;
-    this.#processes.delete(process);
+    this.#processes.delete(pid);
     closeSync(watched.tasks);
     for (const thread of watched.threads.values()) thread.close();
   }
 
   /** @returns whether the process is still there */
-  #readThreads({ process, threads }: WatchedProcess): boolean {
+  #readThreads({ pid, threads }: WatchedProcess): boolean {
     let present: ReadonlySet<number>;
     try {
-      present = new Set(readdirSync(`/proc/${process}/task`).map(Number));
+      present = new Set(readdirSync(`/proc/${pid}/task`).map(Number));
     } catch {
       return false;
     }
@@ -119,7 +119,7 @@ export class ProcessWatch {
     for (const thread of present) {
       if (threads.has(thread)) continue;
       try {
-        threads.set(thread, new ThreadWatch(process, thread));
+        threads.set(thread, new ThreadWatch(pid, thread));
       } catch {
         // The thread has ended since. The next call of `isWaiting` notices it.
       }

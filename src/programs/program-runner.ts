@@ -14,7 +14,7 @@ import { TracedProgram } from '../pace/traced-program.ts';
 import type { ProgramOptions, ProgramRunner, SteppedProgram } from '../scenario/stepped-program.ts';
 import { resolveWords, splitCommand } from './command-words.ts';
 import { createEnvironment, findProgram } from './environment.ts';
-import { getGuard } from './guard.ts';
+import { getLauncher } from './launcher.ts';
 import { WatchedProgram } from './watched-program.ts';
 
 const MIB = 1024 * 1024;
@@ -88,7 +88,7 @@ export class CommandRunner implements ProgramRunner {
   }
 
   get #runFolder(): string {
-    return join(getGuard().folder, this.#folder);
+    return join(getLauncher().folder, this.#folder);
   }
 
   #errorFile(node: string): string {

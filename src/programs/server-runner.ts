@@ -5,7 +5,7 @@ import type { ServerStep, ToProgram } from '../pace/traced-server.ts';
 import { TracedServer } from '../pace/traced-server.ts';
 import { resolveWords, splitCommand } from './command-words.ts';
 import { findProgram, serverEnvironment } from './environment.ts';
-import { getGuard } from './guard.ts';
+import { getLauncher } from './launcher.ts';
 import type { PreparedFolder } from './prepared-folder.ts';
 import { getPreparedFolder } from './prepared-folder.ts';
 import { ProgramError } from './program-error.ts';
@@ -34,7 +34,7 @@ let folderCount = 0;
  */
 function newFolder(): string {
   folderCount += 1;
-  return join(getGuard().folder, `host${`${folderCount}`.padStart(8, '0')}`);
+  return join(getLauncher().folder, `host${`${folderCount}`.padStart(8, '0')}`);
 }
 
 /** Starts programs of one command on the simulated network, each in a folder of its host. */

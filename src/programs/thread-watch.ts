@@ -4,7 +4,7 @@ import { closeSync, openSync, readSync } from 'node:fs';
 const buffer = Buffer.alloc(4096);
 
 /** Reads the current content of a file of `/proc`. @returns '' if its thread has ended */
-export function readProcFile(file: number): string {
+function readProcFile(file: number): string {
   try {
     return buffer.toString('latin1', 0, readSync(file, buffer, 0, buffer.length, 0));
   } catch {
@@ -24,8 +24,8 @@ export class ThreadWatch {
   #mayHaveNewChildren = true;
 
   /** @throws Error if the thread has ended */
-  constructor(process: number, thread: number) {
-    const folder = `/proc/${process}/task/${thread}`;
+  constructor(pid: number, thread: number) {
+    const folder = `/proc/${pid}/task/${thread}`;
     this.#stat = openSync(`${folder}/stat`, 'r');
     this.#runs = openSync(`${folder}/schedstat`, 'r');
     this.#children = openSync(`${folder}/children`, 'r');

@@ -14,8 +14,8 @@ import { join } from 'node:path';
 import type { ProgramPlan } from '../pace/program-plan.ts';
 import type { ProgramStep, SteppedProgram } from '../scenario/stepped-program.ts';
 import { quoteWord } from './command-words.ts';
-import type { Guard } from './guard.ts';
-import { getGuard } from './guard.ts';
+import type { Launcher } from './launcher.ts';
+import { getLauncher } from './launcher.ts';
 import { ProcessWatch, waitsForTime } from './process-watch.ts';
 
 /** The first step may take this many times as long as others, since some languages compile the program first. */
@@ -47,7 +47,7 @@ let programCount = 0;
  */
 export class WatchedProgram implements SteppedProgram {
   readonly #plan: ProgramPlan;
-  readonly #guard: Guard = getGuard();
+  readonly #launcher: Launcher = getLauncher();
   readonly #pipe: string;
   readonly #outputPath: string;
   readonly #input: number;
@@ -55,7 +55,7 @@ export class WatchedProgram implements SteppedProgram {
   readonly #output: number;
   #watch: ProcessWatch | undefined;
   /** The process id; undefined until it has started. */
-  #process: number | undefined;
+  #pid: number | undefined;
   /** Input that the pipe has not taken yet. */
   #pendingInput = '';
   /** The number of bytes that were read from the output file. */
@@ -73,11 +73,11 @@ export class WatchedProgram implements SteppedProgram {
   constructor(plan: ProgramPlan) {
     this.#plan = plan;
     programCount += 1;
-    this.#pipe = this.#guard.takePipe();
-    this.#outputPath = join(this.#guard.folder, `output${programCount}`);
+    this.#pipe = this.#launcher.takePipe();
+    this.#outputPath = join(this.#launcher.folder, `output${programCount}`);
     this.#input = openSync(this.#pipe, constants.O_RDWR | constants.O_NONBLOCK);
     this.#output = openSync(this.#outputPath, 'w+');
-    this.#guard.run(this.#startScript());
+    this.#launcher.run(this.#startScript());
   }
 
   write(line: string): void {
@@ -100,10 +100,10 @@ export class WatchedProgram implements SteppedProgram {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#ended ??= 'killed';
-    const process = this.#waitForStart(Date.now() + this.#plan.limits.stepMs);
-    if (process !== undefined) {
-      endSession(process);
-      this.#guard.run(`forget ${process}`);
+    const pid = this.#waitForStart(Date.now() + this.#plan.limits.stepMs);
+    if (pid !== undefined) {
+      endSession(pid);
+      this.#launcher.run(`forget ${pid}`);
     }
     this.#watch?.close();
     closeSync(this.#input);
@@ -123,45 +123,41 @@ export class WatchedProgram implements SteppedProgram {
 
   /** @returns how it ended, if it did */
   #runStep(): string | undefined {
-    const isFirst = this.#process === undefined;
+    const isFirst = this.#pid === undefined;
     const timeoutMs = this.#plan.limits.stepMs * (isFirst ? START_FACTOR : 1);
     const deadline = Date.now() + timeoutMs;
-    const process = this.#waitForStart(deadline);
-    if (process === undefined) return 'it did not start in time';
-    this.#watch ??= new ProcessWatch(process);
+    const pid = this.#waitForStart(deadline);
+    if (pid === undefined) return 'it did not start in time';
+    this.#watch ??= new ProcessWatch(pid);
     for (;;) {
       const isWritten = this.#hasBegun || this.#writeInput();
       this.#hasBegun = false;
-      const end = this.#waitForEndOfStep(this.#watch, process, deadline);
+      const end = this.#waitForEndOfStep(this.#watch, pid, deadline);
       if (end !== undefined) return end;
-      if (this.#pendingInput === '' || !isWritten) return this.#checkTime(process);
+      if (this.#pendingInput === '' || !isWritten) return this.#checkTime(pid);
     }
   }
 
   /** Stops a program that waits with a timeout, since it would follow the real clock and not that of the simulation. */
-  #checkTime(process: number): string | undefined {
+  #checkTime(pid: number): string | undefined {
     this.#steps += 1;
     if (this.#steps > TIMEOUT_CHECK_STEPS && this.#steps % TIMEOUT_CHECK_STEPS !== 0) return undefined;
-    return waitsForTime(process) ? this.#stop(process, WAITS_FOR_TIME) : undefined;
+    return waitsForTime(pid) ? this.#stop(pid, WAITS_FOR_TIME) : undefined;
   }
 
   /** Waits until the program has printed its process id. @returns undefined if it did not in time */
   #waitForStart(deadline: number): number | undefined {
-    for (
-      let pauseMs = MIN_PAUSE_MS;
-      this.#process === undefined;
-      pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)
-    ) {
+    for (let pauseMs = MIN_PAUSE_MS; this.#pid === undefined; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
       const read = readSync(this.#output, chunk, 0, 32, 0);
       const text = chunk.toString('latin1', 0, read);
       const end = text.indexOf('\n');
       if (end !== -1) {
-        this.#process = Number(text.slice(0, end));
+        this.#pid = Number(text.slice(0, end));
         this.#readBytes = end + 1;
       } else if (Date.now() > deadline) return undefined;
       else pause(pauseMs);
     }
-    return this.#process;
+    return this.#pid;
   }
 
   /** Writes the pending input, as far as there is space in the pipe. @returns whether anything was written */
@@ -178,20 +174,20 @@ export class WatchedProgram implements SteppedProgram {
     return written > 0;
   }
 
-  #waitForEndOfStep(watch: ProcessWatch, process: number, deadline: number): string | undefined {
+  #waitForEndOfStep(watch: ProcessWatch, pid: number, deadline: number): string | undefined {
     let pauseMs = MIN_PAUSE_MS;
     for (let checks = 1; ; checks += 1) {
-      if (watch.hasEnded()) return describeExit(process);
+      if (watch.hasEnded()) return describeExit(pid);
       if (watch.isWaiting()) return undefined;
       if (checks <= CHECKS_WITHOUT_PAUSE) continue;
       const exceededLimit = this.#findExceededLimit(watch);
-      if (exceededLimit !== undefined) return this.#stop(process, exceededLimit);
+      if (exceededLimit !== undefined) return this.#stop(pid, exceededLimit);
       // A program that sleeps for short times in a loop may never be seen waiting.
-      if (checks % CHECKS_PER_TIMEOUT_CHECK === 0 && waitsForTime(process))
-        return this.#stop(process, WAITS_FOR_TIME);
+      if (checks % CHECKS_PER_TIMEOUT_CHECK === 0 && waitsForTime(pid))
+        return this.#stop(pid, WAITS_FOR_TIME);
       if (Date.now() > deadline)
         return this.#stop(
-          process,
+          pid,
           `it went on for ${this.#plan.limits.stepMs / 1000} seconds without waiting for input`,
         );
       pause(pauseMs);
@@ -200,8 +196,8 @@ export class WatchedProgram implements SteppedProgram {
   }
 
   /** Kills the program. @returns the reason */
-  #stop(process: number, reason: string): string {
-    endSession(process);
+  #stop(pid: number, reason: string): string {
+    endSession(pid);
     this.#isStopped = true;
     return reason;
   }
@@ -239,18 +235,18 @@ export class WatchedProgram implements SteppedProgram {
   }
 }
 
-function endSession(process: number): void {
+function endSession(pid: number): void {
   try {
-    globalThis.process.kill(-process, 'SIGKILL');
+    process.kill(-pid, 'SIGKILL');
   } catch {
     // All of its processes have ended.
   }
 }
 
-function readResidentBytes(process: number): number {
+function readResidentBytes(pid: number): number {
   const PAGE_BYTES = 4096;
   try {
-    return PAGE_BYTES * Number(readFileSync(`/proc/${process}/statm`, 'latin1').split(' ')[1]);
+    return PAGE_BYTES * Number(readFileSync(`/proc/${pid}/statm`, 'latin1').split(' ')[1]);
   } catch {
     return 0;
   }
@@ -261,10 +257,10 @@ function formatMebibytes(bytes: number): string {
 }
 
 /** Reads the exit status of a zombie process. Source: field 52 of proc_pid_stat(5), in the format of wait(2). */
-function describeExit(process: number): string {
+function describeExit(pid: number): string {
   let fields: readonly string[];
   try {
-    fields = readFileSync(`/proc/${process}/stat`, 'latin1').trim().split(' ');
+    fields = readFileSync(`/proc/${pid}/stat`, 'latin1').trim().split(' ');
   } catch {
     return 'it is gone';
   }

@@ -7,7 +7,7 @@ import { DEFAULT_REPLICAS } from './file/cluster-fields.ts';
 import type { ScenarioFile } from './file/scenario-fields.ts';
 import { planServices } from './file/service-fields.ts';
 import type { SwarmRanges } from './file/swarm-fields.ts';
-import type { Targets } from './swarm/fault-slot.ts';
+import type { SwarmTargets } from './swarm/fault-slot.ts';
 import type { SwarmKind } from './swarm/kinds.ts';
 import { SWARM_FAULTS, SWARM_KINDS } from './swarm/kinds.ts';
 import { SwarmRandom } from './swarm/swarm-random.ts';
@@ -130,7 +130,7 @@ function drawWorkload(
 }
 
 /** Every host of a service may be affected, but no client, since clients report the results. */
-function chooseServiceTargets(file: ScenarioFile, draws: SwarmRandom): Targets {
+function chooseServiceTargets(file: ScenarioFile, draws: SwarmRandom): SwarmTargets {
   const victims = planServices({ services: file.services ?? {} }).map(({ number }) => number);
   const untouched = Array.from({ length: file.cluster.nodes }, (_, index) => index + 1).slice(victims.length);
   const firstIndex = draws.dice('victims').below(victims.length);
@@ -164,7 +164,7 @@ function isEnabled(kind: SwarmKind, ranges: SwarmRanges, draws: SwarmRandom): bo
  * The same few hosts are affected all the time, apart from new ones. With `majority` they are less than half,
  * and so few that every key keeps a quorum among the others, however many faults are active at once.
  */
-function chooseTargets(file: ScenarioFile, ranges: SwarmRanges, draws: SwarmRandom): Targets {
+function chooseTargets(file: ScenarioFile, ranges: SwarmRanges, draws: SwarmRandom): SwarmTargets {
   const { nodes } = file.cluster;
   if (file.services !== undefined) return chooseServiceTargets(file, draws);
   const order = Array.from({ length: nodes }, (_, index) => ({
@@ -191,16 +191,21 @@ const MAX_PER_KIND = 50;
 const MAX_DURATION = 600;
 
 /** The faults of a slot. `nth` counts those of the kind from 0. */
-function drawFault(kind: SwarmKind, nth: number, targets: Targets, draws: SwarmRandom): readonly Fault[] {
+function drawFault(
+  kind: SwarmKind,
+  nth: number,
+  targets: SwarmTargets,
+  draws: SwarmRandom,
+): readonly Fault[] {
   const faultDraws = draws.forPart(`${kind}/${nth}`);
   const number = (FIRST_BLOCK + SWARM_KINDS.indexOf(kind) * MAX_PER_KIND + nth) * NUMBERS_PER_ENTRY;
   const period = drawPeriod(targets.healAt, faultDraws);
-  const second = { at: period.until, number: number + NUMBERS_PER_ENTRY / 2 };
+  const followUp = { at: period.until, number: number + NUMBERS_PER_ENTRY / 2 };
   const entries = SWARM_FAULTS[kind]({
     ...targets,
     nth,
     period: { ...period, number },
-    second,
+    followUp,
     draws: faultDraws,
   });
   // A test verifies that each of them is a valid entry.

@@ -38,8 +38,8 @@ const forms = Object.entries(createFaultForms(MAX_GROUP_SIZE)).map(([what, { mea
 /** What stands in many places, or is long, has a type of its own. */
 const NAMED: readonly (readonly [name: string, json: Field | undefined])[] = [
   ['Host', toJsonSchema(createOutline(hosts.host))],
-  ['FixedHosts', toJsonSchema(createOutline(hosts.fixed))],
-  ['Hosts', toJsonSchema(createOutline(hosts.any))],
+  ['FixedHosts', toJsonSchema(createOutline(hosts.fixedHosts))],
+  ['Hosts', toJsonSchema(createOutline(hosts.anyHosts))],
   ['Share', toJsonSchema(createOutline(share))],
   ['Latency', toJsonSchema(createOutline(latency))],
   ['Cluster', parts['cluster']],
@@ -110,7 +110,7 @@ function scenarioTypes(): string {
     ...forms.map(({ name, meaning, json }) => declareFault(name, sentence(meaning), json)),
     ...SHARED_FIELDS.map(({ name, meaning, members }) => declare(name, meaning, members)),
     declare(
-      'Range',
+      'SwarmRange',
       'A number, or a range from which the seed draws one.',
       'number | { readonly min: number; readonly max: number }',
     ),
@@ -168,7 +168,7 @@ function keyOf({ description: _, default: __, ...json }: Field): string {
 function typeOf(json: Field, byName = true): string {
   const name = byName ? names.get(keyOf(json)) : undefined;
   if (name !== undefined) return name;
-  if (findRangeBounds(json) !== undefined) return 'Range';
+  if (findRangeBounds(json) !== undefined) return 'SwarmRange';
   const { additionalProperties, anyOf, enum: words, items, properties, type } = json;
   if (anyOf !== undefined) return [...new Set(anyOf.map((option) => typeOf(option)))].join(' | ');
   if (words?.includes(true)) return 'boolean';

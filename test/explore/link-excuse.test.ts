@@ -16,10 +16,10 @@ function silenced(of: LinkFault): string {
   const excuses = createLinkExcuse(
     createScenario({ actions: [{ at: 5, kind: 'install-fault', fault: 7, linkFault: of }] }),
   );
-  const trouble = { fault: 7, name: of.kind, from: 5, to: 9 };
+  const fault = { fault: 7, name: of.kind, from: 5, to: 9 };
   const all = [1, 2, 3].flatMap((observer) => [1, 2, 3].map((member) => [observer, member] as const));
   return all
-    .filter(([observer, member]) => observer !== member && excuses(trouble, observer, member))
+    .filter(([observer, member]) => observer !== member && excuses(fault, observer, member))
     .map(([observer, member]) => `${observer}<${member}`)
     .join(' ');
 }
@@ -67,15 +67,15 @@ test('an isolation excuses only removals across its cut', (t) => {
   const scenario = createScenario({ actions: [{ ...isolate, at: 400, hosts }], end: 500 });
   const trace = new TraceIndex();
   simulate(scenario, new Recorder({ onRareEvent: (event) => trace.add(event) }));
-  const [trouble] = new FaultTimeline(trace).linkFaults;
-  const alone = trouble?.groups?.[0]?.[0] ?? 0;
-  const [one = 0, other = 0] = trouble?.groups?.[1] ?? [];
-  t.is(trouble?.groups?.[1]?.length, 4);
+  const [fault] = new FaultTimeline(trace).linkFaults;
+  const alone = fault?.groups?.[0]?.[0] ?? 0;
+  const [one = 0, other = 0] = fault?.groups?.[1] ?? [];
+  t.is(fault?.groups?.[1]?.length, 4);
   const excuses = createLinkExcuse(scenario);
-  if (trouble === undefined) return;
-  t.true(excuses(trouble, one, alone));
-  t.true(excuses(trouble, alone, one));
-  t.false(excuses(trouble, one, other));
+  if (fault === undefined) return;
+  t.true(excuses(fault, one, alone));
+  t.true(excuses(fault, alone, one));
+  t.false(excuses(fault, one, other));
 });
 
 test('of two faults with the same number, the active one counts', (t) => {
@@ -96,9 +96,9 @@ test('a node that replaces another on its host has the same links', (t) => {
   const excuses = createLinkExcuse(
     createScenario({ actions: [{ at: 5, kind: 'install-fault', fault: 7, linkFault: of }] }),
   );
-  const trouble = { fault: 7, name: 'loss', from: 5, to: 9 };
-  t.true(excuses(trouble, 3, 6));
-  t.false(excuses(trouble, 3, 8));
+  const fault = { fault: 7, name: 'loss', from: 5, to: 9 };
+  t.true(excuses(fault, 3, 6));
+  t.false(excuses(fault, 3, 8));
 });
 
 test('packet loss on all links excuses any removal', (t) => {

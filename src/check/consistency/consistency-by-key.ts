@@ -2,7 +2,7 @@ import type { Json } from '../../lib/json.ts';
 import type { History } from '../history/history.ts';
 import { partitionByKey } from '../history/partition.ts';
 import type { Budget } from '../linearizable/search-in-turns.ts';
-import { defaultBudget, searchInTurns } from '../linearizable/search-in-turns.ts';
+import { defaultBudget, searchRoundRobin } from '../linearizable/search-in-turns.ts';
 import { createSubHistory } from '../linearizable/sub-history.ts';
 import { removeUnreadWrites } from '../linearizable/unread-writes.ts';
 import { ZoneChecker } from '../linearizable/zones.ts';
@@ -93,7 +93,7 @@ export type Atomicity =
 export function findSmallestK(history: KeyHistory, min: number, max: number, budget: Budget): Atomicity {
   const subHistory = removeUnreadWrites(createSubHistory(history.operations, history.ids));
   for (let k = min; k <= max; k++) {
-    const result = searchInTurns(
+    const result = searchRoundRobin(
       [subHistory],
       createKAtomicFrom(history.operations, k, history.initial),
       budget,

@@ -36,8 +36,8 @@ export class CsvReader implements FormatReader {
     this.#lines = new LineSplitter((line, number) => this.#addLine(line, number), firstLine);
   }
 
-  push(piece: string): void {
-    this.#lines.push(piece);
+  push(chunk: string): void {
+    this.#lines.push(chunk);
   }
 
   finish(): void {

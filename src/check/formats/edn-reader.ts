@@ -1,7 +1,7 @@
 import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
 import type { EventTable } from '../history/event-table.ts';
-import { HistoryError, shorten } from '../history/history-error.ts';
+import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import { EdnCursor, EdnError, UnfinishedError } from './edn.ts';
 import { EdnEventParser } from './edn-event.ts';
 import type { FormatReader } from './format-reader.ts';
@@ -25,8 +25,8 @@ export class EdnReader implements FormatReader {
     this.#line = line;
   }
 
-  push(piece: string): void {
-    const text = this.#incomplete === '' ? piece : this.#incomplete + piece;
+  push(chunk: string): void {
+    const text = this.#incomplete === '' ? chunk : this.#incomplete + chunk;
     this.#incomplete = text.slice(this.#parse(text));
   }
 
@@ -71,7 +71,7 @@ export class EdnReader implements FormatReader {
     if (value === null || typeof value !== 'object' || isList(value))
       throw new HistoryError(
         this.#line,
-        `${shorten(value)}; expected a map such as {:type :invoke, :process 0, :f :read}`,
+        `${formatShortValue(value)}; expected a map such as {:type :invoke, :process 0, :f :read}`,
       );
     addRecord(this.#table, value, this.#line);
   }

@@ -246,7 +246,7 @@ export class EdnCursor {
     return characters.get(name) ?? String.fromCharCode(Number.parseInt(rest, 16));
   }
 
-  /** Reads up to a delimiter, which must be there: the end of a token may be in the next piece. */
+  /** Reads up to a delimiter, which must be there: the end of a token may be in the next chunk. */
   #readToken(): string {
     const text = this.#text;
     const from = this.position;

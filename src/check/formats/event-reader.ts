@@ -27,12 +27,12 @@ export class EventReader implements FormatReader {
     this.#line = line;
   }
 
-  push(piece: string): void {
+  push(chunk: string): void {
     if (this.#reader !== undefined) {
-      this.#reader.push(this.#hasOldLineEnds ? piece.replaceAll('\r', '\n') : piece);
+      this.#reader.push(this.#hasOldLineEnds ? chunk.replaceAll('\r', '\n') : chunk);
       return;
     }
-    this.#beginning += piece;
+    this.#beginning += chunk;
     if (this.#beginning.length >= DETECTION_CHARACTERS || hasCompleteRecord(this.#beginning)) this.#begin();
   }
 

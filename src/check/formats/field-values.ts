@@ -1,7 +1,7 @@
 import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
 import type { ProcessName } from '../history/event.ts';
-import { HistoryError, shorten } from '../history/history-error.ts';
+import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import type { Purpose } from './field-names.ts';
 import { groupByPurpose } from './field-names.ts';
 
@@ -9,7 +9,7 @@ import { groupByPurpose } from './field-names.ts';
 export function parseKey(key: Json | undefined, line: number): string | undefined {
   if (key === undefined || typeof key === 'string') return key;
   if (Number.isSafeInteger(key)) return String(key);
-  throw new HistoryError(line, `key ${shorten(key)}; expected a text or a whole number`);
+  throw new HistoryError(line, `key ${formatShortValue(key)}; expected a text or a whole number`);
 }
 
 /** Whether the value can name a process: a text, or a whole number from 0. */

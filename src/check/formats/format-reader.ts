@@ -1,8 +1,8 @@
 import type { EventTable } from '../history/event-table.ts';
 
-/** Parses the events of one format from text in arbitrary pieces. Both functions throw `HistoryError`. */
+/** Parses the events of one format from text in arbitrary chunks. Both functions throw `HistoryError`. */
 export interface FormatReader {
-  push(piece: string): void;
+  push(chunk: string): void;
   finish(): void;
 }
 
@@ -18,7 +18,7 @@ export function isTruncatedRecord({ size }: EventTable, rest: string): boolean {
   return size > 0 && !/\n\s*(\{|#[\w.]+\{)/.test(rest);
 }
 
-/** Splits text that arrives in pieces into lines, without their ends. */
+/** Splits text that arrives in chunks into lines, without their ends. */
 export class LineSplitter {
   readonly #onLine: (line: string, number: number) => void;
   #number: number;
@@ -35,8 +35,8 @@ export class LineSplitter {
     return this.#incomplete;
   }
 
-  push(piece: string): void {
-    const text = this.#incomplete === '' ? piece : this.#incomplete + piece;
+  push(chunk: string): void {
+    const text = this.#incomplete === '' ? chunk : this.#incomplete + chunk;
     let start = 0;
     for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
       this.#onLine(text.slice(start, text.charCodeAt(end - 1) === 13 ? end - 1 : end), this.#number++);

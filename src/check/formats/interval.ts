@@ -1,5 +1,5 @@
 import type { Json } from '../../lib/json.ts';
-import { HistoryError, shorten } from '../history/history-error.ts';
+import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import type { FieldsByPurpose } from './field-names.ts';
 import { readTime, readTimeRemainder } from './time.ts';
 
@@ -49,7 +49,7 @@ export function parseInterval(record: FieldsByPurpose, line: number): Interval {
   if (end.time < call.time || (end.time === call.time && end.remainder < call.remainder))
     throw new HistoryError(
       line,
-      `the end ${shorten(returned)} is before the start ${shorten(begin)}; expected times of one clock`,
+      `the end ${formatShortValue(returned)} is before the start ${formatShortValue(begin)}; expected times of one clock`,
     );
   return { call, end };
 }
@@ -88,7 +88,7 @@ function addDuration(
   if ((unit === undefined && isDate) || (unit !== undefined && timeUnit === undefined))
     throw new HistoryError(
       line,
-      `a duration beside the start ${shorten(begin)}; expected the time of the end, or both with a known unit`,
+      `a duration beside the start ${formatShortValue(begin)}; expected the time of the end, or both with a known unit`,
     );
   const duration = unit === undefined || timeUnit === undefined ? length : (length * unit) / timeUnit;
   const time = call.time + duration;

@@ -58,8 +58,8 @@ export class JepsenLogReader implements FormatReader {
     );
   }
 
-  push(piece: string): void {
-    this.#lines.push(piece);
+  push(chunk: string): void {
+    this.#lines.push(chunk);
   }
 
   finish(): void {
@@ -100,7 +100,7 @@ export class JepsenLogReader implements FormatReader {
     this.#form = 'words';
     const [, process = '', type = '', verb = '', value = ''] = fields;
     const table = this.#table;
-    table.failsRepeatCalls = true;
+    table.hasValuesInFailures = true;
     table.add(
       type as EventType,
       table.findOrAddProcess(Number(process)),

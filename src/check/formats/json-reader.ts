@@ -36,8 +36,8 @@ export class JsonReader implements FormatReader {
     this.#line = line;
   }
 
-  push(piece: string): void {
-    const text = this.#incomplete === '' ? piece : this.#incomplete + piece;
+  push(chunk: string): void {
+    const text = this.#incomplete === '' ? chunk : this.#incomplete + chunk;
     this.#hasLongNumbers = hasLongNumber(text);
     this.#incomplete = text.slice(this.#parseObjects(text));
   }

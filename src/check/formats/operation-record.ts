@@ -1,13 +1,13 @@
 import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
 import type { EventTable } from '../history/event-table.ts';
-import { HistoryError, shorten } from '../history/history-error.ts';
+import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import type { FieldsByPurpose } from './field-names.ts';
 import { groupByPurpose } from './field-names.ts';
 import { isCas, isProcess, parseKey, toCasPair } from './field-values.ts';
 import { parseInterval } from './interval.ts';
-import type { Outcome } from './outcome.ts';
-import { isError, parseStatus } from './outcome.ts';
+import type { Status } from './status.ts';
+import { isError, parseStatus } from './status.ts';
 
 /** Operations by their numbers in Porcupine's example of a key-value store, whose format many programs use. */
 const porcupineVerbs = ['get', 'put', 'append'];
@@ -21,7 +21,7 @@ export function addOperation(table: EventTable, record: FieldsByPurpose, line: n
   const request = toFields(record.input);
   const key = parseKey(request.key ?? record.key, line);
   const verb = parseVerb(request.operation ?? record.operation, line);
-  const answer = toFields(record.output);
+  const response = toFields(record.output);
   const process = table.newProcess(isProcess(record.process) ? record.process : line);
   const input =
     (isCas(verb) ? (toCasPair(request) ?? toCasPair(record)) : undefined) ?? request.value ?? record.value;
@@ -39,9 +39,9 @@ export function addOperation(table: EventTable, record: FieldsByPurpose, line: n
   if ((record.callTime ?? undefined) === undefined)
     table.notes.add('the time of an operation with a duration is taken for that of its call');
   if (interval.end === undefined) return;
-  const result = isReadVerb(verb) && record.output === undefined ? record.value : answer.value;
-  const outcome = parseOutcome(verb, record, answer, line);
-  const value = answer.found === false || outcome === 'missing' ? undefined : result;
+  const result = isReadVerb(verb) && record.output === undefined ? record.value : response.value;
+  const outcome = parseOutcome(verb, record, response, line);
+  const value = response.found === false || outcome === 'missing' ? undefined : result;
   // A read of a missing key succeeded, while any other operation on it did not happen.
   const typeIfMissing = isReadVerb(verb) ? 'ok' : 'fail';
   table.add(
@@ -61,13 +61,18 @@ function isReadVerb(verb: string): boolean {
 }
 
 /** A compare-and-set that returned false did not happen. */
-function parseOutcome(verb: string, record: FieldsByPurpose, answer: FieldsByPurpose, line: number): Outcome {
-  if (answer.unknown === true) return 'info';
-  if (isCas(verb) && (answer.value === false || answer.outcome === false || record.outcome === false))
+function parseOutcome(
+  verb: string,
+  record: FieldsByPurpose,
+  response: FieldsByPurpose,
+  line: number,
+): Status {
+  if (response.unknown === true) return 'info';
+  if (isCas(verb) && (response.value === false || response.outcome === false || record.outcome === false))
     return 'fail';
   // Porcupine's results have a field `ok` that only a compare-and-set sets.
-  const { outcome = typeof answer.outcome === 'boolean' ? undefined : answer.outcome } = record;
-  return outcome === undefined && (isError(record.error) || isError(answer.error))
+  const { outcome = typeof response.outcome === 'boolean' ? undefined : response.outcome } = record;
+  return outcome === undefined && (isError(record.error) || isError(response.error))
     ? 'info'
     : parseStatus(outcome, line);
 }
@@ -84,6 +89,6 @@ function parseVerb(verbOrNumber: Json | undefined, line: number): string {
   if (typeof verb === 'string') return verb.toLowerCase();
   throw new HistoryError(
     line,
-    `unknown operation ${shorten(verbOrNumber)}; expected a word such as get or put`,
+    `unknown operation ${formatShortValue(verbOrNumber)}; expected a word such as get or put`,
   );
 }

@@ -3,16 +3,16 @@ import { isList } from '../../lib/json.ts';
 import type { EventType } from '../history/event.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { eventTypes } from '../history/event-table.ts';
-import { HistoryError, shorten } from '../history/history-error.ts';
+import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import type { RawRecord } from './field-names.ts';
 import { groupByPurpose } from './field-names.ts';
 import { isCas, isProcess, parseKey, toCasPair } from './field-values.ts';
 import { hasDuration } from './interval.ts';
 import { addOperation } from './operation-record.ts';
-import { isError, parseStatus } from './outcome.ts';
+import { isError, parseStatus } from './status.ts';
 import { readTime, readTimeRemainder } from './time.ts';
 
-const types = new Map<Json | undefined, EventType>([
+const EVENT_TYPES_BY_NAME = new Map<Json | undefined, EventType>([
   ...eventTypes.map((type) => [type, type] as const),
   ['invocation', 'invoke'],
   ['call', 'invoke'],
@@ -22,12 +22,12 @@ const types = new Map<Json | undefined, EventType>([
 
 /** Converts one record of any format: an event, or an operation with the times of its call and return. */
 export function addRecord(table: EventTable, members: RawRecord, line: number): void {
-  const type = types.get(members.type) ?? types.get(normalizeWord(members.type));
+  const type = EVENT_TYPES_BY_NAME.get(members.type) ?? EVENT_TYPES_BY_NAME.get(normalizeWord(members.type));
   if (type === undefined) {
-    const sorted = groupByPurpose(members);
+    const fields = groupByPurpose(members);
     const isOperation =
-      (sorted.callTime ?? null) !== null || ((sorted.time ?? null) !== null && hasDuration(sorted));
-    if (isOperation) addOperation(table, sorted, line);
+      (fields.callTime ?? null) !== null || ((fields.time ?? null) !== null && hasDuration(fields));
+    if (isOperation) addOperation(table, fields, line);
     else throw new HistoryError(line, describeUnknownRecord(members));
     return;
   }
@@ -35,12 +35,12 @@ export function addRecord(table: EventTable, members: RawRecord, line: number): 
   let { process, key, value, time } = members;
   let operation = members.operation ?? members.f;
   if (process === undefined || (operation === undefined && type === 'invoke')) {
-    const sorted = groupByPurpose(members);
-    process ??= sorted.process;
-    operation ??= sorted.operation;
-    key ??= sorted.key;
-    value ??= sorted.value;
-    time ??= sorted.time;
+    const fields = groupByPurpose(members);
+    process ??= fields.process;
+    operation ??= fields.operation;
+    key ??= fields.key;
+    value ??= fields.value;
+    time ??= fields.time;
   }
   if (process === 'nemesis') return;
   if (!isPair(value) && typeof operation === 'string' && isCas(operation))
@@ -48,15 +48,18 @@ export function addRecord(table: EventTable, members: RawRecord, line: number): 
   if (process === undefined && isTransaction(value))
     throw new HistoryError(
       line,
-      `the transaction ${shorten(value)} has no process; expected one, such as "process": 0`,
+      `the transaction ${formatShortValue(value)} has no process; expected one, such as "process": 0`,
     );
   if (!isProcess(process))
-    throw new HistoryError(line, `process ${shorten(process)}; expected a whole number from 0 or a text`);
+    throw new HistoryError(
+      line,
+      `process ${formatShortValue(process)}; expected a whole number from 0 or a text`,
+    );
   const verb = parseVerb(operation, type, value, line);
-  const end = type === 'ok' ? parseEnd(members, verb, line) : type;
+  const endType = type === 'ok' ? parseEndType(members, verb, line) : type;
   const parsedTime = readTime(time, line);
   table.add(
-    end,
+    endType,
     table.findOrAddProcess(process),
     verb,
     parseKey(key, line),
@@ -69,13 +72,13 @@ export function addRecord(table: EventTable, members: RawRecord, line: number): 
 }
 
 /** How an operation with a response ended: the response may be an error, and so may a missing value. */
-function parseEnd(members: RawRecord, verb: string | undefined, line: number): EventType {
+function parseEndType(members: RawRecord, verb: string | undefined, line: number): EventType {
   if (normalizeWord(members.type) === 'ok')
     return isError(members['error']) && (members.value ?? null) === null ? 'info' : 'ok';
   const { outcome, error } = groupByPurpose(members);
   if (outcome === undefined) return isError(error) ? 'info' : 'ok';
-  const end = parseStatus(outcome, line);
-  if (end !== 'missing') return end;
+  const endType = parseStatus(outcome, line);
+  if (endType !== 'missing') return endType;
   return verb === 'get' || verb === 'read' ? 'ok' : 'info';
 }
 
@@ -85,8 +88,8 @@ function normalizeWord(word: Json | undefined): string | undefined {
 
 function describeUnknownRecord(members: RawRecord): string {
   if (members.type !== undefined)
-    return `unknown type ${shorten(members.type)}; expected one of ${eventTypes.join(', ')}`;
-  return `${shorten(members)} has neither a type nor a time of its call; expected an event such as {"type":"invoke","process":0,"f":"read"}`;
+    return `unknown type ${formatShortValue(members.type)}; expected one of ${eventTypes.join(', ')}`;
+  return `${formatShortValue(members)} has neither a type nor a time of its call; expected an event such as {"type":"invoke","process":0,"f":"read"}`;
 }
 
 function parseVerb(
@@ -100,7 +103,7 @@ function parseVerb(
   if (operation === undefined && isTransaction(value)) return 'txn';
   throw new HistoryError(
     line,
-    `unknown operation ${shorten(operation)}; expected a word such as read or write`,
+    `unknown operation ${formatShortValue(operation)}; expected a word such as read or write`,
   );
 }
 

@@ -1,5 +1,5 @@
 import type { Json } from '../../lib/json.ts';
-import { HistoryError, shorten } from '../history/history-error.ts';
+import { formatShortValue, HistoryError } from '../history/history-error.ts';
 
 const DATE =
   /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?)?\s*(Z|[+-]\d\d(?::?\d\d)?)?$/;
@@ -17,7 +17,7 @@ export function readTime(value: Json | undefined, line: number): number {
   if (time !== undefined) return time;
   throw new HistoryError(
     line,
-    `time ${shorten(value)}; expected a number, or a date such as 2026-01-31T12:00:00.5Z`,
+    `time ${formatShortValue(value)}; expected a number, or a date such as 2026-01-31T12:00:00.5Z`,
   );
 }
 

@@ -32,7 +32,7 @@ export class EventTable {
   /** Whether the times determine the order of the events, not their rows. */
   isOrderedByTime = false;
   /** Whether an event `fail` has a value only if it repeats the value of the call, and none if it is an error. */
-  failsRepeatCalls = false;
+  hasValuesInFailures = false;
   /** Whether the file ends within a record, which is left out. */
   isTruncated = false;
   /** Assumptions that were made while reading, one sentence each. */

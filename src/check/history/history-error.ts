@@ -18,7 +18,7 @@ export class HistoryError extends Error {
 const MAX_CHARACTERS = 60;
 
 /** Formats a value of a history as JSON for an error message, and truncates it. */
-export function shorten(value: Json | undefined): string {
+export function formatShortValue(value: Json | undefined): string {
   return value === undefined ? 'nothing' : shortenText(JSON.stringify(value));
 }
 

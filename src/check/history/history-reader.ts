@@ -10,12 +10,12 @@ export function readHistory(text: string): History {
   return reader.finish();
 }
 
-/** Parses such a history from text that arrives in pieces of any length. */
+/** Parses such a history from text that arrives in chunks of any length. */
 export class HistoryReader {
   readonly #events = new EventReader();
 
-  push(piece: string): void {
-    this.#events.push(piece);
+  push(chunk: string): void {
+    this.#events.push(chunk);
   }
 
   finish(): History {

@@ -11,8 +11,8 @@ import type { CreateSpecification, Specification } from '../specification/specif
 import { createStoreKey } from '../specification/store-key.ts';
 import type { HistoryWitness, Verdict } from '../verdict.ts';
 import { broken, createHistoryWitness, holds, undecided } from '../verdict.ts';
-import type { Budget, TurnsResult } from './search-in-turns.ts';
-import { defaultBudget, searchInTurns } from './search-in-turns.ts';
+import type { Budget, SearchResult } from './search-in-turns.ts';
+import { defaultBudget, searchRoundRobin } from './search-in-turns.ts';
 import { findLongestOrder, shrink } from './shrink.ts';
 import type { SubHistory } from './sub-history.ts';
 import { createSubHistory, truncateAt } from './sub-history.ts';
@@ -70,7 +70,7 @@ export function searchWhole(
   const allIds = Int32Array.from({ length: history.size }, (_, id) => id);
   const part = removeUnreadWrites(createSubHistory(history, allIds));
   const specification = createSpecification(history);
-  return toVerdict(searchInTurns([part], specification, budget), (result) =>
+  return toVerdict(searchRoundRobin([part], specification, budget), (result) =>
     createSearchWitness(history, part, result, specification),
   );
 }
@@ -94,7 +94,7 @@ function searchKeys(
   budget: Budget,
 ): Verdict<HistoryWitness> {
   const parts = keys.map((key) => removeUnreadWrites(createSubHistory(grouped, rowsOfKey(partition, key))));
-  return toVerdict(searchInTurns(parts, createSpecification(grouped), budget), (result) => {
+  return toVerdict(searchRoundRobin(parts, createSpecification(grouped), budget), (result) => {
     const ids = idsOfKey(partition, must(keys[result.part], 'broken key'));
     return createSearchWitness(
       history,
@@ -106,14 +106,14 @@ function searchKeys(
 }
 
 function toVerdict(
-  result: TurnsResult,
-  createWitness: (result: BrokenTurn) => HistoryWitness,
+  result: SearchResult,
+  createWitness: (result: BrokenSearch) => HistoryWitness,
 ): Verdict<HistoryWitness> {
   if (result.kind === 'holds') return holds;
   return result.kind === 'undecided' ? undecided(result.reason) : broken(createWitness(result));
 }
 
-type BrokenTurn = Extract<TurnsResult, { kind: 'broken' }>;
+type BrokenSearch = Extract<SearchResult, { kind: 'broken' }>;
 
 /** Limit for making a witness smaller. Unit: steps of the search. */
 const SHRINK_BUDGET = 1_000_000;
@@ -121,7 +121,7 @@ const SHRINK_BUDGET = 1_000_000;
 function createSearchWitness(
   history: History,
   part: SubHistory,
-  result: BrokenTurn,
+  result: BrokenSearch,
   specification: Specification,
 ): HistoryWitness {
   const shrunk = shrink(truncateAt(part, result.furthest), specification, SHRINK_BUDGET);
@@ -164,8 +164,8 @@ function createZoneWitness(
   operations: readonly number[],
   specification: Specification,
 ): HistoryWitness {
-  const sub = createSubHistory(history, Int32Array.from(operations));
-  const ids = shrink(sub, specification, SHRINK_BUDGET).ids;
+  const subHistory = createSubHistory(history, Int32Array.from(operations));
+  const ids = shrink(subHistory, specification, SHRINK_BUDGET).ids;
   const failedWrite = result === 'fabricated' ? findFailedWrite(history, ids[0] ?? 0) : undefined;
   if (failedWrite === undefined)
     return { ...createHistoryWitness(history, zoneReasons[result], ids), anomaly: zoneAnomalies[result] };
@@ -226,9 +226,12 @@ export function addLongestOrder(
   const specification =
     history.family === 'store' ? createStoreKey(history) : createRegister(initial)(history);
   const key = must(history.key[firstOperation.id], 'key of an operation');
-  const sub = createSubHistory(history, idsOfKey(partitionByKey(history), key));
+  const subHistory = createSubHistory(history, idsOfKey(partitionByKey(history), key));
   return {
     ...witness,
-    longest: Array.from(findLongestOrder(sub, specification), (id): Operation => operationAt(history, id)),
+    longest: Array.from(
+      findLongestOrder(subHistory, specification),
+      (id): Operation => operationAt(history, id),
+    ),
   };
 }

@@ -17,29 +17,29 @@ export interface Dependencies {
 /** Returns the names of the conditions that an operation requires, or provides. */
 export type ListConditions = (id: number) => readonly string[];
 
-export function findDependencies(sub: SubHistory): Dependencies {
-  const numberCondition = createConditionNumbers(sub);
+export function findDependencies(subHistory: SubHistory): Dependencies {
+  const numberCondition = createConditionNumbers(subHistory);
   const dependencies = collectDependencies(
-    sub,
-    (id) => listRequired(sub, id),
-    (id) => listProvided(sub, id),
+    subHistory,
+    (id) => listRequired(subHistory, id),
+    (id) => listProvided(subHistory, id),
     numberCondition,
   );
-  provideTexts(sub, numberCondition, dependencies.provides);
-  provideMismatches(sub, numberCondition, dependencies.provides);
+  provideTexts(subHistory, numberCondition, dependencies.provides);
+  provideMismatches(subHistory, numberCondition, dependencies.provides);
   return dependencies;
 }
 
 /** Numbers the conditions of operations of any model. */
 export function collectDependencies(
-  sub: SubHistory,
+  subHistory: SubHistory,
   listRequired: ListConditions,
   listProvided: ListConditions,
-  numberCondition: NumberCondition = createConditionNumbers(sub),
+  numberCondition: NumberCondition = createConditionNumbers(subHistory),
 ): Dependencies & { readonly provides: ReadonlyMap<number, number[]> } {
   const requires = new Map<number, readonly number[]>();
   const provides = new Map<number, number[]>();
-  for (const id of sub.ids) {
+  for (const id of subHistory.ids) {
     requires.set(
       id,
       listRequired(id).map((condition) => numberCondition(id, condition)),
@@ -53,10 +53,10 @@ export function collectDependencies(
 }
 
 /** Numbers conditions, separately for each key. */
-function createConditionNumbers(sub: SubHistory): NumberCondition {
+function createConditionNumbers(subHistory: SubHistory): NumberCondition {
   const numbers = new Map<string, number>();
   return (id, condition) => {
-    const keyCondition = `${sub.history.key[id]} ${condition}`;
+    const keyCondition = `${subHistory.history.key[id]} ${condition}`;
     const knownNumber = numbers.get(keyCondition);
     if (knownNumber !== undefined) return knownNumber;
     numbers.set(keyCondition, numbers.size);
@@ -64,8 +64,8 @@ function createConditionNumbers(sub: SubHistory): NumberCondition {
   };
 }
 
-function listRequired(sub: SubHistory, id: number): readonly string[] {
-  const { verb, observed } = sub.history;
+function listRequired(subHistory: SubHistory, id: number): readonly string[] {
+  const { verb, observed } = subHistory.history;
   switch (verb[id]) {
     case verbCode.read:
     case verbCode.get:
@@ -86,8 +86,8 @@ function listRequired(sub: SubHistory, id: number): readonly string[] {
   }
 }
 
-function listProvided(sub: SubHistory, id: number): readonly string[] {
-  const { verb, written, values } = sub.history;
+function listProvided(subHistory: SubHistory, id: number): readonly string[] {
+  const { verb, written, values } = subHistory.history;
   const text = typeof values.at(written[id] ?? ABSENT) === 'string' ? ['text'] : [];
   switch (verb[id]) {
     case verbCode.write:
@@ -111,22 +111,22 @@ function listProvided(sub: SubHistory, id: number): readonly string[] {
  * deletions, and appends of texts that it contains all provide the condition of that read.
  */
 function provideTexts(
-  sub: SubHistory,
+  subHistory: SubHistory,
   numberCondition: NumberCondition,
   provides: ReadonlyMap<number, number[]>,
 ): void {
-  const { key, verb, observed, written, values } = sub.history;
+  const { key, verb, observed, written, values } = subHistory.history;
   const keysWithAppends = new Set<number | undefined>();
-  for (const id of sub.ids) if (verb[id] === verbCode.append) keysWithAppends.add(key[id]);
+  for (const id of subHistory.ids) if (verb[id] === verbCode.append) keysWithAppends.add(key[id]);
   if (keysWithAppends.size === 0) return;
-  const gets = sub.ids.filter((id) => verb[id] === verbCode.get && keysWithAppends.has(key[id]));
+  const gets = subHistory.ids.filter((id) => verb[id] === verbCode.get && keysWithAppends.has(key[id]));
   const knownConditions = new Set<number>();
   for (const get of gets) {
     const text = values.at(observed[get] ?? ABSENT);
     const condition = numberCondition(get, `${observed[get]}`);
     if (typeof text !== 'string' || knownConditions.has(condition)) continue;
     knownConditions.add(condition);
-    for (const id of sub.ids) {
+    for (const id of subHistory.ids) {
       const writtenText = values.at(written[id] ?? ABSENT);
       const clearsKey =
         verb[id] === verbCode.delete || (verb[id] === verbCode.put && writtenText === undefined);
@@ -142,7 +142,7 @@ function provideTexts(
 export type NumberCondition = (id: number, condition: string) => number;
 
 /** The condition of a mismatch: that the key had another value than the expected one. */
-export function formatMismatchCondition(id: number): string {
+function formatMismatchCondition(id: number): string {
   return `other value than that of ${id}`;
 }
 
@@ -150,7 +150,7 @@ export function formatMismatchCondition(id: number): string {
  * A mismatch depends on every write whose value it may have found: those that were called before it ended, and
  * not followed by another one that ended before it was called.
  */
-export function provideMismatches(
+function provideMismatches(
   { history, ids, returns }: SubHistory,
   numberCondition: NumberCondition,
   provides: ReadonlyMap<number, number[]>,

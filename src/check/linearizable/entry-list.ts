@@ -14,8 +14,8 @@ export class EntryList {
   /** By position: 1 for an operation that never returned. */
   readonly #open: Uint8Array;
 
-  constructor(sub: SubHistory) {
-    const { history, ids, returns } = sub;
+  constructor(subHistory: SubHistory) {
+    const { history, ids, returns } = subHistory;
     const { call: calls } = history;
     const size = ids.length;
     const next = new Int32Array(2 * size + 1);

@@ -17,7 +17,7 @@ export interface Budget {
 export const defaultBudget: Budget = { steps: 100_000_000, words: 1 << 26 };
 
 /** The result of searching all parts of a history. */
-export type TurnsResult =
+export type SearchResult =
   | { readonly kind: 'holds' }
   | {
       readonly kind: 'broken';
@@ -42,11 +42,11 @@ interface RunningSearch {
  * with an exponential search does not delay the refutation of another. Parts that are decided in the first round keep
  * no memory.
  */
-export function searchInTurns(
+export function searchRoundRobin(
   parts: readonly SubHistory[],
   specification: Specification,
   budget: Budget,
-): TurnsResult {
+): SearchResult {
   let undecidedParts: readonly (RunningSearch | number)[] = parts.map((_, part) => part);
   let remainingSteps = budget.steps;
   let undecidedReason = '';
@@ -81,6 +81,6 @@ function startSearch(
   specification: Specification,
   budget: Budget,
 ): RunningSearch {
-  const sub = must(parts[part], 'part of a history');
-  return { part, search: new Search(sub, specification, { maxWords: budget.words }) };
+  const subHistory = must(parts[part], 'part of a history');
+  return { part, search: new Search(subHistory, specification, { maxWords: budget.words }) };
 }

@@ -48,7 +48,7 @@ const NONE = -1;
  * - Of two equal open operations, the one that was called first is taken first.
  */
 export class Search {
-  readonly #sub: SubHistory;
+  readonly #subHistory: SubHistory;
   readonly #specification: Specification;
   readonly #maxWords: number;
   readonly #valueSupply: ValueSupply | undefined;
@@ -87,25 +87,25 @@ export class Search {
   /** Whether the search takes operations that are certainly right, before it tries choices. */
   #isTakingCertain = true;
 
-  constructor(sub: SubHistory, specification: Specification, limits: SearchLimits) {
-    const operationCount = sub.ids.length;
-    this.#sub = sub;
+  constructor(subHistory: SubHistory, specification: Specification, limits: SearchLimits) {
+    const operationCount = subHistory.ids.length;
+    this.#subHistory = subHistory;
     this.#specification = specification;
     this.#maxWords = limits.maxWords;
     this.#looksAhead = limits.looksAhead !== false;
     this.#valueSupply =
       this.#looksAhead && specification.stateIsValue
-        ? ValueSupply.create(sub, specification.initial)
+        ? ValueSupply.create(subHistory, specification.initial)
         : undefined;
     // An estimate, since the table grows as needed.
     this.#visited = new VisitedPairs(operationCount >>> 1);
-    this.#list = new EntryList(sub);
+    this.#list = new EntryList(subHistory);
     this.#flags = new Uint8Array(operationCount);
     this.#bit = new Int32Array(operationCount);
     this.#stack = new Int32Array(operationCount);
     this.#stackState = new Int32Array(operationCount);
     this.#linearized = this.#classifyOperations();
-    this.#equalOpen = this.#remaining < operationCount ? findEqualOpenOperations(sub) : undefined;
+    this.#equalOpen = this.#remaining < operationCount ? findEqualOpenOperations(subHistory) : undefined;
     this.#state = specification.initial;
     this.#entry = this.#list.first;
   }
@@ -133,7 +133,9 @@ export class Search {
   /** Operations in the order of the longest linearization found so far. */
   get longest(): Int32Array {
     this.#saveLongest();
-    return this.#longestStack.slice(0, this.#longestDepth).map((position) => this.#sub.ids[position] ?? 0);
+    return this.#longestStack
+      .slice(0, this.#longestDepth)
+      .map((position) => this.#subHistory.ids[position] ?? 0);
   }
 
   /**
@@ -151,7 +153,7 @@ export class Search {
 
   /** Assigns bits to operations, and determines the properties of each. */
   #classifyOperations(): LinearizedSet {
-    const { history, ids, returns } = this.#sub;
+    const { history, ids, returns } = this.#subHistory;
     const { verb, written } = history;
     const flags = this.#flags;
     const bits = this.#bit;
@@ -160,7 +162,9 @@ export class Search {
     const linearized = new LinearizedSet(required, ids.length - required);
     const supply = this.#valueSupply;
     const unread =
-      this.#specification.stateIsValue && supply === undefined ? findUnreadWrites(this.#sub) : undefined;
+      this.#specification.stateIsValue && supply === undefined
+        ? findUnreadWrites(this.#subHistory)
+        : undefined;
     let requiredBit = 0;
     let optionalBit = linearized.optionalStart;
     for (let i = 0; i < ids.length; i++) {
@@ -188,7 +192,7 @@ export class Search {
     const flags = this.#flags[position] ?? 0;
     const isCertain =
       (flags & READ_ONLY) !== 0
-        ? this.#specification.step(this.#state, this.#sub.ids[position] ?? 0) !== IMPOSSIBLE
+        ? this.#specification.step(this.#state, this.#subHistory.ids[position] ?? 0) !== IMPOSSIBLE
         : (flags & UNREAD) !== 0 && (this.#flagsOfLast() & UNREAD) !== 0;
     if (isCertain) {
       this.#linearized.add(this.#bit[position] ?? 0);
@@ -246,7 +250,7 @@ export class Search {
 
   #stateAfter(position: number): number {
     if (((this.#flags[position] ?? 0) & UNREAD) !== 0) return this.#stateAfterUnread;
-    return this.#specification.step(this.#state, this.#sub.ids[position] ?? 0);
+    return this.#specification.step(this.#state, this.#subHistory.ids[position] ?? 0);
   }
 
   #mayTake(position: number): boolean {
@@ -257,7 +261,7 @@ export class Search {
     if (this.#nextUnreadWrite === NONE && (this.#flagsOfLast() & DROPPABLE) === 0) return true;
     return (
       position === this.#nextUnreadWrite ||
-      !isBlindWrite(this.#sub.history.verb[this.#sub.ids[position] ?? 0] ?? 0)
+      !isBlindWrite(this.#subHistory.history.verb[this.#subHistory.ids[position] ?? 0] ?? 0)
     );
   }
 
@@ -287,10 +291,10 @@ export class Search {
     for (; entry < this.#list.end; entry = this.#list.next[entry] ?? 0) {
       // The list holds calls and returns: the return of the operation at position p is entry `operationCount + p`.
       const position = entry < operationCount ? entry : entry - operationCount;
-      const verb = this.#sub.history.verb[this.#sub.ids[position] ?? 0] ?? 0;
+      const verb = this.#subHistory.history.verb[this.#subHistory.ids[position] ?? 0] ?? 0;
       if (entry < operationCount && replacesState(verb)) return true;
       if (entry < operationCount || !isReadOnly(verb)) continue;
-      this.#furthest = Math.max(this.#furthest, this.#sub.returns[position] ?? NONE);
+      this.#furthest = Math.max(this.#furthest, this.#subHistory.returns[position] ?? NONE);
       return false;
     }
     return true;
@@ -308,7 +312,7 @@ export class Search {
 
   /** Undoes the last choice, and the reads after it. False if there was none. */
   #backtrack(entry: number): boolean {
-    const blocking = this.#sub.returns[entry - this.#stack.length] ?? NONE;
+    const blocking = this.#subHistory.returns[entry - this.#stack.length] ?? NONE;
     if (blocking > this.#furthest) this.#furthest = blocking;
     this.#saveLongest();
     while (this.#depth > 0) {

@@ -18,17 +18,17 @@ const TRIAL_COST = 64;
  * Finds a small part of a sub-history that is not linearizable either, by delta debugging. Leaves out runs of operations,
  * from halves down to single ones, as long as the rest still fails. Unless the steps ran out, no single operation can be
  * left out of the result.
- * @param sub must be known not to be linearizable
+ * @param subHistory must be known not to be linearizable
  */
 export function shrink(
-  sub: SubHistory,
+  subHistory: SubHistory,
   specification: Specification,
   steps: number,
-  dependencies: Dependencies = findDependencies(sub),
+  dependencies: Dependencies = findDependencies(subHistory),
 ): SubHistory {
-  let current = sub;
+  let current = subHistory;
   let remainingSteps = steps;
-  for (let size = Math.max(1, sub.ids.length >>> 1); ; ) {
+  for (let size = Math.max(1, subHistory.ids.length >>> 1); ; ) {
     const previousLength = current.ids.length;
     for (let start = 0; start < current.ids.length && remainingSteps > 0; ) {
       const trial = removeOperations(current, dependencies, start, start + size);
@@ -51,8 +51,13 @@ function findFailingPart(trial: SubHistory, specification: Specification): SubHi
 }
 
 /** Leaves out the operations at positions `from` ≤ i < `to`, and all that depend on one of them. */
-function removeOperations(sub: SubHistory, dependencies: Dependencies, from: number, to: number): SubHistory {
-  const { ids } = sub;
+function removeOperations(
+  subHistory: SubHistory,
+  dependencies: Dependencies,
+  from: number,
+  to: number,
+): SubHistory {
+  const { ids } = subHistory;
   const removed = new Uint8Array(ids.length);
   const missingConditions = new Set<number>();
   const remove = (position: number): void => {
@@ -71,12 +76,12 @@ function removeOperations(sub: SubHistory, dependencies: Dependencies, from: num
         remove(i);
     }
   }
-  return selectOperations(sub, (i) => removed[i] === 0);
+  return selectOperations(subHistory, (i) => removed[i] === 0);
 }
 
 /** The longest order of the operations that a short search without looking ahead finds. */
-export function findLongestOrder(sub: SubHistory, specification: Specification): Int32Array {
-  const search = new Search(sub, specification, { maxWords: MAX_WORDS, looksAhead: false });
-  search.run(STEPS_PER_OPERATION * sub.ids.length + BASE_STEPS);
+export function findLongestOrder(subHistory: SubHistory, specification: Specification): Int32Array {
+  const search = new Search(subHistory, specification, { maxWords: MAX_WORDS, looksAhead: false });
+  search.run(STEPS_PER_OPERATION * subHistory.ids.length + BASE_STEPS);
   return search.longest;
 }

@@ -32,8 +32,8 @@ export function createSubHistory(history: History, ids: Int32Array): SubHistory 
  * The sub-history as it was known at event `lastEvent`: later calls are missing, and operations with later returns are
  * open. If this part is not linearizable, neither is the whole.
  */
-export function truncateAt(sub: SubHistory, lastEvent: number): SubHistory {
-  const { history, ids, returns } = sub;
+export function truncateAt(subHistory: SubHistory, lastEvent: number): SubHistory {
+  const { history, ids, returns } = subHistory;
   return selectOperations(
     { history, ids, returns: returns.map((end) => (end <= lastEvent ? end : NO_RETURN)) },
     (i, end) =>
@@ -44,10 +44,10 @@ export function truncateAt(sub: SubHistory, lastEvent: number): SubHistory {
 
 /** The operations whose position and return satisfy `keep`. */
 export function selectOperations(
-  sub: SubHistory,
+  subHistory: SubHistory,
   keep: (position: number, end: number) => boolean,
 ): SubHistory {
-  const { history, ids, returns } = sub;
+  const { history, ids, returns } = subHistory;
   return {
     history,
     ids: ids.filter((_, i) => keep(i, returns[i] ?? NO_RETURN)),

@@ -8,8 +8,8 @@ import { selectOperations } from './sub-history.ts';
  * Finds writes whose value no operation observes.
  * @returns 1 at the position of each such write; only 0 if any operation depends on whether the key is present
  */
-export function findUnreadWrites(sub: SubHistory): Uint8Array {
-  const { history, ids } = sub;
+export function findUnreadWrites(subHistory: SubHistory): Uint8Array {
+  const { history, ids } = subHistory;
   const { verb, observed, written } = history;
   const unread = new Uint8Array(ids.length);
   const observedValues = new Numbering(ids.length + 1);
@@ -28,8 +28,8 @@ export function findUnreadWrites(sub: SubHistory): Uint8Array {
 }
 
 /** Leaves out writes with an unknown result that are never read: they may not have happened, and nothing shows it. */
-export function removeUnreadWrites(sub: SubHistory): SubHistory {
-  if (!sub.returns.includes(NO_RETURN)) return sub;
-  const unread = findUnreadWrites(sub);
-  return selectOperations(sub, (i, end) => end !== NO_RETURN || unread[i] === 0);
+export function removeUnreadWrites(subHistory: SubHistory): SubHistory {
+  if (!subHistory.returns.includes(NO_RETURN)) return subHistory;
+  const unread = findUnreadWrites(subHistory);
+  return selectOperations(subHistory, (i, end) => end !== NO_RETURN || unread[i] === 0);
 }

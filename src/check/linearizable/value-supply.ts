@@ -32,22 +32,22 @@ export class ValueSupply {
   #current: number;
 
   /** `undefined` if a value can also arise in another way than by being stored. */
-  static create(sub: SubHistory, initial: number): ValueSupply | undefined {
-    const { verb } = sub.history;
+  static create(subHistory: SubHistory, initial: number): ValueSupply | undefined {
+    const { verb } = subHistory.history;
     // Each operation has one or two values.
-    let valueLimit = sub.ids.length + 1;
-    for (let i = 0; i < sub.ids.length; i++) {
-      const code = verb[sub.ids[i] ?? 0];
+    let valueLimit = subHistory.ids.length + 1;
+    for (let i = 0; i < subHistory.ids.length; i++) {
+      const code = verb[subHistory.ids[i] ?? 0];
       if (code === verbCode.append) return undefined;
       if (code === verbCode.cas || code === verbCode.create) valueLimit++;
     }
-    return new ValueSupply(sub, initial, valueLimit);
+    return new ValueSupply(subHistory, initial, valueLimit);
   }
 
   /** @param valueLimit limit of the number of values */
-  private constructor(sub: SubHistory, initial: number, valueLimit: number) {
-    const operationCount = sub.ids.length;
-    const { verb: verbs, observed, written } = sub.history;
+  private constructor(subHistory: SubHistory, initial: number, valueLimit: number) {
+    const operationCount = subHistory.ids.length;
+    const { verb: verbs, observed, written } = subHistory.history;
     const numbers = new Numbering(valueLimit);
     this.#current = numbers.findOrAdd(initial);
     this.#stores = new Int32Array(operationCount).fill(NONE);
@@ -59,9 +59,9 @@ export class ValueSupply {
     this.#stack = new Int32Array(operationCount);
     let checksPresence = false;
     for (let i = 0; i < operationCount; i++) {
-      const id = sub.ids[i] ?? 0;
+      const id = subHistory.ids[i] ?? 0;
       const verb = verbs[id] ?? 0;
-      const end = sub.returns[i] ?? NO_RETURN;
+      const end = subHistory.returns[i] ?? NO_RETURN;
       // The codes above `put` are those of operations that depend on the key's presence.
       if (verb > verbCode.put) checksPresence = true;
       if (verb === MISMATCH) continue;

@@ -50,9 +50,9 @@ function judgeReads(
   const total = typeof givenTotal === 'number' ? givenTotal : findMostFrequentTotal(reads);
   const accounts = Object.keys(isObject(initial) ? initial : firstRead.balances);
   for (const read of reads) {
-    const fault = findFault(read, accounts, total, balances);
-    if (fault === undefined) continue;
-    const [anomaly, why] = fault;
+    const violation = findViolation(read, accounts, total, balances);
+    if (violation === undefined) continue;
+    const [anomaly, why] = violation;
     const readWithTotal = reads.find((otherRead) => otherRead !== read && otherRead.total === total);
     return createBrokenVerdict(
       anomaly,
@@ -90,7 +90,7 @@ function findMostFrequentTotal(reads: readonly BankRead[]): number {
 }
 
 /** Checks in the same order as Jepsen's checker, so that both report the same fault. */
-function findFault(
+function findViolation(
   { balances, total }: BankRead,
   accounts: readonly string[],
   expected: number,

@@ -94,8 +94,8 @@ export function judgeModel(
   options: ModelOptions = {},
 ): ModelVerdict {
   const objectModel: ObjectModel = findModel(model);
-  const fault = findOptionFault(objectModel, options);
-  if (fault !== undefined) return undecided(`${model} ${fault}`);
+  const violation = findOptionProblem(objectModel, options);
+  if (violation !== undefined) return undecided(`${model} ${violation}`);
   requireKnownVerbs(objectModel, operations);
   return objectModel.judge(groupByKey(operations), options);
 }
@@ -116,7 +116,7 @@ function isLikely(
   return [...verbs].every((verb) => model.verbs.includes(verb)) && model.isLikely(operations);
 }
 
-function findOptionFault(
+function findOptionProblem(
   { initial, takesAbsent, takesIsolation }: ObjectModel,
   options: ModelOptions,
 ): string | undefined {

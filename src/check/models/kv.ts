@@ -3,7 +3,7 @@ import { canonicalText } from '../../lib/json.ts';
 import type { ClientOperation } from '../operation.ts';
 import { badValue, expectInput } from './expect-value.ts';
 import type { ObjectModel } from './object-model.ts';
-import type { Row } from './search/columns.ts';
+import type { OperationRow } from './search/columns.ts';
 import { collectVerbs, isPair, judgeLinearizable } from './search/judge-linearizable.ts';
 
 /**
@@ -36,7 +36,7 @@ function toRow(
   operation: ClientOperation,
   isAbsent: (value: Json | undefined) => boolean,
   checksPresence: boolean,
-): Row {
+): OperationRow {
   const { f } = operation;
   const toStored = (value: Json | undefined): Json | undefined => (isAbsent(value) ? undefined : value);
   if (f === 'get') return { verb: 'get', observed: toStored(operation.output) };

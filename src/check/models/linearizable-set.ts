@@ -30,8 +30,8 @@ function judgeSet(operations: ObjectHistory): ModelVerdict {
   const history = new SetHistory(operations.filter(({ outcome }) => outcome !== 'failed'));
   const reads = history.reads.map((operation) => history.read(operation));
   for (const read of reads) {
-    const fault = history.findFault(read);
-    if (fault !== undefined) return fault;
+    const violation = history.findViolation(read);
+    if (violation !== undefined) return violation;
   }
   const provenElements = findFirstProofs(history, reads)
     .flatMap((provenBy, element): readonly KnownElement[] =>

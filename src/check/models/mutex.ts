@@ -1,6 +1,6 @@
 import type { ClientOperation } from '../operation.ts';
 import { holds } from '../verdict.ts';
-import { findHolds, findOverlap, groupByOwner, isSequential } from './lock-holds.ts';
+import { findLockPeriods, findOverlap, groupByOwner, isSequential } from './lock-periods.ts';
 import type { ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import { createTimeline, findFirstToEnd } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
@@ -20,15 +20,21 @@ function judgeMutex(operations: ObjectHistory): ModelVerdict {
   return findOwnerOverlap(operations) ?? verdict;
 }
 
-/** A witness with the holds of each process, if every process released only the lock that it held. */
+/** A witness with the lock periods of each process, if every process released only the lock that it held. */
 function findOwnerOverlap(operations: ObjectHistory): ModelVerdict | undefined {
   const owners = groupByOwner(operations);
   if (!owners.every(isSequential)) return undefined;
-  const judged = owners.map((owner) => findHolds(owner, 1));
-  const faults = judged.flatMap((result) => (result.kind === 'broken' ? [result.verdict] : []));
-  if (faults.some((fault) => fault.kind === 'broken' && fault.anomaly === 'release without lock'))
+  const judged = owners.map((owner) => findLockPeriods(owner, 1));
+  const violations = judged.flatMap((result) => (result.kind === 'broken' ? [result.verdict] : []));
+  if (
+    violations.some(
+      (violation) => violation.kind === 'broken' && violation.anomaly === 'release without lock',
+    )
+  )
     return undefined;
-  return faults[0] ?? findOverlap(judged.flatMap((result) => (result.kind === 'holds' ? result.holds : [])));
+  return (
+    violations[0] ?? findOverlap(judged.flatMap((result) => (result.kind === 'valid' ? result.periods : [])))
+  );
 }
 
 /**

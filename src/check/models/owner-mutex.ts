@@ -1,6 +1,6 @@
 import type { ClientOperation } from '../operation.ts';
 import { holds } from '../verdict.ts';
-import { findHolds, findOverlap, getOwner, groupByOwner, isSequential } from './lock-holds.ts';
+import { findLockPeriods, findOverlap, getOwner, groupByOwner, isSequential } from './lock-periods.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import type { SearchedObject } from './search/search-objects.ts';
 import { searchObjects } from './search/search-objects.ts';
@@ -24,16 +24,12 @@ export const ownerMutex = {
  *
  * @param depth how often the owner can acquire the lock before it releases it
  */
-export function judgeOwnerMutex(
-  operations: ObjectHistory,
-  depth: number,
-  { budget }: ModelOptions,
-): ModelVerdict {
+function judgeOwnerMutex(operations: ObjectHistory, depth: number, { budget }: ModelOptions): ModelVerdict {
   const owners = groupByOwner(operations);
   if (!owners.every(isSequential)) return searchObjects([operations], createOwnedLock(depth), budget);
-  const results = owners.map((owner) => findHolds(owner, depth));
+  const results = owners.map((owner) => findLockPeriods(owner, depth));
   for (const result of results) if (result.kind === 'broken') return result.verdict;
-  return findOverlap(results.flatMap((result) => (result.kind === 'holds' ? result.holds : []))) ?? holds;
+  return findOverlap(results.flatMap((result) => (result.kind === 'valid' ? result.periods : []))) ?? holds;
 }
 
 /** State of the lock in the search. */

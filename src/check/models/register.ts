@@ -1,7 +1,7 @@
 import type { ClientOperation } from '../operation.ts';
 import { badValue, expectInput } from './expect-value.ts';
 import type { ObjectModel } from './object-model.ts';
-import type { Row } from './search/columns.ts';
+import type { OperationRow } from './search/columns.ts';
 import { isPair, judgeLinearizable, toReadRow } from './search/judge-linearizable.ts';
 
 /**
@@ -17,7 +17,7 @@ export const register = {
   judge: (objects, options) => judgeLinearizable(objects, 'register', registerRow, options),
 } as const satisfies ObjectModel;
 
-export function registerRow(operation: ClientOperation): Row {
+function registerRow(operation: ClientOperation): OperationRow {
   if (operation.f === 'read') return toReadRow(operation);
   return { verb: 'write', written: expectInput(operation) };
 }
@@ -35,7 +35,7 @@ export const casRegister = {
   judge: (objects, options) => judgeLinearizable(objects, 'register', casRow, options),
 } as const satisfies ObjectModel;
 
-function casRow(operation: ClientOperation): Row {
+function casRow(operation: ClientOperation): OperationRow {
   if (operation.f !== 'cas') return registerRow(operation);
   if (!isPair(operation.input)) throw badValue(operation, operation.input, '[from, to]');
   const [observed, written] = operation.input;

@@ -71,7 +71,7 @@ export class SetHistory {
   /**
    * Finds a read that is wrong by itself: it lists an element twice, or one whose add had not been called yet.
    */
-  findFault({ operation, elements, unexpected, duplicate }: SetRead): ModelVerdict | undefined {
+  findViolation({ operation, elements, unexpected, duplicate }: SetRead): ModelVerdict | undefined {
     if (duplicate !== undefined)
       return createBrokenVerdict('duplicated', `a read has ${JSON.stringify(duplicate)} twice`, [operation]);
     const why = (name: string): string => `a read has ${name}, which nobody had asked to be added`;

@@ -60,8 +60,8 @@ function judgeElements(operations: ObjectHistory): ModelVerdict {
   const history = new SetHistory(operations);
   const reads = history.reads.map((operation) => history.read(operation));
   for (const read of reads) {
-    const fault = history.findFault(read);
-    if (fault !== undefined) return fault;
+    const violation = history.findViolation(read);
+    if (violation !== undefined) return violation;
   }
   let readElements = 0;
   for (const [element, provenBy] of findFirstProofs(history, reads).entries()) {

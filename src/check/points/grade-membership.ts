@@ -51,53 +51,59 @@ export function gradeMembership(
     {
       claim: 'join: every node saw every other one join',
       points: join,
-      judge: () => findJoins(group, members),
+      judge: () => judgeJoins(group, members),
     },
     {
       claim: `completeness: every survivor removed each failed node once, within ${maxTicks} ticks`,
       points: completeness,
       judge: () =>
-        findFailures(group, plan) ??
+        findWrongFailures(group, plan) ??
         findRemovalBeforeLoss(members, plan) ??
-        findRemovals(group, members, plan),
+        judgeRemovals(group, members, plan),
     },
     {
       claim: 'accuracy: nobody else was removed',
       points: accuracy,
-      judge: () => findFailures(group, plan) ?? findFalseRemovals(members),
+      judge: () => findWrongFailures(group, plan) ?? judgeFalseRemovals(members),
     },
   ].filter(({ points }) => points > 0);
   return claims.map(({ claim, points, judge }) => {
     if (group.size === 1) return createUngradableRow(claim, points, 'needs 2 nodes, the group has 1');
-    return createGradedRow(claim, points, group.size === 0 ? { fault: 'no APP line: no group' } : judge());
+    return createGradedRow(
+      claim,
+      points,
+      group.size === 0 ? { violation: 'no APP line: no group' } : judge(),
+    );
   });
 }
 
-function findJoins(group: Group, members: MembershipLog): Finding {
+function judgeJoins(group: Group, members: MembershipLog): Finding {
   const observers = group.size > MAX_DETAILED_GROUP ? [INTRODUCER] : group.nodes;
-  const missingJoins = new FaultCounter();
+  const missingJoins = new ViolationCounter();
   let pairs = 0;
   for (const observer of observers) {
-    for (const subject of group.nodes) {
-      if (subject === observer) continue;
+    for (const member of group.nodes) {
+      if (member === observer) continue;
       pairs += 1;
-      if (!members.find(observer, subject).hasJoined)
-        missingJoins.add(() => `${formatAddress(observer)} never saw ${formatAddress(subject)} join`);
+      if (!members.find(observer, member).hasJoined)
+        missingJoins.add(() => `${formatAddress(observer)} never saw ${formatAddress(member)} join`);
     }
   }
   return missingJoins.finding(`${pairs} joins`);
 }
 
 /** @returns undefined if exactly the nodes that should fail did */
-function findFailures(group: Group, plan: MembershipPlan): Finding | undefined {
+function findWrongFailures(group: Group, plan: MembershipPlan): Finding | undefined {
   const { failures, size } = group;
   const unplanned = failures.find(({ tick }) => tick !== plan.failTick);
   if (unplanned !== undefined)
-    return { fault: `${formatAddress(unplanned.node)} failed at ${unplanned.tick}, not at ${plan.failTick}` };
+    return {
+      violation: `${formatAddress(unplanned.node)} failed at ${unplanned.tick}, not at ${plan.failTick}`,
+    };
   const expected = plan.failures(size);
   if (expected.includes(failures.length)) return undefined;
   return {
-    fault: `${count(failures.length, 'node')} failed at ${plan.failTick} instead of ${expected.join(' or ')}`,
+    violation: `${count(failures.length, 'node')} failed at ${plan.failTick} instead of ${expected.join(' or ')}`,
   };
 }
 
@@ -108,14 +114,14 @@ function findRemovalBeforeLoss(
 ): Finding | undefined {
   const { first } = members.falseRemovals;
   if (first === undefined || first.tick >= lossTick) return undefined;
-  const { observer, subject, tick } = first;
+  const { observer, member, tick } = first;
   return {
-    fault: `${formatAddress(observer)} removed ${formatAddress(subject)} at ${tick}, before messages are lost at ${lossTick}`,
+    violation: `${formatAddress(observer)} removed ${formatAddress(member)} at ${tick}, before messages are lost at ${lossTick}`,
   };
 }
 
-function findRemovals(group: Group, members: MembershipLog, plan: MembershipPlan): Finding {
-  const faults = new FaultCounter();
+function judgeRemovals(group: Group, members: MembershipLog, plan: MembershipPlan): Finding {
+  const violations = new ViolationCounter();
   const { survivors, failures } = group;
   for (const { node: failed, tick } of failures) {
     const lastRemovalTick = tick + removalTicks(group.size);
@@ -123,26 +129,30 @@ function findRemovals(group: Group, members: MembershipLog, plan: MembershipPlan
       const { removals, isRemoved, isLate } = members.find(survivor, failed);
       const describePair = (verb: string) => () =>
         `${formatAddress(survivor)} ${verb} ${formatAddress(failed)}`;
-      if (removals > 1) faults.add(describePair('removed more than once'));
-      else if (!isRemoved) faults.add(describePair(removals === 0 ? 'never removed' : 'took back'));
-      else if (isLate) faults.add(describePair(`took until after tick ${lastRemovalTick} to remove`));
+      if (removals > 1) violations.add(describePair('removed more than once'));
+      else if (!isRemoved) violations.add(describePair(removals === 0 ? 'never removed' : 'took back'));
+      else if (isLate) violations.add(describePair(`took until after tick ${lastRemovalTick} to remove`));
       else if (removals === 0 && plan.lossTick === undefined)
-        faults.add(describePair('removed only before the failure'));
+        violations.add(describePair('removed only before the failure'));
     }
   }
-  return faults.finding(`${count(survivors.length, 'survivor')} removed ${count(failures.length, 'node')}`);
+  return violations.finding(
+    `${count(survivors.length, 'survivor')} removed ${count(failures.length, 'node')}`,
+  );
 }
 
-function findFalseRemovals(members: MembershipLog): Finding {
+function judgeFalseRemovals(members: MembershipLog): Finding {
   const { count, first } = members.falseRemovals;
   if (first === undefined) return { seen: 'no other removal' };
-  const { observer, subject, tick } = first;
+  const { observer, member, tick } = first;
   const moreRemovals = count > 1 ? ` (and ${count - 1} more)` : '';
-  return { fault: `${formatAddress(observer)} removed ${formatAddress(subject)} at ${tick}${moreRemovals}` };
+  return {
+    violation: `${formatAddress(observer)} removed ${formatAddress(member)} at ${tick}${moreRemovals}`,
+  };
 }
 
 /** Counts errors, and describes only the first one. */
-class FaultCounter {
+class ViolationCounter {
   #count = 0;
   #first = '';
 
@@ -153,6 +163,6 @@ class FaultCounter {
 
   finding(seen: string): Finding {
     if (this.#count === 0) return { seen };
-    return { fault: this.#count === 1 ? this.#first : `${this.#first} (and ${this.#count - 1} more)` };
+    return { violation: this.#count === 1 ? this.#first : `${this.#first} (and ${this.#count - 1} more)` };
   }
 }

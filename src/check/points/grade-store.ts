@@ -7,17 +7,17 @@ import { judgeOperation } from './judge-operation.ts';
 import type { LoggedOperation, OperationLog } from './operation-log.ts';
 import type { Finding, PointsRow } from './points-table.ts';
 import { createGradedRow } from './points-table.ts';
-import type { StoreAct, StoreClaim } from './store-plan.ts';
+import type { GradedPart, StoreClaim } from './store-plan.ts';
 import {
   CREATE_CLAIM,
-  CREATED,
+  CREATED_KEYS,
   DELETE_CLAIM,
-  DELETED,
+  DELETED_KEYS,
   failTicks,
   gradeClaim,
   INVALID_DELETE_CLAIM,
   INVALID_KEY,
-  listStoreActs,
+  listGradedParts,
   QUORUM,
   WHOLE_GROUP,
 } from './store-plan.ts';
@@ -28,86 +28,93 @@ export const DELETE_TICK = 150;
 const NO_END = Number.POSITIVE_INFINITY;
 
 /** The parts of the log that show how client operations ended. */
-interface Evidence {
+interface StoreLog {
   readonly group: Group;
   readonly operations: OperationLog;
 }
 
-export function gradeCreate(evidence: Evidence): readonly PointsRow[] {
-  return [createRow(CREATE_CLAIM, evidence, () => judgeBatch(evidence, 'create', CREATE_TICK, CREATED))];
+export function gradeCreate(log: StoreLog): readonly PointsRow[] {
+  return [createRow(CREATE_CLAIM, log, () => judgeBatch(log, 'create', CREATE_TICK, CREATED_KEYS))];
 }
 
-export function gradeDelete(evidence: Evidence): readonly PointsRow[] {
+export function gradeDelete(log: StoreLog): readonly PointsRow[] {
   return [
-    createRow(DELETE_CLAIM, evidence, () => judgeBatch(evidence, 'delete', DELETE_TICK, DELETED)),
-    createRow(INVALID_DELETE_CLAIM, evidence, () => {
-      const tick = DELETE_TICK + getStartDelay(evidence.group.size);
-      const expected = WHOLE_GROUP.fail(evidence.group.size);
-      return judgeSingle(evidence, { verb: 'delete', tick, until: NO_END, invalid: true }, expected);
+    createRow(DELETE_CLAIM, log, () => judgeBatch(log, 'delete', DELETE_TICK, DELETED_KEYS)),
+    createRow(INVALID_DELETE_CLAIM, log, () => {
+      const tick = DELETE_TICK + getStartDelay(log.group.size);
+      const expected = WHOLE_GROUP.fail(log.group.size);
+      return judgeSingle(log, { verb: 'delete', tick, until: NO_END, invalid: true }, expected);
     }),
   ];
 }
 
 /** Grades READ or UPDATE, during which nodes fail: 40 points. */
-export function gradeReadsOrUpdates(verb: 'read' | 'update', evidence: Evidence): readonly PointsRow[] {
-  return listStoreActs(verb).map((act) =>
-    createRow(act, evidence, () => findFailures(act, evidence) ?? judgeAct(act, verb, evidence)),
+export function gradeReadsOrUpdates(verb: 'read' | 'update', log: StoreLog): readonly PointsRow[] {
+  return listGradedParts(verb).map((part) =>
+    createRow(part, log, () => findWrongFailures(part, log) ?? judgePart(part, verb, log)),
   );
 }
 
-function createRow(claim: StoreClaim, { group }: Evidence, find: () => Finding): PointsRow {
-  if (group.size > 0) return gradeClaim(claim, group.size, find);
-  return createGradedRow(claim.claim, claim.points, { fault: 'no APP line: no group' });
+function createRow(claim: StoreClaim, { group }: StoreLog, judge: () => Finding): PointsRow {
+  if (group.size > 0) return gradeClaim(claim, group.size, judge);
+  return createGradedRow(claim.claim, claim.points, { violation: 'no APP line: no group' });
 }
 
 /** All creates or all deletes: at one tick, with distinct keys, and the same requirements for each. */
 function judgeBatch(
-  evidence: Evidence,
+  log: StoreLog,
   verb: 'create' | 'delete',
   baseTick: number,
   expectedKeys: number,
 ): Finding {
-  const { group, operations } = evidence;
+  const { group, operations } = log;
   const tick = baseTick + getStartDelay(group.size);
   const batch = operations.at(tick, verb).filter(({ request }) => request.key !== INVALID_KEY);
   const keys = new Set(batch.map(({ request }) => request.key));
   if (keys.size !== expectedKeys || batch.length !== expectedKeys)
-    return { fault: `${batch.length} operations on ${keys.size} keys at ${tick} instead of ${expectedKeys}` };
+    return {
+      violation: `${batch.length} operations on ${keys.size} keys at ${tick} instead of ${expectedKeys}`,
+    };
   const unmatched = findUnmatchedResult(operations, tick, NO_END, false);
   if (unmatched !== undefined) return unmatched;
   const expected = WHOLE_GROUP.success(group.size);
-  const faults: string[] = [];
+  const violations: string[] = [];
   let seen = '';
   for (const operation of batch) {
-    const creationFault = verb === 'delete' ? checkCreation(operation, evidence) : undefined;
-    const finding = creationFault ?? judgeOperation(operation, expected, group);
-    if ('fault' in finding) faults.push(`key ${operation.request.key}: ${finding.fault}`);
+    const creationViolation = verb === 'delete' ? findWrongCreation(operation, log) : undefined;
+    const finding = creationViolation ?? judgeOperation(operation, expected, group);
+    if ('violation' in finding) violations.push(`key ${operation.request.key}: ${finding.violation}`);
     else seen = finding.seen;
   }
-  const [firstFault] = faults;
-  if (firstFault === undefined) return { seen: `${expectedKeys} × ${seen}` };
-  return { fault: faults.length === 1 ? firstFault : `${firstFault} (and ${faults.length - 1} more keys)` };
+  const [firstViolation] = violations;
+  if (firstViolation === undefined) return { seen: `${expectedKeys} × ${seen}` };
+  return {
+    violation:
+      violations.length === 1 ? firstViolation : `${firstViolation} (and ${violations.length - 1} more keys)`,
+  };
 }
 
 /** @returns undefined if exactly the nodes that should have failed by then did */
-function findFailures({ at }: StoreAct, { group }: Evidence): Finding | undefined {
+function findWrongFailures({ at }: GradedPart, { group }: StoreLog): Finding | undefined {
   const startDelay = getStartDelay(group.size);
   const expectedTicks = failTicks(group.size, at).map((tick) => tick + startDelay);
   const actualTicks = group.failures.map(({ tick }) => tick).filter((tick) => tick <= at + startDelay);
   if (expectedTicks.join() === actualTicks.join()) return undefined;
-  return { fault: `nodes failed at ${formatTicks(actualTicks)} instead of ${formatTicks(expectedTicks)}` };
+  return {
+    violation: `nodes failed at ${formatTicks(actualTicks)} instead of ${formatTicks(expectedTicks)}`,
+  };
 }
 
 function formatTicks(ticks: readonly number[]): string {
   return ticks.length === 0 ? 'no time' : ticks.join(', ');
 }
 
-function judgeAct(act: StoreAct, verb: 'read' | 'update', evidence: Evidence): Finding {
-  const { group } = evidence;
+function judgePart(part: GradedPart, verb: 'read' | 'update', log: StoreLog): Finding {
+  const { group } = log;
   const startDelay = getStartDelay(group.size);
-  const invalid = act.key === 'invalid';
-  const query = { verb, tick: act.at + startDelay, until: act.until + startDelay, invalid };
-  return judgeSingle(evidence, query, act.expect(group.size));
+  const invalid = part.key === 'invalid';
+  const query = { verb, tick: part.at + startDelay, until: part.until + startDelay, invalid };
+  return judgeSingle(log, query, part.expect(group.size));
 }
 
 /** Selects operations of the log. */
@@ -121,21 +128,21 @@ interface OperationQuery {
 
 /** Judges the operation at a tick that must be the only one of its kind. */
 function judgeSingle(
-  evidence: Evidence,
+  log: StoreLog,
   { verb, tick, until, invalid }: OperationQuery,
   expected: ExpectedResults,
 ): Finding {
-  const { group, operations } = evidence;
+  const { group, operations } = log;
   const candidates = operations
     .at(tick, verb)
     .filter(({ request }) => (request.key === INVALID_KEY) === invalid);
   const [operation] = candidates;
   if (operation === undefined || candidates.length > 1)
-    return { fault: `${candidates.length} such operations at ${tick} instead of 1` };
-  const fault =
+    return { violation: `${candidates.length} such operations at ${tick} instead of 1` };
+  const violation =
     findUnmatchedResult(operations, tick, until, invalid) ??
-    (invalid ? undefined : checkCreation(operation, evidence));
-  return fault ?? judgeOperation(operation, expected, group);
+    (invalid ? undefined : findWrongCreation(operation, log));
+  return violation ?? judgeOperation(operation, expected, group);
 }
 
 /** A result without an operation; those about invalidKey count against its own row. */
@@ -151,33 +158,35 @@ function findUnmatchedResult(
   if (unmatched === undefined) return undefined;
   const { kind, verb, tick, transId, key } = unmatched;
   const rule = kind === 'server' ? ', and repairs log no server line' : '';
-  return { fault: `${kind} ${verb} at ${tick}, transID=${transId}, key=${key}: no such operation${rule}` };
+  return {
+    violation: `${kind} ${verb} at ${tick}, transID=${transId}, key=${key}: no such operation${rule}`,
+  };
 }
 
 /**
  * A key that is read, updated or deleted must have been stored by a quorum, and a read must expect the created
  * value.
  */
-function checkCreation(
+function findWrongCreation(
   { request, serverResults }: LoggedOperation,
-  { group, operations }: Evidence,
+  { group, operations }: StoreLog,
 ): Finding | undefined {
   const creation = operations
     .at(CREATE_TICK + getStartDelay(group.size), 'create')
     .find((operation) => operation.request.key === request.key);
-  if (creation === undefined) return { fault: `key ${request.key} was never created` };
+  if (creation === undefined) return { violation: `key ${request.key} was never created` };
   const { value } = creation.request;
   if (request.verb === 'read' && request.value !== value)
-    return { fault: `key ${request.key} was created as ${value}, but ${request.value} is expected` };
+    return { violation: `key ${request.key} was created as ${value}, but ${request.value} is expected` };
   const holders = findSuccessfulNodes(creation.serverResults);
   if (holders.size < QUORUM)
-    return { fault: `key ${request.key} was created at ${holders.size} servers; a quorum is ${QUORUM}` };
+    return { violation: `key ${request.key} was created at ${holders.size} servers; a quorum is ${QUORUM}` };
   // After a failure, other nodes have copies of the failed node's keys.
   if (group.failures.some(({ tick }) => tick <= request.tick)) return undefined;
   const otherNode = [...findSuccessfulNodes(serverResults)].find((node) => !holders.has(node));
   return otherNode === undefined
     ? undefined
-    : { fault: `${formatAddress(otherNode)} had key ${request.key}, but it was not created there` };
+    : { violation: `${formatAddress(otherNode)} had key ${request.key}, but it was not created there` };
 }
 
 /** The nodes that logged a success. */

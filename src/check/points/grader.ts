@@ -13,7 +13,7 @@ import { MembershipLog } from './membership-log.ts';
 import { OperationLog } from './operation-log.ts';
 import type { PointsRow, PointsTable } from './points-table.ts';
 import { createPointsTable } from './points-table.ts';
-import { listStoreActs } from './store-plan.ts';
+import { listGradedParts } from './store-plan.ts';
 import type { ClassicSubject } from './subject.ts';
 
 /**
@@ -71,17 +71,17 @@ export class Grader {
   }
 
   #rows(): readonly PointsRow[] {
-    const evidence = { group: this.#group, operations: this.#operations };
+    const log = { group: this.#group, operations: this.#operations };
     const failTick = FAILURE_TICK + getStartDelay(this.#group.size);
     const plan = { failTick, points: LOSSLESS_POINTS };
     switch (this.#subject) {
       case 'create':
-        return gradeCreate(evidence);
+        return gradeCreate(log);
       case 'delete':
-        return gradeDelete(evidence);
+        return gradeDelete(log);
       case 'read':
       case 'update':
-        return gradeReadsOrUpdates(this.#subject, evidence);
+        return gradeReadsOrUpdates(this.#subject, log);
       case 'single-failure':
         return gradeMembership(this.#group, this.#members, { ...plan, failures: () => [1] });
       case 'multi-failure':
@@ -134,7 +134,7 @@ export function findLastActTick(subject: ClassicSubject): number {
       return DELETE_TICK;
     case 'read':
     case 'update':
-      return Math.max(...listStoreActs(subject).map(({ at }) => at));
+      return Math.max(...listGradedParts(subject).map(({ at }) => at));
     case 'single-failure':
     case 'multi-failure':
     case 'lossy-single-failure':

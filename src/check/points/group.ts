@@ -1,6 +1,6 @@
 import type { LogRecord } from '../../trace/classic/log-record.ts';
 
-export interface Failure {
+export interface NodeFailure {
   readonly node: number;
   readonly tick: number;
 }
@@ -8,7 +8,7 @@ export interface Failure {
 /** The nodes of a group, and those that failed, according to the log. */
 export class Group {
   readonly #nodes = new Set<number>();
-  readonly #failures = new Map<number, Failure>();
+  readonly #failures = new Map<number, NodeFailure>();
 
   add(record: LogRecord): void {
     if (record.kind === 'app') this.#nodes.add(record.node);
@@ -25,7 +25,7 @@ export class Group {
   }
 
   /** The failed nodes in order of their records. Only the first failure of a node counts. */
-  get failures(): readonly Failure[] {
+  get failures(): readonly NodeFailure[] {
     return [...this.#failures.values()];
   }
 

@@ -22,8 +22,8 @@ export interface ExpectedResults {
 export function judgeOperation(operation: LoggedOperation, expected: ExpectedResults, group: Group): Finding {
   const { serverResults, coordinatorResults, request } = operation;
   for (const result of [...serverResults, ...coordinatorResults]) {
-    const fault = findResultFault(result, operation, group);
-    if (fault !== undefined) return { fault };
+    const violation = findResultViolation(result, operation, group);
+    if (violation !== undefined) return { violation };
   }
   const seen = formatResults(serverResults, coordinatorResults);
   const expectedText = `${expected.counts.join(' or ')} server ${expected.replicas} + 1 coordinator ${expected.coordinator}`;
@@ -32,13 +32,14 @@ export function judgeOperation(operation: LoggedOperation, expected: ExpectedRes
     serverResults.every(({ success }) => success === (expected.replicas === 'success')) &&
     coordinatorResults.length === 1 &&
     coordinatorResults.every(({ success }) => success === (expected.coordinator === 'success'));
-  if (!isAsExpected) return { fault: `${seen} instead of ${expectedText}` };
+  if (!isAsExpected) return { violation: `${seen} instead of ${expectedText}` };
   const repeated = serverResults.find(
     ({ node }, i) => serverResults.findIndex((other) => other.node === node) !== i,
   );
-  if (repeated !== undefined) return { fault: `${formatAddress(repeated.node)} answered twice` };
+  if (repeated !== undefined) return { violation: `${formatAddress(repeated.node)} answered twice` };
   const otherNode = coordinatorResults.find(({ node }) => node !== request.node);
-  if (otherNode !== undefined) return { fault: `${formatAddress(otherNode.node)} answered as coordinator` };
+  if (otherNode !== undefined)
+    return { violation: `${formatAddress(otherNode.node)} answered as coordinator` };
   return { seen };
 }
 
@@ -54,7 +55,7 @@ function formatCounts(results: readonly AnswerRecord[], role: string): string {
   return succeeded === 0 ? `${failed} ${role} fail` : `${succeeded} ${role} success + ${failed} ${role} fail`;
 }
 
-function findResultFault(
+function findResultViolation(
   result: AnswerRecord,
   { request }: LoggedOperation,
   group: Group,

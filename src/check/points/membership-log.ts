@@ -25,7 +25,7 @@ export interface MemberView {
 /** A removal without a failure. */
 export interface FalseRemoval {
   readonly observer: number;
-  readonly subject: number;
+  readonly member: number;
   readonly tick: number;
 }
 
@@ -52,8 +52,8 @@ export class MembershipLog {
   }
 
   add(record: MemberRecord): void {
-    const { node: observer, member: subject, tick } = record;
-    const failedAt = this.#group.failedAt(subject);
+    const { node: observer, member, tick } = record;
+    const failedAt = this.#group.failedAt(member);
     const observerFailedAt = this.#group.failedAt(observer);
     const isExpected =
       failedAt !== undefined &&
@@ -61,11 +61,11 @@ export class MembershipLog {
       observerFailedAt === undefined &&
       this.#group.nodes.has(observer);
     if (record.kind === 'removed' && !isExpected) {
-      this.#falseRemoval ??= { observer, subject, tick };
+      this.#falseRemoval ??= { observer, member, tick };
       this.#falseRemovals += 1;
     }
     const row = this.#row(observer);
-    const column = this.#columns.get(subject);
+    const column = this.#columns.get(member);
     if (row === undefined || column === undefined || observerFailedAt !== undefined) return;
     const previousBits = row[column] as number;
     if (record.kind === 'joined') {
@@ -82,8 +82,8 @@ export class MembershipLog {
     row[column] = (removedBits + increment) | lateFlag;
   }
 
-  find(observer: number, subject: number): MemberView {
-    const bits = this.#rows.get(observer)?.[this.#columns.get(subject) ?? -1] ?? 0;
+  find(observer: number, member: number): MemberView {
+    const bits = this.#rows.get(observer)?.[this.#columns.get(member) ?? -1] ?? 0;
     return {
       hasJoined: (bits & JOINED) !== 0,
       isRemoved: (bits & REMOVED) !== 0,

@@ -19,25 +19,27 @@ export interface PointsTable {
 }
 
 /**
- * The result of one requirement: `fault` is the violation, and `share` the part that was right nevertheless.
+ * The result of one requirement: `violation` is the violation, and `share` the part that was right nevertheless.
  */
-export type Finding = { readonly seen: string } | { readonly fault: string; readonly share?: Share };
+export type Finding =
+  | { readonly seen: string }
+  | { readonly violation: string; readonly share?: CorrectShare };
 
 /** `right` of `of` nodes met the requirement. */
-export interface Share {
+export interface CorrectShare {
   readonly right: number;
   readonly of: number;
 }
 
 export function createGradedRow(claim: string, points: number, finding: Finding): PointsRow {
   if ('seen' in finding) return { claim, points, earned: points, gradable: true, seen: finding.seen };
-  const { fault, share = { right: 0, of: 1 } } = finding;
+  const { violation, share = { right: 0, of: 1 } } = finding;
   return {
     claim,
     points,
     earned: Math.floor((points * share.right) / share.of),
     gradable: true,
-    seen: fault,
+    seen: violation,
   };
 }
 

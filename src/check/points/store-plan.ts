@@ -11,7 +11,7 @@ export interface StoreClaim {
 }
 
 /** One graded part of READ and UPDATE. */
-export interface StoreAct extends StoreClaim {
+export interface GradedPart extends StoreClaim {
   /** The tick, in a small group. */
   readonly at: number;
   /** The tick of the next part: results without an operation count against the part before it. */
@@ -29,7 +29,7 @@ function expectAll(counts: readonly number[], result: 'success' | 'fail'): Expec
   return { replicas: result, counts, coordinator: result };
 }
 
-function requireNodes(nodes: number): Pick<StoreAct, 'gradable' | 'needs'> {
+function requireNodes(nodes: number): Pick<GradedPart, 'gradable' | 'needs'> {
   return { gradable: (size) => size >= nodes, needs: `${nodes} nodes` };
 }
 
@@ -73,7 +73,7 @@ function expectInvalid(nodes: number): ExpectedResults {
 /**
  * The six graded parts of READ and UPDATE; 40 points. The table in docs/grading.md shows which nodes are up.
  */
-export function listStoreActs(verb: 'read' | 'update'): readonly StoreAct[] {
+export function listGradedParts(verb: 'read' | 'update'): readonly GradedPart[] {
   const operationName = verb === 'read' ? 'a read' : 'an update';
   const subject = { key: 'subject' } as const;
   return [
@@ -137,18 +137,18 @@ export function listStoreActs(verb: 'read' | 'update'): readonly StoreAct[] {
 
 export const INVALID_KEY = 'invalidKey';
 /** Number of keys that CREATE creates, and DELETE deletes. */
-export const CREATED = 100;
-export const DELETED = 50;
+export const CREATED_KEYS = 100;
+export const DELETED_KEYS = 50;
 
 export const CREATE_CLAIM: StoreClaim = {
   ...WHOLE_GROUP,
-  claim: `each of ${CREATED} keys is created at every replica`,
+  claim: `each of ${CREATED_KEYS} keys is created at every replica`,
   points: 3,
 };
 
 export const DELETE_CLAIM: StoreClaim = {
   ...WHOLE_GROUP,
-  claim: `each of ${DELETED} keys is deleted at every replica`,
+  claim: `each of ${DELETED_KEYS} keys is deleted at every replica`,
   points: 3,
 };
 
@@ -162,8 +162,8 @@ export const INVALID_DELETE_CLAIM: StoreClaim = {
 export function gradeClaim(
   { claim, points, gradable, needs }: StoreClaim,
   nodes: number,
-  find: () => Finding,
+  judge: () => Finding,
 ): PointsRow {
-  if (gradable(nodes)) return createGradedRow(claim, points, find());
+  if (gradable(nodes)) return createGradedRow(claim, points, judge());
   return createUngradableRow(claim, points, `needs ${needs}, the group has ${nodes}`);
 }

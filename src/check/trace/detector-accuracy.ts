@@ -40,7 +40,7 @@ export function checkDetectorAccuracy(trace: TraceIndex, options: AccuracyOption
   let removals = 0;
   let excused = 0;
   let verdict: Verdict<TraceWitness> = holds;
-  for (const { event } of trace.detectorEvents) {
+  for (const { event } of trace.faultAndMemberEvents) {
     if (event.kind !== 'noted' || event.note.kind !== 'member-removed') continue;
     removals += 1;
     const { node, tick } = event;
@@ -70,7 +70,7 @@ function createWitness(
 }
 
 function findStart(trace: TraceIndex, node: NodeId, maxTick: number): RareEvent | undefined {
-  return trace.detectorEvents.findLast(
+  return trace.faultAndMemberEvents.findLast(
     ({ event }) => event.kind === 'host-started' && event.node === node && event.tick <= maxTick,
   )?.event;
 }

@@ -91,7 +91,7 @@ class MembershipHistory {
         remainingTicks.shift();
       }
     };
-    for (const { event } of trace.detectorEvents) {
+    for (const { event } of trace.faultAndMemberEvents) {
       saveUntil(event.tick);
       if (event.kind === 'host-started') currentMembers.set(event.node, new Map());
       if (event.kind !== 'noted') continue;

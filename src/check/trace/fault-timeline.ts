@@ -41,7 +41,7 @@ export class FaultTimeline {
   readonly #faultyClocks = new Set<NodeId>();
 
   constructor(trace: TraceIndex) {
-    for (const { event } of trace.detectorEvents) this.#apply(event);
+    for (const { event } of trace.faultAndMemberEvents) this.#apply(event);
     // The name of an open fault begins with the number of its node.
     for (const [nodeAndKind, fault] of this.#openFaults)
       this.#listFaults(Number.parseInt(nodeAndKind, 10)).push(fault);

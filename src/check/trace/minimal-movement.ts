@@ -24,7 +24,7 @@ const MAX_PERCENT = 105;
 export function checkMinimalMovement(trace: TraceIndex, options: MovementOptions): Judgement {
   const necessary = new MovementNeeds(trace, options.createPreferenceLists).count();
   const necessaryRecords = necessary.newReplicas + necessary.missedWrites;
-  const sends = trace.detectorEvents.filter(({ event }) => countSentRecords(event) > 0);
+  const sends = trace.faultAndMemberEvents.filter(({ event }) => countSentRecords(event) > 0);
   const sent = sends.reduce((total, { event }) => total + countSentRecords(event), 0);
   const seen = `${count(sent, 'record')} sent, ${necessary.newReplicas} for new replicas and ${necessary.missedWrites} for missed writes`;
   return { verdict: judge(sent, necessaryRecords, sends), seen };

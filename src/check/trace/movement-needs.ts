@@ -67,7 +67,7 @@ export class MovementNeeds {
 
   #eventsInOrder(): readonly IndexedEvent[] {
     const writes = [...this.#trace.requests.values()].flatMap(({ judged }) => judged);
-    return [...this.#trace.detectorEvents, ...writes].sort((a, b) => a.position - b.position);
+    return [...this.#trace.faultAndMemberEvents, ...writes].sort((a, b) => a.position - b.position);
   }
 
   /** The current replicas of a new key get it from its coordinator, so no record has to move. */
@@ -149,7 +149,7 @@ export class MovementNeeds {
 
   #sendsByTarget(): ReadonlyMap<number, readonly number[]> {
     const sends = new Map<number, number[]>();
-    for (const { position, event } of this.#trace.detectorEvents) {
+    for (const { position, event } of this.#trace.faultAndMemberEvents) {
       if (event.kind !== 'noted' || event.note.kind !== 'records-sent') continue;
       addToList(sends, event.note.target, position);
     }

@@ -49,7 +49,7 @@ export function checkQuorumArithmetic(trace: TraceIndex, options: QuorumOptions)
     if (verdict.kind !== 'holds') continue;
     const witness =
       decision === undefined
-        ? createUndecidedWitness(request)
+        ? createMissingDecisionWitness(request)
         : findViolation(request, decision, findQuorums(decision, operation), rings);
     if (witness !== undefined) verdict = broken(witness);
   }
@@ -58,7 +58,7 @@ export function checkQuorumArithmetic(trace: TraceIndex, options: QuorumOptions)
 
 type Decision = IndexedNote<'operation-decided'>;
 
-function createUndecidedWitness({ id, requested, replied }: RequestEvents): TraceWitness {
+function createMissingDecisionWitness({ id, requested, replied }: RequestEvents): TraceWitness {
   return {
     kind: 'ok without a decision',
     why: `operation ${id} was answered with ok, and no coordinator noted a decision`,

@@ -17,7 +17,7 @@ export interface StalenessOptions {
 }
 
 /** An acknowledged write, sloppy ones included. */
-interface AckedWrite {
+interface CompletedWrite {
   readonly request: RequestEvents;
   readonly version: Version;
   readonly value: string | null;
@@ -30,7 +30,7 @@ interface AckedWrite {
 interface StaleRead {
   readonly read: RequestEvents;
   /** The first write that outdated the returned value. */
-  readonly write: AckedWrite;
+  readonly write: CompletedWrite;
   readonly ageTicks: number;
 }
 
@@ -73,8 +73,8 @@ export function measureStaleness(trace: TraceIndex): {
   return { reads, stale };
 }
 
-function collectWrites(trace: TraceIndex): ReadonlyMap<Key, readonly AckedWrite[]> {
-  const writes = new Map<Key, AckedWrite[]>();
+function collectWrites(trace: TraceIndex): ReadonlyMap<Key, readonly CompletedWrite[]> {
+  const writes = new Map<Key, CompletedWrite[]>();
   for (const request of trace.requests.values()) {
     const operation = request.requested[0]?.event.operation;
     const replied = request.replied[0];
@@ -98,7 +98,7 @@ function collectWrites(trace: TraceIndex): ReadonlyMap<Key, readonly AckedWrite[
 
 function findStaleRead(
   read: RequestEvents,
-  writes: ReadonlyMap<Key, readonly AckedWrite[]>,
+  writes: ReadonlyMap<Key, readonly CompletedWrite[]>,
   { purgedTombstones }: TraceIndex,
 ): StaleRead | undefined {
   const [requested] = read.requested;
@@ -114,7 +114,7 @@ function findStaleRead(
       write.replyPosition < requested.position &&
       (version === undefined || compareVersions(write.version, version) > 0),
   );
-  const newestWrite = newerWrites.reduce<AckedWrite | undefined>(
+  const newestWrite = newerWrites.reduce<CompletedWrite | undefined>(
     (newest, write) =>
       newest === undefined || compareVersions(write.version, newest.version) > 0 ? write : newest,
     undefined,

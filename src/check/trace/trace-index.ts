@@ -44,7 +44,7 @@ export interface Call {
 }
 
 /** An event of a host, a link or a member, as checks of failure detectors need them. */
-export type DetectorEvent = Exclude<
+export type FaultOrMemberEvent = Exclude<
   RareEvent,
   EventOf<
     | 'requested'
@@ -71,7 +71,7 @@ export class TraceIndex {
   readonly requests = new Map<RequestId, RequestEvents>();
   readonly surveys: EventOf<'surveyed'>[] = [];
   /** Including the notes `member-joined`, `member-removed` and `records-sent`. */
-  readonly detectorEvents: IndexedEvent<DetectorEvent>[] = [];
+  readonly faultAndMemberEvents: IndexedEvent<FaultOrMemberEvent>[] = [];
   readonly expiredRecords: IndexedNote<'record-expired'>[] = [];
   readonly purgedTombstones: IndexedNote<'tombstone-purged'>[] = [];
   /** Epochs of the agreed ring, as they took effect at each node. */
@@ -155,7 +155,7 @@ export class TraceIndex {
       default:
         break;
     }
-    this.detectorEvents.push({ position, event });
+    this.faultAndMemberEvents.push({ position, event });
   }
 
   #attributeToOriginal(event: EventOf<'noted'>): EventOf<'noted'> {
@@ -193,7 +193,7 @@ export class TraceIndex {
       case 'member-joined':
       case 'member-removed':
       case 'records-sent':
-        this.detectorEvents.push({ position, event });
+        this.faultAndMemberEvents.push({ position, event });
         return;
       default:
         return;

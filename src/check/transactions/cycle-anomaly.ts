@@ -12,15 +12,15 @@ const { writeWrite, writeRead, readWrite, realTime, readUpdate } = DEPENDENCY;
 const ANY_DEPENDENCY = writeWrite | writeRead | readWrite | readUpdate;
 
 /** Describes dependencies. Each edge has a subject: the number of the write that the dependency is about. */
-export interface Subjects {
+export interface DependencyExplainer {
   /**
    * Describes one dependency in a sentence.
    * @param from name of the transaction that comes first
    * @param to name of the other one
    */
-  explain(kind: number, subject: number, from: string, to: string): string;
+  explain(kind: number, writeIndex: number, from: string, to: string): string;
   /** The write of this transaction to the same key after the subject; `undefined` if there is none. */
-  findLaterWrite(subject: number, transaction: number): number | undefined;
+  findLaterWrite(writeIndex: number, transaction: number): number | undefined;
 }
 
 /**
@@ -30,7 +30,7 @@ export interface Subjects {
 export function findCycles(
   graph: DependencyGraph,
   transactions: readonly Transaction[],
-  subjects: Subjects,
+  explainer: DependencyExplainer,
 ): readonly Anomaly[] {
   graph.indexEdges();
   const anyCycle = findCycle(new Walk(graph, ANY_DEPENDENCY | realTime));
@@ -53,7 +53,7 @@ export function findCycles(
   ];
   return kinds.flatMap(([forbiddenBy, find]) => {
     const cycle = find();
-    return cycle === undefined ? [] : [createAnomaly(graph, transactions, cycle, forbiddenBy, subjects)];
+    return cycle === undefined ? [] : [createAnomaly(graph, transactions, cycle, forbiddenBy, explainer)];
   });
 }
 
@@ -62,18 +62,18 @@ function createAnomaly(
   transactions: readonly Transaction[],
   cycle: Cycle,
   forbiddenBy: IsolationLevel,
-  subjects: Subjects,
+  explainer: DependencyExplainer,
 ): Anomaly {
-  const links = shorten(toLinks(graph, cycle, transactions.length), subjects);
+  const links = skipIntermediateWrites(toLinks(graph, cycle, transactions.length), explainer);
   const members = [...new Set(links.map(({ from }) => from))].sort((a, b) => a - b);
   const name = (number: number): string => `T${members.indexOf(number) + 1}`;
-  const steps = links.map(({ from, to, kind, subject }) => ({
+  const steps = links.map(({ from, to, kind, writeIndex }) => ({
     from: members.indexOf(from),
     to: members.indexOf(to),
     why:
       kind === realTime
         ? `${name(from)} had ended before ${name(to)} began`
-        : subjects.explain(kind, subject, name(from), name(to)),
+        : explainer.explain(kind, writeIndex, name(from), name(to)),
   }));
   return {
     name: nameAnomaly(links.map(({ kind }) => kind)),
@@ -89,7 +89,7 @@ interface Link {
   readonly from: number;
   readonly to: number;
   readonly kind: number;
-  readonly subject: number;
+  readonly writeIndex: number;
 }
 
 /**
@@ -102,11 +102,11 @@ function toLinks(graph: DependencyGraph, cycle: Cycle, transactions: number): re
   let currentLink: Link | undefined;
   for (const edge of [...cycle.slice(start), ...cycle.slice(0, start)]) {
     const to = graph.to(edge);
-    const subject = graph.subject(edge);
+    const writeIndex = graph.writeIndex(edge);
     currentLink =
       currentLink === undefined
-        ? { from: graph.from(edge), to, kind: graph.kind(edge), subject }
-        : { ...currentLink, to, subject };
+        ? { from: graph.from(edge), to, kind: graph.kind(edge), writeIndex }
+        : { ...currentLink, to, writeIndex };
     if (to >= transactions) continue;
     links.push(currentLink);
     currentLink = undefined;
@@ -118,19 +118,22 @@ function toLinks(graph: DependencyGraph, cycle: Cycle, transactions: number): re
  * Leaves out transactions that are not needed: a write of a key comes before all later writes of it, so the
  * steps in between can be skipped.
  */
-function shorten(links: readonly Link[], { findLaterWrite }: Subjects): readonly Link[] {
+function skipIntermediateWrites(
+  links: readonly Link[],
+  { findLaterWrite }: DependencyExplainer,
+): readonly Link[] {
   const shortened: Link[] = [];
   for (let index = 0; index < links.length; index++) {
     let link = links[index];
     if (link === undefined) break;
     if (link.kind !== writeRead && link.kind !== realTime) {
-      const { subject } = link;
+      const { writeIndex } = link;
       const lastLink = links.findLastIndex(
-        ({ from }, linkIndex) => linkIndex > index + 1 && findLaterWrite(subject, from) !== undefined,
+        ({ from }, linkIndex) => linkIndex > index + 1 && findLaterWrite(writeIndex, from) !== undefined,
       );
       const to = links[lastLink]?.from;
       if (to !== undefined) {
-        link = { ...link, to, subject: findLaterWrite(subject, to) ?? subject };
+        link = { ...link, to, writeIndex: findLaterWrite(writeIndex, to) ?? writeIndex };
         index = lastLink - 1;
       }
     }

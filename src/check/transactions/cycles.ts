@@ -15,9 +15,9 @@ export function findCycle(walk: Walk): Cycle | undefined {
   if (count === 0) return undefined;
   const finder = new PathFinder(walk, componentOf);
   let shortest: Cycle | undefined;
-  for (let place = 0; place < walk.placeCount; place++) {
-    if (componentOf[place] === 0) continue;
-    const cycle = finder.find(place, place, shortest?.length);
+  for (let state = 0; state < walk.stateCount; state++) {
+    if (componentOf[state] === 0) continue;
+    const cycle = finder.find(state, state, shortest?.length);
     if (cycle !== undefined) shortest = cycle;
     if (finder.examinedEdges > MAX_EXAMINED_EDGES && shortest !== undefined) break;
   }
@@ -52,7 +52,7 @@ class PathFinder {
   readonly #walk: Walk;
   readonly #components: Int32Array;
   /**
-   * By place: the edge and the previous place that led to it, and the number of the search for which these are valid.
+   * By state: the edge and the previous state that led to it, and the number of the search for which these are valid.
    */
   readonly #edge: Int32Array;
   readonly #previous: Int32Array;
@@ -62,9 +62,9 @@ class PathFinder {
   constructor(walk: Walk, components: Int32Array) {
     this.#walk = walk;
     this.#components = components;
-    this.#edge = new Int32Array(walk.placeCount);
-    this.#previous = new Int32Array(walk.placeCount);
-    this.#foundBySearch = new Int32Array(walk.placeCount);
+    this.#edge = new Int32Array(walk.stateCount);
+    this.#previous = new Int32Array(walk.stateCount);
+    this.#foundBySearch = new Int32Array(walk.stateCount);
   }
 
   /** @param maxLength find only paths with fewer edges than this */
@@ -74,19 +74,19 @@ class PathFinder {
     let frontier = [from];
     for (let length = 1; length < maxLength && frontier.length > 0; length++) {
       const nextFrontier: number[] = [];
-      for (const place of frontier) {
+      for (const state of frontier) {
         for (
-          let edge = graph.firstEdge(this.#walk.getNode(place));
+          let edge = graph.firstEdge(this.#walk.getNode(state));
           edge !== NO_EDGE;
           edge = graph.nextEdge(edge)
         ) {
           this.examinedEdges++;
-          const reached = this.#walk.follow(place, edge);
+          const reached = this.#walk.follow(state, edge);
           if (reached === NO_EDGE || this.#components[reached] !== this.#components[from]) continue;
           if (this.#foundBySearch[reached] === this.#currentSearch) continue;
           this.#foundBySearch[reached] = this.#currentSearch;
           this.#edge[reached] = edge;
-          this.#previous[reached] = place;
+          this.#previous[reached] = state;
           if (reached === to) return this.#buildPath(to, from);
           nextFrontier.push(reached);
         }
@@ -98,11 +98,11 @@ class PathFinder {
 
   #buildPath(to: number, from: number): Cycle {
     const path: number[] = [];
-    let place = to;
+    let state = to;
     do {
-      path.push(this.#edge[place] ?? NO_EDGE);
-      place = this.#previous[place] ?? from;
-    } while (place !== from);
+      path.push(this.#edge[state] ?? NO_EDGE);
+      state = this.#previous[state] ?? from;
+    } while (state !== from);
     return path.reverse();
   }
 }

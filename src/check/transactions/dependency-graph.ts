@@ -32,7 +32,7 @@ export class DependencyGraph {
   #from = new Int32Array(1024);
   #to = new Int32Array(1024);
   #kind = new Int32Array(1024);
-  #subject = new Int32Array(1024);
+  #writeIndex = new Int32Array(1024);
   /** By node: its first edge. By edge: the next one from the same node. Filled by `indexEdges`. */
   #first = new Int32Array(0);
   #next = new Int32Array(0);
@@ -50,25 +50,25 @@ export class DependencyGraph {
     return this.#nodes - 1;
   }
 
-  /** @param subject number of the write that the dependency is about, for its explanation */
-  add(from: number, to: number, kind: number, subject = 0): void {
+  /** @param writeIndex number of the write that the dependency is about, for its explanation */
+  add(from: number, to: number, kind: number, writeIndex = 0): void {
     if (from === to) return;
     const edge = this.#size++;
     if (edge === this.#from.length) {
       this.#from = growInts(this.#from);
       this.#to = growInts(this.#to);
       this.#kind = growInts(this.#kind);
-      this.#subject = growInts(this.#subject);
+      this.#writeIndex = growInts(this.#writeIndex);
     }
     this.#from[edge] = from;
     this.#to[edge] = to;
     this.#kind[edge] = kind;
-    this.#subject[edge] = subject;
+    this.#writeIndex[edge] = writeIndex;
   }
 
   /** Adds an edge from a helper node. The edge that led to the node defines the kind. */
-  addContinuation(from: number, to: number, subject = 0): void {
-    this.add(from, to, CONTINUATION, subject);
+  addContinuation(from: number, to: number, writeIndex = 0): void {
+    this.add(from, to, CONTINUATION, writeIndex);
   }
 
   /** Prepares edges for searches. None can be added afterwards. */
@@ -102,8 +102,8 @@ export class DependencyGraph {
     return this.#kind[edge] ?? 0;
   }
 
-  subject(edge: number): number {
-    return this.#subject[edge] ?? 0;
+  writeIndex(edge: number): number {
+    return this.#writeIndex[edge] ?? 0;
   }
 
   isContinuation(edge: number): boolean {

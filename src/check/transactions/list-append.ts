@@ -6,10 +6,10 @@ import type { Anomaly } from './anomaly.ts';
 import { collectLists } from './appended-list.ts';
 import { findCycles } from './cycle-anomaly.ts';
 import { findListAnomalies } from './list-anomalies.ts';
-import { describeSubjects, linkLists } from './list-dependencies.ts';
+import { buildListGraph, createExplainer } from './list-dependencies.ts';
 import type { Transaction } from './transaction.ts';
 import { isStepList, toTransaction } from './transaction.ts';
-import { createVerdict } from './verdict.ts';
+import { createIsolationVerdict } from './verdict.ts';
 
 const VERBS = ['append', 'r', 'read'];
 const EXAMPLE = '[["append", "x", 1], ["r", "y", [2, 3]]]';
@@ -28,7 +28,7 @@ export const listAppend = {
     operations.some(({ input }) => appends(input)),
   judge: (objects, { isolation }) =>
     judgeEach(objects, (operations) =>
-      createVerdict(
+      createIsolationVerdict(
         findAnomalies(operations.map((operation) => toTransaction(operation, VERBS, EXAMPLE))),
         isolation,
       ),
@@ -42,6 +42,6 @@ function appends(input: Json | undefined): boolean {
 function findAnomalies(transactions: readonly Transaction[]): readonly Anomaly[] {
   const lists = collectLists(transactions);
   const anomalies = findListAnomalies(lists, transactions);
-  const { graph, subjects } = linkLists(lists, transactions);
-  return [...anomalies, ...findCycles(graph, transactions, describeSubjects(subjects, lists, transactions))];
+  const { graph, writes } = buildListGraph(lists, transactions);
+  return [...anomalies, ...findCycles(graph, transactions, createExplainer(writes, lists, transactions))];
 }

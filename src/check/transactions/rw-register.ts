@@ -9,12 +9,12 @@ import { findCycles } from './cycle-anomaly.ts';
 import type { IsolationLevel } from './isolation.ts';
 import { isWeaker } from './isolation.ts';
 import { FABRICATED, findRegisterAnomalies } from './register-anomalies.ts';
-import { describeSubjects, linkRegisters } from './register-dependencies.ts';
+import { buildRegisterGraph, createExplainer } from './register-dependencies.ts';
 import { collectRegisters } from './register-history.ts';
 import { findSerialOrder } from './serial-order.ts';
 import type { Transaction } from './transaction.ts';
 import { isStepList, toTransaction } from './transaction.ts';
-import { createVerdict } from './verdict.ts';
+import { createIsolationVerdict } from './verdict.ts';
 
 const VERBS = ['w', 'write', 'r', 'read'];
 /** Maximum number of steps of a search on up to `FEW_REGISTERS` registers. */
@@ -69,9 +69,9 @@ function judgeWithInitial(
   const { isolation = 'strict-serializable' } = options;
   const registers = collectRegisters(transactions, getInitial);
   const anomalies = findRegisterAnomalies(registers, transactions);
-  const { graph, subjects } = linkRegisters(registers, transactions);
-  const verdict = createVerdict(
-    [...anomalies, ...findCycles(graph, transactions, describeSubjects(subjects))],
+  const { graph, writes } = buildRegisterGraph(registers, transactions);
+  const verdict = createIsolationVerdict(
+    [...anomalies, ...findCycles(graph, transactions, createExplainer(writes))],
     isolation,
   );
   if (verdict.kind === 'broken' || isWeaker(isolation, 'serializable')) return verdict;

@@ -15,7 +15,7 @@ const ATTEMPTS_PER_TRANSACTION = 10;
  * @returns false if none was found within the limit, which proves nothing
  */
 export function findSerialOrder(registers: Registers, transactions: readonly Transaction[]): boolean {
-  const steps = transactions.map(({ operation }): Step => {
+  const candidates = transactions.map(({ operation }): Candidate => {
     const { call, outcome } = operation;
     return {
       call,
@@ -25,12 +25,12 @@ export function findSerialOrder(registers: Registers, transactions: readonly Tra
       writes: [],
     };
   });
-  for (const register of registers.values()) addPeriods(register, transactions, steps);
-  return new OrderSearch(steps.filter(({ isNeeded }) => isNeeded)).run();
+  for (const register of registers.values()) addPeriods(register, transactions, candidates);
+  return new OrderSearch(candidates.filter(({ isNeeded }) => isNeeded)).run();
 }
 
 /** A transaction in the search. */
-interface Step {
+interface Candidate {
   readonly call: number;
   readonly end: number;
   /** False for a transaction with an unknown result whose writes nobody read: it is left out. */
@@ -48,7 +48,7 @@ interface Period {
   readonly firstEnd: number;
   readonly lastCall: number;
   hasBegun: boolean;
-  place: number;
+  position: number;
 }
 
 /** The periods of one register. */
@@ -56,39 +56,39 @@ interface RegisterPeriods {
   current: Period | undefined;
   /** In order of `firstEnd`. */
   periods: readonly Period[];
-  /** All periods before this place have begun. */
+  /** All periods before this position have begun. */
   begunBefore: number;
 }
 
 function addPeriods(
   { initial, versions }: Register,
   transactions: readonly Transaction[],
-  steps: readonly Step[],
+  candidates: readonly Candidate[],
 ): void {
   const register: RegisterPeriods = { current: undefined, periods: [], begunBefore: 0 };
   const isWritten = ({ writer = 0, isFinal, readers }: Version): boolean => {
     const outcome = transactions[writer]?.operation.outcome;
-    if (outcome === 'unknown' && readers.length > 0) must(steps[writer], 'transaction').isNeeded = true;
+    if (outcome === 'unknown' && readers.length > 0) must(candidates[writer], 'transaction').isNeeded = true;
     return isFinal && outcome !== 'failed';
   };
   const written = [...versions.values()].filter(isWritten);
   const periods = written.map((version) => {
-    const period = createPeriod(register, version, steps);
-    steps[version.writer ?? 0]?.writes.push(period);
+    const period = createPeriod(register, version, candidates);
+    candidates[version.writer ?? 0]?.writes.push(period);
     return period;
   });
-  register.current = createPeriod(register, initial, steps);
+  register.current = createPeriod(register, initial, candidates);
   register.periods = periods.sort((a, b) => a.firstEnd - b.firstEnd);
-  for (const [place, period] of register.periods.entries()) period.place = place;
+  for (const [position, period] of register.periods.entries()) period.position = position;
 }
 
 function createPeriod(
   register: RegisterPeriods,
   { writer, readers }: Version,
-  steps: readonly Step[],
+  candidates: readonly Candidate[],
 ): Period {
   const users = (writer === undefined ? readers : [writer, ...readers]).map((number) =>
-    must(steps[number], 'step'),
+    must(candidates[number], 'candidate'),
   );
   const period: Period = {
     register,
@@ -96,40 +96,40 @@ function createPeriod(
     firstEnd: users.reduce((firstEnd, { end }) => Math.min(firstEnd, end), Number.POSITIVE_INFINITY),
     lastCall: users.reduce((lastCall, { call }) => Math.max(lastCall, call), 0),
     hasBegun: false,
-    place: 0,
+    position: 0,
   };
-  for (const reader of readers) steps[reader]?.reads.push(period);
+  for (const reader of readers) candidates[reader]?.reads.push(period);
   return period;
 }
 
-interface TakenStep {
-  readonly place: number;
+interface TakenCandidate {
+  readonly position: number;
   /** For each of its writes, the period that it ended. */
   readonly replaced: readonly (Period | undefined)[];
-  /** Whether the search must try other steps in its place when it backtracks. */
+  /** Whether the search must try other candidates in its position when it backtracks. */
   readonly isChoice: boolean;
 }
 
 class OrderSearch {
-  readonly #steps: readonly Step[];
-  /** By place: which choice is tried first. */
+  readonly #candidates: readonly Candidate[];
+  /** By position: which choice is tried first. */
   readonly #rank: Int32Array;
-  readonly #taken: TakenStep[] = [];
-  /** The places that are not taken, as a circular list; the last place is no step, but marks its end. */
+  readonly #taken: TakenCandidate[] = [];
+  /** The positions that are not taken, as a circular list; the last position is no candidate, but marks its end. */
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
 
-  /** @param steps in order of their calls */
-  constructor(steps: readonly Step[]) {
-    this.#steps = steps;
-    this.#rank = rankSteps(steps);
-    const size = steps.length + 1;
-    this.#next = Int32Array.from({ length: size }, (_, place) => (place + 1) % size);
-    this.#previous = Int32Array.from({ length: size }, (_, place) => (place + size - 1) % size);
+  /** @param candidates in order of their calls */
+  constructor(candidates: readonly Candidate[]) {
+    this.#candidates = candidates;
+    this.#rank = rankCandidates(candidates);
+    const size = candidates.length + 1;
+    this.#next = Int32Array.from({ length: size }, (_, position) => (position + 1) % size);
+    this.#previous = Int32Array.from({ length: size }, (_, position) => (position + size - 1) % size);
   }
 
   run(): boolean {
-    const { length } = this.#steps;
+    const { length } = this.#candidates;
     let triedRank = -1;
     for (
       let attemptsLeft = MIN_ATTEMPTS + ATTEMPTS_PER_TRANSACTION * length;
@@ -137,96 +137,100 @@ class OrderSearch {
       attemptsLeft--
     ) {
       if (this.#taken.length === length) return true;
-      const place = this.#findNext(triedRank);
-      if (place === undefined) {
+      const position = this.#findNext(triedRank);
+      if (position === undefined) {
         const undone = this.#backtrack();
         if (undone === undefined) return false;
         triedRank = this.#rank[undone] ?? 0;
       } else {
-        this.#take(place);
+        this.#take(position);
         triedRank = -1;
       }
     }
     return false;
   }
 
-  /** A step that is possible now: one that needs no choice, or else the one with the next rank after `triedRank`. */
+  /** A candidate that is possible now: one that needs no choice, or else the one with the next rank after `triedRank`. */
   #findNext(triedRank: number): number | undefined {
-    const end = this.#steps.length;
+    const end = this.#candidates.length;
     let firstEnd = Number.POSITIVE_INFINITY;
     let best: number | undefined;
     let bestRank = Number.POSITIVE_INFINITY;
-    for (let place = this.#next[end] ?? end; place !== end; place = this.#next[place] ?? end) {
-      const step = must(this.#steps[place], 'step');
-      if (step.call > firstEnd) break;
-      firstEnd = Math.min(firstEnd, step.end);
-      const rank = this.#rank[place] ?? 0;
-      if (rank <= triedRank || rank >= bestRank || !isPossible(step)) continue;
-      if (!isChoice(step)) return place;
-      best = place;
+    for (let position = this.#next[end] ?? end; position !== end; position = this.#next[position] ?? end) {
+      const candidate = must(this.#candidates[position], 'candidate');
+      if (candidate.call > firstEnd) break;
+      firstEnd = Math.min(firstEnd, candidate.end);
+      const rank = this.#rank[position] ?? 0;
+      if (rank <= triedRank || rank >= bestRank || !isPossible(candidate)) continue;
+      if (!isChoice(candidate)) return position;
+      best = position;
       bestRank = rank;
     }
     return best;
   }
 
-  #take(place: number): void {
-    const { reads, writes } = must(this.#steps[place], 'step');
+  #take(position: number): void {
+    const { reads, writes } = must(this.#candidates[position], 'candidate');
     for (const period of reads) period.readers--;
     const replaced = writes.map(({ register }) => register.current);
     for (const period of writes) {
       period.hasBegun = true;
       period.register.current = period;
     }
-    const [next = 0, previous = 0] = [this.#next[place], this.#previous[place]];
+    const [next = 0, previous = 0] = [this.#next[position], this.#previous[position]];
     this.#next[previous] = next;
     this.#previous[next] = previous;
-    this.#taken.push({ place, replaced, isChoice: isChoice(must(this.#steps[place], 'step')) });
+    this.#taken.push({
+      position,
+      replaced,
+      isChoice: isChoice(must(this.#candidates[position], 'candidate')),
+    });
   }
 
-  /** Undoes the last choice, and what came after it. @returns its place; undefined if there was none */
+  /** Undoes the last choice, and what came after it. @returns its position; undefined if there was none */
   #backtrack(): number | undefined {
-    for (let step = this.#taken.pop(); step !== undefined; step = this.#taken.pop()) {
-      const { place, replaced, isChoice } = step;
-      const { reads, writes } = must(this.#steps[place], 'step');
+    for (let candidate = this.#taken.pop(); candidate !== undefined; candidate = this.#taken.pop()) {
+      const { position, replaced, isChoice } = candidate;
+      const { reads, writes } = must(this.#candidates[position], 'candidate');
       for (const [writeIndex, period] of writes.entries()) {
         period.hasBegun = false;
         period.register.current = replaced[writeIndex];
-        period.register.begunBefore = Math.min(period.register.begunBefore, period.place);
+        period.register.begunBefore = Math.min(period.register.begunBefore, period.position);
       }
       for (const period of reads) period.readers++;
-      this.#next[this.#previous[place] ?? 0] = place;
-      this.#previous[this.#next[place] ?? 0] = place;
-      if (isChoice) return place;
+      this.#next[this.#previous[position] ?? 0] = position;
+      this.#previous[this.#next[position] ?? 0] = position;
+      if (isChoice) return position;
     }
     return undefined;
   }
 }
 
 /**
- * The order in which the search tries steps: by the first end of a transaction that writes or reads one of the versions
- * that the step writes.
+ * The order in which the search tries candidates: by the first end of a transaction that writes or reads one of the versions
+ * that the candidate writes.
  */
-function rankSteps(steps: readonly Step[]): Int32Array {
-  const deadlines = Float64Array.from(steps, ({ end, writes }) =>
+function rankCandidates(candidates: readonly Candidate[]): Int32Array {
+  const deadlines = Float64Array.from(candidates, ({ end, writes }) =>
     writes.reduce((deadline, { firstEnd }) => Math.min(deadline, firstEnd), end),
   );
-  const order = Int32Array.from(steps.keys()).sort(
+  const order = Int32Array.from(candidates.keys()).sort(
     (a, b) => (deadlines[a] ?? 0) - (deadlines[b] ?? 0) || a - b,
   );
-  const ranks = new Int32Array(steps.length);
-  for (const [rank, place] of order.entries()) ranks[place] = rank;
+  const ranks = new Int32Array(candidates.length);
+  for (const [rank, position] of order.entries()) ranks[position] = rank;
   return ranks;
 }
 
 /**
- * Whether the step may be taken too early, so that the search must also try others: if somebody reads what it writes.
+ * Whether the candidate may be taken too early, so that the search must also try others: if somebody reads what it writes.
  * Otherwise taking it at once prevents nothing.
  */
-function isChoice({ writes }: Step): boolean {
+function isChoice({ writes }: Candidate): boolean {
   return writes.some(({ readers }) => readers > 0);
 }
 
-function isPossible({ reads, writes }: Step): boolean {
+function isPossible({ reads, writes }: Candidate): boolean {
   if (reads.some((period) => period.register.current !== period)) return false;
   return writes.every((period) => {
     const { register, lastCall } = period;
@@ -239,8 +243,8 @@ function isPossible({ reads, writes }: Step): boolean {
 /** The earliest `firstEnd` of the other periods that have not begun. They precede everything that is called later. */
 function findNextPeriodEnd(register: RegisterPeriods, except: Period): number {
   while (register.periods[register.begunBefore]?.hasBegun === true) register.begunBefore++;
-  for (let place = register.begunBefore; place < register.periods.length; place++) {
-    const period = register.periods[place];
+  for (let position = register.begunBefore; position < register.periods.length; position++) {
+    const period = register.periods[position];
     if (period !== undefined && !period.hasBegun && period !== except) return period.firstEnd;
   }
   return Number.POSITIVE_INFINITY;

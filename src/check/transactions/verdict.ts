@@ -9,7 +9,7 @@ const STRONGEST: IsolationLevel = 'strict-serializable';
 /**
  * The verdict for the promised isolation level, with the level that the history does satisfy if it is weaker.
  */
-export function createVerdict(
+export function createIsolationVerdict(
   anomalies: readonly Anomaly[],
   promised: IsolationLevel = STRONGEST,
 ): ModelVerdict {

@@ -3,14 +3,14 @@ import { DEPENDENCY, NO_EDGE } from './dependency-graph.ts';
 
 /**
  * Paths through a graph along some kinds of dependency. If dependencies `readWrite` are kept apart, a path never contains
- * two of them in a row: snapshot isolation forbids exactly the cycles of such paths. A search then visits places: each
+ * two of them in a row: snapshot isolation forbids exactly the cycles of such paths. A search then visits states: each
  * node has two, one for being reached by such an edge, and one for any other edge.
  *
  * Source: Cerone, Gotsman, "Analysing Snapshot Isolation", JACM 2018.
  */
 export class Walk {
   readonly graph: DependencyGraph;
-  readonly placeCount: number;
+  readonly stateCount: number;
   readonly #kinds: number;
   readonly #separatesReadWrite: boolean;
 
@@ -19,22 +19,22 @@ export class Walk {
     this.graph = graph;
     this.#kinds = kinds;
     this.#separatesReadWrite = readWriteEdges === 'apart';
-    this.placeCount = this.#separatesReadWrite ? 2 * graph.nodes : graph.nodes;
+    this.stateCount = this.#separatesReadWrite ? 2 * graph.nodes : graph.nodes;
   }
 
-  /** If `readWrite` edges are kept apart, node n has the places 2n and 2n + 1, the latter for being reached by one. */
-  getNode(place: number): number {
-    return this.#separatesReadWrite ? place >> 1 : place;
+  /** If `readWrite` edges are kept apart, node n has the states 2n and 2n + 1, the latter for being reached by one. */
+  getNode(state: number): number {
+    return this.#separatesReadWrite ? state >> 1 : state;
   }
 
-  /** The place that the edge leads to, or -1 if the edge cannot be followed. */
-  follow(place: number, edge: number): number {
+  /** The state that the edge leads to, or -1 if the edge cannot be followed. */
+  follow(state: number, edge: number): number {
     const { graph } = this;
     if (!graph.hasKind(edge, this.#kinds)) return NO_EDGE;
     const to = graph.to(edge);
     if (!this.#separatesReadWrite) return to;
     const kind = graph.kind(edge);
-    const afterReadWrite = place & 1;
+    const afterReadWrite = state & 1;
     if (kind === DEPENDENCY.readWrite) return afterReadWrite === 1 ? NO_EDGE : 2 * to + 1;
     return graph.isContinuation(edge) ? 2 * to + afterReadWrite : 2 * to;
   }

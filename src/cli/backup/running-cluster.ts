@@ -55,7 +55,7 @@ export async function restoreRunning(
     const hasExpired = options.ttlMs !== undefined && options.ttlMs < 1;
     if (hasExpired) return;
     const write = () => (onlyAbsent ? client.create(key, value, options) : client.put(key, value, options));
-    const { status, body } = await retry(write);
+    const { status, body } = await sendWithRetries(write);
     if (status === 200 || status === 201) written += 1;
     else if (status === 409) existing += 1;
     else
@@ -135,10 +135,11 @@ async function* readPages(client: Client): AsyncGenerator<readonly SavedKey[]> {
 
 /** Nodes of version 0.1 list keys without their values, which are then read one by one: so few at once. */
 async function listKeys(client: Client, limit: number, cursor: string): Promise<ListedPage> {
-  const ask = (parameters: string) => retry(() => client.ask('GET', `/kv?prefix=${cursor}${parameters}`));
-  const answer = await ask(`&limit=${limit}&values=true&expires=true`);
+  const sendListRequest = (parameters: string) =>
+    sendWithRetries(() => client.ask('GET', `/kv?prefix=${cursor}${parameters}`));
+  const response = await sendListRequest(`&limit=${limit}&values=true&expires=true`);
   const { status, body } =
-    answer.status === 400 ? await ask(`&limit=${Math.min(limit, MAX_SINGLE_READS)}`) : answer;
+    response.status === 400 ? await sendListRequest(`&limit=${Math.min(limit, MAX_SINGLE_READS)}`) : response;
   if (status !== 200) throw badInput(`keys cannot be listed: ${JSON.stringify(body)}`);
   return body as ListedPage;
 }
@@ -149,7 +150,7 @@ function toSavedKey(key: string, result: Exclude<KeyResult, { outcome: 'failed' 
 
 /** Reads a key whose value is missing in a page. @throws UserError */
 async function readKey(client: Client, key: string): Promise<SavedKey | undefined> {
-  const { status, body, expires } = await retry(() => client.get(key));
+  const { status, body, expires } = await sendWithRetries(() => client.get(key));
   if (status === 404) return undefined;
   if (status !== 200) throw badInput(`${key} cannot be read: ${JSON.stringify(body)}`);
   return { key, value: (body as { readonly value: unknown }).value, expires };
@@ -158,12 +159,12 @@ async function readKey(client: Client, key: string): Promise<SavedKey | undefine
 const MAX_ATTEMPTS = 10;
 
 /** Sends an idempotent request until it gets a reply, at most MAX_ATTEMPTS times. @throws UserError */
-function retry(send: () => Promise<Answer>): Promise<Answer> {
+function sendWithRetries(send: () => Promise<Answer>): Promise<Answer> {
   return sendRequest(async () => {
     for (let retriesLeft = MAX_ATTEMPTS - 1; ; retriesLeft -= 1) {
       try {
-        const answer = await send();
-        if (answer.status !== 503 || retriesLeft === 0) return answer;
+        const response = await send();
+        if (response.status !== 503 || retriesLeft === 0) return response;
       } catch (error) {
         if (!(error instanceof UnansweredError) || retriesLeft === 0) throw error;
       }

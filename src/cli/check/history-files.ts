@@ -38,11 +38,11 @@ export class HistoryFiles {
     const reader = new EventReader(this.table, linesBefore + 1);
     const sizeBefore = this.table.size;
     let isFirst = true;
-    readInChunks(path, 'a history that can be read', (piece) => {
-      if (isFirst) this.#head = piece.slice(0, HEAD_LENGTH);
-      reader.push(piece);
+    readInChunks(path, 'a history that can be read', (chunk) => {
+      if (isFirst) this.#head = chunk.slice(0, HEAD_LENGTH);
+      reader.push(chunk);
       if (isFirst)
-        this.table.reserve(sizeBefore + estimateEvents(path, (this.table.size - sizeBefore) / piece.length));
+        this.table.reserve(sizeBefore + estimateEvents(path, (this.table.size - sizeBefore) / chunk.length));
       isFirst = false;
     });
     reader.finish();

@@ -40,7 +40,7 @@ export function judgeSeparately(inputs: readonly InputFile[], options: CheckOpti
   const checked: CheckedHistory[] = [];
   const unread: UnreadFile[] = [];
   const otherFiles: string[] = [];
-  const activities: Activity[] = [];
+  const activities: ClientActivity[] = [];
   for (const { path, isFromFolder } of inputs) {
     const files = new HistoryFiles();
     try {
@@ -56,19 +56,19 @@ export function judgeSeparately(inputs: readonly InputFile[], options: CheckOpti
 }
 
 /** The clients of a history, and the time between its first and last event. */
-export interface Activity {
+export interface ClientActivity {
   readonly processes: ReadonlySet<number | string>;
   /** NaN where an event has no time. */
   readonly from: number;
   readonly to: number;
 }
 
-export function measureActivity({ timeSpan: [from, to], processes }: EventTable): Activity {
+function measureActivity({ timeSpan: [from, to], processes }: EventTable): ClientActivity {
   return { processes: new Set(processes), from, to };
 }
 
 /** Files are one run if they have no client in common and overlap in time, since two runs would have the same clients. */
-export function areOneRun(activities: readonly Activity[]): boolean {
+function areOneRun(activities: readonly ClientActivity[]): boolean {
   const distinctClients = new Set(activities.flatMap(({ processes }) => [...processes]));
   const clientCount = activities.reduce((sum, { processes }) => sum + processes.size, 0);
   const latestStart = Math.max(...activities.map(({ from }) => from));

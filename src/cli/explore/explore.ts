@@ -51,7 +51,7 @@ export async function explore(options: ExploreOptions): Promise<ExitStatus> {
         maxDelayTicks: options.maxDelay,
         firstTick: options.from,
         maxSchedules: options.runs,
-        onRun: (about) => progress.step('schedules', about),
+        onRun: (estimatedRuns) => progress.step('schedules', estimatedRuns),
       }),
     ),
   );
@@ -64,17 +64,17 @@ export async function explore(options: ExploreOptions): Promise<ExitStatus> {
   out.line(`  ${paint.faint('testcase')}  ${testcase}`);
   out.line();
   const { seed } = scenario;
-  const printed = { quiet: false, trace: false, report: false, colour: options.colour };
-  return run({ paths: [testcase], seed, out: options.out, ...printed });
+  const outputOptions = { quiet: false, trace: false, report: false, colour: options.colour };
+  return run({ paths: [testcase], seed, out: options.out, ...outputOptions });
 }
 
 function explainTooManyRuns(
-  { about }: Extract<Exploration, { kind: 'too-many' }>,
+  { about: estimatedRuns }: Extract<Exploration, { kind: 'too-many' }>,
   options: ExploreOptions,
 ): string {
   const fewerDeviations = options.deviations > 1 ? `--deviations ${options.deviations - 1}, ` : '';
   return (
-    `${options.target}: has about ${about} schedules with up to ${options.deviations} deviations, and ${options.runs} runs are allowed; ` +
+    `${options.target}: has about ${estimatedRuns} schedules with up to ${options.deviations} deviations, and ${options.runs} runs are allowed; ` +
     `fewer: ${fewerDeviations}a shorter --late, a later --from, or an earlier end of the scenario; more: --runs`
   );
 }

@@ -38,7 +38,7 @@ export interface CourseCell {
 }
 
 /** Remarks are sent to students, so they must not contain paths above the folder of the course. */
-interface CellContext {
+interface RemarkContext {
   /** The folder of the course. */
   readonly folder?: string;
   /** Describes another log of the same student. */
@@ -49,7 +49,7 @@ interface CellContext {
 export function createCell(
   testcase: string,
   logs: readonly CourseLog[],
-  { folder = '', otherLog }: CellContext = {},
+  { folder = '', otherLog }: RemarkContext = {},
 ): CourseCell {
   const [log] = logs;
   if (log === undefined) {

@@ -79,11 +79,11 @@ function groupRemarks(
   const testcases = new Map<string, string[]>();
   for (const { as, remarks } of cells)
     for (const remark of remarks) {
-      const words = getParts(remark).join(': ');
-      testcases.set(words, [...(testcases.get(words) ?? []), as]);
+      const remarkText = getParts(remark).join(': ');
+      testcases.set(remarkText, [...(testcases.get(remarkText) ?? []), as]);
     }
-  return [...testcases].map(([words, names]) =>
-    names.length === cells.length ? words : `${names.join(', ')}: ${words}`,
+  return [...testcases].map(([remarkText, names]) =>
+    names.length === cells.length ? remarkText : `${names.join(', ')}: ${remarkText}`,
   );
 }
 

@@ -5,7 +5,7 @@ import { badInput, UserError } from '../user-error.ts';
 import type { CourseLine, CourseLog } from './course-line.ts';
 import { createCell } from './course-line.ts';
 import type { LogFolder } from './find-logs.ts';
-import type { Grading, RunLines } from './judge-log.ts';
+import type { LogGrading, RunLines } from './judge-log.ts';
 import { judgeLog } from './judge-log.ts';
 import { parseDownloadedName } from './log-path.ts';
 
@@ -15,7 +15,7 @@ export interface GradedCourse {
 }
 
 /** The rules that apply to all logs of a course. */
-export type GradingRules = Omit<Grading, 'subject'>;
+export type GradingRules = Omit<LogGrading, 'subject'>;
 
 /** Grades all logs of a folder as one testcase. Subfolders without a log get a line too. */
 export function gradeOneTestcase(folder: LogFolder, testcase: string, rules: GradingRules): GradedCourse {

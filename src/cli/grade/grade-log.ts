@@ -15,7 +15,7 @@ import { openLogFolder } from './find-logs.ts';
 import { formatCourse, formatCourseCsv } from './format-course.ts';
 import { gradeOneTestcase } from './grade-course.ts';
 import { gradeStudents } from './grade-students.ts';
-import type { Grading } from './judge-log.ts';
+import type { LogGrading } from './judge-log.ts';
 import { judgeLog } from './judge-log.ts';
 import { findTestcaseInPath } from './log-path.ts';
 
@@ -72,7 +72,7 @@ export async function gradeSubmissions(options: GradeLogOptions): Promise<ExitSt
 
 async function gradeSingleLog(
   { log, as = findTestcaseInPath(log), format, colour }: GradeLogOptions,
-  rules: Omit<Grading, 'subject'>,
+  rules: Omit<LogGrading, 'subject'>,
 ): Promise<ExitStatus> {
   const subject = as === undefined ? undefined : findSubject(as);
   if (as === undefined || subject === undefined)

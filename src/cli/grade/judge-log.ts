@@ -27,7 +27,7 @@ export interface JudgedLog {
 }
 
 /** The rules by which a log is graded. */
-export interface Grading {
+export interface LogGrading {
   readonly subject: ClassicSubject;
   /** The number of nodes in the assignment. */
   readonly assignedNodes: number;
@@ -44,13 +44,13 @@ const ALL_LINES: RunLines = { from: 1, before: Number.POSITIVE_INFINITY };
  * Grades the log of another program.
  * @param lines those of the run, if the log holds several
  */
-export function judgeLog(file: string, grading: Grading, lines = ALL_LINES): JudgedLog {
+export function judgeLog(file: string, grading: LogGrading, lines = ALL_LINES): JudgedLog {
   return readLogFile(file, (feedLog) => {
     const range = new LineRange(lines);
     return judgeRecords(
       file,
       grading,
-      (feed) => feedLog((piece) => feed(range.take(piece))),
+      (feed) => feedLog((chunk) => feed(range.take(chunk))),
       lines.gluedLine,
     );
   });
@@ -58,7 +58,7 @@ export function judgeLog(file: string, grading: Grading, lines = ALL_LINES): Jud
 
 function judgeRecords(
   file: string,
-  { subject, assignedNodes, strict }: Grading,
+  { subject, assignedNodes, strict }: LogGrading,
   feedLog: ReadChunks,
   gluedLine?: number,
 ): JudgedLog {
@@ -74,7 +74,7 @@ function judgeRecords(
     strict ? undefined : (line) => course.addLine(line),
     gluedLine,
   );
-  feedLog((piece) => reader.feed(piece));
+  feedLog((chunk) => reader.feed(chunk));
   reader.end();
   if (reader.records === 0) throw notALogError(file);
   const grader = strict ? Grader.fromRecords(subject, records) : course;

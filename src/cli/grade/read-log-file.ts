@@ -4,10 +4,10 @@ import { readInChunks } from '../read-in-chunks.ts';
 import { UserError } from '../user-error.ts';
 
 /** Decodes each byte as one character, which works for any file. */
-const LATIN1_DECODER: FileDecoder = { write: (piece: Buffer) => piece.toString('latin1'), end: () => {} };
+const LATIN1_DECODER: FileDecoder = { write: (chunk: Buffer) => chunk.toString('latin1'), end: () => {} };
 
 /** Reads the text of a log in chunks, which may end anywhere. */
-export type ReadChunks = (feed: (piece: string) => void) => void;
+export type ReadChunks = (feed: (chunk: string) => void) => void;
 
 /**
  * Reads the log of another program. Its records are ASCII, but other lines may hold any bytes.
@@ -16,7 +16,7 @@ export type ReadChunks = (feed: (piece: string) => void) => void;
 export function readLogFile<Found>(file: string, read: (feedLog: ReadChunks) => Found): Found {
   const readAs = (decoder: FileDecoder): Found =>
     read((feed) =>
-      readInChunks(file, 'a dbg.log that can be read', (piece) => feed(normalizeWhitespace(piece)), decoder),
+      readInChunks(file, 'a dbg.log that can be read', (chunk) => feed(normalizeWhitespace(chunk)), decoder),
     );
   try {
     return readAs(new TextFileDecoder());

@@ -28,7 +28,7 @@ export function findRuns(log: string, name: string): readonly UnnamedRun[] {
   try {
     const runs = readLogFile(log, (feedLog) => {
       const finder = new RunFinder();
-      feedLog((piece) => finder.feed(piece));
+      feedLog((chunk) => finder.feed(chunk));
       return finder.end();
     });
     if (runs.length === 0) throw notALogError(log);

@@ -15,9 +15,9 @@ let isReplaying = false;
 export async function replayIncident(flight: string, incident: Incident): Promise<string> {
   if (isReplaying) throw new Problem(503, 'Busy', 'another fault is being replayed: try again in a moment');
   isReplaying = true;
-  const words = [...WORKER_FLAGS, programFile(), 'print-incident', flight, JSON.stringify(incident)];
+  const args = [...WORKER_FLAGS, programFile(), 'print-incident', flight, JSON.stringify(incident)];
   return new Promise<string>((resolve, reject) => {
-    execFile(process.execPath, words, { maxBuffer: MAX_OUTPUT_BYTES }, (error, stdout, stderr) => {
+    execFile(process.execPath, args, { maxBuffer: MAX_OUTPUT_BYTES }, (error, stdout, stderr) => {
       isReplaying = false;
       if (error === null) resolve(stdout);
       else reject(new Problem(409, 'No replay', stderr.trim() || error.message));

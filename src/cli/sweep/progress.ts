@@ -33,7 +33,7 @@ export class ProgressPrinter {
   }
 
   /** The number of runs since this process started, without those of a resumed journal, and the time since. */
-  get pace(): { readonly runs: number; readonly millis: number } {
+  get throughput(): { readonly runs: number; readonly millis: number } {
     const runs = (this.#lastProgress?.done ?? 0) - (this.#firstProgress?.done ?? 0);
     return { runs, millis: performance.now() - this.#startedAt };
   }
@@ -45,7 +45,7 @@ export class ProgressPrinter {
 
   #print(): void {
     if (this.#lastProgress === undefined) return;
-    const text = formatProgress(this.#lastProgress, this.pace, {
+    const text = formatProgress(this.#lastProgress, this.throughput, {
       timeMs: this.#timeMs,
       workers: this.#workers,
     });

@@ -65,15 +65,15 @@ export async function sweepTestcases(flags: SweepFlags): Promise<ExitStatus> {
   const report = createSweepReport(summary, testcases);
   await explainIoError(folder, () => writeFileSync(summaryPath(folder), formatSweepJson(report)));
   if (junit !== undefined)
-    await explainIoError(junit, () => writeFileSync(junit, formatJUnit(report, progress.pace.millis)));
+    await explainIoError(junit, () => writeFileSync(junit, formatJUnit(report, progress.throughput.millis)));
   const canShrink = flags.shrink && summary.ended !== 'stopped';
   const shrunk = canShrink
     ? await explainIoError(folder, () => shrinkFailures(report, testcases, folder, flags))
     : [];
   if (flags.json) out.write(formatSweepJson(report));
   else {
-    const traces = { folder, resume: formatResumeCommand(flags), shrunk };
-    for (const line of formatSweep(report, progress.pace, traces, paint)) out.line(line);
+    const locations = { folder, resume: formatResumeCommand(flags), shrunk };
+    for (const line of formatSweep(report, progress.throughput, locations, paint)) out.line(line);
   }
   return EXIT_STATUSES[report.verdict];
 }

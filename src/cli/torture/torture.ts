@@ -208,9 +208,9 @@ function reportRun(finished: FinishedTorture, paint: Paint): ReportedRun {
   for (const problem of problems) out.line(paint.bad(`  ${problem}`));
   const simulate = `${applicationCommand()} ${quotePath(testcasePath)}`;
   out.line(paint.faint(`  to simulate the same faults: ${simulate}`));
-  const traces = { files: `all of it in ${folder}`, command };
+  const locations = { files: `all of it in ${folder}`, command };
   const clientLoad = { clients: scenario.workload?.clients ?? 0 };
-  for (const line of formatScenarioResult(result, clientLoad, traces, paint)) out.line(line);
+  for (const line of formatScenarioResult(result, clientLoad, locations, paint)) out.line(line);
   const measurer = new RunMeasurer();
   for (const event of events) measurer.add(event);
   return { result, problems, measured: measurer.end() };

@@ -2,8 +2,8 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import type { JudgedRun } from '../judge.ts';
 import { moveEarlier } from '../shrink/times.ts';
 import { addDeviation, delayLastLoss } from './next-schedules.ts';
-import type { Schedule } from './play-schedule.ts';
-import { runSchedule, runSchedules } from './play-schedule.ts';
+import type { Schedule } from './run-schedule.ts';
+import { runSchedule, runSchedules } from './run-schedule.ts';
 
 /** Number of runs that share one timer against endless loops, since starting a timer takes as long as a run. */
 const RUNS_PER_TIMER = 50;
@@ -44,29 +44,30 @@ export function exploreSchedules(scenario: Scenario, options: ExploreOptions): E
   let schedules: Schedule[] = [[]];
   while (schedules.length > 0 && levels.length <= mostDeviations) {
     const losses = schedules.length;
-    const counts = levels.map(({ played }) => played);
+    const counts = levels.map(({ runCount }) => runCount);
     const previousRuns = counts.reduce((sum, count) => sum + count, 0);
     const estimate = estimateSchedules(levels, losses, mostDeviations);
     const nextSchedules: Schedule[] = [];
-    let played = 0;
+    let runCount = 0;
     // The list grows during the loop.
-    while (played < schedules.length) {
+    while (runCount < schedules.length) {
       const estimatedRuns = Math.max(estimate, previousRuns + schedules.length);
       if (estimatedRuns > maxSchedules) return { kind: 'too-many', about: estimatedRuns, counts };
-      for (const run of runSchedules(base, schedules.slice(played, played + RUNS_PER_TIMER))) {
-        played += 1;
+      for (const run of runSchedules(base, schedules.slice(runCount, runCount + RUNS_PER_TIMER))) {
+        runCount += 1;
         onRun?.(estimatedRuns);
-        if (run.met === 'no') return { kind: 'failed', counts: [...counts, played], scenario: run.scenario };
+        if (run.met === 'no')
+          return { kind: 'failed', counts: [...counts, runCount], scenario: run.scenario };
         if (run.met === 'undecided') met = 'undecided';
         schedules.push(...delayLastLoss(run, maxDelayTicks));
         if (levels.length < mostDeviations)
           nextSchedules.push(...addDeviation(run, firstDeviationTick, maxDelayTicks));
       }
     }
-    levels.push({ losses, played });
+    levels.push({ losses, runCount });
     schedules = nextSchedules;
   }
-  return { kind: 'explored', met, counts: levels.map(({ played }) => played) };
+  return { kind: 'explored', met, counts: levels.map(({ runCount }) => runCount) };
 }
 
 /** Faults of single packets are installed a tick before, so no packet may be sent in the first tick. */
@@ -80,7 +81,7 @@ export interface ScheduleLevel {
   /** Number of schedules whose last deviation is a lost packet. For each there are others in which it is delayed. */
   readonly losses: number;
   /** Number of all schedules that were run. */
-  readonly played: number;
+  readonly runCount: number;
 }
 
 /**
@@ -89,15 +90,15 @@ export interface ScheduleLevel {
  * @param losses of the next level
  */
 function estimateSchedules(levels: readonly ScheduleLevel[], losses: number, deviations: number): number {
-  const lastLevel = levels.at(-1) ?? { losses: 1, played: 1 };
-  const fatesPerPacket = lastLevel.played / lastLevel.losses;
+  const lastLevel = levels.at(-1) ?? { losses: 1, runCount: 1 };
+  const deviationsPerPacket = lastLevel.runCount / lastLevel.losses;
   const packets = levels[1]?.losses ?? losses;
-  let total = levels.reduce((sum, { played }) => sum + played, 0);
-  let levelEstimate = losses * fatesPerPacket;
+  let total = levels.reduce((sum, { runCount }) => sum + runCount, 0);
+  let levelEstimate = losses * deviationsPerPacket;
   for (let depth = levels.length; depth <= deviations && levelEstimate >= 1; depth += 1) {
     total += levelEstimate;
     // From (n choose k) to (n choose k + 1), times the fates of the additional packet.
-    levelEstimate *= (fatesPerPacket * (packets - depth)) / (depth + 1);
+    levelEstimate *= (deviationsPerPacket * (packets - depth)) / (depth + 1);
   }
   return Math.round(total);
 }

@@ -1,6 +1,6 @@
 import type { TrackedPacket } from '../packet-tracker.ts';
 import { isHeartbeat } from '../shrink/packets.ts';
-import type { Deviation, Schedule, ScheduleResult } from './play-schedule.ts';
+import type { Deviation, Schedule, ScheduleResult } from './run-schedule.ts';
 
 /**
  * Schedules in which the last lost packet arrives late instead. Until then the run is the same, so its events

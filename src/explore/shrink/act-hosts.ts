@@ -2,7 +2,7 @@ import type { Act } from '../../scenario/act.ts';
 import type { LinkFault } from '../../scenario/faults/link-faults.ts';
 
 /** Returns other hosts for a list of hosts. */
-type Change = (hosts: readonly number[]) => readonly number[];
+type ChangeHosts = (hosts: readonly number[]) => readonly number[];
 
 /** The hosts that an act names, each once. */
 export function listHosts(act: Act): readonly number[] {
@@ -15,7 +15,7 @@ export function listHosts(act: Act): readonly number[] {
 }
 
 /** The same act with other hosts; undefined if a list of hosts would be empty. */
-export function changeHosts(act: Act, change: Change): Act | undefined {
+export function changeHosts(act: Act, change: ChangeHosts): Act | undefined {
   if (act.kind === 'install-fault') {
     const fault = changeHostsOfFault(act.linkFault, change);
     return fault === undefined ? undefined : { ...act, linkFault: fault };
@@ -25,7 +25,7 @@ export function changeHosts(act: Act, change: Change): Act | undefined {
   return numbers.length === 0 ? undefined : { ...act, hosts: { kind: 'numbers', numbers } };
 }
 
-function changeHostsOfFault(fault: LinkFault, change: Change): LinkFault | undefined {
+function changeHostsOfFault(fault: LinkFault, change: ChangeHosts): LinkFault | undefined {
   if (fault.kind === 'partition') {
     const groups = fault.groups.map(change);
     return groups.some((group) => group.length === 0) ? undefined : { ...fault, groups };

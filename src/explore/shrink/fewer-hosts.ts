@@ -2,7 +2,7 @@ import type { Act } from '../../scenario/act.ts';
 import { withoutNode } from '../../scenario/maelstrom/topology.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { changeHosts } from './act-hosts.ts';
-import type { Trial } from './trial.ts';
+import type { ShrinkSearch } from './search.ts';
 
 /** The replication factor of a store without the setting `replicas`. */
 const DEFAULT_REPLICAS = 3;
@@ -11,13 +11,13 @@ const DEFAULT_REPLICAS = 3;
  * Removes hosts one by one, the last one first; those above move down by one. Keeps as many as a key has
  * replicas, since a store with fewer would behave differently.
  */
-export function removeHosts(trial: Trial): void {
+export function removeHosts(search: ShrinkSearch): void {
   const runsPrograms =
-    trial.best.protocol?.speaks !== undefined || trial.best.hosts[0]?.process !== undefined;
-  const minHosts = runsPrograms ? 1 : (trial.best.settings.replicas ?? DEFAULT_REPLICAS);
-  for (let host = countNodes(trial.best); host >= 1 && countNodes(trial.best) > minHosts; host -= 1) {
-    const smaller = removeHost(trial.best, host);
-    if (smaller !== undefined) adoptUnderSomeSeed(trial, smaller);
+    search.best.protocol?.speaks !== undefined || search.best.hosts[0]?.process !== undefined;
+  const minHosts = runsPrograms ? 1 : (search.best.settings.replicas ?? DEFAULT_REPLICAS);
+  for (let host = countNodes(search.best); host >= 1 && countNodes(search.best) > minHosts; host -= 1) {
+    const smaller = removeHost(search.best, host);
+    if (smaller !== undefined) tryWithSeveralSeeds(search, smaller);
   }
 }
 
@@ -28,10 +28,10 @@ const OTHER_SEEDS = 8;
  * Tries a scenario with one host less, for services also with other seeds: the random numbers of a process depend on the
  * number of its host, so the same failure may need another seed.
  */
-function adoptUnderSomeSeed(trial: Trial, smaller: Scenario): void {
+function tryWithSeveralSeeds(search: ShrinkSearch, smaller: Scenario): void {
   const otherSeeds = smaller.hosts[0]?.process === undefined ? 0 : OTHER_SEEDS;
   for (let seedOffset = 0; seedOffset <= otherSeeds; seedOffset += 1)
-    if (trial.adopt({ ...smaller, seed: smaller.seed + seedOffset })) return;
+    if (search.keepIfFails({ ...smaller, seed: smaller.seed + seedOffset })) return;
 }
 
 /** Number of hosts without those of Maelstrom's services, which come last. */

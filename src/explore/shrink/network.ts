@@ -5,15 +5,15 @@ import { getLinkFault } from '../../scenario/faults/link-faults.ts';
 import { estimateMaxLatency } from '../../scenario/faults/links/latency.ts';
 import type { LatencyShape } from '../../scenario/faults/links/latency-shape.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { changeActs, removeActGroups } from './act-groups.ts';
 import { minimizeNumber } from './ddmin.ts';
 import { toPacketFaults } from './packets.ts';
-import { changeActs, removeParts } from './parts.ts';
-import type { Trial } from './trial.ts';
+import type { ShrinkSearch } from './search.ts';
 
 /** Makes the latency constant, or at least reduces its range. */
-export function simplifyLatency(trial: Trial): void {
-  const tryLatency = (latency: LatencyShape) => trial.adopt({ ...trial.best, network: { latency } });
-  const { latency } = trial.best.network;
+export function simplifyLatency(search: ShrinkSearch): void {
+  const tryLatency = (latency: LatencyShape) => search.keepIfFails({ ...search.best, network: { latency } });
+  const { latency } = search.best.network;
   const maxLatency = estimateMaxLatency(latency, 2);
   if (maxLatency === 1) return;
   if (
@@ -29,12 +29,12 @@ export function simplifyLatency(trial: Trial): void {
 const MAX_FAULTS = 10;
 
 /** Replaces random loss and delays by faults of single packets, if few matter. */
-export function replaceRandomFaults(trial: Trial): void {
-  const scenarioBefore = trial.best;
+export function replaceRandomFaults(search: ShrinkSearch): void {
+  const scenarioBefore = search.best;
   const candidates = [false, true].map((heartbeats) => toPacketFaults(scenarioBefore, heartbeats));
-  if (!candidates.some((candidate) => candidate !== undefined && trial.adopt(candidate))) return;
-  removeParts(trial);
-  if (countPacketFaults(trial.best) > MAX_FAULTS) trial.restore(scenarioBefore);
+  if (!candidates.some((candidate) => candidate !== undefined && search.keepIfFails(candidate))) return;
+  removeActGroups(search);
+  if (countPacketFaults(search.best) > MAX_FAULTS) search.restore(scenarioBefore);
 }
 
 function countPacketFaults({ acts }: Scenario): number {
@@ -42,13 +42,13 @@ function countPacketFaults({ acts }: Scenario): number {
 }
 
 /** Reduces the remaining faults: shares of packets, and delays. */
-export function weakenFaults(trial: Trial): void {
-  for (const act of trial.best.acts) {
+export function weakenFaults(search: ShrinkSearch): void {
+  for (const act of search.best.acts) {
     let currentAct = act;
     const { current, reduceTo } = getSeverity(act) ?? { current: 0, reduceTo: () => act };
     minimizeNumber(current, 1, (severity) => {
       const weaker = reduceTo(severity);
-      if (!trial.adopt(changeActs(trial.best, (other) => (other === currentAct ? weaker : other))))
+      if (!search.keepIfFails(changeActs(search.best, (other) => (other === currentAct ? weaker : other))))
         return false;
       currentAct = weaker;
       return true;

@@ -8,7 +8,7 @@ import { Recorder } from '../../trace/recorder.ts';
 import { runUntilFailure } from '../failures.ts';
 import type { TrackedPacket } from '../packet-tracker.ts';
 import { PacketTracker } from '../packet-tracker.ts';
-import { sortActs } from './parts.ts';
+import { sortActs } from './act-groups.ts';
 import { moveEarlier } from './times.ts';
 import { firstFreeBlock } from './workload.ts';
 

@@ -4,14 +4,14 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import type { Failure } from '../failures.ts';
 import { findFailures } from '../failures.ts';
 import { parseFingerprint } from '../fingerprint.ts';
+import { removeActGroups, removeHostsFromFaults } from './act-groups.ts';
 import { removeHosts } from './fewer-hosts.ts';
 import { replaceRandomFaults, simplifyLatency, weakenFaults } from './network.ts';
-import { removeHostsFromFaults, removeParts } from './parts.ts';
+import { simplifyNumbers, startHostsTogether } from './normalize.ts';
+import { ShrinkSearch } from './search.ts';
 import type { Size } from './size.ts';
 import { measureSize } from './size.ts';
-import { simplifyNumbers, startHostsTogether } from './tidy.ts';
 import { closeGaps, endEarlier, shortenFaults } from './times.ts';
-import { Trial } from './trial.ts';
 import { replaceWorkload, shortenWorkload } from './workload.ts';
 
 export interface ShrinkOptions {
@@ -37,9 +37,9 @@ export interface Shrunk {
 }
 
 /** Reductions, beginning with those that speed up later runs the most. */
-const PASSES: readonly ((trial: Trial) => void)[] = [
+const PASSES: readonly ((search: ShrinkSearch) => void)[] = [
   endEarlier,
-  removeParts,
+  removeActGroups,
   shortenWorkload,
   endEarlier,
   separateRequests,
@@ -57,37 +57,41 @@ const PASSES: readonly ((trial: Trial) => void)[] = [
 /**
  * Finds a small scenario that fails like this one: the same checker with the same kind of witness. Each step is
  * a run. Random choices depend on names, so removing something changes no other choice.
- * @param wanted fingerprint of the failure
+ * @param targetFingerprint fingerprint of the failure
  * @returns undefined if the scenario does not fail in that way
  */
-export function shrink(scenario: Scenario, wanted: string, options: ShrinkOptions): Shrunk | undefined {
-  const { checker } = parseFingerprint(wanted);
+export function shrink(
+  scenario: Scenario,
+  targetFingerprint: string,
+  options: ShrinkOptions,
+): Shrunk | undefined {
+  const { checker } = parseFingerprint(targetFingerprint);
   const originalSize = measureSize(scenario);
-  const trial = new Trial(scenario, {
-    wanted,
+  const search = new ShrinkSearch(scenario, {
+    targetFingerprint: targetFingerprint,
     checker,
     runs: options.runs,
     isOver: options.isOver,
     admits: options.admits,
     onRun: ({ runs, best }) => options.onProgress?.(runs, measureSize(best)),
   });
-  if (!trial.adopt(scenario)) return undefined;
-  trial.adopt({ ...scenario, expectations: selectExpectation(scenario, checker) });
-  for (let previousWeight = Number.POSITIVE_INFINITY; ; ) {
-    for (const pass of PASSES) pass(trial);
-    const weight = JSON.stringify(trial.best).length;
-    if (trial.isOutOfBudget || weight >= previousWeight) break;
-    previousWeight = weight;
+  if (!search.keepIfFails(scenario)) return undefined;
+  search.keepIfFails({ ...scenario, expectations: selectExpectation(scenario, checker) });
+  for (let previousLength = Number.POSITIVE_INFINITY; ; ) {
+    for (const pass of PASSES) pass(search);
+    const textLength = JSON.stringify(search.best).length;
+    if (search.isOutOfBudget || textLength >= previousLength) break;
+    previousLength = textLength;
   }
-  simplifyNumbers(trial);
-  const result = trial.best;
-  const failure = findFailures(result).find(({ fingerprint }) => fingerprint === wanted);
+  simplifyNumbers(search);
+  const result = search.best;
+  const failure = findFailures(result).find(({ fingerprint }) => fingerprint === targetFingerprint);
   if (failure === undefined) return undefined;
-  const isMinimal = !trial.isOutOfBudget;
+  const isMinimal = !search.isOutOfBudget;
   return {
     scenario: result,
     failure,
-    runs: trial.runs + 1,
+    runs: search.runs + 1,
     before: originalSize,
     after: measureSize(result),
     isMinimal,
@@ -107,12 +111,12 @@ function selectExpectation({ expectations }: Scenario, name: string): readonly E
 const MAX_REQUESTS = 10;
 
 /** Replaces the workload by the requests that matter, if there are few. */
-function separateRequests(trial: Trial): void {
-  const scenarioBefore = trial.best;
+function separateRequests(search: ShrinkSearch): void {
+  const scenarioBefore = search.best;
   const candidate = replaceWorkload(scenarioBefore);
-  if (candidate === undefined || !trial.adopt(candidate)) return;
-  removeParts(trial);
-  const remainingOperations = measureSize(trial.best).operations;
+  if (candidate === undefined || !search.keepIfFails(candidate)) return;
+  removeActGroups(search);
+  const remainingOperations = measureSize(search.best).operations;
   if (remainingOperations > MAX_REQUESTS && 4 * remainingOperations > measureSize(scenarioBefore).operations)
-    trial.restore(scenarioBefore);
+    search.restore(scenarioBefore);
 }

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../scenario/scenario.ts';
-import { isHealing, splitIntoParts } from './parts.ts';
+import { groupActs, isHealing } from './act-groups.ts';
 
 /** The size of a scenario: the numbers of things that a reader has to understand. */
 export interface Size {
@@ -15,10 +15,10 @@ export interface Size {
 export function measureSize(scenario: Scenario): Size {
   const { hosts, workload, acts, endTick } = scenario;
   const requests = acts.filter(({ kind }) => kind === 'request' || kind === 'call').length;
-  const parts = splitIntoParts(scenario).filter((part) => !isHealing(part)).length;
+  const groups = groupActs(scenario).filter((group) => !isHealing(group)).length;
   return {
     hosts: hosts.filter(({ service }) => service === undefined).length,
-    faults: parts - requests,
+    faults: groups - requests,
     operations: (workload?.operations ?? 0) + requests,
     clients: workload?.clients ?? 0,
     ticks: endTick,

@@ -1,9 +1,9 @@
 import type { Act } from '../../scenario/act.ts';
 import type { CheckerName } from '../../scenario/expectation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { changeActs, groupActs, isHealing } from './act-groups.ts';
 import { minimizeNumber } from './ddmin.ts';
-import { changeActs, isHealing, splitIntoParts } from './parts.ts';
-import type { Trial } from './trial.ts';
+import type { ShrinkSearch } from './search.ts';
 
 /**
  * Checkers whose violations are final, so that the run can end right after one. All others check the state at the end of a
@@ -26,19 +26,19 @@ const FINAL_VIOLATIONS: readonly (CheckerName | 'protocol' | 'assertion')[] = [
   'txn-rw-register',
 ];
 
-function isFinalViolation({ checker }: Trial): boolean {
+function isFinalViolation({ checker }: ShrinkSearch): boolean {
   return FINAL_VIOLATIONS.some((name) => name === checker);
 }
 
 /** Ends the run and all faults as early as possible. */
-export function endEarlier(trial: Trial): void {
-  if (isFinalViolation(trial)) {
-    trial.adopt(removeHealing(trial.best));
-    const scenario = trial.best;
-    minimizeNumber(scenario.endTick, 1, (tick) => trial.adopt(endAt(scenario, tick)));
+export function endEarlier(search: ShrinkSearch): void {
+  if (isFinalViolation(search)) {
+    search.keepIfFails(removeHealing(search.best));
+    const scenario = search.best;
+    minimizeNumber(scenario.endTick, 1, (tick) => search.keepIfFails(endAt(scenario, tick)));
     return;
   }
-  const scenario = trial.best;
+  const scenario = search.best;
   const { heal } = scenario;
   if (heal === undefined) return;
   // The end of all faults must follow the last fault. The time between it and the end of the run stays the same.
@@ -46,17 +46,17 @@ export function endEarlier(trial: Trial): void {
     ({ kind }) => kind !== 'heal' && kind !== 'request' && kind !== 'call',
   );
   const minTick = faultActs.reduce((latestTick, { at }) => Math.max(latestTick, at), 0) + 1;
-  minimizeNumber(heal.at, minTick, (tick) => trial.adopt(healAt(scenario, tick)));
+  minimizeNumber(heal.at, minTick, (tick) => search.keepIfFails(healAt(scenario, tick)));
 }
 
 /** Ends each fault earlier. */
-export function shortenFaults(trial: Trial): void {
-  for (const [start, end] of splitIntoParts(trial.best)) {
+export function shortenFaults(search: ShrinkSearch): void {
+  for (const [start, end] of groupActs(search.best)) {
     if (start === undefined || end === undefined) continue;
     let currentEnd = end;
     minimizeNumber(end.at, start.at + 1, (endTick) => {
       const earlierEnd = { ...currentEnd, at: endTick };
-      if (!trial.adopt(changeActs(trial.best, (act) => (act === currentEnd ? earlierEnd : act))))
+      if (!search.keepIfFails(changeActs(search.best, (act) => (act === currentEnd ? earlierEnd : act))))
         return false;
       currentEnd = earlierEnd;
       return true;
@@ -65,16 +65,16 @@ export function shortenFaults(trial: Trial): void {
 }
 
 /** Removes gaps between acts, if the violated expectation does not depend on times. */
-export function closeGaps(trial: Trial): void {
-  if (!isFinalViolation(trial)) return;
-  const ticks = listTicks(trial.best);
+export function closeGaps(search: ShrinkSearch): void {
+  if (!isFinalViolation(search)) return;
+  const ticks = listTicks(search.best);
   // From the last gap to the first, so that ticks before a gap are still the original ones.
   for (let index = ticks.length - 1; index > 0; index -= 1) {
     const gapStart = ticks[index - 1] ?? 0;
     const gapEnd = ticks[index] ?? 0;
-    const scenario = trial.best;
+    const scenario = search.best;
     minimizeNumber(gapEnd - gapStart, 1, (gap) =>
-      trial.adopt(moveEarlier(scenario, gapStart, gapEnd - gapStart - gap)),
+      search.keepIfFails(moveEarlier(scenario, gapStart, gapEnd - gapStart - gap)),
     );
   }
 }
@@ -108,10 +108,10 @@ function moveAct(act: Act, moveTick: (at: number) => number): Act {
 }
 
 function removeHealing(scenario: Scenario): Scenario {
-  const otherParts = splitIntoParts(scenario).filter((part) => !isHealing(part));
+  const otherGroups = groupActs(scenario).filter((group) => !isHealing(group));
   return {
     ...scenario,
-    acts: scenario.acts.filter((act) => otherParts.some((part) => part.includes(act))),
+    acts: scenario.acts.filter((act) => otherGroups.some((group) => group.includes(act))),
     heal: undefined,
   };
 }

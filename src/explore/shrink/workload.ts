@@ -7,23 +7,23 @@ import { hostNumber } from '../../sim/identity.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { Recorder } from '../../trace/recorder.ts';
 import { runUntilFailure } from '../failures.ts';
+import { sortActs } from './act-groups.ts';
 import { minimizeNumber } from './ddmin.ts';
-import { sortActs } from './parts.ts';
-import type { Trial } from './trial.ts';
+import type { ShrinkSearch } from './search.ts';
 
 /**
  * Reduces the operations, clients and keys of the workload. The first operations of each client stay the same.
  */
-export function shortenWorkload(trial: Trial): void {
+export function shortenWorkload(search: ShrinkSearch): void {
   const tryChange = (changes: (plan: WorkloadPlan) => Partial<WorkloadPlan>) => {
-    const { best } = trial;
+    const { best } = search;
     const plan = best.workload;
-    return plan !== undefined && trial.adopt({ ...best, workload: { ...plan, ...changes(plan) } });
+    return plan !== undefined && search.keepIfFails({ ...best, workload: { ...plan, ...changes(plan) } });
   };
-  const { workload } = trial.best;
-  if (workload === undefined || trial.adopt({ ...trial.best, workload: undefined })) return;
+  const { workload } = search.best;
+  if (workload === undefined || search.keepIfFails({ ...search.best, workload: undefined })) return;
   minimizeNumber(workload.operations, 1, (operations) => tryChange(() => ({ operations })));
-  const operationsPerClient = Math.ceil((trial.best.workload?.operations ?? 0) / workload.clients);
+  const operationsPerClient = Math.ceil((search.best.workload?.operations ?? 0) / workload.clients);
   minimizeNumber(workload.clients, 1, (clients) =>
     tryChange(() => ({ clients, operations: clients * operationsPerClient })),
   );

@@ -33,7 +33,7 @@ interface FaultPeriod {
 /** Installs faults one by one and removes each at its end. The act number of each identifies it. */
 export function installFaults(
   entry: FaultPeriod,
-  number: number,
+  firstNumber: number,
   faults: readonly LinkFault[],
   usedNumbers = 0,
 ): readonly UnnumberedAct[] {
@@ -42,7 +42,7 @@ export function installFaults(
     const fault =
       index === 0 && usedNumbers === 0 && entry.fault !== undefined
         ? entry.fault
-        : number + usedNumbers + index * numbersPerFault;
+        : firstNumber + usedNumbers + index * numbersPerFault;
     const install: UnnumberedAct = { kind: 'install-fault', at: entry.at, fault, linkFault };
     return entry.until === undefined
       ? [install]

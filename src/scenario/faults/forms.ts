@@ -3,7 +3,7 @@ import { chooseHosts, createSelector } from '../expand/choose-hosts.ts';
 import type { Expansion, UnnumberedAct } from '../expand/expansion.ts';
 import { installFaults } from '../expand/expansion.ts';
 import type { FieldKit, FieldValues } from '../file/field-kit.ts';
-import type { Entries } from '../file/schema-builders.ts';
+import type { FieldSchemas } from '../file/schema-builders.ts';
 import { call } from './compound/call.ts';
 import { change } from './compound/change.ts';
 import type { CompoundFault, EntryTimes } from './compound/compound-fault.ts';
@@ -43,7 +43,7 @@ const COMPOUND_FAULTS = {
 };
 
 type Faults = typeof HOST_FAULTS & typeof LINK_FAULTS & typeof COMPOUND_FAULTS;
-type FieldsOf<F> = F extends { readonly fields: (kit: FieldKit) => infer Fields extends Entries }
+type FieldsOf<F> = F extends { readonly fields: (kit: FieldKit) => infer Fields extends FieldSchemas }
   ? Fields
   : never;
 /** One checked and complete entry of `faults` in a file; `what` is the name of the fault. */
@@ -51,7 +51,7 @@ export type Fault = {
   readonly [What in keyof Faults]: EntryTimes & FieldValues<FieldsOf<Faults[What]>> & { readonly what: What };
 }[keyof Faults];
 
-type Form = CompoundFault<Entries>;
+type Form = CompoundFault<FieldSchemas>;
 
 /** All forms of an entry, by the name of the field that identifies it. */
 export const FAULT_FORMS: Readonly<Record<string, Form>> = {
@@ -71,37 +71,44 @@ function createHostForm({
   action,
   endAction,
   ...rest
-}: HostFault<Entries, HostAction, HostAction>): Form {
+}: HostFault<FieldSchemas, HostAction, HostAction>): Form {
   return {
     ...rest,
     end: endAction === undefined ? 'once' : 'until',
-    acts: (entry, number, expansion) => {
-      const chosen = createSelector(hosts(entry), expansion, number);
+    acts: (entry, firstNumber, expansion) => {
+      const chosen = createSelector(hosts(entry), expansion, firstNumber);
       const begin = { ...action(entry), at: entry.at, hosts: chosen };
       if (endAction === undefined || entry.until === undefined) return [begin];
-      const sameHosts = chosen.kind === 'numbers' ? chosen : ({ kind: 'chosen-by', act: number } as const);
+      const sameHosts =
+        chosen.kind === 'numbers' ? chosen : ({ kind: 'chosen-by', act: firstNumber } as const);
       return [begin, { ...endAction(entry), at: entry.until, hosts: sameHosts }];
     },
   };
 }
 
-function createLinkForm({ createFault, ...rest }: SimpleLinkFault<Entries, LinkFault>): Form {
+function createLinkForm({ createFault, ...rest }: SimpleLinkFault<FieldSchemas, LinkFault>): Form {
   return {
     ...rest,
     end: 'links',
-    acts: (entry, number, expansion) =>
-      installFaults(entry, number, [createFault(entry, (sides) => chooseLinks(sides, number, expansion))]),
+    acts: (entry, firstNumber, expansion) =>
+      installFaults(entry, firstNumber, [
+        createFault(entry, (sides) => chooseLinks(sides, firstNumber, expansion)),
+      ]),
   };
 }
 
-function chooseLinks({ from, to }: LinkFields, number: number, expansion: Expansion): LinkSet {
+function chooseLinks({ from, to }: LinkFields, firstNumber: number, expansion: Expansion): LinkSet {
   return {
-    ...(from === undefined ? {} : { from: chooseHosts(from, expansion, number, 'from') }),
-    ...(to === undefined ? {} : { to: chooseHosts(to, expansion, number, 'to') }),
+    ...(from === undefined ? {} : { from: chooseHosts(from, expansion, firstNumber, 'from') }),
+    ...(to === undefined ? {} : { to: chooseHosts(to, expansion, firstNumber, 'to') }),
   };
 }
 
-/** The acts of one entry of a file. The n-th gets the number `number` + n. */
-export function expandFault(fault: Fault, number: number, expansion: Expansion): readonly UnnumberedAct[] {
-  return must(FAULT_FORMS[fault.what], 'fault', fault.what).acts(fault, number, expansion);
+/** The acts of one entry of a file. The n-th gets the number `firstNumber` + n. */
+export function expandFault(
+  fault: Fault,
+  firstNumber: number,
+  expansion: Expansion,
+): readonly UnnumberedAct[] {
+  return must(FAULT_FORMS[fault.what], 'fault', fault.what).acts(fault, firstNumber, expansion);
 }

@@ -1,5 +1,5 @@
 import { must } from '../../lib/assert.ts';
-import type { Entries } from '../file/schema-builders.ts';
+import type { FieldSchemas } from '../file/schema-builders.ts';
 import { clock } from './hosts/clock.ts';
 import { crash } from './hosts/crash.ts';
 import { disk } from './hosts/disk.ts';
@@ -21,5 +21,5 @@ const FAULTS = new Map<string, unknown>(Object.values(HOST_FAULTS).map((fault) =
 /** The definition of the fault to which an act belongs. */
 export function getHostFault({ kind }: Pick<HostAction, 'kind'>) {
   // The compiler cannot know that the act belongs to the fault of the same kind.
-  return must(FAULTS.get(kind), 'fault', kind) as HostFault<Entries, HostAction, HostAction>;
+  return must(FAULTS.get(kind), 'fault', kind) as HostFault<FieldSchemas, HostAction, HostAction>;
 }

@@ -10,7 +10,7 @@ export const DEFAULT_REPLICAS = 3;
 export const DEFAULT_QUORUM = 2;
 
 /** The number of hosts, and when they start. */
-export function clusterField({ list }: HostSchemas) {
+export function clusterField({ hostList }: HostSchemas) {
   const startsInGroups = objectOf({
     together: optional(integer(1, MAX_GROUP_SIZE), 'number of hosts that start at once', 4),
     every: optional(integer(0, 100_000, ' of ticks'), 'ticks until the next ones start', 1),
@@ -44,7 +44,7 @@ export function clusterField({ list }: HostSchemas) {
         listOf(text(64, 1), 'a list of names', 1),
         'names of the clusters that the hosts belong to, in turn',
       ),
-      introducers: optional(list, 'hosts that new nodes ask to join (introducers)', ['n1']),
+      introducers: optional(hostList, 'hosts that new nodes ask to join (introducers)', ['n1']),
       consistency: optional(
         oneOf(LEVELS),
         'consistency level of operations that name none; quorum by default',

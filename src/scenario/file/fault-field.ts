@@ -5,7 +5,7 @@ import type { Fault } from '../faults/forms.ts';
 import { FAULT_FORMS } from '../faults/forms.ts';
 import { actNumber, createFieldKit, linkUntil } from './field-kit.ts';
 import { tick } from './scalars.ts';
-import type { Entries, Schema } from './schema-builders.ts';
+import type { FieldSchemas, Schema } from './schema-builders.ts';
 import { choice, described, objectOf, optional } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
@@ -20,7 +20,7 @@ const LAST_FIELDS = {
 };
 /** Fields of all faults, by how they last. */
 const END_FIELDS: Readonly<
-  Record<CompoundFault<Entries>['end'], readonly [before: Entries, after: Entries]>
+  Record<CompoundFault<FieldSchemas>['end'], readonly [before: FieldSchemas, after: FieldSchemas]>
 > = {
   once: [{}, {}],
   until: [{ until: optional(tick, HOST_UNTIL_MEANING) }, {}],
@@ -42,15 +42,15 @@ export function createFaultForms(nodes: number, hosts?: readonly string[]): Read
   const kit = createFieldKit(nodes, hosts);
   const forms = Object.entries(FAULT_FORMS).map(([what, { meaning, fields, end }]) => {
     const [before, after] = END_FIELDS[end];
-    const entries: Entries = { ...FIRST_FIELDS, ...fields(kit), ...before, ...LAST_FIELDS, ...after };
+    const entries: FieldSchemas = { ...FIRST_FIELDS, ...fields(kit), ...before, ...LAST_FIELDS, ...after };
     const schema = v.pipe(
-      withCheck(objectOf(entries), (found, reportMistake) => {
-        const entry = found as EntryTimes & typeof found;
+      withCheck(objectOf(entries), (values, reportMistake) => {
+        const entry = values as EntryTimes & typeof values;
         const { at, until } = entry;
         if (until !== undefined && until <= at)
           reportMistake(['until'], `it ends at ${until} and begins at ${at}`, `a tick after ${at}`);
       }),
-      v.transform((found) => ({ ...found, what })),
+      v.transform((values) => ({ ...values, what })),
     );
     return [what, { meaning, names: Object.keys(entries), schema }] as const;
   });

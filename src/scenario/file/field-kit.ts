@@ -15,7 +15,7 @@ import {
   tick,
   trueOnly,
 } from './scalars.ts';
-import type { Entries } from './schema-builders.ts';
+import type { FieldSchemas } from './schema-builders.ts';
 import { choice, described, listOf, objectOf, optional, scalar, valueOrObject } from './schema-builders.ts';
 import { requireOne, withCheck } from './with-check.ts';
 
@@ -31,8 +31,8 @@ export const linkUntil = described(tick, 'when it ends; by default at heal or at
 export function createFieldKit(nodes: number, names?: readonly string[]) {
   const hosts = hostSchemas(nodes, names);
   const links = {
-    from: optional(hosts.fixed, 'senders; all hosts by default'),
-    to: optional(hosts.fixed, 'receivers; all hosts by default'),
+    from: optional(hosts.fixedHosts, 'senders; all hosts by default'),
+    to: optional(hosts.fixedHosts, 'receivers; all hosts by default'),
   };
   return {
     ...hosts,
@@ -68,4 +68,4 @@ export function createFieldKit(nodes: number, names?: readonly string[]) {
 
 export type FieldKit = ReturnType<typeof createFieldKit>;
 /** The values of these fields, checked and complete. */
-export type FieldValues<Fields extends Entries> = v.InferOutput<v.StrictObjectSchema<Fields, undefined>>;
+export type FieldValues<Fields extends FieldSchemas> = v.InferOutput<v.StrictObjectSchema<Fields, undefined>>;

@@ -32,13 +32,13 @@ const ranks = choice(
 );
 
 /** All hosts. */
-export const all = scalar<'all'>((input) => (input === 'all' ? 'all' : undefined), {
+export const allHosts = scalar<'all'>((input) => (input === 'all' ? 'all' : undefined), {
   allowed: 'all',
   json: { const: 'all' },
 });
 
 /** A random host. */
-export const random = v.pipe(
+export const oneRandomHost = v.pipe(
   scalar<'random'>((input) => (input === 'random' ? 'random' : undefined), {
     allowed: 'random',
     json: { const: 'random' },
@@ -47,15 +47,15 @@ export const random = v.pipe(
 );
 
 /** Replicas of a key, as the group sees them at that time. */
-export const replicas = objectOf({
+export const replicasOfKey = objectOf({
   'replicas-of': described(key, 'a key'),
   ranks: described(ranks, 'places on its preference list: primary, secondary, tertiary, 3 …'),
 });
 
-export const bystander = objectOf({
+export const bystanderOfKey = objectOf({
   'bystander-of': described(key, 'a key: the first live host that is no replica of it'),
 });
 
-export const chosen = objectOf({
+export const chosenByAct = objectOf({
   'chosen-by': described(integer(0, MAX_ACT), 'the number of an earlier act: the hosts that it chose'),
 });

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { all, bystander, chosen, random, replicas } from './host-selectors.ts';
+import { allHosts, bystanderOfKey, chosenByAct, oneRandomHost, replicasOfKey } from './host-selectors.ts';
 import { integer } from './scalars.ts';
 import { choice, described, listOf, objectOf, scalar } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
@@ -36,35 +36,35 @@ export function hostSchemas(nodes: number, customNames: readonly string[] = []) 
   /** Hosts that are known before the run. */
   const fixedHosts = choice(
     `${allowedNames}, a list of hosts, all, random or { random: count }`,
-    [singleHost, hostList, all, random, randomHosts],
+    [singleHost, hostList, allHosts, oneRandomHost, randomHosts],
     (input) => {
       if (Array.isArray(input)) return hostList;
-      if (input === 'all') return all;
-      if (input === 'random') return random;
+      if (input === 'all') return allHosts;
+      if (input === 'random') return oneRandomHost;
       return isMap(input) ? randomHosts : singleHost;
     },
   );
   /** Hosts that may be chosen during the run. */
   const anyHosts = choice(
     `${allowedNames}, a list of hosts, all, random, { random: count }, { replicas-of: key, ranks: […] } or { bystander-of: key }`,
-    [singleHost, hostList, all, random, randomHosts, replicas, bystander, chosen],
+    [singleHost, hostList, allHosts, oneRandomHost, randomHosts, replicasOfKey, bystanderOfKey, chosenByAct],
     (input) => {
       if (Array.isArray(input)) return hostList;
-      if (input === 'all') return all;
-      if (input === 'random') return random;
+      if (input === 'all') return allHosts;
+      if (input === 'random') return oneRandomHost;
       if (!isMap(input)) return singleHost;
-      if ('bystander-of' in input) return bystander;
-      if ('chosen-by' in input) return chosen;
-      return 'random' in input ? randomHosts : replicas;
+      if ('bystander-of' in input) return bystanderOfKey;
+      if ('chosen-by' in input) return chosenByAct;
+      return 'random' in input ? randomHosts : replicasOfKey;
     },
   );
-  return { host, list: hostList, fixed: fixedHosts, any: anyHosts };
+  return { host, hostList, fixedHosts, anyHosts };
 }
 
 export type HostSchemas = ReturnType<typeof hostSchemas>;
 /** Hosts as in a file: by name, or how to choose them. */
-export type FixedHosts = v.InferOutput<HostSchemas['fixed']>;
-export type AnyHosts = v.InferOutput<HostSchemas['any']>;
+export type FixedHosts = v.InferOutput<HostSchemas['fixedHosts']>;
+export type AnyHosts = v.InferOutput<HostSchemas['anyHosts']>;
 
 function readHost(input: unknown, nodes: number): number | undefined {
   const number = typeof input === 'string' && /^n[1-9]\d{0,5}$/.test(input) ? Number(input.slice(1)) : 0;

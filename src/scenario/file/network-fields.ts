@@ -18,11 +18,11 @@ const constant = v.pipe(
 );
 const uniform = v.pipe(
   range,
-  v.transform((found): LatencyShape => ({ kind: 'uniform', ...found })),
+  v.transform((values): LatencyShape => ({ kind: 'uniform', ...values })),
 );
 const exponential = v.pipe(
   objectOf({ mean: described(delay, 'mean of an exponential delay') }),
-  v.transform((found): LatencyShape => ({ kind: 'exponential', ...found })),
+  v.transform((values): LatencyShape => ({ kind: 'exponential', ...values })),
 );
 const bimodal = v.pipe(
   objectOf({
@@ -30,7 +30,7 @@ const bimodal = v.pipe(
     slow: described(range, 'delay of the others'),
     tail: described(share, 'share of the others'),
   }),
-  v.transform((found): LatencyShape => ({ kind: 'bimodal', ...found })),
+  v.transform((values): LatencyShape => ({ kind: 'bimodal', ...values })),
 );
 
 /** The latency of packets. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { unreachable } from '../../lib/assert.ts';
-import type { Entries, Json, Schema, ValueDescription } from './schema-builders.ts';
+import type { FieldSchemas, Json, Schema, ValueDescription } from './schema-builders.ts';
 import { getMetadata } from './schema-builders.ts';
 
 /** The structure of a schema, for help and JSON Schema. */
@@ -28,7 +28,7 @@ export function createOutline(schema: Schema): Outline {
   if (options !== undefined) return { kind: 'choice', allowed, options: options.map(createOutline) };
   const core = unwrapSchema(schema);
   if ('entries' in core)
-    return { kind: 'group', fields: Object.entries(core.entries as Entries).map(createField) };
+    return { kind: 'group', fields: Object.entries(core.entries as FieldSchemas).map(createField) };
   if ('item' in core) return { kind: 'list', item: createOutline(core.item as Schema) };
   if (core.type === 'record') return { kind: 'named', item: createOutline((core as NamedSchema).value) };
   return { kind: 'atom', about: { allowed: core.expects, json: {} } };

@@ -52,7 +52,7 @@ function getSchema(value: unknown): ReturnType<typeof scenarioFields> {
 function listNodeNames(value: unknown): readonly string[] | undefined {
   if (getMember(getMember(value, 'protocol'), 'speaks') === undefined) return undefined;
   const nodes = findGroupSize(value);
-  return Array.from({ length: nodes }, (_, place) => getNodeName(place + 1, nodes));
+  return Array.from({ length: nodes }, (_, index) => getNodeName(index + 1, nodes));
 }
 
 /** Minimum number of hosts in a file, as far as it is known before the file is checked. */
@@ -63,10 +63,10 @@ function findGroupSize(value: unknown): number {
   const swarm = getMember(value, 'swarm');
   if (swarm === undefined || swarm === false) return DEFAULT_NODES;
   const nodes = getMember(swarm, 'nodes');
-  return parseSize(getMember(nodes, 'min')) ?? parseSize(nodes) ?? MIN_IN_SWARM;
+  return parseSize(getMember(nodes, 'min')) ?? parseSize(nodes) ?? DEFAULT_MIN_SWARM_NODES;
 }
 
-const MIN_IN_SWARM = 3;
+const DEFAULT_MIN_SWARM_NODES = 3;
 
 /** The value of a name that is probably meant to be `nodes`. */
 function findMisspeltNodes(cluster: unknown): unknown {

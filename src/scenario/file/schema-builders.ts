@@ -4,7 +4,7 @@ import * as v from 'valibot';
 export type Schema = v.GenericSchema<unknown, unknown>;
 
 /** The schemas of the fields of an object, by their names. */
-export type Entries = Readonly<Record<string, Schema>>;
+export type FieldSchemas = Readonly<Record<string, Schema>>;
 
 /** A part of a JSON Schema for editors. */
 export type Json = { readonly [name: string]: unknown };
@@ -49,7 +49,7 @@ export function scalar<T>(parse: (input: unknown) => T | undefined, description:
 }
 
 /** An object with these fields and no others. */
-export function objectOf<const E extends Entries>(entries: E) {
+export function objectOf<const E extends FieldSchemas>(entries: E) {
   const names = Object.keys(entries).join(', ');
   const allowed = `{ ${names} }`;
   return v.pipe(

@@ -177,8 +177,8 @@ const FIELDS = {
 
 /** Settings that override those of the profile. The unit is in the name. */
 export const settingsField = v.pipe(
-  withCheck(objectOf(FIELDS), (found, reportMistake) => {
-    const { suspectAfterTicks, removeAfterTicks } = found;
+  withCheck(objectOf(FIELDS), (values, reportMistake) => {
+    const { suspectAfterTicks, removeAfterTicks } = values;
     if (
       suspectAfterTicks !== undefined &&
       removeAfterTicks !== undefined &&
@@ -188,5 +188,5 @@ export const settingsField = v.pipe(
       reportMistake(['removeAfterTicks'], problem, `at least suspectAfterTicks, ${suspectAfterTicks}`);
     }
   }),
-  v.transform((found) => found as SettingsOverrides),
+  v.transform((values) => values as SettingsOverrides),
 );

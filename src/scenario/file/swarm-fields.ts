@@ -14,12 +14,12 @@ function range(min: number, max: number, unit = '') {
   );
   const minToMax = withCheck(
     objectOf({ min: described(number, 'the least'), max: described(number, 'the most') }),
-    (found, reportMistake) => {
-      if (found.max < found.min)
+    (values, reportMistake) => {
+      if (values.max < values.min)
         reportMistake(
           ['max'],
-          `the most, ${found.max}, is below the least, ${found.min}`,
-          `at least ${found.min}`,
+          `the most, ${values.max}, is below the least, ${values.min}`,
+          `at least ${values.min}`,
         );
     },
   );

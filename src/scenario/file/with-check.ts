@@ -37,8 +37,8 @@ function createPathItem(key: string, part: 'name' | 'value'): v.ObjectPathItem {
 
 /** A check that exactly one of these names is present. */
 export function requireOne(names: readonly string[]) {
-  return (found: object, reportMistake: ReportMistake): void => {
-    const givenNames = names.filter((name) => name in found);
+  return (values: object, reportMistake: ReportMistake): void => {
+    const givenNames = names.filter((name) => name in values);
     const allowed = `exactly one of ${names.join(', ')}`;
     if (givenNames.length === 0) reportMistake([], 'none of these fields is given', allowed);
     const second = givenNames[1];

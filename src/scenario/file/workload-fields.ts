@@ -56,19 +56,19 @@ export const workloadField = withCheck(
     ttl: optional(duration, 'time to live of half of all written values'),
     singleWriter: optional(boolean, 'each key is written by one client only', false),
   }),
-  (found, reportMistake) => {
-    const { batch = 1 } = found;
-    if (batch > found.keys)
-      reportMistake(['batch'], `${batch} keys at once of ${found.keys}`, `at most keys, ${found.keys}`);
-    if (batch > 1 && found.kind === 'counters')
+  (values, reportMistake) => {
+    const { batch = 1 } = values;
+    if (batch > values.keys)
+      reportMistake(['batch'], `${batch} keys at once of ${values.keys}`, `at most keys, ${values.keys}`);
+    if (batch > 1 && values.kind === 'counters')
       reportMistake(
         ['batch'],
         'counters that are incremented together',
         'one at a time: a client goes on from what it read',
       );
-    if (batch > 1 && found.coordinator === 'owner')
+    if (batch > 1 && values.coordinator === 'owner')
       reportMistake(['batch'], 'keys of several owners at once', 'coordinator any or one beside a batch');
-    if (found.think !== undefined && found.every !== undefined) {
+    if (values.think !== undefined && values.every !== undefined) {
       reportMistake(
         ['every'],
         'think and every in one workload',

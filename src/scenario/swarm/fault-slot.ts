@@ -1,7 +1,7 @@
 import type { SwarmRandom } from './swarm-random.ts';
 
 /** The hosts that a swarm may affect, and until when. */
-export interface Targets {
+export interface SwarmTargets {
   /** Hosts that may fail, in random order. */
   readonly victims: readonly number[];
   readonly untouched: readonly number[];
@@ -11,17 +11,17 @@ export interface Targets {
 }
 
 /** A fault that a swarm still has to draw: the `nth` of its kind, from 0. `number` is that of the act. */
-export interface FaultSlot extends Targets {
+export interface FaultSlot extends SwarmTargets {
   readonly nth: number;
   readonly period: { readonly at: number; readonly until: number; readonly number: number };
   /** When a second fault begins, as the first one ends. */
-  readonly second: { readonly at: number; readonly number: number };
+  readonly followUp: { readonly at: number; readonly number: number };
   /** Random choices, each by a name of its own. */
   readonly draws: SwarmRandom;
 }
 
 /** An entry of a file whose fields are not known yet, since each fault has its own type. */
-export interface DrawnFault {
+export interface DrawnEntry {
   readonly what: string;
   readonly at: number;
   readonly [field: string]: unknown;
@@ -30,11 +30,11 @@ export interface DrawnFault {
 /**
  * Returns the faults that are drawn: one, two that belong together, or none if no host may be affected in this way.
  */
-export type DrawFault = (slot: FaultSlot) => readonly DrawnFault[];
+export type DrawFault = (slot: FaultSlot) => readonly DrawnEntry[];
 
 /** A fault of one of the victims. */
 export function withVictim(
-  draw: (slot: FaultSlot & { readonly victim: number }) => readonly DrawnFault[],
+  draw: (slot: FaultSlot & { readonly victim: number }) => readonly DrawnEntry[],
 ): DrawFault {
   return (slot) =>
     slot.victims.length === 0 ? [] : draw({ ...slot, victim: slot.draws.pick('host', slot.victims) });

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { parseStatus } from '../../../src/check/formats/outcome.ts';
+import { parseStatus } from '../../../src/check/formats/status.ts';
 import { HistoryError } from '../../../src/check/history/history-error.ts';
 import { judgeText } from './judge-text.ts';
 

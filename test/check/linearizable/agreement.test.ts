@@ -1,7 +1,7 @@
 import test from 'ava';
 import { partitionByKey } from '../../../src/check/history/partition.ts';
 import { checkLinearizable, searchWhole } from '../../../src/check/linearizable/check.ts';
-import { defaultBudget, searchInTurns } from '../../../src/check/linearizable/search-in-turns.ts';
+import { defaultBudget, searchRoundRobin } from '../../../src/check/linearizable/search-in-turns.ts';
 import { createSubHistory } from '../../../src/check/linearizable/sub-history.ts';
 import { ZoneChecker } from '../../../src/check/linearizable/zones.ts';
 import { createKAtomicRegister } from '../../../src/check/specification/k-atomic.ts';
@@ -19,7 +19,7 @@ test('zones and search agree on 100 000 small random histories of unique values'
     const partition = partitionByKey(history);
     const zones = new ZoneChecker(history, partition, findInitialValue(history, 0)).check(0);
     const part = createSubHistory(history, partition.ids);
-    const search = searchInTurns([part], createRegister(0)(history), defaultBudget).kind;
+    const search = searchRoundRobin([part], createRegister(0)(history), defaultBudget).kind;
     if ((zones === 'holds') !== (search === 'holds') || zones === 'unsupported') {
       return t.fail(`seed ${seed}: ${zones}, ${search}`);
     }
@@ -55,8 +55,8 @@ test('the optimised search agrees with a plain one on 2 000 histories of up to 8
     const kind = seed % 2 === 0 ? 'register' : 'unique register';
     const history = createRandomHistory(createRandom(seed), kind, { processes: 8, operations: 18 });
     const part = createSubHistory(history, partitionByKey(history).ids);
-    const plain = searchInTurns([part], createKAtomicRegister(1, 0)(history), defaultBudget).kind;
-    const short = searchInTurns([part], createRegister(0)(history), defaultBudget).kind;
+    const plain = searchRoundRobin([part], createKAtomicRegister(1, 0)(history), defaultBudget).kind;
+    const short = searchRoundRobin([part], createRegister(0)(history), defaultBudget).kind;
     if (plain !== short) return t.fail(`seed ${seed}: ${plain}, ${short}`);
   }
   t.pass();

@@ -1,7 +1,7 @@
 import test from 'ava';
 import type { HistoryEvent } from '../../../src/check/history/event.ts';
 import { idsOfKey, partitionByKey } from '../../../src/check/history/partition.ts';
-import { searchInTurns } from '../../../src/check/linearizable/search-in-turns.ts';
+import { searchRoundRobin } from '../../../src/check/linearizable/search-in-turns.ts';
 import { createSubHistory } from '../../../src/check/linearizable/sub-history.ts';
 import type { Specification } from '../../../src/check/specification/specification.ts';
 import { IMPOSSIBLE } from '../../../src/check/specification/specification.ts';
@@ -28,7 +28,7 @@ test('a violation is found although the search of another key takes exponential 
     step: (state, id) => (id < 24 ? (state * 31 + id + 1) % 1_000_003 : IMPOSSIBLE),
   };
   const budget = { steps: 200_000, words: 1 << 24 };
-  const answer = searchInTurns(parts, model, budget);
+  const answer = searchRoundRobin(parts, model, budget);
   t.like(answer, { kind: 'broken', part: 1 });
-  t.is(searchInTurns(parts.slice(0, 1), model, budget).kind, 'undecided');
+  t.is(searchRoundRobin(parts.slice(0, 1), model, budget).kind, 'undecided');
 });

@@ -1,6 +1,6 @@
 import test from 'ava';
 import { findFailures } from '../../../src/explore/failures.ts';
-import { splitIntoParts } from '../../../src/explore/shrink/parts.ts';
+import { groupActs } from '../../../src/explore/shrink/act-groups.ts';
 import { formatRegression, regressionName } from '../../../src/explore/shrink/regression.ts';
 import type { Shrunk } from '../../../src/explore/shrink/shrink.ts';
 import { shrink } from '../../../src/explore/shrink/shrink.ts';
@@ -34,7 +34,7 @@ test('a scenario with many faults shrinks to a few packets and operations', (t) 
 
 test('no fault, end of a fault or operation of the result can be left out', (t) => {
   const { scenario } = shrunk();
-  for (const part of splitIntoParts(scenario)) {
+  for (const part of groupActs(scenario)) {
     const acts = scenario.acts.filter((act) => !part.includes(act));
     t.false(failsAs({ ...scenario, acts }, WANTED), JSON.stringify(part));
   }

@@ -2,7 +2,7 @@ import { must } from '../../../lib/assert.ts';
 import { addToList } from '../../collections.ts';
 import type { ClientOperation } from '../../operation.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory } from '../object-model.ts';
-import type { Row } from '../search/columns.ts';
+import type { OperationRow } from '../search/columns.ts';
 import { judgeLinearizable } from '../search/judge-linearizable.ts';
 import { createBrokenVerdict } from '../verdicts.ts';
 import type { Access, GetAccesses, Registers } from './accesses.ts';
@@ -17,7 +17,7 @@ export function judgeEachRegister(
   initialValues: Registers,
   { budget }: ModelOptions,
 ): ModelVerdict {
-  const rows = new Map<ClientOperation, { readonly row: Row; readonly origin?: ClientOperation }>();
+  const rows = new Map<ClientOperation, { readonly row: OperationRow; readonly origin?: ClientOperation }>();
   // Initial values are represented by writes before all operations. Each takes two positions, for its call and end.
   const positionOffset = 2 * initialValues.size;
   for (const [register, written] of initialValues) {
@@ -54,7 +54,7 @@ function groupByRegister(accesses: readonly Access[]): ReadonlyMap<string, reado
 }
 
 /** Joins the accesses of one operation to one register: the value that it found, and the one that it left. */
-function toRow(accesses: readonly Access[]): Row | undefined {
+function toRow(accesses: readonly Access[]): OperationRow | undefined {
   const written = accesses.findLast(({ kind }) => kind === 'write')?.value;
   const [firstAccess] = accesses;
   const observed = firstAccess?.kind === 'read' ? firstAccess.value : undefined;

@@ -8,7 +8,7 @@ import type { ClientOperation } from '../../operation.ts';
 import type { ObjectHistory } from '../object-model.ts';
 
 /** How an operation is represented in the columns that the search reads. */
-export interface Row {
+export interface OperationRow {
   readonly verb: Verb;
   readonly observed?: Json | undefined;
   readonly written?: Json | undefined;
@@ -23,7 +23,7 @@ export interface Row {
 export function toColumns(
   operations: ObjectHistory,
   family: Family,
-  toRow: (operation: ClientOperation) => Row,
+  toRow: (operation: ClientOperation) => OperationRow,
 ): History {
   const size = operations.length;
   const createInts = (): Int32Array => new Int32Array(size);

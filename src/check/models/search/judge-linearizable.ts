@@ -4,7 +4,7 @@ import { checkLinearizable } from '../../linearizable/check.ts';
 import type { ClientOperation } from '../../operation.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory } from '../object-model.ts';
 import { createBrokenVerdict } from '../verdicts.ts';
-import type { Row } from './columns.ts';
+import type { OperationRow } from './columns.ts';
 import { toColumns } from './columns.ts';
 
 /**
@@ -13,7 +13,7 @@ import { toColumns } from './columns.ts';
 export function judgeLinearizable(
   objects: readonly ObjectHistory[],
   family: Family,
-  toRow: (operation: ClientOperation) => Row,
+  toRow: (operation: ClientOperation) => OperationRow,
   { initial, budget }: ModelOptions,
 ): ModelVerdict {
   const operations = objects.flat().sort((a, b) => a.call - b.call);
@@ -28,7 +28,7 @@ export function judgeLinearizable(
 }
 
 /** The row of a read. If its value is unknown, it counts as one with an unknown result, since it proves nothing. */
-export function toReadRow({ outcome, output }: ClientOperation): Row {
+export function toReadRow({ outcome, output }: ClientOperation): OperationRow {
   return output === undefined && outcome === 'ok'
     ? { verb: 'read', outcome: 'unknown' }
     : { verb: 'read', observed: output };

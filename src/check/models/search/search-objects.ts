@@ -2,7 +2,7 @@ import { must } from '../../../lib/assert.ts';
 import type { Json } from '../../../lib/json.ts';
 import { collectDependencies } from '../../linearizable/dependencies.ts';
 import type { Budget } from '../../linearizable/search-in-turns.ts';
-import { searchInTurns } from '../../linearizable/search-in-turns.ts';
+import { searchRoundRobin } from '../../linearizable/search-in-turns.ts';
 import { shrink } from '../../linearizable/shrink.ts';
 import { createSubHistory, truncateAt } from '../../linearizable/sub-history.ts';
 import type { ClientOperation } from '../../operation.ts';
@@ -47,7 +47,7 @@ export function searchObjects<State>(
     return createSubHistory(history, ids);
   });
   const states = new NumberedStates(object, operations);
-  const result = searchInTurns(parts, states, budget);
+  const result = searchRoundRobin(parts, states, budget);
   if (result.kind !== 'broken') return result;
   if (states.isFull) return undecided('not decided: the object has too many states to keep');
   const part = truncateAt(must(parts[result.part], 'broken object'), result.furthest);

@@ -19,22 +19,22 @@ export interface MembershipCounts {
 export function countMembership(lines: MemberLines, counts: MembershipCounts): readonly PointsRow[] {
   const { join, completeness, accuracy } = counts.points;
   const claims = [
-    { claim: 'join: every node saw every other one join', points: join, find: findJoins },
+    { claim: 'join: every node saw every other one join', points: join, judge: judgeJoins },
     {
       claim: 'completeness: every survivor removed each failed node',
       points: completeness,
-      find: findRemovals,
+      judge: judgeRemovals,
     },
-    { claim: 'accuracy: nobody else was removed', points: accuracy, find: findOtherRemovals },
+    { claim: 'accuracy: nobody else was removed', points: accuracy, judge: judgeOtherRemovals },
   ].filter(({ points }) => points > 0);
-  return claims.map(({ claim, points, find }) =>
+  return claims.map(({ claim, points, judge }) =>
     counts.group === 1
       ? createUngradableRow(claim, points, 'needs 2 nodes, the group has 1')
-      : createGradedRow(claim, points, find(lines, counts)),
+      : createGradedRow(claim, points, judge(lines, counts)),
   );
 }
 
-function findJoins(lines: MemberLines, { nodes }: MembershipCounts): Finding {
+function judgeJoins(lines: MemberLines, { nodes }: MembershipCounts): Finding {
   // Above that size only the introducer logs joins.
   const observers = nodes > MAX_DETAILED_GROUP ? 1 : nodes;
   const joins = lines.joins();
@@ -47,10 +47,10 @@ function findJoins(lines: MemberLines, { nodes }: MembershipCounts): Finding {
     incompleteObserver === undefined
       ? ''
       : `; ${incompleteObserver.observer} saw ${incompleteObserver.others}`;
-  return { fault: `${completeObservers} of ${observers} nodes saw ${nodes - 1} others join${example}` };
+  return { violation: `${completeObservers} of ${observers} nodes saw ${nodes - 1} others join${example}` };
 }
 
-function findRemovals(lines: MemberLines, { nodes, failures }: MembershipCounts): Finding {
+function judgeRemovals(lines: MemberLines, { nodes, failures }: MembershipCounts): Finding {
   const survivors = nodes - failures;
   const seen = `${count(survivors, 'survivor')} removed ${count(failures, 'node')}`;
   return judgeEachFailure(lines, failures, seen, (node) => {
@@ -62,7 +62,7 @@ function findRemovals(lines: MemberLines, { nodes, failures }: MembershipCounts)
 }
 
 /** For each failed node: the number of removals that do not name it must be that of the other ones. */
-function findOtherRemovals(lines: MemberLines, { nodes, failures }: MembershipCounts): Finding {
+function judgeOtherRemovals(lines: MemberLines, { nodes, failures }: MembershipCounts): Finding {
   const expected = (failures - 1) * (nodes - failures);
   return judgeEachFailure(lines, failures, 'no other removal', (node) => {
     const removalCount = lines.removals.size;
@@ -84,12 +84,12 @@ function judgeEachFailure(
   { failed }: MemberLines,
   failures: number,
   seen: string,
-  findFault: (node: string) => string | undefined,
+  findViolation: (node: string) => string | undefined,
 ): Finding {
-  const wrongNumber = { fault: `${failed.length} nodes failed instead of ${failures}` };
+  const wrongNumber = { violation: `${failed.length} nodes failed instead of ${failures}` };
   if (failures === 1 && failed.length !== 1) return wrongNumber;
-  const faults = failed.flatMap((node) => findFault(node) ?? []);
-  const correctNodes = failed.length - faults.length;
+  const violations = failed.flatMap((node) => findViolation(node) ?? []);
+  const correctNodes = failed.length - violations.length;
   if (correctNodes >= failures) return { seen };
-  return { fault: faults[0] ?? wrongNumber.fault, share: { right: correctNodes, of: failures } };
+  return { violation: violations[0] ?? wrongNumber.violation, share: { right: correctNodes, of: failures } };
 }

@@ -7,10 +7,10 @@ import {
   gradeClaim,
   INVALID_DELETE_CLAIM,
   INVALID_KEY,
-  listStoreActs,
+  listGradedParts,
   REPLICAS,
 } from '../store-plan.ts';
-import type { Result, ResultQuery, StoreLines } from './store-lines.ts';
+import type { LoggedResult, ResultQuery, StoreLines } from './store-lines.ts';
 
 /** Stands for the tick after a part that lasts until the end of the log. */
 const NO_END = Number.POSITIVE_INFINITY;
@@ -43,7 +43,7 @@ function countLinesOfOperation(nodes: number): number {
 
 /** Every key must have its lines of success, and there must be no others. */
 function judgeBatch(lines: StoreLines, verb: OperationKind, keys: number, linesPerKey: number): Finding {
-  if (keys < 1) return { fault: `no ${verb} in the log` };
+  if (keys < 1) return { violation: `no ${verb} in the log` };
   const counts = lines.successes(verb);
   const wrongKeys = lines
     .operations(verb)
@@ -52,12 +52,12 @@ function judgeBatch(lines: StoreLines, verb: OperationKind, keys: number, linesP
   if (example !== undefined) {
     const moreKeys = wrongKeys.length > 1 ? ` (and ${wrongKeys.length - 1} more keys)` : '';
     return {
-      fault: `key ${example.key}: ${counts.get(example.key) ?? 0} lines say success instead of ${linesPerKey}${moreKeys}`,
+      violation: `key ${example.key}: ${counts.get(example.key) ?? 0} lines say success instead of ${linesPerKey}${moreKeys}`,
     };
   }
   const successLines = [...counts.values()].reduce((sum, count) => sum + count, 0);
   if (successLines !== keys * linesPerKey)
-    return { fault: `${successLines} lines say success instead of ${keys * linesPerKey}` };
+    return { violation: `${successLines} lines say success instead of ${keys * linesPerKey}` };
   return { seen: `${linesPerKey} lines say success of each of ${keys} keys` };
 }
 
@@ -65,7 +65,7 @@ function judgeBatch(lines: StoreLines, verb: OperationKind, keys: number, linesP
  * For each part of READ and UPDATE, the expected result, and how many lines may have it: one for each of two or three
  * replicas, and one for the coordinator.
  */
-const EXPECTED_LINES: readonly { readonly result: Result; readonly counts: readonly number[] }[] = [
+const EXPECTED_LINES: readonly { readonly result: LoggedResult; readonly counts: readonly number[] }[] = [
   { result: 'success', counts: [3, 4] },
   { result: 'success', counts: [3] },
   { result: 'fail', counts: [1] },
@@ -77,18 +77,20 @@ const EXPECTED_LINES: readonly { readonly result: Result; readonly counts: reado
 const FIRST_LASTING_PART = EXPECTED_LINES.length - 2;
 
 /** Parts are identified by the order of their operations; each lasts until the next. */
-export function countActs(verb: 'read' | 'update', lines: StoreLines, nodes: number): readonly PointsRow[] {
+export function countParts(verb: 'read' | 'update', lines: StoreLines, nodes: number): readonly PointsRow[] {
   const operations = lines.operations(verb);
-  return listStoreActs(verb).map((act, i) =>
-    gradeClaim(act, nodes, () => {
+  return listGradedParts(verb).map((part, i) =>
+    gradeClaim(part, nodes, () => {
       const { result, counts } = must(EXPECTED_LINES[i], 'how an act ends', i);
       const [firstOperation] = operations;
       const from = operations[i]?.tick;
       const before = i < FIRST_LASTING_PART ? operations[i + 1]?.tick : NO_END;
       if (firstOperation === undefined || from === undefined || before === undefined)
-        return { fault: `the log has ${operations.length} of ${EXPECTED_LINES.length} ${verb} operations` };
+        return {
+          violation: `the log has ${operations.length} of ${EXPECTED_LINES.length} ${verb} operations`,
+        };
       const value = result === 'success' ? [firstOperation.value ?? ''] : [];
-      const words = act.key === 'invalid' ? [INVALID_KEY] : [firstOperation.key, ...value];
+      const words = part.key === 'invalid' ? [INVALID_KEY] : [firstOperation.key, ...value];
       return judgeCount(lines, { verb, result, from, before, words }, counts);
     }),
   );
@@ -97,5 +99,5 @@ export function countActs(verb: 'read' | 'update', lines: StoreLines, nodes: num
 function judgeCount(lines: StoreLines, query: ResultQuery, counts: readonly number[]): Finding {
   const lineCount = lines.count(query);
   const seen = lineCount === 1 ? `1 line says ${query.result}` : `${lineCount} lines say ${query.result}`;
-  return counts.includes(lineCount) ? { seen } : { fault: `${seen} instead of ${counts.join(' or ')}` };
+  return counts.includes(lineCount) ? { seen } : { violation: `${seen} instead of ${counts.join(' or ')}` };
 }

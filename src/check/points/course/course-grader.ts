@@ -6,7 +6,7 @@ import type { PointsRow, PointsTable } from '../points-table.ts';
 import { createPointsTable } from '../points-table.ts';
 import type { ClassicSubject } from '../subject.ts';
 import { countMembership } from './count-membership.ts';
-import { countActs, countCreates, countDeletes } from './count-results.ts';
+import { countCreates, countDeletes, countParts } from './count-results.ts';
 import { MemberLines } from './member-lines.ts';
 import { StoreLines } from './store-lines.ts';
 
@@ -65,7 +65,7 @@ export class CourseGrader {
         return countDeletes(this.#store, group);
       case 'read':
       case 'update':
-        return countActs(this.#subject, this.#store, group);
+        return countParts(this.#subject, this.#store, group);
       case 'single-failure':
         return countMembership(this.#members, { group, nodes, failures: 1, points: LOSSLESS_POINTS });
       case 'multi-failure':

@@ -1,12 +1,12 @@
 import type { OperationKind } from '../../../core/operation.ts';
 import { addToList } from '../../collections.ts';
 
-export type Result = 'success' | 'fail';
+export type LoggedResult = 'success' | 'fail';
 
 /** Selects lines such as `read success` from tick `from` to before tick `before`, which contain all these words. */
 export interface ResultQuery {
   readonly verb: OperationKind;
-  readonly result: Result;
+  readonly result: LoggedResult;
   readonly from: number;
   readonly before: number;
   readonly words: readonly string[];

@@ -14,7 +14,7 @@ export const change = compoundFault({
   isHarmless: true,
 });
 
-export const drawChange: DrawFault = ({ period: { at, number }, second, draws }) => [
+export const drawChange: DrawFault = ({ period: { at, number }, followUp, draws }) => [
   { what: 'change', at, number, change: draws.coin('how') ? 'halt' : 'cancel' },
-  { what: 'change', ...second, change: 'go-on' },
+  { what: 'change', ...followUp, change: 'go-on' },
 ];

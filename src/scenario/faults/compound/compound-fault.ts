@@ -1,6 +1,6 @@
 import type { Expansion, UnnumberedAct } from '../../expand/expansion.ts';
 import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
-import type { Entries } from '../../file/schema-builders.ts';
+import type { FieldSchemas } from '../../file/schema-builders.ts';
 import type { ReportMistake } from '../../file/with-check.ts';
 
 /** When an entry of a file begins, and how it is identified. */
@@ -16,7 +16,7 @@ export type EntryTimes = {
 export type FaultEnd = 'once' | 'until' | 'links';
 
 /** An entry of a file that expands into other faults, or into acts that are none. */
-export interface CompoundFault<Fields extends Entries> {
+export interface CompoundFault<Fields extends FieldSchemas> {
   /** One line for `help scenario`. */
   readonly meaning: string;
   /** `once`: it has no `until`. `links`: it also has a name in `fault`, for `remove`. */
@@ -29,10 +29,10 @@ export interface CompoundFault<Fields extends Entries> {
     reportMistake: ReportMistake,
     expansion: Expansion,
   ) => void;
-  /** @param number of the first act; the others count up from it */
+  /** @param firstNumber of the first act; the others count up from it */
   readonly acts: (
     entry: EntryTimes & FieldValues<Fields>,
-    number: number,
+    firstNumber: number,
     expansion: Expansion,
   ) => readonly UnnumberedAct[];
   /** Whether the fault causes no failures, so that it may come after `heal`. */
@@ -40,6 +40,8 @@ export interface CompoundFault<Fields extends Entries> {
 }
 
 /** Returns the fault unchanged, with types inferred from `fields`. */
-export function compoundFault<Fields extends Entries>(fault: CompoundFault<Fields>): CompoundFault<Fields> {
+export function compoundFault<Fields extends FieldSchemas>(
+  fault: CompoundFault<Fields>,
+): CompoundFault<Fields> {
   return fault;
 }

@@ -7,9 +7,9 @@ import { compoundFault } from './compound-fault.ts';
 export const hold = compoundFault({
   meaning: 'packets from and to these hosts wait, and continue in order when it ends',
   end: 'until',
-  fields: ({ fixed, described }) => ({ hold: described(fixed, 'which hosts') }),
-  acts: (entry, number, expansion) =>
-    installFaults(entry, number, holdLinks(chooseHosts(entry.hold, expansion, number))),
+  fields: ({ fixedHosts, described }) => ({ hold: described(fixedHosts, 'which hosts') }),
+  acts: (entry, firstNumber, expansion) =>
+    installFaults(entry, firstNumber, holdLinks(chooseHosts(entry.hold, expansion, firstNumber))),
 });
 
 /** Holds back all packets from and to these hosts. */

@@ -5,15 +5,17 @@ import { compoundFault } from './compound-fault.ts';
 export const oneWay = compoundFault({
   meaning: 'links are cut in one direction',
   end: 'links',
-  fields: ({ fixed, objectOf, described }) => ({
+  fields: ({ fixedHosts, objectOf, described }) => ({
     oneWay: described(
-      objectOf({ from: described(fixed, 'senders'), to: described(fixed, 'receivers') }),
+      objectOf({ from: described(fixedHosts, 'senders'), to: described(fixedHosts, 'receivers') }),
       'which links',
     ),
   }),
-  acts: (entry, number, expansion) => {
-    const from = chooseHosts(entry.oneWay.from, expansion, number, 'from');
-    const to = chooseHosts(entry.oneWay.to, expansion, number, 'to').filter((host) => !from.includes(host));
-    return installFaults(entry, number, [{ kind: 'partition', groups: [from, to], oneWay: true }]);
+  acts: (entry, firstNumber, expansion) => {
+    const from = chooseHosts(entry.oneWay.from, expansion, firstNumber, 'from');
+    const to = chooseHosts(entry.oneWay.to, expansion, firstNumber, 'to').filter(
+      (host) => !from.includes(host),
+    );
+    return installFaults(entry, firstNumber, [{ kind: 'partition', groups: [from, to], oneWay: true }]);
   },
 });

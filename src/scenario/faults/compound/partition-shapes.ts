@@ -20,10 +20,10 @@ export function createPartition(groups: readonly (readonly number[])[], oneWay: 
 export function drawPartitionShape(
   shape: PartitionShape,
   oneWay: boolean,
-  number: number,
+  firstNumber: number,
   expansion: Expansion,
 ): readonly LinkFault[] {
-  const order = shuffle(listHosts(expansion), expansion, number, 'order');
+  const order = shuffle(listHosts(expansion), expansion, firstNumber, 'order');
   const size = order.length;
   const minority = Math.floor((size - 1) / 2);
   switch (shape) {

@@ -6,7 +6,7 @@ import { installFaults } from '../../expand/expansion.ts';
 import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { ReportMistake } from '../../file/with-check.ts';
 import type { HostSelector } from '../../host-selector.ts';
-import type { DrawFault, DrawnFault, FaultSlot } from '../../swarm/fault-slot.ts';
+import type { DrawFault, DrawnEntry, FaultSlot } from '../../swarm/fault-slot.ts';
 import { drawTicks, drawVictims, withVictim } from '../../swarm/fault-slot.ts';
 import type { LinkFault } from '../link-faults.ts';
 import type { EntryTimes } from './compound-fault.ts';
@@ -17,7 +17,7 @@ import { createPartition, drawPartitionShape, PARTITION_SHAPES } from './partiti
 const SHAPES = Object.keys(PARTITION_SHAPES) as readonly PartitionShape[];
 const ALLOWED = `groups of hosts [[n1], [n2, n3]], ${SHAPES.join(', ')}, { isolate: hosts } or { isolate-primary: key }`;
 
-type Entry = EntryTimes & FieldValues<ReturnType<typeof defineFields>>;
+type PartitionEntry = EntryTimes & FieldValues<ReturnType<typeof defineFields>>;
 type Period = { readonly at: number; readonly until?: number };
 
 /** Cuts hosts off from each other, once or repeatedly: in named groups, or in a shape with random groups. */
@@ -31,33 +31,33 @@ export const partition = compoundFault({
     if (entry.oneWay && entry.partition === 'ring-of-majorities')
       reportMistake(['oneWay'], 'a ring of majorities has no earlier and later groups', 'false');
   },
-  acts: (entry, number, expansion) => {
+  acts: (entry, firstNumber, expansion) => {
     const periods = listPeriods(entry);
-    const { partition: division, oneWay } = entry;
-    if (typeof division === 'object' && !Array.isArray(division)) {
+    const { partition: split, oneWay } = entry;
+    if (typeof split === 'object' && !Array.isArray(split)) {
       const hosts: HostSelector =
-        'isolate' in division
-          ? createSelector(division.isolate, expansion, number)
-          : { kind: 'replicas', key: division['isolate-primary'] as Key, ranks: [0] };
-      return isolateHosts(entry, number, hosts, expansion, periods);
+        'isolate' in split
+          ? createSelector(split.isolate, expansion, firstNumber)
+          : { kind: 'replicas', key: split['isolate-primary'] as Key, ranks: [0] };
+      return isolateHosts(entry, firstNumber, hosts, expansion, periods);
     }
     const faults =
-      typeof division === 'string'
-        ? drawPartitionShape(division, oneWay, number, expansion)
-        : [createPartition(division, oneWay)];
-    return repeatFaults(entry, number, faults, periods);
+      typeof split === 'string'
+        ? drawPartitionShape(split, oneWay, firstNumber, expansion)
+        : [createPartition(split, oneWay)];
+    return repeatFaults(entry, firstNumber, faults, periods);
   },
 });
 
 function defineFields({
-  any,
+  anyHosts,
   scalar,
   withCheck,
   choice,
   boolean,
   objectOf,
   key,
-  list,
+  hostList,
   listOf,
   optional,
   described,
@@ -67,10 +67,13 @@ function defineFields({
     allowed: ALLOWED,
     json: { enum: SHAPES },
   });
-  const groups = withCheck(listOf(list, 'at least two groups of hosts: [[n1], [n2, n3]]', 2), refuseOverlap);
-  const isolate = objectOf({ isolate: described(any, 'hosts that are cut off from all others') });
+  const groups = withCheck(
+    listOf(hostList, 'at least two groups of hosts: [[n1], [n2, n3]]', 2),
+    refuseOverlap,
+  );
+  const isolate = objectOf({ isolate: described(anyHosts, 'hosts that are cut off from all others') });
   const primary = objectOf({ 'isolate-primary': described(key, 'a key: its PRIMARY replica is cut off') });
-  const division = choice(ALLOWED, [groups, shape, isolate, primary], (input) => {
+  const split = choice(ALLOWED, [groups, shape, isolate, primary], (input) => {
     if (Array.isArray(input)) return groups;
     if (typeof input !== 'object' || input === null) return shape;
     return 'isolate-primary' in input ? primary : isolate;
@@ -79,12 +82,12 @@ function defineFields({
     every: described(duration, 'ticks from one partition to the next'),
     for: described(duration, 'ticks that each lasts'),
   });
-  const flapping = withCheck(times, (found, reportMistake) => {
-    if (found.for >= found.every)
-      reportMistake(['for'], 'it lasts until the next one begins', `less than every, ${found.every}`);
+  const flapping = withCheck(times, (values, reportMistake) => {
+    if (values.for >= values.every)
+      reportMistake(['for'], 'it lasts until the next one begins', `less than every, ${values.every}`);
   });
   return {
-    partition: described(division, ALLOWED),
+    partition: described(split, ALLOWED),
     oneWay: optional(boolean, 'cut only links from an earlier group to a later one', false),
     flapping: optional(flapping, 'a partition that comes and goes; needs until'),
   };
@@ -102,19 +105,24 @@ function refuseOverlap(groups: readonly (readonly number[])[], reportMistake: Re
 
 /** Isolates hosts that are known now, or those that are chosen during the run. */
 function isolateHosts(
-  entry: Entry,
-  number: number,
+  entry: PartitionEntry,
+  firstNumber: number,
   hosts: HostSelector,
   expansion: Expansion,
   periods: readonly Period[],
 ): readonly UnnumberedAct[] {
   if (hosts.kind === 'numbers') {
     const others = listHosts(expansion).filter((host) => !hosts.numbers.includes(host));
-    return repeatFaults(entry, number, [createPartition([hosts.numbers, others], entry.oneWay)], periods);
+    return repeatFaults(
+      entry,
+      firstNumber,
+      [createPartition([hosts.numbers, others], entry.oneWay)],
+      periods,
+    );
   }
   const numbersPerPeriod = entry.until === undefined ? 1 : 2;
   return periods.flatMap(({ at, until }, index): readonly UnnumberedAct[] => {
-    const faultNumber = index === 0 ? (entry.fault ?? number) : number + index * numbersPerPeriod;
+    const faultNumber = index === 0 ? (entry.fault ?? firstNumber) : firstNumber + index * numbersPerPeriod;
     const install: UnnumberedAct = { kind: 'isolate', at, fault: faultNumber, hosts, oneWay: entry.oneWay };
     return until === undefined
       ? [install]
@@ -123,20 +131,20 @@ function isolateHosts(
 }
 
 function repeatFaults(
-  entry: Entry,
-  number: number,
+  entry: PartitionEntry,
+  firstNumber: number,
   faults: readonly LinkFault[],
   periods: readonly Period[],
 ): readonly UnnumberedAct[] {
   const drafts: UnnumberedAct[] = [];
   for (const period of periods) {
     const faultName = entry.fault === undefined ? {} : { fault: entry.fault };
-    drafts.push(...installFaults({ ...period, ...faultName }, number, faults, drafts.length));
+    drafts.push(...installFaults({ ...period, ...faultName }, firstNumber, faults, drafts.length));
   }
   return drafts;
 }
 
-function listPeriods({ at, until, flapping }: Entry): readonly Period[] {
+function listPeriods({ at, until, flapping }: PartitionEntry): readonly Period[] {
   if (flapping === undefined || until === undefined) return until === undefined ? [{ at }] : [{ at, until }];
   const periods: Period[] = [];
   for (let start = at; start < until; start += flapping.every) {
@@ -146,7 +154,7 @@ function listPeriods({ at, until, flapping }: Entry): readonly Period[] {
 }
 
 /** Separates victims from the others; if all hosts are victims, a partition of any shape. */
-function drawPartitionFault(slot: FaultSlot): DrawnFault {
+function drawPartitionFault(slot: FaultSlot): DrawnEntry {
   const partition =
     slot.untouched.length === 0
       ? slot.draws.pick('shape', SHAPES)

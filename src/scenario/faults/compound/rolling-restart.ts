@@ -6,11 +6,11 @@ import { compoundFault } from './compound-fault.ts';
 export const rollingRestart = compoundFault({
   meaning: 'hosts restart one after the other',
   end: 'once',
-  fields: ({ withCheck, fixed, objectOf, optional, described, duration }) => {
+  fields: ({ withCheck, fixedHosts, objectOf, optional, described, duration }) => {
     const timing = objectOf({
       every: described(duration, 'ticks from one host to the next'),
       down: described(duration, 'time for which each is down'),
-      hosts: optional(fixed, 'which hosts, in this order', 'all'),
+      hosts: optional(fixedHosts, 'which hosts, in this order', 'all'),
     });
     const checkedFields = withCheck(timing, ({ every, down }, reportMistake) => {
       if (down > every)
@@ -18,9 +18,9 @@ export const rollingRestart = compoundFault({
     });
     return { 'rolling-restart': described(checkedFields, 'how') };
   },
-  acts: (entry, number, expansion) => {
+  acts: (entry, firstNumber, expansion) => {
     const { every, down, hosts } = entry['rolling-restart'];
-    return chooseHosts(hosts, expansion, number).flatMap((host, index): readonly UnnumberedAct[] => {
+    return chooseHosts(hosts, expansion, firstNumber).flatMap((host, index): readonly UnnumberedAct[] => {
       const at = entry.at + index * every;
       const selector: HostSelector = { kind: 'numbers', numbers: [host] };
       return [

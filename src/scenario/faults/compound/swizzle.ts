@@ -11,8 +11,8 @@ import { holdLinks } from './hold.ts';
 export const swizzle = compoundFault({
   meaning: 'links of hosts are clogged one by one in random order, and opened in another',
   end: 'once',
-  fields: ({ fixed, optional, described, duration, until }) => ({
-    swizzle: described(fixed, 'which hosts'),
+  fields: ({ fixedHosts, optional, described, duration, until }) => ({
+    swizzle: described(fixedHosts, 'which hosts'),
     every: optional(duration, 'ticks from one host to the next', 50),
     until,
   }),
@@ -26,13 +26,13 @@ export const swizzle = compoundFault({
         `at least ${min}, or a shorter every`,
       );
   },
-  acts: (entry, number, expansion) => {
-    const hosts = chooseHosts(entry.swizzle, expansion, number);
-    const releaseOrder = shuffle(hosts, expansion, number, 'second order');
-    return shuffle(hosts, expansion, number, 'order').flatMap((host, index) => {
+  acts: (entry, firstNumber, expansion) => {
+    const hosts = chooseHosts(entry.swizzle, expansion, firstNumber);
+    const releaseOrder = shuffle(hosts, expansion, firstNumber, 'second order');
+    return shuffle(hosts, expansion, firstNumber, 'order').flatMap((host, index) => {
       const at = entry.at + index * entry.every;
       const until = entry.until - (hosts.length - 1 - releaseOrder.indexOf(host)) * entry.every;
-      return installFaults({ at, until }, number + 4 * index, holdLinks([host]));
+      return installFaults({ at, until }, firstNumber + 4 * index, holdLinks([host]));
     });
   },
 });

@@ -13,10 +13,20 @@ const MAX_OFFSET_TICKS = 1_000_000_000;
 export const clock = hostFault({
   kind: 'set-clock',
   meaning: 'the clock of a host is wrong',
-  fields: ({ any, withCheck, objectOf, requireOne, optional, clockRate, described, integer, trueOnly }) => {
+  fields: ({
+    anyHosts,
+    withCheck,
+    objectOf,
+    requireOne,
+    optional,
+    clockRate,
+    described,
+    integer,
+    trueOnly,
+  }) => {
     const shift = integer(-MAX_OFFSET_TICKS, MAX_OFFSET_TICKS, ' of ticks');
     const clockFields = objectOf({
-      host: described(any, 'which hosts'),
+      host: described(anyHosts, 'which hosts'),
       offset: optional(shift, 'constant offset; negative: behind'),
       drift: optional(clockRate, 'speed: 11/10 gains a tick in ten'),
       step: optional(shift, 'single jump'),
@@ -37,7 +47,7 @@ export const clock = hostFault({
     const drift = fault.kind === 'drift' ? `${fault.numerator}/${fault.denominator}` : true;
     return { clock: { host: hosts, [fault.kind]: 'ticks' in fault ? fault.ticks : drift } };
   },
-  apply: (on, host, action) => on.setClock(host, action.clock),
+  apply: (controls, host, action) => controls.setClock(host, action.clock),
   endAction: () => setClock({ kind: 'sound' }),
   eventFields: (action) => ({ kind: 'clock-changed', fault: action.clock.kind }),
   describe: ({ clock: fault }) => {

@@ -5,11 +5,11 @@ import { defineDiskField, restartWith } from './restart.ts';
 export const crash = hostFault({
   kind: 'crash',
   meaning: 'power fails, and what is not durable is lost; the hosts start again at until',
-  fields: (kit) => ({ crash: kit.described(kit.any, 'which hosts'), disk: defineDiskField(kit) }),
+  fields: (kit) => ({ crash: kit.described(kit.anyHosts, 'which hosts'), disk: defineDiskField(kit) }),
   hosts: (entry) => entry.crash,
   action: () => ({ kind: 'crash' }) as const,
   formatEntry: (_, hosts) => ({ crash: hosts }),
-  apply: (on, host) => on.crash(host),
+  apply: (controls, host) => controls.crash(host),
   buttons: [{ label: 'Crash', effect: 'crashes', action: { kind: 'crash' } }],
   endAction: (entry) => restartWith(entry?.disk ?? 'kept'),
 });
@@ -28,10 +28,10 @@ export const drawOlderDisk = withVictim(({ period, victim, draws }) => [
 ]);
 
 /** As when a disk is moved to another host that is down. */
-export const drawSwappedDisks = withVictim(({ period, second, victims, victim }) => {
+export const drawSwappedDisks = withVictim(({ period, followUp, victims, victim }) => {
   const otherVictim = victims.find((host) => host !== victim);
   if (otherVictim === undefined || period.until - period.at < 2) return [];
-  const swapBack = { ...period, until: period.until - 1, number: second.number };
+  const swapBack = { ...period, until: period.until - 1, number: followUp.number };
   return [
     { what: 'crash', ...period, crash: [victim], disk: 'kept' },
     { what: 'crash', ...swapBack, crash: [otherVictim], disk: { swapped: victim } },

@@ -13,9 +13,9 @@ export interface SetDisk {
 export const disk = hostFault({
   kind: 'set-disk',
   meaning: 'the disk of a host is slow, full or damaged',
-  fields: ({ any, withCheck, objectOf, requireOne, optional, described, share, duration, trueOnly }) => {
+  fields: ({ anyHosts, withCheck, objectOf, requireOne, optional, described, share, duration, trueOnly }) => {
     const diskFields = objectOf({
-      host: described(any, 'which hosts'),
+      host: described(anyHosts, 'which hosts'),
       slow: optional(duration, 'delay until entries are durable'),
       stall: optional(trueOnly, 'nothing becomes durable'),
       full: optional(trueOnly, 'no more entries are accepted'),
@@ -41,7 +41,7 @@ export const disk = hostFault({
     const rot = fault.kind === 'rot' ? formatRatio(fault.ratio) : true;
     return { disk: { host: hosts, [fault.kind]: fault.kind === 'slow' ? fault.ticks : rot } };
   },
-  apply: (on, host, action) => on.setDisk(host, action.disk),
+  apply: (controls, host, action) => controls.setDisk(host, action.disk),
   endAction: () => setDisk({ kind: 'sound' }),
   eventFields: (action) => ({ kind: 'disk-changed', fault: action.disk.kind }),
   describe: ({ disk: fault }) => {
@@ -76,10 +76,10 @@ export const drawDisk = withVictim(({ period, victim, draws }) => {
 });
 
 /** Corrupt entries are found when the host restarts. */
-export const drawRot = withVictim(({ period, second, victim, draws }) => {
+export const drawRot = withVictim(({ period, followUp, victim, draws }) => {
   const rot = { numerator: 1, denominator: 1 + draws.dice('share').below(40) };
   return [
     { what: 'crash', ...period, crash: [victim], disk: 'kept' },
-    { what: 'disk', ...period, number: second.number, disk: { host: [victim], rot } },
+    { what: 'disk', ...period, number: followUp.number, disk: { host: [victim], rot } },
   ];
 });

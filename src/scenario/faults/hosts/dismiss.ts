@@ -10,14 +10,14 @@ export interface Dismiss {
 export const dismiss = hostFault({
   kind: 'dismiss',
   meaning: 'an operator removes hosts from the ring that are lost for good',
-  fields: ({ any, optional, described, trueOnly }) => ({
-    dismiss: described(any, 'which hosts'),
+  fields: ({ anyHosts, optional, described, trueOnly }) => ({
+    dismiss: described(anyHosts, 'which hosts'),
     lost: optional(trueOnly, 'true: nobody waits for what only they held'),
   }),
   hosts: (entry) => entry.dismiss,
   action: ({ lost }): Dismiss => ({ kind: 'dismiss', ...(lost === true ? { lost } : {}) }),
   formatEntry: ({ lost }, hosts) => ({ dismiss: hosts, ...(lost === true ? { lost } : {}) }),
-  apply: (on, host, { lost }) => on.dismiss(host, lost === true),
+  apply: (controls, host, { lost }) => controls.dismiss(host, lost === true),
   isHarmless: true,
   affectsDownHosts: true,
   findObstacle: () => 'operators of real clusters are not played yet',

@@ -1,15 +1,15 @@
 import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { AnyHosts } from '../../file/hosts.ts';
-import type { Entries } from '../../file/schema-builders.ts';
+import type { FieldSchemas } from '../../file/schema-builders.ts';
 import type { HostControls } from './host-controls.ts';
 
 /** Identifies the variant of a union. */
-export interface Kind {
+export interface Tagged {
   readonly kind: string;
 }
 
 /** The definition of one fault of hosts. `Action` is the act on some of them, without its time and the hosts. */
-export interface HostFault<Fields extends Entries, Action extends Kind, End extends Kind = never> {
+export interface HostFault<Fields extends FieldSchemas, Action extends Tagged, End extends Tagged = never> {
   readonly kind: Action['kind'];
   /** One line for `help scenario`. */
   readonly meaning: string;
@@ -33,7 +33,7 @@ export interface HostFault<Fields extends Entries, Action extends Kind, End exte
   /** For shrinking: how severe it is, from 1, and a less severe variant. */
   readonly severity?: (action: Action) => Severity<Action> | undefined;
   /** Buttons of the player for this fault. */
-  readonly buttons?: readonly Button<NoInfer<Action>>[];
+  readonly buttons?: readonly PlayerButton<NoInfer<Action>>[];
   /** Why the fault is impossible for real processes; undefined if it is possible. */
   readonly findObstacle?: (action: Action) => string | undefined;
 }
@@ -43,7 +43,7 @@ export interface Severity<Fault> {
   readonly reduceTo: (to: number) => Fault;
 }
 
-export interface Button<Action> {
+export interface PlayerButton<Action> {
   readonly label: string;
   /** The effect on the host, to follow its name. */
   readonly effect: string;
@@ -51,7 +51,7 @@ export interface Button<Action> {
 }
 
 /** Returns the fault unchanged, with types inferred from `fields`. */
-export function hostFault<Fields extends Entries, Action extends Kind, End extends Kind = never>(
+export function hostFault<Fields extends FieldSchemas, Action extends Tagged, End extends Tagged = never>(
   fault: HostFault<Fields, Action, End>,
 ): HostFault<Fields, Action, End> {
   return fault;

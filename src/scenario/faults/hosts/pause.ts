@@ -4,11 +4,11 @@ import { hostFault } from './host-fault.ts';
 export const pause = hostFault({
   kind: 'pause',
   meaning: 'the process is paused: packets and timers wait',
-  fields: ({ any, described }) => ({ pause: described(any, 'which hosts') }),
+  fields: ({ anyHosts, described }) => ({ pause: described(anyHosts, 'which hosts') }),
   hosts: (entry) => entry.pause,
   action: () => ({ kind: 'pause' }) as const,
   formatEntry: (_, hosts) => ({ pause: hosts }),
-  apply: (on, host) => on.pause(host),
+  apply: (controls, host) => controls.pause(host),
   buttons: [{ label: 'Pause', effect: 'is paused', action: { kind: 'pause' } }],
   endAction: () => ({ kind: 'resume' }) as const,
 });
@@ -18,11 +18,11 @@ export const drawPause = withVictim(({ period, victim }) => [{ what: 'pause', ..
 export const resume = hostFault({
   kind: 'resume',
   meaning: 'a paused process continues',
-  fields: ({ any, described }) => ({ resume: described(any, 'which hosts') }),
+  fields: ({ anyHosts, described }) => ({ resume: described(anyHosts, 'which hosts') }),
   hosts: (entry) => entry.resume,
   action: () => ({ kind: 'resume' }) as const,
   formatEntry: (_, hosts) => ({ resume: hosts }),
-  apply: (on, host) => on.resume(host),
+  apply: (controls, host) => controls.resume(host),
   buttons: [{ label: 'Resume', effect: 'resumes', action: { kind: 'resume' } }],
   isHarmless: true,
 });

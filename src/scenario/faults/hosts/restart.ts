@@ -42,9 +42,9 @@ export function defineDiskField(kit: FieldKit) {
 
 /** Allows `older` beside `copied`: the copy of another disk may be an older one. */
 function checkDiskField({ requireOne }: FieldKit): ReturnType<FieldKit['requireOne']> {
-  return (found, reportMistake) =>
-    requireOne('copied' in found ? ['swapped', 'copied'] : ['swapped', 'older', 'copied'])(
-      found,
+  return (values, reportMistake) =>
+    requireOne('copied' in values ? ['swapped', 'copied'] : ['swapped', 'older', 'copied'])(
+      values,
       reportMistake,
     );
 }
@@ -79,11 +79,11 @@ export function formatDiskField(disk: DiskAtRestart): { readonly disk?: unknown 
 export const restart = hostFault({
   kind: 'restart',
   meaning: 'hosts start again; one that is up crashes first',
-  fields: (kit) => ({ restart: kit.described(kit.any, 'which hosts'), disk: defineDiskField(kit) }),
+  fields: (kit) => ({ restart: kit.described(kit.anyHosts, 'which hosts'), disk: defineDiskField(kit) }),
   hosts: (entry) => entry.restart,
   action: ({ disk }) => restartWith(disk),
   formatEntry: ({ disk }, hosts) => ({ restart: hosts, ...formatDiskField(disk) }),
-  apply: (on, host, { disk }) => on.restart(host, disk),
+  apply: (controls, host, { disk }) => controls.restart(host, disk),
   affectsDownHosts: true,
   eventFields: () => ({ kind: 'host-started' }),
   describe: ({ disk }) => {

@@ -11,14 +11,14 @@ export interface Slow {
 export const slow = hostFault({
   kind: 'slow',
   meaning: 'everything that arrives at the host is delayed',
-  fields: ({ any, durationOrZero, described }) => ({
-    slow: described(any, 'which hosts'),
+  fields: ({ anyHosts, durationOrZero, described }) => ({
+    slow: described(anyHosts, 'which hosts'),
     by: described(durationOrZero, 'delay; 0 ends it'),
   }),
   hosts: (entry) => entry.slow,
   action: (entry): Slow => ({ kind: 'slow', byTicks: entry.by }),
   formatEntry: ({ byTicks }, hosts) => ({ slow: hosts, by: byTicks }),
-  apply: (on, host, { byTicks }) => on.slow(host, byTicks),
+  apply: (controls, host, { byTicks }) => controls.slow(host, byTicks),
   endAction: (): Slow => ({ kind: 'slow', byTicks: 0 }),
   eventFields: ({ byTicks }) => ({ kind: 'host-slowed', byTicks }),
   describe: ({ byTicks }) => (byTicks === 0 ? undefined : `every input waits ${formatTicks(byTicks)}`),

@@ -18,16 +18,20 @@ export const bandwidth = linkFault({
   meaning: 'the capacity of a link is limited',
   fields: (kit) => {
     const perTick = kit.integer(1, 1_000_000);
-    const width = kit.valueOrObject('packets a tick, or { packetsPerTick, queue }', perTick, kit.bandwidth);
+    const capacity = kit.valueOrObject(
+      'packets a tick, or { packetsPerTick, queue }',
+      perTick,
+      kit.bandwidth,
+    );
     const meaning = 'packets a tick; more wait in a queue, and are lost beyond its length';
-    return { bandwidth: kit.described(width, meaning), ...kit.links };
+    return { bandwidth: kit.described(capacity, meaning), ...kit.links };
   },
   createFault: (entry, chooseLinks): Bandwidth => {
-    const width = entry.bandwidth;
+    const capacity = entry.bandwidth;
     const links = chooseLinks(entry);
-    return typeof width === 'number'
-      ? { kind: 'bandwidth', links, packetsPerTick: width, queue: DEFAULT_QUEUE_LENGTH }
-      : { kind: 'bandwidth', links, ...width };
+    return typeof capacity === 'number'
+      ? { kind: 'bandwidth', links, packetsPerTick: capacity, queue: DEFAULT_QUEUE_LENGTH }
+      : { kind: 'bandwidth', links, ...capacity };
   },
   formatEntry: ({ packetsPerTick, queue }, links) => ({ bandwidth: { packetsPerTick, queue }, ...links }),
   stage: () => 'bandwidth',

@@ -2,11 +2,11 @@ import type { Ratio } from '../../../lib/ratio.ts';
 import { formatPercent } from '../../../lib/ratio.ts';
 import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { FixedHosts } from '../../file/hosts.ts';
-import type { Entries } from '../../file/schema-builders.ts';
+import type { FieldSchemas } from '../../file/schema-builders.ts';
 import type { ReportMistake } from '../../file/with-check.ts';
 import type { HostNames } from '../format-fault.ts';
 import { formatLinks } from '../format-fault.ts';
-import type { Kind, Severity } from '../hosts/host-fault.ts';
+import type { Severity, Tagged } from '../hosts/host-fault.ts';
 import type { LatencyShape } from './latency-shape.ts';
 import type { LinkDraws, LinkSet, PacketRule, RuleStage } from './link-rule.ts';
 
@@ -23,7 +23,7 @@ export interface StreamFault {
 }
 
 /** The definition of one fault of links, which lasts from its installation to its removal. */
-export interface LinkFaultDefinition<Fault extends Kind> {
+export interface LinkFaultDefinition<Fault extends Tagged> {
   readonly kind: Fault['kind'];
   /** Its position among the active rules. */
   readonly stage: (fault: Fault) => RuleStage;
@@ -45,7 +45,7 @@ export interface LinkFaultDefinition<Fault extends Kind> {
 }
 
 /** A fault of links that a file describes directly. */
-export interface SimpleLinkFault<Fields extends Entries, Fault extends Kind>
+export interface SimpleLinkFault<Fields extends FieldSchemas, Fault extends Tagged>
   extends LinkFaultDefinition<Fault> {
   /** One line for `help scenario`. */
   readonly meaning: string;
@@ -67,7 +67,7 @@ export interface LinkFields {
 }
 
 /** Returns the fault unchanged, with types inferred from `fields`. */
-export function linkFault<Fields extends Entries, Fault extends Kind>(
+export function linkFault<Fields extends FieldSchemas, Fault extends Tagged>(
   fault: SimpleLinkFault<Fields, Fault>,
 ): SimpleLinkFault<Fields, Fault> {
   return fault;

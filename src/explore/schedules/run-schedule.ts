@@ -52,12 +52,12 @@ const RUNS_TIMEOUT_MS = 2_000;
  */
 export function runSchedules(base: Scenario, schedules: readonly Schedule[]): readonly ScheduleResult[] {
   const results: ScheduleResult[] = [];
-  const playAll = (): void => {
+  const runAll = (): void => {
     for (const schedule of schedules) results.push(runSchedule(base, schedule));
   };
   const { runWithTimeLimit } = base.protocol?.program ?? {};
-  if (runWithTimeLimit === undefined) playAll();
-  else runWithTimeLimit(playAll, RUNS_TIMEOUT_MS);
+  if (runWithTimeLimit === undefined) runAll();
+  else runWithTimeLimit(runAll, RUNS_TIMEOUT_MS);
   return results.length > 0 ? results : schedules.slice(0, 1).map((schedule) => runSchedule(base, schedule));
 }
 

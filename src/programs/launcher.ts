@@ -22,7 +22,7 @@ const PIPE_BATCH = 16;
  * A shell that starts the programs of this process, and kills them when this process has ended. This process cannot start them itself:
  * Node reports the exit of a child through the event loop, which is blocked during a simulation. How a program ended is read from `/proc`.
  */
-export class Guard {
+export class Launcher {
   /** Holds the pipes and files of the programs. It is removed when this process ends. */
   readonly folder = mkdtempSync(join(tmpdir(), 'orrery-programs-'));
   readonly #commands: number;
@@ -73,10 +73,10 @@ export class Guard {
   }
 }
 
-let shared: Guard | undefined;
+let shared: Launcher | undefined;
 
 /** Returns the guard that all programs of this process share. */
-export function getGuard(): Guard {
-  shared ??= new Guard();
+export function getLauncher(): Launcher {
+  shared ??= new Launcher();
   return shared;
 }

@@ -3,9 +3,9 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { findFailures } from '../failures.ts';
 
 /** Which failure shrinking must preserve, and its limits. */
-export interface TrialOptions {
+export interface ShrinkSearchOptions {
   /** The fingerprint of the failure to keep. */
-  readonly wanted: string;
+  readonly targetFingerprint: string;
   /** The failed checker; `protocol` or `assertion` if the run itself ended. */
   readonly checker: string;
   /** Limit of runs. */
@@ -15,22 +15,22 @@ export interface TrialOptions {
   /** A further condition on candidates, tested only for those that fail. */
   readonly admits?: ((candidate: Scenario) => boolean) | undefined;
   /** Called after each run. */
-  readonly onRun?: ((trial: Trial) => void) | undefined;
+  readonly onRun?: ((search: ShrinkSearch) => void) | undefined;
 }
 
 /**
  * The smallest scenario so far. Candidates are run, and replace it if they fail in the wanted way. No candidate
  * is run twice.
  */
-export class Trial {
+export class ShrinkSearch {
   readonly checker: string;
-  readonly #options: TrialOptions;
+  readonly #options: ShrinkSearchOptions;
   readonly #rejected = new Set<string>();
   #best: Scenario;
   #runs = 0;
 
   /** @param first the scenario to shrink */
-  constructor(first: Scenario, options: TrialOptions) {
+  constructor(first: Scenario, options: ShrinkSearchOptions) {
     this.#best = first;
     this.#options = options;
     this.checker = options.checker;
@@ -52,15 +52,15 @@ export class Trial {
   }
 
   /** @returns whether the candidate fails in the wanted way; then it is the best */
-  adopt(candidate: Scenario): boolean {
+  keepIfFails(candidate: Scenario): boolean {
     const candidateText = JSON.stringify(candidate);
     const candidateHash = `${hashText(candidateText, 1)}.${hashText(candidateText, 2)}.${candidateText.length}`;
     if (this.isOutOfBudget || this.#rejected.has(candidateHash)) return false;
     this.#runs += 1;
-    const { wanted, admits, onRun } = this.#options;
+    const { targetFingerprint, admits, onRun } = this.#options;
     const failures = findFailures(candidate);
     const isAccepted =
-      failures.some(({ fingerprint }) => fingerprint === wanted) && (admits?.(candidate) ?? true);
+      failures.some(({ fingerprint }) => fingerprint === targetFingerprint) && (admits?.(candidate) ?? true);
     if (isAccepted) this.#best = candidate;
     else this.#rejected.add(candidateHash);
     onRun?.(this);

@@ -7,8 +7,8 @@ const START_TIME_NS = '1577836800000000000';
 const EMPTY = Buffer.alloc(0);
 
 /** A process that starts a tracer for each program. It ends with this thread. */
-class TracerServer {
-  readonly #process: number;
+class TracerSpawner {
+  readonly #pid: number;
   readonly #pipes: TracerPipes;
 
   constructor(tracer: string) {
@@ -17,7 +17,7 @@ class TracerServer {
     child.on('error', () => undefined);
     child.unref();
     if (child.pid === undefined) throw new Error(`${tracer} does not start`);
-    this.#process = child.pid;
+    this.#pid = child.pid;
     this.#pipes = new TracerPipes(child.pid);
   }
 
@@ -38,22 +38,22 @@ class TracerServer {
     ];
     const fields = [folder, errorFile, ...values.map(String), ...variables, command, ...args];
     this.#pipes.order(0, Buffer.from(fields.map((field) => `${field}\0`).join('')));
-    if (this.#pipes.read().word !== 'ready') throw new Error('the process that starts tracers has ended');
-    const pipes = new TracerPipes(this.#process);
+    if (this.#pipes.read().kind !== 'ready') throw new Error('the process that starts tracers has ended');
+    const pipes = new TracerPipes(this.#pid);
     this.#pipes.order(0, EMPTY);
     return pipes;
   }
 }
 
-let server: TracerServer | undefined;
+let spawner: TracerSpawner | undefined;
 
 /** Starts a program with a tracer of its own. @param tracer the path of the tracer @throws Error if the tracer does not start */
 export function startTracer(tracer: string, plan: ProgramPlan | NetworkedPlan): TracerPipes {
-  server ??= new TracerServer(tracer);
+  spawner ??= new TracerSpawner(tracer);
   try {
-    return server.start(plan);
+    return spawner.start(plan);
   } catch (error) {
-    server = undefined;
+    spawner = undefined;
     throw error;
   }
 }

@@ -3,36 +3,36 @@ import { NETWORK_FAULTS } from '../../scenario/expand/acts.ts';
 import { NUMBERS_PER_ENTRY } from '../../scenario/expand/expansion.ts';
 import type { HostSelector } from '../../scenario/host-selector.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { isHealing, sortActs, splitIntoParts } from './parts.ts';
-import type { Trial } from './trial.ts';
+import { groupActs, isHealing, sortActs } from './act-groups.ts';
+import type { ShrinkSearch } from './search.ts';
 
 /** Starts all hosts at once, and removes remarks. Settings are kept, since they are what the scenario tests. */
-export function startHostsTogether(trial: Trial): void {
-  const { best } = trial;
+export function startHostsTogether(search: ShrinkSearch): void {
+  const { best } = search;
   if (best.hosts[0]?.process !== undefined) return;
   // Four hosts start in each tick, as in scenarios without start times.
   const hosts = best.hosts.map((host, index) =>
     host.service === undefined ? { ...host, startTick: Math.floor(index / 4) } : host,
   );
-  trial.adopt({ ...best, hosts, remarks: [] });
+  search.keepIfFails({ ...best, hosts, remarks: [] });
 }
 
 /**
  * Numbers acts by their position, so that the file need not contain their numbers. The random choices of an act
  * depend on its number: if that matters, it is kept.
  */
-export function simplifyNumbers(trial: Trial): void {
-  if (trial.best.acts.length > 0) trial.adopt(renumberActs(trial.best));
+export function simplifyNumbers(search: ShrinkSearch): void {
+  if (search.best.acts.length > 0) search.keepIfFails(renumberActs(search.best));
 }
 
 function renumberActs(scenario: Scenario): Scenario {
   const numbers = new Map<Act, number>();
   const faults = new Map<number, number>();
-  splitIntoParts(scenario)
-    .filter((part) => !isHealing(part) && !part.some(isPermanent))
-    .forEach((part, partIndex) => {
-      part.forEach((act, actIndex) => {
-        const number = (partIndex + 1) * NUMBERS_PER_ENTRY + actIndex;
+  groupActs(scenario)
+    .filter((group) => !isHealing(group) && !group.some(isPermanent))
+    .forEach((group, groupIndex) => {
+      group.forEach((act, actIndex) => {
+        const number = (groupIndex + 1) * NUMBERS_PER_ENTRY + actIndex;
         numbers.set(act, number);
         if (actIndex === 0 && 'fault' in act) faults.set(act.fault, number);
       });

@@ -3,7 +3,7 @@ import type { Scenario } from '../scenario/scenario.ts';
 import type { ClientHistory } from './client-history.ts';
 
 /** A finished run and one of its expectations: the input of a checker. */
-export interface FinishedRun {
+export interface CheckerInput {
   readonly scenario: Scenario;
   readonly trace: TraceIndex;
   readonly clients: ClientHistory;

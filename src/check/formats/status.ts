@@ -1,12 +1,12 @@
 import type { Json } from '../../lib/json.ts';
 import type { EventType } from '../history/event.ts';
-import { HistoryError, shorten } from '../history/history-error.ts';
+import { formatShortValue, HistoryError } from '../history/history-error.ts';
 
 /** How an operation ended. `missing`: the key does not exist. */
-export type Outcome = Exclude<EventType, 'invoke'> | 'missing';
+export type Status = Exclude<EventType, 'invoke'> | 'missing';
 
 /** Words for the status of an operation, in lower case and without punctuation. */
-const statusWords: Readonly<Record<Outcome, readonly string[]>> = {
+const statusWords: Readonly<Record<Status, readonly string[]>> = {
   ok: [
     'ok',
     'okay',
@@ -63,7 +63,7 @@ const UNCERTAIN = [202, 408, 425, 499];
  * @throws HistoryError for an unknown word: if it counted as an unknown result, it would hide what the
  * operation proves
  */
-export function parseStatus(status: Json | undefined, line: number): Outcome {
+export function parseStatus(status: Json | undefined, line: number): Status {
   if (status === undefined || status === null) return 'ok';
   const text = typeof status === 'object' ? '' : String(status).trim().toLowerCase();
   const code = HTTP.exec(text)?.[1];
@@ -73,11 +73,11 @@ export function parseStatus(status: Json | undefined, line: number): Outcome {
   if (outcome !== undefined) return outcome;
   throw new HistoryError(
     line,
-    `unknown status ${shorten(status)}; expected ok, fail, info or a status code of HTTP`,
+    `unknown status ${formatShortValue(status)}; expected ok, fail, info or a status code of HTTP`,
   );
 }
 
-function parseHttpStatus(code: number): Outcome {
+function parseHttpStatus(code: number): Status {
   if (UNCERTAIN.includes(code)) return 'info';
   if (code === 404 || code === 410) return 'missing';
   if (code >= 200 && code < 300) return 'ok';

@@ -8,14 +8,14 @@ import { createBrokenVerdict } from './verdicts.ts';
 /**
  * The period in which a client certainly held the lock: from the end of its acquire to the call of its release.
  */
-export interface Hold {
+export interface LockPeriod {
   readonly acquire: ClientOperation;
   readonly release?: ClientOperation;
 }
 
-/** The holds of one owner, or a violation that its own operations prove. */
-export type OwnerHolds =
-  | { readonly kind: 'holds'; readonly holds: readonly Hold[] }
+/** The lock periods of one owner, or a violation that its own operations prove. */
+export type OwnerPeriods =
+  | { readonly kind: 'valid'; readonly periods: readonly LockPeriod[] }
   | { readonly kind: 'broken'; readonly verdict: ModelVerdict };
 
 /** The client in `{"client": …}`, as in Hazelcast's histories; by default the process. */
@@ -49,8 +49,8 @@ export function isSequential(operations: ObjectHistory): boolean {
  * Follows the operations of one owner in order.
  * @param depth how often it can acquire the lock before it releases it
  */
-export function findHolds(operations: ObjectHistory, depth: number): OwnerHolds {
-  const holds: Hold[] = [];
+export function findLockPeriods(operations: ObjectHistory, depth: number): OwnerPeriods {
+  const periods: LockPeriod[] = [];
   const openAcquires: ClientOperation[] = [];
   for (const operation of operations) {
     const { f, outcome } = operation;
@@ -63,13 +63,16 @@ export function findHolds(operations: ObjectHistory, depth: number): OwnerHolds 
       openAcquires.push(operation);
     } else if (firstAcquire !== undefined) {
       openAcquires.pop();
-      if (openAcquires.length === 0) holds.push({ acquire: firstAcquire, release: operation });
+      if (openAcquires.length === 0) periods.push({ acquire: firstAcquire, release: operation });
     } else if (outcome === 'ok') {
       return { kind: 'broken', verdict: createReleaseVerdict(operation) };
     }
   }
   const [firstAcquire] = openAcquires;
-  return { kind: 'holds', holds: firstAcquire === undefined ? holds : [...holds, { acquire: firstAcquire }] };
+  return {
+    kind: 'valid',
+    periods: firstAcquire === undefined ? periods : [...periods, { acquire: firstAcquire }],
+  };
 }
 
 function createDoubleLockVerdict(
@@ -88,23 +91,23 @@ function createReleaseVerdict(release: ClientOperation): ModelVerdict {
   ]);
 }
 
-/** Finds two holds that overlap, in O(n log n). */
-export function findOverlap(holds: readonly Hold[]): ModelVerdict | undefined {
-  let previousHold: Hold | undefined;
-  for (const hold of [...holds].sort((a, b) => acquireTime(a) - acquireTime(b))) {
-    if (previousHold !== undefined && acquireTime(hold) < releaseTime(previousHold)) {
-      const operations = [previousHold.acquire, previousHold.release, hold.acquire, hold.release];
+/** Finds two periods that overlap, in O(n log n). */
+export function findOverlap(periods: readonly LockPeriod[]): ModelVerdict | undefined {
+  let previous: LockPeriod | undefined;
+  for (const period of [...periods].sort((a, b) => acquireTime(a) - acquireTime(b))) {
+    if (previous !== undefined && acquireTime(period) < releaseTime(previous)) {
+      const operations = [previous.acquire, previous.release, period.acquire, period.release];
       return createBrokenVerdict('double lock', 'two clients held the lock at the same time', operations);
     }
-    if (previousHold === undefined || releaseTime(hold) > releaseTime(previousHold)) previousHold = hold;
+    if (previous === undefined || releaseTime(period) > releaseTime(previous)) previous = period;
   }
   return undefined;
 }
 
-function acquireTime({ acquire }: Hold): number {
+function acquireTime({ acquire }: LockPeriod): number {
   return acquire.return ?? Number.POSITIVE_INFINITY;
 }
 
-function releaseTime({ release }: Hold): number {
+function releaseTime({ release }: LockPeriod): number {
   return release?.call ?? Number.POSITIVE_INFINITY;
 }
