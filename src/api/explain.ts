@@ -1,3 +1,4 @@
+/** The text of `result.explain()`: why a run did not pass, short enough for the message of a failed test. */
 import type { TraceWitness } from '../check/trace/witness.ts';
 import type { StoryLine } from '../explore/explain/line.ts';
 import type { Recording } from '../explore/explain/recording.ts';

@@ -1,3 +1,4 @@
+/** A custom protocol that is a function within a test. It is not isolated, so its determinism has to be checked. */
 import { computeDigest } from '../cli/run/simulate-run.ts';
 import { TIMER_NAMES } from '../cli/trace-line.ts';
 import { badInput } from '../cli/user-error.ts';

@@ -1,3 +1,4 @@
+/** Turns what a caller passes as a scenario, a path, a URL or an object, into a testcase that can be run and saved. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -1,3 +1,4 @@
+/** Checks the options of the library's functions, since callers in JavaScript can pass anything. */
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { badUsage } from '../cli/user-error.ts';

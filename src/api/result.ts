@@ -1,3 +1,4 @@
+/** The result of `run` as users of the library see it, and its conversion from the rows of the checkers. */
 import type { HistoryEvent } from '../check/history/event.ts';
 import type { PointsRow } from '../check/points/points-table.ts';
 import { formatTraceLine } from '../cli/trace-line.ts';
@@ -59,6 +60,7 @@ export interface RunEvent {
 
 const VERDICTS = { holds: 'passed', broken: 'failed', undecided: 'undecided' } as const;
 
+/** Translates the verdict of a run to the words of the library. */
 export function getVerdict({ verdict }: Pick<ScenarioResult, 'verdict'>): Verdict {
   return VERDICTS[verdict];
 }

@@ -1,3 +1,4 @@
+/** The function `run` of the library: one scenario under one seed. */
 import { join } from 'node:path';
 import type { HistoryEvent } from '../check/history/event.ts';
 import { formatLeadUp } from '../cli/explain/lead-up.ts';

@@ -1,3 +1,4 @@
+/** The function `simulate` of the library: a test function that drives a simulated cluster, under many seeds. */
 import { badUsage } from '../cli/user-error.ts';
 import { judge } from '../explore/judge.ts';
 import { formatFields } from '../scenario/format/scenario.ts';

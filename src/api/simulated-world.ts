@@ -1,3 +1,4 @@
+/** What the test function of `simulate` gets: a client, a clock and faults. Each call becomes an act of the run. */
 import { badUsage } from '../cli/user-error.ts';
 import type { Operation, OperationResult } from '../core/operation.ts';
 import { writtenValue } from '../core/operation.ts';

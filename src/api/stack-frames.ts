@@ -1,3 +1,4 @@
+/** Reads source positions from the stack of an error, to point users to their own code. */
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 

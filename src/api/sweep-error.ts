@@ -1,3 +1,4 @@
+/** The result of the library's `sweep`, and the error that reports its failures to a test runner. */
 import { count } from '../lib/words.ts';
 import { wrapText } from '../report/terminal/story.ts';
 import { withoutDefaults } from '../scenario/format/format.ts';

@@ -1,3 +1,4 @@
+/** The function `sweep` of the library: one scenario under many seeds. */
 import { availableParallelism } from 'node:os';
 import { parseDuration } from '../cli/parse-number.ts';
 import { computeDigest } from '../cli/run/simulate-run.ts';

@@ -1,3 +1,4 @@
+/** Checks foreign histories of registers and key-value stores for linearizability, and names the anomaly. */
 import type { Json } from '../lib/json.ts';
 import { canonicalText, isList } from '../lib/json.ts';
 import { guessAbsentValues, removeAbsentValues } from './history/absent-values.ts';
@@ -165,7 +166,7 @@ function withMismatches(
     const callRow = call[id] ?? 0;
     const endRow = end[id] ?? 0;
     const isRepeated =
-      table.head[endRow] === table.head[callRow] && table.value[endRow] === table.value[callRow];
+      table.pairFirst[endRow] === table.pairFirst[callRow] && table.value[endRow] === table.value[callRow];
     if (!isRepeated || (history.values.at(history.observed[id] ?? ABSENT) ?? null) === null) continue;
     verb[id] = MISMATCH;
     outcome[id] = outcomeCode.ok;

@@ -1,3 +1,5 @@
+/** Keeps tokens and passwords out of the command lines that this program prints. */
+
 /** Flags whose values are secret. */
 const SECRET_FLAGS = ['token', 'read-token', 'queue'];
 /** Flags whose values are addresses, which may hold a password before an @. */

@@ -1,3 +1,4 @@
+/** Decodes the bytes of input files, and reports where one stops being text. */
 import { isUtf8 } from 'node:buffer';
 
 type Encoding = 'utf8' | 'utf16le' | 'utf16be';

@@ -25,8 +25,8 @@ export function applicationCommand(): string {
   // npx caches packages that no project has installed, and finds them by the name of the package.
   if (home.includes(`${sep}_npx${sep}`)) return 'npx orrery-sim';
   const project = home.slice(0, home.indexOf(`${sep}node_modules${sep}`));
-  const isOurs = relative(project, process.cwd()).split(sep)[0] !== '..';
-  return isOurs ? 'npx orrery' : 'orrery';
+  const isInProject = relative(project, process.cwd()).split(sep)[0] !== '..';
+  return isInProject ? 'npx orrery' : 'orrery';
 }
 
 function findHome(folder: string): string {

@@ -9,6 +9,7 @@ import type { ExitStatus } from './exit-status.ts';
 import { homeFolder } from './home.ts';
 import { badInput, convertUserErrors } from './user-error.ts';
 
+/** The flags of `mutants`. */
 export interface MutantsRequest {
   /** If empty, all mutants are tested. */
   readonly names: readonly string[];

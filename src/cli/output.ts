@@ -67,6 +67,7 @@ class Output {
   }
 }
 
+/** Standard output, and standard error. */
 export const out = new Output(STANDARD_OUTPUT);
 export const err = new Output(STANDARD_ERROR);
 

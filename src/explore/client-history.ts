@@ -1,3 +1,4 @@
+/** The history of a run in Jepsen's terms, as its clients saw it: the input of the consistency checkers. */
 import type { EventType, HistoryEvent, ProcessName } from '../check/history/event.ts';
 import type { History, Operation as HistoryOperation } from '../check/history/history.ts';
 import { HistoryBuilder } from '../check/history/history-builder.ts';
@@ -16,6 +17,7 @@ export type HistoryFamily = 'register' | 'kv';
 
 const REGISTER_VERBS: readonly Operation['kind'][] = ['read', 'put', 'cas'];
 
+/** Keys are registers if the scenario only reads, writes and compares them; otherwise they are those of a store. */
 export function chooseHistoryFamily({ workload, acts }: Scenario): HistoryFamily {
   const usesRegisterVerbs = acts.every(
     (act) => act.kind !== 'request' || REGISTER_VERBS.includes(act.operation.kind),

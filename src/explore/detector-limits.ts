@@ -48,13 +48,11 @@ function canAllConfirmFailure(scenario: Scenario): boolean {
 }
 
 /**
- * Returns a function that decides whether a fault may hold back the heartbeats of one node from another, which excuses a
- * removal.
+ * Returns a function that decides whether a network fault may hold back the heartbeats of a member from an observer.
+ * If so, the observer is not blamed for removing the member.
  *
- * - A partition does if it cuts the link from the member to the observer, one way or both. Nodes of the same group still
- *   reach each other.
- * - Any other fault does if it affects packets from the member or to the observer. Gossip takes many paths, and all of
- *   these may be affected.
+ * - A partition does if it cuts the link between the two, one way or both.
+ * - Any other fault does if it affects packets from the member or to the observer, since gossip takes many paths.
  * - Delays only count if they are as long as the silence before suspicion, or as the timeout of a probe.
  */
 export function createLinkExcuse(

@@ -1,3 +1,6 @@
+/**
+ * Runs a scenario and names the ways in which it fails, so that shrinking can tell whether a smaller one fails alike.
+ */
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { InvariantError } from '../lib/assert.ts';
 import type { Scenario } from '../scenario/scenario.ts';

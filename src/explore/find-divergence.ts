@@ -1,3 +1,4 @@
+/** Finds the first event in which two runs of the same testcase and seed differ, for `verify`. */
 import type { Checkpoint } from '../trace/digest.ts';
 
 /** The digests of a run. Two runs of the same testcase and seed must have equal ones. */

@@ -1,3 +1,4 @@
+/** Connects the checkers of Maelstrom's workloads to a run. */
 import type { CallRecord } from '../check/calls/call-history.ts';
 import { readCalls } from '../check/calls/call-history.ts';
 import { judgeWorkload } from '../check/calls/judge-workload.ts';
@@ -28,6 +29,7 @@ export function createWorkloadCheckers(): Readonly<
   return Object.fromEntries(entries) as ReturnType<typeof createWorkloadCheckers>;
 }
 
+/** The calls of a run, with nodes named as the programs know them. */
 export function collectCalls(trace: TraceIndex, { hosts }: Pick<Scenario, 'hosts'>): readonly CallRecord[] {
   const programs = hosts.filter(({ service }) => service === undefined).length;
   return readCalls(trace, (node) => getNodeName(hostNumber(node, hosts.length), programs));

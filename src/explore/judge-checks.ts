@@ -1,3 +1,4 @@
+/** Connects each checker that a scenario can name to its function in `check/`, which knows no scenarios. */
 import { checkNoFabricatedValue } from '../check/consistency/no-fabricated-value.ts';
 import { checkAcknowledgedWrites } from '../check/trace/acknowledged-writes.ts';
 import { checkAgreedRing } from '../check/trace/agreed-ring.ts';

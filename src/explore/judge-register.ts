@@ -1,3 +1,4 @@
+/** The checker `register`: whether the history of each key satisfies a consistency model. */
 import type { SingleModel } from '../check/consistency/check-model.ts';
 import { CONSISTENCY_MODELS, checkModel, SINGLE_MODELS } from '../check/consistency/check-model.ts';
 import { consistencyByKey } from '../check/consistency/consistency-by-key.ts';

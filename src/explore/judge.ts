@@ -1,3 +1,4 @@
+/** Judges a run: applies the checkers that its scenario expects, and those that apply to every run. */
 import type { CallMeasures } from '../check/calls/measure-calls.ts';
 import { measureCalls } from '../check/calls/measure-calls.ts';
 import type { HistoryEvent } from '../check/history/event.ts';

@@ -1,3 +1,4 @@
+/** Grades the run of a classic testcase by points. The grader sees only the text of its log, as for other programs. */
 import { Grader } from '../check/points/grader.ts';
 import type { PointsTable } from '../check/points/points-table.ts';
 import type { ClassicSubject } from '../check/points/subject.ts';

@@ -1,3 +1,4 @@
+/** Combines the checkers and the points of a run into the one verdict that decides its exit status. */
 import type { PointsTable } from '../check/points/points-table.ts';
 import type { JudgedRun } from './judge.ts';
 

@@ -12,7 +12,7 @@ const EMPTY = Buffer.alloc(0);
 const cell = new Int32Array(new SharedArrayBuffer(4));
 const chunk = Buffer.alloc(65536);
 
-/** A reply of the tracer: a word with a number, and the output of the program since the last reply. `describeEnd` lists the words. */
+/** A reply of the tracer: its kind, a number, and the output of the program since the last reply. `describeEnd` lists the kinds. */
 export interface TracerReply {
   readonly kind: string;
   readonly number: number;

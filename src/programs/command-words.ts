@@ -1,3 +1,4 @@
+/** The command line of a program in a scenario: its words, and the paths among them. */
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { ProgramError } from './program-error.ts';

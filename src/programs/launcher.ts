@@ -75,7 +75,7 @@ export class Launcher {
 
 let shared: Launcher | undefined;
 
-/** Returns the guard that all programs of this process share. */
+/** Returns the launcher that all programs of this process share. */
 export function getLauncher(): Launcher {
   shared ??= new Launcher();
   return shared;

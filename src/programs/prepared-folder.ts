@@ -1,3 +1,4 @@
+/** The field `prepare` of a service: a command such as `initdb` fills a folder once, and each host gets a copy. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { isAbsolute } from 'node:path';

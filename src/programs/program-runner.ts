@@ -18,6 +18,7 @@ import { getLauncher } from './launcher.ts';
 import { WatchedProgram } from './watched-program.ts';
 
 const MIB = 1024 * 1024;
+/** The limits of every program. One that exceeds them is killed. */
 export const LIMITS: ProgramLimits = { memoryBytes: 1024 * MIB, outputBytes: 256 * MIB, stepMs: 20_000 };
 /** The number of lines of standard error that an error message quotes. */
 const MAX_ERROR_LINES = 12;

@@ -10,7 +10,7 @@ import type { HostSelector } from './host-selector.ts';
  */
 export type Act = { readonly at: number; readonly number: number } & Action;
 
-/** The effect of an act. */
+/** What an act does: all of it but its time and number. */
 export type Action =
   | { readonly kind: 'set-loss'; readonly loss: Ratio }
   /** `fault` is the number of the installation, for its removal. */
@@ -43,6 +43,7 @@ export type Action =
   /** A client calls a program that speaks the protocol of Maelstrom. */
   | ({ readonly kind: 'call' } & ProgramCall);
 
+/** A request to a program that speaks the protocol of Maelstrom. */
 export interface ProgramCall {
   /** Number of the client. It waits for one reply at a time: a call during the wait is skipped. */
   readonly client: number;

@@ -10,7 +10,7 @@ import type { HostPlan, Scenario, SettingsOverrides } from './scenario.ts';
 import { SERVICES } from './services.ts';
 import { drawSwarm } from './swarm.ts';
 
-/** Name of the zone of hosts that are in none. */
+/** What a file lists in `zones` for a host without a zone. */
 const NO_ZONE = 'none';
 
 /** Builds the scenario of a file and a seed: all random choices are made, and all faults are expanded. */

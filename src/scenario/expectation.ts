@@ -1,3 +1,4 @@
+/** The checkers that the field `expect` of a scenario can name, and what each demands. */
 import { WORKLOAD_NAMES } from './maelstrom/call-workload.ts';
 
 /** The verdict that a checker must reach in a scenario. */

@@ -1,3 +1,4 @@
+/** A custom protocol as the simulator sees it. `protocol.ts` has the interface that its author sees. */
 import type { Handlers, NodeContext } from './protocol.ts';
 import type { ServiceHost } from './services.ts';
 import type { ProgramRunner } from './stepped-program.ts';

@@ -1,3 +1,4 @@
+/** Chooses the parser for a testcase by the ending of its file: classic (`.conf`) or scenario (YAML, JSON). */
 import { buildClassic } from './classic/build.ts';
 import { parseClassic } from './classic/testcase.ts';
 import type { Scenario } from './scenario.ts';

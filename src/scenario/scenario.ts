@@ -35,7 +35,7 @@ export interface Scenario {
   /** The first tick that is not simulated. */
   readonly endTick: number;
   readonly expectations: readonly Expectation[];
-  /** Names in the testcase that were accepted but ignored. */
+  /** Notes for the reader, such as names in a classic testcase that were ignored. */
   readonly remarks: readonly string[];
 }
 
@@ -57,10 +57,12 @@ export type ClassicGrading =
   | 'multi-failure'
   | 'lossy-single-failure';
 
+/** A simulated machine: when it starts, and what it runs. */
 export interface HostPlan {
   /** 1 … N. The first node of a host has the number of the host. */
   readonly number: number;
   readonly startTick: number;
+  /** Whether new nodes contact this one to join the cluster: a seed node. */
   readonly introducer: boolean;
   /** The host starts later, and joins the ring once the owners agree; by default it is a founder. */
   readonly joins?: true;

@@ -19,7 +19,7 @@ import { SwarmRandom } from './swarm/swarm-random.ts';
  */
 export function drawSwarm(file: ScenarioFile, seed: number): ScenarioFile {
   const { swarm, fieldsInFile } = file;
-  // These choices only apply to the store.
+  // Services get only a network and faults; the other choices apply to the store.
   const isService = file.services !== undefined;
   if (swarm === undefined) return file;
   const draws = new SwarmRandom(seed);
@@ -34,7 +34,7 @@ export function drawSwarm(file: ScenarioFile, seed: number): ScenarioFile {
   return { ...completeFile, faults: [...completeFile.faults, ...drawFaults(completeFile, swarm, draws)] };
 }
 
-/** The order of victims is that of a random number for each host. It is large, so that equal ones are rare. */
+/** Hosts are shuffled by sorting them by random numbers below this, which is large, so that ties are rare. */
 const MAX_SORT_KEY = 0x10_0000;
 
 /** Expectations that hold under any faults. */
@@ -190,7 +190,7 @@ const FIRST_BLOCK = 1_000_000;
 const MAX_PER_KIND = 50;
 const MAX_DURATION = 600;
 
-/** The faults of a slot. `nth` counts those of the kind from 0. */
+/** Draws the entries for one occurrence of a kind of fault. @param nth counts its occurrences from 0 */
 function drawFault(
   kind: SwarmKind,
   nth: number,

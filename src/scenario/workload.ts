@@ -1,3 +1,4 @@
+/** The plan of the simulated clients: how many there are, what they request, and how fast. */
 import type { Level } from '../core/operation.ts';
 import type { Selection } from '../core/watch/watch-event.ts';
 import type { Ratio } from '../lib/ratio.ts';

@@ -27,6 +27,7 @@ interface TestcaseQueue {
   readonly gaps: SeedRange[];
   /** Ranges in which some seed may have crashed a worker; handed out one seed at a time. */
   readonly suspects: SeedRange[];
+  /** Number of seeds in both lists. */
   left: number;
   /** Running time so far, summed over all workers. */
   durationMs: number;

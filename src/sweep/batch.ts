@@ -1,3 +1,4 @@
+/** The outcome of one seed, and the sum of those of a batch: a range of seeds that one worker runs. */
 import { formatFingerprint } from '../explore/fingerprint.ts';
 import { DigestSum } from './digest-sum.ts';
 import type { SeedRange } from './seed-range.ts';
@@ -39,7 +40,7 @@ export type BatchFailure = readonly [kind: FailureKind, name: string, seeds: rea
 
 /** The outcomes of all seeds of a batch, summed up. Also the format of a line of the journal. */
 export interface BatchResult extends Batch {
-  /** Number of seeds under which all claims were met. */
+  /** Number of seeds under which all claims were met. Journals on disk have this name. */
   readonly held: number;
   readonly broken: number;
   readonly undecided: number;

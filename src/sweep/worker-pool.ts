@@ -18,7 +18,7 @@ interface PoolWorker {
   readonly child: ChildProcess;
   ready: boolean;
   batch: Batch | undefined;
-  /** See `Assignment`. */
+  /** Whether its batch is a single seed that may have crashed a worker before. */
   isolated: boolean;
   /** The first seed of the batch that the worker has not reported yet. */
   nextSeed: number;

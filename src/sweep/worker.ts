@@ -1,3 +1,4 @@
+/** The loop of a worker process, and the messages between it and its pool. */
 import type { Batch, BatchResult, SeedOutcome } from './batch.ts';
 import { BatchTally } from './batch.ts';
 import { runInMacrotask } from './run-in-macrotask.ts';

@@ -1,3 +1,4 @@
+/** The requests that clients sent to Maelstrom programs (calls), with their replies, as input for checkers. */
 import type { Json } from '../../lib/json.ts';
 import type { ClientOperation } from '../operation.ts';
 import type { Call, IndexedEvent, TraceIndex } from '../trace/trace-index.ts';
@@ -18,6 +19,7 @@ export interface CallRecord {
   readonly outcome: ClientOperation['outcome'];
   /** The name of the node in Maelstrom messages, such as `n1`. */
   readonly node: string;
+  /** Whether it reads the final state, after all faults have ended. */
   readonly isFinal: boolean;
 }
 
@@ -80,6 +82,7 @@ export function toOperations(
   });
 }
 
+/** The proof of a violation by the requests and replies of these calls, in order. */
 export function createCallWitness(
   kind: string,
   why: string,
@@ -93,6 +96,7 @@ export function createCallWitness(
   return { kind, why, events: events.sort((a, b) => a.position - b.position).map(({ event }) => event) };
 }
 
+/** When the call was sent, for messages. */
 export function formatTime({ events }: CallRecord): string {
   return `tick ${events.called.event.tick}`;
 }

@@ -1,3 +1,4 @@
+/** Checks of Maelstrom programs that need only their replies: the shape of each, echoes, and unique identifiers. */
 import type { Json } from '../../lib/json.ts';
 import { canonicalText, isList } from '../../lib/json.ts';
 import type { TraceWitness } from '../trace/witness.ts';

@@ -1,3 +1,4 @@
+/** Statistics of the requests to Maelstrom programs: outcomes, latencies, and how long data takes to spread. */
 import type { Json } from '../../lib/json.ts';
 import { canonicalText } from '../../lib/json.ts';
 import { addToList } from '../collections.ts';

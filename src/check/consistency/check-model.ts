@@ -1,3 +1,4 @@
+/** The consistency models of registers, and the check of a history against one of them. */
 import type { Json } from '../../lib/json.ts';
 import type { History } from '../history/history.ts';
 import { partitionByKey } from '../history/partition.ts';
@@ -30,7 +31,7 @@ export const CONSISTENCY_MODELS = [
 
 export type ConsistencyModel = (typeof CONSISTENCY_MODELS)[number];
 
-/** A model that is checked by itself. */
+/** A model with a check of its own, which is all but the conjunction of two others. */
 export type SingleModel = Exclude<ConsistencyModel, 'monotonic reads and read your writes'>;
 
 export const SINGLE_MODELS = CONSISTENCY_MODELS.filter(

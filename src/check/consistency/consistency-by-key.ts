@@ -1,3 +1,4 @@
+/** Finds the strongest consistency model that each key satisfies, to say how far a history is from linearizable. */
 import type { Json } from '../../lib/json.ts';
 import type { History } from '../history/history.ts';
 import { partitionByKey } from '../history/partition.ts';

@@ -51,13 +51,13 @@ export class EventReader implements FormatReader {
 }
 
 /** Whether there is a complete line with more than opening brackets. */
-function hasCompleteRecord(head: string): boolean {
-  return /\S[^\n]*\n\s*\S/.test(head) && !/^[\s[({]*$/.test(head);
+function hasCompleteRecord(beginning: string): boolean {
+  return /\S[^\n]*\n\s*\S/.test(beginning) && !/^[\s[({]*$/.test(beginning);
 }
 
-function createReader(head: string, table: EventTable, line: number): FormatReader {
+function createReader(beginning: string, table: EventTable, line: number): FormatReader {
   // The bracket around the whole history may have a line of its own.
-  const inner = head.replace(/^[\s[(]+/, '');
+  const inner = beginning.replace(/^[\s[(]+/, '');
   // JSON: `{"type": …`
   if (/^\{\s*"(?:[^"\\]|\\.)*"?\s*(:|$)/.test(inner)) return new JsonReader(table, line);
   // A dict of Python, `{'type': …`, which this reader refuses with an explanation.
@@ -65,7 +65,7 @@ function createReader(head: string, table: EventTable, line: number): FormatRead
   // EDN: `{:type …`, `#jepsen.history.Op{…`, a discarded value `#_…`, or a comment `; …`
   if (/^(\{|#[\w.]*[{(]|#_|;)/.test(inner)) return new EdnReader(table, line);
   // Spreadsheets have titles and settings above the names of columns.
-  if (head.split('\n', MAX_TITLE_LINES).some((line) => findDelimiter(line) !== undefined))
+  if (beginning.split('\n', MAX_TITLE_LINES).some((line) => findDelimiter(line) !== undefined))
     return new CsvReader(table, line);
   // Anything else is a log of Jepsen, or else refused by this reader.
   return new JepsenLogReader(table, line);

@@ -10,6 +10,7 @@ const verbHeads = verbNames.map((verb) => ({ verb, text: `,"operation":"${verb}"
 /** Position of the first letter of the type in `{"type":"invoke"`, and of the verb in `,"operation":"read"`. */
 const TYPE_INDEX = 9;
 const VERB_INDEX = 14;
+/** Character codes. The first two are the first letters of `key` and `value`. */
 const KEY_LETTER = 107;
 const VALUE_LETTER = 118;
 
@@ -17,6 +18,9 @@ const QUOTE = 34;
 const BACKSLASH = 92;
 const CLOSE = 125;
 const LINE_FEED = 10;
+const BLANK = 32;
+const DIGIT_0 = 48;
+const DIGIT_9 = 57;
 /** Numbers with up to this many digits are exact, however they are computed. */
 const MAX_DIGITS = 15;
 
@@ -33,6 +37,7 @@ export class FastLineParser {
   value: string | number | null | undefined;
   /** NaN if there is none. */
   time = Number.NaN;
+  /** The result of the last `#scanNumber`, which returns a position. */
   #number = 0;
 
   /**
@@ -86,12 +91,12 @@ export class FastLineParser {
   #scanNumber(text: string, start: number): number {
     let number = 0;
     let position = start;
-    for (let c = text.charCodeAt(position); c >= 48 && c <= 57; c = text.charCodeAt(++position))
-      number = number * 10 + c - 48;
+    for (let c = text.charCodeAt(position); c >= DIGIT_0 && c <= DIGIT_9; c = text.charCodeAt(++position))
+      number = number * 10 + c - DIGIT_0;
     if (
       position === start ||
       position - start > MAX_DIGITS ||
-      (position - start > 1 && text.charCodeAt(start) === 48)
+      (position - start > 1 && text.charCodeAt(start) === DIGIT_0)
     )
       return -1;
     this.#number = number;
@@ -144,7 +149,7 @@ function findQuote(text: string, from: number): number {
   for (let p = from; p < text.length; p++) {
     const code = text.charCodeAt(p);
     if (code === QUOTE) return p;
-    if (code === BACKSLASH || code < 32) return -1;
+    if (code === BACKSLASH || code < BLANK) return -1;
   }
   return -1;
 }

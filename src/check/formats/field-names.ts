@@ -1,3 +1,6 @@
+/**
+ * Recognizes the fields of foreign histories, whatever a program calls them: `op`, `f` and `method` are one purpose.
+ */
 import type { Json } from '../../lib/json.ts';
 
 /** An event, an operation with its result, or the arguments of an operation, with the field names of its file. */

@@ -1,3 +1,4 @@
+/** Parses the keys, processes and compare-and-set arguments in the records of foreign histories. */
 import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
 import type { ProcessName } from '../history/event.ts';
@@ -28,6 +29,7 @@ export function findCasPair(value: Json | undefined): Json | undefined {
   return toCasPair(groupByPurpose(value)) ?? value;
 }
 
+/** Whether the name of an operation means compare-and-set, in any spelling. */
 export function isCas(verb: string): boolean {
   return /^(cas|compare[-_ ]?and[-_ ]?(set|swap))$/i.test(verb);
 }

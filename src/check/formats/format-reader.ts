@@ -1,3 +1,4 @@
+/** What the readers of all history formats share: their interface, lines, and the detection of a truncated end. */
 import type { EventTable } from '../history/event-table.ts';
 
 /** Parses the events of one format from text in arbitrary chunks. Both functions throw `HistoryError`. */
@@ -17,6 +18,8 @@ export interface FormatReader {
 export function isTruncatedRecord({ size }: EventTable, rest: string): boolean {
   return size > 0 && !/\n\s*(\{|#[\w.]+\{)/.test(rest);
 }
+
+const CARRIAGE_RETURN = 13;
 
 /** Splits text that arrives in chunks into lines, without their ends. */
 export class LineSplitter {
@@ -39,7 +42,10 @@ export class LineSplitter {
     const text = this.#incomplete === '' ? chunk : this.#incomplete + chunk;
     let start = 0;
     for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
-      this.#onLine(text.slice(start, text.charCodeAt(end - 1) === 13 ? end - 1 : end), this.#number++);
+      this.#onLine(
+        text.slice(start, text.charCodeAt(end - 1) === CARRIAGE_RETURN ? end - 1 : end),
+        this.#number++,
+      );
       start = end + 1;
     }
     this.#incomplete = text.slice(start);

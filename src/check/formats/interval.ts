@@ -1,3 +1,4 @@
+/** Reads when an operation began and ended, from a record with two times, or with a time and a duration. */
 import type { Json } from '../../lib/json.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import type { FieldsByPurpose } from './field-names.ts';

@@ -219,6 +219,7 @@ function findTextEnd(text: string, start: number): number {
   return -1;
 }
 
+/** A string, a bracket or a line feed of JSON. Strings match as a whole, so that brackets in them are skipped. */
 const TOKEN = /"(?:[^"\\]|\\.)*"|[[\]{}\n]/g;
 
 /** For each list in a JSON document, the number of line feeds before each of its objects. */

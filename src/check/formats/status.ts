@@ -1,3 +1,7 @@
+/**
+ * Interprets the status and error fields of foreign histories: did the operation happen, not happen, or is it
+ * unknown?
+ */
 import type { Json } from '../../lib/json.ts';
 import type { EventType } from '../history/event.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';

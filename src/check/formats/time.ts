@@ -1,3 +1,4 @@
+/** Parses the times in histories, numbers and dates, without `Date`, which this room must not use. */
 import type { Json } from '../../lib/json.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 

@@ -1,3 +1,4 @@
+/** Some stores return `null` or the empty text for a missing key. This finds such results, and removes their values. */
 import type { Json } from '../../lib/json.ts';
 import type { History } from './history.ts';
 import { outcomeCode } from './history.ts';

@@ -1,3 +1,4 @@
+/** Undoes conventions of the tools that record histories, so that the models see plain results. */
 import { isList } from '../../lib/json.ts';
 import type { EventTable } from './event-table.ts';
 import { eventCode } from './event-table.ts';
@@ -10,7 +11,7 @@ const REFUSABLE_VERBS = ['cas', 'create', 'update', 'delete', 'acquire', 'releas
 
 /** Marks operations with the result `false` as failed, such as a `tryLock` that did not get the lock. */
 export function markRefusedAsFailed(table: EventTable, { size, call, end }: PairedEvents): void {
-  const { type, verb, verbs, value, head, values } = table;
+  const { type, verb, verbs, value, pairFirst, values } = table;
   const falseValue = values.find(false);
   if (falseValue === ABSENT) return;
   const isRefusable = verbs.map((name) => REFUSABLE_VERBS.includes(name));
@@ -19,8 +20,9 @@ export function markRefusedAsFailed(table: EventTable, { size, call, end }: Pair
     const endRow = end[id] ?? NO_END;
     if (endRow === NO_END || type[endRow] !== eventCode.ok || isRefusable[verb[callRow] ?? 0] !== true)
       continue;
-    const isRepeated = value[callRow] === falseValue && head[callRow] === ABSENT;
-    if (value[endRow] === falseValue && head[endRow] === ABSENT && !isRepeated) type[endRow] = eventCode.fail;
+    const isRepeated = value[callRow] === falseValue && pairFirst[callRow] === ABSENT;
+    if (value[endRow] === falseValue && pairFirst[endRow] === ABSENT && !isRepeated)
+      type[endRow] = eventCode.fail;
   }
 }
 
@@ -62,16 +64,16 @@ export function dropVersions(table: EventTable, notes: string[]): void {
 }
 
 /** Whether all calls have a pair with null in place of the version, and all results a number or null. */
-function hasVersions({ size, type, head, value, values }: EventTable): boolean {
+function hasVersions({ size, type, pairFirst, value, values }: EventTable): boolean {
   const nullValue = values.find(null);
   if (nullValue === ABSENT) return false;
   let hasReadCall = false;
   for (let row = 0; row < size; row++) {
     if (type[row] === eventCode.invoke) {
-      if (head[row] !== nullValue) return false;
+      if (pairFirst[row] !== nullValue) return false;
       hasReadCall ||= value[row] === nullValue;
     } else if (type[row] === eventCode.ok) {
-      const version = values.at(head[row] ?? ABSENT);
+      const version = values.at(pairFirst[row] ?? ABSENT);
       if (version !== null && typeof version !== 'number') return false;
     }
   }

@@ -1,3 +1,4 @@
+/** Converts the columns of an `EventTable` to one object for each operation, for models and reports. */
 import type { ClientOperation } from '../operation.ts';
 import type { EventTable } from './event-table.ts';
 import { eventCode, UNNAMED } from './event-table.ts';

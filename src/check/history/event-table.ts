@@ -4,6 +4,7 @@ import { growBytes, growFloats, growInts } from '../collections.ts';
 import type { EventType, ProcessName } from './event.ts';
 import { ABSENT, ValueTable } from './value-table.ts';
 
+/** The types of events as numbers, for the column `type`. */
 export const eventCode = { invoke: 0, ok: 1, fail: 2, info: 3 } as const satisfies Record<EventType, number>;
 export const eventTypes: readonly EventType[] = ['invoke', 'ok', 'fail', 'info'];
 
@@ -31,7 +32,7 @@ export class EventTable {
   timeSpan: readonly [number, number] = [Number.NaN, Number.NaN];
   /** Whether the times determine the order of the events, not their rows. */
   isOrderedByTime = false;
-  /** Whether an event `fail` has a value only if it repeats the value of the call, and none if it is an error. */
+  /** Whether a `fail` repeats the value of its call if it was refused, and has none after an error, as in logs of Jepsen. */
   hasValuesInFailures = false;
   /** Whether the file ends within a record, which is left out. */
   isTruncated = false;
@@ -49,7 +50,7 @@ export class EventTable {
    * The first part of a value that is a pair, whose second part is in `value`; `ABSENT` for other values. Pairs are
    * a key with its value, or the expected and new value of a compare-and-set. There are too many to number them whole.
    */
-  head = new Int32Array(INITIAL_ROWS);
+  pairFirst = new Int32Array(INITIAL_ROWS);
   /** Times of the events, in any unit; NaN for an event without one. */
   time = new Float64Array(INITIAL_ROWS);
   /** Rounding errors of the times, which order equal ones; empty if there are none. */
@@ -96,31 +97,31 @@ export class EventTable {
   /** The value of an event; undefined if it has none. */
   valueAt(row: number): Json | undefined {
     const value = this.values.at(this.value[row] ?? ABSENT);
-    const head = this.values.at(this.head[row] ?? ABSENT);
-    return head === undefined || value === undefined ? value : [head, value];
+    const pairFirst = this.values.at(this.pairFirst[row] ?? ABSENT);
+    return pairFirst === undefined || value === undefined ? value : [pairFirst, value];
   }
 
   setValue(row: number, value: Json | undefined): void {
-    let head: number = ABSENT;
-    let tail = value;
+    let pairFirst: number = ABSENT;
+    let pairSecond = value;
     if (typeof value === 'object' && value !== null && isList(value) && value.length === 2) {
       const [firstPart, secondPart] = value;
       if (firstPart !== undefined && (firstPart === null || typeof firstPart !== 'object')) {
-        head = this.values.intern(firstPart);
-        tail = secondPart;
+        pairFirst = this.values.intern(firstPart);
+        pairSecond = secondPart;
       }
     }
-    this.head[row] = head;
-    if (tail === undefined) this.value[row] = ABSENT;
+    this.pairFirst[row] = pairFirst;
+    if (pairSecond === undefined) this.value[row] = ABSENT;
     // Transactions are never compared as a whole, and may be long.
-    else if (typeof tail === 'object' && this.verbs[this.verb[row] ?? 0] === 'txn')
-      this.value[row] = this.values.addUnindexed(tail);
-    else this.value[row] = this.values.intern(tail);
+    else if (typeof pairSecond === 'object' && this.verbs[this.verb[row] ?? 0] === 'txn')
+      this.value[row] = this.values.addUnindexed(pairSecond);
+    else this.value[row] = this.values.intern(pairSecond);
   }
 
   /** The number of an event's whole value, also if it is a pair. */
   valueNumberAt(row: number): number {
-    if (this.head[row] === ABSENT) return this.value[row] ?? ABSENT;
+    if (this.pairFirst[row] === ABSENT) return this.value[row] ?? ABSENT;
     return this.values.intern(this.valueAt(row) ?? null);
   }
 
@@ -172,7 +173,7 @@ export class EventTable {
     this.verb = pickInts(this.verb, rows);
     this.key = pickInts(this.key, rows);
     this.value = pickInts(this.value, rows);
-    this.head = pickInts(this.head, rows);
+    this.pairFirst = pickInts(this.pairFirst, rows);
     this.line = pickInts(this.line, rows);
     this.time = Float64Array.from(rows, (row) => this.time[row] ?? Number.NaN);
     if (this.timeRemainder.length > 0)
@@ -193,7 +194,7 @@ export class EventTable {
     this.verb = growInts(this.verb, rows);
     this.key = growInts(this.key, rows);
     this.value = growInts(this.value, rows);
-    this.head = growInts(this.head, rows);
+    this.pairFirst = growInts(this.pairFirst, rows);
     this.time = growFloats(this.time, rows);
     this.line = growInts(this.line, rows);
   }

@@ -8,6 +8,7 @@ import { verbNames } from './verb.ts';
 /** `failed`: it never took effect. `unknown`: it may have at any time after its call, or may yet. */
 export type Outcome = 'ok' | 'failed' | 'unknown';
 
+/** The outcomes as numbers, for the column `outcome`. */
 export const outcomeCode = { ok: 0, failed: 1, unknown: 2 } as const satisfies Record<Outcome, number>;
 
 /** The return of an operation without a known end: later than every event. */

@@ -11,12 +11,12 @@ import { ABSENT } from './value-table.ts';
  */
 export function splitTuples(table: EventTable, areTuples: boolean | undefined): void {
   if (!(areTuples ?? hasTupleValues(table))) return;
-  const { size, value, head, key, type, process, values } = table;
+  const { size, value, pairFirst, key, type, process, values } = table;
   const keys = new Map<number, number>();
   /** For each process, the call whose key is unknown so far. */
   const callsWithoutKey = new Map<number, number>();
   for (let row = 0; row < size; row++) {
-    const keyValue = head[row] ?? ABSENT;
+    const keyValue = pairFirst[row] ?? ABSENT;
     const client = process[row] ?? 0;
     if (!isTuple(table, row)) {
       if (type[row] === eventCode.invoke) callsWithoutKey.set(client, row);
@@ -69,8 +69,8 @@ function hasTupleValues(table: EventTable): boolean {
 }
 
 /** Whether the value is a pair whose first part can be a key. */
-function isTuple({ head, values }: EventTable, row: number): boolean {
-  return (values.at(head[row] ?? ABSENT) ?? null) !== null;
+function isTuple({ pairFirst, values }: EventTable, row: number): boolean {
+  return (values.at(pairFirst[row] ?? ABSENT) ?? null) !== null;
 }
 
 /** Whether the second part of the value is a pair, too, as in a compare-and-set with a key: `[key [from to]]`. */

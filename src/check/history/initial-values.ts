@@ -1,3 +1,4 @@
+/** Guesses what the registers held before the first write, for histories that do not say. */
 import type { Json } from '../../lib/json.ts';
 import { canonicalText } from '../../lib/json.ts';
 import type { History } from './history.ts';

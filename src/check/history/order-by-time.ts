@@ -1,3 +1,4 @@
+/** Orders the events of a history by their times, for files whose lines are in another order. */
 import type { EventTable } from './event-table.ts';
 import { eventCode } from './event-table.ts';
 import { createErrorAt } from './pair-events.ts';

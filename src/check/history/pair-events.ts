@@ -86,6 +86,7 @@ function formatProcess({ process, processes }: EventTable, row: number): string 
   return `process ${JSON.stringify(processes[process[row] ?? 0])}`;
 }
 
+/** An error that points to the line of an event. */
 export function createErrorAt(table: EventTable, row: number, problem: string): HistoryError {
   return new HistoryError(table.line[row] ?? 0, problem);
 }

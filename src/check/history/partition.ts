@@ -1,3 +1,4 @@
+/** Groups the operations of a history by key. Linearizability is local, so each key can be checked by itself. */
 import type { History } from './history.ts';
 
 /** The operations of each key, in order of their calls: those of key k are `ids[starts[k] … starts[k + 1])`. */
@@ -8,6 +9,7 @@ export interface OperationsByKey {
   readonly rows: Int32Array;
 }
 
+/** Sorts the operations by key with a counting sort, which keeps their order within each key. */
 export function partitionByKey(history: History): OperationsByKey {
   const { key, size, keys } = history;
   const starts = new Int32Array(keys.length + 1);

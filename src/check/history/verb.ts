@@ -4,6 +4,7 @@
  */
 export type Verb = 'read' | 'write' | 'cas' | 'get' | 'put' | 'append' | 'delete' | 'create' | 'update';
 
+/** The two sets of operations: those of registers, and those of a key-value store. */
 export type Family = 'register' | 'store';
 
 /** Operations as numbers, for the columns of a history. */

@@ -1,3 +1,6 @@
+/**
+ * The entry of the linearizability checker: picks the algorithm for each key, and builds the witness of a violation.
+ */
 import { must } from '../../lib/assert.ts';
 import type { Json } from '../../lib/json.ts';
 import { canonicalText } from '../../lib/json.ts';

@@ -17,6 +17,7 @@ export interface Dependencies {
 /** Returns the names of the conditions that an operation requires, or provides. */
 export type ListConditions = (id: number) => readonly string[];
 
+/** Finds the dependencies between the operations on a register or on one key of a store. */
 export function findDependencies(subHistory: SubHistory): Dependencies {
   const numberCondition = createConditionNumbers(subHistory);
   const dependencies = collectDependencies(

@@ -1,3 +1,4 @@
+/** Runs the searches of many keys round-robin, within one budget. */
 import { must } from '../../lib/assert.ts';
 import type { Specification } from '../specification/specification.ts';
 import { Search } from './search.ts';

@@ -228,7 +228,7 @@ export class Search {
     return NONE;
   }
 
-  /** Takes the operation if it is possible and leads to a new pair. */
+  /** Takes the operation if it is possible, and the search has not yet visited the operations and state that result. */
   #tryChoice(position: number): boolean {
     const nextState = this.#mayTake(position) ? this.#stateAfter(position) : IMPOSSIBLE;
     if (nextState !== IMPOSSIBLE && !this.#preventsLaterOperation(position, nextState)) {

@@ -1,3 +1,4 @@
+/** Writes whose value no operation observes. The search need not try all their orders. */
 import { NO_RETURN } from '../history/history.ts';
 import { isBlindWrite, verbCode } from '../history/verb.ts';
 import { Numbering } from './numbering.ts';

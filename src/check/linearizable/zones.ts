@@ -42,12 +42,13 @@ export class ZoneChecker {
   #stamp = 0;
   /** Number of clusters in the current register. */
   #clusterCount = 0;
-  /** By cluster, until `#zoneStarts`: the row of its write; its first return and last call, and their rows. */
+  /** The next five are by cluster: the row of its write; its first return and last call, and their rows. */
   #writer = new Int32Array(0);
   #firstReturn = new Int32Array(0);
   #lastCall = new Int32Array(0);
   #firstReturnRow = new Int32Array(0);
   #lastCallRow = new Int32Array(0);
+  /** Buffers of `#sortZones`. */
   #zoneStarts = new Int32Array(0);
   #sorted = new Int32Array(0);
   #contradiction: readonly number[] = [];

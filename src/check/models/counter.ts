@@ -55,6 +55,7 @@ interface Sums {
 
 const zeroSums: Sums = { added: 0, subtracted: 0 };
 
+/** Checks that each read lies within the bounds that the adds before and during it allow. */
 export function judgeReads(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
   const initialValue = getInitialValue(options);
   /** For each read, the sums of the operations that had ended when it was called. */

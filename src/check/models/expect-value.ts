@@ -1,3 +1,4 @@
+/** Checks that the values in a history have the types that a model needs. */
 import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
 import { HistoryError } from '../history/history-error.ts';

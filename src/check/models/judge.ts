@@ -1,3 +1,4 @@
+/** The list of all models: guesses which one a history belongs to, and checks the history against one. */
 import { must } from '../../lib/assert.ts';
 import { addToList } from '../collections.ts';
 import { HistoryError } from '../history/history-error.ts';

@@ -1,3 +1,4 @@
+/** Derives from acquires and releases when each client certainly held a lock. All models of locks use it. */
 import { canonicalText } from '../../lib/json.ts';
 import { addToList } from '../collections.ts';
 import type { ClientOperation } from '../operation.ts';
@@ -24,6 +25,7 @@ export function getOwner({ input, process }: ClientOperation): string {
   return canonicalText(named ?? process);
 }
 
+/** The operations of each owner, without those that failed. */
 export function groupByOwner(operations: ObjectHistory): readonly ObjectHistory[] {
   const owners = new Map<string, ClientOperation[]>();
   for (const operation of operations) {

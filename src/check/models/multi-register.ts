@@ -55,6 +55,7 @@ export const multiRegister = {
   },
 } as const satisfies ObjectModel;
 
+/** Tells the user that the verdict rests on guessed initial values. */
 export const GUESSED_NOTE =
   'registers are taken to begin with what the first reads found (--initial \'{"x": 0}\' names it)';
 

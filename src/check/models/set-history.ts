@@ -1,3 +1,4 @@
+/** The history of a grow-only set with its elements as numbers, for all models of sets. */
 import { must } from '../../lib/assert.ts';
 import type { Json } from '../../lib/json.ts';
 import { ABSENT, ValueTable } from '../history/value-table.ts';

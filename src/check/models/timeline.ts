@@ -1,3 +1,4 @@
+/** The order in time of the calls and ends of operations. */
 import type { ClientOperation } from '../operation.ts';
 import type { ObjectHistory } from './object-model.ts';
 

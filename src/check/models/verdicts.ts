@@ -1,3 +1,4 @@
+/** Creates and combines the verdicts of models. */
 import type { ClientOperation } from '../operation.ts';
 import type { DependencyStep } from '../transactions/anomaly.ts';
 import { holds } from '../verdict.ts';

@@ -1,3 +1,5 @@
+/** The time limits by which classic testcases are graded. They grow with the number of nodes. */
+
 /**
  * Number of ticks by which all times of a testcase are later in a large group: four nodes start in each tick, and up to
  * 200 nodes have started by tick 50.

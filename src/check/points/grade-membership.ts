@@ -1,3 +1,6 @@
+/**
+ * Grades the membership testcases by the strict rules: joins, and completeness and accuracy of the failure detector.
+ */
 import { count } from '../../lib/words.ts';
 import type { MAX_DETAILED_GROUP as Detailed } from '../../trace/classic/log-line.ts';
 import { removalTicks } from './deadlines.ts';
@@ -22,6 +25,7 @@ export interface MembershipPoints {
   readonly accuracy: number;
 }
 
+/** The points of a testcase without packet loss. */
 export const LOSSLESS_POINTS: MembershipPoints = { join: 10, completeness: 10, accuracy: 10 };
 /** With packet loss, a slow node cannot be distinguished from a failed one. */
 export const LOSSY_POINTS: MembershipPoints = { join: 15, completeness: 15, accuracy: 0 };

@@ -1,3 +1,4 @@
+/** Grades the store's testcases CREATE, DELETE, READ and UPDATE by the strict rules, from the records of their log. */
 import type { AnswerRecord, OperationRecord } from '../../trace/classic/log-record.ts';
 import { getStartDelay } from './deadlines.ts';
 import type { Group } from './group.ts';
@@ -22,6 +23,7 @@ import {
   WHOLE_GROUP,
 } from './store-plan.ts';
 
+/** The ticks at which clients create and delete their keys, in a small group. */
 export const CREATE_TICK = 100;
 export const DELETE_TICK = 150;
 /** Stands for the tick after an operation whose results may come until the end of the log. */

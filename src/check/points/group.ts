@@ -1,5 +1,6 @@
 import type { LogRecord } from '../../trace/classic/log-record.ts';
 
+/** The record that a node has failed. */
 export interface NodeFailure {
   readonly node: number;
   readonly tick: number;

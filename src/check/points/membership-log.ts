@@ -1,11 +1,11 @@
 import type { MemberRecord } from '../../trace/classic/log-record.ts';
 import type { Group } from './group.ts';
 
-/** Flag of a pair of nodes: the observer logged a join of the subject. */
+/** Flag of a pair of nodes: the observer logged a join of the member. */
 const JOINED = 1;
 /** Flag: the last record is a removal. */
 const REMOVED = 2;
-/** Two bits count the removals after the subject's failure, up to two: their mask, and the value of one removal. */
+/** Two bits count the removals after the member's failure, up to two: their mask, and the value of one removal. */
 const REMOVALS_MASK = 0b1100;
 const ONE_REMOVAL = 0b0100;
 /** Flag: one of these removals was after the deadline. */
@@ -30,7 +30,7 @@ export interface FalseRemoval {
 }
 
 /**
- * Joins and removals of a whole run: one byte for each pair of an active observer and a subject, so that a
+ * Joins and removals of a whole run: one byte for each pair of an active observer and a member, so that a
  * group of 10 000 can be graded. Records must be ordered by time, with `APP` records first.
  */
 export class MembershipLog {

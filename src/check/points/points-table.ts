@@ -1,3 +1,5 @@
+/** The result of grading a classic testcase: a row for each requirement, with the points that it earned. */
+
 /** One requirement with its points. A requirement earns all or none, unless it is graded for each node. */
 export interface PointsRow {
   readonly claim: string;
@@ -31,6 +33,7 @@ export interface CorrectShare {
   readonly of: number;
 }
 
+/** The row of a requirement that was checked: all points, or the share that was right. */
 export function createGradedRow(claim: string, points: number, finding: Finding): PointsRow {
   if ('seen' in finding) return { claim, points, earned: points, gradable: true, seen: finding.seen };
   const { violation, share = { right: 0, of: 1 } } = finding;
@@ -43,6 +46,7 @@ export function createGradedRow(claim: string, points: number, finding: Finding)
   };
 }
 
+/** The row of a requirement for which the group is too small. @param seen the reason */
 export function createUngradableRow(claim: string, points: number, seen: string): PointsRow {
   return { claim, points, earned: 0, gradable: false, seen };
 }

@@ -1,3 +1,4 @@
+/** What the store's testcases demand, and for how many points. Both graders, strict and of the course, follow it. */
 import type { ExpectedResults } from './judge-operation.ts';
 import type { Finding, PointsRow } from './points-table.ts';
 import { createGradedRow, createUngradableRow } from './points-table.ts';
@@ -6,7 +7,9 @@ import { createGradedRow, createUngradableRow } from './points-table.ts';
 export interface StoreClaim {
   readonly claim: string;
   readonly points: number;
+  /** Whether a group of this size can show the requirement. */
   readonly gradable: (nodes: number) => boolean;
+  /** The group that it needs, in words, such as `3 nodes`. */
   readonly needs: string;
 }
 
@@ -16,7 +19,8 @@ export interface GradedPart extends StoreClaim {
   readonly at: number;
   /** The tick of the next part: results without an operation count against the part before it. */
   readonly until: number;
-  readonly key: 'subject' | 'invalid';
+  /** Whether the operation is on a key that was created before, or on `INVALID_KEY`. */
+  readonly key: 'created' | 'invalid';
   readonly expect: (nodes: number) => ExpectedResults;
 }
 
@@ -75,10 +79,10 @@ function expectInvalid(nodes: number): ExpectedResults {
  */
 export function listGradedParts(verb: 'read' | 'update'): readonly GradedPart[] {
   const operationName = verb === 'read' ? 'a read' : 'an update';
-  const subject = { key: 'subject' } as const;
+  const onCreatedKey = { key: 'created' } as const;
   return [
     {
-      ...subject,
+      ...onCreatedKey,
       ...WHOLE_GROUP,
       claim: `in the whole group ${operationName} succeeds at every replica`,
       points: 3,
@@ -87,7 +91,7 @@ export function listGradedParts(verb: 'read' | 'update'): readonly GradedPart[] 
       expect: WHOLE_GROUP.success,
     },
     {
-      ...subject,
+      ...onCreatedKey,
       ...requireNodes(3),
       claim: `with the TERTIARY failed ${operationName} succeeds at the other two replicas`,
       points: 9,
@@ -96,7 +100,7 @@ export function listGradedParts(verb: 'read' | 'update'): readonly GradedPart[] 
       expect: () => expectAll([2], 'success'),
     },
     {
-      ...subject,
+      ...onCreatedKey,
       ...requireNodes(4),
       claim: `with two of three replicas failed ${operationName} fails, and says so once`,
       points: 9,
@@ -105,7 +109,7 @@ export function listGradedParts(verb: 'read' | 'update'): readonly GradedPart[] 
       expect: () => ({ replicas: 'success', counts: [1], coordinator: 'fail' }),
     },
     {
-      ...subject,
+      ...onCreatedKey,
       ...requireNodes(5),
       claim: `once the copies are restored ${operationName} succeeds again`,
       points: 10,
@@ -114,7 +118,7 @@ export function listGradedParts(verb: 'read' | 'update'): readonly GradedPart[] 
       expect: (nodes) => expectAll([Math.min(REPLICAS, nodes - 3)], 'success'),
     },
     {
-      ...subject,
+      ...onCreatedKey,
       ...requireNodes(7),
       claim: `with a node failed that is no replica ${operationName} succeeds at every replica`,
       points: 6,
@@ -135,6 +139,7 @@ export function listGradedParts(verb: 'read' | 'update'): readonly GradedPart[] 
   ];
 }
 
+/** The key that the testcases use without ever creating it. */
 export const INVALID_KEY = 'invalidKey';
 /** Number of keys that CREATE creates, and DELETE deletes. */
 export const CREATED_KEYS = 100;

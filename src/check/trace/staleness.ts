@@ -16,7 +16,7 @@ export interface StalenessOptions {
   readonly maxAgeTicks: number;
 }
 
-/** An acknowledged write, sloppy ones included. */
+/** An acknowledged write. Unlike `AcknowledgedWrite`, it may be sloppy: counted with hints for absent replicas. */
 interface CompletedWrite {
   readonly request: RequestEvents;
   readonly version: Version;

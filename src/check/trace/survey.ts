@@ -1,3 +1,4 @@
+/** The final state of a run. A survey is the event in which a running node lists its members and records at the end. */
 import type { Key, NodeId } from '../../core/ids.ts';
 import { compareText } from '../../lib/order.ts';
 import type { RareEvent, SurveyedRecord } from '../../trace/event.ts';

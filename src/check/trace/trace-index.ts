@@ -1,3 +1,7 @@
+/**
+ * Sorts the events of a run by subject for the checkers. It takes only rare events: all but packets, timers and disk
+ * writes.
+ */
 import type { NodeId, RequestId } from '../../core/ids.ts';
 import type { OperationResult } from '../../core/operation.ts';
 import type { Tick } from '../../core/time.ts';
@@ -14,7 +18,7 @@ export interface IndexedEvent<Event extends RareEvent = RareEvent> {
   readonly event: Event;
 }
 
-/** A note with its event. */
+/** A note, by which a node records a step of its own in the trace, with its event. */
 export interface IndexedNote<Kind extends AnyNote['kind']> {
   readonly position: number;
   readonly event: EventOf<'noted'>;
@@ -43,7 +47,9 @@ export interface Call {
   returned: IndexedEvent<EventOf<'returned'>> | undefined;
 }
 
-/** An event of a host, a link or a member, as checks of failure detectors need them. */
+/**
+ * An event of a host or a link, or a note about members: what the checks of failure detectors and data movement need.
+ */
 export type FaultOrMemberEvent = Exclude<
   RareEvent,
   EventOf<
@@ -69,6 +75,7 @@ export type FaultOrMemberEvent = Exclude<
 export class TraceIndex {
   /** By request number. */
   readonly requests = new Map<RequestId, RequestEvents>();
+  /** The members and records of each running node at the end of the run. */
   readonly surveys: EventOf<'surveyed'>[] = [];
   /** Including the notes `member-joined`, `member-removed` and `records-sent`. */
   readonly faultAndMemberEvents: IndexedEvent<FaultOrMemberEvent>[] = [];

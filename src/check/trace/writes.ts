@@ -1,3 +1,4 @@
+/** The writes of clients in a trace, and their versions. */
 import type { Key } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 import type { IndexedEvent, IndexedNote, RequestEvents, TraceIndex } from './trace-index.ts';

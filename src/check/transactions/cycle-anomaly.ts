@@ -11,7 +11,7 @@ import { Walk } from './walk.ts';
 const { writeWrite, writeRead, readWrite, realTime, readUpdate } = DEPENDENCY;
 const ANY_DEPENDENCY = writeWrite | writeRead | readWrite | readUpdate;
 
-/** Describes dependencies. Each edge has a subject: the number of the write that the dependency is about. */
+/** Describes the edges of a dependency graph. Each edge has the index of the write that it is about. */
 export interface DependencyExplainer {
   /**
    * Describes one dependency in a sentence.
@@ -19,7 +19,7 @@ export interface DependencyExplainer {
    * @param to name of the other one
    */
   explain(kind: number, writeIndex: number, from: string, to: string): string;
-  /** The write of this transaction to the same key after the subject; `undefined` if there is none. */
+  /** The write of this transaction to the same key after this write; `undefined` if there is none. */
   findLaterWrite(writeIndex: number, transaction: number): number | undefined;
 }
 

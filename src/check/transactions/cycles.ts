@@ -1,3 +1,4 @@
+/** Finds short cycles in the dependency graph of transactions. Each one proves an anomaly. */
 import { findComponents } from './components.ts';
 import type { DependencyGraph } from './dependency-graph.ts';
 import { DEPENDENCY, NO_EDGE } from './dependency-graph.ts';

@@ -50,7 +50,7 @@ export class DependencyGraph {
     return this.#nodes - 1;
   }
 
-  /** @param writeIndex number of the write that the dependency is about, for its explanation */
+  /** @param writeIndex index of the write that the dependency is about, for its explanation */
   add(from: number, to: number, kind: number, writeIndex = 0): void {
     if (from === to) return;
     const edge = this.#size++;

@@ -1,3 +1,4 @@
+/** Builds the dependency graph of transactions that append to lists, and explains its edges. */
 import type { Append, AppendedList, Lists } from './appended-list.ts';
 import type { DependencyExplainer } from './cycle-anomaly.ts';
 import { DEPENDENCY, DependencyGraph } from './dependency-graph.ts';
@@ -8,8 +9,8 @@ import { isRead, valueId } from './transaction.ts';
 const { writeWrite, writeRead, readWrite, readUpdate } = DEPENDENCY;
 
 /**
- * Adds the dependencies between transactions that read and appended to lists. The subject of an edge is the
- * number of an append.
+ * Adds the dependencies between transactions that read and appended to lists. Each edge has the index of an append in
+ * `writes`.
  */
 export function buildListGraph(
   lists: Lists,
@@ -78,7 +79,7 @@ function linkUnreadAppends(
   }
 }
 
-/** @param appends numbered as subjects: the appends to a list are in its order, as far as it was read */
+/** @param appends by the indexes that edges have: the appends to a list are in its order, as far as it was read */
 export function createExplainer(
   appends: readonly Append[],
   lists: Lists,

@@ -1,3 +1,4 @@
+/** The lists that one transaction read, and whether they agree with each other and with its own appends. */
 import type { Json } from '../../lib/json.ts';
 import { canonicalText, isList } from '../../lib/json.ts';
 import { badValue } from '../models/expect-value.ts';

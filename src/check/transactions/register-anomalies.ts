@@ -6,6 +6,7 @@ import { findVersion } from './register-history.ts';
 import type { Transaction } from './transaction.ts';
 import { hasKnownReads, isRead, valueId } from './transaction.ts';
 
+/** The name of the anomaly that a read returned a value which nobody wrote. */
 export const FABRICATED = 'fabricated value';
 
 /** Finds anomalies that a single read of a register proves. */

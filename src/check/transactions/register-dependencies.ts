@@ -1,3 +1,4 @@
+/** Builds the dependency graph of transactions on registers, and explains its edges. */
 import type { DependencyExplainer } from './cycle-anomaly.ts';
 import { DEPENDENCY, DependencyGraph } from './dependency-graph.ts';
 import { addRealTime } from './real-time.ts';

@@ -1,3 +1,7 @@
+/**
+ * Collects the versions of each register from transactions: who wrote each, who read it, and which certainly follow
+ * it.
+ */
 import type { Json } from '../../lib/json.ts';
 import { HistoryError } from '../history/history-error.ts';
 import type { Transaction } from './transaction.ts';

@@ -29,7 +29,7 @@ export function findSerialOrder(registers: Registers, transactions: readonly Tra
   return new OrderSearch(candidates.filter(({ isNeeded }) => isNeeded)).run();
 }
 
-/** A transaction in the search. */
+/** A transaction that the search has to put into the order. */
 interface Candidate {
   readonly call: number;
   readonly end: number;

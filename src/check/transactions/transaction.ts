@@ -1,3 +1,4 @@
+/** A transaction of a history as a list of reads and writes. */
 import type { Json } from '../../lib/json.ts';
 import { canonicalText, isList } from '../../lib/json.ts';
 import { badValue } from '../models/expect-value.ts';

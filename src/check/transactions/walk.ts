@@ -2,11 +2,10 @@ import type { DependencyGraph } from './dependency-graph.ts';
 import { DEPENDENCY, NO_EDGE } from './dependency-graph.ts';
 
 /**
- * Paths through a graph along some kinds of dependency. If dependencies `readWrite` are kept apart, a path never contains
- * two of them in a row: snapshot isolation forbids exactly the cycles of such paths. A search then visits states: each
- * node has two, one for being reached by such an edge, and one for any other edge.
- *
- * Source: Cerone, Gotsman, "Analysing Snapshot Isolation", JACM 2018.
+ * Paths through a graph along some kinds of dependency. Snapshot isolation forbids exactly the cycles that never have
+ * two `readWrite` edges in a row. To find these, a search visits states instead of nodes: each node has two, one for
+ * being reached by such an edge, and one for any other edge. Otherwise a state is a node. Source: Cerone, Gotsman,
+ * "Analysing Snapshot Isolation", JACM 2018.
  */
 export class Walk {
   readonly graph: DependencyGraph;

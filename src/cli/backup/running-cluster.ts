@@ -133,7 +133,7 @@ async function* readPages(client: Client): AsyncGenerator<readonly SavedKey[]> {
   }
 }
 
-/** Nodes of version 0.1 list keys without their values, which are then read one by one: so few at once. */
+/** Nodes of version 0.1 list keys without their values, which are then read one by one, so their pages are small. */
 async function listKeys(client: Client, limit: number, cursor: string): Promise<ListedPage> {
   const sendListRequest = (parameters: string) =>
     sendWithRetries(() => client.ask('GET', `/kv?prefix=${cursor}${parameters}`));

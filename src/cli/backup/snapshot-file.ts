@@ -1,3 +1,4 @@
+/** The file format of `snapshot` and `restore`: lines of JSON between a header and a checksum. */
 import { createHash } from 'node:crypto';
 import { closeSync, existsSync, fsyncSync, openSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';

@@ -1,3 +1,4 @@
+/** Judges the files that `check` is given: as one history, or each by itself. */
 import type { EventTable } from '../../check/history/event-table.ts';
 import { judgeEvents } from '../../check/judge-events.ts';
 import type { CheckOptions } from '../../check/judged-events.ts';

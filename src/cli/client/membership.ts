@@ -1,3 +1,4 @@
+/** What `add-node` and `remove-node` do: request a ring change, and wait until it is complete. */
 import type { Client } from '../../client/client.ts';
 import { count } from '../../lib/words.ts';
 import type { ExitStatus } from '../exit-status.ts';

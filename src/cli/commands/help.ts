@@ -8,6 +8,7 @@ import { badUsage } from '../user-error.ts';
 import type { GlobalFlags } from './flags.ts';
 import { defineCommand, formatExamples, switchFlag } from './flags.ts';
 
+/** The width of all help pages. */
 export const HELP_COLUMNS = 80;
 const TOPICS = ['scenario'];
 

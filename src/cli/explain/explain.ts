@@ -37,7 +37,10 @@ export interface ExplainOptions {
   readonly target: string;
   readonly seed: number | undefined;
   readonly checker: string | undefined;
-  /** Number of simulated futures from each moment; undefined: as many as `planFutures` allows. */
+  /**
+   * How often to rerun with other random choices from each of some ticks on, to see when the failure became
+   * inevitable. Each such run is a future. Undefined: as many as `planFutures` allows.
+   */
   readonly futures: number | undefined;
   readonly report: string | undefined;
   readonly colour: boolean | undefined;

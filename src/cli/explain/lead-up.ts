@@ -1,3 +1,4 @@
+/** Formats the events that led up to an error, for `explain` and for the errors of the library. */
 import { findEventsBeforeError } from '../../explore/explain/before-error.ts';
 import { formatFault } from '../../explore/explain/format-faults.ts';
 import { createRenamer } from '../../explore/program-names.ts';

@@ -24,9 +24,11 @@ import { badInput } from '../user-error.ts';
 export interface ExploreOptions {
   /** A testcase, or the folder of a run. */
   readonly target: string;
+  /** Most packets in one run that are lost or late. */
   readonly deviations: number;
-  /** Unit: ticks. */
+  /** Longest additional delay of a packet, in ticks. */
   readonly maxDelay: number;
+  /** The first tick whose packets may be lost or late. */
   readonly from: number;
   readonly runs: number;
   readonly seed: number | undefined;
@@ -60,7 +62,7 @@ export async function explore(options: ExploreOptions): Promise<ExitStatus> {
   for (const line of formatExploration(result, paint)) out.line(line);
   if (result.kind === 'explored') return result.met === 'undecided' ? EXIT.undecided : EXIT.holds;
   const testcase = writeTestcase(opened, result.scenario, options.out);
-  // An error of a protocol ends the run below before it can print this.
+  // Printed first, since the run below may end with an error of a custom protocol.
   out.line(`  ${paint.faint('testcase')}  ${testcase}`);
   out.line();
   const { seed } = scenario;

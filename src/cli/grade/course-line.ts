@@ -1,3 +1,4 @@
+/** The table in which `grade --log` shows a whole course: a line for each student, a cell for each testcase. */
 import { relative } from 'node:path';
 import { CourseGrader } from '../../check/points/course/course-grader.ts';
 import type { PointsTable } from '../../check/points/points-table.ts';
@@ -9,7 +10,9 @@ import { list } from '../../lib/words.ts';
 import type { JudgedLog } from './judge-log.ts';
 import { withoutPosition } from './judge-log.ts';
 
-/** A log of a course, graded as the testcase `as`, or the reason why it cannot be graded. */
+/**
+ * A log of a course with its points, or with the reason why it cannot be graded. `as` is its testcase, as in `--as`.
+ */
 export type CourseLog = { readonly log: string; readonly as: string } & (
   | JudgedLog
   | { readonly mistake: string }

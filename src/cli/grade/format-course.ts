@@ -1,3 +1,4 @@
+/** Formats the grades of a course, for a terminal and as CSV. */
 import { count } from '../../lib/words.ts';
 import { formatCsv } from '../../report/csv.ts';
 import type { Paint } from '../../report/terminal/paint.ts';

@@ -1,3 +1,4 @@
+/** Grades the logs that the students of a course handed in, all for the same testcase. */
 import { basename, join, parse, relative, sep } from 'node:path';
 import { findSubject } from '../../check/points/subject.ts';
 import { must } from '../../lib/assert.ts';
@@ -45,7 +46,7 @@ export function gradeOneTestcase(folder: LogFolder, testcase: string, rules: Gra
   };
 }
 
-/** The subfolder of the course that holds a log. @returns undefined for a log directly in the class */
+/** The subfolder of the course that holds a log. @returns undefined for a log directly in the folder of the course */
 export function findStudentFolder({ path }: LogFolder, log: string): string | undefined {
   const [name, ...rest] = relative(path, log).split(sep);
   return rest.length > 0 ? name : undefined;

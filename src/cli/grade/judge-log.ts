@@ -1,3 +1,4 @@
+/** Grades one `dbg.log` that another program wrote, for `grade --log`. */
 import { CourseGrader } from '../../check/points/course/course-grader.ts';
 import { Grader } from '../../check/points/grader.ts';
 import type { PointsTable } from '../../check/points/points-table.ts';
@@ -87,6 +88,7 @@ function judgeRecords(
   return { verdict, points, ...counts, remarks: [...sizeRemarks, ...endRemarks] };
 }
 
+/** The error for a file without a single record. */
 export function notALogError(file: string): UserError {
   return badInput(`${file}:1:1: not a dbg.log; allowed: lines like ' 1.0.0.0:0 [0] APP'`);
 }

@@ -1,3 +1,4 @@
+/** Finds the testcase and the student of a log in its path. */
 import { parse, sep } from 'node:path';
 import { SUBJECTS } from '../../check/points/subject.ts';
 

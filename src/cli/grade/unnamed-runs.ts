@@ -1,3 +1,4 @@
+/** Grades logs whose names do not show their testcase, by guessing it from their content. */
 import { SUBJECTS } from '../../check/points/subject.ts';
 import { list } from '../../lib/words.ts';
 import type { LoggedRun } from '../../trace/classic/run-finder.ts';
@@ -41,7 +42,7 @@ export function findRuns(log: string, name: string): readonly UnnamedRun[] {
   }
 }
 
-/** Guesses the testcases of a run. Each one that uses the store begins with creates, and lost messages leave no trace. */
+/** Guesses the testcases of a run. All those of the store begin with creates, and a log does not show packet loss. */
 function guessTestcases({ verbs, failed }: LoggedRun): readonly string[] {
   const afterCreates = [...verbs].filter((verb) => verb !== 'create');
   if (afterCreates.length > 0) return afterCreates.length === 1 ? afterCreates : [];

@@ -144,7 +144,7 @@ function numberRequests(events: readonly TraceEvent[]): readonly TraceEvent[] {
       requestCount += 1;
       const request = requestId(requestCount);
       numbers.set(`${event.node} ${event.request}`, request);
-      // Replicas name the request of another node; the key tells whose it is.
+      // A replica records only the number that the coordinator gave the request, so its key has to identify it.
       numbers.set(`${event.operation.key} ${event.request}`, request);
       return [{ ...event, request }];
     }

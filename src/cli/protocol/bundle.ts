@@ -1,3 +1,4 @@
+/** Bundles a custom protocol with esbuild, so that each simulated node can evaluate a copy of its own. */
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -13,6 +14,7 @@ import { badInput } from '../user-error.ts';
 import { findEntry } from './entry.ts';
 import { SHARED_PARTS, suggestAlternative } from './node-modules.ts';
 
+/** Separates the code of a bundle from its source map. */
 export const SOURCE_MAP_PREFIX = '//# sourceMappingURL=data:application/json;base64,';
 
 /**

@@ -1,3 +1,4 @@
+/** Chooses what the bundler starts from: the file of a protocol, or a test file that declares one among its tests. */
 import { readFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { dirname } from 'node:path';

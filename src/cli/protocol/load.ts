@@ -1,3 +1,4 @@
+/** Loads the bundle of a custom protocol into a sandbox (a realm of `node:vm`), in which it is deterministic. */
 import { SourceMap } from 'node:module';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';

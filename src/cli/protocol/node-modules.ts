@@ -1,3 +1,4 @@
+/** Which built-in modules and globals of Node a custom protocol may use, and what to use in place of the others. */
 import assert from 'node:assert';
 import buffer from 'node:buffer';
 import crypto from 'node:crypto';

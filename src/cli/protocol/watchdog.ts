@@ -1,3 +1,4 @@
+/** Interrupts a custom protocol that loops forever, and finds the line of the loop. */
 import { readFileSync } from 'node:fs';
 import type Inspector from 'node:inspector';
 import { createRequire } from 'node:module';

@@ -1,3 +1,4 @@
+/** Prints the events of `replay`: one by one on a terminal, or all at once. */
 import type { Paint } from '../../report/terminal/paint.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { out } from '../output.ts';

@@ -1,3 +1,4 @@
+/** Writes `report.html`: one page with the verdicts of a run, its explanation and the player. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';

@@ -1,3 +1,4 @@
+/** What `shrink` does: reduces a failing run, and writes the result as a testcase. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isMissed } from '../../check/points/points-table.ts';

@@ -1,3 +1,4 @@
+/** Identifies the build of this program, so that a sweep never mixes results of different ones. */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

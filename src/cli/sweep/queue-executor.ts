@@ -1,3 +1,4 @@
+/** The side of `sweep --queue` that starts a sweep: it puts batches into Redis, and collects their results. */
 import { randomBytes } from 'node:crypto';
 import type { Executor } from '../../sweep/backlog.ts';
 import type { Journal, JournalHeader, StoredJournal } from '../../sweep/journal.ts';

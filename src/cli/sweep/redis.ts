@@ -1,3 +1,4 @@
+/** The URL in `--queue`: checks it, hides its password, and connects to it. */
 import { Broker, QueueError } from '../../sweep/queue/broker.ts';
 import { err } from '../output.ts';
 import { badInput, badUsage } from '../user-error.ts';

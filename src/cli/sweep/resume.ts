@@ -1,3 +1,4 @@
+/** Decides whether a sweep continues the journal in its folder or starts a new one, and with which seeds. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { MAX_SEED } from '../../lib/random.ts';

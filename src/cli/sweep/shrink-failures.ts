@@ -1,3 +1,4 @@
+/** `sweep --shrink`: after a sweep, writes a small testcase for each kind of failure. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseFingerprint } from '../../explore/fingerprint.ts';

@@ -1,3 +1,4 @@
+/** Shrinks a failing run in a worker process, which can be killed if a run never ends. */
 import { findFailures } from '../../explore/failures.ts';
 import { parseFingerprint } from '../../explore/fingerprint.ts';
 import type { TestcaseText } from '../../sweep/worker.ts';

@@ -66,8 +66,8 @@ export async function sweepTestcases(flags: SweepFlags): Promise<ExitStatus> {
   await explainIoError(folder, () => writeFileSync(summaryPath(folder), formatSweepJson(report)));
   if (junit !== undefined)
     await explainIoError(junit, () => writeFileSync(junit, formatJUnit(report, progress.throughput.millis)));
-  const canShrink = flags.shrink && summary.ended !== 'stopped';
-  const shrunk = canShrink
+  const shouldShrink = flags.shrink && summary.ended !== 'stopped';
+  const shrunk = shouldShrink
     ? await explainIoError(folder, () => shrinkFailures(report, testcases, folder, flags))
     : [];
   if (flags.json) out.write(formatSweepJson(report));

@@ -1,3 +1,4 @@
+/** The testcases that come with the program. An argument can name one from any working directory. */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, extname, join, relative, resolve, sep } from 'node:path';
 import { FOLDER_ENDINGS } from '../../scenario/read.ts';

@@ -15,7 +15,7 @@ import { locateTestcase } from './examples.ts';
 export function findTestcases(paths: readonly string[], endings: readonly string[]): readonly string[] {
   const byPath = new Map<string, string>();
   for (const path of paths.map(locateTestcase)) {
-    for (const file of getKind(path, endings) === 'folder' ? listFilesBelow(path, endings) : [path]) {
+    for (const file of statKind(path, endings) === 'folder' ? listFilesBelow(path, endings) : [path]) {
       if (!byPath.has(resolve(file))) byPath.set(resolve(file), file);
     }
   }
@@ -23,7 +23,7 @@ export function findTestcases(paths: readonly string[], endings: readonly string
 }
 
 /** @param endings for the message if there is no such path */
-function getKind(path: string, endings: readonly string[]): 'file' | 'folder' {
+function statKind(path: string, endings: readonly string[]): 'file' | 'folder' {
   return explainSystemError(
     () => (statSync(path).isDirectory() ? 'folder' : 'file'),
     (reason) =>

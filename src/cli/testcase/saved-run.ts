@@ -1,3 +1,4 @@
+/** Reads the folder of an earlier run, to find the testcase and seed that reproduce it. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { TESTCASE_ENDINGS } from '../../scenario/read.ts';

@@ -1,3 +1,4 @@
+/** Loads testcase files, together with the code of their custom protocols, services and programs. */
 import { dirname, resolve } from 'node:path';
 import { must } from '../../lib/assert.ts';
 import { ProgramError } from '../../programs/program-error.ts';

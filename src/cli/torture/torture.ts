@@ -1,3 +1,4 @@
+/** What `torture` does: runs a scenario on real processes, and reports it like a simulated run. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Judge } from '../../explore/judge.ts';
@@ -246,7 +247,7 @@ function createSimulatedCopy(
   };
 }
 
-/** Whether a run met its expectations. */
+/** For each verdict of a run, whether it met its expectations. */
 const MET_BY_VERDICT = { holds: 'yes', broken: 'no', undecided: 'undecided' } as const;
 
 function recordEvents(

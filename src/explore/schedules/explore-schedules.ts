@@ -86,8 +86,8 @@ export interface ScheduleLevel {
 
 /**
  * Estimates the number of all schedules, assuming that every run has as many packets as the first.
- * @param levels the completed ones, from no deviation on
- * @param losses of the next level
+ * @param levels those that were run, beginning with the one without deviations
+ * @param losses the number of schedules that the next level starts with
  */
 function estimateSchedules(levels: readonly ScheduleLevel[], losses: number, deviations: number): number {
   const lastLevel = levels.at(-1) ?? { losses: 1, runCount: 1 };
@@ -97,7 +97,7 @@ function estimateSchedules(levels: readonly ScheduleLevel[], losses: number, dev
   let levelEstimate = losses * deviationsPerPacket;
   for (let depth = levels.length; depth <= deviations && levelEstimate >= 1; depth += 1) {
     total += levelEstimate;
-    // From (n choose k) to (n choose k + 1), times the fates of the additional packet.
+    // From (n choose k) to (n choose k + 1), times the ways in which the additional packet can deviate.
     levelEstimate *= (deviationsPerPacket * (packets - depth)) / (depth + 1);
   }
   return Math.round(total);

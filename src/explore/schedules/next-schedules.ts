@@ -1,3 +1,4 @@
+/** Derives new schedules from a finished run. A schedule is the list of packets that are lost or late in a run. */
 import type { TrackedPacket } from '../packet-tracker.ts';
 import { isHeartbeat } from '../shrink/packets.ts';
 import type { Deviation, Schedule, ScheduleResult } from './run-schedule.ts';

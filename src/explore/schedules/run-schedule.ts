@@ -1,3 +1,4 @@
+/** Runs a scenario in which chosen packets are lost or late, and records what further schedules are derived from. */
 import type { SinglePacket } from '../../scenario/faults/links/packet.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { hostNumber } from '../../sim/identity.ts';
@@ -61,6 +62,7 @@ export function runSchedules(base: Scenario, schedules: readonly Schedule[]): re
   return results.length > 0 ? results : schedules.slice(0, 1).map((schedule) => runSchedule(base, schedule));
 }
 
+/** Runs the scenario once with these packets lost or late, and judges the run. */
 export function runSchedule(base: Scenario, deviations: Schedule): ScheduleResult {
   const scenario = addPacketFaults(
     base,

@@ -1,3 +1,4 @@
+/** Shrinking passes that remove faults and requests. A fault is only removed together with the act that ends it. */
 import type { Act } from '../../scenario/act.ts';
 import { isEndOf } from '../../scenario/faults/end-acts.ts';
 import { isTopology } from '../../scenario/maelstrom/topology.ts';
@@ -37,11 +38,12 @@ export function changeActs(scenario: Scenario, change: (act: Act) => Act): Scena
   return { ...scenario, acts: sortActs(scenario.acts.map(change)) };
 }
 
+/** Orders acts by time. Those of one tick keep their order. */
 export function sortActs(acts: readonly Act[]): readonly Act[] {
   return [...acts].sort((a, b) => a.at - b.at);
 }
 
-/** Whether a run needs the group: the end of all faults, and the topology of programs. */
+/** Whether shrinking must keep the group: the end of all faults, and the topology that Maelstrom programs are sent. */
 function isRequired(group: ActGroup): boolean {
   const [act] = group;
   return isHealing(group) || (act?.kind === 'call' && isTopology(act));

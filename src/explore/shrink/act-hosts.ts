@@ -1,3 +1,4 @@
+/** Reads and replaces the hosts that an act names, whatever its kind. */
 import type { Act } from '../../scenario/act.ts';
 import type { LinkFault } from '../../scenario/faults/link-faults.ts';
 

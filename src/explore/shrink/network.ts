@@ -1,3 +1,4 @@
+/** Shrinking passes for the network: plain latency, single packets in place of random loss, and weaker faults. */
 import type { Act } from '../../scenario/act.ts';
 import { getHostFault } from '../../scenario/faults/host-faults.ts';
 import type { Severity } from '../../scenario/faults/hosts/host-fault.ts';

@@ -1,3 +1,4 @@
+/** Shrinking passes that change values to their defaults, so that the file of the result is shorter. */
 import type { Act } from '../../scenario/act.ts';
 import { NETWORK_FAULTS } from '../../scenario/expand/acts.ts';
 import { NUMBERS_PER_ENTRY } from '../../scenario/expand/expansion.ts';

@@ -1,3 +1,4 @@
+/** Replaces the random faults of a network by faults of single packets, which can then be removed one by one. */
 import { simulate } from '../../hosted/simulate.ts';
 import type { Act } from '../../scenario/act.ts';
 import { NUMBERS_PER_ENTRY } from '../../scenario/expand/expansion.ts';

@@ -1,3 +1,4 @@
+/** Writes a shrunk scenario as a regression testcase. */
 import { formatScenario } from '../../scenario/format/format.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Failure } from '../failures.ts';

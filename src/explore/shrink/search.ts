@@ -19,8 +19,8 @@ export interface ShrinkSearchOptions {
 }
 
 /**
- * The smallest scenario so far. Candidates are run, and replace it if they fail in the wanted way. No candidate
- * is run twice.
+ * The state of a shrink: the smallest failing scenario so far. The passes propose candidates, and each one that fails
+ * in the same way replaces it. No candidate is run twice.
  */
 export class ShrinkSearch {
   readonly checker: string;
@@ -51,7 +51,7 @@ export class ShrinkSearch {
     return this.#runs >= runs || (this.#runs > 0 && isOver?.() === true);
   }
 
-  /** @returns whether the candidate fails in the wanted way; then it is the best */
+  /** Runs a candidate, which becomes the best scenario if it fails in the same way. @returns whether it did */
   keepIfFails(candidate: Scenario): boolean {
     const candidateText = JSON.stringify(candidate);
     const candidateHash = `${hashText(candidateText, 1)}.${hashText(candidateText, 2)}.${candidateText.length}`;

@@ -1,3 +1,4 @@
+/** The entry of shrinking: applies all passes again and again, until none makes the scenario smaller. */
 import type { Expectation } from '../../scenario/expectation.ts';
 import { CHECKER_NAMES } from '../../scenario/expectation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';

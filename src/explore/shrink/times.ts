@@ -1,3 +1,4 @@
+/** Shrinking passes that make a run shorter: an earlier end, shorter faults, and no idle time between acts. */
 import type { Act } from '../../scenario/act.ts';
 import type { CheckerName } from '../../scenario/expectation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';

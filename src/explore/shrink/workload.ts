@@ -1,3 +1,4 @@
+/** Shrinking passes for the workload: fewer operations, and then single requests in its place. */
 import { simulate } from '../../hosted/simulate.ts';
 import type { Act } from '../../scenario/act.ts';
 import { NUMBERS_PER_ENTRY } from '../../scenario/expand/expansion.ts';

@@ -1,3 +1,4 @@
+/** Expands the network, the faults and the calls of a scenario file to one list of acts, ordered by time. */
 import type { Act } from '../act.ts';
 import { UNNUMBERED_REQUEST } from '../faults/compound/operation.ts';
 import { expandFault } from '../faults/forms.ts';
@@ -9,10 +10,10 @@ import type { Expansion, UnnumberedAct } from './expansion.ts';
 import { firstActNumber } from './expansion.ts';
 import type { Schedule } from './schedule.ts';
 
-/** Number of the act that ends all faults; below all blocks. */
+/** Number of the act that ends all faults. Those of the entries of a file begin at 1000. */
 export const HEAL_ACT_NUMBER = 999;
 
-/** Permanent properties of a network, by the numbers of the acts that install them. */
+/** The faults that `network` can name. The index of each is the number of the act that installs it. */
 export const NETWORK_FAULTS = ['loss', 'duplicate', 'corrupt', 'reorder', 'bandwidth'] as const;
 
 /** All acts of a file by time; those of one tick in the order of the file, with the end of all faults last. */

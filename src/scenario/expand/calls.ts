@@ -1,3 +1,4 @@
+/** Draws the requests and partitions of a Maelstrom test from the seed, as acts. */
 import { Dice, openStream } from '../../lib/random.ts';
 import type { Act } from '../act.ts';
 import { CALL_TIMEOUT_TICKS } from '../faults/compound/call.ts';
@@ -74,7 +75,7 @@ export function planCalls(file: ScenarioFile, expansion: Expansion): readonly Ac
   ];
 }
 
-/** In a register that needs a round of messages for each operation, the timeout is at most ten of them. */
+/** The timeout of clients. For `lin-kv` it is ten times the latency, and at least a second. */
 function chooseTimeout({ maelstrom, network }: ScenarioFile): number {
   if (maelstrom?.workload !== 'lin-kv') return CALL_TIMEOUT_TICKS;
   return Math.max(1000, 10 * estimateMaxLatency(network.latency, 1));

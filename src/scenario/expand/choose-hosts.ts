@@ -1,3 +1,4 @@
+/** Resolves how a fault names its hosts, such as `all` or `{ random: 2 }`, to their numbers. */
 import type { Key } from '../../core/ids.ts';
 import { Dice, openStream } from '../../lib/random.ts';
 import type { AnyHosts, FixedHosts } from '../file/hosts.ts';

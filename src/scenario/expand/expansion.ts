@@ -30,7 +30,11 @@ interface FaultPeriod {
   readonly fault?: number;
 }
 
-/** Installs faults one by one and removes each at its end. The act number of each identifies it. */
+/**
+ * The acts that install faults of links, and remove each at `until`. A fault is named by the number of the act that
+ * installs it, unless the entry names the first one.
+ * @param usedNumbers how many act numbers from `firstNumber` on the entry has used already
+ */
 export function installFaults(
   entry: FaultPeriod,
   firstNumber: number,

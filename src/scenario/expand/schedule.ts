@@ -1,3 +1,4 @@
+/** Derives when the faults of a scenario heal and when its run ends, where the file does not say. */
 import type { Profile } from '../../core/profiles.ts';
 import { estimateMaxLatency } from '../faults/links/latency.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';

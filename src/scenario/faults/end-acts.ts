@@ -1,3 +1,4 @@
+/** Which act ends which fault. Shrinking and formatting treat the two as one. */
 import type { Act, Action } from '../act.ts';
 import type { HostSelector } from '../host-selector.ts';
 import type { HostAction } from './host-faults.ts';

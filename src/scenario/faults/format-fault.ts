@@ -1,3 +1,4 @@
+/** Phrases that the descriptions of several faults share. */
 import type { HostSelector } from '../host-selector.ts';
 import type { LinkSet } from './links/link-rule.ts';
 

@@ -1,3 +1,4 @@
+/** Brings faults of hosts, faults of links and compound ones into one form: the fields of an entry, and its acts. */
 import { must } from '../../lib/assert.ts';
 import { chooseHosts, createSelector } from '../expand/choose-hosts.ts';
 import type { Expansion, UnnumberedAct } from '../expand/expansion.ts';

@@ -1,11 +1,13 @@
+/** The schema of `cluster` in a scenario file. */
 import type { HostSchemas } from './hosts.ts';
 import { integer, LEVELS, oneOf, text, tick } from './scalars.ts';
 import { choice, listOf, objectOf, optional } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
+/** The most hosts that a scenario may have. */
 export const MAX_GROUP_SIZE = 10_000;
 export const DEFAULT_NODES = 5;
-/** Default of both profiles. */
+/** The replication factor and the quorum that all profiles have. */
 export const DEFAULT_REPLICAS = 3;
 export const DEFAULT_QUORUM = 2;
 

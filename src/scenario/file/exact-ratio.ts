@@ -1,3 +1,4 @@
+/** Shares and rates of scenario files as exact fractions, so that no run depends on the rounding of floats. */
 import type { Ratio } from '../../lib/ratio.ts';
 import { parseRatio } from '../../lib/ratio.ts';
 

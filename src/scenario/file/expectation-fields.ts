@@ -1,3 +1,4 @@
+/** The schema of `expect` in a scenario file: which verdict or limit each checker can be asked for. */
 import * as v from 'valibot';
 import { either } from '../../lib/words.ts';
 import type { Expectation } from '../expectation.ts';

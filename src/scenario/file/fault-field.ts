@@ -1,3 +1,4 @@
+/** The schema of one entry of `faults` in a scenario file, put together from the fields of all faults. */
 import * as v from 'valibot';
 import { findSimilarName } from '../../lib/similar-name.ts';
 import type { CompoundFault, EntryTimes } from '../faults/compound/compound-fault.ts';
@@ -18,7 +19,7 @@ const LAST_FIELDS = {
     'names the fault for its random draws; 1000 × its place in the list by default',
   ),
 };
-/** Fields of all faults, by how they last. */
+/** The fields that end a fault, by `FaultEnd`. Help lists some before `number`, and some after it. */
 const END_FIELDS: Readonly<
   Record<CompoundFault<FieldSchemas>['end'], readonly [before: FieldSchemas, after: FieldSchemas]>
 > = {

@@ -21,12 +21,13 @@ import { requireOne, withCheck } from './with-check.ts';
 
 /** Numbers of acts, and names of faults for their removal. */
 export const actNumber = integer(0, 2_000_000_000);
+/** The field `until` of faults of links. */
 export const linkUntil = described(tick, 'when it ends; by default at heal or at the end of the run');
 
 /**
- * Schemas for the fields of faults, in a file whose cluster has `nodes` hosts, perhaps with `names`. They are
- * passed to the faults: every run needs the faults, but loading the schema library takes as long as a whole
- * classic run.
+ * The schemas from which faults build their fields, for a file with `nodes` hosts, which may have `names`. Faults get
+ * them as a parameter instead of importing them: every run loads the faults, and loading valibot takes as long as a
+ * whole classic run.
  */
 export function createFieldKit(nodes: number, names?: readonly string[]) {
   const hosts = hostSchemas(nodes, names);

@@ -40,6 +40,7 @@ export function formatGuide(): readonly string[] {
   ];
 }
 
+/** What each profile of settings is for, in one line. */
 export const PROFILES = {
   drill:
     'a cluster with disks: gossip every 25 ticks, suspicion after 125, removal after 375; hosts come back, replicas compare what they hold',
@@ -48,6 +49,7 @@ export const PROFILES = {
     'the classic testcases: gossip in each tick, suspicion after 5, removal after 20; no disk to wait for, and a failed node stays failed',
 };
 
+/** What each consistency level does and guarantees, in one line. */
 export const LEVEL_MEANINGS: Readonly<Record<(typeof LEVELS)[number], string>> = {
   one: 'a write is one durable copy, a read asks one replica; all replicas agree in the end',
   quorum:
@@ -67,6 +69,7 @@ function formatFurther(checker: string): string {
   return either(listExpectations(checker).filter((wanted) => !usual.includes(wanted)));
 }
 
+/** A whole scenario file, for the end of the help. */
 export const EXAMPLE = `title: An acknowledged write survives the crash of any one replica
 why: W=2 of N=3, so one copy remains, and stabilization restores the third
 source: DeCandia et al., Dynamo, SOSP 2007, §4.5 and §4.6

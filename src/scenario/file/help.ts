@@ -1,3 +1,4 @@
+/** Derives `help scenario` and the JSON Schema for editors from the schema of scenario files. */
 import { MAX_GROUP_SIZE } from './cluster-fields.ts';
 import { createFaultForms } from './fault-field.ts';
 import { formatGuide } from './guide.ts';

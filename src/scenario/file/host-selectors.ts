@@ -1,3 +1,4 @@
+/** The schemas of hosts that an entry describes instead of naming them: all, a random one, the replicas of a key. */
 import * as v from 'valibot';
 import { either } from '../../lib/words.ts';
 import { integer, key } from './scalars.ts';

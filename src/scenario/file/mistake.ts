@@ -1,3 +1,4 @@
+/** Turns the issues that valibot finds in a scenario file into messages with position, problem and allowed values. */
 import type * as v from 'valibot';
 import { findSimilarName } from '../../lib/similar-name.ts';
 import type { FieldMistake } from '../scenario-error.ts';

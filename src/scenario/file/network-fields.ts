@@ -1,3 +1,4 @@
+/** The schema of `network` in a scenario file. */
 import * as v from 'valibot';
 import type { LatencyShape } from '../faults/links/latency-shape.ts';
 import { integer, share } from './scalars.ts';

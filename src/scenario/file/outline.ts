@@ -1,3 +1,4 @@
+/** Reads the structure of a valibot schema into plain data, from which help and the JSON Schema are written. */
 import * as v from 'valibot';
 import { unreachable } from '../../lib/assert.ts';
 import type { FieldSchemas, Json, Schema, ValueDescription } from './schema-builders.ts';

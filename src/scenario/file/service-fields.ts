@@ -1,3 +1,4 @@
+/** The schemas of `services` and `clients` in a scenario file, and the hosts that they stand for. */
 import * as v from 'valibot';
 import type { HostPlan } from '../scenario.ts';
 import type { ProcessPlan, ServerName } from '../services.ts';

@@ -1,3 +1,4 @@
+/** The schema of `settings` in a scenario file: the range and a line of help for each setting of the store. */
 import * as v from 'valibot';
 import type { Settings } from '../../core/settings.ts';
 import type { SettingsOverrides } from '../scenario.ts';

@@ -1,3 +1,4 @@
+/** The schema of `swarm` in a scenario file: the ranges from which each seed draws its configuration. */
 import * as v from 'valibot';
 import { DEFAULT_SWARM_KINDS, SWARM_KINDS } from '../swarm/kinds.ts';
 import { MAX_GROUP_SIZE } from './cluster-fields.ts';

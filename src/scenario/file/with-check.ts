@@ -1,3 +1,4 @@
+/** Checks that compare several fields of a scenario file, with errors that point to the field at fault. */
 import * as v from 'valibot';
 import type { Schema } from './schema-builders.ts';
 

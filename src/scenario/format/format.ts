@@ -1,3 +1,4 @@
+/** Writes a scenario as YAML. */
 import type { Document, YAMLMap } from 'yaml';
 import { isCollection, isMap, isPair, isScalar, isSeq, parseDocument, Document as YamlDocument } from 'yaml';
 import { assert } from '../../lib/assert.ts';
@@ -48,6 +49,7 @@ function formatAsYaml(scenario: Scenario, paired: boolean): string {
   return printDocument(document);
 }
 
+/** Prints YAML in the layout of the testcases. */
 export function printDocument(document: Document): string {
   setLayout(document);
   return document.toString({ lineWidth: LINE_WIDTH, flowCollectionPadding: true });
@@ -72,7 +74,7 @@ function canonicalScenario(scenario: Scenario): string {
   return canonicalText(JSON.parse(JSON.stringify(scenario)));
 }
 
-/** Any seed, since both sides of a comparison use the same. */
+/** Both sides of a comparison use the same seed, so its value does not matter. */
 const ANY_SEED = 1;
 
 /** Removes fields of a scenario file that have their default value. */

@@ -1,3 +1,4 @@
+/** The workloads of Maelstrom by name, and the interface by which each generates the requests of clients. */
 import type { Json } from '../../lib/json.ts';
 import type { Dice } from '../../lib/random.ts';
 

@@ -1,3 +1,4 @@
+/** Generates the requests of clients for each workload of Maelstrom. */
 import type { Dice } from '../../lib/random.ts';
 import type { CallBody, CallPlan, CallWorkload, MaelstromWorkload } from './call-workload.ts';
 import { createTopology } from './topology.ts';

@@ -1,9 +1,11 @@
+/** What a swarm gives a fault to draw its entry from: a period, the hosts that it may affect, and random choices. */
 import type { SwarmRandom } from './swarm-random.ts';
 
 /** The hosts that a swarm may affect, and until when. */
 export interface SwarmTargets {
   /** Hosts that may fail, in random order. */
   readonly victims: readonly number[];
+  /** Hosts that must not fail. */
   readonly untouched: readonly number[];
   /** Hosts that may start late and join. */
   readonly newcomers: readonly number[];
@@ -14,7 +16,7 @@ export interface SwarmTargets {
 export interface FaultSlot extends SwarmTargets {
   readonly nth: number;
   readonly period: { readonly at: number; readonly until: number; readonly number: number };
-  /** When a second fault begins, as the first one ends. */
+  /** Time and act number for a second entry, which begins when the period ends. */
   readonly followUp: { readonly at: number; readonly number: number };
   /** Random choices, each by a name of its own. */
   readonly draws: SwarmRandom;
@@ -32,7 +34,7 @@ export interface DrawnEntry {
  */
 export type DrawFault = (slot: FaultSlot) => readonly DrawnEntry[];
 
-/** A fault of one of the victims. */
+/** Chooses one of the victims for `draw`. Nothing is drawn if no host may fail. */
 export function withVictim(
   draw: (slot: FaultSlot & { readonly victim: number }) => readonly DrawnEntry[],
 ): DrawFault {

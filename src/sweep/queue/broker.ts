@@ -90,7 +90,7 @@ export class Broker {
       connection: this.redis,
       prefix: KEY_PREFIX,
     });
-    // As above.
+    // Errors of the connection reach `onConnectionChange`.
     worker.on('error', () => {});
     return worker;
   }

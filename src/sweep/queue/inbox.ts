@@ -3,6 +3,7 @@ import type { Batch, BatchResult } from '../batch.ts';
 import { countSeeds } from '../seed-range.ts';
 import type { PartialResult } from './job.ts';
 
+/** A batch from the queue whose seeds are not all done yet. */
 interface PendingBatch {
   readonly batch: Batch;
   readonly results: PartialResult[];

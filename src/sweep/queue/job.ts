@@ -1,3 +1,4 @@
+/** What the machine of a sweep and its workers agree on about the jobs in Redis: results, and names of workers. */
 import type { Batch, BatchResult } from '../batch.ts';
 import { countSeeds } from '../seed-range.ts';
 

@@ -1,3 +1,4 @@
+/** Collects and deletes what an interrupted or finished sweep has left in Redis. */
 import type { Batch, BatchResult } from '../batch.ts';
 import type { Broker } from './broker.ts';
 import type { PartialResult } from './job.ts';

@@ -1,3 +1,4 @@
+/** The side of a queue that does the work: takes batches from Redis, and runs them in a worker pool. */
 import type { ChildProcess } from 'node:child_process';
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';

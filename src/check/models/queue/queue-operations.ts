@@ -1,3 +1,4 @@
+/** Sorts the operations of a queue's history by their effect, for all models of queues. */
 import type { Json } from '../../../lib/json.ts';
 import { canonicalText } from '../../../lib/json.ts';
 import { addToList } from '../../collections.ts';

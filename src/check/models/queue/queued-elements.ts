@@ -1,3 +1,4 @@
+/** Pairs each enqueue with the dequeue that returned its element, to know when the element was in the queue. */
 import { addToList } from '../../collections.ts';
 import type { ClientOperation } from '../../operation.ts';
 import { returnPosition } from '../timeline.ts';

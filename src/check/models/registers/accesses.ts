@@ -1,3 +1,4 @@
+/** Parses the reads and writes within an operation on several registers. */
 import type { Json } from '../../../lib/json.ts';
 import { canonicalText, isList } from '../../../lib/json.ts';
 import type { ClientOperation } from '../../operation.ts';
@@ -38,6 +39,7 @@ export function parseAccesses(operation: ClientOperation): readonly Access[] {
 
 type AccessList = readonly (readonly [string, Json, Json])[];
 
+/** Whether a value has the form `[["read", "x", 1], ["write", "y", 2]]`. */
 export function isAccessList(value: Json | undefined): value is AccessList {
   return (
     value !== undefined &&

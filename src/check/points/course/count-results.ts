@@ -1,3 +1,6 @@
+/**
+ * Grades the store's testcases as the scripts of the course do: by counting lines of success and failure in the log.
+ */
 import type { OperationKind } from '../../../core/operation.ts';
 import { must } from '../../../lib/assert.ts';
 import type { Finding, PointsRow } from '../points-table.ts';

@@ -1,3 +1,4 @@
+/** The entry `call`: a single request of a client to a Maelstrom program, at a given tick. */
 import type { ProgramCall } from '../../act.ts';
 import type { FieldKit } from '../../file/field-kit.ts';
 import { compoundFault } from './compound-fault.ts';

@@ -1,3 +1,4 @@
+/** The entry `change`: an operator cancels, pauses or resumes a pending ring change. */
 import type { Steering } from '../../act.ts';
 import type { DrawFault } from '../../swarm/fault-slot.ts';
 import { compoundFault } from './compound-fault.ts';
@@ -14,6 +15,7 @@ export const change = compoundFault({
   isHarmless: true,
 });
 
+/** For swarms: pauses or cancels the change, and resumes it at the end of the period. */
 export const drawChange: DrawFault = ({ period: { at, number }, followUp, draws }) => [
   { what: 'change', at, number, change: draws.coin('how') ? 'halt' : 'cancel' },
   { what: 'change', ...followUp, change: 'go-on' },

@@ -15,11 +15,11 @@ export type EntryTimes = {
 
 export type FaultEnd = 'once' | 'until' | 'links';
 
-/** An entry of a file that expands into other faults, or into acts that are none. */
+/** An entry of a file that expands into other faults, or into acts that are no faults, such as requests. */
 export interface CompoundFault<Fields extends FieldSchemas> {
   /** One line for `help scenario`. */
   readonly meaning: string;
-  /** `once`: it has no `until`. `links`: it also has a name in `fault`, for `remove`. */
+  /** How it ends. `once`: it is over at once. `until`: at that field. `links`: also by `remove`, which names its `fault`. */
   readonly end: FaultEnd;
   /** Its own fields, besides those for its time. */
   readonly fields: (kit: FieldKit) => Fields;
@@ -29,7 +29,7 @@ export interface CompoundFault<Fields extends FieldSchemas> {
     reportMistake: ReportMistake,
     expansion: Expansion,
   ) => void;
-  /** @param firstNumber of the first act; the others count up from it */
+  /** The acts that the entry stands for. @param firstNumber the number of the first act; the others count up from it */
   readonly acts: (
     entry: EntryTimes & FieldValues<Fields>,
     firstNumber: number,

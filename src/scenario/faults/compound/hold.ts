@@ -1,3 +1,4 @@
+/** The fault `hold`: all packets from and to some hosts wait until it ends. */
 import { chooseHosts } from '../../expand/choose-hosts.ts';
 import { installFaults } from '../../expand/expansion.ts';
 import { withVictim } from '../../swarm/fault-slot.ts';
@@ -20,4 +21,5 @@ export function holdLinks(hosts: readonly number[]): readonly LinkFault[] {
   ];
 }
 
+/** For swarms: holds the packets of one host. */
 export const drawHold = withVictim(({ period, victim }) => [{ what: 'hold', ...period, hold: [victim] }]);

@@ -1,3 +1,4 @@
+/** The entry `join`: a host starts late, and joins the running cluster. */
 import type { DrawFault } from '../../swarm/fault-slot.ts';
 import { compoundFault } from './compound-fault.ts';
 
@@ -10,6 +11,7 @@ export const join = compoundFault({
   isHarmless: true,
 });
 
+/** For swarms: the next of the hosts that may start late. */
 export const drawJoin: DrawFault = ({ period: { at, number }, newcomers, nth }) => {
   const newcomer = newcomers[nth];
   return newcomer === undefined ? [] : [{ what: 'join', at, number, join: newcomer }];

@@ -1,3 +1,4 @@
+/** The fault `mass-failure`: many hosts crash in the same tick, as when a rack loses power. */
 import { chooseHosts } from '../../expand/choose-hosts.ts';
 import type { HostSelector } from '../../host-selector.ts';
 import { compoundFault } from './compound-fault.ts';

@@ -1,3 +1,4 @@
+/** The fault `oneWay`: an asymmetric partition, in which packets pass in one direction only. */
 import { chooseHosts } from '../../expand/choose-hosts.ts';
 import { installFaults } from '../../expand/expansion.ts';
 import { compoundFault } from './compound-fault.ts';

@@ -1,3 +1,4 @@
+/** The entry `operation`: a single request of a client to the store, at a given tick. */
 import type { Key } from '../../../core/ids.ts';
 import type { Level, Operation } from '../../../core/operation.ts';
 import type { Ticks } from '../../../core/time.ts';

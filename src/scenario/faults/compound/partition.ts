@@ -164,15 +164,18 @@ function drawPartitionFault(slot: FaultSlot): DrawnEntry {
 
 export const drawPartition = withVictim((slot) => [drawPartitionFault(slot)]);
 
+/** For swarms: a partition that is there for half of the time. */
 export const drawFlapping = withVictim((slot) => {
   const half = drawTicks(slot);
   return [{ ...drawPartitionFault(slot), flapping: { every: 2 * half, for: half } }];
 });
 
+/** For swarms: one host is cut off from all others. */
 export const drawIsolation = withVictim(({ period, victim }) => [
   { what: 'partition', ...period, partition: { isolate: [victim] }, oneWay: false },
 ]);
 
+/** For swarms: the packets of one host reach nobody, while it still receives. */
 export const drawOneWay = withVictim(({ period, victim }) => [
   { what: 'partition', ...period, partition: { isolate: [victim] }, oneWay: true },
 ]);

@@ -1,3 +1,4 @@
+/** The fault `rolling-restart`: hosts crash and restart one after the other, as in an upgrade. */
 import { chooseHosts } from '../../expand/choose-hosts.ts';
 import type { UnnumberedAct } from '../../expand/expansion.ts';
 import type { HostSelector } from '../../host-selector.ts';

@@ -1,3 +1,4 @@
+/** The fault `set-loss`: one loss rate for the whole network, as classic testcases have it. */
 import { compoundFault } from './compound-fault.ts';
 
 export const setLoss = compoundFault({

@@ -37,6 +37,7 @@ export const swizzle = compoundFault({
   },
 });
 
+/** For swarms: swizzles some hosts, unless the period is too short for them. */
 export const drawSwizzle = withVictim((slot) => {
   const hosts = [...drawVictims(slot)];
   const every = Math.floor((slot.period.until - slot.period.at) / (2 * hosts.length));

@@ -1,3 +1,4 @@
+/** The fault `clock`: the clock of a host is off, drifts, jumps or stops. */
 import { withVictim } from '../../swarm/fault-slot.ts';
 import { formatTicks } from '../format-fault.ts';
 import type { ClockFault } from './host-controls.ts';
@@ -70,6 +71,7 @@ function setClock(fault: ClockFault): SetClock {
   return { kind: 'set-clock', clock: fault };
 }
 
+/** For swarms: up to 1000 ticks off, 80 to 120 % of the speed, or frozen. */
 export const drawClock = withVictim(({ period, victim, draws }) => {
   const shift = draws.dice('ticks').below(2001) - 1000;
   const drift = { numerator: 80 + draws.dice('drift').below(41), denominator: 100 };

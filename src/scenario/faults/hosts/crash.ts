@@ -1,3 +1,4 @@
+/** The fault `crash`, and the crashes that swarms draw, which differ in the disk that the host restarts with. */
 import { withVictim } from '../../swarm/fault-slot.ts';
 import { hostFault } from './host-fault.ts';
 import { defineDiskField, restartWith } from './restart.ts';
@@ -14,10 +15,12 @@ export const crash = hostFault({
   endAction: (entry) => restartWith(entry?.disk ?? 'kept'),
 });
 
+/** For swarms: the host restarts with its disk. */
 export const drawCrash = withVictim(({ period, victim }) => [
   { what: 'crash', ...period, crash: [victim], disk: 'kept' },
 ]);
 
+/** For swarms: the host restarts with an empty disk. */
 export const drawLostDisk = withVictim(({ period, victim }) => [
   { what: 'crash', ...period, crash: [victim], disk: 'lost' },
 ]);

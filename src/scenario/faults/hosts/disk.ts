@@ -1,3 +1,4 @@
+/** The fault `disk`: the disk of a host is slow, stalled, full, or damages entries of its write-ahead log. */
 import { formatPercent } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import { withVictim } from '../../swarm/fault-slot.ts';
@@ -68,6 +69,7 @@ function setDisk(fault: DiskFault): SetDisk {
   return { kind: 'set-disk', disk: fault };
 }
 
+/** For swarms: a fault of the disk that loses no durable entry. */
 export const drawDisk = withVictim(({ period, victim, draws }) => {
   const slow = 1 + draws.dice('slow').below(50);
   const yes = true as const;
@@ -75,7 +77,7 @@ export const drawDisk = withVictim(({ period, victim, draws }) => {
   return [{ what: 'disk', ...period, disk: { host: [victim], ...diskFields } }];
 });
 
-/** Corrupt entries are found when the host restarts. */
+/** For swarms: bit rot, together with a crash, since a host finds corrupt entries only when it restarts. */
 export const drawRot = withVictim(({ period, followUp, victim, draws }) => {
   const rot = { numerator: 1, denominator: 1 + draws.dice('share').below(40) };
   return [

@@ -1,3 +1,4 @@
+/** The entry `dismiss`: an operator removes a dead host from the ring. */
 import { withVictim } from '../../swarm/fault-slot.ts';
 import { hostFault } from './host-fault.ts';
 
@@ -23,6 +24,7 @@ export const dismiss = hostFault({
   findObstacle: () => 'operators of real clusters are not played yet',
 });
 
+/** For swarms: removes one host. */
 export const drawDismiss = withVictim(({ period: { at, number }, victim }) => [
   { what: 'dismiss', at, number, dismiss: [victim] },
 ]);

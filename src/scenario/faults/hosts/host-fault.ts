@@ -3,7 +3,7 @@ import type { AnyHosts } from '../../file/hosts.ts';
 import type { FieldSchemas } from '../../file/schema-builders.ts';
 import type { HostControls } from './host-controls.ts';
 
-/** Identifies the variant of a union. */
+/** A variant of a union. */
 export interface Tagged {
   readonly kind: string;
 }
@@ -15,10 +15,13 @@ export interface HostFault<Fields extends FieldSchemas, Action extends Tagged, E
   readonly meaning: string;
   /** Its own fields, besides those for its time. */
   readonly fields: (kit: FieldKit) => Fields;
+  /** The hosts that an entry names. */
   readonly hosts: (entry: FieldValues<Fields>) => AnyHosts;
+  /** The act that begins the fault. */
   readonly action: (entry: FieldValues<Fields>) => Action;
   /** Formats the act as the fields of a file. @param hosts as a file names them */
   readonly formatEntry: (action: Action, hosts: unknown) => Readonly<Record<string, unknown>>;
+  /** Does it to one host, simulated or real. */
   readonly apply: <Host, Result>(controls: HostControls<Host, Result>, host: Host, action: Action) => Result;
   /** The act that ends the fault at `until`; undefined if the fault happens in an instant. */
   readonly endAction?: (entry?: FieldValues<Fields>) => End;
@@ -38,6 +41,7 @@ export interface HostFault<Fields extends FieldSchemas, Action extends Tagged, E
   readonly findObstacle?: (action: Action) => string | undefined;
 }
 
+/** How strong a fault is, as a number from 1 that shrinking tries to lower. */
 export interface Severity<Fault> {
   readonly current: number;
   readonly reduceTo: (to: number) => Fault;

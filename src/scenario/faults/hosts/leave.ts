@@ -1,3 +1,4 @@
+/** The entry `leave`: a host is decommissioned, and hands its keys to the others first. */
 import { withVictim } from '../../swarm/fault-slot.ts';
 import { hostFault } from './host-fault.ts';
 
@@ -12,7 +13,7 @@ export const leave = hostFault({
   isHarmless: true,
 });
 
-/** A host that has left joins again when it is restarted. */
+/** For swarms: a host leaves, and joins again by a restart at the end of the period. */
 export const drawLeave = withVictim(({ period: { at, number }, followUp, victim }) => [
   { what: 'leave', at, number, leave: [victim] },
   { what: 'restart', ...followUp, restart: [victim], disk: 'kept' },

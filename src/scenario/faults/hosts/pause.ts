@@ -1,3 +1,4 @@
+/** The fault `pause`, as by SIGSTOP or a long garbage collection, and `resume`, which ends it. */
 import { withVictim } from '../../swarm/fault-slot.ts';
 import { hostFault } from './host-fault.ts';
 
@@ -13,6 +14,7 @@ export const pause = hostFault({
   endAction: () => ({ kind: 'resume' }) as const,
 });
 
+/** For swarms: pauses one host. */
 export const drawPause = withVictim(({ period, victim }) => [{ what: 'pause', ...period, pause: [victim] }]);
 
 export const resume = hostFault({

@@ -1,3 +1,4 @@
+/** The fault `restart`, and its field `disk`: what a host finds on its disk when it starts again. */
 import { must } from '../../../lib/assert.ts';
 import type { FieldKit } from '../../file/field-kit.ts';
 import { formatTicks } from '../format-fault.ts';
@@ -49,6 +50,7 @@ function checkDiskField({ requireOne }: FieldKit): ReturnType<FieldKit['requireO
     );
 }
 
+/** The act that restarts a host with the disk that the field `disk` describes. */
 export function restartWith(disk: DiskField): Restart {
   return { kind: 'restart', disk: toDiskAtRestart(disk) };
 }
@@ -60,7 +62,7 @@ function toDiskAtRestart(disk: DiskField): DiskAtRestart {
   return { kind: 'swapped', with: must(disk.swapped, 'the host of a swapped disk') };
 }
 
-/** Formats the field; undefined if the disk is unchanged. */
+/** The field `disk` as a file has it; no field if the disk is unchanged. */
 export function formatDiskField(disk: DiskAtRestart): { readonly disk?: unknown } {
   switch (disk.kind) {
     case 'kept':

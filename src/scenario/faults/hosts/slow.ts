@@ -1,3 +1,4 @@
+/** The fault `slow`: a host handles each packet and request some ticks late. */
 import { drawTicks, withVictim } from '../../swarm/fault-slot.ts';
 import { formatTicks } from '../format-fault.ts';
 import { hostFault } from './host-fault.ts';
@@ -26,6 +27,7 @@ export const slow = hostFault({
   findObstacle: () => 'a process cannot be made slow from outside; give its links a latency',
 });
 
+/** For swarms: slows one host. */
 export const drawSlow = withVictim((slot) => [
   { what: 'slow', ...slot.period, slow: [slot.victim], by: drawTicks(slot) },
 ]);

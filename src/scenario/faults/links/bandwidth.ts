@@ -1,3 +1,4 @@
+/** The fault `bandwidth`: a link carries only so many packets in a tick. */
 import { assert } from '../../../lib/assert.ts';
 import { formatLinks } from '../format-fault.ts';
 import { linkFault } from './link-fault.ts';

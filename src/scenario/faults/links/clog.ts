@@ -1,3 +1,4 @@
+/** The fault `clog`: packets wait at a link until it ends. The compound faults `hold` and `swizzle` consist of it. */
 import { formatLinks } from '../format-fault.ts';
 import { linkFault } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';

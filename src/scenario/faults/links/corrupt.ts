@@ -1,3 +1,4 @@
+/** The fault `corrupt`: a share of the packets arrives damaged. */
 import type { Ratio } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import { describeShare, linkFault, shareSeverity } from './link-fault.ts';

@@ -1,3 +1,4 @@
+/** The fault `duplicate`: a share of the packets arrives twice. */
 import type { Ratio } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import type { DrawFault } from '../../swarm/fault-slot.ts';
@@ -33,7 +34,7 @@ export const duplicate = linkFault({
   streamFault: 'TCP hands nothing over twice',
 });
 
-/** Affects any links, since no packets are lost. */
+/** For swarms: on all links, not only those of victims, since it loses no packet. */
 export const drawDuplicate: DrawFault = (slot) => [
   { what: 'duplicate', ...slot.period, duplicate: drawShare(slot, { maxPercent: 20 }) },
 ];

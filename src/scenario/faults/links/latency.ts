@@ -1,3 +1,4 @@
+/** The fault `latency`, and how the shapes of latency are formatted and estimated. */
 import { formatPercent } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import type { DrawFault } from '../../swarm/fault-slot.ts';
@@ -80,7 +81,7 @@ export function estimateMaxLatency(shape: LatencyShape, tailFactor: number): num
   }
 }
 
-/** Affects any links, since no packets are lost. */
+/** For swarms: on all links, not only those of victims, since it loses no packet. */
 export const drawLatency: DrawFault = (slot) => [
   { what: 'latency', ...slot.period, latency: { kind: 'uniform', min: 1, max: drawTicks(slot) } },
 ];

@@ -1,3 +1,4 @@
+/** The interface that each file of a link fault implements, and what those with a share of packets have in common. */
 import type { Ratio } from '../../../lib/ratio.ts';
 import { formatPercent } from '../../../lib/ratio.ts';
 import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
@@ -84,6 +85,7 @@ export function describeShare({ links, ratio }: ShareFault, effect: string, name
   return `${formatPercent(ratio)} of packets ${effect} ${formatLinks(links, names)}`;
 }
 
+/** For shrinking: the fault becomes weaker with a smaller share of packets. */
 export function shareSeverity<Fault extends ShareFault>(fault: Fault): Severity<Fault> {
   const { numerator, denominator } = fault.ratio;
   return { current: numerator, reduceTo: (to) => ({ ...fault, ratio: { numerator: to, denominator } }) };

@@ -1,3 +1,4 @@
+/** The fault `loss`: a share of the packets is lost. */
 import type { Ratio } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import { drawShare, withVictim } from '../../swarm/fault-slot.ts';
@@ -27,6 +28,7 @@ export const loss = linkFault({
   streamFault: ({ ratio }) => ({ lost: ratio }),
 });
 
+/** For swarms: up to half of the packets from one host, or to it. */
 export const drawLoss = withVictim((slot) => {
   const side = slot.draws.coin('side') ? { from: [slot.victim] } : { to: [slot.victim] };
   return [{ what: 'loss', ...slot.period, loss: drawShare(slot, { maxPercent: 50 }), ...side }];

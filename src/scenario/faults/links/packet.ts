@@ -1,3 +1,4 @@
+/** The fault `packet`: one chosen packet is lost, late or duplicated. Shrinking and `explore` write these. */
 import { assert } from '../../../lib/assert.ts';
 import { formatTicks } from '../format-fault.ts';
 import { linkFault } from './link-fault.ts';

@@ -1,3 +1,4 @@
+/** The fault `reorder`: a share of the packets is delayed, so that later ones overtake them. */
 import { assert } from '../../../lib/assert.ts';
 import type { Ratio } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
@@ -49,7 +50,7 @@ export const reorder = linkFault({
   streamFault: 'TCP hands everything over in order',
 });
 
-/** Affects any links, since no packets are lost. */
+/** For swarms: on all links, not only those of victims, since it loses no packet. */
 export const drawReorder: DrawFault = (slot) => [
   { what: 'reorder', ...slot.period, reorder: drawShare(slot, { maxPercent: 20 }), by: drawTicks(slot) },
 ];
