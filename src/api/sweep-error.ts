@@ -1,6 +1,7 @@
+/** The result of the library's `sweep`, and the error that reports its failures to a test runner. */
 import { count } from '../lib/words.ts';
 import { wrapText } from '../report/terminal/story.ts';
-import { withoutDefaults } from '../scenario/format/without-defaults.ts';
+import { withoutDefaults } from '../scenario/format/format.ts';
 import type { Scenario } from './scenario.ts';
 
 /** The results of all runs of a sweep. They do not depend on the number of workers. */

@@ -1,3 +1,4 @@
+/** Connects the checkers of Maelstrom's workloads to a run. */
 import type { CallRecord } from '../check/calls/call-history.ts';
 import { readCalls } from '../check/calls/call-history.ts';
 import { judgeWorkload } from '../check/calls/judge-workload.ts';
@@ -7,25 +8,28 @@ import { ISOLATION_LEVELS } from '../check/transactions/isolation.ts';
 import { broken, holds, vacuous } from '../check/verdict.ts';
 import type { Ratio } from '../lib/ratio.ts';
 import { count } from '../lib/words.ts';
+import type { MaelstromWorkload } from '../scenario/maelstrom/call-workload.ts';
+import { WORKLOAD_NAMES } from '../scenario/maelstrom/call-workload.ts';
 import { getNodeName } from '../scenario/maelstrom/node-names.ts';
-import type { MaelstromWorkload } from '../scenario/maelstrom/workload-names.ts';
-import { WORKLOAD_NAMES } from '../scenario/maelstrom/workload-names.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { hostNumber } from '../sim/identity.ts';
-import type { FinishedRun } from './finished-run.ts';
+import type { CheckerInput } from './checker-input.ts';
 
 /** The checkers of calls to programs, by the names of their workloads. */
-export function checkWorkloads(): Readonly<Record<MaelstromWorkload, (run: FinishedRun) => Judgement>> {
+export function createWorkloadCheckers(): Readonly<
+  Record<MaelstromWorkload, (run: CheckerInput) => Judgement>
+> {
   const entries = WORKLOAD_NAMES.map((workload) => [
     workload,
-    ({ trace, scenario, wanted }: FinishedRun): Judgement => {
+    ({ trace, scenario, wanted }: CheckerInput): Judgement => {
       const isolation = ISOLATION_LEVELS.find((level) => level === wanted) ?? 'strict-serializable';
       return judgeWorkload(workload, collectCalls(trace, scenario), isolation);
     },
   ]);
-  return Object.fromEntries(entries) as ReturnType<typeof checkWorkloads>;
+  return Object.fromEntries(entries) as ReturnType<typeof createWorkloadCheckers>;
 }
 
+/** The calls of a run, with nodes named as the programs know them. */
 export function collectCalls(trace: TraceIndex, { hosts }: Pick<Scenario, 'hosts'>): readonly CallRecord[] {
   const programs = hosts.filter(({ service }) => service === undefined).length;
   return readCalls(trace, (node) => getNodeName(hostNumber(node, hosts.length), programs));

@@ -1,3 +1,4 @@
+/** Connects each checker that a scenario can name to its function in `check/`, which knows no scenarios. */
 import { checkNoFabricatedValue } from '../check/consistency/no-fabricated-value.ts';
 import { checkAcknowledgedWrites } from '../check/trace/acknowledged-writes.ts';
 import { checkAgreedRing } from '../check/trace/agreed-ring.ts';
@@ -32,22 +33,24 @@ import { Ring } from '../core/ring/ring.ts';
 import type { Settings } from '../core/settings.ts';
 import { assignSeats } from '../hosted/store/assign-seats.ts';
 import { count } from '../lib/words.ts';
+import type { Act } from '../scenario/act.ts';
 import type { CheckerName } from '../scenario/expectation.ts';
+import { getHostFault } from '../scenario/faults/host-faults.ts';
+import { getLinks } from '../scenario/faults/link-faults.ts';
+import type { LinkSet } from '../scenario/faults/links/link-rule.ts';
 import { parseShare } from '../scenario/file/exact-ratio.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { hostNumber } from '../sim/identity.ts';
-import type { FinishedRun } from './finished-run.ts';
-import { checkSuccessfulCalls, checkWorkloads } from './judge-calls.ts';
+import type { CheckerInput } from './checker-input.ts';
+import { createLinkExcuse, removalTicks } from './detector-limits.ts';
+import { checkSuccessfulCalls, createWorkloadCheckers } from './judge-calls.ts';
 import { checkRegister, toTraceVerdict } from './judge-register.ts';
-import { leavesMajority } from './leaves-majority.ts';
-import { createLinkExcuse } from './link-excuse.ts';
-import { removalTicks } from './removal-ticks.ts';
 
 /** Maximum duration of an operation: 250 ms in the profiles `lan` and `drill`, for a timeout of 200 ms and round trips. */
 const MAX_STALL_TICKS = 250;
 
 /** The function of each checker, with the settings that it takes from the scenario. */
-export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: FinishedRun) => Judgement>> = {
+export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput) => Judgement>> = {
   'acknowledged-writes': ({ trace }) => checkAcknowledgedWrites(trace),
   'no-fabricated-value': checkNoFabrication,
   'no-resurrection': ({ trace }) => checkNoResurrection(trace),
@@ -82,7 +85,7 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: FinishedRun) 
     checkStaleness(trace, { maxAgeTicks: Number(/[0-9]+/.exec(wanted)?.[0] ?? 0) }),
   convergence: ({ trace }) => checkConvergence(trace),
   register: checkRegister,
-  ...checkWorkloads(),
+  ...createWorkloadCheckers(),
 };
 
 /**
@@ -99,7 +102,7 @@ export function expectedReads({ acts, grading }: Scenario): ReadonlyMap<RequestI
   return reads;
 }
 
-function checkQuorums({ trace, scenario }: FinishedRun): Judgement {
+function checkQuorums({ trace, scenario }: CheckerInput): Judgement {
   const settings = resolveSettings(scenario);
   return checkQuorumArithmetic(trace, {
     requiredReplies: (operation) => getRequiredReplies(settings, operation),
@@ -118,7 +121,7 @@ function usesSingleReplica({ level }: Settings, operation: Operation | undefined
 }
 
 /** Checks the share of completed operations. The expectation names the share; `holds` stands for half of them. */
-function checkCompletedShare({ trace, scenario, wanted }: FinishedRun): Judgement {
+function checkCompletedShare({ trace, scenario, wanted }: CheckerInput): Judgement {
   const minShare = parseShare(wanted) ?? { numerator: 1, denominator: 2 };
   if (scenario.protocol?.speaks !== undefined) return checkSuccessfulCalls(trace, minShare);
   return checkAvailability(trace, {
@@ -151,11 +154,47 @@ function createRingLookup(
 }
 
 /** Checks both what clients read and what nodes have at the end. */
-function checkNoFabrication({ trace, clients }: FinishedRun): Judgement {
+function checkNoFabrication({ trace, clients }: CheckerInput): Judgement {
   const history = clients.history();
   const records = checkNoFabricatedRecord(trace);
   const verdict = mergeVerdicts([toTraceVerdict(checkNoFabricatedValue(history), clients), records.verdict]);
   const operations = count(history.size, 'operation');
   // Without a survey no records were checked, since the final state of the nodes is unknown.
   return { verdict, seen: trace.surveys.length === 0 ? operations : `${operations}, ${records.seen}` };
+}
+
+/**
+ * Whether every key has a majority of replicas that no fault affects, whichever hosts store it. A fault of all links
+ * affects no host in particular, so it does not count. If a fault chooses its hosts during the run, it may affect any.
+ */
+function leavesMajority({ acts, hosts }: Scenario, { replicas, quorum }: Settings): boolean {
+  const affected = new Set<number>();
+  for (const act of acts) {
+    const actHosts = findAffectedHosts(act, hosts.length);
+    if (actHosts === undefined) return false;
+    for (const host of actHosts) affected.add(host);
+  }
+  return affected.size <= Math.min(replicas, hosts.length) - quorum;
+}
+
+/** The hosts that an act may affect; undefined if that is unknown before the run. */
+function findAffectedHosts(act: Act, hosts: number): readonly number[] | undefined {
+  if (act.kind === 'install-fault')
+    return act.linkFault.kind === 'partition'
+      ? listHostsOutsideLargest(act.linkFault.groups, hosts)
+      : listEndHosts(getLinks(act.linkFault));
+  if (!('hosts' in act) || (act.kind !== 'isolate' && getHostFault(act).endAction === undefined)) return [];
+  return act.hosts.kind === 'numbers' ? act.hosts.numbers : undefined;
+}
+
+function listEndHosts({ from, to }: LinkSet): readonly number[] {
+  return from ?? to ?? [];
+}
+
+/** The hosts of a partition outside its largest group. Hosts in no group keep all their links. */
+function listHostsOutsideLargest(groups: readonly (readonly number[])[], hosts: number): readonly number[] {
+  const largest = groups.reduce((max, group) => Math.max(max, group.length), 0);
+  const largestIndex = groups.findIndex((group) => group.length === largest);
+  const otherHosts = groups.flatMap((group, index) => (index === largestIndex ? [] : group));
+  return otherHosts.length < hosts ? otherHosts : [];
 }

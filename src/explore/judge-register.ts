@@ -1,19 +1,18 @@
-import { checkModel } from '../check/consistency/check-model.ts';
+/** The checker `register`: whether the history of each key satisfies a consistency model. */
+import type { SingleModel } from '../check/consistency/check-model.ts';
+import { CONSISTENCY_MODELS, checkModel, SINGLE_MODELS } from '../check/consistency/check-model.ts';
 import { consistencyByKey } from '../check/consistency/consistency-by-key.ts';
-import type { SingleModel } from '../check/consistency/models.ts';
-import { CONSISTENCY_MODELS, SINGLE_MODELS } from '../check/consistency/models.ts';
 import { outcomeCode } from '../check/history/history.ts';
 import type { Budget } from '../check/linearizable/search-in-turns.ts';
 import type { Judgement, TraceWitness } from '../check/trace/witness.ts';
-import type { Verdict } from '../check/verdict.ts';
+import type { HistoryWitness, Verdict } from '../check/verdict.ts';
 import { broken, mergeVerdicts, undecided, vacuous } from '../check/verdict.ts';
-import type { HistoryWitness } from '../check/witness.ts';
 import type { Key } from '../core/ids.ts';
 import type { Level, Operation } from '../core/operation.ts';
 import { count } from '../lib/words.ts';
 import type { RareEvent } from '../trace/event.ts';
+import type { CheckerInput } from './checker-input.ts';
 import type { ClientHistory } from './client-history.ts';
-import type { FinishedRun } from './finished-run.ts';
 
 /**
  * The guarantee of a level for one key, while its members are fixed and a majority of its replicas is up.
@@ -36,7 +35,7 @@ const STRONGEST_BUDGET: Budget = { steps: 2_000_000, words: 1 << 22 };
  * Checks that the history of each key is allowed by the wanted model; `holds` and `broken` refer to
  * linearizability.
  */
-export function checkRegister(run: FinishedRun): Judgement {
+export function checkRegister(run: CheckerInput): Judgement {
   const { wanted, clients } = run;
   if (wanted === 'promised') return judgeByLevels(run);
   const models = parseModels(wanted);
@@ -45,7 +44,7 @@ export function checkRegister(run: FinishedRun): Judgement {
 }
 
 /** Checks each key against the weakest level of its operations. */
-function judgeByLevels(run: FinishedRun): Judgement {
+function judgeByLevels(run: CheckerInput): Judgement {
   const { clients, scenario } = run;
   const defaultLevel = scenario.settings.level ?? 'quorum';
   // Reads at level one have no guarantee, and do not affect others.
@@ -80,7 +79,7 @@ function judgeByLevels(run: FinishedRun): Judgement {
 }
 
 /** Checks the models. If they only fail because of values with a time to live, the verdict is undecided. */
-function judgeClients(run: FinishedRun, clients: ClientHistory, models: readonly SingleModel[]): Judgement {
+function judgeClients(run: CheckerInput, clients: ClientHistory, models: readonly SingleModel[]): Judgement {
   const judgement = judgeModels(run, clients, models);
   if (judgement.verdict.kind !== 'broken') return judgement;
   const withoutExpiring = clients.withoutExpiringKeys();
@@ -91,7 +90,7 @@ function judgeClients(run: FinishedRun, clients: ClientHistory, models: readonly
 }
 
 function judgeModels(
-  { wanted, trace }: FinishedRun,
+  { wanted, trace }: CheckerInput,
   clients: ClientHistory,
   models: readonly SingleModel[],
 ): Judgement {
@@ -107,7 +106,7 @@ function judgeModels(
   );
   const operations = count(history.size, 'operation');
   if (verdict.kind !== 'broken') return { verdict, seen: `${operations}, ${models.join(' and ')}` };
-  if (wanted === 'promised' && trace.detectorEvents.some(({ event }) => isRemoval(event)))
+  if (wanted === 'promised' && trace.faultAndMemberEvents.some(({ event }) => isRemoval(event)))
     return {
       verdict: undecided('levels guarantee nothing once members are removed, and some were'),
       seen: operations,

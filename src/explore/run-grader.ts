@@ -1,3 +1,4 @@
+/** Grades the run of a classic testcase by points. The grader sees only the text of its log, as for other programs. */
 import { Grader } from '../check/points/grader.ts';
 import type { PointsTable } from '../check/points/points-table.ts';
 import type { ClassicSubject } from '../check/points/subject.ts';
@@ -35,7 +36,7 @@ export function gradeRun(scenario: Scenario): PointsTable | undefined {
   return grader.end();
 }
 
-/** Grades a run by the text of its `dbg.log` alone, in pieces as it is written or read. */
+/** Grades a run by the text of its `dbg.log` alone, in chunks as it is written or read. */
 export class LogGrader {
   readonly #grader: Grader;
   readonly #reader: LogReader;
@@ -45,8 +46,8 @@ export class LogGrader {
     this.#reader = new LogReader((record) => this.#grader.add(record));
   }
 
-  feed(piece: string): void {
-    this.#reader.feed(piece);
+  feed(chunk: string): void {
+    this.#reader.feed(chunk);
   }
 
   /** Returns the points after the whole log was passed. */

@@ -1,3 +1,4 @@
+/** The command line of a program in a scenario: its words, and the paths among them. */
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { ProgramError } from './program-error.ts';
@@ -47,6 +48,7 @@ function addDot(path: string): string {
   return path.startsWith('..') ? path : `./${path}`;
 }
 
-function quoteWord(word: string): string {
+/** Quotes a word for a shell, if it needs that. */
+export function quoteWord(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }

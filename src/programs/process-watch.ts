@@ -1,9 +1,9 @@
-import { closeSync, fstatSync, openSync, readdirSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import { ThreadWatch } from './thread-watch.ts';
 
 /** A process with its threads. */
 interface WatchedProcess {
-  readonly process: number;
+  readonly pid: number;
   /** The file descriptor of `/proc/PID/task`. */
   readonly tasks: number;
   /** The number of links to that folder, which changes with the number of threads. */
@@ -45,7 +45,7 @@ export class ProcessWatch {
   }
 
   close(): void {
-    for (const process of this.processes()) this.#remove(process);
+    for (const pid of this.processes()) this.#remove(pid);
   }
 
   /** Whether any thread has run since the previous call. */
@@ -70,7 +70,7 @@ export class ProcessWatch {
       if (links !== watched.links) {
         hasChanged = true;
         watched.links = links;
-        if (!this.#readThreads(watched)) this.#remove(watched.process);
+        if (!this.#readThreads(watched)) this.#remove(watched.pid);
       }
       for (const thread of watched.threads.values()) {
         if (!thread.haveChildrenChanged()) continue;
@@ -81,33 +81,33 @@ export class ProcessWatch {
     return hasChanged;
   }
 
-  #add(process: number): void {
-    if (this.#processes.has(process)) return;
+  #add(pid: number): void {
+    if (this.#processes.has(pid)) return;
     let tasks: number;
     try {
-      tasks = openSync(`/proc/${process}/task`, 'r');
+      tasks = openSync(`/proc/${pid}/task`, 'r');
     } catch {
       // The process has ended.
       return;
     }
-    const watched: WatchedProcess = { process, tasks, links: countLinks(tasks), threads: new Map() };
-    this.#processes.set(process, watched);
+    const watched: WatchedProcess = { pid, tasks, links: countLinks(tasks), threads: new Map() };
+    this.#processes.set(pid, watched);
     this.#readThreads(watched);
   }
 
-  #remove(process: number): void {
-    const watched = this.#processes.get(process);
+  #remove(pid: number): void {
+    const watched = this.#processes.get(pid);
     if (watched === undefined) return;
-    this.#processes.delete(process);
+    this.#processes.delete(pid);
     closeSync(watched.tasks);
     for (const thread of watched.threads.values()) thread.close();
   }
 
   /** @returns whether the process is still there */
-  #readThreads({ process, threads }: WatchedProcess): boolean {
+  #readThreads({ pid, threads }: WatchedProcess): boolean {
     let present: ReadonlySet<number>;
     try {
-      present = new Set(readdirSync(`/proc/${process}/task`).map(Number));
+      present = new Set(readdirSync(`/proc/${pid}/task`).map(Number));
     } catch {
       return false;
     }
@@ -119,7 +119,7 @@ export class ProcessWatch {
     for (const thread of present) {
       if (threads.has(thread)) continue;
       try {
-        threads.set(thread, new ThreadWatch(process, thread));
+        threads.set(thread, new ThreadWatch(pid, thread));
       } catch {
         // The thread has ended since. The next call of `isWaiting` notices it.
       }
@@ -135,4 +135,41 @@ function countLinks(folder: number): number {
   } catch {
     return -1;
   }
+}
+
+/** System calls that block, by number, with the index of their timeout argument. Source: syscall_64.tbl of Linux, and syscalls(2). */
+const TIMEOUT_ARGUMENTS: ReadonlyMap<number, number> = new Map([
+  [7, 2], // poll
+  [23, 4], // select
+  [35, 0], // nanosleep
+  [202, 3], // futex
+  [230, 2], // clock_nanosleep
+  [232, 3], // epoll_wait
+  [270, 4], // pselect6
+  [271, 2], // ppoll
+  [281, 3], // epoll_pwait
+  [441, 3], // epoll_pwait2
+]);
+/**
+ * Calls whose timeout is a number of milliseconds, with −1 for no timeout. The other calls have a pointer, with 0 for no timeout.
+ */
+const MILLISECOND_TIMEOUTS: ReadonlySet<number> = new Set([7, 232, 281]);
+
+/**
+ * Whether the main thread of a program is blocked in a system call with a timeout. Other threads are ignored, since
+ * runtimes use timers of their own there. False if the system does not tell.
+ */
+export function waitsForTime(program: number): boolean {
+  if (process.arch !== 'x64') return false;
+  let call: string;
+  try {
+    call = readFileSync(`/proc/${program}/syscall`, 'latin1');
+  } catch {
+    return false;
+  }
+  const [number = '', ...args] = call.split(' ');
+  const argument = TIMEOUT_ARGUMENTS.get(Number(number));
+  if (argument === undefined || number === '') return false;
+  const timeout = BigInt(args[argument] ?? '0x0');
+  return MILLISECOND_TIMEOUTS.has(Number(number)) ? BigInt.asIntN(32, timeout) >= 0n : timeout !== 0n;
 }

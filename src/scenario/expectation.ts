@@ -1,4 +1,5 @@
-import { WORKLOAD_NAMES } from './maelstrom/workload-names.ts';
+/** The checkers that the field `expect` of a scenario can name, and what each demands. */
+import { WORKLOAD_NAMES } from './maelstrom/call-workload.ts';
 
 /** The verdict that a checker must reach in a scenario. */
 export interface Expectation {
@@ -91,7 +92,10 @@ export const PROTOCOL_CHECKERS: readonly CheckerName[] = [
   'one-outcome',
   'no-fabricated-value',
   'always',
-  ...(['agreement', 'ring-agreement', 'detector-completeness', 'detector-accuracy'] as const),
+  'agreement',
+  'ring-agreement',
+  'detector-completeness',
+  'detector-accuracy',
   ...WORKLOAD_NAMES,
 ];
 

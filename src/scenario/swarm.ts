@@ -1,4 +1,5 @@
 import type { Ratio } from '../lib/ratio.ts';
+import { NUMBERS_PER_ENTRY } from './expand/expansion.ts';
 import { SWARM_HEAL_TICK } from './expand/schedule.ts';
 import type { Fault } from './faults/forms.ts';
 import type { LatencyShape } from './faults/links/latency-shape.ts';
@@ -6,10 +7,9 @@ import { DEFAULT_REPLICAS } from './file/cluster-fields.ts';
 import type { ScenarioFile } from './file/scenario-fields.ts';
 import { planServices } from './file/service-fields.ts';
 import type { SwarmRanges } from './file/swarm-fields.ts';
-import { drawFault } from './swarm/draw-fault.ts';
-import type { Targets } from './swarm/fault-slot.ts';
+import type { SwarmTargets } from './swarm/fault-slot.ts';
 import type { SwarmKind } from './swarm/kinds.ts';
-import { SWARM_KINDS } from './swarm/kinds.ts';
+import { SWARM_FAULTS, SWARM_KINDS } from './swarm/kinds.ts';
 import { SwarmRandom } from './swarm/swarm-random.ts';
 
 /**
@@ -19,7 +19,7 @@ import { SwarmRandom } from './swarm/swarm-random.ts';
  */
 export function drawSwarm(file: ScenarioFile, seed: number): ScenarioFile {
   const { swarm, fieldsInFile } = file;
-  // These choices only apply to the store.
+  // Services get only a network and faults; the other choices apply to the store.
   const isService = file.services !== undefined;
   if (swarm === undefined) return file;
   const draws = new SwarmRandom(seed);
@@ -34,7 +34,7 @@ export function drawSwarm(file: ScenarioFile, seed: number): ScenarioFile {
   return { ...completeFile, faults: [...completeFile.faults, ...drawFaults(completeFile, swarm, draws)] };
 }
 
-/** The order of victims is that of a random number for each host. It is large, so that equal ones are rare. */
+/** Hosts are shuffled by sorting them by random numbers below this, which is large, so that ties are rare. */
 const MAX_SORT_KEY = 0x10_0000;
 
 /** Expectations that hold under any faults. */
@@ -130,7 +130,7 @@ function drawWorkload(
 }
 
 /** Every host of a service may be affected, but no client, since clients report the results. */
-function chooseServiceTargets(file: ScenarioFile, draws: SwarmRandom): Targets {
+function chooseServiceTargets(file: ScenarioFile, draws: SwarmRandom): SwarmTargets {
   const victims = planServices({ services: file.services ?? {} }).map(({ number }) => number);
   const untouched = Array.from({ length: file.cluster.nodes }, (_, index) => index + 1).slice(victims.length);
   const firstIndex = draws.dice('victims').below(victims.length);
@@ -164,7 +164,7 @@ function isEnabled(kind: SwarmKind, ranges: SwarmRanges, draws: SwarmRandom): bo
  * The same few hosts are affected all the time, apart from new ones. With `majority` they are less than half,
  * and so few that every key keeps a quorum among the others, however many faults are active at once.
  */
-function chooseTargets(file: ScenarioFile, ranges: SwarmRanges, draws: SwarmRandom): Targets {
+function chooseTargets(file: ScenarioFile, ranges: SwarmRanges, draws: SwarmRandom): SwarmTargets {
   const { nodes } = file.cluster;
   if (file.services !== undefined) return chooseServiceTargets(file, draws);
   const order = Array.from({ length: nodes }, (_, index) => ({
@@ -183,4 +183,41 @@ function chooseTargets(file: ScenarioFile, ranges: SwarmRanges, draws: SwarmRand
     : [];
   const victims = order.slice(0, victimCount).filter((number) => !newcomers.includes(number));
   return { victims, untouched: order.slice(victimCount), newcomers, healAt: getHealTick(file) };
+}
+
+/** Act numbers of random faults begin above those of any file. */
+const FIRST_BLOCK = 1_000_000;
+const MAX_PER_KIND = 50;
+const MAX_DURATION = 600;
+
+/** Draws the entries for one occurrence of a kind of fault. @param nth counts its occurrences from 0 */
+function drawFault(
+  kind: SwarmKind,
+  nth: number,
+  targets: SwarmTargets,
+  draws: SwarmRandom,
+): readonly Fault[] {
+  const faultDraws = draws.forPart(`${kind}/${nth}`);
+  const number = (FIRST_BLOCK + SWARM_KINDS.indexOf(kind) * MAX_PER_KIND + nth) * NUMBERS_PER_ENTRY;
+  const period = drawPeriod(targets.healAt, faultDraws);
+  const followUp = { at: period.until, number: number + NUMBERS_PER_ENTRY / 2 };
+  const entries = SWARM_FAULTS[kind]({
+    ...targets,
+    nth,
+    period: { ...period, number },
+    followUp,
+    draws: faultDraws,
+  });
+  // A test verifies that each of them is a valid entry.
+  return entries as readonly object[] as readonly Fault[];
+}
+
+/** Begins after an eighth of the time, when the group has formed, and ends by heal. */
+function drawPeriod(healTick: number, draws: SwarmRandom): { readonly at: number; readonly until: number } {
+  const earliestTick = Math.floor(healTick / 8);
+  const at = Math.min(
+    healTick - 1,
+    earliestTick + draws.dice('at').below(Math.max(1, healTick - earliestTick)),
+  );
+  return { at, until: Math.min(healTick, at + 1 + draws.dice('for').below(MAX_DURATION)) };
 }

@@ -1,8 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
-import type { BatchSource } from './backlog.ts';
+import type { BatchSource, Execution, OnBatchResult } from './backlog.ts';
 import type { Batch } from './batch.ts';
 import { CrashIsolation } from './crash-isolation.ts';
-import type { Execution, OnBatchResult } from './executor.ts';
 import type { TestcaseText, WorkerReport, WorkerRequest } from './worker.ts';
 
 export interface WorkerPoolOptions {
@@ -19,7 +18,7 @@ interface PoolWorker {
   readonly child: ChildProcess;
   ready: boolean;
   batch: Batch | undefined;
-  /** See `Assignment`. */
+  /** Whether its batch is a single seed that may have crashed a worker before. */
   isolated: boolean;
   /** The first seed of the batch that the worker has not reported yet. */
   nextSeed: number;

@@ -3,8 +3,7 @@ import { isRounded } from '../../lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { findPurpose } from './field-names.ts';
 import type { FormatReader } from './format-reader.ts';
-import { isTruncatedRecord } from './format-reader.ts';
-import { LineSplitter } from './line-splitter.ts';
+import { isTruncatedRecord, LineSplitter } from './format-reader.ts';
 import { addRecord } from './record.ts';
 
 const DURATIONS = ['duration', 'nanoseconds', 'microseconds', 'milliseconds', 'seconds'] as const;
@@ -37,8 +36,8 @@ export class CsvReader implements FormatReader {
     this.#lines = new LineSplitter((line, number) => this.#addLine(line, number), firstLine);
   }
 
-  push(piece: string): void {
-    this.#lines.push(piece);
+  push(chunk: string): void {
+    this.#lines.push(chunk);
   }
 
   finish(): void {

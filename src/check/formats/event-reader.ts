@@ -1,6 +1,8 @@
 import { EventTable } from '../history/event-table.ts';
 import { CsvReader, findDelimiter } from './csv-reader.ts';
 import { EdnReader } from './edn-reader.ts';
+import type { Purpose } from './field-names.ts';
+import { findPurpose } from './field-names.ts';
 import type { FormatReader } from './format-reader.ts';
 import { JepsenLogReader } from './jepsen-log-reader.ts';
 import { JsonReader } from './json-reader.ts';
@@ -25,12 +27,12 @@ export class EventReader implements FormatReader {
     this.#line = line;
   }
 
-  push(piece: string): void {
+  push(chunk: string): void {
     if (this.#reader !== undefined) {
-      this.#reader.push(this.#hasOldLineEnds ? piece.replaceAll('\r', '\n') : piece);
+      this.#reader.push(this.#hasOldLineEnds ? chunk.replaceAll('\r', '\n') : chunk);
       return;
     }
-    this.#beginning += piece;
+    this.#beginning += chunk;
     if (this.#beginning.length >= DETECTION_CHARACTERS || hasCompleteRecord(this.#beginning)) this.#begin();
   }
 
@@ -49,13 +51,13 @@ export class EventReader implements FormatReader {
 }
 
 /** Whether there is a complete line with more than opening brackets. */
-function hasCompleteRecord(head: string): boolean {
-  return /\S[^\n]*\n\s*\S/.test(head) && !/^[\s[({]*$/.test(head);
+function hasCompleteRecord(beginning: string): boolean {
+  return /\S[^\n]*\n\s*\S/.test(beginning) && !/^[\s[({]*$/.test(beginning);
 }
 
-function createReader(head: string, table: EventTable, line: number): FormatReader {
+function createReader(beginning: string, table: EventTable, line: number): FormatReader {
   // The bracket around the whole history may have a line of its own.
-  const inner = head.replace(/^[\s[(]+/, '');
+  const inner = beginning.replace(/^[\s[(]+/, '');
   // JSON: `{"type": …`
   if (/^\{\s*"(?:[^"\\]|\\.)*"?\s*(:|$)/.test(inner)) return new JsonReader(table, line);
   // A dict of Python, `{'type': …`, which this reader refuses with an explanation.
@@ -63,8 +65,34 @@ function createReader(head: string, table: EventTable, line: number): FormatRead
   // EDN: `{:type …`, `#jepsen.history.Op{…`, a discarded value `#_…`, or a comment `; …`
   if (/^(\{|#[\w.]*[{(]|#_|;)/.test(inner)) return new EdnReader(table, line);
   // Spreadsheets have titles and settings above the names of columns.
-  if (head.split('\n', MAX_TITLE_LINES).some((line) => findDelimiter(line) !== undefined))
+  if (beginning.split('\n', MAX_TITLE_LINES).some((line) => findDelimiter(line) !== undefined))
     return new CsvReader(table, line);
   // Anything else is a log of Jepsen, or else refused by this reader.
   return new JepsenLogReader(table, line);
+}
+
+/** A name with the text before its value: `"op":`, `'op': `, `op=`, `:op `. */
+const NAMED = /["']?([\p{L}_][\p{L}\p{N}_-]*)["']?\s*[:=]|:([\p{L}_][\p{L}\p{N}_-]*)\s/gu;
+const CELLS = /[,;\t|]/;
+
+/**
+ * Whether a text in an unknown format contains records of operations by clients. Other files, such as settings
+ * or server logs, do not have all of these names in one record.
+ */
+export function looksLikeHistory(text: string): boolean {
+  const isDocument = /^[\s[(]*\{/.test(text);
+  return text.split(isDocument ? '}' : '\n').some((record) => {
+    const names = [...record.matchAll(NAMED)].map(([, name, keyword]) => name ?? keyword ?? '');
+    return (
+      hasRequiredFields(names.map(findPurpose)) || hasRequiredFields(record.split(CELLS).map(findPurpose))
+    );
+  });
+}
+
+function hasRequiredFields(purposes: readonly (Purpose | undefined)[]): boolean {
+  return (
+    purposes.includes('process') &&
+    purposes.includes('operation') &&
+    (purposes.includes('key') || purposes.includes('value'))
+  );
 }

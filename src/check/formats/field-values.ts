@@ -1,16 +1,16 @@
+/** Parses the keys, processes and compare-and-set arguments in the records of foreign histories. */
 import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
 import type { ProcessName } from '../history/event.ts';
-import { HistoryError } from '../history/history-error.ts';
+import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import type { Purpose } from './field-names.ts';
 import { groupByPurpose } from './field-names.ts';
-import { shorten } from './shorten.ts';
 
 /** Converts the key of a record to text. @throws HistoryError if it is neither text nor a whole number */
 export function parseKey(key: Json | undefined, line: number): string | undefined {
   if (key === undefined || typeof key === 'string') return key;
   if (Number.isSafeInteger(key)) return String(key);
-  throw new HistoryError(line, `key ${shorten(key)}; expected a text or a whole number`);
+  throw new HistoryError(line, `key ${formatShortValue(key)}; expected a text or a whole number`);
 }
 
 /** Whether the value can name a process: a text, or a whole number from 0. */
@@ -29,6 +29,7 @@ export function findCasPair(value: Json | undefined): Json | undefined {
   return toCasPair(groupByPurpose(value)) ?? value;
 }
 
+/** Whether the name of an operation means compare-and-set, in any spelling. */
 export function isCas(verb: string): boolean {
   return /^(cas|compare[-_ ]?and[-_ ]?(set|swap))$/i.test(verb);
 }

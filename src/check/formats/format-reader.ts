@@ -1,8 +1,9 @@
+/** What the readers of all history formats share: their interface, lines, and the detection of a truncated end. */
 import type { EventTable } from '../history/event-table.ts';
 
-/** Parses the events of one format from text in arbitrary pieces. Both functions throw `HistoryError`. */
+/** Parses the events of one format from text in arbitrary chunks. Both functions throw `HistoryError`. */
 export interface FormatReader {
-  push(piece: string): void;
+  push(chunk: string): void;
   finish(): void;
 }
 
@@ -16,4 +17,48 @@ export interface FormatReader {
  */
 export function isTruncatedRecord({ size }: EventTable, rest: string): boolean {
   return size > 0 && !/\n\s*(\{|#[\w.]+\{)/.test(rest);
+}
+
+const CARRIAGE_RETURN = 13;
+
+/** Splits text that arrives in chunks into lines, without their ends. */
+export class LineSplitter {
+  readonly #onLine: (line: string, number: number) => void;
+  #number: number;
+  #incomplete = '';
+
+  /** @param onLine called with each line and its number, counted from `first` */
+  constructor(onLine: (line: string, number: number) => void, first: number) {
+    this.#onLine = onLine;
+    this.#number = first;
+  }
+
+  /** The incomplete last line. */
+  get rest(): string {
+    return this.#incomplete;
+  }
+
+  push(chunk: string): void {
+    const text = this.#incomplete === '' ? chunk : this.#incomplete + chunk;
+    let start = 0;
+    for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
+      this.#onLine(
+        text.slice(start, text.charCodeAt(end - 1) === CARRIAGE_RETURN ? end - 1 : end),
+        this.#number++,
+      );
+      start = end + 1;
+    }
+    this.#incomplete = text.slice(start);
+  }
+
+  /** Passes on the last line, if it has no end. */
+  finish(): void {
+    if (this.#incomplete !== '') this.#onLine(this.#incomplete, this.#number);
+    this.drop();
+  }
+
+  /** Drops the incomplete last line. */
+  drop(): void {
+    this.#incomplete = '';
+  }
 }

@@ -1,6 +1,6 @@
+/** Parses the times in histories, numbers and dates, without `Date`, which this room must not use. */
 import type { Json } from '../../lib/json.ts';
-import { HistoryError } from '../history/history-error.ts';
-import { shorten } from './shorten.ts';
+import { formatShortValue, HistoryError } from '../history/history-error.ts';
 
 const DATE =
   /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?)?\s*(Z|[+-]\d\d(?::?\d\d)?)?$/;
@@ -18,7 +18,7 @@ export function readTime(value: Json | undefined, line: number): number {
   if (time !== undefined) return time;
   throw new HistoryError(
     line,
-    `time ${shorten(value)}; expected a number, or a date such as 2026-01-31T12:00:00.5Z`,
+    `time ${formatShortValue(value)}; expected a number, or a date such as 2026-01-31T12:00:00.5Z`,
   );
 }
 

@@ -1,6 +1,10 @@
+/**
+ * The entry of the linearizability checker: picks the algorithm for each key, and builds the witness of a violation.
+ */
 import { must } from '../../lib/assert.ts';
 import type { Json } from '../../lib/json.ts';
-import type { History } from '../history/history.ts';
+import { canonicalText } from '../../lib/json.ts';
+import type { History, Operation } from '../history/history.ts';
 import { operationAt, outcomeCode } from '../history/history.ts';
 import type { OperationsByKey } from '../history/partition.ts';
 import { groupByKey, idsOfKey, partitionByKey, rowsOfKey } from '../history/partition.ts';
@@ -8,13 +12,10 @@ import { isReadOnly, verbCode } from '../history/verb.ts';
 import { createRegister, findInitialValue } from '../specification/register.ts';
 import type { CreateSpecification, Specification } from '../specification/specification.ts';
 import { createStoreKey } from '../specification/store-key.ts';
-import type { Verdict } from '../verdict.ts';
-import { broken, holds, undecided } from '../verdict.ts';
-import type { HistoryWitness } from '../witness.ts';
-import { createHistoryWitness } from '../witness.ts';
-import { nameAnomaly } from './name-anomaly.ts';
-import type { Budget, TurnsResult } from './search-in-turns.ts';
-import { defaultBudget, searchInTurns } from './search-in-turns.ts';
+import type { HistoryWitness, Verdict } from '../verdict.ts';
+import { broken, createHistoryWitness, holds, undecided } from '../verdict.ts';
+import type { Budget, SearchResult } from './search-in-turns.ts';
+import { defaultBudget, searchRoundRobin } from './search-in-turns.ts';
 import { findLongestOrder, shrink } from './shrink.ts';
 import type { SubHistory } from './sub-history.ts';
 import { createSubHistory, truncateAt } from './sub-history.ts';
@@ -24,8 +25,8 @@ import { ZoneChecker } from './zones.ts';
 
 export interface LinearizableOptions {
   /** Initial value of registers; keys of a store are missing at first. Default `null`. */
-  readonly initial?: Json;
-  readonly budget?: Budget;
+  readonly initial?: Json | undefined;
+  readonly budget?: Budget | undefined;
 }
 
 /**
@@ -72,7 +73,7 @@ export function searchWhole(
   const allIds = Int32Array.from({ length: history.size }, (_, id) => id);
   const part = removeUnreadWrites(createSubHistory(history, allIds));
   const specification = createSpecification(history);
-  return toVerdict(searchInTurns([part], specification, budget), (result) =>
+  return toVerdict(searchRoundRobin([part], specification, budget), (result) =>
     createSearchWitness(history, part, result, specification),
   );
 }
@@ -96,7 +97,7 @@ function searchKeys(
   budget: Budget,
 ): Verdict<HistoryWitness> {
   const parts = keys.map((key) => removeUnreadWrites(createSubHistory(grouped, rowsOfKey(partition, key))));
-  return toVerdict(searchInTurns(parts, createSpecification(grouped), budget), (result) => {
+  return toVerdict(searchRoundRobin(parts, createSpecification(grouped), budget), (result) => {
     const ids = idsOfKey(partition, must(keys[result.part], 'broken key'));
     return createSearchWitness(
       history,
@@ -108,14 +109,14 @@ function searchKeys(
 }
 
 function toVerdict(
-  result: TurnsResult,
-  createWitness: (result: BrokenTurn) => HistoryWitness,
+  result: SearchResult,
+  createWitness: (result: BrokenSearch) => HistoryWitness,
 ): Verdict<HistoryWitness> {
   if (result.kind === 'holds') return holds;
   return result.kind === 'undecided' ? undecided(result.reason) : broken(createWitness(result));
 }
 
-type BrokenTurn = Extract<TurnsResult, { kind: 'broken' }>;
+type BrokenSearch = Extract<SearchResult, { kind: 'broken' }>;
 
 /** Limit for making a witness smaller. Unit: steps of the search. */
 const SHRINK_BUDGET = 1_000_000;
@@ -123,7 +124,7 @@ const SHRINK_BUDGET = 1_000_000;
 function createSearchWitness(
   history: History,
   part: SubHistory,
-  result: BrokenTurn,
+  result: BrokenSearch,
   specification: Specification,
 ): HistoryWitness {
   const shrunk = shrink(truncateAt(part, result.furthest), specification, SHRINK_BUDGET);
@@ -166,8 +167,8 @@ function createZoneWitness(
   operations: readonly number[],
   specification: Specification,
 ): HistoryWitness {
-  const sub = createSubHistory(history, Int32Array.from(operations));
-  const ids = shrink(sub, specification, SHRINK_BUDGET).ids;
+  const subHistory = createSubHistory(history, Int32Array.from(operations));
+  const ids = shrink(subHistory, specification, SHRINK_BUDGET).ids;
   const failedWrite = result === 'fabricated' ? findFailedWrite(history, ids[0] ?? 0) : undefined;
   if (failedWrite === undefined)
     return { ...createHistoryWitness(history, zoneReasons[result], ids), anomaly: zoneAnomalies[result] };
@@ -185,4 +186,55 @@ function findFailedWrite(history: History, read: number): number | undefined {
       return id;
   }
   return undefined;
+}
+
+/**
+ * The usual name of an anomaly: a stale read if the last operation read a value that was replaced before,
+ * otherwise another contradiction between results.
+ */
+function nameAnomaly(operations: readonly Operation[]): string {
+  const lastOperation = operations.at(-1);
+  if (lastOperation === undefined || (lastOperation.verb !== 'read' && lastOperation.verb !== 'get'))
+    return 'not linearizable';
+  const writes = operations.filter(({ written }) => written !== undefined);
+  const sources = writes.filter(({ written }) => isSame(written, lastOperation.observed));
+  const replaced = writes.some(
+    (write) =>
+      !sources.includes(write) &&
+      returnPosition(write) < lastOperation.call &&
+      sources.every((source) => returnPosition(source) < write.call),
+  );
+  return replaced ? 'stale read' : 'not linearizable';
+}
+
+function isSame(a: Operation['written'], b: Operation['observed']): boolean {
+  return a !== undefined && b !== undefined && canonicalText(a) === canonicalText(b);
+}
+
+function returnPosition({ return: end = Number.POSITIVE_INFINITY }: Operation): number {
+  return end;
+}
+
+/**
+ * Adds the longest legal order of the key's operations that a short search finds. Does nothing if the witness already has
+ * one: it only lacks it if the key was decided by zones.
+ */
+export function addLongestOrder(
+  history: History,
+  witness: HistoryWitness,
+  initial: Json = null,
+): HistoryWitness {
+  const [firstOperation] = witness.operations;
+  if (witness.longest !== undefined || firstOperation === undefined) return witness;
+  const specification =
+    history.family === 'store' ? createStoreKey(history) : createRegister(initial)(history);
+  const key = must(history.key[firstOperation.id], 'key of an operation');
+  const subHistory = createSubHistory(history, idsOfKey(partitionByKey(history), key));
+  return {
+    ...witness,
+    longest: Array.from(
+      findLongestOrder(subHistory, specification),
+      (id): Operation => operationAt(history, id),
+    ),
+  };
 }

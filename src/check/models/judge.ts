@@ -1,4 +1,6 @@
+/** The list of all models: guesses which one a history belongs to, and checks the history against one. */
 import { must } from '../../lib/assert.ts';
+import { addToList } from '../collections.ts';
 import { HistoryError } from '../history/history-error.ts';
 import type { ClientOperation } from '../operation.ts';
 import { listAppend } from '../transactions/list-append.ts';
@@ -16,8 +18,7 @@ import { mutex } from './mutex.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import { ownerMutex, reentrantMutex } from './owner-mutex.ts';
 import { casRegister, register } from './register.ts';
-import { set } from './set.ts';
-import { gSet, setFull } from './set-full.ts';
+import { gSet, set, setFull } from './set.ts';
 import { totalQueue } from './total-queue.ts';
 import { unorderedQueue } from './unordered-queue.ts';
 
@@ -94,8 +95,8 @@ export function judgeModel(
   options: ModelOptions = {},
 ): ModelVerdict {
   const objectModel: ObjectModel = findModel(model);
-  const fault = findOptionFault(objectModel, options);
-  if (fault !== undefined) return undecided(`${model} ${fault}`);
+  const violation = findOptionProblem(objectModel, options);
+  if (violation !== undefined) return undecided(`${model} ${violation}`);
   requireKnownVerbs(objectModel, operations);
   return objectModel.judge(groupByKey(operations), options);
 }
@@ -116,7 +117,7 @@ function isLikely(
   return [...verbs].every((verb) => model.verbs.includes(verb)) && model.isLikely(operations);
 }
 
-function findOptionFault(
+function findOptionProblem(
   { initial, takesAbsent, takesIsolation }: ObjectModel,
   options: ModelOptions,
 ): string | undefined {
@@ -145,9 +146,7 @@ function groupByKey(operations: readonly ClientOperation[]): readonly ObjectHist
   const objects = new Map<string | undefined, ClientOperation[]>();
   const isSorted = operations.every(({ call }, index) => call >= (operations[index - 1]?.call ?? 0));
   for (const operation of isSorted ? operations : [...operations].sort((a, b) => a.call - b.call)) {
-    const keyOperations = objects.get(operation.key);
-    if (keyOperations === undefined) objects.set(operation.key, [operation]);
-    else keyOperations.push(operation);
+    addToList(objects, operation.key, operation);
   }
   return [...objects.values()];
 }

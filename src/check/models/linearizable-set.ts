@@ -1,8 +1,8 @@
 import type { ClientOperation } from '../operation.ts';
 import { holds } from '../verdict.ts';
 import type { ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
-import type { SetRead } from './set/set-history.ts';
-import { findFirstProofs, SetHistory } from './set/set-history.ts';
+import type { SetRead } from './set-history.ts';
+import { findFirstProofs, SetHistory } from './set-history.ts';
 import { returnPosition } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 
@@ -30,8 +30,8 @@ function judgeSet(operations: ObjectHistory): ModelVerdict {
   const history = new SetHistory(operations.filter(({ outcome }) => outcome !== 'failed'));
   const reads = history.reads.map((operation) => history.read(operation));
   for (const read of reads) {
-    const fault = history.findFault(read);
-    if (fault !== undefined) return fault;
+    const violation = history.findViolation(read);
+    if (violation !== undefined) return violation;
   }
   const provenElements = findFirstProofs(history, reads)
     .flatMap((provenBy, element): readonly KnownElement[] =>

@@ -1,6 +1,7 @@
 import type { LogRecord } from '../../trace/classic/log-record.ts';
 
-export interface Failure {
+/** The record that a node has failed. */
+export interface NodeFailure {
   readonly node: number;
   readonly tick: number;
 }
@@ -8,7 +9,7 @@ export interface Failure {
 /** The nodes of a group, and those that failed, according to the log. */
 export class Group {
   readonly #nodes = new Set<number>();
-  readonly #failures = new Map<number, Failure>();
+  readonly #failures = new Map<number, NodeFailure>();
 
   add(record: LogRecord): void {
     if (record.kind === 'app') this.#nodes.add(record.node);
@@ -25,7 +26,7 @@ export class Group {
   }
 
   /** The failed nodes in order of their records. Only the first failure of a node counts. */
-  get failures(): readonly Failure[] {
+  get failures(): readonly NodeFailure[] {
     return [...this.#failures.values()];
   }
 

@@ -1,11 +1,11 @@
 import type { MemberRecord } from '../../trace/classic/log-record.ts';
 import type { Group } from './group.ts';
 
-/** Flag of a pair of nodes: the observer logged a join of the subject. */
+/** Flag of a pair of nodes: the observer logged a join of the member. */
 const JOINED = 1;
 /** Flag: the last record is a removal. */
 const REMOVED = 2;
-/** Two bits count the removals after the subject's failure, up to two: their mask, and the value of one removal. */
+/** Two bits count the removals after the member's failure, up to two: their mask, and the value of one removal. */
 const REMOVALS_MASK = 0b1100;
 const ONE_REMOVAL = 0b0100;
 /** Flag: one of these removals was after the deadline. */
@@ -25,12 +25,12 @@ export interface MemberView {
 /** A removal without a failure. */
 export interface FalseRemoval {
   readonly observer: number;
-  readonly subject: number;
+  readonly member: number;
   readonly tick: number;
 }
 
 /**
- * Joins and removals of a whole run: one byte for each pair of an active observer and a subject, so that a
+ * Joins and removals of a whole run: one byte for each pair of an active observer and a member, so that a
  * group of 10 000 can be graded. Records must be ordered by time, with `APP` records first.
  */
 export class MembershipLog {
@@ -52,8 +52,8 @@ export class MembershipLog {
   }
 
   add(record: MemberRecord): void {
-    const { node: observer, member: subject, tick } = record;
-    const failedAt = this.#group.failedAt(subject);
+    const { node: observer, member, tick } = record;
+    const failedAt = this.#group.failedAt(member);
     const observerFailedAt = this.#group.failedAt(observer);
     const isExpected =
       failedAt !== undefined &&
@@ -61,11 +61,11 @@ export class MembershipLog {
       observerFailedAt === undefined &&
       this.#group.nodes.has(observer);
     if (record.kind === 'removed' && !isExpected) {
-      this.#falseRemoval ??= { observer, subject, tick };
+      this.#falseRemoval ??= { observer, member, tick };
       this.#falseRemovals += 1;
     }
     const row = this.#row(observer);
-    const column = this.#columns.get(subject);
+    const column = this.#columns.get(member);
     if (row === undefined || column === undefined || observerFailedAt !== undefined) return;
     const previousBits = row[column] as number;
     if (record.kind === 'joined') {
@@ -82,8 +82,8 @@ export class MembershipLog {
     row[column] = (removedBits + increment) | lateFlag;
   }
 
-  find(observer: number, subject: number): MemberView {
-    const bits = this.#rows.get(observer)?.[this.#columns.get(subject) ?? -1] ?? 0;
+  find(observer: number, member: number): MemberView {
+    const bits = this.#rows.get(observer)?.[this.#columns.get(member) ?? -1] ?? 0;
     return {
       hasJoined: (bits & JOINED) !== 0,
       isRemoved: (bits & REMOVED) !== 0,

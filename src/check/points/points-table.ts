@@ -1,3 +1,5 @@
+/** The result of grading a classic testcase: a row for each requirement, with the points that it earned. */
+
 /** One requirement with its points. A requirement earns all or none, unless it is graded for each node. */
 export interface PointsRow {
   readonly claim: string;
@@ -19,28 +21,32 @@ export interface PointsTable {
 }
 
 /**
- * The result of one requirement: `fault` is the violation, and `share` the part that was right nevertheless.
+ * The result of one requirement: `violation` is the violation, and `share` the part that was right nevertheless.
  */
-export type Finding = { readonly seen: string } | { readonly fault: string; readonly share?: Share };
+export type Finding =
+  | { readonly seen: string }
+  | { readonly violation: string; readonly share?: CorrectShare };
 
 /** `right` of `of` nodes met the requirement. */
-export interface Share {
+export interface CorrectShare {
   readonly right: number;
   readonly of: number;
 }
 
+/** The row of a requirement that was checked: all points, or the share that was right. */
 export function createGradedRow(claim: string, points: number, finding: Finding): PointsRow {
   if ('seen' in finding) return { claim, points, earned: points, gradable: true, seen: finding.seen };
-  const { fault, share = { right: 0, of: 1 } } = finding;
+  const { violation, share = { right: 0, of: 1 } } = finding;
   return {
     claim,
     points,
     earned: Math.floor((points * share.right) / share.of),
     gradable: true,
-    seen: fault,
+    seen: violation,
   };
 }
 
+/** The row of a requirement for which the group is too small. @param seen the reason */
 export function createUngradableRow(claim: string, points: number, seen: string): PointsRow {
   return { claim, points, earned: 0, gradable: false, seen };
 }

@@ -1,20 +1,26 @@
+/** What the store's testcases demand, and for how many points. Both graders, strict and of the course, follow it. */
 import type { ExpectedResults } from './judge-operation.ts';
+import type { Finding, PointsRow } from './points-table.ts';
+import { createGradedRow, createUngradableRow } from './points-table.ts';
 
 /** A requirement for client operations, and the smallest group to which it applies. */
 export interface StoreClaim {
   readonly claim: string;
   readonly points: number;
+  /** Whether a group of this size can show the requirement. */
   readonly gradable: (nodes: number) => boolean;
+  /** The group that it needs, in words, such as `3 nodes`. */
   readonly needs: string;
 }
 
 /** One graded part of READ and UPDATE. */
-export interface StoreAct extends StoreClaim {
+export interface GradedPart extends StoreClaim {
   /** The tick, in a small group. */
   readonly at: number;
   /** The tick of the next part: results without an operation count against the part before it. */
   readonly until: number;
-  readonly key: 'subject' | 'invalid';
+  /** Whether the operation is on a key that was created before, or on `INVALID_KEY`. */
+  readonly key: 'created' | 'invalid';
   readonly expect: (nodes: number) => ExpectedResults;
 }
 
@@ -27,7 +33,7 @@ function expectAll(counts: readonly number[], result: 'success' | 'fail'): Expec
   return { replicas: result, counts, coordinator: result };
 }
 
-function requireNodes(nodes: number): Pick<StoreAct, 'gradable' | 'needs'> {
+function requireNodes(nodes: number): Pick<GradedPart, 'gradable' | 'needs'> {
   return { gradable: (size) => size >= nodes, needs: `${nodes} nodes` };
 }
 
@@ -71,12 +77,12 @@ function expectInvalid(nodes: number): ExpectedResults {
 /**
  * The six graded parts of READ and UPDATE; 40 points. The table in docs/grading.md shows which nodes are up.
  */
-export function listStoreActs(verb: 'read' | 'update'): readonly StoreAct[] {
+export function listGradedParts(verb: 'read' | 'update'): readonly GradedPart[] {
   const operationName = verb === 'read' ? 'a read' : 'an update';
-  const subject = { key: 'subject' } as const;
+  const onCreatedKey = { key: 'created' } as const;
   return [
     {
-      ...subject,
+      ...onCreatedKey,
       ...WHOLE_GROUP,
       claim: `in the whole group ${operationName} succeeds at every replica`,
       points: 3,
@@ -85,7 +91,7 @@ export function listStoreActs(verb: 'read' | 'update'): readonly StoreAct[] {
       expect: WHOLE_GROUP.success,
     },
     {
-      ...subject,
+      ...onCreatedKey,
       ...requireNodes(3),
       claim: `with the TERTIARY failed ${operationName} succeeds at the other two replicas`,
       points: 9,
@@ -94,7 +100,7 @@ export function listStoreActs(verb: 'read' | 'update'): readonly StoreAct[] {
       expect: () => expectAll([2], 'success'),
     },
     {
-      ...subject,
+      ...onCreatedKey,
       ...requireNodes(4),
       claim: `with two of three replicas failed ${operationName} fails, and says so once`,
       points: 9,
@@ -103,7 +109,7 @@ export function listStoreActs(verb: 'read' | 'update'): readonly StoreAct[] {
       expect: () => ({ replicas: 'success', counts: [1], coordinator: 'fail' }),
     },
     {
-      ...subject,
+      ...onCreatedKey,
       ...requireNodes(5),
       claim: `once the copies are restored ${operationName} succeeds again`,
       points: 10,
@@ -112,7 +118,7 @@ export function listStoreActs(verb: 'read' | 'update'): readonly StoreAct[] {
       expect: (nodes) => expectAll([Math.min(REPLICAS, nodes - 3)], 'success'),
     },
     {
-      ...subject,
+      ...onCreatedKey,
       ...requireNodes(7),
       claim: `with a node failed that is no replica ${operationName} succeeds at every replica`,
       points: 6,
@@ -131,4 +137,38 @@ export function listStoreActs(verb: 'read' | 'update'): readonly StoreAct[] {
       expect: expectInvalid,
     },
   ];
+}
+
+/** The key that the testcases use without ever creating it. */
+export const INVALID_KEY = 'invalidKey';
+/** Number of keys that CREATE creates, and DELETE deletes. */
+export const CREATED_KEYS = 100;
+export const DELETED_KEYS = 50;
+
+export const CREATE_CLAIM: StoreClaim = {
+  ...WHOLE_GROUP,
+  claim: `each of ${CREATED_KEYS} keys is created at every replica`,
+  points: 3,
+};
+
+export const DELETE_CLAIM: StoreClaim = {
+  ...WHOLE_GROUP,
+  claim: `each of ${DELETED_KEYS} keys is deleted at every replica`,
+  points: 3,
+};
+
+export const INVALID_DELETE_CLAIM: StoreClaim = {
+  ...WHOLE_GROUP,
+  claim: 'a delete of a key that was never created fails',
+  points: 4,
+};
+
+/** The row of a requirement, if the group is large enough for it. */
+export function gradeClaim(
+  { claim, points, gradable, needs }: StoreClaim,
+  nodes: number,
+  judge: () => Finding,
+): PointsRow {
+  if (gradable(nodes)) return createGradedRow(claim, points, judge());
+  return createUngradableRow(claim, points, `needs ${needs}, the group has ${nodes}`);
 }

@@ -1,4 +1,5 @@
 import type { Key, NodeId } from '../../core/ids.ts';
+import { addToList } from '../collections.ts';
 import type { IndexedEvent, TraceIndex } from './trace-index.ts';
 
 /** Returns the preference list of a key in one ring. */
@@ -66,7 +67,7 @@ export class MovementNeeds {
 
   #eventsInOrder(): readonly IndexedEvent[] {
     const writes = [...this.#trace.requests.values()].flatMap(({ judged }) => judged);
-    return [...this.#trace.detectorEvents, ...writes].sort((a, b) => a.position - b.position);
+    return [...this.#trace.faultAndMemberEvents, ...writes].sort((a, b) => a.position - b.position);
   }
 
   /** The current replicas of a new key get it from its coordinator, so no record has to move. */
@@ -148,10 +149,9 @@ export class MovementNeeds {
 
   #sendsByTarget(): ReadonlyMap<number, readonly number[]> {
     const sends = new Map<number, number[]>();
-    for (const { position, event } of this.#trace.detectorEvents) {
+    for (const { position, event } of this.#trace.faultAndMemberEvents) {
       if (event.kind !== 'noted' || event.note.kind !== 'records-sent') continue;
-      const { target } = event.note;
-      sends.set(target, [...(sends.get(target) ?? []), position]);
+      addToList(sends, event.note.target, position);
     }
     return sends;
   }

@@ -6,8 +6,8 @@ import type { PreferenceLists } from './movement-needs.ts';
 import type { Quorum } from './request-rings.ts';
 import { RequestRings } from './request-rings.ts';
 import type { IndexedNote, RequestEvents, TraceIndex } from './trace-index.ts';
-import { compareVersions, formatVersion } from './versions.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
+import { compareVersions, formatVersion } from './writes.ts';
 
 export interface QuorumOptions {
   /** Number of distinct replicas that must have replied before a coordinator may report success. */
@@ -49,7 +49,7 @@ export function checkQuorumArithmetic(trace: TraceIndex, options: QuorumOptions)
     if (verdict.kind !== 'holds') continue;
     const witness =
       decision === undefined
-        ? createUndecidedWitness(request)
+        ? createMissingDecisionWitness(request)
         : findViolation(request, decision, findQuorums(decision, operation), rings);
     if (witness !== undefined) verdict = broken(witness);
   }
@@ -58,7 +58,7 @@ export function checkQuorumArithmetic(trace: TraceIndex, options: QuorumOptions)
 
 type Decision = IndexedNote<'operation-decided'>;
 
-function createUndecidedWitness({ id, requested, replied }: RequestEvents): TraceWitness {
+function createMissingDecisionWitness({ id, requested, replied }: RequestEvents): TraceWitness {
   return {
     kind: 'ok without a decision',
     why: `operation ${id} was answered with ok, and no coordinator noted a decision`,

@@ -1,11 +1,12 @@
 import type { Key } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 import { count } from '../../lib/words.ts';
+import { addToList } from '../collections.ts';
 import { broken, holds, undecided } from '../verdict.ts';
-import { getReadValue } from './read-value.ts';
 import type { RequestEvents, TraceIndex } from './trace-index.ts';
-import { compareVersions } from './versions.ts';
+import { getReadValue } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
+import { compareVersions } from './writes.ts';
 
 export interface StalenessOptions {
   /**
@@ -15,8 +16,8 @@ export interface StalenessOptions {
   readonly maxAgeTicks: number;
 }
 
-/** An acknowledged write, sloppy ones included. */
-interface AckedWrite {
+/** An acknowledged write. Unlike `AcknowledgedWrite`, it may be sloppy: counted with hints for absent replicas. */
+interface CompletedWrite {
   readonly request: RequestEvents;
   readonly version: Version;
   readonly value: string | null;
@@ -29,7 +30,7 @@ interface AckedWrite {
 interface StaleRead {
   readonly read: RequestEvents;
   /** The first write that outdated the returned value. */
-  readonly write: AckedWrite;
+  readonly write: CompletedWrite;
   readonly ageTicks: number;
 }
 
@@ -72,8 +73,8 @@ export function measureStaleness(trace: TraceIndex): {
   return { reads, stale };
 }
 
-function collectWrites(trace: TraceIndex): ReadonlyMap<Key, readonly AckedWrite[]> {
-  const writes = new Map<Key, AckedWrite[]>();
+function collectWrites(trace: TraceIndex): ReadonlyMap<Key, readonly CompletedWrite[]> {
+  const writes = new Map<Key, CompletedWrite[]>();
   for (const request of trace.requests.values()) {
     const operation = request.requested[0]?.event.operation;
     const replied = request.replied[0];
@@ -83,16 +84,21 @@ function collectWrites(trace: TraceIndex): ReadonlyMap<Key, readonly AckedWrite[
     const expires = 'ttl' in operation && operation.ttl !== undefined;
     const { version, value } = decided;
     const { position, event } = replied;
-    const keyWrites = writes.get(operation.key) ?? [];
-    keyWrites.push({ request, version, value, replyPosition: position, replyTick: event.tick, expires });
-    writes.set(operation.key, keyWrites);
+    addToList(writes, operation.key, {
+      request,
+      version,
+      value,
+      replyPosition: position,
+      replyTick: event.tick,
+      expires,
+    });
   }
   return writes;
 }
 
 function findStaleRead(
   read: RequestEvents,
-  writes: ReadonlyMap<Key, readonly AckedWrite[]>,
+  writes: ReadonlyMap<Key, readonly CompletedWrite[]>,
   { purgedTombstones }: TraceIndex,
 ): StaleRead | undefined {
   const [requested] = read.requested;
@@ -108,7 +114,7 @@ function findStaleRead(
       write.replyPosition < requested.position &&
       (version === undefined || compareVersions(write.version, version) > 0),
   );
-  const newestWrite = newerWrites.reduce<AckedWrite | undefined>(
+  const newestWrite = newerWrites.reduce<CompletedWrite | undefined>(
     (newest, write) =>
       newest === undefined || compareVersions(write.version, newest.version) > 0 ? write : newest,
     undefined,

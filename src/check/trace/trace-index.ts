@@ -1,4 +1,9 @@
+/**
+ * Sorts the events of a run by subject for the checkers. It takes only rare events: all but packets, timers and disk
+ * writes.
+ */
 import type { NodeId, RequestId } from '../../core/ids.ts';
+import type { OperationResult } from '../../core/operation.ts';
 import type { Tick } from '../../core/time.ts';
 import type { AnyNote } from '../../trace/custom-protocol.ts';
 import type { RareEvent } from '../../trace/event.ts';
@@ -13,7 +18,7 @@ export interface IndexedEvent<Event extends RareEvent = RareEvent> {
   readonly event: Event;
 }
 
-/** A note with its event. */
+/** A note, by which a node records a step of its own in the trace, with its event. */
 export interface IndexedNote<Kind extends AnyNote['kind']> {
   readonly position: number;
   readonly event: EventOf<'noted'>;
@@ -42,8 +47,10 @@ export interface Call {
   returned: IndexedEvent<EventOf<'returned'>> | undefined;
 }
 
-/** An event of a host, a link or a member, as checks of failure detectors need them. */
-export type DetectorEvent = Exclude<
+/**
+ * An event of a host or a link, or a note about members: what the checks of failure detectors and data movement need.
+ */
+export type FaultOrMemberEvent = Exclude<
   RareEvent,
   EventOf<
     | 'requested'
@@ -68,9 +75,10 @@ export type DetectorEvent = Exclude<
 export class TraceIndex {
   /** By request number. */
   readonly requests = new Map<RequestId, RequestEvents>();
+  /** The members and records of each running node at the end of the run. */
   readonly surveys: EventOf<'surveyed'>[] = [];
   /** Including the notes `member-joined`, `member-removed` and `records-sent`. */
-  readonly detectorEvents: IndexedEvent<DetectorEvent>[] = [];
+  readonly faultAndMemberEvents: IndexedEvent<FaultOrMemberEvent>[] = [];
   readonly expiredRecords: IndexedNote<'record-expired'>[] = [];
   readonly purgedTombstones: IndexedNote<'tombstone-purged'>[] = [];
   /** Epochs of the agreed ring, as they took effect at each node. */
@@ -154,7 +162,7 @@ export class TraceIndex {
       default:
         break;
     }
-    this.detectorEvents.push({ position, event });
+    this.faultAndMemberEvents.push({ position, event });
   }
 
   #attributeToOriginal(event: EventOf<'noted'>): EventOf<'noted'> {
@@ -192,7 +200,7 @@ export class TraceIndex {
       case 'member-joined':
       case 'member-removed':
       case 'records-sent':
-        this.detectorEvents.push({ position, event });
+        this.faultAndMemberEvents.push({ position, event });
         return;
       default:
         return;
@@ -206,4 +214,10 @@ export class TraceIndex {
     this.requests.set(id, created);
     return created;
   }
+}
+
+/** The value that a read returned: null if the key was missing, undefined if the result is unknown. */
+export function getReadValue(outcome: OperationResult): string | null | undefined {
+  if (outcome.kind === 'ok') return outcome.value;
+  return outcome.kind === 'failed' && outcome.reason === 'not-found' ? null : undefined;
 }

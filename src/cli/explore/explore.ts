@@ -16,18 +16,19 @@ import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
 import { relocateProtocol } from '../protocol/relocate.ts';
 import { run } from '../run/run.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
+import { explainFailedWrite } from '../system-error.ts';
 import type { OpenedRun } from '../testcase/open-run.ts';
-import { openRun } from '../testcase/open-run.ts';
-import { formatRunCommand } from '../testcase/run-command.ts';
+import { formatRunCommand, openRun } from '../testcase/open-run.ts';
 import { badInput } from '../user-error.ts';
 
 export interface ExploreOptions {
   /** A testcase, or the folder of a run. */
   readonly target: string;
+  /** Most packets in one run that are lost or late. */
   readonly deviations: number;
-  /** Unit: ticks. */
+  /** Longest additional delay of a packet, in ticks. */
   readonly maxDelay: number;
+  /** The first tick whose packets may be lost or late. */
   readonly from: number;
   readonly runs: number;
   readonly seed: number | undefined;
@@ -52,7 +53,7 @@ export async function explore(options: ExploreOptions): Promise<ExitStatus> {
         maxDelayTicks: options.maxDelay,
         firstTick: options.from,
         maxSchedules: options.runs,
-        onRun: (about) => progress.step('schedules', about),
+        onRun: (estimatedRuns) => progress.step('schedules', estimatedRuns),
       }),
     ),
   );
@@ -61,21 +62,21 @@ export async function explore(options: ExploreOptions): Promise<ExitStatus> {
   for (const line of formatExploration(result, paint)) out.line(line);
   if (result.kind === 'explored') return result.met === 'undecided' ? EXIT.undecided : EXIT.holds;
   const testcase = writeTestcase(opened, result.scenario, options.out);
-  // An error of a protocol ends the run below before it can print this.
+  // Printed first, since the run below may end with an error of a custom protocol.
   out.line(`  ${paint.faint('testcase')}  ${testcase}`);
   out.line();
   const { seed } = scenario;
-  const printed = { quiet: false, trace: false, report: false, colour: options.colour };
-  return run({ paths: [testcase], seed, out: options.out, ...printed });
+  const outputOptions = { quiet: false, trace: false, report: false, colour: options.colour };
+  return run({ paths: [testcase], seed, out: options.out, ...outputOptions });
 }
 
 function explainTooManyRuns(
-  { about }: Extract<Exploration, { kind: 'too-many' }>,
+  { about: estimatedRuns }: Extract<Exploration, { kind: 'too-many' }>,
   options: ExploreOptions,
 ): string {
   const fewerDeviations = options.deviations > 1 ? `--deviations ${options.deviations - 1}, ` : '';
   return (
-    `${options.target}: has about ${about} schedules with up to ${options.deviations} deviations, and ${options.runs} runs are allowed; ` +
+    `${options.target}: has about ${estimatedRuns} schedules with up to ${options.deviations} deviations, and ${options.runs} runs are allowed; ` +
     `fewer: ${fewerDeviations}a shorter --late, a later --from, or an earlier end of the scenario; more: --runs`
   );
 }
@@ -83,14 +84,9 @@ function explainTooManyRuns(
 /** @returns the path of the file */
 function writeTestcase({ name, file }: OpenedRun, failing: Scenario, folder: string): string {
   const path = join(folder, 'explore', `${name}-${failing.seed}.yaml`);
-  try {
+  explainFailedWrite(path, '--out DIR names another folder', () => {
     makeFolder(dirname(path));
     writeFileSync(path, formatScenario(relocateProtocol(failing, file, path)));
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    throw badInput(
-      `${path}: cannot be written, ${describeSystemError(error)}; --out DIR names another folder`,
-    );
-  }
+  });
   return path;
 }

@@ -1,3 +1,4 @@
+/** The table in which `grade --log` shows a whole course: a line for each student, a cell for each testcase. */
 import { relative } from 'node:path';
 import { CourseGrader } from '../../check/points/course/course-grader.ts';
 import type { PointsTable } from '../../check/points/points-table.ts';
@@ -9,7 +10,9 @@ import { list } from '../../lib/words.ts';
 import type { JudgedLog } from './judge-log.ts';
 import { withoutPosition } from './judge-log.ts';
 
-/** A log of a course, graded as the testcase `as`, or the reason why it cannot be graded. */
+/**
+ * A log of a course with its points, or with the reason why it cannot be graded. `as` is its testcase, as in `--as`.
+ */
 export type CourseLog = { readonly log: string; readonly as: string } & (
   | JudgedLog
   | { readonly mistake: string }
@@ -38,7 +41,7 @@ export interface CourseCell {
 }
 
 /** Remarks are sent to students, so they must not contain paths above the folder of the course. */
-interface CellContext {
+interface RemarkContext {
   /** The folder of the course. */
   readonly folder?: string;
   /** Describes another log of the same student. */
@@ -49,7 +52,7 @@ interface CellContext {
 export function createCell(
   testcase: string,
   logs: readonly CourseLog[],
-  { folder = '', otherLog }: CellContext = {},
+  { folder = '', otherLog }: RemarkContext = {},
 ): CourseCell {
   const [log] = logs;
   if (log === undefined) {

@@ -1,3 +1,4 @@
+/** Formats the grades of a course, for a terminal and as CSV. */
 import { count } from '../../lib/words.ts';
 import { formatCsv } from '../../report/csv.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
@@ -79,11 +80,11 @@ function groupRemarks(
   const testcases = new Map<string, string[]>();
   for (const { as, remarks } of cells)
     for (const remark of remarks) {
-      const words = getParts(remark).join(': ');
-      testcases.set(words, [...(testcases.get(words) ?? []), as]);
+      const remarkText = getParts(remark).join(': ');
+      testcases.set(remarkText, [...(testcases.get(remarkText) ?? []), as]);
     }
-  return [...testcases].map(([words, names]) =>
-    names.length === cells.length ? words : `${names.join(', ')}: ${words}`,
+  return [...testcases].map(([remarkText, names]) =>
+    names.length === cells.length ? remarkText : `${names.join(', ')}: ${remarkText}`,
   );
 }
 

@@ -1,3 +1,4 @@
+/** Grades the logs that the students of a course handed in, all for the same testcase. */
 import { basename, join, parse, relative, sep } from 'node:path';
 import { findSubject } from '../../check/points/subject.ts';
 import { must } from '../../lib/assert.ts';
@@ -5,7 +6,7 @@ import { badInput, UserError } from '../user-error.ts';
 import type { CourseLine, CourseLog } from './course-line.ts';
 import { createCell } from './course-line.ts';
 import type { LogFolder } from './find-logs.ts';
-import type { Grading, RunLines } from './judge-log.ts';
+import type { LogGrading, RunLines } from './judge-log.ts';
 import { judgeLog } from './judge-log.ts';
 import { parseDownloadedName } from './log-path.ts';
 
@@ -15,7 +16,7 @@ export interface GradedCourse {
 }
 
 /** The rules that apply to all logs of a course. */
-export type GradingRules = Omit<Grading, 'subject'>;
+export type GradingRules = Omit<LogGrading, 'subject'>;
 
 /** Grades all logs of a folder as one testcase. Subfolders without a log get a line too. */
 export function gradeOneTestcase(folder: LogFolder, testcase: string, rules: GradingRules): GradedCourse {
@@ -45,7 +46,7 @@ export function gradeOneTestcase(folder: LogFolder, testcase: string, rules: Gra
   };
 }
 
-/** The subfolder of the course that holds a log. @returns undefined for a log directly in the class */
+/** The subfolder of the course that holds a log. @returns undefined for a log directly in the folder of the course */
 export function findStudentFolder({ path }: LogFolder, log: string): string | undefined {
   const [name, ...rest] = relative(path, log).split(sep);
   return rest.length > 0 ? name : undefined;

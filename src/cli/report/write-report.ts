@@ -1,3 +1,4 @@
+/** Writes `report.html`: one page with the verdicts of a run, its explanation and the player. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
@@ -19,13 +20,12 @@ import type { ReportContent, ReportRow } from '../../report/html/page.ts';
 import { formatPage } from '../../report/html/page.ts';
 import { formatTotal } from '../../report/terminal/points.ts';
 import { formatScenario } from '../../scenario/format/format.ts';
+import { version } from '../home.ts';
 import { makeFolder } from '../make-folder.ts';
-import { describeSystemError, isSystemError } from '../system-error.ts';
-import { formatRunCommand } from '../testcase/run-command.ts';
+import { explainFailedWrite } from '../system-error.ts';
+import { formatRunCommand } from '../testcase/open-run.ts';
 import { formatPathFromRun } from '../testcase/saved-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
-import { badInput } from '../user-error.ts';
-import { version } from '../version.ts';
 import { pageParts } from './page-parts.ts';
 
 export interface RunReport {
@@ -54,15 +54,10 @@ const MAX_FAILED_KEYS = 10;
 export function writeReport(folder: string, report: RunReport): string {
   const path = join(folder, REPORT_FILE);
   const page = formatPage(createContent(report, folder), pageParts());
-  try {
+  explainFailedWrite(path, 'choose another folder with --report DIR', () => {
     makeFolder(folder);
     writeFileSync(path, page);
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    throw badInput(
-      `${path}: cannot be written, ${describeSystemError(error)}; choose another folder with --report DIR`,
-    );
-  }
+  });
   return path;
 }
 

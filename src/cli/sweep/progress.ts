@@ -1,6 +1,6 @@
 import { formatProgress } from '../../report/terminal/sweep.ts';
 import type { SweepProgress } from '../../sweep/sweep.ts';
-import { err } from '../output.ts';
+import { ERASE_LINE, err } from '../output.ts';
 
 const TERMINAL_INTERVAL_MS = 200;
 const LOG_INTERVAL_MS = 10_000;
@@ -33,23 +33,23 @@ export class ProgressPrinter {
   }
 
   /** The number of runs since this process started, without those of a resumed journal, and the time since. */
-  get pace(): { readonly runs: number; readonly millis: number } {
+  get throughput(): { readonly runs: number; readonly millis: number } {
     const runs = (this.#lastProgress?.done ?? 0) - (this.#firstProgress?.done ?? 0);
     return { runs, millis: performance.now() - this.#startedAt };
   }
 
   end(): void {
     clearInterval(this.#timer);
-    if (this.#isTerminal) err.write('\r\u001b[K');
+    if (this.#isTerminal) err.write(ERASE_LINE);
   }
 
   #print(): void {
     if (this.#lastProgress === undefined) return;
-    const text = formatProgress(this.#lastProgress, this.pace, {
+    const text = formatProgress(this.#lastProgress, this.throughput, {
       timeMs: this.#timeMs,
       workers: this.#workers,
     });
-    if (this.#isTerminal) err.write(`\r\u001b[K${text}`);
+    if (this.#isTerminal) err.write(`${ERASE_LINE}${text}`);
     else err.line(text);
   }
 }

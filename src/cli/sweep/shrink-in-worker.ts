@@ -1,8 +1,9 @@
+/** Shrinks a failing run in a worker process, which can be killed if a run never ends. */
 import { findFailures } from '../../explore/failures.ts';
 import { parseFingerprint } from '../../explore/fingerprint.ts';
 import type { TestcaseText } from '../../sweep/worker.ts';
-import type { ShrunkTestcase } from '../shrink/shrink-failure.ts';
-import { shrinkFailure } from '../shrink/shrink-failure.ts';
+import type { ShrunkTestcase } from '../shrink/shrink.ts';
+import { shrinkFailure } from '../shrink/shrink.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { prepareTestcase } from '../testcase/testcase.ts';
 import type { SpawnOptions } from './spawn-worker.ts';

@@ -1,3 +1,4 @@
+/** What `torture` does: runs a scenario on real processes, and reports it like a simulated run. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Judge } from '../../explore/judge.ts';
@@ -29,7 +30,7 @@ import { writeReport } from '../report/write-report.ts';
 import { runTestcase } from '../run/run-testcase.ts';
 import type { RunListeners, SimulatedRun } from '../run/simulate-run.ts';
 import { simulateRun } from '../run/simulate-run.ts';
-import { formatRunCommand } from '../testcase/run-command.ts';
+import { formatRunCommand } from '../testcase/open-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { loadTestcase, loadTestcases } from '../testcase/testcase.ts';
 import { badInput } from '../user-error.ts';
@@ -208,9 +209,9 @@ function reportRun(finished: FinishedTorture, paint: Paint): ReportedRun {
   for (const problem of problems) out.line(paint.bad(`  ${problem}`));
   const simulate = `${applicationCommand()} ${quotePath(testcasePath)}`;
   out.line(paint.faint(`  to simulate the same faults: ${simulate}`));
-  const traces = { files: `all of it in ${folder}`, command };
+  const locations = { files: `all of it in ${folder}`, command };
   const clientLoad = { clients: scenario.workload?.clients ?? 0 };
-  for (const line of formatScenarioResult(result, clientLoad, traces, paint)) out.line(line);
+  for (const line of formatScenarioResult(result, clientLoad, locations, paint)) out.line(line);
   const measurer = new RunMeasurer();
   for (const event of events) measurer.add(event);
   return { result, problems, measured: measurer.end() };
@@ -246,7 +247,7 @@ function createSimulatedCopy(
   };
 }
 
-/** Whether a run met its expectations. */
+/** For each verdict of a run, whether it met its expectations. */
 const MET_BY_VERDICT = { holds: 'yes', broken: 'no', undecided: 'undecided' } as const;
 
 function recordEvents(

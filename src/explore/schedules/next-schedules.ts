@@ -1,6 +1,7 @@
+/** Derives new schedules from a finished run. A schedule is the list of packets that are lost or late in a run. */
 import type { TrackedPacket } from '../packet-tracker.ts';
 import { isHeartbeat } from '../shrink/packets.ts';
-import type { Deviation, Schedule, ScheduleResult } from './play-schedule.ts';
+import type { Deviation, Schedule, ScheduleResult } from './run-schedule.ts';
 
 /**
  * Schedules in which the last lost packet arrives late instead. Until then the run is the same, so its events

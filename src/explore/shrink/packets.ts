@@ -1,3 +1,4 @@
+/** Replaces the random faults of a network by faults of single packets, which can then be removed one by one. */
 import { simulate } from '../../hosted/simulate.ts';
 import type { Act } from '../../scenario/act.ts';
 import { NUMBERS_PER_ENTRY } from '../../scenario/expand/expansion.ts';
@@ -8,7 +9,7 @@ import { Recorder } from '../../trace/recorder.ts';
 import { runUntilFailure } from '../failures.ts';
 import type { TrackedPacket } from '../packet-tracker.ts';
 import { PacketTracker } from '../packet-tracker.ts';
-import { sortActs } from './parts.ts';
+import { sortActs } from './act-groups.ts';
 import { moveEarlier } from './times.ts';
 import { firstFreeBlock } from './workload.ts';
 

@@ -1,9 +1,10 @@
+/** The schema of `expect` in a scenario file: which verdict or limit each checker can be asked for. */
 import * as v from 'valibot';
 import { either } from '../../lib/words.ts';
 import type { Expectation } from '../expectation.ts';
 import { CHECKER_NAMES } from '../expectation.ts';
 import { parseShare } from './exact-ratio.ts';
-import type { ValueDescription } from './schema-metadata.ts';
+import type { ValueDescription } from './schema-builders.ts';
 
 /** Verdicts that may be expected of every checker. */
 const VERDICTS = ['holds', 'broken'];
@@ -12,14 +13,22 @@ const VERDICTS = ['holds', 'broken'];
  */
 const REGISTER_EXPECTATIONS = [
   'promised',
-  ...['linearizable', 'regular', 'k-atomic'],
-  ...['monotonic reads and read your writes', 'monotonic reads', 'read your writes', 'convergent'],
+  'linearizable',
+  'regular',
+  'k-atomic',
+  'monotonic reads and read your writes',
+  'monotonic reads',
+  'read your writes',
+  'convergent',
 ];
 
 /** Isolation levels of transactions; strict-serializable by default. */
 export const ISOLATION_LEVELS = [
-  ...(['read-uncommitted', 'read-committed', 'snapshot-isolation'] as const),
-  ...(['serializable', 'strict-serializable'] as const),
+  'read-uncommitted',
+  'read-committed',
+  'snapshot-isolation',
+  'serializable',
+  'strict-serializable',
 ];
 
 /** Share of operations that must succeed while there is a majority of replicas. */

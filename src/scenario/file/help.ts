@@ -1,10 +1,11 @@
+/** Derives `help scenario` and the JSON Schema for editors from the schema of scenario files. */
 import { MAX_GROUP_SIZE } from './cluster-fields.ts';
 import { createFaultForms } from './fault-field.ts';
 import { formatGuide } from './guide.ts';
 import type { Outline, OutlineField } from './outline.ts';
 import { createOutline, toJsonSchema } from './outline.ts';
 import { scenarioFields } from './scenario-fields.ts';
-import type { Json } from './schema-metadata.ts';
+import type { Json } from './schema-builders.ts';
 
 const JSON_SCHEMA_DIALECT = 'https://json-schema.org/draft/2020-12/schema';
 const INDENT = '  ';

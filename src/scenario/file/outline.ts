@@ -1,9 +1,8 @@
+/** Reads the structure of a valibot schema into plain data, from which help and the JSON Schema are written. */
 import * as v from 'valibot';
 import { unreachable } from '../../lib/assert.ts';
-import type { Json, ValueDescription } from './schema-metadata.ts';
-import { getMetadata } from './schema-metadata.ts';
-
-type Schema = v.GenericSchema<unknown, unknown>;
+import type { FieldSchemas, Json, Schema, ValueDescription } from './schema-builders.ts';
+import { getMetadata } from './schema-builders.ts';
 
 /** The structure of a schema, for help and JSON Schema. */
 export type Outline =
@@ -30,15 +29,13 @@ export function createOutline(schema: Schema): Outline {
   if (options !== undefined) return { kind: 'choice', allowed, options: options.map(createOutline) };
   const core = unwrapSchema(schema);
   if ('entries' in core)
-    return { kind: 'group', fields: Object.entries(core.entries as Entries).map(createField) };
+    return { kind: 'group', fields: Object.entries(core.entries as FieldSchemas).map(createField) };
   if ('item' in core) return { kind: 'list', item: createOutline(core.item as Schema) };
   if (core.type === 'record') return { kind: 'named', item: createOutline((core as NamedSchema).value) };
   return { kind: 'atom', about: { allowed: core.expects, json: {} } };
 }
 
 type NamedSchema = Schema & { readonly value: Schema };
-type Entries = Readonly<Record<string, Schema>>;
-
 function createField([name, schema]: readonly [string, Schema]): OutlineField {
   const required = schema.type !== 'exact_optional';
   const { wrapped = schema, default: fallback } = schema as {

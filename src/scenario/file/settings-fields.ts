@@ -1,9 +1,9 @@
+/** The schema of `settings` in a scenario file: the range and a line of help for each setting of the store. */
 import * as v from 'valibot';
 import type { Settings } from '../../core/settings.ts';
 import type { SettingsOverrides } from '../scenario.ts';
-import { integer } from './numbers.ts';
-import { described, objectOf, scalar } from './schema-builders.ts';
-import { LEVELS, oneOf, text } from './texts.ts';
+import { integer, LEVELS, oneOf, text } from './scalars.ts';
+import { objectOf, optional, scalar } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
 const ticks = (min: number) => integer(min, 1_000_000, ' of ticks');
@@ -178,8 +178,8 @@ const FIELDS = {
 
 /** Settings that override those of the profile. The unit is in the name. */
 export const settingsField = v.pipe(
-  withCheck(objectOf(FIELDS), (found, reportMistake) => {
-    const { suspectAfterTicks, removeAfterTicks } = found;
+  withCheck(objectOf(FIELDS), (values, reportMistake) => {
+    const { suspectAfterTicks, removeAfterTicks } = values;
     if (
       suspectAfterTicks !== undefined &&
       removeAfterTicks !== undefined &&
@@ -189,9 +189,5 @@ export const settingsField = v.pipe(
       reportMistake(['removeAfterTicks'], problem, `at least suspectAfterTicks, ${suspectAfterTicks}`);
     }
   }),
-  v.transform((found) => found as SettingsOverrides),
+  v.transform((values) => values as SettingsOverrides),
 );
-
-function optional<const S extends v.GenericSchema<unknown, unknown>>(schema: S, meaning: string) {
-  return v.exactOptional(described(schema, meaning));
-}

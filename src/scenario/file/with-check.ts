@@ -1,4 +1,6 @@
+/** Checks that compare several fields of a scenario file, with errors that point to the field at fault. */
 import * as v from 'valibot';
+import type { Schema } from './schema-builders.ts';
 
 /** Marks an issue that contains its problem as a text; see `withCheck`. */
 export const CUSTOM_PROBLEM = 'custom problem';
@@ -12,14 +14,11 @@ export type ReportMistake = (
 ) => void;
 
 /** A schema with a check that involves several of its values. */
-export function withCheck<const S extends v.GenericSchema<unknown, unknown>>(
+export function withCheck<const S extends Schema>(
   schema: S,
   check: (value: v.InferOutput<S>, reportMistake: ReportMistake) => void,
 ): v.SchemaWithPipe<readonly [S, v.RawCheckAction<v.InferOutput<S>>]>;
-export function withCheck(
-  schema: v.GenericSchema<unknown, unknown>,
-  check: (value: unknown, reportMistake: ReportMistake) => void,
-) {
+export function withCheck(schema: Schema, check: (value: unknown, reportMistake: ReportMistake) => void) {
   return v.pipe(
     schema,
     v.rawCheck<unknown>(({ dataset, addIssue }) => {
@@ -39,8 +38,8 @@ function createPathItem(key: string, part: 'name' | 'value'): v.ObjectPathItem {
 
 /** A check that exactly one of these names is present. */
 export function requireOne(names: readonly string[]) {
-  return (found: object, reportMistake: ReportMistake): void => {
-    const givenNames = names.filter((name) => name in found);
+  return (values: object, reportMistake: ReportMistake): void => {
+    const givenNames = names.filter((name) => name in values);
     const allowed = `exactly one of ${names.join(', ')}`;
     if (givenNames.length === 0) reportMistake([], 'none of these fields is given', allowed);
     const second = givenNames[1];

@@ -1,5 +1,6 @@
-import type { Document } from 'yaml';
-import { isCollection, isMap, isPair, isScalar, isSeq, Document as YamlDocument } from 'yaml';
+/** Writes a scenario as YAML. */
+import type { Document, YAMLMap } from 'yaml';
+import { isCollection, isMap, isPair, isScalar, isSeq, parseDocument, Document as YamlDocument } from 'yaml';
 import { assert } from '../../lib/assert.ts';
 import { canonicalText } from '../../lib/json.ts';
 import { buildScenario } from '../build.ts';
@@ -48,6 +49,7 @@ function formatAsYaml(scenario: Scenario, paired: boolean): string {
   return printDocument(document);
 }
 
+/** Prints YAML in the layout of the testcases. */
 export function printDocument(document: Document): string {
   setLayout(document);
   return document.toString({ lineWidth: LINE_WIDTH, flowCollectionPadding: true });
@@ -70,4 +72,36 @@ function setLayout(document: Document): void {
 /** Equal texts for equal scenarios: leaves out undefined values. */
 function canonicalScenario(scenario: Scenario): string {
   return canonicalText(JSON.parse(JSON.stringify(scenario)));
+}
+
+/** Both sides of a comparison use the same seed, so its value does not matter. */
+const ANY_SEED = 1;
+
+/** Removes fields of a scenario file that have their default value. */
+export function withoutDefaults(text: string): string {
+  const document = parseDocument(text);
+  const meaning = canonicalMeaning(text);
+  if (meaning === undefined || !isMap(document.contents)) return text;
+  const shorten = ({ items }: YAMLMap): void => {
+    for (const pair of [...items]) {
+      const index = items.indexOf(pair);
+      items.splice(index, 1);
+      if (canonicalMeaning(printDocument(document)) === meaning) continue;
+      items.splice(index, 0, pair);
+      if (isMap(pair.value)) shorten(pair.value);
+    }
+  };
+  shorten(document.contents);
+  return printDocument(document);
+}
+
+/** Equal for texts of equal scenarios; undefined if a text is invalid. */
+function canonicalMeaning(text: string): string | undefined {
+  try {
+    const scenario = buildScenario(parseScenario(text, 'the shortened scenario'), ANY_SEED);
+    return canonicalScenario(scenario);
+  } catch (error) {
+    if (error instanceof ScenarioError) return undefined;
+    throw error;
+  }
 }

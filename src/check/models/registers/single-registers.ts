@@ -1,7 +1,8 @@
 import { must } from '../../../lib/assert.ts';
+import { addToList } from '../../collections.ts';
 import type { ClientOperation } from '../../operation.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory } from '../object-model.ts';
-import type { Row } from '../search/columns.ts';
+import type { OperationRow } from '../search/columns.ts';
 import { judgeLinearizable } from '../search/judge-linearizable.ts';
 import { createBrokenVerdict } from '../verdicts.ts';
 import type { Access, GetAccesses, Registers } from './accesses.ts';
@@ -16,7 +17,7 @@ export function judgeEachRegister(
   initialValues: Registers,
   { budget }: ModelOptions,
 ): ModelVerdict {
-  const rows = new Map<ClientOperation, { readonly row: Row; readonly origin?: ClientOperation }>();
+  const rows = new Map<ClientOperation, { readonly row: OperationRow; readonly origin?: ClientOperation }>();
   // Initial values are represented by writes before all operations. Each takes two positions, for its call and end.
   const positionOffset = 2 * initialValues.size;
   for (const [register, written] of initialValues) {
@@ -37,7 +38,7 @@ export function judgeEachRegister(
   }
   const parts = [[...rows.keys()]];
   const verdict = judgeLinearizable(parts, 'register', (operation) => must(rows.get(operation), 'row').row, {
-    ...(budget === undefined ? {} : { budget }),
+    budget,
   });
   if (verdict.kind !== 'broken') return verdict;
   const origins = verdict.operations.map((operation) => rows.get(operation)?.origin);
@@ -47,15 +48,13 @@ export function judgeEachRegister(
 function groupByRegister(accesses: readonly Access[]): ReadonlyMap<string, readonly Access[]> {
   const registers = new Map<string, Access[]>();
   for (const access of accesses) {
-    const registerAccesses = registers.get(access.register);
-    if (registerAccesses === undefined) registers.set(access.register, [access]);
-    else registerAccesses.push(access);
+    addToList(registers, access.register, access);
   }
   return registers;
 }
 
 /** Joins the accesses of one operation to one register: the value that it found, and the one that it left. */
-function toRow(accesses: readonly Access[]): Row | undefined {
+function toRow(accesses: readonly Access[]): OperationRow | undefined {
   const written = accesses.findLast(({ kind }) => kind === 'write')?.value;
   const [firstAccess] = accesses;
   const observed = firstAccess?.kind === 'read' ? firstAccess.value : undefined;

@@ -1,3 +1,4 @@
+/** The entry `change`: an operator cancels, pauses or resumes a pending ring change. */
 import type { Steering } from '../../act.ts';
 import type { DrawFault } from '../../swarm/fault-slot.ts';
 import { compoundFault } from './compound-fault.ts';
@@ -14,7 +15,8 @@ export const change = compoundFault({
   isHarmless: true,
 });
 
-export const drawChange: DrawFault = ({ period: { at, number }, second, draws }) => [
+/** For swarms: pauses or cancels the change, and resumes it at the end of the period. */
+export const drawChange: DrawFault = ({ period: { at, number }, followUp, draws }) => [
   { what: 'change', at, number, change: draws.coin('how') ? 'halt' : 'cancel' },
-  { what: 'change', ...second, change: 'go-on' },
+  { what: 'change', ...followUp, change: 'go-on' },
 ];

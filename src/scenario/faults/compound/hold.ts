@@ -1,5 +1,6 @@
+/** The fault `hold`: all packets from and to some hosts wait until it ends. */
 import { chooseHosts } from '../../expand/choose-hosts.ts';
-import { installFaults } from '../../expand/install-faults.ts';
+import { installFaults } from '../../expand/expansion.ts';
 import { withVictim } from '../../swarm/fault-slot.ts';
 import type { LinkFault } from '../link-faults.ts';
 import { compoundFault } from './compound-fault.ts';
@@ -7,9 +8,9 @@ import { compoundFault } from './compound-fault.ts';
 export const hold = compoundFault({
   meaning: 'packets from and to these hosts wait, and continue in order when it ends',
   end: 'until',
-  fields: ({ fixed, described }) => ({ hold: described(fixed, 'which hosts') }),
-  acts: (entry, number, expansion) =>
-    installFaults(entry, number, holdLinks(chooseHosts(entry.hold, expansion, number))),
+  fields: ({ fixedHosts, described }) => ({ hold: described(fixedHosts, 'which hosts') }),
+  acts: (entry, firstNumber, expansion) =>
+    installFaults(entry, firstNumber, holdLinks(chooseHosts(entry.hold, expansion, firstNumber))),
 });
 
 /** Holds back all packets from and to these hosts. */
@@ -20,4 +21,5 @@ export function holdLinks(hosts: readonly number[]): readonly LinkFault[] {
   ];
 }
 
+/** For swarms: holds the packets of one host. */
 export const drawHold = withVictim(({ period, victim }) => [{ what: 'hold', ...period, hold: [victim] }]);

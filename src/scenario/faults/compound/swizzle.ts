@@ -1,5 +1,5 @@
 import { chooseHosts, shuffle } from '../../expand/choose-hosts.ts';
-import { installFaults } from '../../expand/install-faults.ts';
+import { installFaults } from '../../expand/expansion.ts';
 import { drawVictims, withVictim } from '../../swarm/fault-slot.ts';
 import { compoundFault } from './compound-fault.ts';
 import { holdLinks } from './hold.ts';
@@ -11,9 +11,9 @@ import { holdLinks } from './hold.ts';
 export const swizzle = compoundFault({
   meaning: 'links of hosts are clogged one by one in random order, and opened in another',
   end: 'once',
-  fields: ({ fixed, optional, described, duration, until }) => ({
-    swizzle: described(fixed, 'which hosts'),
-    every: optional(described(duration, 'ticks from one host to the next'), 50),
+  fields: ({ fixedHosts, optional, described, duration, until }) => ({
+    swizzle: described(fixedHosts, 'which hosts'),
+    every: optional(duration, 'ticks from one host to the next', 50),
     until,
   }),
   check: ({ at, every, swizzle: hosts, until }, reportMistake, expansion) => {
@@ -26,17 +26,18 @@ export const swizzle = compoundFault({
         `at least ${min}, or a shorter every`,
       );
   },
-  acts: (entry, number, expansion) => {
-    const hosts = chooseHosts(entry.swizzle, expansion, number);
-    const releaseOrder = shuffle(hosts, expansion, number, 'second order');
-    return shuffle(hosts, expansion, number, 'order').flatMap((host, index) => {
+  acts: (entry, firstNumber, expansion) => {
+    const hosts = chooseHosts(entry.swizzle, expansion, firstNumber);
+    const releaseOrder = shuffle(hosts, expansion, firstNumber, 'second order');
+    return shuffle(hosts, expansion, firstNumber, 'order').flatMap((host, index) => {
       const at = entry.at + index * entry.every;
       const until = entry.until - (hosts.length - 1 - releaseOrder.indexOf(host)) * entry.every;
-      return installFaults({ at, until }, number + 4 * index, holdLinks([host]));
+      return installFaults({ at, until }, firstNumber + 4 * index, holdLinks([host]));
     });
   },
 });
 
+/** For swarms: swizzles some hosts, unless the period is too short for them. */
 export const drawSwizzle = withVictim((slot) => {
   const hosts = [...drawVictims(slot)];
   const every = Math.floor((slot.period.until - slot.period.at) / (2 * hosts.length));

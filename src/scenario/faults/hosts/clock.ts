@@ -1,3 +1,4 @@
+/** The fault `clock`: the clock of a host is off, drifts, jumps or stops. */
 import { withVictim } from '../../swarm/fault-slot.ts';
 import { formatTicks } from '../format-fault.ts';
 import type { ClockFault } from './host-controls.ts';
@@ -13,15 +14,25 @@ const MAX_OFFSET_TICKS = 1_000_000_000;
 export const clock = hostFault({
   kind: 'set-clock',
   meaning: 'the clock of a host is wrong',
-  fields: ({ any, withCheck, objectOf, requireOne, optional, clockRate, described, integer, trueOnly }) => {
+  fields: ({
+    anyHosts,
+    withCheck,
+    objectOf,
+    requireOne,
+    optional,
+    clockRate,
+    described,
+    integer,
+    trueOnly,
+  }) => {
     const shift = integer(-MAX_OFFSET_TICKS, MAX_OFFSET_TICKS, ' of ticks');
     const clockFields = objectOf({
-      host: described(any, 'which hosts'),
-      offset: optional(described(shift, 'constant offset; negative: behind')),
-      drift: optional(described(clockRate, 'speed: 11/10 gains a tick in ten')),
-      step: optional(described(shift, 'single jump')),
-      freeze: optional(described(trueOnly, 'true: the clock stops')),
-      sound: optional(described(trueOnly, 'true: it is right again')),
+      host: described(anyHosts, 'which hosts'),
+      offset: optional(shift, 'constant offset; negative: behind'),
+      drift: optional(clockRate, 'speed: 11/10 gains a tick in ten'),
+      step: optional(shift, 'single jump'),
+      freeze: optional(trueOnly, 'true: the clock stops'),
+      sound: optional(trueOnly, 'true: it is right again'),
     });
     const checkedFields = withCheck(clockFields, requireOne(['offset', 'drift', 'step', 'freeze', 'sound']));
     return { clock: described(checkedFields, 'which hosts, and what is wrong') };
@@ -37,7 +48,7 @@ export const clock = hostFault({
     const drift = fault.kind === 'drift' ? `${fault.numerator}/${fault.denominator}` : true;
     return { clock: { host: hosts, [fault.kind]: 'ticks' in fault ? fault.ticks : drift } };
   },
-  apply: (on, host, action) => on.setClock(host, action.clock),
+  apply: (controls, host, action) => controls.setClock(host, action.clock),
   endAction: () => setClock({ kind: 'sound' }),
   eventFields: (action) => ({ kind: 'clock-changed', fault: action.clock.kind }),
   describe: ({ clock: fault }) => {
@@ -60,6 +71,7 @@ function setClock(fault: ClockFault): SetClock {
   return { kind: 'set-clock', clock: fault };
 }
 
+/** For swarms: up to 1000 ticks off, 80 to 120 % of the speed, or frozen. */
 export const drawClock = withVictim(({ period, victim, draws }) => {
   const shift = draws.dice('ticks').below(2001) - 1000;
   const drift = { numerator: 80 + draws.dice('drift').below(41), denominator: 100 };

@@ -1,3 +1,4 @@
+/** The fault `crash`, and the crashes that swarms draw, which differ in the disk that the host restarts with. */
 import { withVictim } from '../../swarm/fault-slot.ts';
 import { hostFault } from './host-fault.ts';
 import { defineDiskField, restartWith } from './restart.ts';
@@ -5,19 +6,21 @@ import { defineDiskField, restartWith } from './restart.ts';
 export const crash = hostFault({
   kind: 'crash',
   meaning: 'power fails, and what is not durable is lost; the hosts start again at until',
-  fields: (kit) => ({ crash: kit.described(kit.any, 'which hosts'), disk: defineDiskField(kit) }),
+  fields: (kit) => ({ crash: kit.described(kit.anyHosts, 'which hosts'), disk: defineDiskField(kit) }),
   hosts: (entry) => entry.crash,
   action: () => ({ kind: 'crash' }) as const,
   formatEntry: (_, hosts) => ({ crash: hosts }),
-  apply: (on, host) => on.crash(host),
+  apply: (controls, host) => controls.crash(host),
   buttons: [{ label: 'Crash', effect: 'crashes', action: { kind: 'crash' } }],
   endAction: (entry) => restartWith(entry?.disk ?? 'kept'),
 });
 
+/** For swarms: the host restarts with its disk. */
 export const drawCrash = withVictim(({ period, victim }) => [
   { what: 'crash', ...period, crash: [victim], disk: 'kept' },
 ]);
 
+/** For swarms: the host restarts with an empty disk. */
 export const drawLostDisk = withVictim(({ period, victim }) => [
   { what: 'crash', ...period, crash: [victim], disk: 'lost' },
 ]);
@@ -28,10 +31,10 @@ export const drawOlderDisk = withVictim(({ period, victim, draws }) => [
 ]);
 
 /** As when a disk is moved to another host that is down. */
-export const drawSwappedDisks = withVictim(({ period, second, victims, victim }) => {
+export const drawSwappedDisks = withVictim(({ period, followUp, victims, victim }) => {
   const otherVictim = victims.find((host) => host !== victim);
   if (otherVictim === undefined || period.until - period.at < 2) return [];
-  const swapBack = { ...period, until: period.until - 1, number: second.number };
+  const swapBack = { ...period, until: period.until - 1, number: followUp.number };
   return [
     { what: 'crash', ...period, crash: [victim], disk: 'kept' },
     { what: 'crash', ...swapBack, crash: [otherVictim], disk: { swapped: victim } },

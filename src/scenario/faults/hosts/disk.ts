@@ -1,3 +1,4 @@
+/** The fault `disk`: the disk of a host is slow, stalled, full, or damages entries of its write-ahead log. */
 import { formatPercent } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import { withVictim } from '../../swarm/fault-slot.ts';
@@ -13,15 +14,15 @@ export interface SetDisk {
 export const disk = hostFault({
   kind: 'set-disk',
   meaning: 'the disk of a host is slow, full or damaged',
-  fields: ({ any, withCheck, objectOf, requireOne, optional, described, share, duration, trueOnly }) => {
+  fields: ({ anyHosts, withCheck, objectOf, requireOne, optional, described, share, duration, trueOnly }) => {
     const diskFields = objectOf({
-      host: described(any, 'which hosts'),
-      slow: optional(described(duration, 'delay until entries are durable')),
-      stall: optional(described(trueOnly, 'nothing becomes durable')),
-      full: optional(described(trueOnly, 'no more entries are accepted')),
-      torn: optional(described(trueOnly, 'a crash leaves a torn entry')),
-      rot: optional(described(share, 'share of the durable entries that cannot be read at the next start')),
-      sound: optional(described(trueOnly, 'true: it is right again')),
+      host: described(anyHosts, 'which hosts'),
+      slow: optional(duration, 'delay until entries are durable'),
+      stall: optional(trueOnly, 'nothing becomes durable'),
+      full: optional(trueOnly, 'no more entries are accepted'),
+      torn: optional(trueOnly, 'a crash leaves a torn entry'),
+      rot: optional(share, 'share of the durable entries that cannot be read at the next start'),
+      sound: optional(trueOnly, 'true: it is right again'),
     });
     const checkedFields = withCheck(
       diskFields,
@@ -41,7 +42,7 @@ export const disk = hostFault({
     const rot = fault.kind === 'rot' ? formatRatio(fault.ratio) : true;
     return { disk: { host: hosts, [fault.kind]: fault.kind === 'slow' ? fault.ticks : rot } };
   },
-  apply: (on, host, action) => on.setDisk(host, action.disk),
+  apply: (controls, host, action) => controls.setDisk(host, action.disk),
   endAction: () => setDisk({ kind: 'sound' }),
   eventFields: (action) => ({ kind: 'disk-changed', fault: action.disk.kind }),
   describe: ({ disk: fault }) => {
@@ -68,6 +69,7 @@ function setDisk(fault: DiskFault): SetDisk {
   return { kind: 'set-disk', disk: fault };
 }
 
+/** For swarms: a fault of the disk that loses no durable entry. */
 export const drawDisk = withVictim(({ period, victim, draws }) => {
   const slow = 1 + draws.dice('slow').below(50);
   const yes = true as const;
@@ -75,11 +77,11 @@ export const drawDisk = withVictim(({ period, victim, draws }) => {
   return [{ what: 'disk', ...period, disk: { host: [victim], ...diskFields } }];
 });
 
-/** Corrupt entries are found when the host restarts. */
-export const drawRot = withVictim(({ period, second, victim, draws }) => {
+/** For swarms: bit rot, together with a crash, since a host finds corrupt entries only when it restarts. */
+export const drawRot = withVictim(({ period, followUp, victim, draws }) => {
   const rot = { numerator: 1, denominator: 1 + draws.dice('share').below(40) };
   return [
     { what: 'crash', ...period, crash: [victim], disk: 'kept' },
-    { what: 'disk', ...period, number: second.number, disk: { host: [victim], rot } },
+    { what: 'disk', ...period, number: followUp.number, disk: { host: [victim], rot } },
   ];
 });

@@ -1,16 +1,30 @@
+/** The fault `pause`, as by SIGSTOP or a long garbage collection, and `resume`, which ends it. */
 import { withVictim } from '../../swarm/fault-slot.ts';
 import { hostFault } from './host-fault.ts';
 
 export const pause = hostFault({
   kind: 'pause',
   meaning: 'the process is paused: packets and timers wait',
-  fields: ({ any, described }) => ({ pause: described(any, 'which hosts') }),
+  fields: ({ anyHosts, described }) => ({ pause: described(anyHosts, 'which hosts') }),
   hosts: (entry) => entry.pause,
   action: () => ({ kind: 'pause' }) as const,
   formatEntry: (_, hosts) => ({ pause: hosts }),
-  apply: (on, host) => on.pause(host),
+  apply: (controls, host) => controls.pause(host),
   buttons: [{ label: 'Pause', effect: 'is paused', action: { kind: 'pause' } }],
   endAction: () => ({ kind: 'resume' }) as const,
 });
 
+/** For swarms: pauses one host. */
 export const drawPause = withVictim(({ period, victim }) => [{ what: 'pause', ...period, pause: [victim] }]);
+
+export const resume = hostFault({
+  kind: 'resume',
+  meaning: 'a paused process continues',
+  fields: ({ anyHosts, described }) => ({ resume: described(anyHosts, 'which hosts') }),
+  hosts: (entry) => entry.resume,
+  action: () => ({ kind: 'resume' }) as const,
+  formatEntry: (_, hosts) => ({ resume: hosts }),
+  apply: (controls, host) => controls.resume(host),
+  buttons: [{ label: 'Resume', effect: 'resumes', action: { kind: 'resume' } }],
+  isHarmless: true,
+});

@@ -1,3 +1,4 @@
+/** The fault `restart`, and its field `disk`: what a host finds on its disk when it starts again. */
 import { must } from '../../../lib/assert.ts';
 import type { FieldKit } from '../../file/field-kit.ts';
 import { formatTicks } from '../format-fault.ts';
@@ -19,7 +20,7 @@ interface OtherDisk {
 
 /** The field `disk` of all faults after which hosts restart. */
 export function defineDiskField(kit: FieldKit) {
-  const { scalar, withCheck, objectOf, host, optional, valueOrObject, described, duration } = kit;
+  const { scalar, withCheck, objectOf, host, optional, valueOrObject, duration } = kit;
   const allowed = 'kept, lost, { swapped: host }, { older: ticks } or { copied: host }';
   const keptOrLost = scalar<'kept' | 'lost'>(
     (input) => (input === 'kept' || input === 'lost' ? input : undefined),
@@ -29,28 +30,27 @@ export function defineDiskField(kit: FieldKit) {
     },
   );
   const otherDisk = objectOf({
-    swapped: optional(described(host, 'host whose disk it gets')),
+    swapped: optional(host, 'host whose disk it gets'),
     older: optional(
-      described(
-        duration,
-        'age of the copy that is put back, counted from when the host stopped; of a copied disk, from now',
-      ),
+      duration,
+      'age of the copy that is put back, counted from when the host stopped; of a copied disk, from now',
     ),
-    copied: optional(described(host, 'host of whose node it runs a second process, from a copy of the disk')),
+    copied: optional(host, 'host of whose node it runs a second process, from a copy of the disk'),
   });
   const diskField = valueOrObject(allowed, keptOrLost, withCheck(otherDisk, checkDiskField(kit)));
-  return optional(described(diskField, 'what is on the disk when the host starts again'), 'kept');
+  return optional(diskField, 'what is on the disk when the host starts again', 'kept');
 }
 
 /** Allows `older` beside `copied`: the copy of another disk may be an older one. */
 function checkDiskField({ requireOne }: FieldKit): ReturnType<FieldKit['requireOne']> {
-  return (found, reportMistake) =>
-    requireOne('copied' in found ? ['swapped', 'copied'] : ['swapped', 'older', 'copied'])(
-      found,
+  return (values, reportMistake) =>
+    requireOne('copied' in values ? ['swapped', 'copied'] : ['swapped', 'older', 'copied'])(
+      values,
       reportMistake,
     );
 }
 
+/** The act that restarts a host with the disk that the field `disk` describes. */
 export function restartWith(disk: DiskField): Restart {
   return { kind: 'restart', disk: toDiskAtRestart(disk) };
 }
@@ -62,7 +62,7 @@ function toDiskAtRestart(disk: DiskField): DiskAtRestart {
   return { kind: 'swapped', with: must(disk.swapped, 'the host of a swapped disk') };
 }
 
-/** Formats the field; undefined if the disk is unchanged. */
+/** The field `disk` as a file has it; no field if the disk is unchanged. */
 export function formatDiskField(disk: DiskAtRestart): { readonly disk?: unknown } {
   switch (disk.kind) {
     case 'kept':
@@ -81,11 +81,11 @@ export function formatDiskField(disk: DiskAtRestart): { readonly disk?: unknown 
 export const restart = hostFault({
   kind: 'restart',
   meaning: 'hosts start again; one that is up crashes first',
-  fields: (kit) => ({ restart: kit.described(kit.any, 'which hosts'), disk: defineDiskField(kit) }),
+  fields: (kit) => ({ restart: kit.described(kit.anyHosts, 'which hosts'), disk: defineDiskField(kit) }),
   hosts: (entry) => entry.restart,
   action: ({ disk }) => restartWith(disk),
   formatEntry: ({ disk }, hosts) => ({ restart: hosts, ...formatDiskField(disk) }),
-  apply: (on, host, { disk }) => on.restart(host, disk),
+  apply: (controls, host, { disk }) => controls.restart(host, disk),
   affectsDownHosts: true,
   eventFields: () => ({ kind: 'host-started' }),
   describe: ({ disk }) => {

@@ -1,9 +1,13 @@
+/** The interface that each file of a link fault implements, and what those with a share of packets have in common. */
 import type { Ratio } from '../../../lib/ratio.ts';
-import type { Entries, FieldKit, FieldValues } from '../../file/field-kit.ts';
+import { formatPercent } from '../../../lib/ratio.ts';
+import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { FixedHosts } from '../../file/hosts.ts';
+import type { FieldSchemas } from '../../file/schema-builders.ts';
 import type { ReportMistake } from '../../file/with-check.ts';
 import type { HostNames } from '../format-fault.ts';
-import type { Kind, Severity } from '../hosts/host-fault.ts';
+import { formatLinks } from '../format-fault.ts';
+import type { Severity, Tagged } from '../hosts/host-fault.ts';
 import type { LatencyShape } from './latency-shape.ts';
 import type { LinkDraws, LinkSet, PacketRule, RuleStage } from './link-rule.ts';
 
@@ -20,7 +24,7 @@ export interface StreamFault {
 }
 
 /** The definition of one fault of links, which lasts from its installation to its removal. */
-export interface LinkFaultDefinition<Fault extends Kind> {
+export interface LinkFaultDefinition<Fault extends Tagged> {
   readonly kind: Fault['kind'];
   /** Its position among the active rules. */
   readonly stage: (fault: Fault) => RuleStage;
@@ -42,7 +46,7 @@ export interface LinkFaultDefinition<Fault extends Kind> {
 }
 
 /** A fault of links that a file describes directly. */
-export interface SimpleLinkFault<Fields extends Entries, Fault extends Kind>
+export interface SimpleLinkFault<Fields extends FieldSchemas, Fault extends Tagged>
   extends LinkFaultDefinition<Fault> {
   /** One line for `help scenario`. */
   readonly meaning: string;
@@ -64,8 +68,25 @@ export interface LinkFields {
 }
 
 /** Returns the fault unchanged, with types inferred from `fields`. */
-export function linkFault<Fields extends Entries, Fault extends Kind>(
+export function linkFault<Fields extends FieldSchemas, Fault extends Tagged>(
   fault: SimpleLinkFault<Fields, Fault>,
 ): SimpleLinkFault<Fields, Fault> {
   return fault;
+}
+
+/** A fault that affects a share of all packets on some links. */
+interface ShareFault {
+  readonly links: LinkSet;
+  readonly ratio: Ratio;
+}
+
+/** @param effect past participle that says what happens to these packets, such as `lost` */
+export function describeShare({ links, ratio }: ShareFault, effect: string, names: HostNames): string {
+  return `${formatPercent(ratio)} of packets ${effect} ${formatLinks(links, names)}`;
+}
+
+/** For shrinking: the fault becomes weaker with a smaller share of packets. */
+export function shareSeverity<Fault extends ShareFault>(fault: Fault): Severity<Fault> {
+  const { numerator, denominator } = fault.ratio;
+  return { current: numerator, reduceTo: (to) => ({ ...fault, ratio: { numerator: to, denominator } }) };
 }

@@ -1,12 +1,12 @@
+/** The fault `reorder`: a share of the packets is delayed, so that later ones overtake them. */
 import { assert } from '../../../lib/assert.ts';
 import type { Ratio } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import type { DrawFault } from '../../swarm/fault-slot.ts';
 import { drawShare, drawTicks } from '../../swarm/fault-slot.ts';
 import { formatTicks } from '../format-fault.ts';
-import { linkFault } from './link-fault.ts';
+import { describeShare, linkFault, shareSeverity } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';
-import { describeShare, shareSeverity } from './share-of-packets.ts';
 
 /**
  * Delays this share of packets by 1 … `by` ticks, so that later ones overtake them. The delay comes after any
@@ -24,7 +24,7 @@ export const reorder = linkFault({
   meaning: 'later packets overtake earlier ones',
   fields: ({ links, optional, described, share, duration }) => ({
     reorder: described(share, 'share of packets'),
-    by: optional(described(duration, 'longest additional delay'), 10),
+    by: optional(duration, 'longest additional delay', 10),
     ...links,
   }),
   createFault: (entry, chooseLinks): Reorder => ({
@@ -50,7 +50,7 @@ export const reorder = linkFault({
   streamFault: 'TCP hands everything over in order',
 });
 
-/** Affects any links, since no packets are lost. */
+/** For swarms: on all links, not only those of victims, since it loses no packet. */
 export const drawReorder: DrawFault = (slot) => [
   { what: 'reorder', ...slot.period, reorder: drawShare(slot, { maxPercent: 20 }), by: drawTicks(slot) },
 ];
