@@ -15,7 +15,8 @@ const FIRST_ACT_NUMBER = 50_000_000;
 const NUMBERS_PER_ACT = 1000;
 
 interface Sleeper {
-  readonly wakeTick: number;
+  /** Evaluated after each tick. */
+  readonly isDue: () => boolean;
   readonly wake: () => void;
 }
 
@@ -57,6 +58,12 @@ export class InteractiveRun {
     return this.#simulation.world.now;
   }
 
+  /** How often a host has started; undefined while it is down. */
+  getIncarnation(host: number): number | undefined {
+    const { state, boots } = this.#simulation.world.host(host);
+    return state === 'up' || state === 'paused' ? boots : undefined;
+  }
+
   /** The run so far, as a scenario without the function. */
   get recordedScenario(): Scenario {
     return this.#recordUntil(this.#endTick);
@@ -88,8 +95,14 @@ export class InteractiveRun {
 
   /** @returns a function that cancels the wait */
   wakeAfter(ticks: number, wake: () => void): () => void {
+    const wakeTick = this.now + ticks;
+    return this.wakeWhen(() => wakeTick <= this.now, wake);
+  }
+
+  /** @returns a function that cancels the wait */
+  wakeWhen(isDue: () => boolean, wake: () => void): () => void {
     this.#requireOpen();
-    const sleeper = { wakeTick: this.now + ticks, wake };
+    const sleeper = { isDue, wake };
     this.#sleepers.add(sleeper);
     return () => this.#sleepers.delete(sleeper);
   }
@@ -180,7 +193,7 @@ export class InteractiveRun {
     this.#simulation.playTick();
     this.#removeFulfilled();
     for (const sleeper of this.#sleepers)
-      if (sleeper.wakeTick <= this.now) {
+      if (sleeper.isDue()) {
         this.#sleepers.delete(sleeper);
         this.#hasContinued = true;
         sleeper.wake();

@@ -142,27 +142,27 @@ export interface ScenarioFields {
     | boolean
     | {
         /** Number of hosts. From 1 to 10000. Default: {"min":3,"max":9}. */
-        readonly nodes?: Range;
+        readonly nodes?: SwarmRange;
         /** Replication factor; at most the number of hosts. From 1 to 100. Default: 3. */
-        readonly replicas?: Range;
+        readonly replicas?: SwarmRange;
         /** Virtual nodes (tokens) of each node on the ring. From 1 to 4096. Default: {"min":1,"max":64}. */
-        readonly tokens?: Range;
+        readonly tokens?: SwarmRange;
         /** Ticks between two rounds of gossip. From 1 to 1000000. Default: {"min":10,"max":50}. */
-        readonly gossip?: Range;
+        readonly gossip?: SwarmRange;
         /** Nodes that a node gossips to in one round. From 1 to 100. Default: {"min":2,"max":4}. */
-        readonly fanout?: Range;
+        readonly fanout?: SwarmRange;
         /** Longest delay of a packet. From 1 to 1000000. Default: {"min":1,"max":20}. */
-        readonly latency?: Range;
+        readonly latency?: SwarmRange;
         /** Largest share of packets that are lost. Default: "2%". */
         readonly loss?: Share;
         /** Largest share of packets that arrive twice. Default: "1%". */
         readonly duplicate?: Share;
         /** Number of clients. From 1 to 1000. Default: {"min":1,"max":5}. */
-        readonly clients?: Range;
+        readonly clients?: SwarmRange;
         /** Number of keys. From 1 to 100000. Default: {"min":1,"max":16}. */
-        readonly keys?: Range;
+        readonly keys?: SwarmRange;
         /** Number of operations of all clients together. From 1 to 10000000. Default: {"min":100,"max":400}. */
-        readonly operations?: Range;
+        readonly operations?: SwarmRange;
         /** Kinds of faults; the seed turns each on or off. Default: ["crash","pause","slow","partition","isolate","oneWay","clog","loss","duplicate","reorder","latency","clock","disk","swizzle","flapping"]. */
         readonly faults?: readonly (
           | 'crash'
@@ -430,6 +430,7 @@ export type Fault =
   | SlowFault
   | ClockFault
   | DiskFault
+  | SignalFault
   | LeaveFault
   | DismissFault
   | LossFault
@@ -548,6 +549,14 @@ export interface DiskFault extends FaultStart, HostFaultEnd {
     /** True: it is right again. */
     readonly sound?: true;
   };
+}
+
+/** The process of a service gets a signal, and exits unless it handles that; restart starts it again. */
+export interface SignalFault extends FaultStart {
+  /** Which hosts. */
+  readonly signal: Hosts;
+  /** Which signal. Default: "SIGTERM". */
+  readonly name?: 'SIGTERM' | 'SIGINT' | 'SIGHUP' | 'SIGUSR2' | 'SIGKILL';
 }
 
 /** Hosts hand over their keys and leave the ring; needs the setting agreedRing. */
@@ -833,7 +842,7 @@ export interface LinkSides {
 }
 
 /** A number, or a range from which the seed draws one. */
-export type Range = number | { readonly min: number; readonly max: number };
+export type SwarmRange = number | { readonly min: number; readonly max: number };
 
 /** A host of the scenario: `n1` to `nN`, or `shop1` where it runs a service. */
 export type Host = `n${number}` | `${string}${0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9}`;

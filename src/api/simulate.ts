@@ -3,6 +3,7 @@ import { badUsage } from '../cli/user-error.ts';
 import { judge } from '../explore/judge.ts';
 import { formatFields } from '../scenario/format/scenario.ts';
 import type { Scenario as BuiltScenario } from '../scenario/scenario.ts';
+import { SwarmRandom } from '../scenario/swarm/swarm-random.ts';
 import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import { findTestGoals } from './assertions.ts';
 import { openScenario } from './open.ts';
@@ -20,7 +21,10 @@ export interface SimulateOptions
   readonly nodes?: number | undefined;
   /** Number of seeds from 1 on, or the first and the last seed. Default: 100. */
   readonly seeds?: number | readonly [first: number, last: number] | undefined;
-  /** Faults in addition to those of the test. `swarm`: random faults for each seed, until tick 3000. */
+  /**
+   * Faults in addition to those of the test. `swarm`: random faults for each seed, until tick 3000; with even seeds the test
+   * begins just before one of them.
+   */
   readonly faults?: Scenario['faults'] | 'swarm';
   /** The folder to which paths are relative, as for `run`. */
   readonly folder?: string | URL | undefined;
@@ -48,6 +52,8 @@ const OPTIONS: Readonly<Record<keyof SimulateOptions, true>> = {
   expect: true,
   remarks: true,
 };
+/** How long before a fault a test may begin. */
+const MAX_LEAD_TICKS = 5;
 const DEFAULT_SEEDS = { from: 1, to: 100 };
 /** The last tick that a scenario can have. The run ends earlier, when the test function returns. */
 const MAX_TICK = 100_000_000;
@@ -76,7 +82,8 @@ export async function simulateSeeds(
   const unreachedGoals = new Set([...goals, ...findTestGoals(testFunction)]);
   const vacuousCheckers = new Set(Object.keys(fields.expect ?? {}));
   for (let seed = from; seed <= to; seed += 1) {
-    const run = await runWithTest(withoutStore(testcase.build(seed)), testFunction, {
+    const built = withoutStore(testcase.build(seed));
+    const run = await runWithTest(built, testFunction, faults === 'swarm' ? drawStartTick(built) : 0, {
       recordGoal: (goal) => unreachedGoals.delete(goal),
       recordPassed: () => vacuousCheckers.delete('always'),
     });
@@ -117,6 +124,18 @@ function requireArguments(options: unknown, testFunction: unknown): void {
     throw badUsage(
       `the test function is ${typeof testFunction}; allowed: a function such as async ({ client }) => { … }`,
     );
+}
+
+/**
+ * The faults of a swarm lie far apart, and a short test would end before the first. So with every second seed the test begins
+ * just before one of them begins or ends.
+ */
+function drawStartTick({ seed, acts, endTick }: BuiltScenario): number {
+  // The test needs time of its own if it has set an end.
+  const moments = acts.map(({ at }) => at).filter((at) => at > MAX_LEAD_TICKS && at < endTick / 2);
+  if (seed % 2 === 1 || moments.length === 0) return 0;
+  const draws = new SwarmRandom(seed).forPart('test');
+  return draws.pick('fault', moments) - draws.integer('lead', { min: 0, max: MAX_LEAD_TICKS });
 }
 
 /** Removes clients and settings of the store from a random scenario. */

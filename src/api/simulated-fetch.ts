@@ -1,67 +1,126 @@
+/** `fetch` for tests. Each request becomes an operation of the scenario, so that the run can be repeated without the test. */
 import type { Operation, OperationResult } from '../core/operation.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { formatHostNames } from '../scenario/services.ts';
+import type { ExternalResponse } from '../services/http/external-request.ts';
+import { DEFAULT_PORT, encodeHttpRequest } from '../services/http/external-request.ts';
+import { DECOMPRESS } from '../services/http/fetch.ts';
 
-/** Sends an operation to one host. */
-export type SendToHost = (operation: Operation, host: number) => Promise<OperationResult>;
-
-/** The response of a service. */
-interface ServiceResponse {
-  readonly status: number;
-  readonly headers: readonly string[];
-  readonly body: string;
+/** How `fetch` reaches the hosts of a run. */
+export interface HostConnector {
+  readonly isDown: (host: number) => boolean;
+  readonly send: (operation: Operation, host: number) => Promise<OperationResult>;
 }
 
-/** Responses with these status codes have no body. */
-const BODILESS_STATUS_CODES = [101, 204, 205, 304];
+/** A request with its whole body, which a redirect may send again. */
+interface BufferedRequest {
+  readonly url: URL;
+  readonly method: string;
+  readonly headers: Headers;
+  readonly body: Buffer;
+}
 
-/**
- * `fetch` for tests: it sends requests to the hosts of a scenario by their names, or to all hosts of a service
- * in turn. Each request becomes an operation of the scenario, so that the run can be repeated without the test.
- */
-export function createSimulatedFetch({ hosts }: Scenario, send: SendToHost): typeof fetch {
+/** Source of these three: the Fetch standard, "null body status", "redirect status" and "HTTP-redirect fetch". */
+const BODILESS_STATUS_CODES = [101, 204, 205, 304];
+const REDIRECT_STATUS_CODES = [301, 302, 303, 307, 308];
+const MAX_REDIRECTS = 20;
+
+/** Sends requests to the hosts of a scenario by their names, or to the running hosts of a service in turn. */
+export function createSimulatedFetch(scenario: Scenario, connector: HostConnector): typeof fetch {
+  const send = createSender(scenario, connector);
+  return async (input, init) => {
+    const original = new Request(input, init);
+    const { method, headers, signal, redirect } = original;
+    const body = Buffer.from(await original.arrayBuffer());
+    let request: BufferedRequest = { url: new URL(original.url), method, headers, body };
+    for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects += 1) {
+      signal.throwIfAborted();
+      const response = await unlessAborted(send(request), signal);
+      const location = REDIRECT_STATUS_CODES.includes(response.status)
+        ? response.headers.get('location')
+        : null;
+      if (location === null || redirect === 'manual')
+        return Object.defineProperties(response, {
+          url: { value: request.url.href },
+          redirected: { value: redirects > 0 },
+        });
+      if (redirect === 'error') throw createFetchError('unexpected redirect');
+      request = redirectRequest(request, response.status, location);
+    }
+    throw createFetchError('redirect count exceeded');
+  };
+}
+
+function createSender(
+  { hosts }: Scenario,
+  connector: HostConnector,
+): (request: BufferedRequest) => Promise<Response> {
   const names = formatHostNames(hosts);
   /** Number of requests by host name of the URL. */
   const requestCounts = new Map<string, number>();
-  return async (input, init) => {
-    const request = new Request(input, init);
-    const { hostname, pathname, search } = new URL(request.url);
-    const candidates = hosts.filter(
+  return async ({ url, method, headers, body }) => {
+    const { hostname, pathname, search } = url;
+    const named = hosts.filter(
       ({ process }, index) => process?.service === hostname || names[index] === hostname,
     );
+    const running = named.filter(({ number }) => !connector.isDown(number));
+    const candidates = running.length > 0 ? running : named;
     const requestCount = requestCounts.get(hostname) ?? 0;
-    const host = candidates[requestCount % Math.max(1, candidates.length)];
     requestCounts.set(hostname, requestCount + 1);
+    const host = candidates[requestCount % candidates.length];
     if (host === undefined)
       throw new TypeError(`there is no service or host ${hostname}; allowed: ${names.join(', ')}`);
-    const outcome = await send(await encodeHttpRequest(request, `${pathname}${search}`), host.number);
-    if (outcome.kind !== 'ok')
-      throw new TypeError('fetch failed', {
-        cause: new Error(`${hostname} does not answer: ${outcome.reason}`),
-      });
-    const { status, headers, body } = JSON.parse(outcome.value ?? '') as ServiceResponse;
-    return new Response(BODILESS_STATUS_CODES.includes(status) ? null : Buffer.from(body, 'latin1'), {
-      status,
-      headers: pairHeaders(headers),
-    });
+    const servicePort = host.process?.port ?? DEFAULT_PORT;
+    const port = Number(url.port || servicePort);
+    const allHeaders = {
+      ...Object.fromEntries(headers),
+      ...(port === servicePort ? {} : { host: url.host }),
+    };
+    const operation = encodeHttpRequest({ method, path: `${pathname}${search}`, headers: allHeaders, body });
+    const result = await connector.send(operation as Operation, host.number);
+    if (result.kind === 'ok') return toResponse(JSON.parse(result.value ?? '') as ExternalResponse);
+    const name = names[host.number - 1];
+    if (result.kind === 'failed')
+      throw createFetchError(`nothing listens at port ${port} of ${name}`, 'ECONNREFUSED');
+    if (connector.isDown(host.number)) throw createFetchError(`${name} is down`, 'ECONNRESET');
+    throw createFetchError(
+      `${name} has closed the connection, or sent no whole response in time`,
+      'ECONNRESET',
+    );
   };
 }
 
-/**
- * Operations of a scenario are those of the store, so a request is a `put`: its key has the method, the path and a line for each
- * header, such as `GET /users\naccept: text/plain`, and its value is the body.
- */
-async function encodeHttpRequest(request: Request, path: string): Promise<Operation> {
-  const headerLines = [...request.headers].map(([name, value]) => `\n${name}: ${value}`).join('');
-  const operation = {
-    kind: 'put',
-    key: `${request.method} ${path}${headerLines}`,
-    value: await request.text(),
-  };
-  return operation as Operation;
+function toResponse({ status, headers: rawHeaders, body }: ExternalResponse): Response {
+  const headers = new Headers();
+  for (let index = 0; index < rawHeaders.length; index += 2)
+    headers.append(rawHeaders[index] ?? '', rawHeaders[index + 1] ?? '');
+  const bytes = Buffer.from(body, 'latin1');
+  const decompress = bytes.length === 0 ? undefined : DECOMPRESS[headers.get('content-encoding') ?? ''];
+  return new Response(BODILESS_STATUS_CODES.includes(status) ? null : (decompress?.(bytes) ?? bytes), {
+    status,
+    headers,
+  });
 }
 
-/** @param list names and values in turn, as in `rawHeaders` of Node: `['Content-Type', 'text/plain']` */
-function pairHeaders(list: readonly string[]): [string, string][] {
-  return list.flatMap((name, index) => (index % 2 === 0 ? [[name, list[index + 1] ?? '']] : []));
+/** Source: the Fetch standard, "HTTP-redirect fetch". */
+function redirectRequest(request: BufferedRequest, status: number, location: string): BufferedRequest {
+  const url = new URL(location, request.url);
+  const headers = new Headers(request.headers);
+  if (url.origin !== request.url.origin) for (const name of ['authorization', 'cookie']) headers.delete(name);
+  const becomesGet = status === 303 ? request.method !== 'HEAD' : status < 303 && request.method === 'POST';
+  if (!becomesGet) return { ...request, url, headers };
+  for (const name of request.headers.keys()) if (name.startsWith('content-')) headers.delete(name);
+  return { url, headers, method: 'GET', body: Buffer.alloc(0) };
+}
+
+/** The service does not notice that its client has given up. */
+function unlessAborted(response: Promise<Response>, signal: AbortSignal): Promise<Response> {
+  return new Promise((resolve, reject) => {
+    signal.addEventListener('abort', () => reject(signal.reason));
+    response.then(resolve, reject);
+  });
+}
+
+function createFetchError(reason: string, code?: string): TypeError {
+  return new TypeError('fetch failed', { cause: Object.assign(new Error(reason), { code }) });
 }

@@ -2,6 +2,7 @@
 import { badUsage } from '../cli/user-error.ts';
 import type { Operation, OperationResult } from '../core/operation.ts';
 import { writtenValue } from '../core/operation.ts';
+import { SIGNAL_NAMES } from '../scenario/faults/hosts/host-controls.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { formatHostNames } from '../scenario/services.ts';
 import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
@@ -63,6 +64,8 @@ export interface SimulatedWorld {
   crash(...nodes: readonly NodeName[]): void;
   /** Starts nodes again with their disks. */
   restart(...nodes: readonly NodeName[]): void;
+  /** Sends a signal to the processes of services, which exit unless they handle it. */
+  signal(name: 'SIGTERM' | 'SIGINT' | 'SIGHUP' | 'SIGUSR2' | 'SIGKILL', ...nodes: readonly NodeName[]): void;
   /** Pauses nodes. Packets and timers wait until they continue. */
   pause(...nodes: readonly NodeName[]): void;
   /** Continues paused nodes. */
@@ -78,6 +81,8 @@ export interface SimulatedWorld {
 
 /** Timeout of clients. Unit: ticks. */
 const REQUEST_TIMEOUT_TICKS = 1_000;
+/** How long `fetch` waits for a response. Unit: ticks. Source: undici, `headersTimeout`. */
+const FETCH_TIMEOUT_TICKS = 300_000;
 /** The longest sleep: no run has more ticks. */
 const MAX_SLEEP_TICKS = 100_000_000;
 
@@ -93,11 +98,13 @@ export interface TestRun {
 
 /**
  * Executes a run together with `testFunction`.
+ * @param startTick when the function is called
  * @param recorder receives the conditions of nodes and of the function, and the places that they reach
  */
 export async function runWithTest(
   scenario: Scenario,
   testFunction: (world: SimulatedWorld) => unknown,
+  startTick: number,
   recorder: Pick<AssertionRecorder, 'recordGoal' | 'recordPassed'>,
 ): Promise<TestRun> {
   const events: RareEvent[] = [];
@@ -114,7 +121,11 @@ export async function runWithTest(
     ...recorder,
     expectEventually: (condition: () => unknown, error: Error) => run.expectEventually(condition, error),
   };
-  const testDone = withAssertions(assertions, async () => testFunction(createWorld(run, scenario, replies)))
+  const testDone = withAssertions(assertions, async () => {
+    const world = createWorld(run, scenario, replies);
+    if (startTick > 0) await world.sleep(startTick);
+    return testFunction(world);
+  })
     .catch((error: unknown) => {
       thrown = { error };
     })
@@ -142,12 +153,14 @@ function createWorld(
   const names = formatHostNames(hosts);
   const nodes = hosts.map(({ number }) => number);
   const isService = hosts[0]?.process !== undefined;
-  const getNumber = (node: NodeName): number =>
-    isService && typeof node === 'string' && names.includes(node)
-      ? names.indexOf(node) + 1
-      : (node as number);
-  const getNumbers = (names: readonly NodeName[]): readonly number[] =>
-    requireNodes(names.map(getNumber), nodes);
+  const getNumber = (node: NodeName): number => {
+    const number = isService && typeof node === 'string' ? names.indexOf(node) + 1 : (node as number);
+    if (nodes.includes(number)) return number;
+    const allowed = (isService ? names : nodes).join(', ');
+    const hint = Array.isArray(node) ? ', not in a list' : '';
+    throw badUsage(`there is no node ${JSON.stringify(node)}; allowed: ${allowed}${hint}`);
+  };
+  const getNumbers = (hostNames: readonly NodeName[]): readonly number[] => hostNames.map(getNumber);
   const getGroupNumbers = (group: readonly NodeName[]): readonly number[] =>
     Array.isArray(group) ? group.map(getNumber) : (group as readonly number[]);
   const createHostFault =
@@ -159,11 +172,18 @@ function createWorld(
     seed,
     nodes,
     client: createClient(
-      (operation, host) => sendOperation(operation, host).then((outcome) => ({ value: null, ...outcome })),
-      (node) => getNumbers([node])[0],
+      (operation, host) =>
+        sendOperation(operation, host, createTimeout(run, REQUEST_TIMEOUT_TICKS)).then((outcome) => ({
+          value: null,
+          ...outcome,
+        })),
+      getNumber,
     ),
     hosts: names,
-    fetch: createSimulatedFetch(scenario, sendOperation),
+    fetch: createSimulatedFetch(scenario, {
+      isDown: (host) => run.getIncarnation(host) === undefined,
+      send: (operation, host) => sendOperation(operation, host, watchConnection(run, host)),
+    }),
     now: () => run.now,
     sleep: async (ticks) => {
       requireInteger('sleep', ticks, 0, MAX_SLEEP_TICKS);
@@ -176,6 +196,17 @@ function createWorld(
         hosts: { kind: 'numbers', numbers: getNumbers(numbers) },
         disk: { kind: 'kept' },
       })),
+    signal: (name, ...hostNames) => {
+      if (!isService || !SIGNAL_NAMES.includes(name))
+        throw badUsage(
+          `the signal is ${JSON.stringify(name)}; allowed, for services only: ${SIGNAL_NAMES.join(', ')}`,
+        );
+      run.addAct(() => ({
+        kind: 'signal',
+        name,
+        hosts: { kind: 'numbers', numbers: getNumbers(hostNames) },
+      }));
+    },
     pause: createHostFault('pause'),
     resume: createHostFault('resume'),
     partition: (...groups) =>
@@ -192,8 +223,31 @@ function createWorld(
   };
 }
 
+/** Whether a client gives up. Evaluated after each tick. */
+type HasGivenUp = () => boolean;
+
+function createTimeout(run: InteractiveRun, ticks: number): HasGivenUp {
+  const deadline = run.now + ticks;
+  return () => run.now >= deadline;
+}
+
+/** A request over HTTP waits long, but not for a host that is down or has restarted since it got the request. */
+function watchConnection(run: InteractiveRun, host: number): HasGivenUp {
+  const isLate = createTimeout(run, FETCH_TIMEOUT_TICKS);
+  let receiver: number | undefined;
+  return () => {
+    const incarnation = run.getIncarnation(host);
+    receiver ??= incarnation;
+    return incarnation === undefined || incarnation !== receiver || isLate();
+  };
+}
+
 /** Sends an operation to one host, or if that is undefined to any. */
-type SendOperation = (operation: Operation, host: number | undefined) => Promise<OperationResult>;
+type SendOperation = (
+  operation: Operation,
+  host: number | undefined,
+  hasGivenUp: HasGivenUp,
+) => Promise<OperationResult>;
 
 /** Each operation becomes an act of the scenario. Its result is passed on after the tick in which it arrives. */
 function createOperationSender(
@@ -201,7 +255,7 @@ function createOperationSender(
   replies: Map<number, (result: OperationResult) => void>,
 ): SendOperation {
   let nextRequest = 0;
-  return (operation, host) => {
+  return (operation, host, hasGivenUp) => {
     const request = nextRequest;
     nextRequest += 1;
     const receiver = host === undefined ? {} : { by: host };
@@ -213,20 +267,10 @@ function createOperationSender(
         replies.delete(request);
         run.continueAfterTick(() => resolve(result));
       };
-      const cancelTimeout = run.wakeAfter(REQUEST_TIMEOUT_TICKS, () =>
-        finish({ kind: 'unknown', reason: 'timeout' }),
-      );
+      const cancelTimeout = run.wakeWhen(hasGivenUp, () => finish({ kind: 'unknown', reason: 'timeout' }));
       replies.set(request, finish);
     });
   };
-}
-
-/** @throws UserError if a node does not exist */
-function requireNodes(numbers: readonly number[], nodes: readonly number[]): readonly number[] {
-  const unknownNode = numbers.find((number) => !nodes.includes(number));
-  if (unknownNode !== undefined)
-    throw badUsage(`there is no node ${JSON.stringify(unknownNode)}; allowed: ${nodes.join(', ')}`);
-  return numbers;
 }
 
 /** @throws UserError if the groups divide nothing */
@@ -238,7 +282,7 @@ function completeGroups(
   const invalidGroup = groups.find((group) => !Array.isArray(group) || group.length === 0);
   if (invalidGroup !== undefined || groups.length === 0)
     throw badUsage(`a group of a partition is ${JSON.stringify(invalidGroup)}; ${allowed}`);
-  const listedNodes = requireNodes(groups.flat(), nodes);
+  const listedNodes = groups.flat();
   const duplicateNode = listedNodes.find((node, index) => listedNodes.indexOf(node) !== index);
   if (duplicateNode !== undefined)
     throw badUsage(`node ${duplicateNode} is in two groups of a partition; ${allowed}`);

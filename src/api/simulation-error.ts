@@ -49,12 +49,14 @@ export function createSimulationError(
 function formatCause(built: BuiltScenario, cause: unknown): readonly string[] {
   if (cause instanceof SweepError)
     return cause.failures.flatMap((failure) => [failure.why, ...formatCounterexample(failure)]);
-  const { message = String(cause) } = (cause ?? {}) as Partial<Error>;
+  const { message = String(cause), cause: reason } = (cause ?? {}) as Partial<Error>;
+  // `fetch failed` says nothing without its cause.
+  const hasReason = cause instanceof TypeError && reason instanceof Error;
   const events =
     cause instanceof CustomProtocolError ? formatLeadUp(built, MAX_EVENTS, PLAIN) : formatLastEvents(built);
   const position = cause instanceof CustomProtocolError ? undefined : findCallerPosition(cause);
   return [
-    message,
+    hasReason ? `${message}: ${reason.message}` : message,
     ...(position === undefined ? [] : [`at ${position}`]),
     ...(events.length === 0 ? [] : ['what happened last:', ...events]),
   ];
@@ -81,14 +83,20 @@ function formatLastEvents(built: BuiltScenario): readonly string[] {
   return formatEventLines(selectLast(unusual), built, PLAIN);
 }
 
-/** Prefers the actions of clients and nodes: a swarm has many faults, which say little by themselves. */
+/** The last actions of clients and nodes, and the faults that were in force at some time between them. */
 function selectLast(events: readonly RareEvent[]): readonly RareEvent[] {
   const activity = events.filter(({ kind }) => !FAULT_EVENTS.includes(kind)).slice(-MAX_EVENTS);
-  const remainingLines = MAX_EVENTS - activity.length;
-  const faults =
-    remainingLines === 0
-      ? []
-      : events.filter(({ kind }) => FAULT_EVENTS.includes(kind)).slice(-remainingLines);
-  const chosen = new Set([...activity, ...faults]);
+  const firstIndex = activity[0] === undefined ? 0 : events.indexOf(activity[0]);
+  /** The latest change of each link fault, and of the clock, disk and speed of each host. */
+  const inForce = new Map<string, RareEvent>();
+  for (const event of events.slice(0, firstIndex)) {
+    if (event.kind === 'healed') inForce.clear();
+    else if (event.kind === 'fault-removed') inForce.delete(`${event.fault}`);
+    else if (event.kind === 'fault-installed') inForce.set(`${event.fault}`, event);
+    else if (FAULT_EVENTS.includes(event.kind))
+      inForce.set(`${event.kind} ${'node' in event ? event.node : ''}`, event);
+  }
+  const later = events.slice(firstIndex).filter(({ kind }) => FAULT_EVENTS.includes(kind));
+  const chosen = new Set([...activity, ...[...inForce.values(), ...later].slice(-MAX_EVENTS)]);
   return events.filter((event) => chosen.has(event));
 }

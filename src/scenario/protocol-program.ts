@@ -1,4 +1,5 @@
 /** A custom protocol as the simulator sees it. `protocol.ts` has the interface that its author sees. */
+import type { SignalName } from './faults/hosts/host-controls.ts';
 import type { Handlers, NodeContext } from './protocol.ts';
 import type { ServiceHost } from './services.ts';
 import type { ProgramRunner } from './stepped-program.ts';
@@ -31,6 +32,8 @@ export interface ProtocolProgram {
   readonly locateError: (error: unknown) => string;
   /** Lets a node act, and then processes its promises. Undefined if there are none. */
   readonly runStep?: (node: NodeRuntime, step: () => void) => void;
+  /** Delivers a signal to the process of a node, within a step. */
+  readonly signal?: (node: NodeRuntime, name: SignalName) => void;
   /** Releases the resources of a node whose host has restarted, or whose run has ended. */
   readonly discard?: (node: NodeRuntime, isRunOver: boolean) => void;
   /**
@@ -58,6 +61,8 @@ export interface NodeRuntime {
   readonly hostKey: object;
   /** The time by the clock of its host. Unit: ticks. */
   readonly now: number;
+  /** Whether the disk of its host has no space for anything new. */
+  readonly isDiskFull: boolean;
   /** An integer from 0 on. @param below at most 2^21 */
   random(below: number): number;
   /** Calls `callback` once, after this many ticks. @param name for the trace @returns a number for `stopTimer` */

@@ -1,4 +1,4 @@
-import type http from 'node:http';
+import type Http from 'node:http';
 import type { Globals } from '../hosted/globals/create-globals.ts';
 import { must } from '../lib/assert.ts';
 import type { Handlers, NodeContext } from '../scenario/protocol.ts';
@@ -14,9 +14,6 @@ import { formatHostsFile, getAddress } from './net/addresses.ts';
 import { ServiceProcess } from './process/service-process.ts';
 import type { Segment } from './tcp/segment.ts';
 import { TcpStack } from './tcp/tcp-stack.ts';
-
-/** The port of a service whose plan names none. */
-const DEFAULT_PORT = 80;
 
 export interface ServiceBundle {
   /** The files of a service as one function, which evaluates them again for each process. */
@@ -36,7 +33,7 @@ export interface ServiceBundle {
 export function createServicesProgram(
   bundles: ReadonlyMap<string, ServiceBundle | StartServer>,
   locateError: (error: Error) => string,
-): Pick<ProtocolProgram, 'start' | 'runStep' | 'discard' | 'getHostName'> {
+): Pick<ProtocolProgram, 'start' | 'runStep' | 'signal' | 'discard' | 'getHostName'> {
   /** The process of each running host. */
   const processes = new WeakMap<NodeRuntime, ServiceProcess>();
   const servers = new WeakMap<NodeRuntime, ServerProgram>();
@@ -60,11 +57,9 @@ export function createServicesProgram(
     return {
       received: (from, segment) => stack.receive(from, segment as Segment),
       requested: (request, operation) => {
-        if (process.hasExited) return node.reply(request, { kind: 'failed', reason: 'unavailable' });
-        const { request: ask } = requireBuiltin('http') as typeof http;
-        sendExternalRequest(ask, process.plan.port ?? DEFAULT_PORT, operation, (answer) =>
-          node.reply(request, answer),
-        );
+        const http = requireBuiltin('http') as typeof Http;
+        const service = { process, stack, request: http.request };
+        sendExternalRequest(service, operation, (answer) => node.reply(request, answer));
       },
     };
   };
@@ -76,6 +71,12 @@ export function createServicesProgram(
       currentRuntime = node;
       if (process === undefined) callback();
       else process.step(callback);
+    },
+    signal: (node, name) => {
+      const process = processes.get(node);
+      if (process === undefined || process.hasExited) return;
+      process.note(`gets ${name}`);
+      process.signal(name);
     },
     discard: (node, isRunOver) => {
       processes.get(node)?.onDiscard();

@@ -4,6 +4,7 @@ import type {
   DiskAtRestart,
   DiskFault,
   HostControls,
+  SignalName,
 } from '../scenario/faults/hosts/host-controls.ts';
 import type { LinkFault } from '../scenario/faults/link-faults.ts';
 import type { Recorder } from '../trace/recorder.ts';
@@ -51,6 +52,10 @@ export class Faults<Node extends HostedNode> implements HostControls<Host<Node>,
   slow(host: Host<Node>, byTicks: number): void {
     host.slowBy = byTicks;
     this.#recorder.rare({ kind: 'host-slowed', tick: this.#now, node: host.nodeId, byTicks });
+  }
+
+  signal(host: Host<Node>, name: SignalName): void {
+    this.#world.hosting.signal?.(host, name);
   }
 
   /** The node on this host is asked to leave the ring. */

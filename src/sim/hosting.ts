@@ -1,5 +1,6 @@
 import type { NodeId, Tick } from '../lib/numbers.ts';
 import type { Act, ProgramCall } from '../scenario/act.ts';
+import type { SignalName } from '../scenario/faults/hosts/host-controls.ts';
 import type { AnyLogEntry } from '../trace/custom-protocol.ts';
 import type { Recovery } from './disk/disk-content.ts';
 import type { Host } from './host.ts';
@@ -36,6 +37,8 @@ export interface Hosting<Node extends HostedNode> {
    * @returns whether a change is pending
    */
   controlRingChange?(by: Host<Node>, how: SteerAct['how']): boolean;
+  /** Sends a signal to the process on a host. */
+  signal?(host: Host<Node>, name: SignalName): void;
   /** An operator removes a node from the ring. @param isLost it is lost for good, with all its data */
   remove?(node: NodeId, by: Host<Node>, isLost: boolean): void;
 }

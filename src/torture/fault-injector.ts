@@ -60,6 +60,7 @@ export class RealFaultInjector {
       host.process?.expectExit();
       await this.#callNode(host, 'POST', '/cluster/leave');
     },
+    signal: () => missing('a signal'),
     dismiss: () => missing('an operator of real clusters'),
   };
 

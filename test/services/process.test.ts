@@ -165,3 +165,35 @@ test('decorators that need metadata of types are refused with what to do, and ot
   t.throws(() => load('"emitDecoratorMetadata": true'), { message: /only tsc has; compile the service/ });
   t.deepEqual((await runScenario(load('// "emitDecoratorMetadata": true'))).printed, ['shop1: function']);
 });
+
+test('a signal ends a process, unless it listens for it and shuts down by itself', async (t) => {
+  const graceful = `process.on('SIGTERM', (name) => setTimeout(() => process.exit(0), 50));
+process.on('exit', () => process.exit(7));`;
+  const abrupt = `process.on('exit', () => console.log('is not reached'));
+setTimeout(() => console.log('is not reached'), 500);`;
+  const faults = [
+    { at: 100, signal: ['graceful1', 'abrupt1'] },
+    { at: 200, signal: 'graceful1' },
+    { at: 300, restart: 'graceful1' },
+    { at: 400, signal: 'graceful1', name: 'SIGKILL' },
+  ];
+  t.deepEqual((await runPrograms(t, { graceful, abrupt }, { faults })).printed, [
+    'graceful1: gets SIGTERM',
+    'abrupt1: gets SIGTERM',
+    'abrupt1: is ended by SIGTERM',
+    'graceful1: exits with code 7',
+    'graceful1: gets SIGKILL',
+    'graceful1: is ended by SIGKILL',
+  ]);
+});
+
+test('a write to a full disk fails, and succeeds when there is space again', async (t) => {
+  const server = `import { writeFile } from 'node:fs/promises';
+for (const ms of [100, 300])
+  setTimeout(() => writeFile('a.txt', 'x').then(() => console.log('written'), ({ code }) => console.log(code)), ms);`;
+  const faults = [{ at: 50, disk: { host: 'server1', full: true }, until: 200 }];
+  t.deepEqual((await runPrograms(t, { server }, { faults })).printed, [
+    'server1: ENOSPC',
+    'server1: written',
+  ]);
+});

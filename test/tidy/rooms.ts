@@ -104,6 +104,7 @@ export const ROOMS: Readonly<Record<string, Room>> = {
       'check',
       'explore',
       'programs',
+      'services',
       'sweep',
       'report',
       'client',

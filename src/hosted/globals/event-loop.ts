@@ -6,6 +6,7 @@ import { JobQueue } from './job-queue.ts';
 const NO_NODE: NodeRuntime = {
   hostKey: {},
   now: 0,
+  isDiskFull: false,
   random: () => 0,
   startTimer: () => 0,
   stopTimer: () => {},

@@ -1,5 +1,6 @@
 import type { Tick } from '../../lib/numbers.ts';
 import { Dice } from '../../lib/random.ts';
+import type { SignalName } from '../../scenario/faults/hosts/host-controls.ts';
 import type { CustomProtocol, ProtocolProgram } from '../../scenario/protocol-program.ts';
 import type { ServiceHost } from '../../scenario/services.ts';
 import type { Recovery } from '../../sim/disk/disk-content.ts';
@@ -41,6 +42,10 @@ export class ProtocolHosting implements Hosting<ProtocolNode> {
   /** The name of a host in messages for users. */
   getHostName(host: number): string {
     return this.#program.getHostName?.(host, this.#hostPlans) ?? `node ${host}`;
+  }
+
+  signal(host: Host<ProtocolNode>, name: SignalName): void {
+    this.#world.request(host, (node, now) => node.signal(name, now));
   }
 
   #crash({ number }: Host): void {

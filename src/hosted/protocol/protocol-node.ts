@@ -3,6 +3,7 @@ import type { Operation } from '../../core/operation.ts';
 import { UNAVAILABLE } from '../../core/operation.ts';
 import { assert, InvariantError } from '../../lib/assert.ts';
 import type { NodeId, Tick, Timer } from '../../lib/numbers.ts';
+import type { SignalName } from '../../scenario/faults/hosts/host-controls.ts';
 import type { Handlers } from '../../scenario/protocol.ts';
 import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
 import type { HostInput, NodeView } from '../../sim/hosted-node.ts';
@@ -46,6 +47,10 @@ export class ProtocolNode implements ServedNode {
     assert(message.kind === 'guest', 'a custom protocol was told', message.kind);
     const { text } = message;
     this.#runStep(now, () => this.#receive(this.#options.getHostNumber(from), text));
+  }
+
+  signal(name: SignalName, now: Tick): void {
+    this.#runStep(now, () => this.#program.signal?.(this.#runtime, name));
   }
 
   /** Called when the node will execute no more steps. */

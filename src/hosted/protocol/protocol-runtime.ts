@@ -80,6 +80,10 @@ export class ProtocolRuntime implements NodeRuntime {
     return this.#options.host;
   }
 
+  get isDiskFull(): boolean {
+    return this.#options.host.disk.isFull;
+  }
+
   constructor(options: ProtocolNodeOptions, now: Tick) {
     this.#options = options;
     this.now = now;

@@ -8,10 +8,11 @@ import type { HostFault } from './hosts/host-fault.ts';
 import { leave } from './hosts/leave.ts';
 import { pause, resume } from './hosts/pause.ts';
 import { restart } from './hosts/restart.ts';
+import { signal } from './hosts/signal.ts';
 import { slow } from './hosts/slow.ts';
 
 /** All faults of hosts, by their name in a file. */
-export const HOST_FAULTS = { crash, restart, pause, resume, slow, clock, disk, leave, dismiss };
+export const HOST_FAULTS = { crash, restart, pause, resume, slow, clock, disk, signal, leave, dismiss };
 
 /** An act on some hosts, without its time and the hosts. */
 export type HostAction = ReturnType<(typeof HOST_FAULTS)[keyof typeof HOST_FAULTS]['action']>;

@@ -17,6 +17,7 @@ const EXPECTED_PROGRAM = 'protocol: { command, speaks: maelstrom } beside it';
 export function checkProtocol(file: ScenarioFile, reportMistake: ReportMistake): void {
   const { protocol, services, onError, expect, faults, fieldsInFile, cluster, workload, maelstrom } = file;
   if (services !== undefined) checkServices(file, reportMistake);
+  checkSignals(file, reportMistake);
   if (typeof protocol !== 'object') {
     if (maelstrom !== undefined) reportMistake(['maelstrom'], NO_PROGRAM, EXPECTED_PROGRAM);
     faults.forEach(({ what }, index) => {
@@ -54,6 +55,14 @@ export function checkProtocol(file: ScenarioFile, reportMistake: ReportMistake):
         `${what} is only for the ring of the store, but the hosts run ${name}`,
         expected,
       );
+  });
+}
+
+/** Only programs of Node have simulated signals. */
+function checkSignals({ services, faults }: ScenarioFile, reportMistake: ReportMistake): void {
+  faults.forEach(({ what }, index) => {
+    if (what === 'signal' && services === undefined)
+      reportMistake(['faults', index, what], 'a signal without services', 'crash or restart');
   });
 }
 

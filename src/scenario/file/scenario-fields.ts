@@ -75,7 +75,7 @@ export function scenarioFields(nodes: number, names?: readonly string[]) {
     workload: optional(workloadField, 'what simulated clients do; without it there are none'),
     maelstrom: optional(maelstromField, 'what clients of Maelstrom ask of programs'),
     faults: optional(
-      listOf(faultField(nodes, names), 'a list of faults'),
+      listOf(faultField(nodes, names), 'a list of faults; for random ones, swarm: true beside it'),
       'what goes wrong, in any order',
       [],
     ),

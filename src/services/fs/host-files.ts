@@ -102,7 +102,8 @@ export class HostFiles {
   }
 
   write(file: StoredFile, offset: number, bytes: Uint8Array): void {
-    if (this.#writtenBytes + bytes.length > MAX_WRITTEN_BYTES) throw new FileSystemError('ENOSPC');
+    if (this.#process.loop.node.isDiskFull || this.#writtenBytes + bytes.length > MAX_WRITTEN_BYTES)
+      throw new FileSystemError('ENOSPC');
     file.write(offset, bytes, this.#process.wallClock);
     this.#writtenBytes += bytes.length;
     this.#unsavedFiles.add(file);

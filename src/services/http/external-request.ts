@@ -1,39 +1,93 @@
+/** Requests of clients outside of the hosts, such as a test or a workload. In a scenario they are operations on keys. */
+import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage, request as requestOverHttp } from 'node:http';
 import type { Answer, ClientRequest } from '../../scenario/protocol.ts';
+import type { ServiceProcess } from '../process/service-process.ts';
+import type { TcpStack } from '../tcp/tcp-stack.ts';
+import { BOUNDARY } from './fetch.ts';
+
+/** The port of a service whose plan names none. */
+export const DEFAULT_PORT = 80;
+/** How long a request waits for a process that has never listened at its port, as a load balancer would. */
+const START_TIMEOUT_MS = 10_000;
 
 /** A key can contain a whole HTTP request: `POST /buy`, followed by one line for each header. */
 const HTTP_KEY = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) (\/[^\n]*)(?:\n([\s\S]*))?$/;
+/** Marks a value that holds bytes as base64. The service does not see this header. */
+const ENCODING_HEADER = 'content-transfer-encoding';
 const TIMEOUT = { kind: 'unknown', reason: 'timeout' } as const;
+const UNAVAILABLE = { kind: 'failed', reason: 'unavailable' } as const;
 
 interface HttpRequest {
   readonly method: string;
   readonly path: string;
+  /** `host` may name another port than that of the service. */
   readonly headers: Readonly<Record<string, string>>;
+  readonly body: Buffer;
+}
+
+/** The value of a reply to a key with a whole request, as JSON. */
+export interface ExternalResponse {
+  readonly status: number;
+  /** Names and values in turn, as in `rawHeaders` of Node. */
+  readonly headers: readonly string[];
+  /** Bytes as Latin-1. */
   readonly body: string;
 }
 
+/** Converts a request to a `put`, whose key has the method, the path and the headers, and whose value is the body. */
+export function encodeHttpRequest({ method, path, headers, body }: HttpRequest): ClientRequest {
+  const [boundary] = headers['content-type']?.match(BOUNDARY) ?? [];
+  // Forms get the same separator in each run.
+  const fixBoundary = (text: string): string =>
+    boundary === undefined ? text : text.replaceAll(boundary, boundary.replace(/\d/g, '0'));
+  const bytes = Buffer.from(fixBoundary(body.toString('latin1')), 'latin1');
+  const encoding = isUtf8(bytes) ? 'utf8' : 'base64';
+  const allHeaders = encoding === 'utf8' ? headers : { ...headers, [ENCODING_HEADER]: encoding };
+  const lines = Object.entries(allHeaders).map(([name, value]) => `\n${name}: ${fixBoundary(value)}`);
+  return { kind: 'put', key: `${method} ${path}${lines.join('')}`, value: bytes.toString(encoding) };
+}
+
 /**
- * Sends a request of a client outside of the cluster, such as a test or a workload, to a service. The request
- * starts on the host of the service itself, so that none of its packets is lost.
- * @param port port of the service
+ * Sends a request to a service. It starts on the host of the service itself, so that none of its packets is lost.
+ * @param reply only its first call counts
  */
 export function sendExternalRequest(
-  request: typeof requestOverHttp,
-  port: number,
+  {
+    process,
+    stack,
+    request,
+  }: { readonly process: ServiceProcess; readonly stack: TcpStack; readonly request: typeof requestOverHttp },
   operation: ClientRequest,
   reply: (answer: Answer) => void,
 ): void {
   const httpRequest = toHttpRequest(operation);
-  if (httpRequest === undefined) return reply({ kind: 'failed', reason: 'unavailable' });
-  const { method, path, headers, body } = httpRequest;
-  const clientRequest = request({ port, method, path, headers, agent: false }, (response) => {
-    readBody(response, (text) => reply(toAnswer(operation, response, text)));
-  });
-  // The service does not listen, so the request has had no effect.
-  clientRequest.on('error', (error: NodeJS.ErrnoException) =>
-    reply(error.code === 'ECONNREFUSED' ? { kind: 'failed', reason: 'unavailable' } : TIMEOUT),
-  );
-  clientRequest.end(body);
+  if (httpRequest === undefined || process.hasExited) return reply(UNAVAILABLE);
+  const { method, path, body } = httpRequest;
+  const { service, port: servicePort = DEFAULT_PORT } = process.plan;
+  const headers = { host: `${service}:${servicePort}`, ...httpRequest.headers };
+  const port = Number(URL.parse(`http://${headers.host}`)?.port || servicePort);
+  const onExit = (): void => reply(TIMEOUT);
+  const finish = (answer: Answer): void => {
+    process.exitListeners.delete(onExit);
+    reply(answer);
+  };
+  const send = (): void => {
+    if (process.hasExited) return;
+    const clientRequest = request({ port, method, path, headers, agent: false }, (response) => {
+      response.on('error', () => finish(TIMEOUT));
+      readBody(response, (text) => finish(toAnswer(operation, response, text)));
+    });
+    // If the service does not listen, the request has had no effect.
+    clientRequest.on('error', (error: NodeJS.ErrnoException) =>
+      finish(error.code === 'ECONNREFUSED' ? UNAVAILABLE : TIMEOUT),
+    );
+    clientRequest.end(body);
+  };
+  process.exitListeners.add(onExit);
+  // The clients of a workload have timeouts of their own, and repeat what was refused.
+  if (HTTP_KEY.test(operation.key)) stack.waitForServer(port, START_TIMEOUT_MS, send);
+  else send();
 }
 
 /**
@@ -42,20 +96,22 @@ export function sendExternalRequest(
  */
 function toHttpRequest(operation: ClientRequest): HttpRequest | undefined {
   const { kind, key } = operation;
-  const body = 'value' in operation ? (operation.value ?? '') : '';
+  const text = 'value' in operation ? (operation.value ?? '') : '';
   const [, method, path = '', lines = ''] = HTTP_KEY.exec(key) ?? [];
   if (method !== undefined) {
-    const ownHeaders = lines.split('\n').flatMap((line) => {
+    const pairs = lines.split('\n').flatMap((line) => {
       const [, name = '', value = ''] = /^([^:]+): ?(.*)$/.exec(line) ?? [];
-      return name === '' ? [] : [[name, value] as const];
+      return name === '' ? [] : [[name.toLowerCase(), value] as const];
     });
-    const type = body === '' ? {} : { 'content-type': 'application/json' };
-    return { method, path, headers: { ...type, ...Object.fromEntries(ownHeaders) }, body };
+    const { [ENCODING_HEADER]: encoding, ...headers } = Object.fromEntries(pairs);
+    const type = text === '' ? {} : { 'content-type': 'application/json' };
+    const body = Buffer.from(text, encoding === 'base64' ? encoding : 'utf8');
+    return { method, path, headers: { ...type, ...headers }, body };
   }
-  const common = { path: `/${encodeURIComponent(key)}`, headers: { 'content-type': 'text/plain' }, body };
-  if (kind === 'read') return { ...common, method: 'GET', headers: {} };
-  if (kind === 'delete') return { ...common, method: 'DELETE', headers: {} };
-  return kind === 'cas' ? undefined : { ...common, method: 'PUT' };
+  const common = { path: `/${encodeURIComponent(key)}`, headers: {}, body: Buffer.from(text) };
+  if (kind === 'read') return { ...common, method: 'GET' };
+  if (kind === 'delete') return { ...common, method: 'DELETE' };
+  return kind === 'cas' ? undefined : { ...common, method: 'PUT', headers: { 'content-type': 'text/plain' } };
 }
 
 function readBody(response: IncomingMessage, callback: (text: string) => void): void {
@@ -69,11 +125,13 @@ function toAnswer(
   { statusCode = 0, rawHeaders }: IncomingMessage,
   text: string,
 ): Answer {
-  if (HTTP_KEY.test(operation.key))
-    return { kind: 'ok', value: JSON.stringify({ status: statusCode, headers: rawHeaders, body: text }) };
+  if (HTTP_KEY.test(operation.key)) {
+    const response: ExternalResponse = { status: statusCode, headers: rawHeaders, body: text };
+    return { kind: 'ok', value: JSON.stringify(response) };
+  }
   if (statusCode === 404) return { kind: 'failed', reason: 'not-found' };
   if (statusCode >= 500) return TIMEOUT;
-  if (statusCode >= 400) return { kind: 'failed', reason: 'unavailable' };
+  if (statusCode >= 400) return UNAVAILABLE;
   if (operation.kind === 'read') return { kind: 'ok', value: Buffer.from(text, 'latin1').toString() };
   return { kind: 'ok', value: 'value' in operation ? operation.value : null };
 }

@@ -23,14 +23,14 @@ interface DispatchHandler {
 type Request = (url: URL, options: RequestOptions) => ClientRequest;
 
 /** Responses are decompressed here, since `fetch` would use real threads. */
-const DECOMPRESS: Readonly<Record<string, (bytes: Buffer) => Buffer>> = {
+export const DECOMPRESS: Readonly<Record<string, (bytes: Buffer) => Buffer>> = {
   br: brotliDecompressSync,
   deflate: inflateSync,
   gzip: gunzipSync,
 };
 
 /** The separator between parts of a form. `fetch` creates it with real random numbers, so it is replaced. */
-const BOUNDARY = /----formdata-undici-\d+/g;
+export const BOUNDARY = /----formdata-undici-\d+/g;
 
 /** Creates `fetch` for one process: Node's own function, with requests over the simulated network. */
 export function createFetch(process: ServiceProcess, http: Request, https: Request): typeof fetch {

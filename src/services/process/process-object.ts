@@ -1,3 +1,4 @@
+import { constants } from 'node:os';
 import { Readable, Writable } from 'node:stream';
 import { defineLazily } from './define-lazily.ts';
 import type { ServiceProcess } from './service-process.ts';
@@ -6,7 +7,6 @@ import type { ServiceProcess } from './service-process.ts';
 const STARTED_MS = 25;
 /** What every process reports of its memory. Unit: bytes. */
 export const MEMORY_USAGE = { rss: 1e8, heapTotal: 6e7, heapUsed: 5e7, external: 1e6, arrayBuffers: 1e5 };
-const SIGNALS: Readonly<Record<string, number>> = { SIGHUP: 1, SIGINT: 2, SIGKILL: 9, SIGTERM: 15 };
 
 /** Creates the global `process` of a service. */
 export function createProcessObject(process: ServiceProcess): object {
@@ -43,7 +43,7 @@ export function createProcessObject(process: ServiceProcess): object {
     versions: real.versions,
     stdout: createOutput(process, 1),
     stderr: createOutput(process, 2),
-    abort: () => exit(SIGNALS['SIGKILL']),
+    abort: () => process.signal('SIGKILL'),
     chdir: () => {},
     cpuUsage: () => ({ user: 0, system: 0 }),
     cwd: () => '/srv',
@@ -57,7 +57,7 @@ export function createProcessObject(process: ServiceProcess): object {
     kill: (target: number, signal: string | number = 'SIGTERM') => {
       if (target !== pid)
         throw new Error(`process ${target} is not simulated; a service sends signals to itself only`);
-      if (signal !== 0 && !emitter.emit(`${signal}`, signal)) exit(128 + (SIGNALS[signal] ?? 0));
+      if (signal !== 0) process.signal(parseSignal(signal));
       return true;
     },
     memoryUsage: Object.assign(() => ({ ...MEMORY_USAGE }), { rss: () => MEMORY_USAGE.rss }),
@@ -71,6 +71,14 @@ export function createProcessObject(process: ServiceProcess): object {
 }
 
 const FIRST_PID = 100;
+
+/** @param signal its name or its number */
+function parseSignal(signal: string | number): NodeJS.Signals {
+  const [name] = Object.entries(constants.signals).find((entry) => entry.includes(signal)) ?? [];
+  if (name === undefined)
+    throw Object.assign(new TypeError(`Unknown signal: ${signal}`), { code: 'ERR_UNKNOWN_SIGNAL' });
+  return name as NodeJS.Signals;
+}
 
 /** Creates `stdin`, which ends immediately. */
 function createInput(): Readable {

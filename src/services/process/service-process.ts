@@ -1,5 +1,6 @@
 import { AsyncResource } from 'node:async_hooks';
 import { EventEmitter } from 'node:events';
+import { constants } from 'node:os';
 import { EPOCH_MS } from '../../hosted/globals/define-date.ts';
 import { EventLoop } from '../../hosted/globals/event-loop.ts';
 import { CustomProtocolError } from '../../hosted/protocol/custom-protocol-error.ts';
@@ -49,6 +50,7 @@ export class ServiceProcess {
   /** The global `process` of its code, which emits events such as `exit`. */
   readonly emitter = new EventEmitter();
   readonly #context = new AsyncResource('ServiceProcess');
+  #isExiting = false;
   #immediates: (() => void)[] = [];
   #failure: { readonly error: unknown } | undefined;
   /** Undefined while the process runs. */
@@ -58,7 +60,7 @@ export class ServiceProcess {
   /** Called when the process will execute no more steps. */
   onDiscard: () => void = () => {};
   /** Called when the process exits, so that the operating system can close its connections. */
-  onExit: () => void = () => {};
+  readonly exitListeners = new Set<() => void>();
 
   readonly #locateError: (error: Error) => string;
 
@@ -174,11 +176,26 @@ export class ServiceProcess {
   }
 
   exit(code: number): never {
+    const isFirstCall = !this.#isExiting && !this.hasExited;
+    // A listener may call `exit` again, with another code.
+    this.#isExiting = true;
+    if (isFirstCall) this.emitter.emit('exit', code);
+    return this.#end(code, `exits with code ${code}`);
+  }
+
+  /** Delivers a signal. It ends the process, without the event `exit`, unless that has a listener for it. */
+  signal(name: NodeJS.Signals): void {
+    const number = constants.signals[name];
+    if (name !== 'SIGKILL' && this.emitter.emit(name, name, number)) return;
+    // The code is what a shell would report.
+    this.#end(128 + number, `is ended by ${name}`);
+  }
+
+  #end(code: number, text: string): never {
     if (!this.hasExited) {
-      this.emitter.emit('exit', code);
-      this.note(`exits with code ${code}`);
+      this.note(text);
       this.exitCode = code;
-      this.onExit();
+      for (const listener of this.exitListeners) listener();
     }
     throw EXIT_SIGNAL;
   }

@@ -18,13 +18,16 @@ export class TcpStack {
   readonly #listeners = new Map<number, Accept>();
   /** Connections that have received a segment in this step. */
   readonly #receivedInStep = new Set<Connection>();
+  /** Ports at which a server has ever listened, and the callbacks that wait for one of the others. */
+  readonly #usedPorts = new Set<number>();
+  readonly #waiting = new Map<() => void, number>();
   #portOffset: number;
 
   constructor(process: ServiceProcess) {
     this.#process = process;
     this.#portOffset = process.node.random(CLIENT_PORTS);
     process.onStepEnd = () => this.#endStep();
-    process.onExit = () => this.#closeAll();
+    process.exitListeners.add(() => this.#closeAll());
   }
 
   /**
@@ -35,7 +38,21 @@ export class TcpStack {
     const chosen = port === 0 ? this.#nextPort() : port;
     if (this.#listeners.has(chosen)) return undefined;
     this.#listeners.set(chosen, accept);
+    this.#usedPorts.add(chosen);
+    for (const [callback, awaited] of this.#waiting)
+      if (awaited === chosen) this.#process.addImmediate(callback);
     return chosen;
+  }
+
+  /** Calls `callback` once a server has listened at a port, even if it has closed since, or after a timeout. */
+  waitForServer(port: number, timeoutMs: number, callback: () => void): void {
+    if (this.#usedPorts.has(port)) return callback();
+    const finish = (): void => {
+      stopTimer();
+      if (this.#waiting.delete(finish)) callback();
+    };
+    const stopTimer = this.#process.startTimer(timeoutMs, finish);
+    this.#waiting.set(finish, port);
   }
 
   closeServer(port: number): void {

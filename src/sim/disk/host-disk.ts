@@ -86,6 +86,10 @@ export class HostDisk {
     this.#delay = latency;
   }
 
+  get isFull(): boolean {
+    return this.#state === 'full';
+  }
+
   /** @returns the tick at which the entry becomes durable; undefined if it waits for a sync or for space */
   append(index: number, entry: AnyLogEntry, now: number): number | undefined {
     const expectedIndex = this.#content.nextIndex + this.#pending.length;

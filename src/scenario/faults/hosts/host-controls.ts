@@ -12,6 +12,8 @@ export interface HostControls<Host, Result> {
   slow(host: Host, byTicks: number): Result;
   setClock(host: Host, clock: ClockFault): Result;
   setDisk(host: Host, disk: DiskFault): Result;
+  /** Sends a signal to the process of a service. */
+  signal(host: Host, name: SignalName): Result;
   /** Asks the host to leave the ring. */
   leave(host: Host): Result;
   /**
@@ -20,6 +22,9 @@ export interface HostControls<Host, Result> {
    */
   dismiss(host: Host, isLost: boolean): Result;
 }
+
+export const SIGNAL_NAMES = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGUSR2', 'SIGKILL'] as const;
+export type SignalName = (typeof SIGNAL_NAMES)[number];
 
 /** The content of a host's disk when the host restarts. */
 export type DiskAtRestart =
