@@ -142,27 +142,27 @@ export interface ScenarioFields {
     | boolean
     | {
         /** Number of hosts. From 1 to 10000. Default: {"min":3,"max":9}. */
-        readonly nodes?: Range;
+        readonly nodes?: SwarmRange;
         /** Replication factor; at most the number of hosts. From 1 to 100. Default: 3. */
-        readonly replicas?: Range;
+        readonly replicas?: SwarmRange;
         /** Virtual nodes (tokens) of each node on the ring. From 1 to 4096. Default: {"min":1,"max":64}. */
-        readonly tokens?: Range;
+        readonly tokens?: SwarmRange;
         /** Ticks between two rounds of gossip. From 1 to 1000000. Default: {"min":10,"max":50}. */
-        readonly gossip?: Range;
+        readonly gossip?: SwarmRange;
         /** Nodes that a node gossips to in one round. From 1 to 100. Default: {"min":2,"max":4}. */
-        readonly fanout?: Range;
+        readonly fanout?: SwarmRange;
         /** Longest delay of a packet. From 1 to 1000000. Default: {"min":1,"max":20}. */
-        readonly latency?: Range;
+        readonly latency?: SwarmRange;
         /** Largest share of packets that are lost. Default: "2%". */
         readonly loss?: Share;
         /** Largest share of packets that arrive twice. Default: "1%". */
         readonly duplicate?: Share;
         /** Number of clients. From 1 to 1000. Default: {"min":1,"max":5}. */
-        readonly clients?: Range;
+        readonly clients?: SwarmRange;
         /** Number of keys. From 1 to 100000. Default: {"min":1,"max":16}. */
-        readonly keys?: Range;
+        readonly keys?: SwarmRange;
         /** Number of operations of all clients together. From 1 to 10000000. Default: {"min":100,"max":400}. */
-        readonly operations?: Range;
+        readonly operations?: SwarmRange;
         /** Kinds of faults; the seed turns each on or off. Default: ["crash","pause","slow","partition","isolate","oneWay","clog","loss","duplicate","reorder","latency","clock","disk","swizzle","flapping"]. */
         readonly faults?: readonly (
           | 'crash'
@@ -833,7 +833,7 @@ export interface LinkSides {
 }
 
 /** A number, or a range from which the seed draws one. */
-export type Range = number | { readonly min: number; readonly max: number };
+export type SwarmRange = number | { readonly min: number; readonly max: number };
 
 /** A host of the scenario: `n1` to `nN`, or `shop1` where it runs a service. */
 export type Host = `n${number}` | `${string}${0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9}`;

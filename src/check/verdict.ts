@@ -1,3 +1,4 @@
+/** The verdict that every checker returns, and the witness of a violation in a history. */
 import type { History, Operation } from './history/history.ts';
 import { operationAt } from './history/history.ts';
 

@@ -1,3 +1,4 @@
+/** The models of grow-only sets that only forbid losing an element: `set`, `set-full` and `g-set`. */
 import { holds } from '../verdict.ts';
 import type { ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import type { SetRead } from './set-history.ts';

@@ -11,6 +11,9 @@ import { getLinkFault } from '../faults/link-faults.ts';
 import { formatRatio } from '../file/exact-ratio.ts';
 import type { HostSelector } from '../host-selector.ts';
 
+/** Names and values of a file, in order. */
+export type Fields = Readonly<Record<string, unknown>>;
+
 /**
  * The entries of a file that expand into these acts. `paired`: a fault and its end are one entry, and the
  * entries are in the order of their numbers, as in the original file; acts of one tick follow that order.
@@ -47,9 +50,6 @@ function isUntilOf(end: Act, begin: Act): boolean {
   const isNext = end.number === begin.number + 1 && end.at > begin.at;
   return isNext && begin.kind !== 'set-loss' && isEndOf(end, begin);
 }
-
-/** Names and values of a file, in order. */
-export type Fields = Readonly<Record<string, unknown>>;
 
 /** Formats an act as an entry of a file's faults, without its number. */
 export function formatAct(act: Act): Fields {
