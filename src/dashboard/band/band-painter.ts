@@ -32,7 +32,6 @@ export function bandHeight(lanes: number): number {
 /** Draws faults as shaded stretches, and operations as bars with their texts. */
 export function paintBand(pen: CanvasRenderingContext2D, picture: BandPicture, palette: Palette): void {
   const { height } = picture;
-  pen.clearRect(0, 0, picture.width, height);
   pen.font = FONT;
   pen.textBaseline = 'middle';
   paintAxis(pen, picture, palette, height);

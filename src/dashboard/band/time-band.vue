@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import type { OperationBar } from '../../explore/recorded/film.ts';
 import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/use-player.ts';
 import { Palette } from '../style/palette.ts';
+import { useCanvas } from '../style/use-canvas.ts';
 import { bandHeight, barAt, LANE_COUNT, paintBand } from './band-painter.ts';
 import { faultStretches } from './fault-stretches.ts';
 import { placeBars } from './place-bars.ts';
@@ -22,7 +23,8 @@ const emit = defineEmits<{ operation: [bar: OperationBar] }>();
 const player = usePlayer();
 const palette = new Palette();
 const canvas = ref<HTMLCanvasElement>();
-const width = ref(1);
+const { size, repaint } = useCanvas(canvas, paint);
+const width = computed(() => Math.max(1, size.value.width));
 const lanes = computed(() => (props.isSecond ? 1 : LANE_COUNT));
 const height = computed(() => bandHeight(lanes.value));
 const faults = computed(() => faultStretches(props.branch.film));
@@ -31,17 +33,7 @@ const bars = computed(() =>
 );
 const pointed = ref<{ readonly x: number; readonly words: string }>();
 
-let frame = 0;
-function paint() {
-  frame = 0;
-  const pen = canvas.value?.getContext('2d');
-  if (!canvas.value || !pen) return;
-  const [wide, high] = [width.value, height.value].map((one) => Math.round(one * devicePixelRatio));
-  if (canvas.value.width !== wide || canvas.value.height !== high) {
-    canvas.value.width = wide ?? 0;
-    canvas.value.height = high ?? 0;
-  }
-  pen.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
+function paint(pen: CanvasRenderingContext2D) {
   const [view, time] = [player.view.value, player.time.value];
   const axisLabels = listAxisTicks(view, Math.max(2, width.value / 80)).map((tick) => ({
     tick,
@@ -62,25 +54,7 @@ function paint() {
     palette,
   );
 }
-function repaint() {
-  if (frame === 0) frame = requestAnimationFrame(paint);
-}
-watch([bars, faults, player.time, height, () => props.changed], repaint, { flush: 'post' });
-
-const size = new ResizeObserver(([entry]) => {
-  width.value = Math.max(1, entry?.contentRect.width ?? 1);
-  repaint();
-});
-const theme = new MutationObserver(repaint);
-onMounted(() => {
-  if (canvas.value !== undefined) size.observe(canvas.value);
-  theme.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
-});
-onBeforeUnmount(() => {
-  size.disconnect();
-  theme.disconnect();
-  cancelAnimationFrame(frame);
-});
+watch([bars, faults, player.time, () => props.changed], repaint);
 
 const AXIS_HEIGHT_PX = 20;
 /** Dragging changes the moment at the axis; if the whole run is shown, anywhere. */

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import type { AlignedData } from 'uplot';
 import UPlot from 'uplot';
-import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue';
+import { computed, onBeforeUnmount, ref, watch } from 'vue';
 import 'uplot/dist/uPlot.min.css';
 import { Palette } from '../style/palette.ts';
+import { useRedraw } from '../style/use-canvas.ts';
 import type { Chart } from './chart.ts';
 
 const props = defineProps<{
@@ -22,6 +23,7 @@ const palette = new Palette();
 const box = ref<HTMLElement>();
 /** The index of the value under the pointer. */
 const pointed = ref<number | null>();
+const size = useRedraw(box, draw);
 let plot: UPlot | undefined;
 
 const data = () => [props.chart.at, ...props.chart.lines.map(({ values }) => values)] as AlignedData;
@@ -39,16 +41,24 @@ const legend = computed(() =>
 function draw() {
   plot?.destroy();
   const axis = {
-    ...{ stroke: palette.of('muted'), font: '11px Inter, sans-serif', ticks: { show: false } },
+    stroke: palette.of('muted'),
+    font: '11px Inter, sans-serif',
+    ticks: { show: false },
     grid: { stroke: palette.of('line'), width: 1 },
   };
   const lines = props.chart.lines.map(({ name, colour }) => ({
-    ...{ label: name, stroke: palette.of(colour), width: 1.6, spanGaps: true, points: { show: false } },
+    label: name,
+    stroke: palette.of(colour),
+    width: 1.6,
+    spanGaps: true,
+    points: { show: false },
   }));
   const between: UPlot.Scale.Range = (_, from, to) => [...(props.span ?? ([from, to] as const))];
   plot = new UPlot(
     {
-      ...{ width: Math.max(200, box.value?.clientWidth ?? 320), height: HEIGHT_PX, legend: { show: false } },
+      width: Math.max(200, size.value.width),
+      height: HEIGHT_PX,
+      legend: { show: false },
       cursor: { sync: { key: 'orrery' }, y: false },
       scales: {
         x: { time: props.isClock, range: between },
@@ -94,17 +104,7 @@ watch(
   () => props.now,
   () => plot?.redraw(false),
 );
-const theme = new MutationObserver(draw);
-const size = new ResizeObserver(draw);
-onMounted(() => {
-  theme.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
-  if (box.value !== undefined) size.observe(box.value);
-});
-onBeforeUnmount(() => {
-  theme.disconnect();
-  size.disconnect();
-  plot?.destroy();
-});
+onBeforeUnmount(() => plot?.destroy());
 </script>
 
 <template>

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, onMounted, ref, shallowRef, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import type { Story } from '../../explore/explain/story.ts';
 import { useTimeZoom } from '../band/use-time-zoom.ts';
 import { usePlayer } from '../player/use-player.ts';
 import { packetActions } from '../ring/actions.ts';
 import ActionMenu from '../shell/action-menu.vue';
 import { Palette } from '../style/palette.ts';
+import { useCanvas } from '../style/use-canvas.ts';
 import { FAMILIES, familyOf } from './families.ts';
 import { useFilter } from './filter.ts';
 import { listLifelines } from './lifelines.ts';
@@ -52,49 +53,33 @@ const storyEvents = computed(() => new Set(props.story?.slice ?? []));
 
 /** The view must not have changed for this long before the picture is drawn in full detail. */
 const SETTLED_MS = 140;
-let frame = 0;
 let isMoving = false;
 let settleTimer = 0;
-/** The size of the canvas, from its observer. Reading it in every frame would lay out the page each time. */
-let canvasSize: { readonly width: number; readonly height: number } = { width: 0, height: 0 };
+const { size, repaint } = useCanvas(canvas, paint);
 /** The view that the text below describes. It is updated when the picture has stopped moving. */
 const settledView = shallowRef(player.view.value);
-const painter = shallowRef(new Painter(new Palette()));
+const painter = new Painter(new Palette());
 
 function collectContent(): DiagramContent | undefined {
-  if (drawing.value === undefined || canvas.value === undefined) return undefined;
+  if (drawing.value === undefined) return undefined;
   return {
     ...drawing.value,
     view: player.view.value,
-    width: canvasSize.width,
-    height: canvasSize.height,
+    ...size.value,
     time: player.time.value,
     storyEvents: storyEvents.value,
-    span: undefined,
     picked: picked.value,
     isMoving,
   };
 }
 
-function paint() {
-  frame = 0;
-  const pen = canvas.value?.getContext('2d');
+function paint(pen: CanvasRenderingContext2D) {
   const drawn = collectContent();
-  if (!canvas.value || !pen || drawn === undefined) return;
-  const [wide, high] = [drawn.width, drawn.height].map((one) => Math.round(one * devicePixelRatio));
-  if (canvas.value.width !== wide || canvas.value.height !== high) {
-    canvas.value.width = wide ?? 0;
-    canvas.value.height = high ?? 0;
-  }
-  pen.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
+  if (drawn === undefined) return;
   const begun = performance.now();
-  painter.value.paint(pen, drawn);
+  painter.paint(pen, drawn);
   // For the benchmark.
-  canvas.value.dataset['paintMs'] = (performance.now() - begun).toFixed(2);
-}
-
-function repaint() {
-  if (frame === 0) frame = requestAnimationFrame(paint);
+  pen.canvas.dataset['paintMs'] = (performance.now() - begun).toFixed(2);
 }
 
 watch([drawing, player.time, storyEvents, picked], repaint);
@@ -109,21 +94,6 @@ watch(player.view, () => {
   repaint();
 });
 useTimeZoom(player, canvas, { left: LEFT_MARGIN, right: RIGHT_MARGIN, isFree: () => true });
-
-const size = new ResizeObserver(([entry]) => {
-  canvasSize = entry?.contentRect ?? canvasSize;
-  repaint();
-});
-const theme = new MutationObserver(repaint);
-onMounted(() => {
-  if (canvas.value !== undefined) size.observe(canvas.value);
-  theme.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
-});
-onBeforeUnmount(() => {
-  size.disconnect();
-  theme.disconnect();
-  cancelAnimationFrame(frame);
-});
 
 /** Handles clicks. d3 suppresses the click after a drag. */
 async function press(event: MouseEvent) {

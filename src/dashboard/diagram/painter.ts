@@ -48,8 +48,6 @@ export interface DiagramContent {
   readonly time: number;
   /** The indexes of the events in the story. */
   readonly storyEvents: ReadonlySet<number>;
-  /** The stretch of time of the story. */
-  readonly span: View | undefined;
   /** The event that sent the packet on which the user has clicked. */
   readonly picked: number | undefined;
   /** Whether the picture is moving, so that speed matters more than detail. */
@@ -75,9 +73,7 @@ export class Painter {
   }
 
   paint(pen: CanvasRenderingContext2D, drawn: DiagramContent): void {
-    pen.clearRect(0, 0, drawn.width, drawn.height);
     this.#paintAxis(pen, drawn);
-    this.#paintStorySpan(pen, drawn);
     this.#paintLifelines(pen, drawn);
     this.#paintPackets(pen, drawn);
     this.#paintMarks(pen, drawn);
@@ -93,7 +89,7 @@ export class Painter {
     pen.strokeStyle = this.#palette.of('line');
     pen.lineWidth = 1;
     pen.beginPath();
-    for (const tick of listAxisTicks(view, 12)) {
+    for (const tick of listAxisTicks(view, Math.max(2, drawn.width / 60))) {
       const x = Math.round(xOf(tick, drawn)) + 0.5; // The middle of a pixel: a line of one pixel is sharp there.
       if (x < LEFT_MARGIN) continue;
       pen.moveTo(x, TOP_MARGIN);
@@ -109,20 +105,6 @@ export class Painter {
       pen.fillStyle = this.#palette.of(nodeColour(((id - 1) % branch.film.outcome.hosts) + 1));
       pen.fillText(getNodeName(branch.film, id), LEFT_MARGIN - 10, yOf(row, drawn) + 4, LEFT_MARGIN - 12);
     });
-  }
-
-  #paintStorySpan(pen: CanvasRenderingContext2D, drawn: DiagramContent): void {
-    if (drawn.span === undefined) return;
-    const [from, to] = [xOf(drawn.span.from, drawn), xOf(drawn.span.to + 1, drawn)];
-    pen.globalAlpha = 0.1;
-    pen.fillStyle = this.#palette.of('bad');
-    pen.fillRect(
-      Math.max(LEFT_MARGIN, from),
-      TOP_MARGIN,
-      Math.max(2, to - Math.max(LEFT_MARGIN, from)),
-      drawn.height - TOP_MARGIN - BOTTOM_MARGIN,
-    );
-    pen.globalAlpha = 1;
   }
 
   #paintLifelines(pen: CanvasRenderingContext2D, drawn: DiagramContent): void {
@@ -325,6 +307,8 @@ function paintArrowhead(
 const REQUESTED = getKindCode('requested');
 const REPLIED = getKindCode('replied');
 const CRASHED = getKindCode('host-crashed');
+/** These are no faults. */
+const BEGINS = ['host-started', 'host-resumed'].map(getKindCode);
 
 function paintMark(
   pen: CanvasRenderingContext2D,
@@ -333,7 +317,9 @@ function paintMark(
   kind: number,
   palette: Palette,
 ): void {
-  pen.fillStyle = palette.of(kind === REQUESTED || kind === REPLIED ? 'ink' : 'bad');
+  pen.fillStyle = palette.of(
+    kind === REQUESTED || kind === REPLIED ? 'ink' : BEGINS.includes(kind) ? 'muted' : 'bad',
+  );
   pen.beginPath();
   if (kind === REQUESTED) {
     pen.moveTo(x, y - 1);

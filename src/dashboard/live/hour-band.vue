@@ -1,8 +1,10 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { bandHeight, paintBand } from '../band/band-painter.ts';
 import type { FaultStretch } from '../band/fault-stretches.ts';
 import { Palette } from '../style/palette.ts';
+import type { Size } from '../style/use-canvas.ts';
+import { useCanvas } from '../style/use-canvas.ts';
 import type { Fault } from './faults.ts';
 
 const props = defineProps<{
@@ -36,13 +38,7 @@ function formatMinute(time: number): string {
   return new Date(time * 1_000).toTimeString().slice(0, 5);
 }
 
-function paint() {
-  const pen = canvas.value?.getContext('2d');
-  if (!canvas.value || !pen) return;
-  const { clientWidth: width, clientHeight: height } = canvas.value;
-  canvas.value.width = Math.round(width * devicePixelRatio);
-  canvas.value.height = Math.round(height * devicePixelRatio);
-  pen.scale(devicePixelRatio, devicePixelRatio);
+function paint(pen: CanvasRenderingContext2D, { width, height }: Size) {
   const view = { from: props.now - HOUR_SECONDS, to: props.now };
   const firstLabel = Math.ceil(view.from / LABEL_INTERVAL_SECONDS) * LABEL_INTERVAL_SECONDS;
   const axisLabels = Array.from({ length: HOUR_SECONDS / LABEL_INTERVAL_SECONDS }, (_, nth) => {
@@ -65,17 +61,7 @@ function paint() {
   );
 }
 
-const size = new ResizeObserver(paint);
-const theme = new MutationObserver(paint);
-watch([() => props.now, stretches], paint, { flush: 'post' });
-onMounted(() => {
-  if (canvas.value !== undefined) size.observe(canvas.value);
-  theme.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
-});
-onBeforeUnmount(() => {
-  size.disconnect();
-  theme.disconnect();
-});
+watch([() => props.now, stretches], useCanvas(canvas, paint).repaint);
 </script>
 
 <template>

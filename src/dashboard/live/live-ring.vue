@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import type { Key } from '../../core/ids.ts';
 import { keyPosition } from '../../core/ring/position.ts';
 import type { Arcs } from '../ring/band-painter.ts';
@@ -16,6 +16,7 @@ import {
 import { PLACES } from '../ring/placement.ts';
 import PlanetShape from '../ring/planet-shape.vue';
 import { nodeColour, Palette } from '../style/palette.ts';
+import { useCanvas } from '../style/use-canvas.ts';
 import '../ring/ring.css';
 import type { Card } from './card.ts';
 
@@ -79,27 +80,11 @@ const links = computed(() =>
   ),
 );
 
-function draw() {
-  const canvas = band.value;
-  const pen = canvas?.getContext('2d');
-  if (canvas === undefined || !pen) return;
-  const wide = Math.round(canvas.clientWidth * devicePixelRatio);
-  [canvas.width, canvas.height] = [wide, wide];
-  pen.setTransform(wide / SIDE, 0, 0, wide / SIDE, 0, 0);
+const { repaint } = useCanvas(band, (pen, { width }) => {
+  pen.scale(width / SIDE, width / SIDE);
   paintArcs(pen, props.arcs, (owner) => palette.of(nodeColour(owner)), props.chosen);
-}
-
-const theme = new MutationObserver(draw);
-const size = new ResizeObserver(draw);
-watch([() => props.arcs, () => props.chosen], draw, { flush: 'post' });
-onMounted(() => {
-  theme.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
-  if (band.value !== undefined) size.observe(band.value);
 });
-onBeforeUnmount(() => {
-  theme.disconnect();
-  size.disconnect();
-});
+watch([() => props.arcs, () => props.chosen], repaint);
 </script>
 
 <template>

@@ -68,7 +68,9 @@ figure { margin: 0; min-height: 0; min-width: 0; display: flex; flex-direction: 
 figure > :last-child { flex: 1; min-height: 0; }
 figcaption { text-align: center; }
 @media (min-width: 900px) and (min-height: 600px) {
-  .stage { flex: 1; }
+  /* Rows of a known height: otherwise a change in one panel measures the other, and lays out all names on the ring again. */
+  .stage, .sky { flex: 1; grid-auto-rows: minmax(0, 1fr); }
+  .stage > * { contain: size layout; }
 }
 @media (max-width: 899px) {
   .stage, .stage.two, .stage.messages, .stage.charts { grid-template-columns: minmax(0, 1fr); }

@@ -1,14 +1,16 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { getNodeName } from '../../explore/recorded/film.ts';
 import { hostNumber } from '../../sim/identity.ts';
 import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/use-player.ts';
 import ActionMenu from '../shell/action-menu.vue';
 import { nodeColour, Palette } from '../style/palette.ts';
+import { useCanvas } from '../style/use-canvas.ts';
 import type { NodeRows } from '../world/node-rows.ts';
 import { presentNodes } from '../world/present-nodes.ts';
 import type { WorldState } from '../world/world-state.ts';
+import { countOpinions } from '../world/world-state.ts';
 import { nodeActions, packetActions } from './actions.ts';
 import { paintBand } from './band-painter.ts';
 import { BAND_RADIUS, CENTRE, drawBentLine, placeNodes, pointAt, SIDE } from './layout.ts';
@@ -38,7 +40,11 @@ const state = computed(() => props.branch.timeline.at(at.value));
 const hosts = computed(() => props.branch.film.outcome.hosts);
 
 /** The node that runs on each host now. */
-const shown = computed(() => presentNodes(state.value, rows.value, hosts.value));
+const shown = computed<readonly number[]>((before) => {
+  const ids = presentNodes(state.value, rows.value, hosts.value);
+  // With the same array, the nodes are not placed again.
+  return `${ids}` === `${before}` ? (before ?? ids) : ids;
+});
 const placedNodes = computed(() => placeNodes(shown.value, plan.value.tokensPerNode));
 const placedNodeById = computed(() => new Map(placedNodes.value.map((planet) => [planet.id, planet])));
 const ringViews = computed(() => compareRingViews(state.value, rows.value, plan.value));
@@ -80,23 +86,15 @@ function describeHosts(world: WorldState, hostRows: NodeRows): ReadonlyMap<numbe
   );
 }
 
-/** Indexes in `OPINIONS`. */
-const UNKNOWN = 0;
-const SUSPECTED = 2;
-
 const nodes = computed(() =>
   placedNodes.value.map((planet) => {
     const row = rows.value.rowOf(planet.id);
     const { count } = rows.value;
     const opinions = state.value.opinions;
-    const others = rows.value.ids.flatMap((_, other) =>
-      other !== row && state.value.lives[other] === 'up' ? [opinions[other * count + row] ?? 0] : [],
-    );
+    const { others, knowing, suspecting } = countOpinions(state.value, row);
     const life = state.value.lives[row] ?? 'waiting';
     const opinion =
       observer.value >= 0 && observer.value !== row ? (opinions[observer.value * count + row] ?? 0) : 1;
-    const suspecting = others.filter((about) => about === SUSPECTED).length;
-    const member = others.filter((about) => about !== UNKNOWN).length;
     const place = placed.value?.replicas.indexOf(planet.id as never) ?? -1;
     return {
       ...planet,
@@ -104,7 +102,7 @@ const nodes = computed(() =>
       opinion,
       suspecting,
       place,
-      knows: others.length === 0 ? 0 : member / others.length,
+      knows: others === 0 ? 0 : knowing / others,
       stale: ringViews.value.stale.has(row),
       colour: `var(--${nodeColour(hostNumber(planet.id, hosts.value))})`,
       troubles: [
@@ -155,56 +153,20 @@ const star = computed(() =>
   placed.value === undefined ? undefined : pointAt(placed.value.angle, BAND_RADIUS - 14),
 );
 
-/** Clears a canvas, and scales it to the units of the drawing. */
-function clearCanvas(canvas: HTMLCanvasElement | undefined): CanvasRenderingContext2D | undefined {
-  const pen = canvas?.getContext('2d') ?? undefined;
-  if (canvas === undefined || pen === undefined) return undefined;
-  const wide = Math.round(canvas.clientWidth * devicePixelRatio);
-  if (canvas.width !== wide) {
-    canvas.width = wide;
-    canvas.height = wide;
-  }
-  pen.setTransform(wide / SIDE, 0, 0, wide / SIDE, 0, 0);
-  pen.clearRect(0, 0, SIDE, SIDE);
-  return pen;
-}
-
-function drawBand() {
-  const pen = clearCanvas(band.value);
-  if (pen !== undefined) paintBand(pen, seen.value?.members ?? [], plan.value, palette, player.chosen.value);
-}
+const bandCanvas = useCanvas(band, (pen, { width }) => {
+  pen.scale(width / SIDE, width / SIDE);
+  paintBand(pen, seen.value?.members ?? [], plan.value, palette, player.chosen.value);
+});
+watch([() => seen.value?.fingerprint, player.chosen, () => props.branch], bandCanvas.repaint);
 
 const flying = computed(() =>
   packetsAt(props.branch, placedNodeById.value, { time: player.time.value, at: at.value }),
 );
-
-function drawPackets() {
-  const pen = clearCanvas(packets.value);
-  if (pen !== undefined) paintPackets(pen, flying.value, palette);
-}
-
-const theme = new MutationObserver(() => {
-  drawBand();
-  drawPackets();
+const packetCanvas = useCanvas(packets, (pen, { width }) => {
+  pen.scale(width / SIDE, width / SIDE);
+  paintPackets(pen, flying.value, palette);
 });
-const size = new ResizeObserver(() => {
-  drawBand();
-  drawPackets();
-});
-watch([() => seen.value?.fingerprint, () => player.chosen.value, () => props.branch], drawBand, {
-  flush: 'post',
-});
-watch([() => player.time.value, () => props.branch, placedNodeById], drawPackets, { flush: 'post' });
-onMounted(() => {
-  theme.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
-  if (packets.value !== undefined) size.observe(packets.value);
-  drawBand();
-  drawPackets();
-});
-onBeforeUnmount(() => {
-  theme.disconnect();
-  size.disconnect();
-});
+watch(flying, packetCanvas.repaint);
 
 const menu = ref<InstanceType<typeof ActionMenu>>();
 /** The distance within which a click selects a packet. Unit: pixels of the drawing. */

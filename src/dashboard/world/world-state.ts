@@ -40,3 +40,22 @@ export interface WorldState {
   /** Indices into OPINIONS, by the row of the observer, then by that of the observed node. */
   readonly opinions: Uint8Array;
 }
+
+const UNKNOWN = OPINIONS.indexOf('unknown');
+const SUSPECTED = OPINIONS.indexOf('suspected');
+
+/** Counts the other nodes that are up, and those of them that know a node, and that suspect it. */
+export function countOpinions(
+  { lives, opinions }: WorldState,
+  row: number,
+): { readonly others: number; readonly knowing: number; readonly suspecting: number } {
+  const counts = { others: 0, knowing: 0, suspecting: 0 };
+  for (let other = 0; other < lives.length; other += 1) {
+    if (other === row || lives[other] !== 'up') continue;
+    const opinion = opinions[other * lives.length + row];
+    counts.others += 1;
+    if (opinion !== UNKNOWN) counts.knowing += 1;
+    if (opinion === SUSPECTED) counts.suspecting += 1;
+  }
+  return counts;
+}
