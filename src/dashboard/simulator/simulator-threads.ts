@@ -24,8 +24,8 @@ export class SimulatorThreads implements RunSource {
   readonly canRunTestcases = true;
   readonly #startWorker: () => Worker;
   readonly #runs = new Map<number, FinishedRun>();
-  /** Started in advance, so that the next run does not wait for a new thread. */
-  #nextThread: SimulatorThread;
+  /** Ready for the next run. None is started during a run, with which it would compete for the processor. */
+  #spareThread: SimulatorThread | undefined;
   #current: SimulatorThread | undefined;
   #lastNumber = 0;
   /** Called with the finished share of the current run, 0 … 1. */
@@ -33,15 +33,15 @@ export class SimulatorThreads implements RunSource {
 
   constructor(startWorker: () => Worker) {
     this.#startWorker = startWorker;
-    this.#nextThread = this.#startThread();
+    this.#getSpareThread();
   }
 
   /** Simulates a run. A run that is still in progress is cancelled. */
   async open(request: RunRequest): Promise<OpenedRun> {
     this.cancel();
-    const thread = this.#nextThread;
+    const thread = this.#getSpareThread();
     this.#current = thread;
-    this.#nextThread = this.#startThread();
+    this.#spareThread = undefined;
     try {
       const opened = await thread.ask('open', request);
       this.#lastNumber += 1;
@@ -51,7 +51,11 @@ export class SimulatorThreads implements RunSource {
       thread.end();
       throw error;
     } finally {
-      if (this.#current === thread) this.#current = undefined;
+      if (this.#current === thread) {
+        this.#current = undefined;
+        // Later, since the caller may close a run first, whose thread is the better one.
+        setTimeout(() => this.#current ?? this.#getSpareThread());
+      }
     }
   }
 
@@ -65,11 +69,11 @@ export class SimulatorThreads implements RunSource {
     const finished = this.#runs.get(run);
     if (finished === undefined) return;
     this.#runs.delete(run);
-    if (!finished.thread.isIdle || !this.#nextThread.isIdle) return finished.thread.end();
+    if (!finished.thread.isIdle || this.#spareThread?.isIdle === false) return finished.thread.end();
     // V8 has optimized the code of this thread, so it simulates the next run several times as fast as a new one.
     void finished.thread.ask('close', finished.number);
-    this.#nextThread.end();
-    this.#nextThread = finished.thread;
+    this.#spareThread?.end();
+    this.#spareThread = finished.thread;
   }
 
   ask<M extends RunMethod>(method: M, run: number, ...rest: RestOf<M>): Promise<ReturnType<Simulator[M]>> {
@@ -78,10 +82,11 @@ export class SimulatorThreads implements RunSource {
   }
 
   readHistory(name: string, text: string): Promise<HistoryReport> {
-    return this.#nextThread.ask('readHistory', name, text);
+    return this.#getSpareThread().ask('readHistory', name, text);
   }
 
-  #startThread(): SimulatorThread {
-    return new SimulatorThread(this.#startWorker(), (share) => this.onProgress(share));
+  #getSpareThread(): SimulatorThread {
+    this.#spareThread ??= new SimulatorThread(this.#startWorker(), (share) => this.onProgress(share));
+    return this.#spareThread;
   }
 }
