@@ -1,10 +1,9 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { formatFragment } from '../../src/cli/play/link.ts';
 import { buildScenario } from '../../src/dashboard/simulator/build-scenario.ts';
 import { playScenario } from '../../src/explore/recorded/played-run.ts';
-import { must } from '../../src/lib/assert.ts';
 import { browserPath, launch } from '../browser/chromium.ts';
 import { MILLION_EVENTS } from '../browser/million-events.ts';
 import { serveSite } from '../browser/site-server.ts';
@@ -18,6 +17,9 @@ const FRAMES = 40;
 const FRAME_MS = 16.7;
 /** Longer tasks are noticed. */
 const TASK_MS = 50;
+const FIRST_PICTURE_MS = 2_000;
+const MEMORY_MB = 600;
+const VIEWPORT = { width: 1360, height: 900 };
 
 /** Moves and zooms frame by frame. @returns how long each picture took, by what part of the run is shown. Unit: milliseconds */
 const PAINT = `async () => {
@@ -36,6 +38,8 @@ const PAINT = `async () => {
       await frame();
       took.push(Number(canvas.dataset.paintMs));
     }
+    // A picture that rests is drawn again, in full detail.
+    await new Promise((done) => setTimeout(done, 300));
     return took;
   };
   document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '0', bubbles: true }));
@@ -45,8 +49,25 @@ const PAINT = `async () => {
   const near = await paint(() => wheel(0, 40));
   for (let nth = 0; nth < 25; nth += 1) wheel(-80);
   const close = await paint(() => wheel(0, 40));
-  await new Promise((done) => setTimeout(done, 300));
   return { whole, near, close };
+}`;
+
+/** Drags the shown moment through the whole run, which the ring follows. */
+const DRAG = `async () => {
+  const time = document.querySelector('[data-time]');
+  for (let nth = 0; nth <= ${FRAMES}; nth += 1) {
+    time.value = (time.max * nth) / ${FRAMES};
+    time.dispatchEvent(new Event('input'));
+    await new Promise((done) => requestAnimationFrame(done));
+  }
+}`;
+
+/** @returns when the frame with the sentence and the ring was drawn, since the page was asked for. Unit: milliseconds */
+const AWAIT_PICTURE = `async () => {
+  const frame = () => new Promise((done) => requestAnimationFrame(done));
+  while (document.querySelector('[data-headline] h1:not(.muted)') === null) await frame();
+  await frame();
+  return performance.now();
 }`;
 
 /** The simulator in a browser's tab against the same here, and how long a picture of a million events takes. */
@@ -54,15 +75,15 @@ export async function benchPage(): Promise<readonly Figure[]> {
   if (browserPath === undefined) return [];
   const [browser, site] = [await launch(), await serveSite()];
   try {
-    const page = await browser.newPage({ viewport: { width: 1360, height: 900 } });
-    return [await againstNode(page, site.url), ...(await pictures(page, site.url))];
+    return [await againstNode(browser, site.url), ...(await showMillion(browser, site.url))];
   } finally {
     await browser.close();
     site.close();
   }
 }
 
-async function againstNode(page: Page, url: string): Promise<Figure> {
+async function againstNode(browser: Browser, url: string): Promise<Figure> {
+  const page = await browser.newPage({ viewport: VIEWPORT });
   const file = 'scale/thirty-hosts-agree.yaml';
   const text = readFileSync(join(testcases, file), 'utf8');
   const [inPage, inNode]: [number[], number[]] = [[], []];
@@ -77,28 +98,55 @@ async function againstNode(page: Page, url: string): Promise<Figure> {
     await page.goto(url + formatFragment({ file, text, seed, digest: undefined }));
     await page.locator(`[data-digest]:text-is("${digest}")`).waitFor({ timeout: 60_000 });
     inPage.push(Number(await page.locator('[data-took]').getAttribute('data-took')));
+    // Until then the page takes processor time from the next run in Node.
+    await page.evaluate(`(${AWAIT_PICTURE})()`);
   }
+  await page.close();
   // The best of each: whatever else the machine does makes runs slower and none faster.
   const value = Math.min(...inNode) / Math.min(...inPage);
   return { what: 'speed of the simulator in the page, of that in Node', value, unit: '×', least: 0.7 };
 }
 
-async function pictures(page: Page, url: string): Promise<readonly Figure[]> {
-  const order = { file: 'million.yaml', text: MILLION_EVENTS, seed: 1, digest: undefined };
-  await page.goto(url + formatFragment(order));
-  await page.locator('[data-digest]').waitFor({ timeout: 60_000 });
+async function showMillion(browser: Browser, url: string): Promise<readonly Figure[]> {
+  const page = await browser.newPage({ viewport: VIEWPORT });
+  await page.goto(
+    url + formatFragment({ file: 'million.yaml', text: MILLION_EVENTS, seed: 1, digest: undefined }),
+  );
+  const shownMs = Number(await page.evaluate(`(${AWAIT_PICTURE})()`));
+  const madeMs = Number(await page.locator('[data-took]').getAttribute('data-took'));
   await page.locator('[data-tab="messages"]').click();
   await page.locator('[data-family="members"]').click();
-  const browser = must(page.context().browser() ?? undefined, 'the browser of the page');
-  await browser.startTracing(page, { categories: ['toplevel'] });
-  const pictures = (await page.evaluate(`(${PAINT})()`)) as Readonly<Record<string, readonly number[]>>;
-  const longest = longestTask(JSON.parse(`${await browser.stopTracing()}`));
-  const figures = Object.entries(pictures).map(([part, millis]) => ({
-    what: `a picture of a million events, ${part}`,
-    ...{ value: median(millis), unit: 'ms', bar: FRAME_MS },
-  }));
-  const what = 'processor time of the longest task while a million events are moved';
-  return [...figures, { what, value: longest, unit: 'ms', bar: TASK_MS }];
+  const panned = await traceTasks(browser, page, PAINT, 'panned');
+  const dragged = await traceTasks(browser, page, DRAG, 'dragged through');
+  const pictures = Object.entries(panned.result as Readonly<Record<string, readonly number[]>>);
+  return [
+    {
+      what: 'first picture of a million events, without the time to simulate',
+      value: shownMs - madeMs,
+      unit: 'ms',
+      bar: FIRST_PICTURE_MS,
+    },
+    ...pictures.map(([part, millis]) => ({
+      what: `a picture of a million events, ${part}`,
+      value: median(millis),
+      unit: 'ms',
+      bar: FRAME_MS,
+    })),
+    ...panned.figures.map((figure) => ({ ...figure, bar: TASK_MS })),
+    ...dragged.figures,
+    ...(await measureMemory(browser)),
+  ];
+}
+
+/** The peak of resident memory of the largest tab, with its threads and the code of the browser. Only Linux tells it. */
+async function measureMemory(browser: Browser): Promise<readonly Figure[]> {
+  if (!existsSync('/proc/self/status')) return [];
+  const { processInfo } = await (await browser.newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
+  const peaks = processInfo
+    .filter(({ type }) => type === 'renderer')
+    .map(({ id }) => Number(/VmHWM:\s*(\d+) kB/.exec(readFileSync(`/proc/${id}/status`, 'utf8'))?.[1]));
+  const value = (Math.max(...peaks) * 1024) / 1e6;
+  return [{ what: 'memory of the tab with a million events, at most', value, unit: 'MB', bar: MEMORY_MB }];
 }
 
 /** A part of what `chrome://tracing` reads. Times: microseconds. */
@@ -107,14 +155,24 @@ interface BrowserTrace {
     readonly name: string;
     readonly pid: number;
     readonly tid: number;
+    /** By the clock. */
+    readonly dur?: number;
     /** Of the processor: what else the machine does does not count. */
     readonly tdur?: number;
     readonly args: { readonly name?: string };
   }[];
 }
 
-/** The processor time of the longest task on the main thread of a page. Unit: milliseconds. */
-function longestTask({ traceEvents }: BrowserTrace): number {
+/** Runs a function in the page, and finds the longest task on its main thread meanwhile. */
+async function traceTasks(
+  browser: Browser,
+  page: Page,
+  script: string,
+  how: string,
+): Promise<{ readonly result: unknown; readonly figures: readonly Figure[] }> {
+  await browser.startTracing(page, { categories: ['toplevel'] });
+  const result = await page.evaluate(`(${script})()`);
+  const { traceEvents }: BrowserTrace = JSON.parse(`${await browser.stopTracing()}`);
   const threads = traceEvents.filter(
     ({ name, args }) => name === 'thread_name' && args.name === 'CrRendererMain',
   );
@@ -122,5 +180,12 @@ function longestTask({ traceEvents }: BrowserTrace): number {
     ({ name, pid, tid }) =>
       name.endsWith('RunTask') && threads.some((thread) => thread.pid === pid && thread.tid === tid),
   );
-  return tasks.reduce((longest, { tdur = 0 }) => Math.max(longest, tdur / 1_000), 0);
+  const longest = (time: 'dur' | 'tdur') =>
+    tasks.reduce((most, task) => Math.max(most, task[time] ?? 0), 0) / 1_000;
+  const what = `longest task, a million events ${how}`;
+  const figures = [
+    { what: `${what}: processor`, value: longest('tdur'), unit: 'ms' },
+    { what: `${what}: clock`, value: longest('dur'), unit: 'ms' },
+  ];
+  return { result, figures };
 }
