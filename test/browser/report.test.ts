@@ -48,6 +48,21 @@ inBrowser(
   },
 );
 
+inBrowser('the report of a ticket that is sold twice names the requests that sold it', async (t) => {
+  const { page } = await openAt(
+    await report(t, join(testcases, 'services/an-await-between-check-and-sale-sells-a-ticket-twice.yaml')),
+  );
+  await page
+    .locator('[data-story]')
+    .getByText('shop1 receives POST /buy from buyer1, and has not yet answered POST /buy of buyer2')
+    .waitFor();
+  t.regex(
+    (await page.locator('[data-headline] h1').textContent()) ?? '',
+    /^shop1 broke its claim “no ticket is sold twice” at tick 136 .*: it was serving POST \/buy of buyer2 \(200 OK\) and POST \/buy of buyer1 \(200 OK\) at the same time$/,
+  );
+  await page.close();
+});
+
 inBrowser('for a fork, a report prints the command', async (t) => {
   const { page, complaints } = await openAt(await report(t, READ));
   await page.locator('[data-headline]').getByText('failed at tick 225').waitFor();

@@ -26,6 +26,7 @@ import { composeLines } from './line.ts';
 import type { OperationTrace } from './operation-trace.ts';
 import { collectOperations } from './operation-trace.ts';
 import type { Recording } from './recording.ts';
+import { findServedRequests, formatServedRequests } from './served-requests.ts';
 import { findEventNumbers, selectSlice } from './slice.ts';
 import { WriterIndex } from './writer-index.ts';
 
@@ -68,6 +69,7 @@ export function explainFailure(recording: Recording, row: JudgedRow, witness: Tr
     ...storyPart.drafts,
     ...(calls?.drafts ?? []),
     ...formatNotes(events, storyPart.slice, from),
+    ...formatServedRequests(findServedRequests(events, witness.events)),
     ...formatFaults(events, storyPart.slice, span, scenario),
     ...(focus.includesAllHosts ? formatEarlierCrashes(events, span.from, scenario) : []),
   ];

@@ -2,11 +2,12 @@ import { writtenValue } from '../../core/operation.ts';
 import type { Act } from '../../scenario/act.ts';
 import { isEndAct } from '../../scenario/faults/end-acts.ts';
 import { hostNumber } from '../../sim/identity.ts';
-import type { RareEvent } from '../../trace/event.ts';
-import { keyName, valueName } from '../../trace/format/name.ts';
+import type { RareEvent, TraceEvent } from '../../trace/event.ts';
+import { keyName, nodeName, valueName } from '../../trace/format/name.ts';
 import type { OperationFailure } from '../explain/operation-failure.ts';
 import { explainOperationFailures } from '../explain/operation-failure.ts';
 import type { Recording } from '../explain/recording.ts';
+import { describeServedRequests, findServedRequests } from '../explain/served-requests.ts';
 import type { Story } from '../explain/story.ts';
 import { explainFailure } from '../explain/story.ts';
 import type { JudgedRow } from '../judge.ts';
@@ -52,7 +53,19 @@ function describeViolation(run: PlayedRun, row: JudgedRow, rowIndex: number): Fi
   return {
     ...finding,
     ...(row.checker === 'register' ? describeOldValue(witness.events) : {}),
+    ...describeAssertion(run.events, witness.events),
     ...staleRead,
+  };
+}
+
+/** Describes a failed assertion. Its own words say what should have been, so they cannot begin the sentence. */
+function describeAssertion(events: readonly TraceEvent[], witness: readonly RareEvent[]): Partial<Finding> {
+  const [event] = witness;
+  if (event?.kind !== 'noted' || event.note.kind !== 'claim-failed') return {};
+  const { claim, place } = event.note;
+  return {
+    what: `${nodeName(event.node)} broke its claim “${claim}” at tick ${event.tick}${place === '' ? '' : ` (${place})`}`,
+    why: describeServedRequests(findServedRequests(events, witness)),
   };
 }
 

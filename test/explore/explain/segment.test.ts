@@ -1,5 +1,5 @@
 import test from 'ava';
-import { formatSegment } from '../../../src/explore/recorded/format-segment.ts';
+import { formatSegment } from '../../../src/explore/explain/segment.ts';
 
 const segment = (fields: object): string =>
   JSON.stringify({ id: '1.2', fromClient: true, port: 80, ack: 1, ...fields });
