@@ -60,3 +60,12 @@ test('every step of a story has a moment, also one that follows from two events'
   t.true(lines.some(({ eventIndex }) => !Number.isInteger(eventIndex)));
   for (const { eventIndex, tick } of lines) t.is(Math.ceil(times.momentOf(eventIndex + 1)) - 1, tick);
 });
+
+test('one pass answers what the nodes hold of every key of a run', (t) => {
+  const { run, film } = opened('read.conf');
+  const counts = session.recordCounts(run);
+  for (const key of film.keys.slice(0, 3)) t.is(session.holdings(run, key), session.holdings(run, key));
+  t.true(session.holdings(run, '0FsU9').some(({ value }) => value === 'value79'));
+  t.is(session.recordCounts(run), counts);
+  t.deepEqual(session.holdings(run, 'no key of the run'), []);
+});

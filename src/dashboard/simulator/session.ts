@@ -9,8 +9,8 @@ import type { Finding, RunFindings } from '../../explore/recorded/finding.ts';
 import { explainFinding } from '../../explore/recorded/finding-story.ts';
 import type { PlayedRun } from '../../explore/recorded/played-run.ts';
 import { playScenario } from '../../explore/recorded/played-run.ts';
-import type { Holding, RecordCounts } from '../../explore/recorded/stored-records.ts';
-import { followRecords } from '../../explore/recorded/stored-records.ts';
+import type { Holding, RecordCounts, StoredRecords } from '../../explore/recorded/stored-records.ts';
+import { canFollow, followRecords } from '../../explore/recorded/stored-records.ts';
 import { simulate } from '../../hosted/simulate.ts';
 import { must } from '../../lib/assert.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
@@ -29,6 +29,7 @@ const TIMERS = { getPurpose: timerPurpose, getInstance: timerInstance };
 /** Simulates runs, keeps them, and answers questions about them. */
 export class Session implements Simulator {
   readonly #failuresByRun = new WeakMap<PlayedRun, readonly Finding[]>();
+  readonly #recordsByRun = new WeakMap<PlayedRun, StoredRecords>();
   /** The runs by their number, from 1. */
   readonly #runs = new Map<number, PlayedRun>();
   readonly #onProgress: (share: number) => void;
@@ -98,7 +99,19 @@ export class Session implements Simulator {
   }
 
   holdings(run: number, key: string): readonly Holding[] {
-    return followRecords(this.#getRun(run).scenario, [key]).holdings.get(key) ?? [];
+    return this.#followRecords(this.#getRun(run), [key]).holdings.get(key) ?? [];
+  }
+
+  /** One further simulation follows all keys of a run, unless they are too many; then it is one for each key. */
+  #followRecords(played: PlayedRun, wanted: readonly string[]): StoredRecords {
+    const known = this.#recordsByRun.get(played);
+    if (known !== undefined && wanted.every((key) => known.holdings.has(key))) return known;
+    const { scenario, film } = played;
+    const others = known === undefined && canFollow(scenario, film.keys) ? film.keys : [];
+    const { counts, holdings } = followRecords(scenario, [...new Set([...wanted, ...others])]);
+    const records = { counts, holdings: new Map([...(known?.holdings ?? []), ...holdings]) };
+    this.#recordsByRun.set(played, records);
+    return records;
   }
 
   inspect(run: number, node: number, tick: number): HostDetail | undefined {
@@ -113,7 +126,7 @@ export class Session implements Simulator {
   }
 
   recordCounts(run: number): RecordCounts {
-    return followRecords(this.#getRun(run).scenario, []).counts;
+    return this.#followRecords(this.#getRun(run), []).counts;
   }
 
   readHistory(name: string, text: string): HistoryReport {
