@@ -69,3 +69,20 @@ inBrowser('nothing is wider than a phone, nor than a window of 1024 pixels at tw
   }
   await page.close();
 });
+
+inBrowser(
+  'on a phone all tabs are in sight, and the names on both rings of a fork are 10 pixels high',
+  async (t) => {
+    const { page } = await open('', { width: 390, height: 844 });
+    await page.locator('[data-undo]').click();
+    await page.locator('[data-parting]').waitFor();
+    const last = await page.getByRole('tab').last().boundingBox();
+    t.true(last !== null && last.x + last.width <= 390 - 12);
+    const smallest = `Math.min(...[...document.querySelectorAll('.ring .name')].map(
+    (name) => parseFloat(getComputedStyle(name).fontSize) * name.getScreenCTM().a))`;
+    await page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
+    const pixels = Number(await page.evaluate(smallest));
+    t.true(pixels >= 10 && pixels < 20, `${pixels}`);
+    await page.close();
+  },
+);

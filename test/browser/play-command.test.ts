@@ -51,7 +51,10 @@ inBrowser('a change on the command line is shown beside the run of the testcase'
   const [, line] = await play(t, join(testcases, 'read.conf'), '--change', '{"at":225,"crash":"n5"}');
   const { page, complaints } = await openAt(line);
   await page.locator('[data-branch]').nth(1).waitFor();
-  t.regex((await page.locator('[data-headline]').textContent()) ?? '', /operation|ends|fails|succeeds/);
+  t.regex(
+    (await page.locator('[data-headline]').textContent()) ?? '',
+    /^n5 crashes at 225: .*(operation|ends|fails|succeeds)/,
+  );
   t.deepEqual(complaints, []);
   await page.close();
 });
@@ -70,7 +73,7 @@ test('an invalid change is refused', async (t) => {
 inBrowser('the server of the page runs services and their forks, and a link reopens a fork', async (t) => {
   const [, line] = await play(t, join(testcases, 'services/a-job-of-a-cut-off-worker-charges-twice.yaml'));
   const { page, complaints } = await openAt(line);
-  await page.getByText('An order is charged once: the condition is false').first().waitFor();
+  await page.getByRole('heading', { name: /^bank1 broke its claim “an order is charged once”/ }).waitFor();
   await page.locator('[data-node="1"]', { hasText: 'redis1' }).waitFor();
   await page.locator('[data-undo]').click();
   await page.locator('[data-branch]').nth(1).waitFor();

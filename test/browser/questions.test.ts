@@ -53,7 +53,7 @@ inBrowser('which museum run shows a stale read, and who caused it?', async (t) =
   await page.close();
 });
 
-inBrowser('a moment that is shared opens elsewhere: run, changes, time, node and tab', async (t) => {
+inBrowser('a moment that is shared opens elsewhere: run, changes, time, stretch, node and tab', async (t) => {
   const { page } = await open(linkTo('read.conf'));
   await headline(page).getByText('failed at tick 225').waitFor();
   await page.locator('[data-node="9"]').click();
@@ -72,9 +72,27 @@ inBrowser('a moment that is shared opens elsewhere: run, changes, time, node and
   const again = await open(new URL(link).hash);
   await again.page.locator(`[data-digest]:text-is("${digest}")`).waitFor();
   t.is(await again.page.locator('[data-promise]').textContent(), '= as promised by the link');
+  await headline(again.page).getByText('n9 is paused at 225').waitFor();
+  await again.page.getByRole('button', { name: 'whole run' }).waitFor();
   await again.page.locator('[data-card="6"][aria-pressed="true"]').waitFor();
   t.true(Math.abs(Number(await again.page.locator('[data-time]').inputValue()) - timeIn(link)) < 0.01);
+  t.deepEqual(/&from=.*/.exec(again.page.url())?.[0], /&from=.*/.exec(link)?.[0] ?? 'no stretch in the link');
   await again.page.close();
+});
+
+inBrowser('the charts follow the stretch of time', async (t) => {
+  const { page } = await open(linkTo('read.conf'));
+  await headline(page).getByText('failed at tick 225').waitFor();
+  await page.locator('[data-tab="charts"]').click();
+  const chart = page.locator('.u-over').first();
+  await chart.waitFor();
+  for (let nth = 0; nth < 5; nth += 1) await page.keyboard.press('+');
+  await page.waitForURL(/&from=/);
+  const from = Number(/&from=([\d.]+)/.exec(page.url())?.[1]);
+  await chart.click({ position: { x: 2, y: 20 } });
+  const picked = Number(await page.locator('[data-time]').inputValue());
+  t.true(from > 50 && Math.abs(picked - from) < 5, `${picked} at the left edge of a stretch from ${from}`);
+  await page.close();
 });
 
 inBrowser('the back button goes to what was shown before', async (t) => {
@@ -130,8 +148,12 @@ inBrowser('a history that is dropped in shows the operations that break it', asy
   const { page, complaints } = await open(linkTo('read.conf'));
   await headline(page).waitFor();
   const lines = [
-    ...[event(0, 'invoke', 'write', 1), event(0, 'ok', 'write', 1), event(1, 'invoke', 'write', 2)],
-    ...[event(1, 'ok', 'write', 2), event(2, 'invoke', 'read', null), event(2, 'ok', 'read', 1)],
+    event(0, 'invoke', 'write', 1),
+    event(0, 'ok', 'write', 1),
+    event(1, 'invoke', 'write', 2),
+    event(1, 'ok', 'write', 2),
+    event(2, 'invoke', 'read', null),
+    event(2, 'ok', 'read', 1),
   ];
   await drop(page, 'seen.ndjson', lines.join('\n'));
   await page
@@ -142,31 +164,15 @@ inBrowser('a history that is dropped in shows the operations that break it', asy
     proof.map((text) => /(write \d|read → \d)/.exec(text)?.[0]),
     ['write 1', 'write 2', 'read → 1'],
   );
+  const transaction = (appended: string, read: string, seen: unknown) => [
+    ['append', appended, 1],
+    ['r', read, seen],
+  ];
   const transactions = [
-    ...[
-      event(0, 'invoke', 'txn', [
-        ['append', 'x', 1],
-        ['r', 'y', null],
-      ]),
-    ],
-    ...[
-      event(1, 'invoke', 'txn', [
-        ['append', 'y', 1],
-        ['r', 'x', null],
-      ]),
-    ],
-    ...[
-      event(0, 'ok', 'txn', [
-        ['append', 'x', 1],
-        ['r', 'y', []],
-      ]),
-    ],
-    ...[
-      event(1, 'ok', 'txn', [
-        ['append', 'y', 1],
-        ['r', 'x', []],
-      ]),
-    ],
+    event(0, 'invoke', 'txn', transaction('x', 'y', null)),
+    event(1, 'invoke', 'txn', transaction('y', 'x', null)),
+    event(0, 'ok', 'txn', transaction('x', 'y', [])),
+    event(1, 'ok', 'txn', transaction('y', 'x', [])),
   ];
   await drop(page, 'transactions.ndjson', transactions.join('\n'));
   await page.locator('[data-cycle]').getByText('T2 read "x" without 1, which T1 appended').waitFor();
@@ -175,6 +181,20 @@ inBrowser('a history that is dropped in shows the operations that break it', asy
   t.deepEqual(complaints, []);
   await page.close();
 });
+
+inBrowser(
+  'a classic testcase runs without its extension, and a dropped program is told how to run',
+  async (t) => {
+    const { page, complaints } = await open();
+    await headline(page).getByText('failed at tick 225').waitFor();
+    await drop(page, 'mine.ts', 'export const protocol = {};\n');
+    t.regex((await page.locator('[data-mistake]').textContent()) ?? '', /^mine.ts is a program.*orrery play/);
+    await drop(page, 'pasted', readFileSync(join(testcases, 'singlefailure.conf'), 'utf8'));
+    await page.waitForURL(/file=pasted.conf/);
+    t.deepEqual(complaints, []);
+    await page.close();
+  },
+);
 
 inBrowser('an edited testcase runs in the page, and a mistake in it is reported with its line', async (t) => {
   const { page, complaints } = await open(linkTo('read.conf'));

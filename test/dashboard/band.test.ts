@@ -1,5 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
+import { placeFaultLabels } from '../../src/dashboard/band/band-painter.ts';
 import { faultStretches } from '../../src/dashboard/band/fault-stretches.ts';
 import { placeBars } from '../../src/dashboard/band/place-bars.ts';
 import { describeChangedResults, findChangedResults } from '../../src/dashboard/branches/changed-results.ts';
@@ -48,6 +49,23 @@ test('no bar covers another, and none that failed is left out while there is roo
     }),
     { seed: 1, numRuns: 200 },
   );
+});
+
+test('a failed operation keeps room for its text among many others', (t) => {
+  const all = Array.from({ length: 100 }, (_, nth) => bar(nth * 3, 2, nth === 20));
+  const placed = placeBars(all, { from: 0, to: 300 }, { width: 300, lanes: 3 });
+  t.true((placed.find((one) => one.bar.end === 'failed')?.room ?? 0) >= 90);
+});
+
+test('where the texts of faults would cover each other, that of the latest before the moment is shown', (t) => {
+  const faults = faultStretches(filmed('read.conf').film);
+  const textsAt = (time: number) =>
+    placeFaultLabels(
+      { faults, view: { from: 0, to: 700 }, width: 350, time },
+      ({ length }) => 6 * length,
+    ).map(({ text }) => text);
+  t.deepEqual(textsAt(225), ['n2 n3 down']);
+  t.deepEqual(textsAt(180), ['n8 down', 'n4 down']);
 });
 
 test('a fork is described by an operation that no longer fails, and the number of other changed results', (t) => {

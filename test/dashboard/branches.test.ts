@@ -1,7 +1,13 @@
 import test from 'ava';
+import { describeChanges } from '../../src/dashboard/branches/describe-changes.ts';
+import {
+  cutOff,
+  cutOneWay,
+  HOST_BUTTONS,
+  skewClock,
+  slowDown,
+} from '../../src/dashboard/branches/fault-changes.ts';
 import { findFirstDifference } from '../../src/dashboard/branches/first-difference.ts';
-import { HOST_BUTTONS, skewClock } from '../../src/dashboard/branches/host-changes.ts';
-import { cutOneWay, partition } from '../../src/dashboard/branches/link-changes.ts';
 import { delayPacket, deliverFirst, dropPacket } from '../../src/dashboard/branches/packet-changes.ts';
 import { buildScenario } from '../../src/dashboard/simulator/build-scenario.ts';
 import type { Change } from '../../src/explore/recorded/change.ts';
@@ -23,23 +29,24 @@ const sent = log.kind.findLastIndex(
 
 function pressed(button: string) {
   const found = HOST_BUTTONS.find(({ label }) => label === button);
-  return must(found, 'button', button).press(AT, 3);
+  return [must(found, 'button', button).press(AT, 'n3')];
 }
 
 const deeds = {
   crash: pressed('Crash'),
   'restart with a lost disk': pressed('Restart, disk lost'),
-  'a clock that is ahead': skewClock(AT, 2, 40),
-  partition: partition(AT, [1, 2], hosts, AT + 50),
-  'a one-way cut': cutOneWay(AT, 4, 5, undefined),
-  'a lost message': must(dropPacket(log, hosts, sent), 'a packet'),
-  'a late message': must(delayPacket(log, hosts, sent, 30), 'a packet'),
-  'a message that arrives first': must(deliverFirst(log, hosts, sent), 'a packet'),
+  'a clock that is ahead': [skewClock(AT, 2, 40)],
+  'a slow node': [slowDown(AT, 2, 10)],
+  partition: [cutOff(AT, 2, hosts)],
+  'a one-way cut': [cutOneWay(AT, 4, 5)],
+  'a lost message': dropPacket(log, hosts, sent),
+  'a late message': delayPacket(log, hosts, sent, 30),
+  'a message that arrives first': deliverFirst(log, hosts, sent),
 };
 
 for (const [name, deed] of Object.entries(deeds)) {
   test(`${name} forks the run: the past stays as it was to the event, and the file of the branch runs alike`, (t) => {
-    const branch = filmed('multifailure.conf', 1, deed.changes);
+    const branch = filmed('multifailure.conf', 1, deed);
     const parts = must(findFirstDifference(log, branch.film.log), 'a parting');
     t.true((log.tick[parts] ?? 0) >= AT - 1, `parts at tick ${log.tick[parts]}`);
     t.not(branch.film.outcome.digest, base.film.outcome.digest);
@@ -48,12 +55,36 @@ for (const [name, deed] of Object.entries(deeds)) {
   });
 }
 
+test('a fork is named by its changes alone', (t) => {
+  const name = (changes: readonly Change[]) =>
+    describeChanges(changes, base.film, filmed('multifailure.conf', 1, changes).film);
+  const message = `a message n${log.node[sent]} → n${log.peer[sent]} of tick 59`;
+  t.is(name(deeds['restart with a lost disk']), 'n3 starts with an empty disk at 60');
+  t.is(name(deeds['a slow node']), 'n2 is slow by 10 ticks at 60');
+  t.is(name(deeds['a one-way cut']), 'n4 cannot reach n5 at 60');
+  t.is(name(deeds['a late message']), `${message} is 30 ticks late`);
+  t.is(name([{ at: AT, crash: ['n1', 'n2'], until: 90 }]), 'crash n1 n2 at 60 until 90');
+  t.is(
+    name([...deeds.crash, ...deeds.partition, ...deeds['a lost message']]),
+    'n3 crashes at 60, n2 cut off at 60, and 1 more change',
+  );
+});
+
+test('a fork without some faults is named by those that it lacks, and not by others of the same tick', (t) => {
+  const origin = filmed('read.conf');
+  const [act] = origin.scenario.acts.filter(({ kind, at }) => kind === 'crash' && at === 225);
+  const changes = [{ at: 225, without: [must(act, 'a crash').number] }];
+  const added = { at: 225, crash: 'n9' };
+  const [before, after] = [filmed('read.conf', 1, [added]), filmed('read.conf', 1, [added, ...changes])];
+  t.regex(describeChanges(changes, before.film, after.film), /^without “n[23]( n3)? down” at 225$/);
+});
+
 function filmedText(file: string, text: string): ReturnType<typeof filmed> {
   return filmed(file, undefined, [], text);
 }
 
 test('a message that is delivered first arrives before all others in transit to its receiver', (t) => {
-  const branch = filmed('multifailure.conf', 1, deeds['a message that arrives first'].changes).film.log;
+  const branch = filmed('multifailure.conf', 1, deeds['a message that arrives first']).film.log;
   const isIt = (at: number) =>
     branch.kind[at] === getKindCode('sent') &&
     branch.tick[at] === log.tick[sent] &&

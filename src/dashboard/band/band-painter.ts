@@ -8,8 +8,6 @@ const LANE_HEIGHT_PX = 17;
 const LABELS_HEIGHT_PX = 16;
 const AXIS_HEIGHT_PX = 17;
 const BAR_HEIGHT_PX = 13;
-/** The approximate width of a character in FONT. */
-const CHARACTER_WIDTH_PX = 5.9;
 const FONT = '11px Inter, sans-serif';
 
 /** The content of the band. */
@@ -38,12 +36,60 @@ export function paintBand(pen: CanvasRenderingContext2D, picture: BandPicture, p
   paintFaults(pen, picture, palette, height);
   for (const placed of picture.bars)
     paintBar(pen, placed, picture.changedRequests.has(placed.bar.request), palette);
+  paintTime(pen, picture, palette);
+  // Last, so that no line crosses a text.
+  for (const { text, x } of placeFaultLabels(picture, (label) => pen.measureText(label).width))
+    paintText(pen, text, [x, LABELS_HEIGHT_PX / 2 + 1], 'bad', palette);
+  for (const placed of picture.bars) paintBarText(pen, placed, palette);
+}
+
+function paintText(
+  pen: CanvasRenderingContext2D,
+  text: string,
+  [x, y]: readonly [number, number],
+  colour: string,
+  palette: Palette,
+): void {
+  pen.strokeStyle = palette.of('ground');
+  pen.lineWidth = 3;
+  pen.lineJoin = 'round';
+  pen.globalAlpha = 0.7;
+  pen.strokeText(text, x, y);
+  pen.globalAlpha = 1;
+  pen.fillStyle = palette.of(colour);
+  pen.fillText(text, x, y);
+}
+
+/**
+ * Places the texts of the faults in the view so that none covers another. That of the latest fault before the shown moment
+ * is placed first, since a failure there is most likely due to it.
+ */
+export function placeFaultLabels(
+  picture: Pick<BandPicture, 'faults' | 'view' | 'width' | 'time'>,
+  measure: (text: string) => number,
+): readonly { readonly text: string; readonly x: number }[] {
+  const { view, width, time } = picture;
+  const faults = picture.faults.filter(({ from, to }) => to >= view.from && from <= view.to);
+  const latest = faults.findLast(({ from }) => from <= time);
+  const labels: { readonly text: string; readonly x: number; readonly end: number }[] = [];
+  for (const { from, text } of new Set(latest === undefined ? faults : [latest, ...faults])) {
+    const length = measure(text) + 4;
+    // At the right end, the text moves left to fit.
+    const x = Math.max(4, Math.min(xOf(from, picture) + 4, width - length));
+    if (labels.every((other) => x >= other.end || x + length <= other.x))
+      labels.push({ text, x, end: x + length });
+  }
+  return labels;
+}
+
+function paintTime(pen: CanvasRenderingContext2D, picture: BandPicture, palette: Palette): void {
+  const { height } = picture;
   const x = xOf(picture.time, picture);
   if (x < 0 || x > picture.width) return;
   pen.fillStyle = palette.of('brass');
-  pen.fillRect(x - 1, 0, 2, height - AXIS_HEIGHT_PX + 3);
+  pen.fillRect(x - 1, 0, 2, height - AXIS_HEIGHT_PX);
   pen.beginPath();
-  pen.arc(x, height - AXIS_HEIGHT_PX + 5, 4.5, 0, 2 * Math.PI);
+  pen.arc(x, height - AXIS_HEIGHT_PX, 4.5, 0, 2 * Math.PI);
   pen.fill();
 }
 
@@ -75,10 +121,8 @@ function paintFaults(
   height: number,
 ): void {
   pen.fillStyle = palette.of('bad');
-  /** Where the text of the previous fault ends, and where its shade does. */
-  let nextLabelX = 0;
   let shadedUntilX = 0;
-  for (const { from, to, text } of picture.faults) {
+  for (const { from, to } of picture.faults) {
     if (to < picture.view.from || from > picture.view.to) continue;
     const [begin, end] = [Math.max(0, xOf(from, picture)), Math.min(picture.width, xOf(to, picture))];
     // Overlapping faults are shaded only once.
@@ -89,12 +133,6 @@ function paintFaults(
     pen.globalAlpha = 0.7;
     if (from >= picture.view.from) pen.fillRect(begin, 0, 1, height - AXIS_HEIGHT_PX);
     pen.globalAlpha = 1;
-    const textWidth = text.length * CHARACTER_WIDTH_PX;
-    // At the right end, the text moves left to fit.
-    const x = Math.min(begin + 4, picture.width - textWidth - 4);
-    if (x < nextLabelX) continue;
-    pen.fillText(text, x, LABELS_HEIGHT_PX / 2 + 1);
-    nextLabelX = x + textWidth + 4;
   }
 }
 
@@ -102,13 +140,12 @@ const COLOURS = { ok: 'family-operations', refused: 'muted', failed: 'bad', open
 
 function paintBar(
   pen: CanvasRenderingContext2D,
-  { bar, lane, x, width, room }: PlacedBar,
+  { bar, lane, x, width }: PlacedBar,
   isChanged: boolean,
   palette: Palette,
 ): void {
   const y = LABELS_HEIGHT_PX + lane * LANE_HEIGHT_PX + 2;
-  const colour = palette.of(COLOURS[bar.end]);
-  pen.fillStyle = colour;
+  pen.fillStyle = palette.of(COLOURS[bar.end]);
   pen.globalAlpha = bar.end === 'failed' ? 0.5 : 0.38;
   pen.fillRect(x, y, width, BAR_HEIGHT_PX);
   pen.globalAlpha = 1;
@@ -118,12 +155,22 @@ function paintBar(
     pen.lineWidth = 1.5;
     pen.strokeRect(x - 1, y - 1, Math.max(5, width + 2), BAR_HEIGHT_PX + 2);
   }
-  const maxCharacters = Math.floor((room - 8) / CHARACTER_WIDTH_PX);
-  if (maxCharacters < 3) return;
-  const label = bar.end === 'failed' ? `${bar.text} ✗` : bar.text;
-  pen.fillStyle = bar.end === 'failed' ? colour : palette.of('soft');
-  const text = label.length <= maxCharacters ? label : `${label.slice(0, maxCharacters - 1)}…`;
-  pen.fillText(text, x + (width < 12 ? width + 3 : 5), y + BAR_HEIGHT_PX / 2 + 1);
+}
+
+/** The text stands in its bar if it fits there, and else behind it if there is more room. */
+function paintBarText(
+  pen: CanvasRenderingContext2D,
+  { bar, lane, x, width, room }: PlacedBar,
+  palette: Palette,
+): void {
+  if (room === 0) return;
+  const label = bar.end === 'failed' ? `✗ ${bar.text}` : bar.text;
+  const length = pen.measureText(label).width;
+  const offset = length + 8 > width && room - width > width ? width + 3 : 5;
+  const share = (room - offset - 2) / length;
+  const text = share >= 1 ? label : `${label.slice(0, Math.floor(label.length * share) - 2)}…`;
+  const y = LABELS_HEIGHT_PX + lane * LANE_HEIGHT_PX + BAR_HEIGHT_PX / 2 + 3;
+  paintText(pen, text, [x + offset, y], bar.end === 'failed' ? 'bad' : 'soft', palette);
 }
 
 /** Finds the operation at a point of the band, or up to 3 pixels beside it. */

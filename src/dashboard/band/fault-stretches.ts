@@ -22,14 +22,32 @@ interface OpenFault {
   readonly words: string;
 }
 
+interface EndedFault extends OpenFault {
+  readonly to: number;
+}
+
 /** If a fault affects more hosts than this, they are counted instead of named. */
 const MAX_NAMED = 4;
 
 /** Lists the faults of a run in order. A fault that affects several hosts at the same time is listed once. */
 export function faultStretches(film: Film): readonly FaultStretch[] {
+  return mergeAlike(listFaults(film), film);
+}
+
+/** Lists the faults of a run that its fork does not have. */
+export function findRemovedFaults(origin: Film, fork: Film): readonly FaultStretch[] {
+  const identify = ({ from, host, words }: OpenFault): string => `${from} ${host} ${words}`;
+  const kept = new Set(listFaults(fork).map(identify));
+  return mergeAlike(
+    listFaults(origin).filter((fault) => !kept.has(identify(fault))),
+    origin,
+  );
+}
+
+function listFaults(film: Film): readonly EndedFault[] {
   const { worldEvents, outcome } = film;
   const openFaults = new Map<string, OpenFault>();
-  const endedFaults: (OpenFault & { readonly to: number })[] = [];
+  const endedFaults: EndedFault[] = [];
   const endFault = (name: string, to: number): void => {
     const fault = openFaults.get(name);
     if (fault !== undefined) endedFaults.push({ ...fault, to });
@@ -45,7 +63,7 @@ export function faultStretches(film: Film): readonly FaultStretch[] {
     openFaults.set(name, { at, from: event.tick, host, words });
   }
   for (const name of [...openFaults.keys()]) endFault(name, outcome.endTick);
-  return mergeAlike(endedFaults, film);
+  return endedFaults;
 }
 
 interface FaultChange {
@@ -108,11 +126,8 @@ function nameHosts(hosts: readonly number[], film: Film): string {
 }
 
 /** Merges faults of the same kind that began and ended in the same ticks on several hosts. */
-function mergeAlike(
-  faults: readonly (OpenFault & { readonly to: number })[],
-  film: Film,
-): readonly FaultStretch[] {
-  const groups = new Map<string, { readonly first: (typeof faults)[number]; readonly hosts: number[] }>();
+function mergeAlike(faults: readonly EndedFault[], film: Film): readonly FaultStretch[] {
+  const groups = new Map<string, { readonly first: EndedFault; readonly hosts: number[] }>();
   for (const fault of faults) {
     const name = fault.host === undefined ? `${fault.at}` : `${fault.from} ${fault.to} ${fault.words}`;
     const group = groups.get(name) ?? { first: fault, hosts: [] };

@@ -14,10 +14,12 @@ export interface PlacedBar {
 const MIN_WIDTH_PX = 3;
 const GAP_PX = 2;
 /** The smallest width for a text. */
-const MIN_ROOM_PX = 26;
+const MIN_ROOM_PX = 50;
+/** The width behind a failed operation that others leave to its text. */
+const FAILED_TEXT_PX = 90;
 
 /**
- * Places operations in lanes so that none covers another. Failed ones are placed first, and so are always seen; others
+ * Places operations in lanes so that none covers another. Failed ones are placed first, with their texts, and so are always seen; others
  * are left out where there is no lane for them.
  * @param bars in the order of their requests
  */
@@ -27,8 +29,14 @@ export function placeBars(
   { width, lanes }: { readonly width: number; readonly lanes: number },
 ): readonly PlacedBar[] {
   const taken = Array.from({ length: lanes }, () => new Uint8Array(Math.ceil(width) + 1));
-  const placed = [true, false].flatMap((isFailed) => placeByResult(bars, isFailed, view, width, taken));
-  return placed.map((bar) => ({ ...bar, room: measureRoom(bar, taken[bar.lane] ?? new Uint8Array()) }));
+  const pixelsOf = ({ lane }: BarWithoutRoom): Uint8Array => taken[lane] ?? new Uint8Array();
+  const failed = placeByResult(bars, true, view, width, taken).map((bar) => ({
+    ...bar,
+    room: Math.min(measureRoom(bar, pixelsOf(bar)), bar.width + FAILED_TEXT_PX),
+  }));
+  for (const bar of failed) pixelsOf(bar).fill(1, bar.x, Math.ceil(bar.x + bar.room));
+  const others = placeByResult(bars, false, view, width, taken);
+  return [...failed, ...others.map((bar) => ({ ...bar, room: measureRoom(bar, pixelsOf(bar)) }))];
 }
 
 type BarWithoutRoom = Omit<PlacedBar, 'room'>;

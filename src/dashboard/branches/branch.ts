@@ -9,7 +9,7 @@ import { WorldTimeline } from '../world/world-timeline.ts';
 export interface Branch {
   /** Its number in the `RunSource`. */
   readonly run: number;
-  /** `as written`, or the latest change in a few words. */
+  /** `as written`, or its changes in a few words. */
   readonly name: string;
   readonly changes: readonly Change[];
   readonly film: Film;
@@ -24,8 +24,8 @@ export interface Branch {
   readonly promised: string | undefined;
 }
 
-/** What is known of a branch before its run. */
-export type Plan = Pick<Branch, 'name' | 'changes' | 'forkedAt' | 'promised'>;
+/** What a run does not say of itself. */
+type Plan = Pick<Branch, 'name' | 'changes' | 'forkedAt' | 'promised'>;
 
 /** Prepares a run to be shown, with indexes that find its events by time. */
 export function createBranch({ run, film, tookMs }: OpenedRun, plan: Plan): Branch {

@@ -3,67 +3,52 @@ import type { EventLog } from '../../explore/recorded/event-log.ts';
 import { NONE } from '../../explore/recorded/event-log.ts';
 import { getKindCode } from '../../explore/recorded/kind-codes.ts';
 import { hostNumber } from '../../sim/identity.ts';
-import type { NamedChange } from './named-change.ts';
 
 const SENT = getKindCode('sent');
 /** Limit of packets that one packet may overtake, since each needs a change of its own. */
 const MAX_OVERTAKEN = 60;
 
-/** Drops a packet. @param sent the index of the event that sent it @returns undefined for tick 0, which no fault can precede */
-export function dropPacket(log: EventLog, hosts: number, sent: number): NamedChange | undefined {
-  const change = packetChange(log, hosts, sent, { lost: true });
-  return change === undefined
-    ? undefined
-    : { name: `${nameOf(log, hosts, sent)} is lost`, changes: [change] };
+/** Drops a packet. @param sent the index of the event that sent it @returns nothing for tick 0, which no fault can precede */
+export function dropPacket(log: EventLog, hosts: number, sent: number): readonly Change[] {
+  return changePacket(log, hosts, sent, { lost: true });
 }
 
 /** Delays a packet. @param by ticks */
-export function delayPacket(log: EventLog, hosts: number, sent: number, by: number): NamedChange | undefined {
-  const change = packetChange(log, hosts, sent, { late: by });
-  return change === undefined
-    ? undefined
-    : { name: `${nameOf(log, hosts, sent)} is ${by} ticks late`, changes: [change] };
+export function delayPacket(log: EventLog, hosts: number, sent: number, by: number): readonly Change[] {
+  return changePacket(log, hosts, sent, { late: by });
 }
 
 /**
  * Lets a packet overtake all others on their way to the same host: those that would arrive before it arrive a tick after it.
- * @returns undefined if it overtakes none, or too many
+ * @returns nothing if it overtakes none, or too many
  */
-export function deliverFirst(log: EventLog, hosts: number, sent: number): NamedChange | undefined {
+export function deliverFirst(log: EventLog, hosts: number, sent: number): readonly Change[] {
   const arrival = log.partner[sent] as number;
-  if (arrival === NONE) return undefined;
+  if (arrival === NONE) return [];
   const [sentTick, arrivalTick] = [log.tick[sent] as number, log.tick[arrival] as number];
   const changes: Change[] = [];
   for (let at = arrival - 1; at >= 0 && (log.tick[at] as number) >= sentTick; at -= 1) {
     const other = log.partner[at] as number;
     if (other === NONE || log.kind[other] !== SENT || log.node[at] !== log.peer[sent]) continue;
     if (at < sent || log.partner[other] !== at) continue;
-    const change = packetChange(log, hosts, other, { late: arrivalTick - (log.tick[at] as number) + 1 });
-    if (change !== undefined) changes.push(change);
+    changes.push(...changePacket(log, hosts, other, { late: arrivalTick - (log.tick[at] as number) + 1 }));
   }
-  if (changes.length === 0 || changes.length > MAX_OVERTAKEN) return undefined;
-  return { name: `${nameOf(log, hosts, sent)} arrives first`, changes };
+  return changes.length > MAX_OVERTAKEN ? [] : changes;
 }
 
-function packetChange(
+function changePacket(
   log: EventLog,
   hosts: number,
   sent: number,
   fate: { readonly lost: true } | { readonly late: number },
-): Change | undefined {
+): readonly Change[] {
   const tick = log.tick[sent] as number;
-  if (tick < 1) return undefined;
+  if (tick < 1) return [];
   const [from, to] = [log.node[sent] as number, log.peer[sent] as number];
   /** Packets on a link are counted in each tick, from 1. */
   let nth = 1;
   for (let at = sent - 1; at >= 0 && log.tick[at] === tick; at -= 1)
     if (log.kind[at] === SENT && log.node[at] === from && log.peer[at] === to) nth += 1;
   const link = { from: `n${hostNumber(from, hosts)}`, to: `n${hostNumber(to, hosts)}` };
-  return { at: tick - 1, packet: { ...link, sent: tick, nth, ...fate } };
-}
-
-/** `n1→n2 of 40`. */
-function nameOf(log: EventLog, hosts: number, sent: number): string {
-  const [from, to] = [log.node[sent] as number, log.peer[sent] as number].map((id) => hostNumber(id, hosts));
-  return `n${from}→n${to} of ${log.tick[sent]}`;
+  return [{ at: tick - 1, packet: { ...link, sent: tick, nth, ...fate } }];
 }

@@ -101,6 +101,10 @@ watch(
   },
 );
 watch(
+  () => `${props.span}`,
+  () => plot?.setData(data()),
+);
+watch(
   () => props.now,
   () => plot?.redraw(false),
 );

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { getNodeName } from '../../explore/recorded/film.ts';
 import type { ChangedResult } from '../branches/changed-results.ts';
 import { describeChangedResults, findChangedResults } from '../branches/changed-results.ts';
 import { speedToFollow } from '../player/speeds.ts';
@@ -29,7 +28,7 @@ const fork = computed(() => {
 /** Where clients notice no difference, a failure that is still there was not caused by what the fork leaves out. */
 function describeFork(changed: readonly ChangedResult[]): string {
   const failure = changed.length === 0 ? found.value?.what : undefined;
-  return failure === undefined ? describeChangedResults(changed) : `no difference: ${failure}`;
+  return failure === undefined ? describeChangedResults(changed) : `Clients notice no difference. ${failure}`;
 }
 
 /** Some testcases show a failure on purpose. */
@@ -72,19 +71,14 @@ const question = computed(() => {
 async function undo() {
   const finding = found.value;
   if (finding === undefined) return;
-  const name = {
-    nodes: `without ${finding.nodes.map((node) => getNodeName(player.shown.value?.film ?? { names: [] }, node)).join(' ')} failing`,
-    links: 'without the partition',
-    all: 'without faults',
-  }[finding.blame];
-  await player.fork([{ at: Math.floor(finding.from), without: finding.acts }], name);
+  await player.fork([{ at: Math.floor(finding.from), without: finding.acts }], question.value);
 }
 </script>
 
 <template>
   <section class="headline" aria-label="What happened" aria-live="polite" data-headline>
     <h1 v-if="fork" :class="{ bad: found && !found.acts.length }">
-      <span class="name">{{ fork.name }}:</span> <bdi>{{ fork.words }}</bdi>
+      <span class="name"><bdi>{{ fork.name }}</bdi>:</span> <bdi>{{ fork.words }}</bdi>
     </h1>
     <h1 v-else-if="found" class="bad">
       <bdi class="what">{{ found.what }}</bdi><template v-if="found.why">: <bdi class="why">{{ found.why }}</bdi></template>
@@ -116,4 +110,8 @@ h1 { font: 400 clamp(1.15rem, 0.95rem + 0.75vw, 1.6rem) / 1.28 var(--serif); tex
 .acts button { min-height: 32px; }
 .steps { display: inline-flex; align-items: center; margin-left: 0.3rem; }
 .steps button { padding: 0 0.5rem; font-size: 1.15rem; }
+@media (max-width: 899px) {
+  h1 { display: block; }
+  .acts button { padding-inline: 0.6rem; }
+}
 </style>

@@ -11,7 +11,7 @@ import { formatPlace, parsePlace } from './place.ts';
 /** The time must not have changed for this long before it is written to the address. */
 const WRITE_DELAY_MS = 300;
 
-/** Keeps the shown run, moment, node, key and tab in the address of the page, and follows changes of the address. */
+/** Keeps the shown run, moment, stretch of time, node, key and tab in the address of the page, and follows changes of the address. */
 export class Address {
   /** Why the latest link could not be followed; '' if it could. */
   readonly linkProblem = ref('');
@@ -39,7 +39,8 @@ export class Address {
     const run = await this.#formatRun(branch);
     if (linkNumber !== this.#linkNumber || branch !== this.#player.shown.value) return;
     const [time, node, key] = [this.#player.time.value, this.#player.chosen.value, this.#player.key.value];
-    const place = formatPlace({ time, node, key, tab: this.#tab.value });
+    const view = this.#player.isZoomed ? this.#player.view.value : undefined;
+    const place = formatPlace({ time, node, key, tab: this.#tab.value, view });
     const link = run === '' ? `#${place.slice(1)}` : run + place;
     // The user went back, and the event for it has not arrived yet.
     if (link === this.#current || location.hash !== this.#current) return;
@@ -104,13 +105,14 @@ export class Address {
 
   #showPlace(fragment: string): void {
     const player = this.#player;
-    const { time, node, key, tab } = parsePlace(fragment);
+    const { time, node, key, tab, view } = parsePlace(fragment);
     this.#tab.value = TABS.find((name) => name === tab) ?? 'story';
     player.chosen.value = node;
     if (key !== undefined) player.key.value = key;
     if (time === undefined) return;
     player.isPlaying.value = false;
     player.goTo(time);
+    player.see(view ?? player.whole);
   }
 
   #formatRun(branch: Branch): Promise<string> {
@@ -134,7 +136,7 @@ export function useAddress(player: Player, tab: Ref<Tab>, openDefault: () => Pro
   watch([player.shown, tab, player.chosen], ([branch], [before]) => {
     if (before !== undefined && branch !== undefined) void address.write('pushState');
   });
-  watch([player.time, player.key, player.isPlaying], () => {
+  watch([player.time, player.view, player.key, player.isPlaying], () => {
     clearTimeout(writeTimer);
     if (!player.isPlaying.value) writeTimer = window.setTimeout(() => void address.write(), WRITE_DELAY_MS);
   });

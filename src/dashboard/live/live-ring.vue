@@ -8,6 +8,7 @@ import {
   BAND_RADIUS,
   CENTRE,
   drawBentLine,
+  measurePixel,
   placeNodes,
   pointAt,
   positionToAngle,
@@ -80,7 +81,7 @@ const links = computed(() =>
   ),
 );
 
-const { repaint } = useCanvas(band, (pen, { width }) => {
+const { size, repaint } = useCanvas(band, (pen, { width }) => {
   pen.scale(width / SIDE, width / SIDE);
   paintArcs(pen, props.arcs, (owner) => palette.of(nodeColour(owner)), props.chosen);
 });
@@ -88,7 +89,7 @@ watch([() => props.arcs, () => props.chosen], repaint);
 </script>
 
 <template>
-  <div class="ring">
+  <div class="ring" :style="{ '--pixel': measurePixel(size.width) }">
     <canvas ref="band" aria-hidden="true"></canvas>
     <svg :viewBox="`0 0 ${SIDE} ${SIDE}`" role="group" aria-label="The ring">
       <circle class="groove" :cx="CENTRE" :cy="CENTRE" :r="262" />

@@ -46,8 +46,8 @@ function turn(event: KeyboardEvent) {
 
 <style scoped>
 aside { display: grid; grid-template-rows: auto minmax(0, 1fr); min-height: 0; min-width: 0; overflow: hidden; }
-[role="tablist"] { display: flex; border-bottom: 1px solid var(--line); padding: 0 0.3rem; overflow-x: auto; scrollbar-width: none; }
-[role="tab"] { border: 0; background: none; border-radius: 0; min-height: 38px; padding: 0 0.6rem; color: var(--muted); border-bottom: 2px solid transparent; transition: none; text-transform: capitalize; font-size: var(--small); }
+[role="tablist"] { display: flex; border-bottom: 1px solid var(--line); padding: 0 0.3rem; flex-wrap: wrap; }
+[role="tab"] { border: 0; background: none; border-radius: 0; flex: 1 0 auto; max-width: 5.4rem; min-height: 38px; padding: 0 0.2rem; color: var(--muted); border-bottom: 2px solid transparent; transition: none; text-transform: capitalize; font-size: var(--small); }
 [role="tab"][aria-selected="true"] { color: var(--ink); border-bottom-color: var(--brass); }
 [role="tab"]:hover:not([aria-selected="true"]) { color: var(--ink); border-color: transparent; }
 [role="tab"]:focus-visible { outline-offset: -3px; }

@@ -4,11 +4,13 @@ import type { Change } from '../../explore/recorded/change.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
 import type { View } from '../band/view.ts';
 import { clampView, followTime, viewAround, zoomView } from '../band/view.ts';
-import type { Branch, Plan } from '../branches/branch.ts';
+import type { Branch } from '../branches/branch.ts';
 import { createBranch } from '../branches/branch.ts';
 import { findChangedResults } from '../branches/changed-results.ts';
+import { describeChanges } from '../branches/describe-changes.ts';
 import type { RunRequest } from '../simulator/run-request.ts';
 import type { RunSource } from '../simulator/run-source.ts';
+import type { OpenedRun } from '../simulator/simulator.ts';
 import { CancelledRun } from '../simulator/simulator-threads.ts';
 import type { WorldState } from '../world/world-state.ts';
 import { NORMAL_SPEED } from './speeds.ts';
@@ -88,11 +90,14 @@ export class Player {
    */
   async open(request: RunRequest, promised?: string): Promise<boolean> {
     const isChanged = request.changes.length > 0;
-    const base = await this.#run(
-      { ...request, changes: [] },
-      { name: 'as written', changes: [], forkedAt: undefined, promised: isChanged ? undefined : promised },
-    );
-    if (base === undefined) return false;
+    const opened = await this.#run({ ...request, changes: [] });
+    if (opened === undefined) return false;
+    const base = createBranch(opened, {
+      name: 'as written',
+      changes: [],
+      forkedAt: undefined,
+      promised: isChanged ? undefined : promised,
+    });
     for (const { run } of this.branches.value) this.runs.close(run);
     const { seed } = base.film.outcome;
     this.request.value = { ...request, seed, changes: [] };
@@ -105,18 +110,21 @@ export class Player {
     this.isPlaying.value = false;
     this.time.value = 0;
     this.view.value = this.whole;
-    if (isChanged) await this.#fork(request.changes, 'as linked', promised);
+    if (isChanged) await this.#fork(request.changes, promised);
     return true;
   }
 
-  /** Forks the shown run: runs it again with further changes, and plays the part in which clients notice them. */
-  async fork(added: readonly Change[], name: string): Promise<boolean> {
+  /**
+   * Forks the shown run: runs it again with further changes, and plays the part in which clients notice them.
+   * @param label of the button that asks for it
+   */
+  async fork(added: readonly Change[], label: string): Promise<boolean> {
     const from = this.shown.value;
     if (this.runs.commandFor !== undefined) {
-      this.wanted.value = { name, command: this.runs.commandFor(added) };
+      this.wanted.value = { name: label, command: this.runs.commandFor(added) };
       return false;
     }
-    if (from === undefined || !(await this.#fork(added, name))) return false;
+    if (from === undefined || !(await this.#fork(added))) return false;
     const operations = this.shown.value?.film.operations ?? [];
     const [first] = findChangedResults(from.film.operations, operations);
     const forkedAt = this.shown.value?.forkedAt ?? 0;
@@ -148,13 +156,15 @@ export class Player {
     this.shown.value = this.branches.value[0];
   }
 
-  async #fork(added: readonly Change[], name: string, promised?: string): Promise<boolean> {
+  async #fork(added: readonly Change[], promised?: string): Promise<boolean> {
     const [request, from] = [this.request.value, this.shown.value];
     if (request === undefined || from === undefined || added.length === 0) return false;
     const changes = [...from.changes, ...added];
     const forkedAt = Math.min(...added.map(({ at }) => at));
-    const branch = await this.#run({ ...request, changes }, { name, changes, forkedAt, promised });
-    if (branch === undefined) return false;
+    const opened = await this.#run({ ...request, changes });
+    if (opened === undefined) return false;
+    const name = describeChanges(added, from.film, opened.film);
+    const branch = createBranch(opened, { name, changes, forkedAt, promised });
     this.branches.value = [...this.branches.value, branch];
     this.beside.value = from;
     this.shown.value = branch;
@@ -213,12 +223,12 @@ export class Player {
     this.isPlaying.value = !this.isPlaying.value;
   }
 
-  async #run(request: RunRequest, plan: Plan): Promise<Branch | undefined> {
+  async #run(request: RunRequest): Promise<OpenedRun | undefined> {
     this.#runsInProgress += 1;
     this.isBusy.value = true;
     this.mistake.value = '';
     try {
-      return createBranch(await this.runs.open(request), plan);
+      return await this.runs.open(request);
     } catch (error) {
       // The user cancelled it, or has started another run.
       if (!(error instanceof CancelledRun))

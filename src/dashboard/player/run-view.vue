@@ -74,6 +74,8 @@ figcaption { text-align: center; }
 }
 @media (max-width: 899px) {
   .stage, .stage.two, .stage.messages, .stage.charts { grid-template-columns: minmax(0, 1fr); }
-  .sky.two { grid-template-columns: 1fr 1fr; }
+}
+@media (max-width: 599px) {
+  .sky.two { grid-template-columns: minmax(0, 1fr); }
 }
 </style>

@@ -1,9 +1,8 @@
+import type { Change } from '../../explore/recorded/change.ts';
 import { getNodeName } from '../../explore/recorded/film.ts';
 import { hostNumber } from '../../sim/identity.ts';
 import type { Branch } from '../branches/branch.ts';
-import { HOST_BUTTONS, skewClock, slowDown } from '../branches/host-changes.ts';
-import { cutOneWay, partition } from '../branches/link-changes.ts';
-import type { NamedChange } from '../branches/named-change.ts';
+import { cutOff, cutOneWay, HOST_BUTTONS, skewClock, slowDown } from '../branches/fault-changes.ts';
 import { delayPacket, deliverFirst, dropPacket } from '../branches/packet-changes.ts';
 import type { Player } from '../player/player.ts';
 import type { MenuAction } from '../shell/menu-action.ts';
@@ -31,15 +30,15 @@ export function nodeActions(player: Player, branch: Branch, id: number, life: st
   };
   const pattern = POSSIBLE_FAULTS[life];
   const buttons = HOST_BUTTONS.filter(({ label }) => pattern?.test(label) === true);
-  const others: readonly (readonly [string, NamedChange])[] = [
-    ['Cut off from all others', partition(at, [host], hosts, undefined)],
+  const others: readonly (readonly [string, Change])[] = [
+    ['Cut off from all others', cutOff(at, host, hosts)],
     [`Slow by ${DELAY_TICKS} ticks`, slowDown(at, host, DELAY_TICKS)],
     [`Clock ${SKEW_TICKS} ticks ahead`, skewClock(at, host, SKEW_TICKS)],
   ];
   return [
     seeRing,
-    ...buttons.map(({ label, press }) => createFork(player, label, press(at, host))),
-    ...(life === 'up' ? others.map(([label, change]) => createFork(player, label, change)) : []),
+    ...buttons.map(({ label, press }) => createFork(player, label, [press(at, `n${host}`)])),
+    ...(life === 'up' ? others.map(([label, change]) => createFork(player, label, [change])) : []),
   ];
 }
 
@@ -48,25 +47,25 @@ export function packetActions(player: Player, branch: Branch, sent: number): rea
   const { log, outcome } = branch.film;
   const { hosts } = outcome;
   const [from = 0, to = 0] = [log.node[sent], log.peer[sent]].map((id) => hostNumber(id ?? 1, hosts));
-  const changes: readonly (readonly [string, NamedChange | undefined])[] = [
+  const forks: readonly (readonly [string, readonly Change[]])[] = [
     ['Drop it', dropPacket(log, hosts, sent)],
     [`${DELAY_TICKS} ticks late`, delayPacket(log, hosts, sent, DELAY_TICKS)],
     ['Deliver it first', deliverFirst(log, hosts, sent)],
     [
       `Cut the link from ${getNodeName(branch.film, from)} to ${getNodeName(branch.film, to)}`,
-      cutOneWay(Math.max(1, (log.tick[sent] ?? 1) - 1), from, to, undefined),
+      [cutOneWay(Math.max(1, (log.tick[sent] ?? 1) - 1), from, to)],
     ],
   ];
-  return changes.flatMap(([label, change]) =>
-    change === undefined ? [] : [createFork(player, label, change)],
+  return forks.flatMap(([label, changes]) =>
+    changes.length === 0 ? [] : createFork(player, label, changes),
   );
 }
 
-function createFork(player: Player, label: string, { changes, name }: NamedChange): MenuAction {
+function createFork(player: Player, label: string, changes: readonly Change[]): MenuAction {
   return {
     label,
     // All but `Resume` and `Restart`.
     isHarm: !/^Res/.test(label),
-    act: () => void player.fork(changes, name),
+    act: () => void player.fork(changes, label),
   };
 }

@@ -25,14 +25,23 @@ const label = computed(() => props.name ?? `n${props.id}`);
 const ray = computed(() => {
   const degrees = (props.angle * 180) / Math.PI - 90;
   const isLeft = props.angle > Math.PI;
-  const away = props.radius + 7;
+  const away = props.radius + 5;
   return isLeft
     ? { turn: `rotate(${degrees + 180})`, x: -away, anchor: 'end' as const }
     : { turn: `rotate(${degrees})`, x: away, anchor: 'start' as const };
 });
 
+/** A short name that has no room within stands outside of the ring, where no neighbour is; a long one below. */
+const beside = computed(() => {
+  const away = props.radius + 23;
+  return label.value.length > MAX_WITHIN
+    ? { x: 0, y: away - 4 }
+    : { x: away * Math.sin(props.angle), y: -away * Math.cos(props.angle) };
+});
+
+const haloRadius = computed(() => props.radius + (props.radius < MIN_NAMED ? 1.5 : 5));
 const halo = computed(() => {
-  const length = 2 * Math.PI * (props.radius + 5);
+  const length = 2 * Math.PI * haloRadius.value;
   return props.knows === undefined ? undefined : `${length * props.knows} ${length}`;
 });
 /** Of a half of the cross of a stopped node, and of the bars of a paused one. */
@@ -40,11 +49,11 @@ const [far, near] = [computed(() => props.radius * 0.5), computed(() => props.ra
 </script>
 
 <template>
-  <circle :r="radius + 5" class="halo" :stroke-dasharray="halo" transform="rotate(-90)" />
+  <circle :r="haloRadius" class="halo" :stroke-dasharray="halo" transform="rotate(-90)" />
   <circle :r="radius" class="disc" :style="{ '--own': colour }" />
   <path v-if="life === 'crashed'" class="cross" :d="`M${-far} ${-far}L${far} ${far}M${far} ${-far}L${-far} ${far}`" />
   <path v-else-if="life === 'paused'" class="cross" :d="`M${-near} ${-far}V${far}M${near} ${-far}V${far}`" />
   <text v-if="radius >= MIN_NAMED && life !== 'crashed' && life !== 'paused' && label.length <= MAX_WITHIN" class="name" dy="0.36em">{{ label }}</text>
   <text v-else-if="radius < MIN_NAMED && radius >= MIN_BESIDE" class="name ray" dy="0.34em" :transform="ray.turn" :x="ray.x" :style="{ textAnchor: ray.anchor }">{{ label }}</text>
-  <text v-else-if="radius >= MIN_NAMED" class="name beside" :y="radius + 20">{{ label }}</text>
+  <text v-else-if="radius >= MIN_NAMED" class="name beside" dy="0.36em" :x="beside.x" :y="beside.y">{{ label }}</text>
 </template>

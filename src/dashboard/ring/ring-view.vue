@@ -13,7 +13,7 @@ import type { WorldState } from '../world/world-state.ts';
 import { countOpinions } from '../world/world-state.ts';
 import { nodeActions, packetActions } from './actions.ts';
 import { paintBand } from './band-painter.ts';
-import { BAND_RADIUS, CENTRE, drawBentLine, placeNodes, pointAt, SIDE } from './layout.ts';
+import { BAND_RADIUS, CENTRE, drawBentLine, measurePixel, placeNodes, pointAt, SIDE } from './layout.ts';
 import { paintPackets } from './packet-painter.ts';
 import { nearestPacket, packetsAt } from './packets.ts';
 import { KeyPlacements, PLACES } from './placement.ts';
@@ -195,7 +195,7 @@ async function pressRing(event: MouseEvent) {
 </script>
 
 <template>
-  <div class="ring-box"><div class="ring">
+  <div class="ring-box"><div class="ring" :style="{ '--pixel': measurePixel(bandCanvas.size.value.width) }">
     <canvas ref="band" aria-hidden="true"></canvas>
     <svg :viewBox="`0 0 ${SIDE} ${SIDE}`" role="group" :aria-label="`The ring at tick ${player.tick.value}`" @click="pressRing">
       <circle class="groove" :cx="CENTRE" :cy="CENTRE" :r="262" />

@@ -10,8 +10,11 @@ export function useDroppedFiles(player: Player): Ref<boolean> {
   const isOver = ref(false);
 
   async function openText(name: string, text: string): Promise<void> {
-    if (isHistory(name, text)) await player.openHistory(name, text);
-    else await player.open({ file: addExtension(name), text, seed: undefined, changes: [] });
+    // The policy of the page admits no code but its own.
+    if (/\.[cm]?[jt]s$/.test(name))
+      player.mistake.value = `${name} is a program, and the page runs no code that is dropped in; name it as protocol in a scenario, and start: npx orrery play SCENARIO`;
+    else if (isHistory(name, text)) await player.openHistory(name, text);
+    else await player.open({ file: addExtension(name, text), text, seed: undefined, changes: [] });
   }
 
   function dragOver(event: DragEvent): void {
@@ -66,7 +69,7 @@ export function isHistory(name: string, text: string): boolean {
   return !/^(title|cluster|faults|workload|profile|services|protocol|MAX_NNB) *:/m.test(text);
 }
 
-function addExtension(name: string): string {
+function addExtension(name: string, text: string): string {
   if (/\.(ya?ml|conf)$/.test(name)) return name;
-  return `${name}.yaml`;
+  return /^MAX_NNB *:/m.test(text) ? `${name}.conf` : `${name}.yaml`;
 }
