@@ -176,7 +176,7 @@ inBrowser('is my data safe? the page says so while two nodes are paused, killed 
   await page.locator('[data-held]', { hasText: '1 of 5 nodes have it, 2 did not reply' }).waitFor(PATIENCE);
   t.regex(
     (await page.locator(`[data-record="${first}"]`).textContent()) ?? '',
-    /"hello" did not reply; so \d+ s ago/,
+    /"hello" did not reply; last seen \d+ s ago/,
   );
   await page.locator('[data-do="get"]').click();
   const told = page.locator('[data-told]', { hasText: /^get greeting: / });
@@ -190,7 +190,7 @@ inBrowser('is my data safe? the page says so while two nodes are paused, killed 
   await page.locator('[data-held]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
   t.regex(
     (await page.locator('[data-hour]').getAttribute('aria-label')) ?? '',
-    new RegExp(`n${first} paused, n${second} paused`),
+    new RegExp(`n${first}( paused,)? n${second} paused`),
   );
   // The get that found no quorum.
   t.deepEqual(
@@ -285,6 +285,16 @@ inBrowser('keys and values of any kind are shown as text', async (t) => {
   t.deepEqual(complaints, []);
   await put(page, 'number', '9007199254740993');
   await page.locator('[data-told]', { hasText: /9007199254740993 does not fit/ }).waitFor(PATIENCE);
+  await page.close();
+});
+
+inBrowser('a key that changes the direction of text scrambles no sentence', async (t) => {
+  const { page } = await openAt(`${cluster.controller}/`);
+  await page.locator('[data-safety].safe, [data-safety].degraded').waitFor(PATIENCE);
+  await put(page, 'אב\u202e', 'hello');
+  await page.locator('[data-told]', { hasText: 'replicas have it' }).waitFor(PATIENCE);
+  t.regex((await page.locator('[data-told]').textContent()) ?? '', /^put \u2067אב\u2069\ufffd: /);
+  t.notRegex((await page.locator('main').textContent()) ?? '', /\u202e/);
   await page.close();
 });
 

@@ -169,6 +169,16 @@ inBrowser('if the browser does not allow copying, the page says what to do', asy
   await page.close();
 });
 
+inBrowser('the step of the story at the shown moment stays in sight', async (t) => {
+  const { page } = await open('', { width: 1024, height: 600 });
+  await page.locator('[data-story] [aria-current]').waitFor();
+  await timeIs(page, 300);
+  const step = await page.locator('[data-story] li:last-child[aria-current]').boundingBox();
+  const panel = await page.getByRole('tabpanel').boundingBox();
+  t.true(step !== null && panel !== null && step.y + step.height <= panel.y + panel.height);
+  await page.close();
+});
+
 inBrowser('each step of a story leads to its moment, with all nodes on the ring', async (t) => {
   const { page } = await open(linkTo('museum/a-paused-node-answers-what-it-knew.yaml', 1));
   const steps = page.locator('[data-story] ol button');

@@ -1,3 +1,4 @@
+import { makeLegible } from '../style/legible.ts';
 import type { Palette } from '../style/palette.ts';
 import type { FaultStretch } from './fault-stretches.ts';
 import type { PlacedBar } from './place-bars.ts';
@@ -54,10 +55,10 @@ function paintText(
   pen.lineWidth = 3;
   pen.lineJoin = 'round';
   pen.globalAlpha = 0.7;
-  pen.strokeText(text, x, y);
+  pen.strokeText(makeLegible(text), x, y);
   pen.globalAlpha = 1;
   pen.fillStyle = palette.of(colour);
-  pen.fillText(text, x, y);
+  pen.fillText(makeLegible(text), x, y);
 }
 
 /**
@@ -170,7 +171,10 @@ function paintBarText(
   const share = (room - offset - 2) / length;
   const text = share >= 1 ? label : `${label.slice(0, Math.floor(label.length * share) - 2)}…`;
   const y = LABELS_HEIGHT_PX + lane * LANE_HEIGHT_PX + BAR_HEIGHT_PX / 2 + 3;
-  paintText(pen, text, [x + offset, y], bar.end === 'failed' ? 'bad' : 'soft', palette);
+  if (offset + length <= width) {
+    pen.fillStyle = palette.of('ink');
+    pen.fillText(makeLegible(text), x + offset, y);
+  } else paintText(pen, text, [x + offset, y], bar.end === 'failed' ? 'bad' : 'soft', palette);
 }
 
 /** Finds the operation at a point of the band, or up to 3 pixels beside it. */

@@ -34,14 +34,15 @@ export function faultStretches(film: Film): readonly FaultStretch[] {
   return mergeAlike(listFaults(film), film);
 }
 
-/** Lists the faults of a run that its fork does not have. */
+/** Lists the faults of a run that its fork does not have. One that only chose another host there is not missing. */
 export function findRemovedFaults(origin: Film, fork: Film): readonly FaultStretch[] {
-  const identify = ({ from, host, words }: OpenFault): string => `${from} ${host} ${words}`;
-  const kept = new Set(listFaults(fork).map(identify));
-  return mergeAlike(
-    listFaults(origin).filter((fault) => !kept.has(identify(fault))),
-    origin,
-  );
+  const [before, after] = [listFaults(origin), listFaults(fork)];
+  const removed = before.filter(({ from, host, words }) => {
+    const isAlike = (other: OpenFault): boolean => other.from === from && other.words === words;
+    const kept = after.filter(isAlike);
+    return kept.length < before.filter(isAlike).length && kept.every((other) => other.host !== host);
+  });
+  return mergeAlike(removed, origin);
 }
 
 function listFaults(film: Film): readonly EndedFault[] {

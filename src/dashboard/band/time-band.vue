@@ -3,6 +3,7 @@ import { computed, ref, watch } from 'vue';
 import type { OperationBar } from '../../explore/recorded/film.ts';
 import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/use-player.ts';
+import LegibleText from '../style/legible-text.vue';
 import { Palette } from '../style/palette.ts';
 import { useCanvas } from '../style/use-canvas.ts';
 import { bandHeight, barAt, LANE_COUNT, paintBand } from './band-painter.ts';
@@ -113,7 +114,7 @@ function go(tick: number) {
       ref="canvas" aria-hidden="true" data-band
       @pointerdown="press" @pointermove="move" @pointerup="release" @pointercancel="pressed = undefined" @pointerleave="pointed = undefined"
     ></canvas>
-    <p v-if="pointed" class="tip small" aria-hidden="true" :style="{ left: `${Math.min(pointed.x, width - 240)}px` }"><bdi>{{ pointed.words }}</bdi></p>
+    <p v-if="pointed" class="tip small" aria-hidden="true" :style="{ left: `${Math.min(pointed.x, width - 240)}px` }"><LegibleText :text="pointed.words" /></p>
   </div>
 </template>
 

@@ -7,6 +7,7 @@ import { keyName, valueName } from '../../trace/format/name.ts';
 import { usePlayer } from '../player/use-player.ts';
 import { getRingView } from '../ring/views.ts';
 import type { HostDetail } from '../simulator/simulator.ts';
+import LegibleText from '../style/legible-text.vue';
 import { nodeColour } from '../style/palette.ts';
 import { presentNodes } from '../world/present-nodes.ts';
 import { countMessages } from './count-messages.ts';
@@ -131,7 +132,7 @@ function choose(id: number) {
         <dt>state</dt><dd>{{ detail.state }}</dd>
         <template v-if="detail.clock !== undefined"><dt>its clock shows</dt><dd>{{ detail.clock }}</dd></template>
         <dt>members of its ring</dt><dd>{{ detail.members.map((one) => `n${one}`).join(' ') }}</dd>
-        <template v-if="detail.own !== undefined"><dt>what it knows</dt><dd class="mono">{{ detail.own }}</dd></template>
+        <template v-if="detail.own !== undefined"><dt>what it knows</dt><dd class="mono"><LegibleText :text="detail.own" /></dd></template>
         <template v-if="detail.timers !== undefined"><dt>timers</dt><dd>{{ detail.timers.slice(0, MAX_TIMERS).map(({ purpose, due }) => `${purpose} at ${due}`).join(', ') }}<template v-if="detail.timers.length > MAX_TIMERS"> and {{ detail.timers.length - MAX_TIMERS }} more</template></dd></template>
       </dl>
       <p v-if="detail.records === undefined" class="small muted">What it stored was not recorded.</p>
@@ -139,8 +140,8 @@ function choose(id: number) {
       <div v-if="detail.records !== undefined" class="records"><table class="small">
         <thead><tr><th>key</th><th>value</th><th>version</th></tr></thead>
         <tbody><tr v-for="record in detail.records.slice(0, MAX_RECORDS)" :key="record.key">
-          <td><button type="button" class="quiet mono" :title="`Show where ${keyName(record.key)} lies`" @click="player.key.value = record.key"><bdi>{{ keyName(record.key) }}</bdi></button></td>
-          <td class="mono value"><bdi>{{ record.value === null ? 'deleted' : valueName(record.value) }}</bdi></td>
+          <td><button type="button" class="quiet mono" :title="`Show where ${keyName(record.key)} lies`" @click="player.key.value = record.key"><LegibleText :text="keyName(record.key)" /></button></td>
+          <td class="mono value"><LegibleText :text="record.value === null ? 'deleted' : valueName(record.value)" /></td>
           <td class="mono muted">{{ record.version }}</td>
         </tr></tbody>
       </table></div>

@@ -4,6 +4,7 @@ import type { ChangedResult } from '../branches/changed-results.ts';
 import { describeChangedResults, findChangedResults } from '../branches/changed-results.ts';
 import { speedToFollow } from '../player/speeds.ts';
 import { usePlayer } from '../player/use-player.ts';
+import LegibleText from '../style/legible-text.vue';
 import { describeUnmetDemands } from './unmet-demands.ts';
 import type { Findings } from './use-findings.ts';
 
@@ -78,12 +79,12 @@ async function undo() {
 <template>
   <section class="headline" aria-label="What happened" aria-live="polite" data-headline>
     <h1 v-if="fork" :class="{ bad: found && !found.acts.length }">
-      <span class="name"><bdi>{{ fork.name }}</bdi>:</span> <bdi>{{ fork.words }}</bdi>
+      <span class="name"><LegibleText :text="fork.name" />:</span> <LegibleText :text="fork.words" />
     </h1>
     <h1 v-else-if="found" class="bad">
-      <bdi class="what">{{ found.what }}</bdi><template v-if="found.why">: <bdi class="why">{{ found.why }}</bdi></template>
+      <LegibleText class="what" :text="found.what" /><template v-if="found.why">: <LegibleText class="why" :text="found.why" /></template>
     </h1>
-    <h1 v-else-if="findings.all.value && missed" class="bad" data-missed><bdi>{{ missed }}</bdi></h1>
+    <h1 v-else-if="findings.all.value && missed" class="bad" data-missed><LegibleText :text="missed" /></h1>
     <h1 v-else-if="findings.all.value">{{ findings.all.value.survival }}</h1>
     <h1 v-else class="muted">…</h1>
     <div class="acts">

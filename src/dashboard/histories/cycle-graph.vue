@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { DependencyStep } from '../../check/transactions/anomaly.ts';
+import LegibleText from '../style/legible-text.vue';
 
 const props = defineProps<{ steps: readonly DependencyStep[] }>();
 
@@ -48,7 +49,7 @@ const arrows = computed(() =>
         <path v-for="arrow in arrows" :key="arrow.why" class="arrow" :d="arrow.path" marker-end="url(#head)" />
         <g v-for="node in nodes" :key="node.place" :transform="`translate(${node.x} ${node.y})`"><circle :r="NODE_RADIUS_PX" /><text dy="0.36em">T{{ node.place + 1 }}</text></g>
       </svg>
-      <ol class="small"><li v-for="step in steps" :key="step.why"><bdi>{{ step.why }}</bdi></li></ol>
+      <ol class="small"><li v-for="step in steps" :key="step.why"><LegibleText :text="step.why" /></li></ol>
     </div>
   </section>
 </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, onMounted, ref, watch } from 'vue';
 import type { HistoryBar, HistoryReport } from '../../report/terminal/history-report.ts';
+import LegibleText from '../style/legible-text.vue';
 import CycleGraph from './cycle-graph.vue';
 
 const props = defineProps<{
@@ -68,24 +69,24 @@ watch(
 
 <template>
   <section class="history" aria-label="History" data-history>
-    <h1><span class="verdict" :class="history.verdict">{{ history.verdict }}:</span> <bdi>{{ history.why }}</bdi></h1>
+    <h1><span class="verdict" :class="history.verdict">{{ history.verdict }}:</span> <LegibleText :text="history.why" /></h1>
     <div class="acts">
       <button v-if="proof.length > 0" type="button" class="primary" data-jump @click="jump()">Jump to the error</button>
       <button v-if="canClose" type="button" @click="emit('close')">Back to the run</button>
-      <span class="small muted"><bdi>{{ history.name }}</bdi>: {{ history.operations.toLocaleString('en') }} operations on {{ history.keys.toLocaleString('en') }} {{ history.keys === 1 ? 'key' : 'keys' }}, model {{ history.model }}<template v-if="history.bars.length < history.operations">; {{ history.bars.length }} of them are drawn</template></span>
+      <span class="small muted"><LegibleText :text="history.name" />: {{ history.operations.toLocaleString('en') }} operations on {{ history.keys.toLocaleString('en') }} {{ history.keys === 1 ? 'key' : 'keys' }}, model {{ history.model }}<template v-if="history.bars.length < history.operations">; {{ history.bars.length }} of them are drawn</template></span>
     </div>
     <div class="bars panel">
-      <ol class="names small" aria-hidden="true"><li v-for="process in processes" :key="process"><bdi>{{ process }}</bdi></li></ol>
+      <ol class="names small" aria-hidden="true"><li v-for="process in processes" :key="process"><LegibleText :text="process" /></li></ol>
       <div ref="box" class="box" tabindex="0" role="region" aria-label="Operations in the order of events">
         <div class="drawn" :style="{ width: `${events * step}px`, height: `${processes.length * ROW_HEIGHT_PX}px` }">
-          <button v-for="bar in history.bars" :id="`bar-${bar.from}`" :key="bar.from" type="button" class="bar small" :class="[bar.outcome, { proof: bar.proof !== undefined }]" :style="placeOf(bar)" :title="`${bar.text}: ${bar.outcome}, ${bar.place}`" :aria-label="`${bar.text}: ${bar.outcome}, ${bar.place}`" tabindex="-1">{{ words(bar) }}</button>
+          <button v-for="bar in history.bars" :id="`bar-${bar.from}`" :key="bar.from" type="button" class="bar small" :class="[bar.outcome, { proof: bar.proof !== undefined }]" :style="placeOf(bar)" :title="`${bar.text}: ${bar.outcome}, ${bar.place}`" :aria-label="`${bar.text}: ${bar.outcome}, ${bar.place}`" tabindex="-1"><LegibleText :text="words(bar)" /></button>
         </div>
       </div>
     </div>
     <div v-if="proof.length > 0" class="proof">
       <section class="panel" aria-label="Operations that contradict each other">
         <h2>Operations that contradict each other</h2>
-        <ol><li v-for="bar in proof" :key="bar.from"><button type="button" class="quiet" data-proof @click="jump(bar)"><span class="small muted numbers">{{ bar.place }}</span><span><b v-if="isTransaction">{{ nameOf(bar) }}</b><bdi class="mono">{{ bar.text }}</bdi> <span class="small muted">process {{ bar.process }}, {{ bar.outcome }}</span></span></button></li></ol>
+        <ol><li v-for="bar in proof" :key="bar.from"><button type="button" class="quiet" data-proof @click="jump(bar)"><span class="small muted numbers">{{ bar.place }}</span><span><b v-if="isTransaction">{{ nameOf(bar) }}</b><LegibleText class="mono" :text="bar.text" /> <span class="small muted">process <LegibleText :text="bar.process" />, {{ bar.outcome }}</span></span></button></li></ol>
       </section>
       <CycleGraph v-if="isTransaction" class="panel" :steps="history.cycle" />
     </div>

@@ -1,3 +1,4 @@
+import type { FaultStretch } from '../band/fault-stretches.ts';
 import type { ClusterUpdate, NodeStatus } from './updates.ts';
 
 /**
@@ -48,6 +49,40 @@ export function followFaults(faults: readonly Fault[], now: number, state: Clust
       settledAt: known?.settledAt ?? (isSettledNow ? now : undefined),
     };
   });
+}
+
+const FAULT_WORDS = { paused: 'paused', ended: 'down' } as const;
+
+/** Faults that begin and end this close to each other are one stretch on the band of an hour. */
+const SAME_STRETCH_SECONDS = 60;
+
+/** The stretches of some faults on the band, oldest first. @param faults newest first */
+export function listStretches(faults: readonly Fault[], now: number): readonly FaultStretch[] {
+  const groups: {
+    readonly kind: Fault['kind'];
+    readonly from: number;
+    to: number;
+    readonly nodes: Set<number>;
+  }[] = [];
+  for (const { node, kind, at, backAt = now } of faults.toReversed()) {
+    const group = groups.find(
+      (other) =>
+        other.kind === kind &&
+        at - other.from < SAME_STRETCH_SECONDS &&
+        Math.abs(backAt - other.to) < SAME_STRETCH_SECONDS,
+    );
+    if (group === undefined) groups.push({ kind, from: at, to: backAt, nodes: new Set([node]) });
+    else {
+      group.to = Math.max(group.to, backAt);
+      group.nodes.add(node);
+    }
+  }
+  return groups.map(({ kind, from, to, nodes }, at) => ({
+    at,
+    from,
+    to,
+    text: `${[...nodes].map((node) => `n${node}`).join(' ')} ${FAULT_WORDS[kind]}`,
+  }));
 }
 
 function isNoticed(node: number, { update, statuses }: ClusterState): boolean {

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
 import { bandHeight, paintBand } from '../band/band-painter.ts';
-import type { FaultStretch } from '../band/fault-stretches.ts';
 import { Palette } from '../style/palette.ts';
 import type { Size } from '../style/use-canvas.ts';
 import { useCanvas } from '../style/use-canvas.ts';
 import type { Fault } from './faults.ts';
+import { listStretches } from './faults.ts';
 
 const props = defineProps<{
   faults: readonly Fault[];
@@ -18,15 +18,7 @@ const LABEL_INTERVAL_SECONDS = 600;
 const palette = new Palette();
 const canvas = ref<HTMLCanvasElement>();
 
-const words = { paused: 'paused', ended: 'down' } as const;
-const stretches = computed<readonly FaultStretch[]>(() =>
-  [...props.faults].reverse().map(({ node, kind, at, backAt }, nth) => ({
-    at: nth,
-    from: at,
-    to: backAt ?? props.now,
-    text: `n${node} ${words[kind]}`,
-  })),
-);
+const stretches = computed(() => listStretches(props.faults, props.now));
 const summary = computed(() =>
   props.faults.length === 0
     ? 'No fault in the last hour'

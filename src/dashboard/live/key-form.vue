@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue';
+import LegibleText from '../style/legible-text.vue';
 import type { Answer, ControllerClient } from './controller-client.ts';
 import { describeFailure, encodeKey, formatValueBody, isAddressable } from './controller-client.ts';
 
@@ -87,7 +88,7 @@ async function putRandomKeys() {
       <button type="button" :disabled="isBusy || key === ''" data-do="delete" @click="run('DELETE')">Delete</button>
       <button type="button" :disabled="isBusy" data-do="random" @click="putRandomKeys">Random data</button>
     </span>
-    <p class="small message" role="status" data-told>{{ message }}</p>
+    <p class="small message" role="status" data-told><LegibleText :text="message" /></p>
   </form>
 </template>
 

@@ -1,4 +1,6 @@
 <script setup lang="ts">
+import LegibleText from '../style/legible-text.vue';
+
 defineProps<{
   keys: readonly string[] | undefined;
   /** Why the latest request for the list failed; '' if it did not. */
@@ -19,7 +21,7 @@ const short = (text: string) => (text.length > MAX_LENGTH ? `${text.slice(0, MAX
     <p v-else-if="keys === undefined" class="small muted">{{ node === undefined ? 'looking …' : `n${node} has not answered yet` }}</p>
     <p v-else-if="keys.length === 0" class="small muted">{{ node === undefined ? 'None yet: put one, or some random ones.' : 'It holds none.' }}</p>
     <ul v-if="keys !== undefined && keys.length > 0" tabindex="0" :aria-label="node === undefined ? 'All keys' : `Keys on n${node}`">
-      <li v-for="key in keys" :key="key"><button type="button" class="mono" :aria-pressed="key === shown" @click="emit('chosen', key)">{{ short(key) }}</button></li>
+      <li v-for="key in keys" :key="key"><button type="button" class="mono" :aria-pressed="key === shown" @click="emit('chosen', key)"><LegibleText :text="short(key)" /></button></li>
     </ul>
   </section>
 </template>

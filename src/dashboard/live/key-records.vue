@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { PLACES } from '../ring/placement.ts';
+import LegibleText from '../style/legible-text.vue';
 import type { KeyRecord } from './controller-pages.ts';
 import type { KnownRecord } from './known-records.ts';
 import { findNewestVersion } from './versions.ts';
@@ -51,14 +52,14 @@ function formatValue({ value = '', length = 0 }: KeyRecord): string {
 
 <template>
   <section data-records>
-    <h2><bdi class="mono name">{{ name }}</bdi> <span class="small muted" data-held>{{ summary }}</span></h2>
+    <h2><LegibleText class="mono name" :text="name" /> <span class="small muted" data-held>{{ summary }}</span></h2>
     <table class="small">
       <thead><tr><th>node</th><th>place</th><th>stored there</th><th>version</th></tr></thead>
       <tbody>
         <tr v-for="{ node, place, record, isOlder, isSilent, age } in rows" :key="node" :class="{ silent: isSilent }" :data-record="node">
           <td>n{{ node }}</td>
           <td class="place">{{ place }}</td>
-          <td class="mono value"><bdi>{{ record === undefined ? (isSilent ? 'unknown' : 'does not have it') : record.value === undefined ? 'deleted' : formatValue(record) }}</bdi><span v-if="isSilent" class="late"> did not reply{{ record === undefined || age === undefined ? '' : `; so ${age} s ago` }}</span></td>
+          <td class="mono value"><LegibleText :text="record === undefined ? (isSilent ? 'unknown' : 'does not have it') : record.value === undefined ? 'deleted' : formatValue(record)" /><span v-if="isSilent" class="late"> did not reply{{ record === undefined || age === undefined ? '' : `; last seen ${age} s ago` }}</span></td>
           <td class="mono numbers">{{ record?.version ?? '–' }}<span v-if="isOlder" class="older"> older</span></td>
         </tr>
       </tbody>

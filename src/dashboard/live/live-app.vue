@@ -3,6 +3,7 @@ import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, ref, watch 
 import BrandMark from '../shell/brand-mark.vue';
 import ConfirmDialog from '../shell/confirm-dialog.vue';
 import ThemeButton from '../shell/theme-button.vue';
+import LegibleText from '../style/legible-text.vue';
 import { useTheme } from '../style/use-theme.ts';
 import { findLostOwners } from './card.ts';
 import { ClusterDetails } from './cluster-details.ts';
@@ -138,7 +139,7 @@ function signal(what: 'pause' | 'continue' | 'kill', node: number) {
     </form>
     <p v-else-if="trouble === 'silent'" role="alert" class="panel alert" data-silent>The controller does not answer: what is shown is how it was. The command <code>cluster</code> starts one, with this page.</p>
     <template v-else>
-      <div role="status"><h1 :class="safety.state" data-safety><bdi>{{ safety.text }}</bdi></h1></div>
+      <div role="status"><h1 :class="safety.state" data-safety><LegibleText :text="safety.text" /></h1></div>
       <HourBand :faults="faults" :now="now" />
     </template>
     <div class="stage">

@@ -37,10 +37,10 @@ const shown = computed(() =>
       colour: node === undefined ? 'var(--line)' : `var(--${nodeColour(node)})`,
       fill: `${((self?.keys ?? 0) / maxKeys.value) * 100}%`,
       figures: [
-        [count(self?.keys), 'keys'],
+        [count(self?.keys), self?.keys === 1 ? 'key' : 'keys'],
         [card.share === undefined ? '–' : `${(card.share * 100).toFixed(1)} %`, 'of ring'],
         [count(self?.copies), 'cached'],
-        [count(self?.hints), 'hints'],
+        [count(self?.hints), self?.hints === 1 ? 'hint' : 'hints'],
         [rate(rates?.reads), 'reads/s'],
         [rate(rates?.writes), 'writes/s'],
       ],
@@ -92,7 +92,7 @@ li.paused { border-color: var(--doubt); border-style: dashed; }
 .face:hover:not(:disabled) { background: var(--raised); }
 .face:disabled { opacity: 1; }
 .face[aria-pressed="true"] { background: color-mix(in srgb, var(--brass) 13%, var(--surface)); }
-.top { display: flex; align-items: center; gap: 0.45rem; }
+.top { display: flex; flex-wrap: wrap; align-items: center; gap: 0 0.45rem; }
 .top i { width: 12px; height: 12px; border-radius: 50%; }
 .place { color: var(--brass); font-weight: 600; font-size: 0.75rem; }
 .life { margin-left: auto; color: var(--good); }

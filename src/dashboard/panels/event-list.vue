@@ -5,6 +5,7 @@ import { lowerBound } from '../../lib/lower-bound.ts';
 import { useFilter } from '../diagram/filter.ts';
 import MessageFilter from '../diagram/message-filter.vue';
 import { usePlayer } from '../player/use-player.ts';
+import LegibleText from '../style/legible-text.vue';
 import { chooseEvents } from './choose-events.ts';
 
 const player = usePlayer();
@@ -84,7 +85,7 @@ watch(
     <div ref="box" class="box" tabindex="0" role="region" aria-label="Events in order">
       <ol :style="{ height: `${list.getTotalSize()}px` }" class="numbers" data-events>
         <li v-for="{ index, start, key } in list.getVirtualItems()" :key="String(key)" :style="{ transform: `translateY(${start}px)` }" :class="{ past: index <= now, now: index === now }" :aria-current="index === now ? 'step' : undefined">
-          <button type="button" class="quiet" :title="words.get(numbers[index] ?? 0)" @click="player.goToEvent((numbers[index] ?? 0) + 1)"><span class="tick">{{ player.shown.value?.film.log.tick[numbers[index] ?? 0] }}</span><bdi>{{ words.get(numbers[index] ?? 0) ?? '…' }}</bdi></button>
+          <button type="button" class="quiet" :title="words.get(numbers[index] ?? 0)" @click="player.goToEvent((numbers[index] ?? 0) + 1)"><span class="tick">{{ player.shown.value?.film.log.tick[numbers[index] ?? 0] }}</span><LegibleText :text="words.get(numbers[index] ?? 0) ?? '…'" /></button>
         </li>
       </ol>
     </div>

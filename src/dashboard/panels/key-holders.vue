@@ -6,6 +6,7 @@ import { valueName } from '../../trace/format/name.ts';
 import { usePlayer } from '../player/use-player.ts';
 import { KeyPlacements, PLACES } from '../ring/placement.ts';
 import { compareRingViews, getRingView } from '../ring/views.ts';
+import LegibleText from '../style/legible-text.vue';
 
 const MAX_SUGGESTIONS = 500;
 
@@ -84,7 +85,7 @@ function pick(event: Event) {
       <tbody>
         <tr v-for="{ node, value, version } in storedRecords" :key="node" :class="{ stale: version !== newest }">
           <td>{{ nameOf(node) }}<span v-if="!placed.includes(node as never)" class="muted"> no replica</span></td>
-          <td class="mono value"><bdi>{{ value === null ? 'deleted' : valueName(value) }}</bdi></td>
+          <td class="mono value"><LegibleText :text="value === null ? 'deleted' : valueName(value)" /></td>
           <td class="mono">{{ version }}</td>
         </tr>
         <tr v-if="storedRecords.length === 0"><td colspan="3" class="muted" role="status">{{ emptyReason }}</td></tr>

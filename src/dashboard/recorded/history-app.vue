@@ -2,6 +2,7 @@
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
 import HistoryView from '../histories/history-view.vue';
 import ThemeButton from '../shell/theme-button.vue';
+import LegibleText from '../style/legible-text.vue';
 import { useTheme } from '../style/use-theme.ts';
 import './header.css';
 import '../player/page.css';
@@ -13,7 +14,7 @@ const theme = useTheme();
 
 <template>
   <header class="recorded">
-    <bdi class="name">{{ history.name }}</bdi>
+    <LegibleText class="name" :text="history.name" />
     <ThemeButton :theme="theme" @theme="theme = $event" />
   </header>
   <main class="run-page"><HistoryView :history="history" /></main>

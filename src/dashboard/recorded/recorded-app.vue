@@ -16,6 +16,7 @@ import ThemeButton from '../shell/theme-button.vue';
 import { useCopy } from '../shell/use-copy.ts';
 import { useKeys } from '../shell/use-keys.ts';
 import type { RunSource } from '../simulator/run-source.ts';
+import LegibleText from '../style/legible-text.vue';
 import { useTheme } from '../style/use-theme.ts';
 import type { AboutRun } from './about-run.ts';
 import OddsPanel from './odds-panel.vue';
@@ -61,7 +62,7 @@ async function share() {
 
 <template>
   <header class="recorded">
-    <bdi class="name">{{ about.name }}</bdi>
+    <LegibleText class="name" :text="about.name" />
     <template v-if="!about.isReal">
       <span class="muted small">seed <span class="numbers">{{ player.shown.value?.film.outcome.seed }}</span></span>
       <RunVerdict />

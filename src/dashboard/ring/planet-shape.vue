@@ -33,9 +33,9 @@ const ray = computed(() => {
 
 /** A short name that has no room within stands outside of the ring, where no neighbour is; a long one below. */
 const beside = computed(() => {
-  const away = props.radius + 23;
+  const away = props.radius + 26;
   return label.value.length > MAX_WITHIN
-    ? { x: 0, y: away - 4 }
+    ? { x: 0, y: props.radius + 19 }
     : { x: away * Math.sin(props.angle), y: -away * Math.cos(props.angle) };
 });
 

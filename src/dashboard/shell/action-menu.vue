@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { nextTick, ref } from 'vue';
+import LegibleText from '../style/legible-text.vue';
 import type { MenuAction } from './menu-action.ts';
 
 const box = ref<HTMLElement>();
@@ -62,7 +63,7 @@ defineExpose({ open });
 
 <template>
   <div ref="box" popover class="menu" :style="{ left: `${place.x}px`, top: `${place.y}px` }" @keydown="type">
-    <p class="small muted"><bdi>{{ title }}</bdi></p>
+    <p class="small muted"><LegibleText :text="title" /></p>
     <div role="menu" :aria-label="title" data-menu>
       <button v-for="action in actions" :key="action.label" type="button" role="menuitem" tabindex="-1" :class="{ harm: action.isHarm }" @click="choose(action)">{{ action.label }}</button>
     </div>

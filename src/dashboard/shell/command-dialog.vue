@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue';
 import { usePlayer } from '../player/use-player.ts';
+import LegibleText from '../style/legible-text.vue';
 import { useCopy } from './use-copy.ts';
 
 const player = usePlayer();
@@ -15,7 +16,7 @@ watch(player.wanted, (wanted) => {
 
 <template>
   <dialog ref="box" aria-labelledby="wanted" data-command @click.self="box?.close()" @close="player.wanted.value = undefined">
-    <h2 id="wanted"><bdi>{{ player.wanted.value?.name }}</bdi></h2>
+    <h2 id="wanted"><LegibleText :text="player.wanted.value?.name" /></h2>
     <template v-if="player.wanted.value?.command">
       <p>This page holds the run as it was recorded. The command runs it again with this change, and shows both side by side:</p>
       <pre tabindex="0"><code>{{ player.wanted.value.command }}</code></pre>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, onMounted, ref } from 'vue';
 import { usePlayer } from '../player/use-player.ts';
+import LegibleText from '../style/legible-text.vue';
 import type { Theme } from '../style/use-theme.ts';
 import BrandMark from './brand-mark.vue';
 import RunVerdict from './run-verdict.vue';
@@ -48,7 +49,7 @@ onBeforeUnmount(() => window.removeEventListener('keydown', openSearch));
   <header>
     <BrandMark what="the simulation player" />
     <button type="button" class="testcase" aria-haspopup="dialog" :aria-label="`Testcase ${name}: choose another, or search`" data-testcase @click="search?.open()">
-      <bdi class="name">{{ name || 'choose a testcase' }}</bdi><kbd aria-hidden="true">/</kbd>
+      <LegibleText class="name" :text="name || 'choose a testcase'" /><kbd aria-hidden="true">/</kbd>
     </button>
     <label class="seed"><span class="small muted">seed</span>
       <input type="number" min="0" :max="MAX_SEED" step="1" required :value="outcome?.seed ?? 1" class="numbers" data-seed @change="changeSeed" />

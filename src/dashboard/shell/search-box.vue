@@ -2,6 +2,7 @@
 import { computed, nextTick, ref, shallowRef, watch } from 'vue';
 import { keyName } from '../../trace/format/name.ts';
 import { usePlayer } from '../player/use-player.ts';
+import LegibleText from '../style/legible-text.vue';
 import type { Example } from '../testcases/example.ts';
 import { createExample, findExamples } from '../testcases/example.ts';
 
@@ -128,7 +129,7 @@ defineExpose({ open });
       <template v-for="(choice, nth) in choices" :key="choice.id">
         <li v-if="choice.group !== choices[nth - 1]?.group" class="group small" role="presentation">{{ choice.group }}</li>
         <li :id="`choice-${nth}`" role="option" :aria-selected="nth === active" :data-choice="choice.id" @click="choose(choice)" @pointermove="active = nth">
-          <bdi>{{ choice.text }}</bdi> <span class="small" :class="choice.detail === 'shows a failure' ? 'bad' : 'muted'">{{ choice.detail }}</span>
+          <LegibleText :text="choice.text" /> <span class="small" :class="choice.detail === 'shows a failure' ? 'bad' : 'muted'">{{ choice.detail }}</span>
         </li>
       </template>
     </ul>

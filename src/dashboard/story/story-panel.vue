@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { computed } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { findChangedResults } from '../branches/changed-results.ts';
 import type { Findings } from '../findings/use-findings.ts';
 import { usePlayer } from '../player/use-player.ts';
+import LegibleText from '../style/legible-text.vue';
 
 const MAX_CHANGED = 30;
 
@@ -23,6 +24,17 @@ const now = computed(
   () => story.value?.lines.findLast(({ eventIndex }) => eventIndex < player.at.value)?.eventIndex,
 );
 
+const box = ref<HTMLElement>();
+/** Keeps that line in sight. Only the panel scrolls, since on a phone the page would leave the ring. */
+function scrollToNow() {
+  const panel = box.value?.parentElement;
+  const line = box.value?.querySelector('[aria-current]')?.getBoundingClientRect();
+  if (!panel || line === undefined) return;
+  const { top, bottom } = panel.getBoundingClientRect();
+  if (line.top < top || line.bottom > bottom) panel.scrollTop += (line.top + line.bottom - top - bottom) / 2;
+}
+watch([now, box], scrollToNow, { flush: 'post' });
+
 function goTo(at: number) {
   player.isPlaying.value = false;
   player.goToEvent(at + 1);
@@ -30,18 +42,18 @@ function goTo(at: number) {
 </script>
 
 <template>
-  <div v-if="outcome" class="panel-body">
+  <div v-if="outcome" ref="box" class="panel-body">
     <section v-if="changed.length > 0" aria-label="What the change does" data-changed>
       <ol class="steps">
         <li v-for="{ request, before, now: after } in changed" :key="request" class="past">
-          <button type="button" class="quiet" @click="goTo(after.requestEvent)"><span class="numbers tick">{{ after.from }}</span><span><bdi>{{ after.text }}</bdi>: <b><bdi>{{ after.result }}</bdi></b> <span class="small muted">before: <bdi>{{ before.result }}</bdi></span></span></button>
+          <button type="button" class="quiet" @click="goTo(after.requestEvent)"><span class="numbers tick">{{ after.from }}</span><span><LegibleText :text="after.text" />: <b><LegibleText :text="after.result" /></b> <span class="small muted">before: <LegibleText :text="before.result" /></span></span></button>
         </li>
       </ol>
     </section>
     <section v-if="story" aria-label="Step by step" data-story>
       <ol class="steps">
         <li v-for="line in story.lines" :key="line.eventIndex" :class="[line.weight, { past: line.eventIndex < player.at.value, now: line.eventIndex === now }]" :aria-current="line.eventIndex === now ? 'step' : undefined">
-          <button type="button" class="quiet" @click="goTo(line.eventIndex)"><span class="numbers tick">{{ line.tick }}</span><bdi>{{ line.text }}</bdi></button>
+          <button type="button" class="quiet" @click="goTo(line.eventIndex)"><span class="numbers tick">{{ line.tick }}</span><LegibleText :text="line.text" /></button>
         </li>
       </ol>
       <details class="small">
@@ -51,20 +63,20 @@ function goTo(at: number) {
     </section>
     <p v-else-if="findings.chosen.value" class="muted small" role="status">…</p>
     <section class="testcase" aria-label="The testcase">
-      <h2>{{ outcome.title }}</h2>
-      <p v-if="outcome.why" class="small soft">{{ outcome.why }}</p>
+      <h2><LegibleText :text="outcome.title" /></h2>
+      <p v-if="outcome.why" class="small soft"><LegibleText :text="outcome.why.trim().replace(/\s+/g, ' ')" /></p>
       <p v-if="outcome.source" class="small muted">{{ outcome.source }}</p>
       <ul v-if="outcome.points" class="rows small" data-points>
         <li v-for="row in outcome.points.rows" :key="row.claim" :class="row.earned === row.points ? 'met' : row.gradable ? 'unmet' : 'open'">
           <span class="mark" aria-hidden="true">{{ row.earned === row.points ? '✓' : row.gradable ? '✗' : '–' }}</span>
-          <span>{{ row.claim }} <span class="muted">{{ row.seen }}</span></span>
+          <span>{{ row.claim }} <LegibleText class="muted" :text="row.seen" /></span>
           <span class="numbers muted">{{ row.earned }}/{{ row.points }}</span>
         </li>
       </ul>
       <ul v-if="outcome.rows.length > 0" class="rows small" data-verdicts>
         <li v-for="row in outcome.rows" :key="row.checker" :class="row.met ? 'met' : row.verdict === 'undecided' ? 'open' : 'unmet'">
           <span class="mark" aria-hidden="true">{{ row.met ? '✓' : row.verdict === 'undecided' ? '–' : '✗' }}</span>
-          <span>{{ row.checker.replaceAll('-', ' ') }} <b>{{ row.verdict }}</b><template v-if="row.wanted === 'broken'"> as claimed</template> <span class="muted">{{ row.seen }}</span></span>
+          <span>{{ row.checker.replaceAll('-', ' ') }} <b>{{ row.verdict }}</b><template v-if="row.wanted === 'broken'"> as claimed</template> <LegibleText class="muted" :text="row.seen" /></span>
         </li>
       </ul>
     </section>

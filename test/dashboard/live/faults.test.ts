@@ -1,6 +1,6 @@
 import test from 'ava';
 import type { ClusterState, Fault } from '../../../src/dashboard/live/faults.ts';
-import { followFaults } from '../../../src/dashboard/live/faults.ts';
+import { followFaults, listStretches } from '../../../src/dashboard/live/faults.ts';
 import type { ClusterUpdate, NodeFault } from '../../../src/dashboard/live/updates.ts';
 import { processes, self } from './cluster-state.ts';
 
@@ -53,5 +53,22 @@ test('a fault that began before the page was opened has its start time, but no t
   const seen = { update: paused, statuses: suspecting };
   t.like(follow([seen, seen], 900), [
     { at: 1, isWatched: false, noticedAt: undefined, settledAt: undefined },
+  ]);
+});
+
+test('faults of one kind and one minute are one stretch of the band, which names all their nodes', (t) => {
+  const fault = (node: number, at: number, backAt?: number) =>
+    ({
+      node,
+      kind: 'paused',
+      at,
+      backAt,
+      isWatched: false,
+      noticedAt: undefined,
+      settledAt: undefined,
+    }) as const;
+  t.deepEqual(listStretches([fault(4, 905), fault(1, 900), fault(2, 100, 110)], 1000), [
+    { at: 0, from: 100, to: 110, text: 'n2 paused' },
+    { at: 1, from: 900, to: 1000, text: 'n1 n4 paused' },
   ]);
 });
