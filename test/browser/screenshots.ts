@@ -24,11 +24,19 @@ interface Picture {
 
 const PICTURES: readonly Picture[] = [
   {
-    ...{ name: 'player', file: 'read.conf', width: 1240, height: 800, scheme: 'dark' },
+    name: 'player',
+    file: 'read.conf',
+    width: 1240,
+    height: 800,
+    scheme: 'dark',
     pose: (page) => page.locator('[data-story]').waitFor(),
   },
   {
-    ...{ name: 'branches', file: 'read.conf', width: 1240, height: 800, scheme: 'light' },
+    name: 'branches',
+    file: 'read.conf',
+    width: 1240,
+    height: 800,
+    scheme: 'light',
     pose: async (page) => {
       await page.locator('[data-undo]').click();
       await page.locator('[data-parting]').waitFor();
@@ -36,7 +44,11 @@ const PICTURES: readonly Picture[] = [
     },
   },
   {
-    ...{ name: 'phone', file: 'read.conf', width: 390, height: 844, scheme: 'dark' },
+    name: 'phone',
+    file: 'read.conf',
+    width: 390,
+    height: 844,
+    scheme: 'dark',
     pose: (page) => page.locator('[data-story]').waitFor(),
   },
 ];

@@ -11,7 +11,7 @@ import { findFirstDifference } from '../../src/dashboard/branches/first-differen
 import { delayPacket, deliverFirst, dropPacket } from '../../src/dashboard/branches/packet-changes.ts';
 import { buildScenario } from '../../src/dashboard/simulator/build-scenario.ts';
 import type { Change } from '../../src/explore/recorded/change.ts';
-import { getKindCode } from '../../src/explore/recorded/kind-codes.ts';
+import { getKindCode } from '../../src/explore/recorded/event-log.ts';
 import { must } from '../../src/lib/assert.ts';
 import { formatScenario } from '../../src/scenario/format/format.ts';
 import { ScenarioError } from '../../src/scenario/scenario-error.ts';

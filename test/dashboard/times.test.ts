@@ -2,7 +2,7 @@ import test from 'ava';
 import fc from 'fast-check';
 import { SpanIndex } from '../../src/dashboard/diagram/span-index.ts';
 import { Times } from '../../src/dashboard/player/times.ts';
-import { getKindCode } from '../../src/explore/recorded/kind-codes.ts';
+import { getKindCode } from '../../src/explore/recorded/event-log.ts';
 import { filmed } from './filmed.ts';
 
 const { film, scenario } = filmed('read.conf');

@@ -40,7 +40,9 @@ test('nodes that start one tick after another share a line', (t) => {
 
 test('a change of the ring is printed when the first node adopts it', (t) => {
   const epoch = (tick: number, number: number, owners: readonly number[], target?: readonly number[]) => ({
-    ...{ kind: 'noted', tick, node: 1 },
+    kind: 'noted',
+    tick,
+    node: 1,
     note: { kind: 'epoch-adopted', epoch: number, owners, ...(target === undefined ? {} : { target }) },
   });
   const told = [

@@ -14,7 +14,13 @@ const REPORT: SweepReport = {
   digest: '0'.repeat(16),
   testcases: [
     {
-      ...{ testcase: 'a<b', file: 'a&b.yaml', runs: 9, held: 5, broken: 2, undecided: 1, crashed: 1 },
+      testcase: 'a<b',
+      file: 'a&b.yaml',
+      runs: 9,
+      held: 5,
+      broken: 2,
+      undecided: 1,
+      crashed: 1,
       digest: '0'.repeat(16),
       groups: [
         { kind: 'crashed', failure: 'crash: "x" \u0000', count: 1, seeds: [4] },
@@ -26,14 +32,32 @@ const REPORT: SweepReport = {
       again: (seed) => `run 'a&b.yaml' --seed ${seed}`,
     },
     {
-      ...{ testcase: 'calm', file: 'c.yaml', runs: 9, held: 9, broken: 0, undecided: 0, crashed: 0 },
-      ...{ digest: '0'.repeat(16), groups: [], again: String },
+      testcase: 'calm',
+      file: 'c.yaml',
+      runs: 9,
+      held: 9,
+      broken: 0,
+      undecided: 0,
+      crashed: 0,
+      digest: '0'.repeat(16),
+      groups: [],
+      again: String,
       vacuous: [{ claim: 'no-resurrection', count: 9 }],
       unjudged: ['no-resurrection'],
     },
     {
-      ...{ testcase: 'never', file: 'n.yaml', runs: 0, held: 0, broken: 0, undecided: 0, crashed: 0 },
-      ...{ digest: '0'.repeat(16), groups: [], vacuous: [], unjudged: [], again: String },
+      testcase: 'never',
+      file: 'n.yaml',
+      runs: 0,
+      held: 0,
+      broken: 0,
+      undecided: 0,
+      crashed: 0,
+      digest: '0'.repeat(16),
+      groups: [],
+      vacuous: [],
+      unjudged: [],
+      again: String,
     },
   ],
 };
@@ -50,7 +74,9 @@ test('a sweep is formatted as well-formed JUnit XML, whatever characters its nam
 
 test('names of JUnit tests do not contain the number of seeds, which is a property', (t) => {
   const more = REPORT.testcases.map((of) => ({
-    ...{ ...of, runs: of.runs * 2, held: of.held * 2 },
+    ...of,
+    runs: of.runs * 2,
+    held: of.held * 2,
     groups: of.groups.map((group) => ({ ...group, count: group.count * 2 })),
   }));
   const namesIn = (xml: string) => [...xml.matchAll(/<testcase .* name="([^"]*)"/g)].map(([, name]) => name);

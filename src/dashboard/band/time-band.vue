@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue';
 import type { OperationBar } from '../../explore/recorded/film.ts';
 import type { Branch } from '../branches/branch.ts';
-import { usePlayer } from '../player/use-player.ts';
+import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
 import { Palette } from '../style/palette.ts';
 import { useCanvas } from '../style/use-canvas.ts';

@@ -2,8 +2,8 @@
 import { computed } from 'vue';
 import type { OperationBar } from '../../explore/recorded/film.ts';
 import { findChangedResults } from '../branches/changed-results.ts';
+import { usePlayer } from '../player/player.ts';
 import { SPEEDS } from '../player/speeds.ts';
-import { usePlayer } from '../player/use-player.ts';
 import TimeBand from './time-band.vue';
 
 const emit = defineEmits<{ operation: [bar: OperationBar] }>();

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { usePlayer } from '../player/use-player.ts';
+import { usePlayer } from '../player/player.ts';
 import type { Branch } from './branch.ts';
 import { findFirstDifference } from './first-difference.ts';
 

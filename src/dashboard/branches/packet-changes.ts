@@ -1,7 +1,6 @@
 import type { Change } from '../../explore/recorded/change.ts';
 import type { EventLog } from '../../explore/recorded/event-log.ts';
-import { NONE } from '../../explore/recorded/event-log.ts';
-import { getKindCode } from '../../explore/recorded/kind-codes.ts';
+import { getKindCode, NONE } from '../../explore/recorded/event-log.ts';
 import { hostNumber } from '../../sim/identity.ts';
 
 const SENT = getKindCode('sent');

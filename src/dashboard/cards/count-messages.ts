@@ -1,5 +1,5 @@
 import type { EventLog } from '../../explore/recorded/event-log.ts';
-import { getKindCode } from '../../explore/recorded/kind-codes.ts';
+import { getKindCode } from '../../explore/recorded/event-log.ts';
 import type { NodeRows } from '../world/node-rows.ts';
 
 const SENT = getKindCode('sent');

@@ -4,12 +4,12 @@ import { getNodeName } from '../../explore/recorded/film.ts';
 import type { RecordCounts } from '../../explore/recorded/stored-records.ts';
 import { hostNumber } from '../../sim/identity.ts';
 import { keyName, valueName } from '../../trace/format/name.ts';
-import { usePlayer } from '../player/use-player.ts';
+import { usePlayer } from '../player/player.ts';
 import { getRingView } from '../ring/views.ts';
 import type { HostDetail } from '../simulator/simulator.ts';
 import LegibleText from '../style/legible-text.vue';
 import { nodeColour } from '../style/palette.ts';
-import { presentNodes } from '../world/present-nodes.ts';
+import { presentNodes } from '../world/world-state.ts';
 import { countMessages } from './count-messages.ts';
 
 /** The messages of the latest so many ticks are counted. */

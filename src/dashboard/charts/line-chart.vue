@@ -5,7 +5,7 @@ import { computed, onBeforeUnmount, ref, watch } from 'vue';
 import 'uplot/dist/uPlot.min.css';
 import { Palette } from '../style/palette.ts';
 import { useRedraw } from '../style/use-canvas.ts';
-import type { Chart } from './chart.ts';
+import type { Chart } from './series.ts';
 
 const props = defineProps<{
   chart: Chart;

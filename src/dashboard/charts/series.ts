@@ -1,9 +1,20 @@
-import { NONE, OUTCOMES } from '../../explore/recorded/event-log.ts';
-import { getKindCode } from '../../explore/recorded/kind-codes.ts';
+import { getKindCode, NONE, OUTCOMES } from '../../explore/recorded/event-log.ts';
 import type { RecordCounts } from '../../explore/recorded/stored-records.ts';
 import type { Branch } from '../branches/branch.ts';
 import { compareRingViews } from '../ring/views.ts';
-import type { Chart } from './chart.ts';
+
+/** A line chart. */
+export interface Chart {
+  readonly title: string;
+  readonly unit: string;
+  /** The times of the values, ascending. */
+  readonly at: readonly number[];
+  readonly lines: readonly {
+    readonly name: string;
+    readonly colour: string;
+    readonly values: readonly (number | null)[];
+  }[];
+}
 
 /** The number of points of a chart of operations. */
 const MAX_BUCKETS = 80;

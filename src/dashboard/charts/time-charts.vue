@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { shallowRef, watch } from 'vue';
-import { usePlayer } from '../player/use-player.ts';
-import type { Chart } from './chart.ts';
+import { usePlayer } from '../player/player.ts';
 import LineChart from './line-chart.vue';
+import type { Chart } from './series.ts';
 import { agreementChart, balanceChart, operationCharts } from './series.ts';
 
 const player = usePlayer();

@@ -1,4 +1,4 @@
-import { getKindCode, NO_MESSAGE } from '../../explore/recorded/kind-codes.ts';
+import { getKindCode, NO_MESSAGE } from '../../explore/recorded/event-log.ts';
 import { MESSAGE_FAMILIES } from '../../trace/message.ts';
 
 /** Groups of messages by subject. Each has a colour, `--family-NAME`. */

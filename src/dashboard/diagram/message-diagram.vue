@@ -2,7 +2,7 @@
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { Story } from '../../explore/explain/story.ts';
 import { useTimeZoom } from '../band/use-time-zoom.ts';
-import { usePlayer } from '../player/use-player.ts';
+import { usePlayer } from '../player/player.ts';
 import { packetActions } from '../ring/actions.ts';
 import ActionMenu from '../shell/action-menu.vue';
 import { Palette } from '../style/palette.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { getNodeName } from '../../explore/recorded/film.ts';
-import { usePlayer } from '../player/use-player.ts';
+import { usePlayer } from '../player/player.ts';
 import type { Family } from './families.ts';
 import { FAMILIES } from './families.ts';
 import { useFilter } from './filter.ts';

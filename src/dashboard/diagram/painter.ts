@@ -1,6 +1,5 @@
-import { NONE } from '../../explore/recorded/event-log.ts';
+import { getKindCode, NONE } from '../../explore/recorded/event-log.ts';
 import { getNodeName } from '../../explore/recorded/film.ts';
-import { getKindCode } from '../../explore/recorded/kind-codes.ts';
 import { lowerBound } from '../../lib/lower-bound.ts';
 import type { View } from '../band/view.ts';
 import { listAxisTicks } from '../band/view.ts';

@@ -1,6 +1,5 @@
 import type { EventLog } from '../../explore/recorded/event-log.ts';
-import { NONE } from '../../explore/recorded/event-log.ts';
-import { getKindCode } from '../../explore/recorded/kind-codes.ts';
+import { getKindCode, NONE } from '../../explore/recorded/event-log.ts';
 
 const BLOCK_PACKETS = 512;
 const SENT = getKindCode('sent');

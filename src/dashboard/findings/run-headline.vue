@@ -2,8 +2,8 @@
 import { computed } from 'vue';
 import type { ChangedResult } from '../branches/changed-results.ts';
 import { describeChangedResults, findChangedResults } from '../branches/changed-results.ts';
+import { usePlayer } from '../player/player.ts';
 import { speedToFollow } from '../player/speeds.ts';
-import { usePlayer } from '../player/use-player.ts';
 import LegibleText from '../style/legible-text.vue';
 import { describeUnmetDemands } from './unmet-demands.ts';
 import type { Findings } from './use-findings.ts';

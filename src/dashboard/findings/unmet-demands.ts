@@ -1,4 +1,4 @@
-import type { RunOutcome } from '../../explore/recorded/run-outcome.ts';
+import type { RunOutcome } from '../../explore/recorded/film.ts';
 
 /**
  * Says which points and checks a run without a failed operation missed.

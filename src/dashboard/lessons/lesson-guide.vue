@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
 import type { Tab } from '../panels/tabs.ts';
-import { usePlayer } from '../player/use-player.ts';
-import type { Lesson, Step } from './lesson.ts';
+import { usePlayer } from '../player/player.ts';
+import type { Lesson, Step } from './lessons.ts';
 import { LESSONS } from './lessons.ts';
 
 const emit = defineEmits<{ close: []; run: [file: string, seed: number | undefined]; tab: [tab: Tab] }>();

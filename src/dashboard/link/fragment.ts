@@ -1,3 +1,6 @@
+import type { Change } from '../../explore/recorded/change.ts';
+import { isChange } from '../../explore/recorded/change.ts';
+import { tryParseJson } from '../../lib/json.ts';
 import { compressText, decompressText } from './compress.ts';
 
 /** The run in a link: all that determines it, and the digest that it should have. */
@@ -63,4 +66,14 @@ async function decompress(compressed: string): Promise<string> {
   return decompressText(compressed).catch(() => {
     throw new InvalidLink('this link is damaged: it was cut short, or changed on its way');
   });
+}
+
+const MAX_CHANGES = 1000;
+
+/** Parses the changes in a link. Whether they are possible is checked when the scenario is built. @throws InvalidLink */
+export function parseChanges(text: string): readonly Change[] {
+  if (text === '') return [];
+  const changes = tryParseJson(text);
+  if (Array.isArray(changes) && changes.length <= MAX_CHANGES && changes.every(isChange)) return changes;
+  throw new InvalidLink('the changes of this link are damaged');
 }

@@ -4,8 +4,7 @@ import type { Branch } from '../branches/branch.ts';
 import type { Tab } from '../panels/tabs.ts';
 import { TABS } from '../panels/tabs.ts';
 import type { Player } from '../player/player.ts';
-import { parseChanges } from './changes.ts';
-import { formatFragment, parseFragment } from './fragment.ts';
+import { formatFragment, parseChanges, parseFragment } from './fragment.ts';
 import { formatPlace, parsePlace } from './place.ts';
 
 /** The time must not have changed for this long before it is written to the address. */

@@ -4,8 +4,8 @@ import RecordedApp from '../recorded/recorded-app.vue';
 import { RecordedSource } from '../recorded/recorded-source.ts';
 import type { ControllerClient } from './controller-client.ts';
 import { describeFailure } from './controller-client.ts';
-import type { IncidentName } from './incident-name.ts';
-import { formatIncidentName } from './incident-name.ts';
+import type { IncidentName } from './use-incident.ts';
+import { formatIncidentName } from './use-incident.ts';
 
 const props = defineProps<{ controller: ControllerClient; incident: IncidentName }>();
 const emit = defineEmits<{ close: [] }>();

@@ -25,14 +25,18 @@ const charts = computed(() => {
   const at = props.moments.map((one) => one.at);
   return [
     {
-      ...{ title: 'Requests', unit: 'per second, of all nodes', at },
+      title: 'Requests',
+      unit: 'per second, of all nodes',
+      at,
       lines: [
         { name: 'reads', colour: 'node-0', values: column('reads') },
         { name: 'writes', colour: 'node-1', values: column('writes') },
       ],
     },
     {
-      ...{ title: 'Latency', unit: 'ms at most, at the slowest node', at },
+      title: 'Latency',
+      unit: 'ms at most, at the slowest node',
+      at,
       lines: [
         { name: 'median', colour: 'node-0', values: column('median') },
         { name: 'p99', colour: 'node-3', values: column('p99') },

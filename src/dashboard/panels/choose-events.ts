@@ -1,5 +1,5 @@
 import type { EventLog } from '../../explore/recorded/event-log.ts';
-import { getKindCode, NO_MESSAGE } from '../../explore/recorded/kind-codes.ts';
+import { getKindCode, NO_MESSAGE } from '../../explore/recorded/event-log.ts';
 import type { Family } from '../diagram/families.ts';
 import { FAMILIES, familyOf } from '../diagram/families.ts';
 

@@ -4,7 +4,7 @@ import { computed, onMounted, ref, shallowRef, watch } from 'vue';
 import { lowerBound } from '../../lib/lower-bound.ts';
 import { useFilter } from '../diagram/filter.ts';
 import MessageFilter from '../diagram/message-filter.vue';
-import { usePlayer } from '../player/use-player.ts';
+import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
 import { chooseEvents } from './choose-events.ts';
 

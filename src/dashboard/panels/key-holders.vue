@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import { getNodeName } from '../../explore/recorded/film.ts';
 import type { Holding } from '../../explore/recorded/stored-records.ts';
 import { valueName } from '../../trace/format/name.ts';
-import { usePlayer } from '../player/use-player.ts';
+import { usePlayer } from '../player/player.ts';
 import { KeyPlacements, PLACES } from '../ring/placement.ts';
 import { compareRingViews, getRingView } from '../ring/views.ts';
 import LegibleText from '../style/legible-text.vue';

@@ -1,6 +1,7 @@
 import type { InjectionKey, Ref, ShallowRef } from 'vue';
-import { computed, ref, shallowRef } from 'vue';
+import { computed, inject, ref, shallowRef } from 'vue';
 import type { Change } from '../../explore/recorded/change.ts';
+import { must } from '../../lib/assert.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
 import type { View } from '../band/view.ts';
 import { clampView, followTime, viewAround, zoomView } from '../band/view.ts';
@@ -8,9 +9,8 @@ import type { Branch } from '../branches/branch.ts';
 import { createBranch } from '../branches/branch.ts';
 import { findChangedResults } from '../branches/changed-results.ts';
 import { describeChanges } from '../branches/describe-changes.ts';
-import type { RunRequest } from '../simulator/run-request.ts';
 import type { RunSource } from '../simulator/run-source.ts';
-import type { OpenedRun } from '../simulator/simulator.ts';
+import type { OpenedRun, RunRequest } from '../simulator/simulator.ts';
 import { CancelledRun } from '../simulator/simulator-threads.ts';
 import type { WorldState } from '../world/world-state.ts';
 import { NORMAL_SPEED } from './speeds.ts';
@@ -243,3 +243,8 @@ export class Player {
 }
 
 export const PLAYER: InjectionKey<Player> = Symbol('player');
+
+/** The player of the page, in any component below it. */
+export function usePlayer(): Player {
+  return must(inject(PLAYER), 'the player');
+}

@@ -8,7 +8,7 @@ import type { Findings } from '../findings/use-findings.ts';
 import DetailTabs from '../panels/detail-tabs.vue';
 import type { Tab } from '../panels/tabs.ts';
 import RingView from '../ring/ring-view.vue';
-import { usePlayer } from './use-player.ts';
+import { usePlayer } from './player.ts';
 import './page.css';
 
 const tab = defineModel<Tab>({ required: true });

@@ -3,7 +3,7 @@ import { parseRecordedRun } from '../../explore/recorded/recorded-run.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
 import { decompressText } from '../link/compress.ts';
 import type { AboutRun } from './about-run.ts';
-import { formatCommand } from './format-command.ts';
+import { formatCommand } from './about-run.ts';
 import HistoryApp from './history-app.vue';
 import RecordedApp from './recorded-app.vue';
 import { RecordedSource } from './recorded-source.ts';

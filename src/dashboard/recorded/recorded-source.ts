@@ -1,9 +1,8 @@
 import type { Change } from '../../explore/recorded/change.ts';
 import type { RecordedRun } from '../../explore/recorded/recorded-run.ts';
 import { must } from '../../lib/assert.ts';
-import type { RunRequest } from '../simulator/run-request.ts';
 import type { RestOf, RunMethod, RunSource } from '../simulator/run-source.ts';
-import type { OpenedRun, Simulator } from '../simulator/simulator.ts';
+import type { OpenedRun, RunRequest, Simulator } from '../simulator/simulator.ts';
 import { inspectRecorded } from './inspect-recorded.ts';
 
 /** The methods of a simulator, with results from the record. */

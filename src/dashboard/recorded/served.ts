@@ -1,7 +1,7 @@
 import { createApp } from 'vue';
 import type { RecordedRun } from '../../explore/recorded/recorded-run.ts';
 import { parseRecordedRun } from '../../explore/recorded/recorded-run.ts';
-import type { RunRequest } from '../simulator/run-request.ts';
+import type { RunRequest } from '../simulator/simulator.ts';
 import type { AboutRun } from './about-run.ts';
 import RecordedApp from './recorded-app.vue';
 import { RecordedSource } from './recorded-source.ts';

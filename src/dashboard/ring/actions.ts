@@ -5,7 +5,14 @@ import type { Branch } from '../branches/branch.ts';
 import { cutOff, cutOneWay, HOST_BUTTONS, skewClock, slowDown } from '../branches/fault-changes.ts';
 import { delayPacket, deliverFirst, dropPacket } from '../branches/packet-changes.ts';
 import type { Player } from '../player/player.ts';
-import type { MenuAction } from '../shell/menu-action.ts';
+
+/** An entry of a menu. */
+export interface MenuAction {
+  readonly label: string;
+  readonly act: () => void;
+  /** Whether it causes a fault. */
+  readonly isHarm?: boolean;
+}
 
 /** The faults that are possible in each state of a host, by the labels of their buttons. */
 const POSSIBLE_FAULTS: Readonly<Record<string, RegExp>> = {

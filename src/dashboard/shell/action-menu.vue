@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { nextTick, ref } from 'vue';
+import type { MenuAction } from '../ring/actions.ts';
 import LegibleText from '../style/legible-text.vue';
-import type { MenuAction } from './menu-action.ts';
 
 const box = ref<HTMLElement>();
 const title = ref('');

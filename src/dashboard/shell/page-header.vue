@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, onMounted, ref } from 'vue';
-import { usePlayer } from '../player/use-player.ts';
+import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
 import type { Theme } from '../style/use-theme.ts';
 import BrandMark from './brand-mark.vue';

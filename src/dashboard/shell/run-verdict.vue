@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { usePlayer } from '../player/use-player.ts';
+import { usePlayer } from '../player/player.ts';
 
 const player = usePlayer();
 const outcome = computed(() => player.shown.value?.film.outcome);

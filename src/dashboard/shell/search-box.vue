@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, shallowRef, watch } from 'vue';
 import { keyName } from '../../trace/format/name.ts';
-import { usePlayer } from '../player/use-player.ts';
+import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
 import type { Example } from '../testcases/example.ts';
 import { createExample, findExamples } from '../testcases/example.ts';

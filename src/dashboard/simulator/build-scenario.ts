@@ -3,7 +3,7 @@ import { readScenarioFile } from '../../scenario/file/read.ts';
 import { readTestcase } from '../../scenario/read.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { addProgram } from './fetch-protocol.ts';
-import type { RunRequest } from './run-request.ts';
+import type { RunRequest } from './simulator.ts';
 
 /** Parses the testcase of a request and applies its changes. @throws ScenarioError at the first mistake */
 export function buildScenario({ file, text, seed, changes }: RunRequest): Scenario {

@@ -4,7 +4,7 @@ import { readScenarioFile } from '../../scenario/file/read.ts';
 import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
 import { readTestcase } from '../../scenario/read.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import type { RunRequest } from './run-request.ts';
+import type { RunRequest } from './simulator.ts';
 
 /** The module that `orrery play` serves for a testcase with a custom protocol. */
 interface ProtocolModule {

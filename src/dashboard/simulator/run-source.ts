@@ -1,7 +1,6 @@
 import type { Change } from '../../explore/recorded/change.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
-import type { RunRequest } from './run-request.ts';
-import type { OpenedRun, Simulator } from './simulator.ts';
+import type { OpenedRun, RunRequest, Simulator } from './simulator.ts';
 
 /** The calls about one run. Their first parameter is its number. */
 export type RunMethod = Exclude<keyof Simulator, 'open' | 'close' | 'readHistory'>;

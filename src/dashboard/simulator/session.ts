@@ -1,3 +1,5 @@
+import { EventReader } from '../../check/formats/event-reader.ts';
+import { judgeEvents } from '../../check/judge-events.ts';
 import { nodeId } from '../../core/ids.ts';
 import { tick as tickOf } from '../../core/time.ts';
 import { timerInstance, timerPurpose } from '../../core/timer.ts';
@@ -14,15 +16,14 @@ import { canFollow, followRecords } from '../../explore/recorded/stored-records.
 import { simulate } from '../../hosted/simulate.ts';
 import { must } from '../../lib/assert.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
+import { describeHistory } from '../../report/terminal/history-report.ts';
 import { formatScenario } from '../../scenario/format/format.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatEvent } from '../../trace/format/event.ts';
 import { versionName } from '../../trace/format/name.ts';
 import { Recorder } from '../../trace/recorder.ts';
-import { readHistory } from '../histories/read-history.ts';
 import { buildScenario } from './build-scenario.ts';
-import type { RunRequest } from './run-request.ts';
-import type { HostDetail, OpenedRun, Simulator } from './simulator.ts';
+import type { HostDetail, OpenedRun, RunRequest, Simulator } from './simulator.ts';
 
 const TIMERS = { getPurpose: timerPurpose, getInstance: timerInstance };
 
@@ -130,7 +131,11 @@ export class Session implements Simulator {
   }
 
   readHistory(name: string, text: string): HistoryReport {
-    return readHistory(name, text);
+    const reader = new EventReader();
+    reader.push(text.replace(/^\uFEFF/, ''));
+    reader.finish();
+    const placeOf = (line: number): string => `line ${line}`;
+    return describeHistory({ name, judged: judgeEvents(reader.table), placeOf }, reader.table);
   }
 
   yaml(run: number): string {

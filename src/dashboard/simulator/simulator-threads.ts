@@ -1,8 +1,7 @@
 import { must } from '../../lib/assert.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
-import type { RunRequest } from './run-request.ts';
 import type { RestOf, RunMethod, RunSource } from './run-source.ts';
-import type { OpenedRun, Simulator } from './simulator.ts';
+import type { OpenedRun, RunRequest, Simulator } from './simulator.ts';
 import { SimulatorThread } from './simulator-thread.ts';
 
 /** The run was cancelled, by the user or because another one was requested. */

@@ -1,10 +1,21 @@
 import type { Story } from '../../explore/explain/story.ts';
 import type { HostState } from '../../explore/host-state.ts';
+import type { Change } from '../../explore/recorded/change.ts';
 import type { Film } from '../../explore/recorded/film.ts';
 import type { RunFindings } from '../../explore/recorded/finding.ts';
 import type { Holding, RecordCounts } from '../../explore/recorded/stored-records.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
-import type { RunRequest } from './run-request.ts';
+
+/** What to simulate: a testcase, its seed, and changes to it. */
+export interface RunRequest {
+  /** The name of the testcase file. Its extension determines how the text is parsed. */
+  readonly file: string;
+  readonly text: string;
+  /** undefined: the seed of the testcase. */
+  readonly seed: number | undefined;
+  /** Further entries for `faults`, as in a scenario file. */
+  readonly changes: readonly Change[];
+}
 
 /** The state of a host and of its node at the end of a tick. */
 export interface HostDetail extends Pick<HostState, 'identity' | 'state' | 'members' | 'own'> {

@@ -2,9 +2,8 @@ import { HistoryError } from '../../check/history/history-error.ts';
 import { CustomProtocolError } from '../../hosted/protocol/custom-protocol-error.ts';
 import { ScenarioError } from '../../scenario/scenario-error.ts';
 import { fetchProtocol } from './fetch-protocol.ts';
-import type { RunRequest } from './run-request.ts';
 import { Session } from './session.ts';
-import type { OpenedRun, Simulator } from './simulator.ts';
+import type { OpenedRun, RunRequest, Simulator } from './simulator.ts';
 import type { ThreadReply, ThreadRequest } from './simulator-thread.ts';
 
 /** The id of the call that is being handled. */

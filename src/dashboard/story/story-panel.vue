@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue';
 import { findChangedResults } from '../branches/changed-results.ts';
 import type { Findings } from '../findings/use-findings.ts';
-import { usePlayer } from '../player/use-player.ts';
+import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
 
 const MAX_CHANGED = 30;

@@ -1,5 +1,5 @@
 import type { EventLog } from '../../explore/recorded/event-log.ts';
-import { getKindCode } from '../../explore/recorded/kind-codes.ts';
+import { getKindCode } from '../../explore/recorded/event-log.ts';
 import { must } from '../../lib/assert.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { NodeRows } from './node-rows.ts';

@@ -1,3 +1,6 @@
+import { hostNumber } from '../../sim/identity.ts';
+import type { NodeRows } from './node-rows.ts';
+
 /** The states of a node. A `replaced` one was followed by a node of another identity on the same host. */
 export const LIVES = ['waiting', 'up', 'paused', 'crashed', 'replaced'] as const;
 
@@ -5,8 +8,6 @@ export type Life = (typeof LIVES)[number];
 
 /** What one node thinks of another. It suspects a member that it has not heard of for too long. */
 const OPINIONS = ['unknown', 'member', 'suspected'] as const;
-
-export type Opinion = (typeof OPINIONS)[number];
 
 /** A fault of links that is in force. */
 export interface FaultInForce {
@@ -58,4 +59,14 @@ export function countOpinions(
     if (opinion === SUSPECTED) counts.suspecting += 1;
   }
   return counts;
+}
+
+/** The node that runs on each host now, or that will run there first, in the order of the hosts. */
+export function presentNodes({ lives }: WorldState, rows: NodeRows, hosts: number): readonly number[] {
+  const present = new Map<number, number>();
+  rows.ids.forEach((id, row) => {
+    const host = hostNumber(id, hosts);
+    if (!present.has(host) || lives[row] !== 'waiting') present.set(host, id);
+  });
+  return [...present].sort(([a], [b]) => a - b).map(([, id]) => id);
 }

@@ -1,3 +1,6 @@
+import { must } from '../../lib/assert.ts';
+import { EVENT_KINDS } from '../event-kinds.ts';
+
 /** The outcomes of operations; an event log contains positions in this list. */
 export const OUTCOMES = ['ok', 'failed', 'unknown'] as const;
 
@@ -10,7 +13,7 @@ export const NONE = -1;
  */
 export interface EventLog {
   readonly length: number;
-  /** Codes of the kinds of events, see `kind-codes.ts`; for a note the code of its own kind. */
+  /** Codes of the kinds of events, see `getKindCode`; for a note the code of its own kind. */
   readonly kind: Uint8Array<ArrayBuffer>;
   readonly tick: Int32Array<ArrayBuffer>;
   /** The node of the event; 0 if there is none. */
@@ -36,4 +39,14 @@ export function tickStarts({ tick, length }: EventLog, lastTick: number): Int32A
   // A tick without events starts where the next one does.
   for (let t = lastTick; t >= 0; t -= 1) starts[t] = Math.min(starts[t] as number, starts[t + 1] as number);
   return starts;
+}
+
+/** In place of the code of a message, for events without a message. */
+export const NO_MESSAGE = 255;
+
+const CODES: ReadonlyMap<string, number> = new Map(EVENT_KINDS.map((name, code) => [name, code]));
+
+/** The code of a kind of events, notes or messages: its position in `EVENT_KINDS`. */
+export function getKindCode(name: string): number {
+  return must(CODES.get(name), `code of ${name}`);
 }

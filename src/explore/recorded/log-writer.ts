@@ -1,8 +1,7 @@
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventLog } from './event-log.ts';
-import { NONE, OUTCOMES } from './event-log.ts';
-import { getKindCode, NO_MESSAGE } from './kind-codes.ts';
+import { getKindCode, NO_MESSAGE, NONE, OUTCOMES } from './event-log.ts';
 
 const INITIAL_ROWS = 1 << 14;
 

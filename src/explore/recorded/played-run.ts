@@ -13,11 +13,10 @@ import type { JudgedRun } from '../judge.ts';
 import { Judge } from '../judge.ts';
 import { RunGrader } from '../run-grader.ts';
 import { getPointsVerdict, getScenarioVerdict } from '../verdict.ts';
-import type { Film, RingPlan, WorldEvent } from './film.ts';
+import type { Film, RingPlan, RunOutcome, WorldEvent } from './film.ts';
 import { listHttpRequests } from './list-http-requests.ts';
 import { listOperations } from './list-operations.ts';
 import { EventLogWriter } from './log-writer.ts';
-import type { RunOutcome } from './run-outcome.ts';
 
 /** Maximum number of events that are kept as objects. Without them, explanations need another run. */
 const MAX_KEPT_EVENTS = 1_500_000;

@@ -6,12 +6,18 @@ export function processes(
 ): ClusterUpdate {
   const ids = states.map((_, nth) => nth + 1);
   return {
-    ...{ status: 'ready', replica_count: 3 },
+    status: 'ready',
+    replica_count: 3,
     nodes: states.map(([status, starts = 1], nth) => ({
-      ...{ node_id: nth + 1, address: `${nth + 1}`, status, starts, pid: 100 + starts },
+      node_id: nth + 1,
+      address: `${nth + 1}`,
+      status,
+      starts,
+      pid: 100 + starts,
     })),
     ring: {
-      ...{ epoch: ids.length, pending: null },
+      epoch: ids.length,
+      pending: null,
       members: ids.map((id) => ({ node_id: id, state: 'owner' as const, share: 1 / ids.length })),
     },
     faults: [],

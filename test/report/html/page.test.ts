@@ -43,7 +43,9 @@ function contentOf(recording: Recording): ReportContent {
     points: '',
     rows: judged.rows.map((one) => ({
       ...one,
-      ...{ claim: one.checker, found: one.verdict, why: one.witness?.why ?? '' },
+      claim: one.checker,
+      found: one.verdict,
+      why: one.witness?.why ?? '',
     })),
     remarks: scenario.remarks,
     headline: HOSTILE,

@@ -1,7 +1,0 @@
-/** An entry of a menu. */
-export interface MenuAction {
-  readonly label: string;
-  readonly act: () => void;
-  /** Whether it causes a fault. */
-  readonly isHarm?: boolean;
-}
