@@ -54,6 +54,22 @@ inBrowser('the keyboard alone plays, steps, chooses a node and opens a panel', a
   await page.close();
 });
 
+inBrowser('the keyboard alone finds a message and drops it', async (t) => {
+  const { page, complaints } = await open();
+  await page.locator('[data-story]').waitFor();
+  await page.locator('[data-tab="events"]').press('Enter');
+  await page.locator('[data-event-search]').pressSequentially('n6 → n5');
+  await page.getByText(/^\d{1,3} of [\d,]+ events$/).waitFor();
+  await page.locator('[data-events] button', { hasText: /^225/ }).first().press('Enter');
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await page.getByRole('menuitem', { name: 'Drop it' }).waitFor();
+  await page.keyboard.press('Enter');
+  await page.getByRole('heading', { name: /^a message n6 → n5 of tick 225 is lost/ }).waitFor();
+  t.deepEqual(complaints, []);
+  await page.close();
+});
+
 inBrowser('nothing is wider than a phone, nor than a window of 1024 pixels at twice its size', async (t) => {
   const { page } = await open('', { width: 390, height: 844 });
   await page.locator('[data-digest]').waitFor();

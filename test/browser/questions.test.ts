@@ -183,7 +183,7 @@ inBrowser('a history that is dropped in shows the operations that break it', asy
 });
 
 inBrowser(
-  'a classic testcase runs without its extension, and a dropped program is told how to run',
+  'testcases run without an extension, classic or as JSON, and a dropped program is told how to run',
   async (t) => {
     const { page, complaints } = await open();
     await headline(page).getByText('failed at tick 225').waitFor();
@@ -191,6 +191,8 @@ inBrowser(
     t.regex((await page.locator('[data-mistake]').textContent()) ?? '', /^mine.ts is a program.*orrery play/);
     await drop(page, 'pasted', readFileSync(join(testcases, 'singlefailure.conf'), 'utf8'));
     await page.waitForURL(/file=pasted.conf/);
+    await drop(page, 'pasted', JSON.stringify({ title: 'Mine', cluster: { nodes: 3 }, end: 200 }, null, 2));
+    await page.waitForURL(/file=pasted.yaml/);
     t.deepEqual(complaints, []);
     await page.close();
   },

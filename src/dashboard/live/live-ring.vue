@@ -95,10 +95,9 @@ watch([() => props.arcs, () => props.chosen], repaint);
       <circle class="groove" :cx="CENTRE" :cy="CENTRE" :r="262" />
       <path v-for="link in links" :key="link.id" :d="link.path" class="link" :class="`place-${link.place}`" />
       <g v-if="star" :transform="`translate(${star[0]} ${star[1]})`" class="star"><path d="M0-8L2.2-2.2 8 0 2.2 2.2 0 8-2.2 2.2-8 0-2.2-2.2Z" /></g>
-      <g v-for="node in nodes" :key="node.id" class="node" :class="[node.life, node.opinion, { chosen: chosen === node.id }]" :transform="`translate(${node.x} ${node.y})`" role="button" tabindex="0" :aria-pressed="chosen === node.id" :aria-label="node.label" :data-node="node.id" @click="emit('choose', node.id)" @keydown.enter.prevent="emit('choose', node.id)" @keydown.space.prevent="emit('choose', node.id)">
-        <title>{{ node.label }}</title>
+      <g v-for="node in nodes" :key="node.id"><title>{{ node.label }}</title><g class="node" :class="[node.life, node.opinion, { chosen: chosen === node.id }]" :transform="`translate(${node.x} ${node.y})`" role="button" tabindex="0" :aria-pressed="chosen === node.id" :aria-label="node.label" :data-node="node.id" @click="emit('choose', node.id)" @keydown.enter.prevent="emit('choose', node.id)" @keydown.space.prevent="emit('choose', node.id)">
         <PlanetShape :id="node.id" :angle="node.angle" :radius="node.radius" :life="node.life" :colour="node.colour" />
-      </g>
+      </g></g>
       <g v-for="node in nodes" :key="`signs ${node.id}`" class="signs" aria-hidden="true" :transform="`translate(${node.x} ${node.y})`">
         <g v-if="node.place >= 0" class="badge" :transform="`translate(${node.radius * 0.78} ${-node.radius * 0.78})`"><circle /><text dy="0.36em">{{ node.place + 1 }}</text></g>
         <g v-if="node.opinion === 'suspected'" class="badge doubt" :transform="`translate(${-node.radius * 0.78} ${-node.radius * 0.78})`"><circle /><text dy="0.36em">?</text></g>

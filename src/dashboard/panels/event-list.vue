@@ -1,10 +1,13 @@
 <script setup lang="ts">
 import { useVirtualizer } from '@tanstack/vue-virtual';
 import { computed, onMounted, ref, shallowRef, watch } from 'vue';
+import { getKindCode } from '../../explore/recorded/event-log.ts';
 import { lowerBound } from '../../lib/lower-bound.ts';
 import { useFilter } from '../diagram/filter.ts';
 import MessageFilter from '../diagram/message-filter.vue';
 import { usePlayer } from '../player/player.ts';
+import { packetActions } from '../ring/actions.ts';
+import ActionMenu from '../shell/action-menu.vue';
 import LegibleText from '../style/legible-text.vue';
 import { chooseEvents } from './choose-events.ts';
 
@@ -75,6 +78,22 @@ watch(
   },
   { immediate: true },
 );
+
+const menu = ref<InstanceType<typeof ActionMenu>>();
+const isSending = (at: number | undefined) =>
+  player.shown.value?.film.log.kind[at ?? -1] === getKindCode('sent');
+
+/** The menu of a message, which a keyboard cannot reach on the ring. */
+function openMenu(sent: number, event: Event) {
+  const branch = player.shown.value;
+  if (branch === undefined) return;
+  const { left, bottom } = (event.currentTarget as Element).getBoundingClientRect();
+  void menu.value?.open(
+    { x: left, y: bottom },
+    words.value.get(sent) ?? '',
+    packetActions(player, branch, sent),
+  );
+}
 </script>
 
 <template>
@@ -86,9 +105,11 @@ watch(
       <ol :style="{ height: `${list.getTotalSize()}px` }" class="numbers" data-events>
         <li v-for="{ index, start, key } in list.getVirtualItems()" :key="String(key)" :style="{ transform: `translateY(${start}px)` }" :class="{ past: index <= now, now: index === now }" :aria-current="index === now ? 'step' : undefined">
           <button type="button" class="quiet" :title="words.get(numbers[index] ?? 0)" @click="player.goToEvent((numbers[index] ?? 0) + 1)"><span class="tick">{{ player.shown.value?.film.log.tick[numbers[index] ?? 0] }}</span><LegibleText :text="words.get(numbers[index] ?? 0) ?? '…'" /></button>
+          <button v-if="index === now && isSending(numbers[index])" type="button" class="change" aria-haspopup="menu" aria-label="Change this message" @click="openMenu(numbers[index] ?? 0, $event)">Change</button>
         </li>
       </ol>
     </div>
+    <ActionMenu ref="menu" />
   </div>
 </template>
 
@@ -96,11 +117,12 @@ watch(
 .events { height: 100%; display: grid; grid-template-rows: auto auto auto minmax(0, 1fr); gap: 0.45rem; }
 .box { overflow: auto; min-height: 260px; }
 ol { position: relative; list-style: none; margin: 0; padding: 0; font-size: var(--small); }
-li { position: absolute; inset: 0 0 auto; }
-button { width: 100%; min-height: 26px; padding: 0 0.4rem; display: grid; grid-template-columns: 3rem minmax(0, 1fr); align-items: center; text-align: left; border-radius: 6px; color: var(--muted); }
+li { position: absolute; inset: 0 0 auto; display: flex; gap: 0.3rem; }
+.change { min-height: 26px; padding: 0 0.5rem; }
+.quiet { min-width: 0; width: 100%; min-height: 26px; padding: 0 0.4rem; display: grid; grid-template-columns: 3rem minmax(0, 1fr); align-items: center; text-align: left; border-radius: 6px; color: var(--muted); }
 bdi { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-.past button { color: var(--ink); }
+.past .quiet { color: var(--ink); }
 .tick { color: var(--muted); }
-.now button { background: color-mix(in srgb, var(--brass) 16%, transparent); }
+.now .quiet { background: color-mix(in srgb, var(--brass) 16%, transparent); }
 @media (max-width: 899px) { .box { height: 50vh; } }
 </style>

@@ -211,9 +211,7 @@ async function pressRing(event: MouseEvent) {
       <g v-if="star" :transform="`translate(${star[0]} ${star[1]})`" class="star">
         <path d="M0-8L2.2-2.2 8 0 2.2 2.2 0 8-2.2 2.2-8 0-2.2-2.2Z" />
       </g>
-      <g
-        v-for="node in nodes"
-        :key="node.id"
+      <g v-for="node in nodes" :key="node.id"><title>{{ describeNode(node) }}</title><g
         class="node"
         :class="[node.life, { chosen: player.chosen.value === node.id, differs: changedHosts.has(hostNumber(node.id, hosts)), suspected: node.opinion === 2 || (observer < 0 && node.suspecting > 0), unknown: node.opinion === 0, replica: node.place >= 0}]"
         :transform="`translate(${node.x} ${node.y})`"
@@ -226,11 +224,10 @@ async function pressRing(event: MouseEvent) {
         @keydown.enter.prevent="openMenu(node, $event)"
         @keydown.space.prevent.stop="openMenu(node, $event)"
       >
-        <title>{{ describeNode(node) }}</title>
         <circle v-if="groupOf.has(hostNumber(node.id, hosts))" :r="node.radius + 10" class="island" :class="`group-${(groupOf.get(hostNumber(node.id, hosts)) ?? 0) % 3}`" />
         <circle v-if="changedHosts.has(hostNumber(node.id, hosts))" :r="node.radius + 12" class="difference" />
         <PlanetShape :id="node.id" :name="nameOf(node.id)" :angle="node.angle" :radius="node.radius" :life="node.life" :colour="node.colour" :knows="node.knows" />
-      </g>
+      </g></g>
       <g v-for="node in nodes" :key="`signs ${node.id}`" class="signs" aria-hidden="true" :transform="`translate(${node.x} ${node.y})`">
         <g v-if="node.place >= 0" class="badge" :transform="`translate(${node.radius * 0.78} ${-node.radius * 0.78})`">
           <circle /><text dy="0.36em">{{ node.place + 1 }}</text>

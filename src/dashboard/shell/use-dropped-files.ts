@@ -63,10 +63,10 @@ export function useDroppedFiles(player: Player): Ref<boolean> {
 }
 
 /** Tells a history from a testcase, by the extension of the file or else by its content. */
-export function isHistory(name: string, text: string): boolean {
+function isHistory(name: string, text: string): boolean {
   if (/\.(ya?ml|conf)$/.test(name)) return false;
   if (/\.(edn|ndjson|jsonl|csv|tsv|log|txt)$/.test(name)) return true;
-  return !/^(title|cluster|faults|workload|profile|services|protocol|MAX_NNB) *:/m.test(text);
+  return !/^(\{? *")?(title|cluster|faults|workload|profile|services|protocol|MAX_NNB)"? *:/m.test(text);
 }
 
 function addExtension(name: string, text: string): string {

@@ -11,7 +11,7 @@ export function useKeys(player: Player, findings: Findings): void {
     if (event.altKey || event.ctrlKey || event.metaKey || event.defaultPrevented) return;
     if (
       target instanceof Element &&
-      target.closest('input:not([type="range"]), select, textarea, dialog, [role="tab"], [contenteditable]')
+      target.closest('input:not([type="range"]), select, textarea, dialog, [contenteditable]')
     )
       return;
     if (key === ' ' && target instanceof Element && target.closest('button, [role="button"], a, summary'))
