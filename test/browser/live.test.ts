@@ -190,7 +190,7 @@ inBrowser('is my data safe? the page says so while two nodes are paused, killed 
   await page.locator('[data-held]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
   t.regex(
     (await page.locator('[data-hour]').getAttribute('aria-label')) ?? '',
-    new RegExp(`n${first}( paused,)? n${second} paused`),
+    new RegExp(`n${first}( n\\d)* n${second}( n\\d)* paused`),
   );
   // The get that found no quorum.
   t.deepEqual(
@@ -274,7 +274,9 @@ inBrowser('keys and values of any kind are shown as text', async (t) => {
     await put(page, key, 'x');
     await page.locator('[data-held]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
     await page.locator('[data-do="get"]').click();
-    await page.locator('[data-told]', { hasText: `get ${key}: "x"` }).waitFor(PATIENCE);
+    await page
+      .locator('[data-told]', { hasText: `get ${key.replace('\u202e', '\ufffd')}: "x"` })
+      .waitFor(PATIENCE);
   }
   await put(page, 'large', 'v'.repeat(1_000_000));
   await page.locator('[data-told]', { hasText: /put large: \d replicas have it/ }).waitFor(PATIENCE);

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, onMounted, ref, watch } from 'vue';
 import type { HistoryBar, HistoryReport } from '../../report/terminal/history-report.ts';
+import { makeLegible } from '../style/legible.ts';
 import LegibleText from '../style/legible-text.vue';
 import CycleGraph from './cycle-graph.vue';
 
@@ -79,7 +80,7 @@ watch(
       <ol class="names small" aria-hidden="true"><li v-for="process in processes" :key="process"><LegibleText :text="process" /></li></ol>
       <div ref="box" class="box" tabindex="0" role="region" aria-label="Operations in the order of events">
         <div class="drawn" :style="{ width: `${events * step}px`, height: `${processes.length * ROW_HEIGHT_PX}px` }">
-          <button v-for="bar in history.bars" :id="`bar-${bar.from}`" :key="bar.from" type="button" class="bar small" :class="[bar.outcome, { proof: bar.proof !== undefined }]" :style="placeOf(bar)" :title="`${bar.text}: ${bar.outcome}, ${bar.place}`" :aria-label="`${bar.text}: ${bar.outcome}, ${bar.place}`" tabindex="-1"><LegibleText :text="words(bar)" /></button>
+          <button v-for="bar in history.bars" :id="`bar-${bar.from}`" :key="bar.from" type="button" class="bar small" :class="[bar.outcome, { proof: bar.proof !== undefined }]" :style="placeOf(bar)" :title="makeLegible(`${bar.text}: ${bar.outcome}, ${bar.place}`)" :aria-label="`${bar.text}: ${bar.outcome}, ${bar.place}`" tabindex="-1"><LegibleText :text="words(bar)" /></button>
         </div>
       </div>
     </div>

@@ -81,7 +81,10 @@ export function listStretches(faults: readonly Fault[], now: number): readonly F
     at,
     from,
     to,
-    text: `${[...nodes].map((node) => `n${node}`).join(' ')} ${FAULT_WORDS[kind]}`,
+    text: `${[...nodes]
+      .sort((a, b) => a - b)
+      .map((node) => `n${node}`)
+      .join(' ')} ${FAULT_WORDS[kind]}`,
   }));
 }
 

@@ -8,7 +8,6 @@ import {
   BAND_RADIUS,
   CENTRE,
   drawBentLine,
-  measurePixel,
   placeNodes,
   pointAt,
   positionToAngle,
@@ -16,8 +15,9 @@ import {
 } from '../ring/layout.ts';
 import { PLACES } from '../ring/placement.ts';
 import PlanetShape from '../ring/planet-shape.vue';
+import { useRingCanvas } from '../ring/use-ring-canvas.ts';
+import { makeLegible } from '../style/legible.ts';
 import { nodeColour, Palette } from '../style/palette.ts';
-import { useCanvas } from '../style/use-canvas.ts';
 import '../ring/ring.css';
 import type { Card } from './card.ts';
 
@@ -67,7 +67,7 @@ const nodes = computed(() => {
     if (isBehind) words.push('sees an older ring');
     if (place >= 0) words.push(`${PLACES[place] ?? `replica ${place + 1}`} of ${props.keyShown}`);
     const colour = `var(--${nodeColour(planet.id)})`;
-    return { ...planet, place, life, opinion, isBehind, colour, label: words.join(', ') };
+    return { ...planet, place, life, opinion, isBehind, colour, label: makeLegible(words.join(', ')) };
   });
 });
 const star = computed(() =>
@@ -81,15 +81,14 @@ const links = computed(() =>
   ),
 );
 
-const { size, repaint } = useCanvas(band, (pen, { width }) => {
-  pen.scale(width / SIDE, width / SIDE);
+const { pixel, repaint } = useRingCanvas(band, (pen) => {
   paintArcs(pen, props.arcs, (owner) => palette.of(nodeColour(owner)), props.chosen);
 });
 watch([() => props.arcs, () => props.chosen], repaint);
 </script>
 
 <template>
-  <div class="ring" :style="{ '--pixel': measurePixel(size.width) }">
+  <div class="ring" :style="{ '--pixel': pixel }">
     <canvas ref="band" aria-hidden="true"></canvas>
     <svg :viewBox="`0 0 ${SIDE} ${SIDE}`" role="group" aria-label="The ring">
       <circle class="groove" :cx="CENTRE" :cy="CENTRE" :r="262" />

@@ -8,6 +8,7 @@ import MessageFilter from '../diagram/message-filter.vue';
 import { usePlayer } from '../player/player.ts';
 import { packetActions } from '../ring/actions.ts';
 import ActionMenu from '../shell/action-menu.vue';
+import { makeLegible } from '../style/legible.ts';
 import LegibleText from '../style/legible-text.vue';
 import { chooseEvents } from './choose-events.ts';
 
@@ -104,7 +105,7 @@ function openMenu(sent: number, event: Event) {
     <div ref="box" class="box" tabindex="0" role="region" aria-label="Events in order">
       <ol :style="{ height: `${list.getTotalSize()}px` }" class="numbers" data-events>
         <li v-for="{ index, start, key } in list.getVirtualItems()" :key="String(key)" :style="{ transform: `translateY(${start}px)` }" :class="{ past: index <= now, now: index === now }" :aria-current="index === now ? 'step' : undefined">
-          <button type="button" class="quiet" :title="words.get(numbers[index] ?? 0)" @click="player.goToEvent((numbers[index] ?? 0) + 1)"><span class="tick">{{ player.shown.value?.film.log.tick[numbers[index] ?? 0] }}</span><LegibleText :text="words.get(numbers[index] ?? 0) ?? '…'" /></button>
+          <button type="button" class="quiet" :title="makeLegible(words.get(numbers[index] ?? 0) ?? '')" @click="player.goToEvent((numbers[index] ?? 0) + 1)"><span class="tick">{{ player.shown.value?.film.log.tick[numbers[index] ?? 0] }}</span><LegibleText :text="words.get(numbers[index] ?? 0) ?? '…'" /></button>
           <button v-if="index === now && isSending(numbers[index])" type="button" class="change" aria-haspopup="menu" aria-label="Change this message" @click="openMenu(numbers[index] ?? 0, $event)">Change</button>
         </li>
       </ol>

@@ -27,11 +27,6 @@ export interface PlacedNode {
   readonly token: number | undefined;
 }
 
-/** A pixel of the screen in units of the drawing, as a length of CSS. @param width of the drawing, in pixels */
-export function measurePixel(width: number): string {
-  return `${SIDE / (width || SIDE)}px`;
-}
-
 /** The angle of a position on the ring, in radians. */
 export function positionToAngle({ high }: RingPosition): number {
   return (high / POSITION_LIMIT) * FULL_TURN;

@@ -5,17 +5,18 @@ import { hostNumber } from '../../sim/identity.ts';
 import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/player.ts';
 import ActionMenu from '../shell/action-menu.vue';
+import { makeLegible } from '../style/legible.ts';
 import { nodeColour, Palette } from '../style/palette.ts';
-import { useCanvas } from '../style/use-canvas.ts';
 import type { NodeRows } from '../world/node-rows.ts';
 import type { WorldState } from '../world/world-state.ts';
 import { countOpinions, presentNodes } from '../world/world-state.ts';
 import { nodeActions, packetActions } from './actions.ts';
 import { paintBand } from './band-painter.ts';
-import { BAND_RADIUS, CENTRE, drawBentLine, measurePixel, placeNodes, pointAt, SIDE } from './layout.ts';
+import { BAND_RADIUS, CENTRE, drawBentLine, placeNodes, pointAt, SIDE } from './layout.ts';
 import { nearestPacket, packetsAt, paintPackets } from './packets.ts';
 import { KeyPlacements, PLACES } from './placement.ts';
 import PlanetShape from './planet-shape.vue';
+import { useRingCanvas } from './use-ring-canvas.ts';
 import { compareRingViews, getRingView } from './views.ts';
 import './ring.css';
 
@@ -124,7 +125,7 @@ function describeNode(node: DrawnNode): string {
   if (node.suspecting > 0) words.push(`suspected by ${node.suspecting}`);
   if (node.stale) words.push('sees another ring than most');
   if (changedHosts.value.has(hostNumber(node.id, hosts.value))) words.push('not so in the run beside');
-  return [...words, ...node.troubles].join(', ');
+  return makeLegible([...words, ...node.troubles].join(', '));
 }
 
 const cuts = computed(() => state.value.faults.filter(({ groups }) => groups.length > 1));
@@ -151,8 +152,7 @@ const star = computed(() =>
   placed.value === undefined ? undefined : pointAt(placed.value.angle, BAND_RADIUS - 14),
 );
 
-const bandCanvas = useCanvas(band, (pen, { width }) => {
-  pen.scale(width / SIDE, width / SIDE);
+const bandCanvas = useRingCanvas(band, (pen) => {
   paintBand(pen, seen.value?.members ?? [], plan.value, palette, player.chosen.value);
 });
 watch([() => seen.value?.fingerprint, player.chosen, () => props.branch], bandCanvas.repaint);
@@ -160,8 +160,7 @@ watch([() => seen.value?.fingerprint, player.chosen, () => props.branch], bandCa
 const flying = computed(() =>
   packetsAt(props.branch, placedNodeById.value, { time: player.time.value, at: at.value }),
 );
-const packetCanvas = useCanvas(packets, (pen, { width }) => {
-  pen.scale(width / SIDE, width / SIDE);
+const packetCanvas = useRingCanvas(packets, (pen) => {
   paintPackets(pen, flying.value, palette);
 });
 watch(flying, packetCanvas.repaint);
@@ -193,7 +192,7 @@ async function pressRing(event: MouseEvent) {
 </script>
 
 <template>
-  <div class="ring-box"><div class="ring" :style="{ '--pixel': measurePixel(bandCanvas.size.value.width) }">
+  <div class="ring-box"><div class="ring" :style="{ '--pixel': bandCanvas.pixel.value }">
     <canvas ref="band" aria-hidden="true"></canvas>
     <svg :viewBox="`0 0 ${SIDE} ${SIDE}`" role="group" :aria-label="`The ring at tick ${player.tick.value}`" @click="pressRing">
       <circle class="groove" :cx="CENTRE" :cy="CENTRE" :r="262" />

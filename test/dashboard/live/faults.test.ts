@@ -67,7 +67,7 @@ test('faults of one kind and one minute are one stretch of the band, which names
       noticedAt: undefined,
       settledAt: undefined,
     }) as const;
-  t.deepEqual(listStretches([fault(4, 905), fault(1, 900), fault(2, 100, 110)], 1000), [
+  t.deepEqual(listStretches([fault(1, 905), fault(4, 900), fault(2, 100, 110)], 1000), [
     { at: 0, from: 100, to: 110, text: 'n2 paused' },
     { at: 1, from: 900, to: 1000, text: 'n1 n4 paused' },
   ]);
