@@ -54,6 +54,22 @@ inBrowser('the keyboard alone plays, steps, chooses a node and opens a panel', a
   await page.close();
 });
 
+inBrowser('the keyboard alone finds a message and drops it', async (t) => {
+  const { page, complaints } = await open();
+  await page.locator('[data-story]').waitFor();
+  await page.locator('[data-tab="events"]').press('Enter');
+  await page.locator('[data-event-search]').pressSequentially('n6 → n5');
+  await page.getByText(/^\d{1,3} of [\d,]+ events$/).waitFor();
+  await page.locator('[data-events] button', { hasText: /^225/ }).first().press('Enter');
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await page.getByRole('menuitem', { name: 'Drop it' }).waitFor();
+  await page.keyboard.press('Enter');
+  await page.getByRole('heading', { name: /^a message n6 → n5 of tick 225 is lost/ }).waitFor();
+  t.deepEqual(complaints, []);
+  await page.close();
+});
+
 inBrowser('nothing is wider than a phone, nor than a window of 1024 pixels at twice its size', async (t) => {
   const { page } = await open('', { width: 390, height: 844 });
   await page.locator('[data-digest]').waitFor();
@@ -69,3 +85,20 @@ inBrowser('nothing is wider than a phone, nor than a window of 1024 pixels at tw
   }
   await page.close();
 });
+
+inBrowser(
+  'on a phone all tabs are in sight, and the names on both rings of a fork are 10 pixels high',
+  async (t) => {
+    const { page } = await open('', { width: 390, height: 844 });
+    await page.locator('[data-undo]').click();
+    await page.locator('[data-parting]').waitFor();
+    const last = await page.getByRole('tab').last().boundingBox();
+    t.true(last !== null && last.x + last.width <= 390 - 12);
+    const smallest = `Math.min(...[...document.querySelectorAll('.ring .name')].map(
+    (name) => parseFloat(getComputedStyle(name).fontSize) * name.getScreenCTM().a))`;
+    await page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
+    const pixels = Number(await page.evaluate(smallest));
+    t.true(pixels >= 10 && pixels < 20, `${pixels}`);
+    await page.close();
+  },
+);

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import type { Key } from '../../core/ids.ts';
 import { keyPosition } from '../../core/ring/position.ts';
 import type { Arcs } from '../ring/band-painter.ts';
@@ -15,6 +15,8 @@ import {
 } from '../ring/layout.ts';
 import { PLACES } from '../ring/placement.ts';
 import PlanetShape from '../ring/planet-shape.vue';
+import { useRingCanvas } from '../ring/use-ring-canvas.ts';
+import { makeLegible } from '../style/legible.ts';
 import { nodeColour, Palette } from '../style/palette.ts';
 import '../ring/ring.css';
 import type { Card } from './card.ts';
@@ -65,7 +67,7 @@ const nodes = computed(() => {
     if (isBehind) words.push('sees an older ring');
     if (place >= 0) words.push(`${PLACES[place] ?? `replica ${place + 1}`} of ${props.keyShown}`);
     const colour = `var(--${nodeColour(planet.id)})`;
-    return { ...planet, place, life, opinion, isBehind, colour, label: words.join(', ') };
+    return { ...planet, place, life, opinion, isBehind, colour, label: makeLegible(words.join(', ')) };
   });
 });
 const star = computed(() =>
@@ -79,40 +81,22 @@ const links = computed(() =>
   ),
 );
 
-function draw() {
-  const canvas = band.value;
-  const pen = canvas?.getContext('2d');
-  if (canvas === undefined || !pen) return;
-  const wide = Math.round(canvas.clientWidth * devicePixelRatio);
-  [canvas.width, canvas.height] = [wide, wide];
-  pen.setTransform(wide / SIDE, 0, 0, wide / SIDE, 0, 0);
+const { pixel, repaint } = useRingCanvas(band, (pen) => {
   paintArcs(pen, props.arcs, (owner) => palette.of(nodeColour(owner)), props.chosen);
-}
-
-const theme = new MutationObserver(draw);
-const size = new ResizeObserver(draw);
-watch([() => props.arcs, () => props.chosen], draw, { flush: 'post' });
-onMounted(() => {
-  theme.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
-  if (band.value !== undefined) size.observe(band.value);
 });
-onBeforeUnmount(() => {
-  theme.disconnect();
-  size.disconnect();
-});
+watch([() => props.arcs, () => props.chosen], repaint);
 </script>
 
 <template>
-  <div class="ring">
+  <div class="ring" :style="{ '--pixel': pixel }">
     <canvas ref="band" aria-hidden="true"></canvas>
     <svg :viewBox="`0 0 ${SIDE} ${SIDE}`" role="group" aria-label="The ring">
       <circle class="groove" :cx="CENTRE" :cy="CENTRE" :r="262" />
       <path v-for="link in links" :key="link.id" :d="link.path" class="link" :class="`place-${link.place}`" />
       <g v-if="star" :transform="`translate(${star[0]} ${star[1]})`" class="star"><path d="M0-8L2.2-2.2 8 0 2.2 2.2 0 8-2.2 2.2-8 0-2.2-2.2Z" /></g>
-      <g v-for="node in nodes" :key="node.id" class="node" :class="[node.life, node.opinion, { chosen: chosen === node.id }]" :transform="`translate(${node.x} ${node.y})`" role="button" tabindex="0" :aria-pressed="chosen === node.id" :aria-label="node.label" :data-node="node.id" @click="emit('choose', node.id)" @keydown.enter.prevent="emit('choose', node.id)" @keydown.space.prevent="emit('choose', node.id)">
-        <title>{{ node.label }}</title>
+      <g v-for="node in nodes" :key="node.id"><title>{{ node.label }}</title><g class="node" :class="[node.life, node.opinion, { chosen: chosen === node.id }]" :transform="`translate(${node.x} ${node.y})`" role="button" tabindex="0" :aria-pressed="chosen === node.id" :aria-label="node.label" :data-node="node.id" @click="emit('choose', node.id)" @keydown.enter.prevent="emit('choose', node.id)" @keydown.space.prevent="emit('choose', node.id)">
         <PlanetShape :id="node.id" :angle="node.angle" :radius="node.radius" :life="node.life" :colour="node.colour" />
-      </g>
+      </g></g>
       <g v-for="node in nodes" :key="`signs ${node.id}`" class="signs" aria-hidden="true" :transform="`translate(${node.x} ${node.y})`">
         <g v-if="node.place >= 0" class="badge" :transform="`translate(${node.radius * 0.78} ${-node.radius * 0.78})`"><circle /><text dy="0.36em">{{ node.place + 1 }}</text></g>
         <g v-if="node.opinion === 'suspected'" class="badge doubt" :transform="`translate(${-node.radius * 0.78} ${-node.radius * 0.78})`"><circle /><text dy="0.36em">?</text></g>

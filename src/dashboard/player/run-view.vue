@@ -8,7 +8,7 @@ import type { Findings } from '../findings/use-findings.ts';
 import DetailTabs from '../panels/detail-tabs.vue';
 import type { Tab } from '../panels/tabs.ts';
 import RingView from '../ring/ring-view.vue';
-import { usePlayer } from './use-player.ts';
+import { usePlayer } from './player.ts';
 import './page.css';
 
 const tab = defineModel<Tab>({ required: true });
@@ -68,10 +68,14 @@ figure { margin: 0; min-height: 0; min-width: 0; display: flex; flex-direction: 
 figure > :last-child { flex: 1; min-height: 0; }
 figcaption { text-align: center; }
 @media (min-width: 900px) and (min-height: 600px) {
-  .stage { flex: 1; }
+  /* Rows of a known height: otherwise a change in one panel measures the other, and lays out all names on the ring again. */
+  .stage, .sky { flex: 1; grid-auto-rows: minmax(0, 1fr); }
+  .stage > * { contain: size layout; }
 }
 @media (max-width: 899px) {
   .stage, .stage.two, .stage.messages, .stage.charts { grid-template-columns: minmax(0, 1fr); }
-  .sky.two { grid-template-columns: 1fr 1fr; }
+}
+@media (max-width: 599px) {
+  .sky.two { grid-template-columns: minmax(0, 1fr); }
 }
 </style>

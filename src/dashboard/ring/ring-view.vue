@@ -1,21 +1,22 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { getNodeName } from '../../explore/recorded/film.ts';
 import { hostNumber } from '../../sim/identity.ts';
 import type { Branch } from '../branches/branch.ts';
-import { usePlayer } from '../player/use-player.ts';
+import { usePlayer } from '../player/player.ts';
 import ActionMenu from '../shell/action-menu.vue';
+import { makeLegible } from '../style/legible.ts';
 import { nodeColour, Palette } from '../style/palette.ts';
 import type { NodeRows } from '../world/node-rows.ts';
-import { presentNodes } from '../world/present-nodes.ts';
 import type { WorldState } from '../world/world-state.ts';
+import { countOpinions, presentNodes } from '../world/world-state.ts';
 import { nodeActions, packetActions } from './actions.ts';
 import { paintBand } from './band-painter.ts';
 import { BAND_RADIUS, CENTRE, drawBentLine, placeNodes, pointAt, SIDE } from './layout.ts';
-import { paintPackets } from './packet-painter.ts';
-import { nearestPacket, packetsAt } from './packets.ts';
+import { nearestPacket, packetsAt, paintPackets } from './packets.ts';
 import { KeyPlacements, PLACES } from './placement.ts';
 import PlanetShape from './planet-shape.vue';
+import { useRingCanvas } from './use-ring-canvas.ts';
 import { compareRingViews, getRingView } from './views.ts';
 import './ring.css';
 
@@ -38,7 +39,11 @@ const state = computed(() => props.branch.timeline.at(at.value));
 const hosts = computed(() => props.branch.film.outcome.hosts);
 
 /** The node that runs on each host now. */
-const shown = computed(() => presentNodes(state.value, rows.value, hosts.value));
+const shown = computed<readonly number[]>((before) => {
+  const ids = presentNodes(state.value, rows.value, hosts.value);
+  // With the same array, the nodes are not placed again.
+  return `${ids}` === `${before}` ? (before ?? ids) : ids;
+});
 const placedNodes = computed(() => placeNodes(shown.value, plan.value.tokensPerNode));
 const placedNodeById = computed(() => new Map(placedNodes.value.map((planet) => [planet.id, planet])));
 const ringViews = computed(() => compareRingViews(state.value, rows.value, plan.value));
@@ -80,23 +85,15 @@ function describeHosts(world: WorldState, hostRows: NodeRows): ReadonlyMap<numbe
   );
 }
 
-/** Indexes in `OPINIONS`. */
-const UNKNOWN = 0;
-const SUSPECTED = 2;
-
 const nodes = computed(() =>
   placedNodes.value.map((planet) => {
     const row = rows.value.rowOf(planet.id);
     const { count } = rows.value;
     const opinions = state.value.opinions;
-    const others = rows.value.ids.flatMap((_, other) =>
-      other !== row && state.value.lives[other] === 'up' ? [opinions[other * count + row] ?? 0] : [],
-    );
+    const { others, knowing, suspecting } = countOpinions(state.value, row);
     const life = state.value.lives[row] ?? 'waiting';
     const opinion =
       observer.value >= 0 && observer.value !== row ? (opinions[observer.value * count + row] ?? 0) : 1;
-    const suspecting = others.filter((about) => about === SUSPECTED).length;
-    const member = others.filter((about) => about !== UNKNOWN).length;
     const place = placed.value?.replicas.indexOf(planet.id as never) ?? -1;
     return {
       ...planet,
@@ -104,7 +101,7 @@ const nodes = computed(() =>
       opinion,
       suspecting,
       place,
-      knows: others.length === 0 ? 0 : member / others.length,
+      knows: others === 0 ? 0 : knowing / others,
       stale: ringViews.value.stale.has(row),
       colour: `var(--${nodeColour(hostNumber(planet.id, hosts.value))})`,
       troubles: [
@@ -128,7 +125,7 @@ function describeNode(node: DrawnNode): string {
   if (node.suspecting > 0) words.push(`suspected by ${node.suspecting}`);
   if (node.stale) words.push('sees another ring than most');
   if (changedHosts.value.has(hostNumber(node.id, hosts.value))) words.push('not so in the run beside');
-  return [...words, ...node.troubles].join(', ');
+  return makeLegible([...words, ...node.troubles].join(', '));
 }
 
 const cuts = computed(() => state.value.faults.filter(({ groups }) => groups.length > 1));
@@ -155,56 +152,18 @@ const star = computed(() =>
   placed.value === undefined ? undefined : pointAt(placed.value.angle, BAND_RADIUS - 14),
 );
 
-/** Clears a canvas, and scales it to the units of the drawing. */
-function clearCanvas(canvas: HTMLCanvasElement | undefined): CanvasRenderingContext2D | undefined {
-  const pen = canvas?.getContext('2d') ?? undefined;
-  if (canvas === undefined || pen === undefined) return undefined;
-  const wide = Math.round(canvas.clientWidth * devicePixelRatio);
-  if (canvas.width !== wide) {
-    canvas.width = wide;
-    canvas.height = wide;
-  }
-  pen.setTransform(wide / SIDE, 0, 0, wide / SIDE, 0, 0);
-  pen.clearRect(0, 0, SIDE, SIDE);
-  return pen;
-}
-
-function drawBand() {
-  const pen = clearCanvas(band.value);
-  if (pen !== undefined) paintBand(pen, seen.value?.members ?? [], plan.value, palette, player.chosen.value);
-}
+const bandCanvas = useRingCanvas(band, (pen) => {
+  paintBand(pen, seen.value?.members ?? [], plan.value, palette, player.chosen.value);
+});
+watch([() => seen.value?.fingerprint, player.chosen, () => props.branch], bandCanvas.repaint);
 
 const flying = computed(() =>
   packetsAt(props.branch, placedNodeById.value, { time: player.time.value, at: at.value }),
 );
-
-function drawPackets() {
-  const pen = clearCanvas(packets.value);
-  if (pen !== undefined) paintPackets(pen, flying.value, palette);
-}
-
-const theme = new MutationObserver(() => {
-  drawBand();
-  drawPackets();
+const packetCanvas = useRingCanvas(packets, (pen) => {
+  paintPackets(pen, flying.value, palette);
 });
-const size = new ResizeObserver(() => {
-  drawBand();
-  drawPackets();
-});
-watch([() => seen.value?.fingerprint, () => player.chosen.value, () => props.branch], drawBand, {
-  flush: 'post',
-});
-watch([() => player.time.value, () => props.branch, placedNodeById], drawPackets, { flush: 'post' });
-onMounted(() => {
-  theme.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
-  if (packets.value !== undefined) size.observe(packets.value);
-  drawBand();
-  drawPackets();
-});
-onBeforeUnmount(() => {
-  theme.disconnect();
-  size.disconnect();
-});
+watch(flying, packetCanvas.repaint);
 
 const menu = ref<InstanceType<typeof ActionMenu>>();
 /** The distance within which a click selects a packet. Unit: pixels of the drawing. */
@@ -233,7 +192,7 @@ async function pressRing(event: MouseEvent) {
 </script>
 
 <template>
-  <div class="ring-box"><div class="ring">
+  <div class="ring-box"><div class="ring" :style="{ '--pixel': bandCanvas.pixel.value }">
     <canvas ref="band" aria-hidden="true"></canvas>
     <svg :viewBox="`0 0 ${SIDE} ${SIDE}`" role="group" :aria-label="`The ring at tick ${player.tick.value}`" @click="pressRing">
       <circle class="groove" :cx="CENTRE" :cy="CENTRE" :r="262" />
@@ -251,9 +210,7 @@ async function pressRing(event: MouseEvent) {
       <g v-if="star" :transform="`translate(${star[0]} ${star[1]})`" class="star">
         <path d="M0-8L2.2-2.2 8 0 2.2 2.2 0 8-2.2 2.2-8 0-2.2-2.2Z" />
       </g>
-      <g
-        v-for="node in nodes"
-        :key="node.id"
+      <g v-for="node in nodes" :key="node.id"><title>{{ describeNode(node) }}</title><g
         class="node"
         :class="[node.life, { chosen: player.chosen.value === node.id, differs: changedHosts.has(hostNumber(node.id, hosts)), suspected: node.opinion === 2 || (observer < 0 && node.suspecting > 0), unknown: node.opinion === 0, replica: node.place >= 0}]"
         :transform="`translate(${node.x} ${node.y})`"
@@ -266,11 +223,10 @@ async function pressRing(event: MouseEvent) {
         @keydown.enter.prevent="openMenu(node, $event)"
         @keydown.space.prevent.stop="openMenu(node, $event)"
       >
-        <title>{{ describeNode(node) }}</title>
         <circle v-if="groupOf.has(hostNumber(node.id, hosts))" :r="node.radius + 10" class="island" :class="`group-${(groupOf.get(hostNumber(node.id, hosts)) ?? 0) % 3}`" />
         <circle v-if="changedHosts.has(hostNumber(node.id, hosts))" :r="node.radius + 12" class="difference" />
         <PlanetShape :id="node.id" :name="nameOf(node.id)" :angle="node.angle" :radius="node.radius" :life="node.life" :colour="node.colour" :knows="node.knows" />
-      </g>
+      </g></g>
       <g v-for="node in nodes" :key="`signs ${node.id}`" class="signs" aria-hidden="true" :transform="`translate(${node.x} ${node.y})`">
         <g v-if="node.place >= 0" class="badge" :transform="`translate(${node.radius * 0.78} ${-node.radius * 0.78})`">
           <circle /><text dy="0.36em">{{ node.place + 1 }}</text>

@@ -1,3 +1,5 @@
+import { EventReader } from '../../check/formats/event-reader.ts';
+import { judgeEvents } from '../../check/judge-events.ts';
 import { nodeId } from '../../core/ids.ts';
 import { tick as tickOf } from '../../core/time.ts';
 import { timerInstance, timerPurpose } from '../../core/timer.ts';
@@ -9,26 +11,26 @@ import type { Finding, RunFindings } from '../../explore/recorded/finding.ts';
 import { explainFinding } from '../../explore/recorded/finding-story.ts';
 import type { PlayedRun } from '../../explore/recorded/played-run.ts';
 import { playScenario } from '../../explore/recorded/played-run.ts';
-import type { Holding, RecordCounts } from '../../explore/recorded/stored-records.ts';
-import { followRecords } from '../../explore/recorded/stored-records.ts';
+import type { Holding, RecordCounts, StoredRecords } from '../../explore/recorded/stored-records.ts';
+import { canFollow, followRecords } from '../../explore/recorded/stored-records.ts';
 import { simulate } from '../../hosted/simulate.ts';
 import { must } from '../../lib/assert.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
+import { describeHistory } from '../../report/terminal/history-report.ts';
 import { formatScenario } from '../../scenario/format/format.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatEvent } from '../../trace/format/event.ts';
 import { versionName } from '../../trace/format/name.ts';
 import { Recorder } from '../../trace/recorder.ts';
-import { readHistory } from '../histories/read-history.ts';
 import { buildScenario } from './build-scenario.ts';
-import type { RunRequest } from './run-request.ts';
-import type { HostDetail, OpenedRun, Simulator } from './simulator.ts';
+import type { HostDetail, OpenedRun, RunRequest, Simulator } from './simulator.ts';
 
 const TIMERS = { getPurpose: timerPurpose, getInstance: timerInstance };
 
 /** Simulates runs, keeps them, and answers questions about them. */
 export class Session implements Simulator {
   readonly #failuresByRun = new WeakMap<PlayedRun, readonly Finding[]>();
+  readonly #recordsByRun = new WeakMap<PlayedRun, StoredRecords>();
   /** The runs by their number, from 1. */
   readonly #runs = new Map<number, PlayedRun>();
   readonly #onProgress: (share: number) => void;
@@ -98,7 +100,19 @@ export class Session implements Simulator {
   }
 
   holdings(run: number, key: string): readonly Holding[] {
-    return followRecords(this.#getRun(run).scenario, [key]).holdings.get(key) ?? [];
+    return this.#followRecords(this.#getRun(run), [key]).holdings.get(key) ?? [];
+  }
+
+  /** One further simulation follows all keys of a run, unless they are too many; then it is one for each key. */
+  #followRecords(played: PlayedRun, wanted: readonly string[]): StoredRecords {
+    const known = this.#recordsByRun.get(played);
+    if (known !== undefined && wanted.every((key) => known.holdings.has(key))) return known;
+    const { scenario, film } = played;
+    const others = known === undefined && canFollow(scenario, film.keys) ? film.keys : [];
+    const { counts, holdings } = followRecords(scenario, [...new Set([...wanted, ...others])]);
+    const records = { counts, holdings: new Map([...(known?.holdings ?? []), ...holdings]) };
+    this.#recordsByRun.set(played, records);
+    return records;
   }
 
   inspect(run: number, node: number, tick: number): HostDetail | undefined {
@@ -113,11 +127,15 @@ export class Session implements Simulator {
   }
 
   recordCounts(run: number): RecordCounts {
-    return followRecords(this.#getRun(run).scenario, []).counts;
+    return this.#followRecords(this.#getRun(run), []).counts;
   }
 
   readHistory(name: string, text: string): HistoryReport {
-    return readHistory(name, text);
+    const reader = new EventReader();
+    reader.push(text.replace(/^\uFEFF/, ''));
+    reader.finish();
+    const placeOf = (line: number): string => `line ${line}`;
+    return describeHistory({ name, judged: judgeEvents(reader.table), placeOf }, reader.table);
   }
 
   yaml(run: number): string {
