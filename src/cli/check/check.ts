@@ -1,5 +1,4 @@
 import { writeFileSync } from 'node:fs';
-import { operationsNear } from '../../check/history/client-operations.ts';
 import type { EventTable } from '../../check/history/event-table.ts';
 import type { Operation } from '../../check/history/history.ts';
 import type { CheckOptions } from '../../check/judged-events.ts';
@@ -109,19 +108,9 @@ function mergeRows(
   });
 }
 
-/** More bars than this would be unreadable. */
-const MAX_OPERATIONS = 500;
-
 /** Writes a page with the verdict and a picture of the history. @param table the events of the history */
 function writeHistoryPage(path: string, checked: CheckedHistory, table: EventTable): void {
-  const { verdict } = checked.judged;
-  const operations = operationsNear(
-    table,
-    verdict.kind === 'broken' ? verdict.operations : [],
-    MAX_OPERATIONS,
-  );
-  const report = describeHistory(checked, table);
-  const page = formatHistoryPage({ ...checked, operations, report, version }, pageParts());
+  const page = formatHistoryPage(describeHistory(checked, table), version, pageParts());
   explainFailedWrite(path, 'choose another file with --report FILE', () => {
     writeFileSync(path, page);
   });

@@ -1,8 +1,5 @@
-import type { ClientOperation } from '../../check/operation.ts';
 import { count } from '../../lib/words.ts';
-import type { CheckedHistory } from '../terminal/check.ts';
-import { formatClientOperation } from '../terminal/client-operation.ts';
-import type { HistoryReport } from '../terminal/history-report.ts';
+import type { HistoryBar, HistoryReport } from '../terminal/history-report.ts';
 import type { PageParts } from './document.ts';
 import { formatDocument } from './document.ts';
 import { escapeJson, escapeText } from './escape.ts';
@@ -22,61 +19,52 @@ const STYLE = `
 .bars a{outline-offset:4px}
 `;
 
-/** The content of the page. */
-export interface HistoryPageContent extends CheckedHistory {
-  /** Operations on the object that the verdict concerns, including those of the proof, in order of their calls. */
-  readonly operations: readonly ClientOperation[];
-  /** The data for the script of the page. */
-  readonly report: HistoryReport;
-  readonly version: string;
-}
-
 /** Formats the page of a history: a summary, and the operations as the player shows them. */
-export function formatHistoryPage(content: HistoryPageContent, parts: PageParts): string {
-  const { name, judged, operations, report, version } = content;
-  const { verdict, notes, model } = judged;
-  const proof = verdict.kind === 'broken' ? verdict.operations : [];
+export function formatHistoryPage(report: HistoryReport, version: string, parts: PageParts): string {
+  const { name, verdict, notes, model, operations, keys } = report;
+  const proof = report.bars
+    .filter((bar) => bar.proof !== undefined)
+    .sort((a, b) => (a.proof ?? 0) - (b.proof ?? 0));
   const summary = [
     '<header>',
-    `<p class="badge ${verdict.kind}">${verdict.kind}</p>`,
+    `<p class="badge ${verdict}">${verdict}</p>`,
     `<h1>${escapeText(report.why)}</h1>`,
-    `<p><code>${escapeText(name)}</code>: ${count(judged.operations, 'operation')} on ${count(judged.keys, 'key')}, model ${model}</p>`,
+    `<p><code>${escapeText(name)}</code>: ${count(operations, 'operation')} on ${count(keys, 'key')}, model ${model}</p>`,
     ...notes.map((note) => `<p class="faint">note: ${escapeText(note)}</p>`),
     '</header>',
-    ...formatProof(content, proof),
-    ...formatTimeline(operations, proof, judged.operations),
+    ...formatProof(proof),
+    ...formatTimeline(report, proof),
     `<footer><p class="faint">Orrery ${escapeText(version)}</p></footer>`,
   ];
   const data = [`<script type="application/json" id="history">${escapeJson(report)}</script>`];
-  return formatDocument({ title: `${name}: ${verdict.kind}`, head: [], style: STYLE, summary, data }, parts);
+  return formatDocument({ title: `${name}: ${verdict}`, head: [], style: STYLE, summary, data }, parts);
 }
 
-function formatProof({ placeOf }: CheckedHistory, proof: readonly ClientOperation[]): readonly string[] {
+function formatProof(proof: readonly HistoryBar[]): readonly string[] {
   if (proof.length === 0) return [];
   return [
     '<section aria-labelledby="proof"><h2 id="proof">Operations that contradict each other</h2>',
     '<div class="wide"><table><thead><tr><th>line</th><th>process</th><th>operation</th><th>outcome</th></tr></thead><tbody>',
     ...proof.map(
-      (operation) =>
-        `<tr><td><a href="#operation-${operation.call}">${escapeText(placeOf(operation.line))}</a></td><td>${escapeText(`${operation.process}`)}</td><td><code>${escapeText(formatClientOperation(operation))}</code></td><td>${operation.outcome}</td></tr>`,
+      ({ from, place, process, text, outcome }) =>
+        `<tr><td><a href="#operation-${from}">${escapeText(place)}</a></td><td>${escapeText(process)}</td><td><code>${escapeText(text)}</code></td><td>${outcome}</td></tr>`,
     ),
     '</tbody></table></div></section>',
   ];
 }
 
 function formatTimeline(
-  operations: readonly ClientOperation[],
-  proof: readonly ClientOperation[],
-  total: number,
+  { bars, operations }: HistoryReport,
+  proof: readonly HistoryBar[],
 ): readonly string[] {
   // The last operation of the proof is the one that contradicts the others.
   const last = proof.at(-1);
-  const jump = last === undefined ? '' : ` <a href="#operation-${last.call}">Jump to the error</a>.`;
+  const jump = last === undefined ? '' : ` <a href="#operation-${last.from}">Jump to the error</a>.`;
   return [
     '<section aria-labelledby="picture"><h2 id="picture">Operations over time</h2>',
     '<p class="legend"><span class="key request ok"></span>ok <span class="key request failed"></span>failed <span class="key request unknown"></span>unknown</p>',
-    `<p>${operations.length} of ${count(total, 'operation')}, each from its call to its end; events are in order, and not to scale.${jump}</p>`,
-    `<div class="bars" tabindex="0">${drawOperations(operations, new Set(proof.map(({ call }) => call)))}</div>`,
+    `<p>${bars.length} of ${count(operations, 'operation')}, each from its call to its end; events are in order, and not to scale.${jump}</p>`,
+    `<div class="bars" tabindex="0">${drawOperations(bars)}</div>`,
     '</section>',
   ];
 }
