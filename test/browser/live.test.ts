@@ -6,7 +6,7 @@ import { axe, barriers } from './barriers.ts';
 import { browserPath, isRequired } from './chromium.ts';
 import { inBrowser, openAt } from './page.ts';
 
-const SIZE = 5;
+const SIZE = 6;
 /** Far above what anything takes on a machine with much else to do. */
 const PATIENCE = { timeout: 60_000 };
 const BAIT = '<img src=x onerror="window.hacked=1"><script>window.hacked=1</script>';
@@ -173,7 +173,9 @@ inBrowser('is my data safe? the page says so while two nodes are paused, killed 
   await safety
     .getByText(new RegExp(`cannot be read: n${first} and n${second} do not reply`))
     .waitFor(PATIENCE);
-  await page.locator('[data-held]', { hasText: '1 of 5 nodes have it, 2 did not reply' }).waitFor(PATIENCE);
+  await page
+    .locator('[data-held]', { hasText: `1 of ${SIZE} nodes have it, 2 did not reply` })
+    .waitFor(PATIENCE);
   t.regex(
     (await page.locator(`[data-record="${first}"]`).textContent()) ?? '',
     /"hello" did not reply; last seen \d+ s ago/,
@@ -225,8 +227,8 @@ inBrowser('a node is added and another removed, and the ring follows', async (t)
   await green(page, SIZE);
   await page.locator('[data-add]').click();
   await green(page, SIZE + 1);
-  await page.locator('svg [data-node="6"]').waitFor(PATIENCE);
-  await page.locator('[data-card="6"]', { hasText: /\d % of ring/ }).waitFor(PATIENCE);
+  await page.locator(`svg [data-node="${SIZE + 1}"]`).waitFor(PATIENCE);
+  await page.locator(`[data-card="${SIZE + 1}"]`, { hasText: /\d % of ring/ }).waitFor(PATIENCE);
   await page.getByRole('button', { name: 'Remove n4' }).click();
   await page.locator('[data-agree]').click();
   await cards(page, '[data-card="4"]').waitFor({ ...PATIENCE, state: 'detached' });
