@@ -1,7 +1,7 @@
 /** A custom protocol that is a function within a test. It is not isolated, so its determinism has to be checked. */
 import { computeDigest } from '../cli/run/simulate-run.ts';
-import { TIMER_NAMES } from '../cli/trace-line.ts';
 import { badInput } from '../cli/user-error.ts';
+import { TIMER_NAMES } from '../core/timer.ts';
 import { recordRun } from '../explore/explain/recording.ts';
 import { startProtocol } from '../hosted/protocol/start-protocol.ts';
 import type { Protocol, ProtocolClass } from '../scenario/protocol.ts';

@@ -3,7 +3,7 @@ import type { SingleModel } from '../check/consistency/check-model.ts';
 import { CONSISTENCY_MODELS, checkModel, SINGLE_MODELS } from '../check/consistency/check-model.ts';
 import { consistencyByKey } from '../check/consistency/consistency-by-key.ts';
 import { outcomeCode } from '../check/history/history.ts';
-import type { Budget } from '../check/linearizable/search-in-turns.ts';
+import type { Budget } from '../check/linearizable/round-robin.ts';
 import type { Judgement, TraceWitness } from '../check/trace/witness.ts';
 import type { HistoryWitness, Verdict } from '../check/verdict.ts';
 import { broken, mergeVerdicts, undecided, vacuous } from '../check/verdict.ts';

@@ -2,7 +2,7 @@ import { formatHistoryEvent } from '../../src/check/history/event.ts';
 import type { History } from '../../src/check/history/history.ts';
 import { HistoryReader } from '../../src/check/history/history-reader.ts';
 import { checkLinearizable, searchLinearizable, searchWhole } from '../../src/check/linearizable/check.ts';
-import { defaultBudget } from '../../src/check/linearizable/search-in-turns.ts';
+import { defaultBudget } from '../../src/check/linearizable/round-robin.ts';
 import { createRegister } from '../../src/check/specification/register.ts';
 import { createStoreKey } from '../../src/check/specification/store-key.ts';
 import { createWholeStore } from '../../src/check/specification/whole-store.ts';

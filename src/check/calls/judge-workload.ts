@@ -1,7 +1,7 @@
 import type { Json } from '../../lib/json.ts';
 import { count } from '../../lib/words.ts';
 import { HistoryError } from '../history/history-error.ts';
-import type { Budget } from '../linearizable/search-in-turns.ts';
+import type { Budget } from '../linearizable/round-robin.ts';
 import type { ModelName } from '../models/judge.ts';
 import { judgeModel } from '../models/judge.ts';
 import type { Judgement, TraceWitness } from '../trace/witness.ts';

@@ -2,8 +2,8 @@
 import type { Json } from '../../lib/json.ts';
 import type { History } from '../history/history.ts';
 import { partitionByKey } from '../history/partition.ts';
-import type { Budget } from '../linearizable/search-in-turns.ts';
-import { defaultBudget, searchRoundRobin } from '../linearizable/search-in-turns.ts';
+import type { Budget } from '../linearizable/round-robin.ts';
+import { defaultBudget, searchRoundRobin } from '../linearizable/round-robin.ts';
 import { createSubHistory } from '../linearizable/sub-history.ts';
 import { removeUnreadWrites } from '../linearizable/unread-writes.ts';
 import { ZoneChecker } from '../linearizable/zones.ts';

@@ -14,8 +14,8 @@ import type { CreateSpecification, Specification } from '../specification/specif
 import { createStoreKey } from '../specification/store-key.ts';
 import type { HistoryWitness, Verdict } from '../verdict.ts';
 import { broken, createHistoryWitness, holds, undecided } from '../verdict.ts';
-import type { Budget, SearchResult } from './search-in-turns.ts';
-import { defaultBudget, searchRoundRobin } from './search-in-turns.ts';
+import type { Budget, SearchResult } from './round-robin.ts';
+import { defaultBudget, searchRoundRobin } from './round-robin.ts';
 import { findLongestOrder, shrink } from './shrink.ts';
 import type { SubHistory } from './sub-history.ts';
 import { createSubHistory, truncateAt } from './sub-history.ts';

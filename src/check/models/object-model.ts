@@ -1,6 +1,6 @@
 /** The interface of a model: a type of object, such as a lock or a queue, and the checker of its histories. */
 import type { Json } from '../../lib/json.ts';
-import type { Budget } from '../linearizable/search-in-turns.ts';
+import type { Budget } from '../linearizable/round-robin.ts';
 import type { ClientOperation } from '../operation.ts';
 import type { DependencyStep } from '../transactions/anomaly.ts';
 import type { IsolationLevel } from '../transactions/isolation.ts';

@@ -1,4 +1,5 @@
 /** Formats the events that led up to an error, for `explain` and for the errors of the library. */
+import { TIMER_NAMES } from '../../core/timer.ts';
 import { findEventsBeforeError } from '../../explore/explain/before-error.ts';
 import { formatFault } from '../../explore/explain/format-faults.ts';
 import { createRenamer } from '../../explore/program-names.ts';
@@ -6,7 +7,6 @@ import type { Paint } from '../../report/terminal/paint.ts';
 import { formatEventLine } from '../../report/terminal/replay.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { TIMER_NAMES } from '../trace-line.ts';
 
 /** Kinds of events that only name a fault. Its details are in the scenario. */
 const FAULT_EVENTS: readonly TraceEvent['kind'][] = [

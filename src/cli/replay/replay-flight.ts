@@ -1,3 +1,4 @@
+import { TIMER_NAMES } from '../../core/timer.ts';
 import type { EventFilter } from '../../explore/select-events.ts';
 import { EventSelection } from '../../explore/select-events.ts';
 import { count } from '../../lib/words.ts';
@@ -10,7 +11,6 @@ import { EXIT } from '../exit-status.ts';
 import { useLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
 import { suggestFile } from '../testcase/find.ts';
-import { TIMER_NAMES } from '../trace-line.ts';
 import { badInput, badUsage } from '../user-error.ts';
 import { printAll } from './print-events.ts';
 

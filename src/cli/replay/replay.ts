@@ -1,4 +1,5 @@
 import { tick as tickOf } from '../../core/time.ts';
+import { TIMER_NAMES } from '../../core/timer.ts';
 import { EVENT_KINDS } from '../../explore/event-kinds.ts';
 import type { HostState } from '../../explore/host-state.ts';
 import { findHostState } from '../../explore/host-state.ts';
@@ -24,7 +25,6 @@ import { choosePaint } from '../paint.ts';
 import { parseInteger } from '../parse-number.ts';
 import type { OpenedRun } from '../testcase/open-run.ts';
 import { formatRunCommand, openRun, warnIfRunDiffers } from '../testcase/open-run.ts';
-import { TIMER_NAMES } from '../trace-line.ts';
 import { badUsage } from '../user-error.ts';
 import { printAll, stepThrough } from './print-events.ts';
 import { replayFlight } from './replay-flight.ts';

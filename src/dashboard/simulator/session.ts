@@ -2,7 +2,7 @@ import { EventReader } from '../../check/formats/event-reader.ts';
 import { judgeEvents } from '../../check/judge-events.ts';
 import { nodeId } from '../../core/ids.ts';
 import { tick as tickOf } from '../../core/time.ts';
-import { timerInstance, timerPurpose } from '../../core/timer.ts';
+import { TIMER_NAMES } from '../../core/timer.ts';
 import type { Story } from '../../explore/explain/story.ts';
 import { describeSurvival } from '../../explore/explain/survival.ts';
 import { findHostState } from '../../explore/host-state.ts';
@@ -24,8 +24,6 @@ import { versionName } from '../../trace/format/name.ts';
 import { Recorder } from '../../trace/recorder.ts';
 import { buildScenario } from './build-scenario.ts';
 import type { HostDetail, OpenedRun, RunRequest, Simulator } from './simulator.ts';
-
-const TIMERS = { getPurpose: timerPurpose, getInstance: timerInstance };
 
 /** Simulates runs, keeps them, and answers questions about them. */
 export class Session implements Simulator {
@@ -57,7 +55,7 @@ export class Session implements Simulator {
 
   words(run: number, from: number, to: number): readonly string[] {
     const texts: string[] = [];
-    this.#visit(this.#getRun(run), from, to, (event) => texts.push(formatEvent(event, TIMERS)));
+    this.#visit(this.#getRun(run), from, to, (event) => texts.push(formatEvent(event, TIMER_NAMES)));
     return texts;
   }
 
@@ -65,7 +63,7 @@ export class Session implements Simulator {
     const wanted = new Set(numbers);
     const texts: string[] = [];
     this.#visit(this.#getRun(run), numbers[0] ?? 0, (numbers.at(-1) ?? -1) + 1, (event, index) => {
-      if (wanted.has(index)) texts.push(formatEvent(event, TIMERS));
+      if (wanted.has(index)) texts.push(formatEvent(event, TIMER_NAMES));
     });
     return texts;
   }
@@ -75,7 +73,7 @@ export class Session implements Simulator {
     const searched = text.toLowerCase();
     const matches: number[] = [];
     this.#visit(played, 0, played.film.log.length, (event, index) => {
-      if (formatEvent(event, TIMERS).toLowerCase().includes(searched)) matches.push(index);
+      if (formatEvent(event, TIMER_NAMES).toLowerCase().includes(searched)) matches.push(index);
     });
     return Int32Array.from(matches);
   }

@@ -1,4 +1,4 @@
-import { timerInstance, timerPurpose } from '../../core/timer.ts';
+import { TIMER_NAMES } from '../../core/timer.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatEvent } from '../../trace/format/event.ts';
 import type { Recording } from '../explain/recording.ts';
@@ -91,10 +91,8 @@ function numberTexts(
   return { texts: [...numbers.keys()].map(named), textOf };
 }
 
-const TIMERS = { getPurpose: timerPurpose, getInstance: timerInstance };
-
 function formatEventText(event: TraceEvent): string {
-  const text = formatEvent(event, TIMERS);
+  const text = formatEvent(event, TIMER_NAMES);
   if (!('message' in event) || event.message.kind !== 'guest') return text;
   const segment = formatSegment(event.message.text);
   return segment === undefined ? text : text.replace(event.message.text, () => segment);

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { partitionByKey } from '../../../src/check/history/partition.ts';
 import { checkLinearizable, searchWhole } from '../../../src/check/linearizable/check.ts';
-import { defaultBudget, searchRoundRobin } from '../../../src/check/linearizable/search-in-turns.ts';
+import { defaultBudget, searchRoundRobin } from '../../../src/check/linearizable/round-robin.ts';
 import { createSubHistory } from '../../../src/check/linearizable/sub-history.ts';
 import { ZoneChecker } from '../../../src/check/linearizable/zones.ts';
 import { createKAtomicRegister } from '../../../src/check/specification/k-atomic.ts';

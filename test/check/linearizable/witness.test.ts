@@ -3,7 +3,7 @@ import type { HistoryEvent } from '../../../src/check/history/event.ts';
 import type { History, Operation } from '../../../src/check/history/history.ts';
 import { readHistory } from '../../../src/check/history/history-reader.ts';
 import { checkLinearizable, searchLinearizable } from '../../../src/check/linearizable/check.ts';
-import { defaultBudget } from '../../../src/check/linearizable/search-in-turns.ts';
+import { defaultBudget } from '../../../src/check/linearizable/round-robin.ts';
 import { createRegister } from '../../../src/check/specification/register.ts';
 import { historyOfLoad } from '../../bench/check-load.ts';
 import { bruteForce } from '../brute-force.ts';

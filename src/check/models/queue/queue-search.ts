@@ -1,6 +1,6 @@
 import { must } from '../../../lib/assert.ts';
 import { canonicalText } from '../../../lib/json.ts';
-import type { Budget } from '../../linearizable/search-in-turns.ts';
+import type { Budget } from '../../linearizable/round-robin.ts';
 import type { ClientOperation } from '../../operation.ts';
 import type { ModelVerdict, ObjectHistory } from '../object-model.ts';
 import type { SearchedObject } from '../search/search-objects.ts';

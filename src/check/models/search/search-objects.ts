@@ -1,8 +1,8 @@
 import { must } from '../../../lib/assert.ts';
 import type { Json } from '../../../lib/json.ts';
 import { collectDependencies } from '../../linearizable/dependencies.ts';
-import type { Budget } from '../../linearizable/search-in-turns.ts';
-import { searchRoundRobin } from '../../linearizable/search-in-turns.ts';
+import type { Budget } from '../../linearizable/round-robin.ts';
+import { searchRoundRobin } from '../../linearizable/round-robin.ts';
 import { shrink } from '../../linearizable/shrink.ts';
 import { createSubHistory, truncateAt } from '../../linearizable/sub-history.ts';
 import type { ClientOperation } from '../../operation.ts';

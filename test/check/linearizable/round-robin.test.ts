@@ -1,7 +1,7 @@
 import test from 'ava';
 import type { HistoryEvent } from '../../../src/check/history/event.ts';
 import { idsOfKey, partitionByKey } from '../../../src/check/history/partition.ts';
-import { searchRoundRobin } from '../../../src/check/linearizable/search-in-turns.ts';
+import { searchRoundRobin } from '../../../src/check/linearizable/round-robin.ts';
 import { createSubHistory } from '../../../src/check/linearizable/sub-history.ts';
 import type { Specification } from '../../../src/check/specification/specification.ts';
 import { IMPOSSIBLE } from '../../../src/check/specification/specification.ts';
