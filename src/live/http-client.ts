@@ -1,6 +1,7 @@
 import type { ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
 import { request as requestPlainly } from 'node:http';
 import { request as requestSecurely } from 'node:https';
+import type { HttpReply } from './rest/reply.ts';
 import type { Tls, TlsFiles } from './tls.ts';
 
 /** Default timeout of a request. */
@@ -11,10 +12,13 @@ export interface HttpClientOptions {
   readonly tls: TlsFiles | undefined;
 }
 
-export interface HttpResponse {
+/** The reply of another server, in a form that can be passed on to a client. */
+export interface HttpResponse extends HttpReply {
   readonly status: number;
-  readonly body: string;
 }
+
+/** Headers that are part of the meaning of a reply. */
+const KEPT_HEADERS = ['etag', 'record-version', 'record-expires', 'retry-after'];
 
 /** Sends HTTP requests to other servers of the cluster. */
 export class HttpClient {
@@ -46,9 +50,7 @@ export class HttpClient {
       const receive = (response: IncomingMessage): void => {
         const parts: Buffer[] = [];
         response.on('data', (part: Buffer) => parts.push(part));
-        response.on('end', () =>
-          resolve({ status: response.statusCode ?? 0, body: Buffer.concat(parts).toString() }),
-        );
+        response.on('end', () => resolve(toHttpResponse(response, Buffer.concat(parts).toString())));
         response.on('error', () => resolve(undefined));
       };
       const request = openRequest(`${address}${path}`, options, tls?.current, receive);
@@ -57,6 +59,11 @@ export class HttpClient {
       request.end(body);
     });
   }
+}
+
+function toHttpResponse({ statusCode = 0, headers }: IncomingMessage, body: string): HttpResponse {
+  const kept = KEPT_HEADERS.flatMap((name) => (name in headers ? [name, String(headers[name])] : []));
+  return { status: statusCode, body, type: headers['content-type'], headers: kept };
 }
 
 function openRequest(

@@ -1,10 +1,10 @@
-import type { Server as HttpServer, IncomingMessage } from 'node:http';
+import type { Server as HttpServer } from 'node:http';
 import type { Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import type { ServerDuplexStream } from '@grpc/grpc-js';
 import { Server as GrpcServer, ServerCredentials } from '@grpc/grpc-js';
 import { getAdvertisedAddress, isLoopback, splitAddress } from './address.ts';
-import { LegacyNodeRoutes } from './compat/node-pages.ts';
+import { handleNodePage } from './compat/node-pages.ts';
 import type { Configuration } from './configuration.ts';
 import { checkAccess } from './configuration.ts';
 import { FaultInjection } from './fault-injection/fault-injection.ts';
@@ -24,8 +24,9 @@ import { AccessControl } from './rest/access-control.ts';
 import { createFastPath } from './rest/fast-path.ts';
 import { createHttpServer } from './rest/http-server.ts';
 import { KvRoutes } from './rest/kv.ts';
-import { handleRoute } from './rest/node-routes.ts';
+import { NODE_ROUTES } from './rest/node-routes.ts';
 import { RingChanges } from './rest/ring-changes.ts';
+import { RouteTable } from './rest/route-table.ts';
 import { createRouter } from './rest/router.ts';
 import { DataFolder } from './storage/folder.ts';
 import { TlsFiles } from './tls.ts';
@@ -183,16 +184,16 @@ function createClientHandlers(
   const ringChanges = new RingChanges(node, httpClient);
   const accessControl = new AccessControl(configuration);
   const warningSources = tls === undefined ? [node, memory] : [node, memory, tls];
-  const context = { node, configuration, metrics, httpClient, warningSources, ringChanges };
-  const legacyRoutes = configuration.compat
-    ? new LegacyNodeRoutes(node, () => ringChanges.leave())
-    : undefined;
+  const kv = new KvRoutes({ requestQueue, node: () => node.id, maxValueBytes: configuration.maxValueBytes });
+  const keyContext = { kv, requestQueue, watchers };
+  const context = { ...keyContext, node, configuration, metrics, httpClient, warningSources, ringChanges };
   return {
-    kv: new KvRoutes({ requestQueue, node: () => node.id, maxValueBytes: configuration.maxValueBytes }),
-    requestQueue,
-    watchers,
-    handleRoute: (request: IncomingMessage, path: string, query: string) =>
-      legacyRoutes?.handle(accessControl, request, path, query) ?? handleRoute(context, request, path, query),
+    ...keyContext,
+    routes: new RouteTable(NODE_ROUTES),
+    context,
+    handleLegacy: configuration.compat
+      ? (path: string, query: string) => handleNodePage(context, path, query)
+      : undefined,
     accessControl,
     tracing,
     recordRequest: (method: string, status: number, seconds: number) =>

@@ -165,37 +165,26 @@ test.serial('an invalid request is refused with what is allowed', async (t) => {
   t.is((await send('GET', at(1, '/health'))).status, 200);
 });
 
-type Paths = Readonly<Record<string, Readonly<Record<string, { readonly responses: object }>>>>;
-
-test.serial('a node serves its metrics, its ring and its OpenAPI description', async (t) => {
-  await put(1, 'measured', 1);
-  const { body: metrics } = await send('GET', at(1, '/metrics'));
-  t.regex(metrics, /orrery_http_requests_total\{method="PUT",status="200"\} \d+/);
-  t.regex(metrics, /^orrery_ring_owners 4$/m);
-  t.regex(metrics, /^orrery_ring_owners_away 0$/m);
-  t.regex(metrics, /^orrery_ring_change_pending 0$/m);
-  t.is((await send('GET', at(1, '/ready'))).status, 200);
-  const { body } = await send('GET', at(1, '/ring'));
-  t.is((JSON.parse(body) as { members: unknown[] }).members.length, SIZE);
-  const { paths } = JSON.parse((await send('GET', at(1, '/openapi.json'))).body) as { paths: Paths };
-  for (const [path, { parameters: _, ...methods }] of Object.entries(paths))
-    for (const [method, { responses }] of Object.entries(methods)) {
-      const route = path
-        .replace('{key}', 'nothing')
-        .replace('{id}', '99')
-        .replace('/watch', '/watch?after=x');
-      if (route === '/cluster/leave') continue;
-      const body = method.startsWith('p') ? '{"value":1}' : undefined;
-      const { status } = await send(method.toUpperCase(), at(1, route), body);
-      t.true(String(status) in responses, `${method} ${route}: ${status}`);
-    }
-  const config = (count: unknown) =>
-    send('POST', `${cluster.controller}/config`, JSON.stringify({ replica_count: count }));
-  t.deepEqual(
-    [(await config(3)).status, (await config(2)).status, (await config('x')).status],
-    [200, 409, 400],
-  );
-});
+test.serial(
+  'a node serves its metrics and its ring, and the controller its replication factor',
+  async (t) => {
+    await put(1, 'measured', 1);
+    const { body: metrics } = await send('GET', at(1, '/metrics'));
+    t.regex(metrics, /orrery_http_requests_total\{method="PUT",status="200"\} \d+/);
+    t.regex(metrics, /^orrery_ring_owners 4$/m);
+    t.regex(metrics, /^orrery_ring_owners_away 0$/m);
+    t.regex(metrics, /^orrery_ring_change_pending 0$/m);
+    t.is((await send('GET', at(1, '/ready'))).status, 200);
+    const { body } = await send('GET', at(1, '/ring'));
+    t.is((JSON.parse(body) as { members: unknown[] }).members.length, SIZE);
+    const config = (count: unknown) =>
+      send('POST', `${cluster.controller}/config`, JSON.stringify({ replica_count: count }));
+    t.deepEqual(
+      [(await config(3)).status, (await config(2)).status, (await config('x')).status],
+      [200, 409, 400],
+    );
+  },
+);
 
 test.serial(
   'the client sends requests to the PRIMARY of a key, and to another node if that one is down',

@@ -1,6 +1,7 @@
 import type { WorkerPool } from '../controller/worker-pool.ts';
 import { badRequest, Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
+import { json } from '../rest/reply.ts';
 import { requireKey, requireParameter } from './key-pages.ts';
 
 /** Number of keys that `/api/testKeys` writes. */
@@ -85,8 +86,4 @@ function findWorker(pool: WorkerPool, query: URLSearchParams): WorkerPool['worke
   const worker = pool.workers.find(({ number }) => String(number) === text);
   if (worker === undefined) throw badRequest(`there is no slave ${text}; GET /api/slaves lists them`);
   return worker;
-}
-
-function json(value: unknown): HttpReply {
-  return { body: JSON.stringify(value) };
 }

@@ -1,7 +1,10 @@
 import type { IncomingHttpHeaders } from 'node:http';
+import { readBody } from '../rest/body.ts';
 import { parseKeyInPath } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
+import { json } from '../rest/reply.ts';
+import type { Exchange } from '../rest/route-table.ts';
 import { OBSERVER_HEADER } from '../rest/router.ts';
 import type { WorkerPool } from './worker-pool.ts';
 import { READ_TIMEOUT_MS } from './worker-pool.ts';
@@ -16,50 +19,47 @@ interface Dump {
 }
 const EMPTY_DUMP: Dump = { data: {}, versions: {} };
 
-/** A request for a key, to be forwarded to a node. */
-export interface KeyRequest {
-  readonly method: string;
-  /** Includes the query. */
-  readonly url: string;
-  readonly headers: IncomingHttpHeaders;
-  readonly body: () => Promise<string>;
-}
+/** Room for the other fields of a request, beside its value. */
+const ENVELOPE_BYTES = 1_024;
+/** Headers without which a write would mean something else. */
+const WRITE_HEADERS = ['if-match', 'if-none-match', 'idempotency-key', 'idempotency-repeated'];
 
 /**
- * Forwards a request for `/kv/{key}` to a node that is up, since the page of the cluster can only send requests to the
- * controller. A write goes to one node only: without a reply, it may have happened nevertheless.
+ * Forwards a write to a node that is up, since the page of the cluster can only send requests to the controller. It goes to
+ * one node only: without a reply, it may have happened nevertheless.
  * @throws Problem
  */
-export async function forwardKeyRequest(
+export async function forwardWrite(
   pool: WorkerPool,
-  { method, url, headers, body }: KeyRequest,
+  { request, method, path, query }: Exchange,
+  maxValueBytes: number,
 ): Promise<HttpReply> {
-  if (method === 'GET') return readKeys(pool, url, headers[OBSERVER_HEADER] !== undefined);
   const worker = pool.workers.find(({ state }) => state === 'up');
   if (worker === undefined) return throwNoNode();
-  const text = method === 'PUT' ? await body() : undefined;
-  const response = await pool.writeTo(worker.address, url, method, text);
+  const body = method === 'DELETE' ? undefined : await readBody(request, maxValueBytes + ENVELOPE_BYTES);
+  const headers = pickHeaders(request.headers, WRITE_HEADERS);
+  const response = await pool.writeTo(worker.address, `${path}?${query}`, method, body, headers);
   const detail = `node ${worker.node} did not reply: read the key to see whether the write happened`;
-  return (
-    response ?? {
-      status: 503,
-      body: JSON.stringify({ status: 'partial_failure', replicas: 0, outcome: 'unknown', detail }),
-    }
-  );
+  return response ?? json({ status: 'partial_failure', replicas: 0, outcome: 'unknown', detail }, 503);
 }
 
-/** @param isObserver whether somebody only watches the cluster. @throws Problem if no node replies */
-async function readKeys(pool: WorkerPool, url: string, isObserver: boolean): Promise<HttpReply> {
-  const [path = '', query = ''] = url.split('?');
+/** Forwards a read of keys to the nodes that are up. @throws Problem if none replies */
+export async function forwardRead(pool: WorkerPool, { request, path, query }: Exchange): Promise<HttpReply> {
   const fields = new URLSearchParams(query);
   const timeoutMs = Number(fields.get('timeout_ms') ?? READ_TIMEOUT_MS);
   if (!fields.has('timeout_ms')) fields.set('timeout_ms', `${READ_TIMEOUT_MS}`);
   const reply = await pool.readFromAny(
     `${path}?${fields}`,
-    isObserver ? { [OBSERVER_HEADER]: '1' } : {},
+    pickHeaders(request.headers, [OBSERVER_HEADER, 'if-none-match']),
     Number.isFinite(timeoutMs) ? timeoutMs : READ_TIMEOUT_MS,
   );
   return reply ?? throwNoReply(pool);
+}
+
+function pickHeaders(headers: IncomingHttpHeaders, names: readonly string[]): Record<string, string> {
+  return Object.fromEntries(
+    names.flatMap((name) => (name in headers ? [[name, String(headers[name])]] : [])),
+  );
 }
 
 /**
@@ -89,13 +89,11 @@ export async function collectRecords(pool: WorkerPool, name: string): Promise<Ht
   const { replica_node_ids } = (
     partition?.status === 200 ? JSON.parse(partition.body) : NO_REPLICAS
   ) as typeof NO_REPLICAS;
-  return {
-    body: JSON.stringify({
-      replica_node_ids,
-      records,
-      unanswered_node_ids: silentNodes.filter((node) => node !== undefined),
-    }),
-  };
+  return json({
+    replica_node_ids,
+    records,
+    unanswered_node_ids: silentNodes.filter((node) => node !== undefined),
+  });
 }
 
 const NO_REPLICAS: { readonly replica_node_ids: readonly number[] } = { replica_node_ids: [] };

@@ -1,26 +1,34 @@
-import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
+import type { IncomingHttpHeaders, RequestListener } from 'node:http';
+import { must } from '../../lib/assert.ts';
 import { handleControllerPage } from '../compat/controller-pages.ts';
 import { getEffectiveMethod } from '../compat/key-pages.ts';
-import { AccessControl } from '../rest/access-control.ts';
+import { AccessControl, isSafeMethod } from '../rest/access-control.ts';
 import { parseJson, readBody } from '../rest/body.ts';
-import { json } from '../rest/pages.ts';
-import { badRequest, methodNotAllowed, Problem } from '../rest/problem.ts';
+import { NODE_ROUTES } from '../rest/node-routes.ts';
+import {
+  createOpenApi,
+  jsonBody,
+  jsonResponse,
+  problemResponse,
+  queryParameter,
+  textResponse,
+} from '../rest/openapi.ts';
+import { badRequest, Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
-import { replyError, replyJson } from '../rest/reply.ts';
+import { json, replyError } from '../rest/reply.ts';
 import { parseRemovalMode } from '../rest/ring-changes.ts';
-import { RouteTable } from '../rest/route-table.ts';
-import { getPath } from '../rest/router.ts';
+import type { Route } from '../rest/route-table.ts';
+import { openExchange, RouteTable } from '../rest/route-table.ts';
+import { routeRequest } from '../rest/router.ts';
 import { describeWorkers } from './cluster-events.ts';
 import type { EventFeed } from './event-feed.ts';
 import { streamEvents } from './event-feed.ts';
 import { findIncident } from './incident.ts';
-import { collectRecords, forwardKeyRequest, forwardToAnyNode } from './key-proxy.ts';
+import { collectRecords, forwardRead, forwardToAnyNode, forwardWrite } from './key-proxy.ts';
 import { serveSite } from './site.ts';
 import type { ControllerOptions, WorkerPool } from './worker-pool.ts';
 
 const MAX_BODY_BYTES = 4_096;
-/** Room for the other fields of a request, beside its value. */
-const ENVELOPE_BYTES = 1_024;
 
 interface ControllerContext {
   readonly pool: WorkerPool;
@@ -28,74 +36,92 @@ interface ControllerContext {
   readonly eventFeed: EventFeed;
 }
 
-interface ControllerCall {
-  readonly request: IncomingMessage;
-  readonly response: ServerResponse;
-  /** The parameter of the path, percent-encoded. */
-  readonly parameter: string;
-  readonly path: string;
-  readonly query: string;
-}
-
-interface ControllerRoute {
-  readonly summary: string;
-  /** @returns undefined if it replies itself. @throws Problem, or rejects with one */
-  readonly handle: (
-    context: ControllerContext,
-    call: ControllerCall,
-  ) => HttpReply | undefined | Promise<HttpReply | undefined>;
-}
-
+type ControllerRoute = Route<ControllerContext>;
 type Handler = ControllerRoute['handle'];
 
-const health: Handler = ({ pool }) => json({ status: 'alive', nodes: pool.workers.length });
-const status: Handler = ({ pool, options }) => json(describeWorkers(pool, options));
-const forward: Handler = ({ pool }, { path }) => forwardToAnyNode(pool, path);
-const forwardKey: Handler = ({ pool, options }, { request }) =>
-  forwardKeyRequest(pool, {
-    method: request.method ?? 'GET',
-    url: request.url ?? '/',
-    headers: request.headers,
-    body: () => readBody(request, options.maxValueBytes + ENVELOPE_BYTES),
-  });
+const replyHealth: Handler = ({ pool }) => json({ status: 'alive', nodes: pool.workers.length });
+const replyStatus: Handler = ({ pool, options }) => json(describeWorkers(pool, options));
+const forwardPage: Handler = ({ pool }, { path }) => forwardToAnyNode(pool, path);
+const readKeys: Handler = ({ pool }, call) => forwardRead(pool, call);
+const writeKey: Handler = ({ pool, options }, call) => forwardWrite(pool, call, options.maxValueBytes);
 
-/** All routes of a controller. The docs and the error of an unknown route list them, too. */
-export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
-  'GET /': { summary: 'in a browser, the page of the cluster; else the same as `/health`', handle: health },
-  'GET /health': { summary: 'whether the controller is up, and the number of its nodes', handle: health },
-  'GET /status': {
-    summary: 'each node: its address, process, state, and how often it was started',
-    handle: status,
-  },
-  'GET /ready': { summary: 'the same', handle: status },
-  'GET /nodes': { summary: 'members and owners of the ring, from a node that is up', handle: forward },
-  'GET /cluster/nodes': { summary: 'the same', handle: forward },
-  'GET /ring': { summary: 'owners of the ring with their shares, and the pending change', handle: forward },
-  'GET /ring/arcs': { summary: 'tokens and their owners', handle: forward },
-  'GET /partition/{key}': { summary: 'replicas of a key', handle: forward },
-  'GET /cluster/events': {
-    summary: 'server-sent events: `cluster_update`, `data_update` and `node_update`',
-    handle: ({ eventFeed }, { response }) => {
-      streamEvents(eventFeed, response);
-      return undefined;
+/** A route that is described as that of a node is, since a node replies to it. */
+function describeAsAtNode(name: string, handle: Handler): ControllerRoute {
+  return { ...must(NODE_ROUTES[name], 'the route of a node', name), handle };
+}
+
+/** A route that does something to the process of a node. @param status what the reply calls the result */
+function createProcessRoute(
+  summary: string,
+  action: 'kill' | 'pause' | 'continue',
+  status: string,
+): ControllerRoute {
+  return {
+    summary,
+    responses: {
+      202: jsonResponse('Done'),
+      404: problemResponse('No such node'),
+      409: problemResponse('The state of the process does not allow it'),
     },
+    handle: ({ pool }, { parameter }) => {
+      pool[action](Number(parameter));
+      return json({ status, node_id: Number(parameter) }, 202);
+    },
+  };
+}
+
+/** All routes of a controller. `/openapi.json` and the docs list them from here. */
+export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
+  'GET /': {
+    summary: 'In a browser, the page of the cluster; else the same as `/health`',
+    handle: replyHealth,
+  },
+  'GET /health': {
+    summary: 'Whether the controller is up, and the number of its nodes',
+    isPublic: true,
+    handle: replyHealth,
+  },
+  'GET /status': {
+    summary: 'Each node: its address, process, state, and how often it was started',
+    handle: replyStatus,
+  },
+  'GET /ready': { summary: 'The same as `/status`', isPublic: true, handle: replyStatus },
+  'GET /openapi.json': describeAsAtNode('GET /openapi.json', () =>
+    json(createOpenApi('Orrery controller', CONTROLLER_ROUTES)),
+  ),
+  'GET /nodes': describeAsAtNode('GET /nodes', forwardPage),
+  'GET /cluster/nodes': describeAsAtNode('GET /cluster/nodes', forwardPage),
+  'GET /ring': describeAsAtNode('GET /ring', forwardPage),
+  'GET /ring/arcs': describeAsAtNode('GET /ring/arcs', forwardPage),
+  'GET /partition/{key}': describeAsAtNode('GET /partition/{key}', forwardPage),
+  'GET /cluster/events': {
+    summary: 'Server-sent events: `cluster_update`, `data_update` and `node_update`',
+    responses: { 200: textResponse('Continues until the client hangs up', 'text/event-stream') },
+    handle: ({ eventFeed }, { response }) => streamEvents(eventFeed, response),
   },
   'GET /cluster/records/{key}': {
-    summary: 'the record of a key at each node, with its version',
+    summary: 'The record of a key at each node, with its version',
     handle: ({ pool }, { parameter }) => collectRecords(pool, parameter),
   },
-  'GET /cluster/nodes/{id}/dump': {
-    summary: 'records of one node; with `?key=` or `?limit=` a part of them',
-    handle: ({ pool }, { parameter, query }) =>
-      forwardToNode(pool, Number(parameter), `/debug/dump?${query}`),
-  },
+  'GET /cluster/nodes/{id}/dump': describeAsAtNode('GET /debug/dump', ({ pool }, { parameter, query }) =>
+    forwardToNode(pool, Number(parameter), `/debug/dump?${query}`),
+  ),
   'GET /cluster/nodes/{id}/arcs': {
-    summary: 'the ring as one node sees it',
+    summary: 'The ring as one node sees it',
     handle: ({ pool }, { parameter }) => forwardToNode(pool, Number(parameter), '/ring/arcs'),
   },
   'GET /cluster/incident': {
     summary:
-      'what happened around a fault, from the flight records, for the page: `?node=` and `?since=` as in `cluster_update`',
+      'What happened around a fault, from the flight records, for the page: `?node=` and `?since=` as in `cluster_update`',
+    parameters: [
+      queryParameter('node', { type: 'integer' }, 'the node that had the fault'),
+      queryParameter('since', { type: 'integer' }, 'start of the fault, in milliseconds since 1970'),
+    ],
+    responses: {
+      200: jsonResponse('A run for the player'),
+      404: problemResponse('No such fault'),
+      409: problemResponse('The nodes write no flight records'),
+    },
     handle: async ({ pool, options }, { query }) => {
       if (options.replayIncident === undefined)
         throw new Problem(409, 'No flight records', 'start the cluster with --flight FILE');
@@ -106,49 +132,43 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
   },
   'POST /config': {
     summary: '`{"replica_count": n}`: refused if the cluster has another replication factor',
+    requestBody: jsonBody({ replica_count: { type: 'integer', minimum: 1, maximum: 7 } }),
+    responses: {
+      200: jsonResponse('The cluster has this replication factor'),
+      400: problemResponse('Bad request'),
+      409: problemResponse('It has another one'),
+    },
     handle: async ({ options }, { request }) =>
       json(confirmReplicationFactor(parseJson(await readBody(request, MAX_BODY_BYTES)), options)),
   },
   'POST /cluster/nodes': {
-    summary: 'start another node, which joins the ring',
+    summary: 'Start another node, which joins the ring',
+    responses: { 202: jsonResponse('Accepted; /ring shows when it is done') },
     handle: ({ pool }) => {
       const { number, address } = pool.add();
       return json({ status: 'joining', worker: number, address }, 202);
     },
   },
-  'DELETE /cluster/nodes/{id}': {
-    summary:
-      'let a node hand over its keys, leave the ring and exit; `?dead=true`: it is lost for good; `&force=true`: also give up what only lost nodes knew',
-    handle: ({ pool }, { parameter, query }) => removeNode(pool, Number(parameter), query),
-  },
-  'POST /cluster/nodes/{id}/kill': {
-    summary: 'kill its process, as a power failure would; it is restarted',
-    handle: ({ pool }, { parameter }) => {
-      pool.kill(Number(parameter));
-      return json({ status: 'killed', node_id: Number(parameter) }, 202);
-    },
-  },
-  'POST /cluster/nodes/{id}/pause': {
-    summary: 'pause its process',
-    handle: ({ pool }, { parameter }) => {
-      pool.pause(Number(parameter));
-      return json({ status: 'paused', node_id: Number(parameter) }, 202);
-    },
-  },
-  'POST /cluster/nodes/{id}/continue': {
-    summary: 'continue a paused process',
-    handle: ({ pool }, { parameter }) => {
-      pool.continue(Number(parameter));
-      return json({ status: 'continued', node_id: Number(parameter) }, 202);
-    },
-  },
-  'GET /kv': { summary: 'list or read keys, at a node that is up', handle: forwardKey },
-  'GET /kv/{key}': { summary: 'read a key there', handle: forwardKey },
-  'PUT /kv/{key}': { summary: 'write a key there', handle: forwardKey },
-  'DELETE /kv/{key}': { summary: 'delete a key there', handle: forwardKey },
+  'DELETE /cluster/nodes/{id}': describeAsAtNode(
+    'DELETE /cluster/nodes/{id}',
+    ({ pool }, { parameter, query }) => removeNode(pool, Number(parameter), query),
+  ),
+  'POST /cluster/nodes/{id}/kill': createProcessRoute(
+    'Kill its process, as a power failure would; it is restarted',
+    'kill',
+    'killed',
+  ),
+  'POST /cluster/nodes/{id}/pause': createProcessRoute('Pause its process', 'pause', 'paused'),
+  'POST /cluster/nodes/{id}/continue': createProcessRoute(
+    'Continue a paused process',
+    'continue',
+    'continued',
+  ),
+  'GET /kv': describeAsAtNode('GET /kv', readKeys),
+  'GET /kv/{key}': describeAsAtNode('GET /kv/{key}', readKeys),
+  'PUT /kv/{key}': describeAsAtNode('PUT /kv/{key}', writeKey),
+  'DELETE /kv/{key}': describeAsAtNode('DELETE /kv/{key}', writeKey),
 };
-
-const table = new RouteTable(CONTROLLER_ROUTES);
 
 /** Handles all requests to the controller. */
 export function createControllerHandler(
@@ -156,34 +176,21 @@ export function createControllerHandler(
   options: ControllerOptions,
   eventFeed: EventFeed,
 ): RequestListener {
-  const accessControl = new AccessControl(options);
-  const context = { pool, options, eventFeed };
-  const handle = async (
-    request: IncomingMessage,
-    response: ServerResponse,
-  ): Promise<HttpReply | undefined> => {
-    const { method = 'GET' } = request;
-    const url = getPath(request.url);
-    const [path = '/', query = ''] = url.split('?');
-    const checkedMethod = options.compat ? getEffectiveMethod(method, path) : method;
-    accessControl.check({ method: checkedMethod, headers: request.headers }, path);
-    checkSameOrigin(checkedMethod, request.headers);
-    const legacyReply =
-      options.compat && method === 'GET' ? await handleControllerPage(pool, path, query) : undefined;
-    if (legacyReply !== undefined) return legacyReply;
-    const match = table.find(method, path);
-    if (match !== undefined)
-      return match.route.handle(context, { request, response, parameter: match.parameter, path, query });
-    const methods = table.listMethods(path);
-    if (methods.length > 0) throw methodNotAllowed(method, methods);
-    const allowed = Object.keys(CONTROLLER_ROUTES).join(', ');
-    throw new Problem(404, 'No such page', `allowed: ${allowed}; the nodes have further routes for keys`);
+  const routing = {
+    routes: new RouteTable(CONTROLLER_ROUTES),
+    context: { pool, options, eventFeed },
+    accessControl: new AccessControl(options),
+    handleLegacy: options.compat
+      ? (path: string, query: string) => handleControllerPage(pool, path, query)
+      : undefined,
   };
   return async (request, response) => {
+    const exchange = openExchange(request, response);
+    const { method, path } = exchange;
     try {
-      if (await serveSite(options.site, request, response)) return;
-      const reply = await handle(request, response);
-      if (reply !== undefined) replyJson(response, reply.status ?? 200, reply.body, [], reply.type);
+      if (await serveSite(options.site, exchange)) return;
+      checkSameOrigin(options.compat ? getEffectiveMethod(method, path) : method, request.headers);
+      await routeRequest(routing, exchange);
     } catch (error) {
       replyError(response, error, () => {});
     }
@@ -209,10 +216,10 @@ async function forwardToNode(pool: WorkerPool, node: number, path: string): Prom
  * Refuses changes by pages of other sites: browsers send simple requests across origins without asking (CORS,
  * "simple requests"). @throws Problem
  */
-function checkSameOrigin(method: string, headers: IncomingMessage['headers']): void {
+function checkSameOrigin(method: string, headers: IncomingHttpHeaders): void {
   const site = headers['sec-fetch-site'];
   // Missing: no browser. `none`: the user typed the address.
-  if (method === 'GET' || site === undefined || site === 'same-origin' || site === 'none') return;
+  if (isSafeMethod(method) || site === undefined || site === 'same-origin' || site === 'none') return;
   throw new Problem(403, 'Cross-site request', 'pages of other sites may not change this cluster');
 }
 

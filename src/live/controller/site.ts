@@ -1,4 +1,4 @@
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Exchange } from '../rest/route-table.ts';
 import { serveFile } from '../static-folder.ts';
 
 /** Paths of the pages and their files: `/live.html`, `/index.html`, `/assets/live-3f2a.js`. */
@@ -15,13 +15,10 @@ const NOT_BUILT_PAGE = `<!doctype html><html lang="en"><meta charset="utf-8"><ti
  */
 export async function serveSite(
   folder: string,
-  request: IncomingMessage,
-  response: ServerResponse,
+  { request, response, method, path }: Exchange,
 ): Promise<boolean> {
-  const { method = 'GET', url = '/', headers } = request;
-  if (method !== 'GET') return false;
-  const [path = '/'] = url.split('?');
-  const isHome = path === '/' && headers.accept?.includes('text/html') === true;
+  if (method !== 'GET' && method !== 'HEAD') return false;
+  const isHome = path === '/' && request.headers.accept?.includes('text/html') === true;
   if (!isHome && !SITE_PATH.test(path)) return false;
   if (await serveFile(folder, { method, url: isHome ? '/live.html' : path }, response)) return true;
   if (!isHome) return false;

@@ -2,6 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { majorityOfReplicas } from '../../core/ownership/owner-count.ts';
+import type { HttpResponse } from '../http-client.ts';
 import { HTTP_TIMEOUT_MS, HttpClient } from '../http-client.ts';
 import { Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
@@ -163,11 +164,7 @@ export class WorkerPool {
   }
 
   /** Sends a request to the nodes that are up, until one of them replies. @returns undefined if none does */
-  async requestFromAny(
-    path: string,
-    method = 'GET',
-    timeoutMs?: number,
-  ): Promise<{ status: number; body: string } | undefined> {
+  async requestFromAny(path: string, method = 'GET', timeoutMs?: number): Promise<HttpResponse | undefined> {
     for (const { state, address } of this.#workers) {
       const response =
         state === 'up'
@@ -183,7 +180,7 @@ export class WorkerPool {
     path: string,
     headers: Readonly<Record<string, string>> = {},
     deadlineMs = READ_TIMEOUT_MS,
-  ): Promise<{ status: number; body: string } | undefined> {
+  ): Promise<HttpResponse | undefined> {
     const runningWorkers = this.#workers.filter(({ state }) => state === 'up');
     const attempts = runningWorkers.map(
       ({ address }) =>
@@ -198,9 +195,10 @@ export class WorkerPool {
     address: string,
     path: string,
     method: string,
-    body?: string,
-  ): Promise<{ status: number; body: string } | undefined> {
-    return this.#httpClient.request(method, address, path, body, WRITE_TIMEOUT_MS);
+    body: string | undefined,
+    headers: Readonly<Record<string, string>>,
+  ): Promise<HttpResponse | undefined> {
+    return this.#httpClient.request(method, address, path, body, WRITE_TIMEOUT_MS, headers);
   }
 
   /**
@@ -212,7 +210,7 @@ export class WorkerPool {
     path: string,
     method = 'GET',
     body?: string,
-  ): Promise<{ status: number; body: string } | undefined> {
+  ): Promise<HttpResponse | undefined> {
     return this.#httpClient.request(method, address, path, body);
   }
 

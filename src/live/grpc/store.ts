@@ -89,10 +89,7 @@ export function createStoreHandlers({
       });
       const handleCall = (): void => {
         try {
-          accessControl.check(
-            { method, headers: { authorization: getHeader(call, 'authorization') } },
-            '/kv/',
-          );
+          accessControl.check(method, getHeader(call, 'authorization'));
           const { request } = call;
           const kvRequest = {
             method,
@@ -125,10 +122,7 @@ export function createStoreHandlers({
     Delete: unary('DELETE', createWriteReply),
     Watch: (call: ServerWritableStream<WatchRequest, object>) => {
       try {
-        accessControl.check(
-          { method: 'GET', headers: { authorization: getHeader(call, 'authorization') } },
-          '/watch',
-        );
+        accessControl.check('GET', getHeader(call, 'authorization'));
         watch(watchers, call);
       } catch (error) {
         call.emit('error', toStatusError(error, reportError));

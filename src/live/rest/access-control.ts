@@ -2,17 +2,14 @@ import { timingSafeEqual } from 'node:crypto';
 import type { Configuration } from '../configuration.ts';
 import { Problem } from './problem.ts';
 
-/** Paths that need no token, since they reveal nothing. */
-const OPEN_PATHS = ['/health', '/ready'];
-const SCHEME = 'Bearer ';
-const SAFE_METHODS = ['GET', 'HEAD', 'OPTIONS'];
+/** The name of a scheme may be written in any case (RFC 9110, §11.1). */
+const SCHEME = /^Bearer +/i;
 /** Source: RFC 6750, §3. */
 const CHALLENGE = 'Bearer realm="orrery"';
 
-/** The parts of a request that access control reads. */
-interface RequestToCheck {
-  readonly method?: string | undefined;
-  readonly headers: { readonly authorization?: string | undefined };
+/** Whether requests with this method change nothing (RFC 9110, §9.2.1). */
+export function isSafeMethod(method: string): boolean {
+  return method === 'GET' || method === 'HEAD' || method === 'OPTIONS';
 }
 
 /**
@@ -27,16 +24,15 @@ export class AccessControl {
     this.#readToken = readToken === undefined ? undefined : Buffer.from(readToken);
   }
 
-  /** @throws Problem if the request is not allowed */
-  check({ method = 'GET', headers }: RequestToCheck, path: string): void {
-    if (this.#token === undefined || OPEN_PATHS.includes(path)) return;
-    if (hasToken(headers.authorization, this.#token)) return;
-    if (!hasToken(headers.authorization, this.#readToken))
+  /** @param authorization the header of the request. @throws Problem if the request is not allowed */
+  check(method: string, authorization: string | undefined): void {
+    if (this.#token === undefined || hasToken(authorization, this.#token)) return;
+    if (!hasToken(authorization, this.#readToken))
       throw new Problem(401, 'Not allowed', 'the cluster requires its token: Authorization: Bearer <token>', [
         'www-authenticate',
         CHALLENGE,
       ]);
-    if (!SAFE_METHODS.includes(method))
+    if (!isSafeMethod(method))
       throw new Problem(
         403,
         'Not allowed',
@@ -53,7 +49,7 @@ export class AccessControl {
 }
 
 function hasToken(authorization: string | undefined, token: Buffer | undefined): boolean {
-  if (token === undefined || authorization?.startsWith(SCHEME) !== true) return false;
-  const receivedToken = Buffer.from(authorization.slice(SCHEME.length));
+  if (token === undefined || authorization === undefined || !SCHEME.test(authorization)) return false;
+  const receivedToken = Buffer.from(authorization.replace(SCHEME, ''));
   return receivedToken.length === token.length && timingSafeEqual(receivedToken, token);
 }

@@ -21,7 +21,6 @@ export interface FastPathOptions {
 
 const NO_BYTES = Buffer.alloc(0);
 const NO_HEADERS = {};
-const KEY_PATH = '/kv/';
 /** Checks for idle connections, within the time that they may be idle. */
 const CHECKS_PER_IDLE_TIME = 10;
 const OK_STATUS_LINE = 'HTTP/1.1 200 OK\r\n';
@@ -112,7 +111,7 @@ class Connection implements Response {
     this.writableEnded = false;
     const fail = (error: unknown): void => replyError(this, error, reportError);
     try {
-      accessControl.check({ method, headers: { authorization } }, KEY_PATH);
+      accessControl.check(method, authorization);
       const headers = ifNoneMatch === undefined ? NO_HEADERS : { 'if-none-match': ifNoneMatch };
       const handled = kv.handle({ method, headers, readText: () => text }, this, path, query);
       if (handled !== undefined) handled.catch(fail);

@@ -10,7 +10,7 @@ import { parseJson } from './body.ts';
 import { computeEtag, isUnchanged, matchesEtag } from './etag.ts';
 import { findLossyNumber } from './lossy-number.ts';
 import { exceedsBytes, Parameters, parseKeyInPath } from './parameters.ts';
-import { badRequest, methodNotAllowed, Problem } from './problem.ts';
+import { badRequest, Problem } from './problem.ts';
 import type { Response } from './reply.ts';
 import { replyJson, replyProblem, replyUnchanged } from './reply.ts';
 
@@ -24,7 +24,6 @@ export interface KvOptions {
 const ENVELOPE_BYTES = 1_024;
 const READ_PARAMETERS = ['level', 'timeout_ms'];
 const WRITE_PARAMETERS = [...READ_PARAMETERS, 'ttl_ms', 'sloppy'];
-export const KEY_METHODS = ['GET', 'HEAD', 'PUT', 'POST', 'DELETE', 'OPTIONS'];
 /** An expected value that never matches: stored values are JSON, and this text is not. */
 const NEVER_EQUAL = '';
 
@@ -73,7 +72,7 @@ export class KvRoutes {
       case 'DELETE':
         return this.#delete(exchange);
       default:
-        throw methodNotAllowed(method, KEY_METHODS);
+        throw new Error(`no route for a key has the method ${method}`);
     }
   }
 

@@ -1,12 +1,20 @@
-import type { IncomingMessage } from 'node:http';
 import { nodeId } from '../../core/ids.ts';
 import type { Configuration } from '../configuration.ts';
 import type { HttpClient } from '../http-client.ts';
+import { LIMITS } from '../limits.ts';
 import type { LiveNode } from '../live-node.ts';
 import type { MemoryLimit } from '../memory-limit.ts';
 import type { Metrics } from '../metrics.ts';
-import type { Operation } from './openapi.ts';
-import { createOpenApi, jsonContent, problem, query } from './openapi.ts';
+import type { KeyContext } from './key-routes.ts';
+import { KEY_ROUTES } from './key-routes.ts';
+import {
+  createOpenApi,
+  jsonBody,
+  jsonResponse,
+  problemResponse,
+  queryParameter,
+  textResponse,
+} from './openapi.ts';
 import {
   createHealthPage,
   createPartitionPage,
@@ -15,17 +23,17 @@ import {
   describeNodes,
   describeStatus,
   dumpRecords,
-  json,
 } from './pages.ts';
 import { Parameters } from './parameters.ts';
 import { Problem } from './problem.ts';
-import type { HttpReply } from './reply.ts';
+import { json } from './reply.ts';
 import type { RingChanges } from './ring-changes.ts';
 import { parseRemovalMode } from './ring-changes.ts';
 import { describeArcs } from './ring-page.ts';
-import { RouteTable } from './route-table.ts';
+import type { Route } from './route-table.ts';
 
-export interface RouteContext {
+/** What the routes need of a node. */
+export interface NodeContext extends KeyContext {
   readonly node: LiveNode;
   readonly configuration: Configuration;
   readonly metrics: Metrics;
@@ -35,101 +43,110 @@ export interface RouteContext {
   readonly ringChanges: RingChanges;
 }
 
-interface RouteCall {
-  readonly request: IncomingMessage;
-  /** The parameter of the path, percent-encoded. */
-  readonly parameter: string;
-  readonly query: string;
-}
-
-interface NodeRoute {
-  /** Undefined: the route only explains what to do instead. */
-  readonly operation?: Operation;
-  /** @throws Problem, or rejects with one */
-  readonly handle: (context: RouteContext, call: RouteCall) => HttpReply | Promise<HttpReply>;
-}
-
-const pageRoute = (summary: string, handle: NodeRoute['handle']): NodeRoute => ({
-  operation: { summary, responses: { 200: { description: summary } } },
-  handle,
-});
-
+const RING_RESPONSES = { 200: jsonResponse('The ring'), 503: problemResponse('The ring is not known yet') };
 const CHANGE_RESPONSES = {
-  202: { description: 'Accepted; /ring shows when it is done' },
-  409: problem('Not now'),
+  202: jsonResponse('Accepted; /ring shows when it is done'),
+  409: problemResponse('Not now'),
 };
 
-/** All routes of a node, except those for keys: the description in `/openapi.json`, and the handler. */
-const ROUTES: Readonly<Record<string, NodeRoute>> = {
-  'GET /health': pageRoute(
-    'Liveness: the node works; 503 with the reason in the second before it exits because it cannot go on',
-    ({ node }) => createHealthPage(node),
-  ),
-  'GET /ready': pageRoute(
-    'Readiness: the node can serve; else 503 with the reason',
-    ({ node, warningSources }) => createReadyPage(node, warningSources),
-  ),
-  'GET /status': pageRoute(
-    'State of this node, and the members that it sees',
-    ({ node, configuration, metrics }) =>
-      json({ ...describeStatus(node, configuration), requests: metrics.requests }),
-  ),
-  'GET /nodes': pageRoute('Members and owners of the ring, with their addresses and health', ({ node }) =>
-    json(describeNodes(node)),
-  ),
-  'GET /cluster/nodes': pageRoute('The same as /nodes', ({ node }) => json(describeNodes(node))),
-  'GET /ring': pageRoute(
-    'Owners of the ring with their shares, and the pending change',
-    ({ node, httpClient }) => createRingPage(node, httpClient),
-  ),
-  'GET /ring/arcs': pageRoute(
-    'Tokens and their owners, for clients that find the PRIMARY of a key',
-    ({ node }) => json(describeArcs(node)),
-  ),
-  'GET /partition/{key}': pageRoute('Replicas of a key', ({ node }, { parameter }) =>
-    createPartitionPage(node, parameter),
-  ),
-  'GET /debug/dump': pageRoute(
-    'Records that this node holds; with ?key= or ?limit= a part of them',
-    ({ node }, { query }) =>
-      json(dumpRecords(node, query === '' ? undefined : new Parameters(query, ['key', 'limit']))),
-  ),
-  'GET /metrics': pageRoute('Metrics for Prometheus', async ({ metrics }) => ({
-    body: await metrics.text(),
-    type: metrics.contentType,
-  })),
-  'GET /openapi.json': pageRoute('This description, as OpenAPI 3.1', () => json(describeNode())),
-  'POST /cluster/leave': {
-    operation: {
-      summary: 'This node hands over its keys, leaves the ring and exits',
-      responses: CHANGE_RESPONSES,
+/** All routes of a node. `/openapi.json` and the docs list them from here. */
+export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
+  ...KEY_ROUTES,
+  'GET /health': {
+    summary: 'Liveness: whether the node works',
+    responses: {
+      200: jsonResponse('It works'),
+      503: jsonResponse('It cannot go on, and exits within a second; `detail` says why'),
     },
+    isPublic: true,
+    handle: ({ node }) => createHealthPage(node),
+  },
+  'GET /ready': {
+    summary: 'Readiness: whether the node can serve',
+    responses: {
+      200: jsonResponse('It can; a `warning` says what needs attention'),
+      503: jsonResponse('It cannot; `detail` says why'),
+    },
+    isPublic: true,
+    handle: ({ node, warningSources }) => createReadyPage(node, warningSources),
+  },
+  'GET /status': {
+    summary: 'State of this node, and the members that it sees',
+    handle: ({ node, configuration, metrics }) =>
+      json({ ...describeStatus(node, configuration), requests: metrics.requests }),
+  },
+  'GET /nodes': {
+    summary: 'Members and owners of the ring, with their addresses and health',
+    handle: ({ node }) => json(describeNodes(node)),
+  },
+  'GET /cluster/nodes': { summary: 'The same as `/nodes`', handle: ({ node }) => json(describeNodes(node)) },
+  'GET /ring': {
+    summary: 'Owners of the ring with their shares, and the pending change',
+    responses: RING_RESPONSES,
+    handle: ({ node, httpClient }) => createRingPage(node, httpClient),
+  },
+  'GET /ring/arcs': {
+    summary: 'Tokens and their owners, for clients that find the PRIMARY of a key',
+    responses: RING_RESPONSES,
+    handle: ({ node }) => json(describeArcs(node)),
+  },
+  'GET /partition/{key}': {
+    summary: 'Replicas of a key',
+    responses: { 200: jsonResponse('The replicas'), 503: problemResponse('No replica is up') },
+    handle: ({ node }, { parameter }) => createPartitionPage(node, parameter),
+  },
+  'GET /debug/dump': {
+    summary: 'Records that the node holds; with `?key=` or `?limit=` a part of them',
+    parameters: [
+      queryParameter('key', { type: 'array', items: { type: 'string' } }, 'keys to read'),
+      queryParameter(
+        'limit',
+        { type: 'integer', minimum: 1, maximum: LIMITS.keysPerPage },
+        'most keys of a page; 100 by default',
+      ),
+    ],
+    handle: ({ node }, { query }) =>
+      json(dumpRecords(node, query === '' ? undefined : new Parameters(query, ['key', 'limit']))),
+  },
+  'GET /metrics': {
+    summary: 'Metrics for Prometheus',
+    responses: { 200: textResponse('Metrics for Prometheus', 'text/plain') },
+    handle: async ({ metrics }) => ({ body: await metrics.text(), type: metrics.contentType }),
+  },
+  'GET /openapi.json': {
+    summary: 'This description, as OpenAPI 3.1',
+    handle: () => json(createOpenApi('Orrery', NODE_ROUTES)),
+  },
+  'POST /cluster/leave': {
+    summary: 'This node hands over its keys, leaves the ring and exits',
+    responses: CHANGE_RESPONSES,
     handle: ({ ringChanges }) => ringChanges.leave(),
   },
   'DELETE /cluster/nodes/{id}': {
-    operation: {
-      summary: 'That node hands over its keys, leaves the ring and exits',
-      parameters: [
-        query('dead', { const: true }, 'the node is lost for good: the others do without it'),
-        query('force', { const: true }, 'with `dead`: also give up what only lost nodes knew'),
-      ],
-      responses: { ...CHANGE_RESPONSES, 404: problem('No such node'), 503: problem('It cannot be reached') },
+    summary:
+      'That node hands over its keys, leaves the ring and exits; with `?dead=true` it is removed without that',
+    parameters: [
+      queryParameter('dead', { const: true }, 'the node is lost for good: the others do without it'),
+      queryParameter('force', { const: true }, 'with `dead`: also give up what only lost nodes knew'),
+    ],
+    responses: {
+      ...CHANGE_RESPONSES,
+      400: problemResponse('Bad request'),
+      404: problemResponse('No such node'),
+      503: problemResponse('It cannot be reached'),
     },
     handle: ({ ringChanges }, { parameter, query }) =>
       ringChanges.remove(nodeId(Number(parameter)), parseRemovalMode(query)),
   },
   'POST /cluster/change': {
-    operation: {
-      summary: 'Steer the pending change of the ring: cancel, halt or go-on',
-      requestBody: {
-        required: true,
-        ...jsonContent({ type: 'object', properties: { action: { enum: ['cancel', 'halt', 'go-on'] } } }),
-      },
-      responses: { ...CHANGE_RESPONSES, 400: problem('Bad request') },
-    },
+    summary: 'Steer the pending change of the ring: cancel, halt or go-on',
+    requestBody: jsonBody({ action: { enum: ['cancel', 'halt', 'go-on'] } }),
+    responses: { ...CHANGE_RESPONSES, 400: problemResponse('Bad request') },
     handle: ({ ringChanges }, { request }) => ringChanges.change(request),
   },
   'POST /cluster/nodes': {
+    summary: 'Explains how to start a node, which only a controller can do',
+    responses: { 409: problemResponse('This is a node') },
     handle: ({ node }) => {
       throw new Problem(
         409,
@@ -139,34 +156,3 @@ const ROUTES: Readonly<Record<string, NodeRoute>> = {
     },
   },
 };
-
-const table = new RouteTable(ROUTES);
-
-/** The OpenAPI description of all routes of a node. */
-export function describeNode(): unknown {
-  const described = Object.entries(ROUTES).flatMap(([name, { operation }]) =>
-    operation === undefined ? [] : [[name, operation] as const],
-  );
-  return createOpenApi(Object.fromEntries(described));
-}
-
-/** The path of the route that handles a request, such as `/partition/{key}`. */
-export function findTemplate(method: string, path: string): string | undefined {
-  return table.findTemplate(method, path);
-}
-
-/** The methods that a path allows; none if there is no such path. */
-export function listMethods(path: string): readonly string[] {
-  return table.listMethods(path);
-}
-
-/** @returns undefined if there is no such route. @throws Problem, or rejects with one */
-export function handleRoute(
-  context: RouteContext,
-  request: IncomingMessage,
-  path: string,
-  query: string,
-): HttpReply | Promise<HttpReply> | undefined {
-  const match = table.find(request.method ?? 'GET', path);
-  return match?.route.handle(context, { request, parameter: match.parameter, query });
-}

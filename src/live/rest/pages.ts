@@ -7,9 +7,8 @@ import type { Parameters } from './parameters.ts';
 import { parseKeyInPath } from './parameters.ts';
 import { Problem } from './problem.ts';
 import type { HttpReply } from './reply.ts';
+import { json } from './reply.ts';
 import { describeRing } from './ring-page.ts';
-
-export const json = (value: unknown, status = 200): HttpReply => ({ status, body: JSON.stringify(value) });
 
 /** Describes the ring. Only the ring leader knows which owners a change is waiting for, so its reply is passed on. */
 export async function createRingPage(node: LiveNode, httpClient: HttpClient): Promise<HttpReply> {

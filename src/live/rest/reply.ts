@@ -12,11 +12,22 @@ export interface Response {
   end(body: string): unknown;
 }
 
-/** A reply to a request that is not about keys. The body is JSON, unless `type` says otherwise. */
+/** A complete reply, by default with status 200. The body is JSON, unless `type` says otherwise. */
 export interface HttpReply {
   readonly status?: number;
   readonly body: string;
-  readonly type?: string;
+  readonly type?: string | undefined;
+  readonly headers?: Headers;
+}
+
+export const json = (value: unknown, status = 200): HttpReply => ({ status, body: JSON.stringify(value) });
+
+export function sendReply(
+  response: Response,
+  { status = 200, body, headers = NO_HEADERS, type }: HttpReply,
+): void {
+  if (status === 304) replyUnchanged(response, headers);
+  else replyJson(response, status, body, headers, type);
 }
 
 const NO_HEADERS: Headers = [];

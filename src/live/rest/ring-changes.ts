@@ -8,6 +8,7 @@ import type { LiveNode } from '../live-node.ts';
 import { parseJson, readBody } from './body.ts';
 import { badRequest, Problem } from './problem.ts';
 import type { HttpReply } from './reply.ts';
+import { json } from './reply.ts';
 
 const MAX_BODY_BYTES = 4_096;
 const ACTIONS = ['cancel', 'halt', 'go-on'] as const;
@@ -27,7 +28,7 @@ export class RingChanges {
     const { epoch, id } = this.#node;
     checkNotLast(epoch, id);
     this.#node.requestRingChange({ kind: 'leave', node: id, epoch: epoch.number });
-    return replyAccepted({ status: 'leaving', node_id: id });
+    return json({ status: 'leaving', node_id: id }, 202);
   }
 
   /**
@@ -53,7 +54,7 @@ export class RingChanges {
       nodeAddress === null
         ? undefined
         : await this.#httpClient.request('POST', nodeAddress, '/cluster/leave');
-    if (reply !== undefined) return { status: reply.status, body: reply.body };
+    if (reply !== undefined) return reply;
     throw new Problem(
       503,
       'Unreachable',
@@ -76,7 +77,7 @@ export class RingChanges {
       epoch: this.#node.epoch.number,
       ...(lost ? { lost } : {}),
     });
-    return replyAccepted({ status: 'leaving', node_id: id });
+    return json({ status: 'leaving', node_id: id }, 202);
   }
 
   /** Cancels, halts or continues the pending change. @throws Problem if there is none */
@@ -94,7 +95,7 @@ export class RingChanges {
         'the ring is not changing now; GET /ring shows pending changes',
       );
     this.#node.requestRingChange(createRingChange(action, number));
-    return replyAccepted({ status: action, epoch: number });
+    return json({ status: action, epoch: number }, 202);
   }
 }
 
@@ -130,8 +131,4 @@ export function parseRemovalMode(query: string): RemovalMode {
 function isHealthOf(health: string, id: NodeId): boolean {
   const parsed = tryParseJson(health);
   return typeof parsed === 'object' && parsed !== null && 'node_id' in parsed && parsed.node_id === id;
-}
-
-function replyAccepted(body: object): HttpReply {
-  return { status: 202, body: JSON.stringify(body) };
 }

@@ -1,30 +1,25 @@
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { RequestListener, ServerResponse } from 'node:http';
 import { performance } from 'node:perf_hooks';
-import type { RequestQueue } from '../runtime/request-queue.ts';
-import type { Watchers } from '../runtime/watchers.ts';
+import { getEffectiveMethod } from '../compat/key-pages.ts';
 import type { SpanResult, Tracing } from '../tracing/tracing.ts';
 import type { AccessControl } from './access-control.ts';
-import { readBody } from './body.ts';
-import { handleCollection } from './collection.ts';
-import type { KvRequest, KvRoutes } from './kv.ts';
-import { KEY_METHODS } from './kv.ts';
-import { findTemplate, listMethods } from './node-routes.ts';
-import { methodNotAllowed, Problem } from './problem.ts';
 import type { HttpReply } from './reply.ts';
-import { replyError, replyJson } from './reply.ts';
-import { handleWatch } from './watch.ts';
+import { replyError, sendReply } from './reply.ts';
+import type { Exchange, RouteTable } from './route-table.ts';
+import { openExchange } from './route-table.ts';
 
-export interface RouterOptions {
-  readonly kv: KvRoutes;
-  readonly requestQueue: RequestQueue;
-  readonly watchers: Watchers;
-  /** Handles all other routes. @returns undefined if there is no such route */
-  readonly handleRoute: (
-    request: IncomingMessage,
-    path: string,
-    query: string,
-  ) => HttpReply | Promise<HttpReply> | undefined;
+/** How a node or a controller handles requests. */
+export interface Routing<Context> {
+  readonly routes: RouteTable<Context>;
+  readonly context: Context;
   readonly accessControl: AccessControl;
+  /** Handles the GET requests of older clients; undefined without `--compat`. @returns undefined for other paths */
+  readonly handleLegacy:
+    | ((path: string, query: string) => HttpReply | undefined | Promise<HttpReply | undefined>)
+    | undefined;
+}
+
+export interface RouterOptions<Context> extends Routing<Context> {
   /** Undefined if tracing is off. */
   readonly tracing: Tracing | undefined;
   /** Called for each request for keys. */
@@ -32,123 +27,58 @@ export interface RouterOptions {
   readonly reportError: (error: unknown) => void;
 }
 
-const KEY_PATH = '/kv/';
-
 /** Header that marks the requests of a monitor, such as the dashboard: they are not counted as load of the cluster. */
 export const OBSERVER_HEADER = 'orrery-observer';
 
-/** Passes requests to their handlers. Keys are matched first, as the most frequent ones. */
-export function createRouter(
-  options: RouterOptions,
-): (request: IncomingMessage, response: ServerResponse) => void {
-  const { accessControl, recordRequest, reportError, tracing } = options;
+/** Checks the token of a request, and passes it to its route. Rejects with a Problem if it is refused. */
+export async function routeRequest<Context>(routing: Routing<Context>, exchange: Exchange): Promise<void> {
+  const { routes, context, accessControl, handleLegacy } = routing;
+  const { request, response, method, path, query } = exchange;
+  const checkedMethod = handleLegacy === undefined ? method : getEffectiveMethod(method, path);
+  if (!routes.isPublic(path)) accessControl.check(checkedMethod, request.headers.authorization);
+  if (handleLegacy !== undefined && method === 'GET') {
+    const reply = await handleLegacy(path, query);
+    if (reply !== undefined) return sendReply(response, reply);
+  }
+  await routes.serve(context, exchange);
+}
+
+/** Handles the HTTP requests of a node: routes, counts and traces them. */
+export function createRouter<Context>(options: RouterOptions<Context>): RequestListener {
+  const { routes, recordRequest, reportError, tracing } = options;
   return (request, response) => {
     const startedAt = performance.now();
-    const { method = 'GET' } = request;
-    const url = getPath(request.url);
-    const queryIndex = url.indexOf('?');
-    const path = queryIndex === -1 ? url : url.slice(0, queryIndex);
-    const query = queryIndex === -1 ? '' : url.slice(queryIndex + 1);
+    const exchange = openExchange(request, response);
+    const { method, path } = exchange;
     // Only requests for keys are counted: others are no load, and a watch may last for hours.
-    const isCounted = request.headers[OBSERVER_HEADER] === undefined;
-    if (isCounted && (path === '/kv' || path.startsWith(KEY_PATH)))
+    const isForKeys = path === '/kv' || path.startsWith('/kv/');
+    if (isForKeys && request.headers[OBSERVER_HEADER] === undefined)
       response.once('finish', () =>
         recordRequest(method, response.statusCode, (performance.now() - startedAt) / 1_000),
       );
-    const fail = (error: unknown): void => replyError(response, error, reportError);
-    const handleRequest = (): void => {
-      try {
-        accessControl.check(request, path);
-        const handled = handle(options, { request, response, path, query });
-        if (handled !== undefined) handled.catch(fail);
-      } catch (error) {
-        fail(error);
-      }
-    };
+    const handleRequest = (): void =>
+      void routeRequest(options, exchange).catch((error) => replyError(response, error, reportError));
     if (tracing === undefined) return handleRequest();
     const { traceparent } = request.headers;
-    const parent = typeof traceparent === 'string' ? traceparent : undefined;
-    const route = findRouteTemplate(method, path);
-    const attributes = {
-      'http.request.method': method,
-      'url.path': path,
-      ...(route === undefined ? {} : { 'http.route': route }),
+    const template = routes.find(method, path)?.template;
+    // Source: OpenTelemetry semantic conventions for HTTP spans.
+    const span = {
+      name: template === undefined ? method : `${method} ${template}`,
+      traceparent: typeof traceparent === 'string' ? traceparent : undefined,
+      attributes: {
+        'http.request.method': method,
+        'url.path': path,
+        ...(template === undefined ? {} : { 'http.route': template }),
+      },
     };
-    const name = route === undefined ? method : `${method} ${route}`;
-    const endSpan = tracing.serve({ name, traceparent: parent, attributes }, handleRequest);
-    response.once('close', () => endSpan(createSpanResult(response)));
+    const endSpan = tracing.serve(span, handleRequest);
+    response.once('close', () => endSpan(createSpanResult(response, path)));
   };
 }
 
-function createSpanResult({ statusCode, writableFinished }: ServerResponse): SpanResult {
-  return writableFinished
+/** A client that hangs up has given up its request, except for a watch, which has no other end. */
+function createSpanResult({ statusCode, writableFinished }: ServerResponse, path: string): SpanResult {
+  return writableFinished || path === '/watch'
     ? { attributes: { 'http.response.status_code': statusCode }, isError: statusCode >= 500 }
     : { attributes: { 'error.type': 'client_disconnected' }, isError: true };
-}
-
-/** The path with placeholders for its parameters; undefined if there is no such path. */
-function findRouteTemplate(method: string, path: string): string | undefined {
-  if (path.startsWith(KEY_PATH)) return '/kv/{key}';
-  return path === '/kv' || path === '/watch' ? path : findTemplate(method, path);
-}
-
-/** Path and query of a request. Proxies send the whole URL (RFC 9112, §3.2.2). */
-export function getPath(url = '/'): string {
-  if (url.startsWith('/')) return url;
-  const path = url.replace(/^https?:\/\/[^/?#]*/i, '');
-  return path.startsWith('/') ? path : `/${path}`;
-}
-
-/** A request with its parsed URL, and its reply. */
-interface Exchange {
-  readonly request: IncomingMessage;
-  readonly response: ServerResponse;
-  readonly path: string;
-  readonly query: string;
-}
-
-function handle(options: RouterOptions, { request, response, path, query }: Exchange): void | Promise<void> {
-  const { method = 'GET' } = request;
-  if (method === 'OPTIONS') return replyMethods(response, path);
-  if (path.startsWith(KEY_PATH))
-    return options.kv.handle(toKvRequest(request, method), response, path.slice(KEY_PATH.length), query);
-  const isRead = method === 'GET' || method === 'HEAD';
-  if (isRead && path === '/kv') return handleCollection(options.requestQueue, response, query);
-  if (isRead && path === '/watch') return handleWatch(options.watchers, response, query, request.headers);
-  return replyFromRoute(response, options.handleRoute(request, path, query), method, path);
-}
-
-/** The methods that a path allows; none if there is no such path. */
-function listAllowedMethods(path: string): readonly string[] {
-  if (path.startsWith(KEY_PATH)) return KEY_METHODS;
-  return path === '/kv' || path === '/watch' ? ['GET', 'HEAD', 'OPTIONS'] : listMethods(path);
-}
-
-/** @throws Problem if there is no such path */
-function replyMethods(response: ServerResponse, path: string): void {
-  const methods = listAllowedMethods(path);
-  if (methods.length === 0) throw noSuchPage(`OPTIONS ${path}`);
-  response.writeHead(204, { allow: methods.join(', ') }).end();
-}
-
-function noSuchPage(route: string): Problem {
-  return new Problem(404, 'No such page', `there is no ${route}; GET /openapi.json lists all routes`);
-}
-
-async function replyFromRoute(
-  response: ServerResponse,
-  reply: HttpReply | Promise<HttpReply> | undefined,
-  method: string,
-  path: string,
-): Promise<void> {
-  if (reply === undefined) {
-    const methods = listAllowedMethods(path);
-    throw methods.length === 0 ? noSuchPage(`${method} ${path}`) : methodNotAllowed(method, methods);
-  }
-  const { status = 200, body, type } = await reply;
-  replyJson(response, status, body, [], type);
-}
-
-function toKvRequest(request: IncomingMessage, method: string): KvRequest {
-  return { method, headers: request.headers, readText: (maxBytes) => readBody(request, maxBytes) };
 }

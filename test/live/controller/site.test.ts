@@ -4,13 +4,16 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import test from 'ava';
 import { serveSite } from '../../../src/live/controller/site.ts';
+import { openExchange } from '../../../src/live/rest/route-table.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { send } from '../clients.ts';
 
 test('the page says how to build it if it is missing, and other paths are left to the routes', async (t) => {
   const folder = temporaryFolder(t);
   const server = createServer((request, response) => {
-    void serveSite(folder, request, response).then((answered) => answered || response.writeHead(418).end());
+    void serveSite(folder, openExchange(request, response)).then(
+      (answered) => answered || response.writeHead(418).end(),
+    );
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   t.teardown(() => server.close());
@@ -27,6 +30,7 @@ test('the page says how to build it if it is missing, and other paths are left t
   writeFileSync(join(folder, 'secret.json'), '{}');
   const page = await get('/?a=b', html);
   t.is(page.body, 'live');
+  t.like(await send('HEAD', `http://127.0.0.1:${port}/live.html`), { status: 200, body: '' });
   t.regex(String(page.headers['content-security-policy']), /default-src 'none'; script-src 'self'/);
   for (const path of ['/secret.json', '/assets/../secret.json', '/assets/%2e%2e%2fsecret.json', '/status'])
     t.is((await get(path, html)).status, 418, path);

@@ -64,6 +64,20 @@ test('a request without a token, or with one of too few rights, gets the expecte
   t.regex(refused.headers.get('www-authenticate') ?? '', /error="insufficient_scope"/);
 });
 
+test('the scheme of a token may be written in any case, and the token only as it is', async (t) => {
+  const request = await open(t, { token: 'secret' });
+  const getStatus = async (authorization: string) =>
+    (await request('GET', '/kv/k', { headers: { authorization } })).status;
+  t.is(await getStatus('bearer secret'), 404);
+  t.is(await getStatus('Bearer SECRET'), 401);
+  t.is(await getStatus('secret'), 401);
+});
+
+test('an empty key is refused as such', async (t) => {
+  const request = await open(t);
+  t.like(await (await request('DELETE', '/kv/')).json(), { status: 400, detail: 'the key is empty' });
+});
+
 test('caches must revalidate every reply, and proxies must not buffer a watch', async (t) => {
   const request = await open(t);
   await request('PUT', '/kv/k', { body: '{"value":1}' });

@@ -1,21 +1,24 @@
 import test from 'ava';
 import { RouteTable } from '../../../src/live/rest/route-table.ts';
 
+const createRoute = (summary: string) => ({ summary, handle: () => {} });
+
 const table = new RouteTable({
-  'GET /nodes': 'nodes',
-  'GET /partition/{key}': 'partition',
-  'GET /nodes/{id}/dump': 'dump',
-  'DELETE /nodes/{id}': 'removal',
+  'GET /nodes': createRoute('nodes'),
+  'GET /partition/{key}': createRoute('partition'),
+  'GET /nodes/{id}/dump': createRoute('dump'),
+  'DELETE /nodes/{id}': createRoute('removal'),
 });
 
 for (const [method, path, route, parameter] of [
   ['GET', '/nodes', 'nodes', ''],
   ['GET', '/partition/a/b%20c', 'partition', 'a/b%20c'],
+  ['GET', '/partition/{key}', 'partition', '{key}'],
   ['GET', '/nodes/12/dump', 'dump', '12'],
   ['DELETE', '/nodes/7', 'removal', '7'],
 ] as const)
   test(`${method} ${path} is the route ${route} with the parameter '${parameter}'`, (t) => {
-    t.deepEqual(table.find(method, path), { route, parameter });
+    t.like(table.find(method, path), { route: { summary: route }, parameter });
   });
 
 for (const [method, path] of [
@@ -23,6 +26,7 @@ for (const [method, path] of [
   ['GET', '/partition/'],
   ['GET', '/nodes/x/dump'],
   ['DELETE', '/nodes/7/dump'],
+  ['DELETE', '/nodes/{id}'],
   ['GET', '/__proto__'],
 ] as const)
   test(`${method} ${path} is no route`, (t) => {

@@ -1,0 +1,228 @@
+import { LIMITS } from '../limits.ts';
+import type { RequestQueue } from '../runtime/request-queue.ts';
+import type { Watchers } from '../runtime/watchers.ts';
+import { readBody } from './body.ts';
+import { handleCollection } from './collection.ts';
+import type { KvRoutes } from './kv.ts';
+import {
+  headerParameter,
+  jsonBody,
+  jsonResponse,
+  problemResponse,
+  queryParameter,
+  textResponse,
+} from './openapi.ts';
+import { LEVELS } from './parameters.ts';
+import type { Route, RouteCall } from './route-table.ts';
+import { handleWatch } from './watch.ts';
+
+const LEVEL = queryParameter('level', { enum: LEVELS }, 'consistency level; quorum by default');
+const TIMEOUT = queryParameter(
+  'timeout_ms',
+  { type: 'integer', minimum: 1, maximum: LIMITS.timeoutMs },
+  'deadline of the answer, in milliseconds; two attempts of the coordinator by default',
+);
+const TTL = queryParameter(
+  'ttl_ms',
+  { type: 'integer', minimum: 1, maximum: LIMITS.ttlMs },
+  'time to live of the value, in milliseconds; for good by default, whatever the value before had',
+);
+const SLOPPY = queryParameter(
+  'sloppy',
+  { type: 'boolean' },
+  'hints for absent replicas count in the quorum; voids all promises',
+);
+const IF_MATCH = headerParameter('If-Match', 'ETag of the value to replace, or * for any value');
+const IDEMPOTENCY_HEADERS = [
+  headerParameter(
+    'Idempotency-Key',
+    'unique name of this write, 8 to 64 characters: repeated under it, the write happens once, and another one gets 422. For POST, conditions and level=cas; refused elsewhere',
+  ),
+  headerParameter('Idempotency-Repeated', 'true if this write may have been sent before'),
+];
+const BODY = jsonBody({ value: {} });
+const ETAG = { ETag: { description: 'names the value, for conditions', schema: { type: 'string' } } };
+const writtenResponse = (description: string) => ({
+  ...jsonResponse(description, { $ref: '#/components/schemas/Written' }),
+  headers: ETAG,
+});
+const TIMED_OUT = {
+  description: 'Not done in time: too few replicas answered, or other clients wrote the same key',
+  content: {
+    ...jsonResponse('', { $ref: '#/components/schemas/Partial' }).content,
+    // An overloaded node refuses a request before it begins it.
+    ...problemResponse('').content,
+  },
+};
+const BAD_REQUEST = problemResponse('Bad request');
+const TOO_LARGE = problemResponse('Too large');
+const OTHER_VALUE = problemResponse('The key holds another value');
+const KEY_REUSED = problemResponse(
+  'Another write of this key had the same Idempotency-Key; this one did not happen',
+);
+const NO_MEMORY = problemResponse(
+  'A replica has no memory left for more; nothing was changed, reads and deletions go on',
+);
+const ABSENT = jsonResponse('No such key', { const: { found: false } });
+const KEY_PAGE = {
+  type: 'object',
+  properties: {
+    keys: { type: 'array', items: { type: 'string' } },
+    results: {
+      type: 'object',
+      additionalProperties: {
+        type: 'object',
+        properties: {
+          found: { type: 'boolean' },
+          value: {},
+          expires: { type: 'integer' },
+          outcome: { const: 'failed' },
+        },
+      },
+    },
+    cursor: { type: 'string', description: 'present if more keys follow' },
+  },
+};
+
+/** What the routes for keys need of a node. */
+export interface KeyContext {
+  readonly kv: KvRoutes;
+  readonly requestQueue: RequestQueue;
+  readonly watchers: Watchers;
+}
+
+function handleKey({ kv }: KeyContext, { request, response, method, parameter, query }: RouteCall) {
+  const readText = (maxBytes: number) => readBody(request, maxBytes);
+  return kv.handle({ method, headers: request.headers, readText }, response, parameter, query);
+}
+
+/** The routes of a node that read, write, list and watch keys. */
+export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
+  'GET /kv/{key}': {
+    summary: 'Read a key',
+    parameters: [
+      LEVEL,
+      TIMEOUT,
+      headerParameter('If-None-Match', 'ETags of values that need not be sent again'),
+    ],
+    responses: {
+      200: {
+        ...jsonResponse(
+          'Found. Record-Version is the `version` that a watch reports, Record-Expires the time at which the value expires, if it does (milliseconds since 1970)',
+          { $ref: '#/components/schemas/Found' },
+        ),
+        headers: ETAG,
+      },
+      304: { description: 'The value is one that If-None-Match names' },
+      400: BAD_REQUEST,
+      404: ABSENT,
+      503: TIMED_OUT,
+    },
+    handle: handleKey,
+  },
+  'PUT /kv/{key}': {
+    summary: 'Create or update a key; with If-Match update exactly the value that was read',
+    parameters: [
+      LEVEL,
+      TIMEOUT,
+      TTL,
+      SLOPPY,
+      IF_MATCH,
+      headerParameter('If-None-Match', '*: write only if there is no such key'),
+      ...IDEMPOTENCY_HEADERS,
+    ],
+    requestBody: BODY,
+    responses: {
+      200: writtenResponse('Durable at a quorum'),
+      201: writtenResponse('Created, with If-None-Match'),
+      400: BAD_REQUEST,
+      404: ABSENT,
+      412: OTHER_VALUE,
+      413: TOO_LARGE,
+      422: KEY_REUSED,
+      503: TIMED_OUT,
+      507: NO_MEMORY,
+    },
+    handle: handleKey,
+  },
+  'POST /kv/{key}': {
+    summary: 'Create a key that does not exist',
+    parameters: [TIMEOUT, TTL, ...IDEMPOTENCY_HEADERS],
+    requestBody: BODY,
+    responses: {
+      201: writtenResponse('Created'),
+      400: BAD_REQUEST,
+      409: problemResponse('The key exists'),
+      413: TOO_LARGE,
+      422: KEY_REUSED,
+      503: TIMED_OUT,
+      507: NO_MEMORY,
+    },
+    handle: handleKey,
+  },
+  'DELETE /kv/{key}': {
+    summary: 'Delete a key',
+    parameters: [LEVEL, TIMEOUT, IF_MATCH, ...IDEMPOTENCY_HEADERS],
+    responses: {
+      200: writtenResponse('Deleted'),
+      400: BAD_REQUEST,
+      404: ABSENT,
+      412: OTHER_VALUE,
+      422: KEY_REUSED,
+      503: TIMED_OUT,
+    },
+    handle: handleKey,
+  },
+  'GET /kv': {
+    summary: 'With `key`, once or more: read those keys. Without: list keys by prefix, page by page',
+    parameters: [
+      queryParameter('key', { type: 'array', items: { type: 'string' } }, 'keys to read'),
+      queryParameter('expires', { type: 'boolean' }, 'with values: tell when each expires, if it does'),
+      queryParameter('prefix', { type: 'string' }, 'prefix of the keys to list'),
+      queryParameter(
+        'limit',
+        { type: 'integer', minimum: 1, maximum: LIMITS.keysPerPage },
+        'most keys of a page; 100 by default',
+      ),
+      queryParameter('cursor', { type: 'string' }, '`cursor` of the page before'),
+      queryParameter('values', { type: 'boolean' }, 'list keys with their values, as many as fit in a page'),
+      LEVEL,
+      TIMEOUT,
+    ],
+    responses: {
+      200: jsonResponse('Keys, or a result for each key', KEY_PAGE),
+      400: BAD_REQUEST,
+      503: problemResponse('Keys may be missing'),
+    },
+    handle: ({ requestQueue }, { response, query }) => handleCollection(requestQueue, response, query),
+  },
+  'GET /watch': {
+    summary: 'Watch keys: their values, and then each change, as server-sent events',
+    parameters: [
+      queryParameter('key', { type: 'string' }, 'single key to watch'),
+      queryParameter('prefix', { type: 'string' }, 'prefix of the keys to watch; all keys by default'),
+      queryParameter(
+        'after',
+        { type: 'string' },
+        'position to continue from, the id of a `reached` event; `now`: new changes only',
+      ),
+      headerParameter(
+        'Last-Event-ID',
+        'the same, as browsers send it when they reconnect; counts before `after`',
+      ),
+    ],
+    responses: {
+      200: textResponse(
+        'Continues until the client hangs up. Versions in between may be skipped, and one may be reported twice',
+        'text/event-stream',
+      ),
+      400: BAD_REQUEST,
+      410: problemResponse(
+        'The position is too old, as deletions since may be forgotten, or is of another cluster',
+      ),
+      503: problemResponse('The node is in no ring yet, or has as many watches as it allows'),
+    },
+    handle: ({ watchers }, { request, response, query }) =>
+      handleWatch(watchers, response, query, request.headers),
+  },
+};
