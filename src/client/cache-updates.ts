@@ -1,7 +1,7 @@
-import { backOff } from './backoff.ts';
 import type { Cache } from './cache.ts';
 import type { StreamResult } from './connections.ts';
 import { parseChange, parseEvents } from './events.ts';
+import { backOff } from './retry.ts';
 
 /**
  * Keeps a cache current by watching its keys, at one node after the other, until the client is closed. Changes

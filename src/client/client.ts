@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Level } from '../core/operation.ts';
 import type { Answer } from './answer.ts';
-import { backOff, maxBackoffMs } from './backoff.ts';
 import type { CacheOptions, CacheStats } from './cache.ts';
 import { Cache } from './cache.ts';
 import { keepCacheCurrent } from './cache-updates.ts';
@@ -11,6 +10,8 @@ import type { Attempt, AttemptResult } from './connections.ts';
 import { Connections } from './connections.ts';
 import { createUnreachableError, UnansweredError } from './errors.ts';
 import type { Change } from './events.ts';
+import type { RequestKind } from './retry.ts';
+import { backOff, findFailure, maxBackoffMs, RETRY_RULES } from './retry.ts';
 import { RingMap } from './ring-map.ts';
 import type { Watched } from './watch.ts';
 import { watchKeys } from './watch.ts';
@@ -52,8 +53,7 @@ interface KeyRequest {
   /** The ETag of the cached value, which the node need not send again. */
   readonly cachedEtag?: string | undefined;
   readonly body?: unknown;
-  /** Whether the request may be repeated although a node may have received it. */
-  readonly isIdempotent: boolean;
+  readonly kind: RequestKind;
 }
 
 const DEFAULT_TIMEOUT_MS = 5_000;
@@ -65,10 +65,8 @@ const HEDGE_AFTER_MS = 1_000;
 const DEFAULT_CONNECTIONS_PER_NODE = 64;
 
 /**
- * Sends requests to a cluster over HTTP, to the PRIMARY of the key if it is known. A request that no node
- * received is sent to another one. A request that may have been received is repeated only if it is idempotent:
- * reads, and writes through consensus, which have an Idempotency-Key and so happen once. Replies are returned
- * unchanged.
+ * Sends requests to a cluster over HTTP, to the PRIMARY of the key if it is known. A request that may have been received is
+ * repeated only if that changes nothing. Replies are returned unchanged.
  */
 export class Client {
   readonly #options: ClientOptions;
@@ -102,7 +100,7 @@ export class Client {
         method: 'GET',
         query: { level: chosenLevel },
         cachedEtag,
-        isIdempotent: true,
+        kind: 'read',
       });
     const answer = this.#cache?.read(key, chosenLevel ?? 'quorum', fetch) ?? fetch();
     return answer as Promise<ReadAnswer<Value>>;
@@ -116,7 +114,7 @@ export class Client {
       query: { level: chosenLevel, ttl_ms: ttlMs },
       etag,
       body: { value },
-      isIdempotent: usesConsensus(chosenLevel, etag),
+      kind: getWriteKind(chosenLevel, etag),
     });
   }
 
@@ -126,7 +124,7 @@ export class Client {
       method: 'POST',
       query: { ttl_ms: ttlMs },
       body: { value },
-      isIdempotent: true,
+      kind: 'idempotent-write',
     });
   }
 
@@ -136,7 +134,7 @@ export class Client {
       method: 'DELETE',
       query: { level: chosenLevel },
       etag,
-      isIdempotent: usesConsensus(chosenLevel, etag),
+      kind: getWriteKind(chosenLevel, etag),
     });
   }
 
@@ -145,7 +143,11 @@ export class Client {
    * @throws UnreachableError, UnansweredError
    */
   ask(method: string, path: string, body?: unknown): Promise<Answer> {
-    return this.#retry({ method, path, body, headers: {} }, this.#ring.addresses(), method === 'GET');
+    return this.#retry(
+      { method, path, body, headers: {} },
+      this.#ring.addresses(),
+      method === 'GET' ? 'read' : 'plain-write',
+    );
   }
 
   /**
@@ -204,7 +206,7 @@ export class Client {
   }
 
   async #sendKeyRequest(key: string, options: KeyRequest): Promise<Answer> {
-    const { method, query, etag, cachedEtag, body, isIdempotent } = options;
+    const { method, query, etag, cachedEtag, body, kind } = options;
     const parameters = new URLSearchParams();
     for (const [name, value] of Object.entries(query))
       if (value !== undefined) parameters.set(name, String(value));
@@ -214,7 +216,7 @@ export class Client {
       ...(traceparent === undefined ? {} : { traceparent }),
       ...(etag === undefined ? {} : { 'if-match': etag }),
       ...(cachedEtag === undefined ? {} : { 'if-none-match': cachedEtag }),
-      ...(isIdempotent && method !== 'GET'
+      ...(kind === 'idempotent-write'
         ? // A new key for each call: a node refuses a different write with the same key (status 422).
           { 'idempotency-key': randomUUID(), 'idempotency-repeated': 'false' }
         : {}),
@@ -222,25 +224,26 @@ export class Client {
     const startedAt = performance.now();
     // At most a quarter of the timeout, since any node can pass the request on.
     const addresses = await this.#ring.addressesFor(key, this.#timeoutMs / 4);
-    return this.#retry({ method, path, body, headers }, addresses, isIdempotent, startedAt);
+    return this.#retry({ method, path, body, headers }, addresses, kind, startedAt);
   }
 
   /** Sends a request to one node after the other, until a result is final or the timeout is over. */
   async #retry(
     request: Omit<Attempt, 'address' | 'deadline'>,
     addresses: readonly string[],
-    isIdempotent: boolean,
+    kind: RequestKind,
     startedAt = performance.now(),
   ): Promise<Answer> {
-    const isRead = request.method === 'GET';
+    const rules = RETRY_RULES[kind];
+    const mayHedge = rules.unanswered.mayRepeat && addresses.length > 1;
     const deadline = startedAt + this.#timeoutMs;
     const halfway = (performance.now() + deadline) / 2;
     let headers = request.headers;
-    let mostSignificant: AttemptResult | undefined;
+    let reported: { readonly result: AttemptResult; readonly rank: number } | undefined;
     for (let attempt = 0; ; attempt += 1) {
       const address = addresses[attempt % addresses.length] ?? '';
       const isFirstRound = attempt < addresses.length;
-      const isHedged = isIdempotent && addresses.length > 1 && isFirstRound && performance.now() < halfway;
+      const isHedged = mayHedge && isFirstRound && performance.now() < halfway;
       const attemptDeadline = isHedged ? Math.min(hedgeDeadline(), halfway) : deadline;
       const result = await this.#connections.send({
         ...request,
@@ -248,65 +251,39 @@ export class Client {
         address,
         deadline: attemptDeadline,
       });
-      if (result.kind === 'answered' && !mayRepeat(result.answer, isIdempotent)) return result.answer;
-      if (
-        mostSignificant === undefined ||
-        rateSignificance(result, isRead) >= rateSignificance(mostSignificant, isRead)
-      )
-        mostSignificant = result;
+      const failure = findFailure(result);
+      if (failure === undefined) return getAnswerOrThrow(result, addresses, kind);
+      const { mayRepeat, rank } = rules[failure];
+      if (reported === undefined || rank >= reported.rank) reported = { result, rank };
       if (result.kind === 'answered') this.#ring.markOutdated();
       else this.#ring.markUnresponsive(address);
-      if (result.kind === 'unanswered' && !isIdempotent) break;
       if (result.kind !== 'not-sent' && 'idempotency-key' in headers)
         headers = { ...headers, 'idempotency-repeated': 'true' };
       const isRoundOver = (attempt + 1) % addresses.length === 0;
-      if (isTooLateToRetry(deadline, attempt) || (isRoundOver && mostSignificant.kind === 'not-sent')) break;
+      const isNobodyThere = isRoundOver && reported.result.kind === 'not-sent';
+      if (!mayRepeat || isNobodyThere || isTooLateToRetry(deadline, attempt)) break;
       if (result.kind === 'answered' || isRoundOver) await backOff(attempt);
     }
-    return getAnswerOrThrow(mostSignificant, addresses, isRead);
+    return getAnswerOrThrow(reported.result, addresses, kind);
   }
 }
 
 const ARCS_REQUEST = { method: 'GET', path: '/ring/arcs', headers: {}, body: undefined } as const;
 
-/**
- * Whether a write goes through the consensus register of its key, which applies it only once for its Idempotency-Key.
- */
-function usesConsensus(level: Level | undefined, etag: string | undefined): boolean {
-  return etag !== undefined || level === 'cas';
+/** Only writes through the consensus register of their key are applied once for their Idempotency-Key. */
+function getWriteKind(level: Level | undefined, etag: string | undefined): RequestKind {
+  return etag !== undefined || level === 'cas' ? 'idempotent-write' : 'plain-write';
 }
 
 function hedgeDeadline(): number {
   return performance.now() + HEDGE_AFTER_MS;
 }
 
-/**
- * Whether to repeat a request that a node could not process (status 503): it certainly had no effect, or is
- * idempotent.
- */
-function mayRepeat(answer: Answer, isIdempotent: boolean): boolean {
-  return answer.status === 503 && (isIdempotent || !hasUnknownOutcome(answer));
-}
-
-function hasUnknownOutcome({ body }: Answer): boolean {
-  return typeof body === 'object' && body !== null && 'outcome' in body && body.outcome === 'unknown';
-}
-
-/**
- * How much the result of a failed attempt tells the caller; the most significant one is reported. For a read, that is
- * any reply. For a write, it is one that may have had an effect, whatever the other attempts returned.
- */
-function rateSignificance(result: AttemptResult, isRead: boolean): number {
-  if (result.kind === 'answered') return isRead || hasUnknownOutcome(result.answer) ? 3 : 1;
-  if (result.kind === 'not-sent') return 0;
-  return isRead ? 1 : 2;
-}
-
 /** @throws UnreachableError, UnansweredError */
-function getAnswerOrThrow(result: AttemptResult, addresses: readonly string[], isRead: boolean): Answer {
+function getAnswerOrThrow(result: AttemptResult, addresses: readonly string[], kind: RequestKind): Answer {
   if (result.kind === 'answered') return result.answer;
   if (result.kind === 'not-sent') throw createUnreachableError(addresses, result.error);
-  const writeNote = isRead ? '' : '; what was asked for may have happened';
+  const writeNote = kind === 'read' ? '' : '; what was asked for may have happened';
   throw new UnansweredError(`no answer in time${writeNote}`, { cause: result.error });
 }
 

@@ -1,9 +1,9 @@
 import { text } from 'node:stream/consumers';
-import { backOff } from './backoff.ts';
 import type { StreamResult } from './connections.ts';
 import { createUnreachableError } from './errors.ts';
 import type { Change } from './events.ts';
 import { parseChange, parseEvents } from './events.ts';
+import { backOff } from './retry.ts';
 
 export type { Change } from './events.ts';
 
