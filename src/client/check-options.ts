@@ -7,8 +7,11 @@ export interface ClientOptions {
   readonly nodes: readonly string[];
   /** The token of the cluster, if it has one. */
   readonly token?: string | undefined;
-  /** PEM text of the CA that signed the certificates of the nodes. If given, connections use TLS. */
-  readonly ca?: string | undefined;
+  /**
+   * PEM text of the CA that signed the certificates of the nodes. If given, connections use TLS. A function is called for
+   * each new connection, so that a renewed CA needs no new client.
+   */
+  readonly ca?: string | (() => string) | undefined;
   /** Consistency level of operations without one; by default that of the node. */
   readonly level?: Level | undefined;
   /** Deadline of an operation, over all attempts. Unit: milliseconds; default 5000. */

@@ -1,8 +1,9 @@
 import { setMaxListeners } from 'node:events';
 import type { Readable } from 'node:stream';
 import type { Dispatcher } from 'undici';
-import { Agent } from 'undici';
+import { Agent, buildConnector } from 'undici';
 import type { Answer } from './answer.ts';
+import type { ClientOptions } from './check-options.ts';
 
 /** A request to one node. */
 export interface Attempt {
@@ -50,13 +51,13 @@ export class Connections {
 
   constructor(options: {
     readonly token: string | undefined;
-    readonly ca: string | undefined;
+    readonly ca: ClientOptions['ca'];
     readonly connections: number;
   }) {
     const { token, ca, connections } = options;
     this.#scheme = ca === undefined ? 'http' : 'https';
     this.#headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
-    const connect = { timeout: CONNECT_TIMEOUT_MS, ...(ca === undefined ? {} : { ca }) };
+    const connect = createConnector(ca);
     this.#agent = new Agent({ connections, connect });
     this.#requests = this.#agent.compose(markSentRequests);
     this.#streams = new Agent({ connect });
@@ -123,6 +124,17 @@ export class Connections {
     this.#closing.abort();
     await Promise.all([this.#agent.close(), this.#streams.close()]);
   }
+}
+
+/** Opens connections that trust the current CA. A connector of undici keeps TLS sessions, so it serves until the CA changes. */
+function createConnector(caOption: ClientOptions['ca']): buildConnector.connector {
+  let current: { readonly ca: string | undefined; readonly connect: buildConnector.connector } | undefined;
+  return (target, onConnected) => {
+    const ca = typeof caOption === 'function' ? caOption() : caOption;
+    if (current === undefined || current.ca !== ca)
+      current = { ca, connect: buildConnector({ timeout: CONNECT_TIMEOUT_MS, ca }) };
+    current.connect(target, onConnected);
+  };
 }
 
 /** Marks each request when its data is passed to a connection. */

@@ -1,14 +1,17 @@
+import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import { tryParseJson } from '../lib/json.ts';
 import type { StreamResult } from './connections.ts';
-import { createUnreachableError } from './errors.ts';
+import { createUnreachableError, UnreachableError } from './errors.ts';
 import type { Change } from './events.ts';
 import { parseChange, parseEvents } from './events.ts';
 import { backOff } from './retry.ts';
 
-export type { Change } from './events.ts';
-
 /** All keys with a prefix, or a single key. */
 export type Watched = { readonly key: string } | { readonly prefix: string };
+
+/** A node cannot serve now (503), or a proxy in front of it does not reach it. */
+const TEMPORARY_STATUSES = [502, 503, 504];
 
 /** A node has refused the watch. Status 410: the position is too old, or belongs to another cluster. */
 export class WatchRefusedError extends Error {
@@ -45,6 +48,7 @@ export async function* watchKeys<Value>(options: {
       ...(position === undefined ? {} : { after: position }),
     });
     const opened = await options.open(addresses[node % addresses.length] ?? '', `/watch?${query}`);
+    let refusal: WatchRefusedError | undefined;
     if (opened.kind === 'opened' && opened.status === 200) {
       failures = 0;
       try {
@@ -56,15 +60,26 @@ export async function* watchKeys<Value>(options: {
         if (!(error instanceof Error && 'code' in error)) throw error;
       }
     } else if (opened.kind === 'opened') {
-      const { detail = '' } = JSON.parse(await text(opened.body)) as { readonly detail?: string };
-      if (opened.status !== 503) throw new WatchRefusedError(opened.status, detail);
+      refusal = await readRefusal(opened.status, opened.body);
+      if (!TEMPORARY_STATUSES.includes(refusal.status)) throw refusal;
     }
     if (options.isClosed()) return;
     if (failures === 0) failingSince = performance.now();
     failures += 1;
     const wereAllTried = failures >= addresses.length;
     if (wereAllTried && performance.now() - failingSince > options.timeoutMs)
-      throw createUnreachableError(addresses, opened);
+      throw refusal === undefined
+        ? createUnreachableError(addresses, opened.kind === 'opened' ? undefined : opened.error)
+        : new UnreachableError(`${addresses.join(', ')} accepted no watch: ${refusal.message}`, {
+            cause: refusal,
+          });
     await backOff(failures - 1);
   }
+}
+
+/** The body of a proxy's reply is no JSON, and any body may break off. */
+async function readRefusal(status: number, body: Readable): Promise<WatchRefusedError> {
+  const problem = tryParseJson(await text(body).catch(() => ''));
+  const hasDetail = typeof problem === 'object' && problem !== null && 'detail' in problem;
+  return new WatchRefusedError(status, hasDetail ? String(problem.detail) : `the reply has status ${status}`);
 }

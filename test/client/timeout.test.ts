@@ -1,18 +1,17 @@
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import type { ServerResponse } from 'node:http';
-import { createServer as createHttpServer } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { Client } from '../../src/client/client.ts';
 import { Connections } from '../../src/client/connections.ts';
 import { UnansweredError, UnreachableError } from '../../src/client/errors.ts';
+import { temporaryFolder } from '../cli/application.ts';
 import { writeCertificate } from '../live/certificate.ts';
+import { listen } from '../live/clients.ts';
 import { openLoneServer } from '../live/lone-server.ts';
 
 /** An unresponsive node: it accepts connections, but never replies. */
@@ -32,19 +31,13 @@ async function openUnresponsiveNode(t: ExecutionContext): Promise<string> {
 type Reply = (response: ServerResponse) => void;
 
 /** A node that sends these replies to requests for keys, one after the other, and then repeats the last one. */
-async function openNode(t: ExecutionContext, ...nodeReplies: readonly Reply[]): Promise<string> {
+function openNode(t: ExecutionContext, ...nodeReplies: readonly Reply[]): Promise<string> {
   let requestCount = 0;
-  const server = createHttpServer(({ url = '' }, response) => {
+  return listen(t, ({ url = '' }, response) => {
     if (!url.startsWith('/kv/')) return void response.writeHead(404).end();
     nodeReplies[Math.min(requestCount, nodeReplies.length - 1)]?.(response);
     requestCount += 1;
-  }).listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  t.teardown(() => {
-    server.closeAllConnections();
-    server.close();
   });
-  return `127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
 const refuse =
@@ -94,8 +87,7 @@ test('a request that never got a connection was not sent', async (t) => {
 });
 
 test('an untrusted certificate is reported, and nothing is sent', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'orrery-certificate-'));
-  t.teardown(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = temporaryFolder(t);
   const { cert, key } = writeCertificate(folder);
   let requests = 0;
   const server = createSecureServer({ cert: readFileSync(cert), key: readFileSync(key) }, () => {
@@ -108,6 +100,7 @@ test('an untrusted certificate is reported, and nothing is sent', async (t) => {
   const client = new Client({ nodes: [node], ca: other, timeoutMs: 2_000 });
   t.teardown(() => client.close());
   await t.throwsAsync(client.put('key', 1), { instanceOf: UnreachableError, message: /cannot be trusted/ });
+  await t.throwsAsync(client.watch({ key: 'key' }).next(), { message: /cannot be trusted/ });
   t.is(requests, 0);
 });
 

@@ -1,11 +1,11 @@
-import { once } from 'node:events';
-import type { IncomingMessage, ServerResponse } from 'node:http';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { Client } from '../../src/client/client.ts';
+import { UnreachableError } from '../../src/client/errors.ts';
+import { LIMITS } from '../../src/live/limits.ts';
+import { listen } from '../live/clients.ts';
 import { openLoneServer } from '../live/lone-server.ts';
+import { until } from '../live/running.ts';
 
 /**
  * A node that sends this text to each watch and then nothing more. `begun` has the positions at which watches
@@ -13,17 +13,12 @@ import { openLoneServer } from '../live/lone-server.ts';
  */
 async function openWatchedNode(t: ExecutionContext, events: string) {
   const begun: (string | null)[] = [];
-  const server = createServer(({ url = '' }: IncomingMessage, response: ServerResponse) => {
+  const address = await listen(t, ({ url = '' }, response) => {
     if (!url.startsWith('/watch')) return void response.writeHead(404).end();
     begun.push(new URL(url, 'http://node').searchParams.get('after'));
     response.writeHead(200, { 'content-type': 'text/event-stream' }).write(events);
-  }).listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  t.teardown(() => {
-    server.closeAllConnections();
-    server.close();
   });
-  return { address: `127.0.0.1:${(server.address() as AddressInfo).port}`, begun };
+  return { address, begun };
 }
 
 const formatChange = (value: number) => `event: changed\ndata: {"key":"k","value":${value}}\n\n`;
@@ -41,19 +36,34 @@ test('a watch continues from its last position at another node when its own beco
   t.deepEqual([first.begun, second.begun], [[null], ['here']]);
 });
 
-test('a client can watch more keys than its limit of connections, and still send requests', async (t) => {
-  const { address } = await openLoneServer(t);
+test.serial('a client can watch as many keys as a node allows, and still send requests', async (t) => {
+  const { address, node } = await openLoneServer(t);
   const client = new Client({ nodes: [address], connections: 2, timeoutMs: 60_000 });
   t.teardown(() => client.close());
-  const keys = Array.from({ length: 100 }, (_, nth) => `k${nth}`);
+  const keys = Array.from({ length: LIMITS.watchers }, (_, nth) => `k${nth}`);
   const watches = keys.map((key) => client.watch({ key }).next());
+  await until('all watches', async () => node.watchers.count === keys.length || undefined);
   const written = await Promise.all(keys.map((key, nth) => client.put(key, nth)));
   t.true(written.every(({ status }) => status === 200));
-  const told = await Promise.all(watches);
+  const changes = await Promise.all(watches);
   t.deepEqual(
-    told.map(({ value }) => value.value),
+    changes.map(({ value }) => value.value),
     keys.map((_, nth) => nth),
   );
+  const latecomer = new Client({ nodes: [address], timeoutMs: 200 });
+  t.teardown(() => latecomer.close());
+  await t.throwsAsync(latecomer.watch({ key: 'k' }).next(), {
+    instanceOf: UnreachableError,
+    message: /this node has 1000 watches, the most that it allows/,
+  });
+});
+
+test('a watch continues at another node if a proxy does not reach its own', async (t) => {
+  const proxy = await listen(t, (_, response) => response.writeHead(502).end('<h1>Bad Gateway</h1>'));
+  const { address } = await openWatchedNode(t, formatChange(1));
+  const client = new Client({ nodes: [proxy, address] });
+  t.teardown(() => client.close());
+  t.like(await client.watch({ key: 'k' }).next(), { value: { value: 1 } });
 });
 
 test('a watch without changes does not take its node for unresponsive', async (t) => {

@@ -16,13 +16,18 @@ const octets = (bytes: Buffer) => der(0x04, bytes);
 const yes = der(0x01, Buffer.from([0xff]));
 const ED25519 = sequence(oid(0x2b, 0x65, 0x70));
 const NAME = sequence(der(0x31, sequence(oid(0x55, 4, 3), der(0x0c, Buffer.from('orrery test')))));
-const VALID = sequence(der(0x17, Buffer.from('200101000000Z')), der(0x17, Buffer.from('491231235959Z')));
+/** As `YYMMDDHHMMSSZ`, which serves until 2049. */
+const utcTime = (date: Date) =>
+  der(0x17, Buffer.from(`${date.toISOString().replace(/\D/g, '').slice(2, 14)}Z`));
 
 /**
  * Writes `cert.pem` and `key.pem`: a self-signed certificate for 127.0.0.1, which is its own CA (RFC 5280, RFC
  * 8410).
  */
-export function writeCertificate(folder: string): { readonly cert: string; readonly key: string } {
+export function writeCertificate(
+  folder: string,
+  validUntil = new Date('2049-12-31T23:59:59Z'),
+): { readonly cert: string; readonly key: string } {
   const { publicKey, privateKey } = generateKeyPairSync('ed25519');
   const loopback = der(0x87, Buffer.from([127, 0, 0, 1]));
   const extensions = sequence(
@@ -32,7 +37,10 @@ export function writeCertificate(folder: string): { readonly cert: string; reado
   const facts = sequence(
     der(0xa0, der(0x02, Buffer.from([2]))),
     der(0x02, Buffer.from([1])),
-    ...[ED25519, NAME, VALID, NAME],
+    ED25519,
+    NAME,
+    sequence(utcTime(new Date('2020-01-01')), utcTime(validUntil)),
+    NAME,
     publicKey.export({ type: 'spki', format: 'der' }),
     der(0xa3, extensions),
   );

@@ -1,4 +1,8 @@
-import { Agent, request } from 'node:http';
+import { once } from 'node:events';
+import type { RequestListener } from 'node:http';
+import { Agent, createServer, request } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import type { ExecutionContext } from 'ava';
 
 export interface HttpReply {
   /** 0 if the connection broke. */
@@ -36,6 +40,17 @@ export function send(
     sent.setTimeout(30_000, () => sent.destroy());
     sent.end(body);
   });
+}
+
+/** Runs an HTTP server on loopback until the end of the test. @returns its host:port */
+export async function listen(t: ExecutionContext, handle: RequestListener): Promise<string> {
+  const server = createServer(handle).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  t.teardown(() => {
+    server.closeAllConnections();
+    server.close();
+  });
+  return `127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
 /** Writes keys to one node after the other until it is stopped, and remembers acknowledged values. */

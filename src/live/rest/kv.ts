@@ -343,7 +343,7 @@ function replyPartial(response: Response, result: OperationResult, replicas: num
   const detail =
     outcome === 'failed'
       ? 'it was not done in time, and nothing was changed: too few replicas replied, or other clients wrote the same key; retry'
-      : 'the result is unknown, since too few replicas replied in time, or other clients wrote the same key: read the key to see whether it happened; large values may need a higher --operation-timeout-ms of the nodes';
+      : 'the result is unknown, since too few replicas replied in time, or other clients wrote the same key: read the key to see whether it happened';
   const body = JSON.stringify({ status: 'partial_failure', replicas, outcome, detail });
   replyJson(response, 503, body, ['retry-after', '1']);
 }

@@ -42,13 +42,16 @@ export function formatPosition(position: WatchPosition, cluster: string, nowMs: 
 const createClusterMark = (cluster: string) => [1, 0, hashText(cluster, 0) >>> 0] as const;
 
 /** The ring that a new watch follows. @throws Problem if the node can accept no watch */
-export function requireRing({ ring }: Watchers): WatchedRing {
-  if (ring !== undefined) return ring;
-  throw new Problem(
-    503,
-    'Not now',
-    `this node has not joined its ring yet, or ${LIMITS.watchers} clients watch keys here already: try another node`,
-  );
+export function requireRing({ ring, count }: Watchers): WatchedRing {
+  if (ring === undefined)
+    throw new Problem(503, 'Not now', 'this node has not joined its ring yet: try another node');
+  if (count >= LIMITS.watchers)
+    throw new Problem(
+      503,
+      'Too many watches',
+      `this node has ${LIMITS.watchers} watches, the most that it allows: try another node, or watch a prefix instead of many keys`,
+    );
+  return ring;
 }
 
 /**

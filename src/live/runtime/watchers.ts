@@ -1,6 +1,5 @@
 import type { WatchEvent, WatchPosition } from '../../core/watch/watch-event.ts';
 import { must } from '../../lib/assert.ts';
-import { LIMITS } from '../limits.ts';
 import type { Runtime } from './runtime.ts';
 import type { Subscriber, WatchRequest } from './watch-feed.ts';
 import { WatchFeed } from './watch-feed.ts';
@@ -38,12 +37,11 @@ export class Watchers {
     return this.#watchers.size;
   }
 
-  /** Undefined if the node can accept no further watch, or does not know its ring yet. */
+  /** Undefined if the node does not know its ring yet. */
   get ring(): WatchedRing | undefined {
     const node = this.#runtime()?.node;
     const cluster = node?.epoch?.cluster;
-    if (node === undefined || cluster === undefined || this.#watchers.size >= LIMITS.watchers)
-      return undefined;
+    if (node === undefined || cluster === undefined) return undefined;
     return { cluster, members: [...node.members()] };
   }
 
