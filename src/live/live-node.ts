@@ -1,6 +1,5 @@
 import { randomInt } from 'node:crypto';
 import type { ServerDuplexStream } from '@grpc/grpc-js';
-import { credentials } from '@grpc/grpc-js';
 import type { NodeId } from '../core/ids.ts';
 import type { RecoveredLog } from '../core/log-entry.ts';
 import { PLAIN_SEAT } from '../core/membership/seat.ts';
@@ -118,7 +117,6 @@ export class LiveNode {
       cluster: configuration.cluster,
       token: configuration.token,
       method: loadTalkMethod(),
-      credentials: () => tls?.credentials ?? credentials.createInsecure(),
       tls: () => tls?.current,
       hasPipes: tracing === undefined,
       route: (to) => faultInjection?.route(to) ?? to,

@@ -1,8 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync, unwatchFile, watchFile } from 'node:fs';
 import { createSecureContext } from 'node:tls';
-import type { ChannelCredentials } from '@grpc/grpc-js';
-import { credentials } from '@grpc/grpc-js';
 import type { Configuration } from './configuration.ts';
 import type { Log } from './log.ts';
 import { ServeError } from './serve-error.ts';
@@ -77,12 +75,6 @@ export class TlsFiles {
     return leftMs > 0
       ? `the certificate ends at ${when}: renew ${this.#paths.cert}`
       : `the certificate ended at ${when}, so clients and other nodes refuse new connections: renew ${this.#paths.cert}`;
-  }
-
-  /** Credentials for new connections to peers. */
-  get credentials(): ChannelCredentials {
-    const { ca, key, cert } = this.#current;
-    return credentials.createSsl(ca ?? null, key, cert);
   }
 
   /** @param listener called after each renewal */

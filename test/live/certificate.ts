@@ -20,19 +20,25 @@ const NAME = sequence(der(0x31, sequence(oid(0x55, 4, 3), der(0x0c, Buffer.from(
 const utcTime = (date: Date) =>
   der(0x17, Buffer.from(`${date.toISOString().replace(/\D/g, '').slice(2, 14)}Z`));
 
+export interface CertificateOptions {
+  readonly validUntil?: Date;
+  /** The IPv4 address for which it is valid. */
+  readonly ip?: string;
+}
+
 /**
- * Writes `cert.pem` and `key.pem`: a self-signed certificate for 127.0.0.1, which is its own CA (RFC 5280, RFC
+ * Writes `cert.pem` and `key.pem`: a self-signed certificate, which is its own CA (RFC 5280, RFC
  * 8410).
  */
 export function writeCertificate(
   folder: string,
-  validUntil = new Date('2049-12-31T23:59:59Z'),
+  { validUntil = new Date('2049-12-31T23:59:59Z'), ip = '127.0.0.1' }: CertificateOptions = {},
 ): { readonly cert: string; readonly key: string } {
   const { publicKey, privateKey } = generateKeyPairSync('ed25519');
-  const loopback = der(0x87, Buffer.from([127, 0, 0, 1]));
+  const address = der(0x87, Buffer.from(ip.split('.').map(Number)));
   const extensions = sequence(
     sequence(oid(0x55, 0x1d, 0x13), yes, octets(sequence(yes))),
-    sequence(oid(0x55, 0x1d, 0x11), octets(sequence(loopback))),
+    sequence(oid(0x55, 0x1d, 0x11), octets(sequence(address))),
   );
   const facts = sequence(
     der(0xa0, der(0x02, Buffer.from([2]))),

@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import type { ServerDuplexStream } from '@grpc/grpc-js';
-import { credentials, Metadata, Server, ServerCredentials } from '@grpc/grpc-js';
+import { Metadata, Server, ServerCredentials } from '@grpc/grpc-js';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import type { NodeId } from '../../src/core/ids.ts';
@@ -55,7 +55,6 @@ function openMesh(receive: (from: NodeId, message: Message) => void = () => {}, 
     cluster: 'ours',
     token: undefined,
     method: loadTalkMethod(),
-    credentials: () => credentials.createInsecure(),
     route: (to) => to,
     addressBook: new AddressBook([]),
     log: openLog('silent'),

@@ -1,8 +1,12 @@
+import { once } from 'node:events';
 import { copyFileSync, readFileSync } from 'node:fs';
+import type { AddressInfo } from 'node:net';
+import { createServer } from 'node:tls';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { Client } from '../../src/client/client.ts';
 import { temporaryFolder } from '../cli/application.ts';
+import type { CertificateOptions } from './certificate.ts';
 import { writeCertificate } from './certificate.ts';
 import { openLoneServer } from './lone-server.ts';
 import { until } from './running.ts';
@@ -10,8 +14,8 @@ import { until } from './running.ts';
 const DAY_MS = 24 * 3_600_000;
 
 /** The TLS settings of nodes with a new certificate, which is its own CA. */
-function createTlsFiles(t: ExecutionContext, validUntil?: Date) {
-  const { cert, key } = writeCertificate(temporaryFolder(t), validUntil);
+function createTlsFiles(t: ExecutionContext, options?: CertificateOptions) {
+  const { cert, key } = writeCertificate(temporaryFolder(t), options);
   return { tlsCert: cert, tlsKey: key, tlsCa: cert };
 }
 
@@ -33,7 +37,7 @@ test.serial(
   'a node warns that its certificate ends soon, and uses a renewed one without a restart',
   async (t) => {
     const validUntil = new Date(Math.floor(Date.now() / 1_000) * 1_000 + DAY_MS);
-    const files = createTlsFiles(t, validUntil);
+    const files = createTlsFiles(t, { validUntil });
     const { address } = await openLoneServer(t, files);
     const client = openClient(t, address, files);
     const readEnd = async () =>
@@ -82,8 +86,31 @@ test.serial(
   },
 );
 
+test.serial(
+  'a node sends no IP address as the name of its peer, and still checks the certificate against it',
+  async (t) => {
+    const files = createTlsFiles(t, { ip: '127.0.0.2' });
+    const [cert, key] = [readFileSync(files.tlsCert), readFileSync(files.tlsKey)];
+    const names: string[] = [];
+    const peer = createServer({ cert, key, SNICallback: (name, go) => go(null, void names.push(name)) });
+    await once(peer.listen(0, '127.0.0.1'), 'listening');
+    t.teardown(() => peer.close());
+    const { port } = peer.address() as AddressInfo;
+    const { node } = await openLoneServer(t, {
+      ...files,
+      replicas: undefined,
+      join: [`127.0.0.1:${port}`],
+    });
+    await until(
+      'a refusal',
+      async () => node.unreadyReason?.includes("127.0.0.1 is not in the cert's list") || undefined,
+    );
+    t.is(names[0], 'peer.invalid');
+  },
+);
+
 test.serial('a client reports a certificate that has ended', async (t) => {
-  const files = createTlsFiles(t, new Date(Date.now() - DAY_MS));
+  const files = createTlsFiles(t, { validUntil: new Date(Date.now() - DAY_MS) });
   const { address } = await openLoneServer(t, files);
   await t.throwsAsync(openClient(t, address, files).put('k', 1), {
     name: 'UnreachableError',

@@ -1,5 +1,8 @@
-import type { ChannelCredentials, MethodDefinition } from '@grpc/grpc-js';
-import { Client, Metadata } from '@grpc/grpc-js';
+import { isIP } from 'node:net';
+import { checkServerIdentity } from 'node:tls';
+import type { MethodDefinition } from '@grpc/grpc-js';
+import { Client, credentials, Metadata } from '@grpc/grpc-js';
+import { splitAddress } from '../address.ts';
 import type { Tls } from '../tls.ts';
 import type { Frame } from './frame.ts';
 import { Pipe } from './pipe.ts';
@@ -31,7 +34,6 @@ export const CHANNEL_OPTIONS = {
 export class Dialer {
   readonly address: string;
   readonly #method: MethodDefinition<Frame, Frame>;
-  readonly #credentials: () => ChannelCredentials;
   readonly #tls: () => Tls | undefined;
   readonly #token: string | undefined;
   readonly #usesPipes: boolean;
@@ -48,9 +50,7 @@ export class Dialer {
     address: string,
     options: {
       readonly method: MethodDefinition<Frame, Frame>;
-      /** Of the next connection. */
-      readonly credentials: () => ChannelCredentials;
-      /** The same for its pipe; undefined without TLS. */
+      /** The files for the next connection; undefined without TLS. */
       readonly tls: () => Tls | undefined;
       readonly token: string | undefined;
       /** Use a pipe for messages if the peer offers one. */
@@ -64,7 +64,6 @@ export class Dialer {
   ) {
     this.address = address;
     this.#method = options.method;
-    this.#credentials = options.credentials;
     this.#tls = options.tls;
     this.#token = options.token;
     this.#usesPipes = options.usesPipes;
@@ -82,7 +81,7 @@ export class Dialer {
   }
 
   #connect(): void {
-    const client = new Client(this.address, this.#credentials(), CHANNEL_OPTIONS);
+    const client = createClient(this.address, this.#tls());
     const { path, requestSerialize, responseDeserialize } = this.#method;
     const metadata = new Metadata();
     if (this.#token !== undefined) metadata.set('authorization', `Bearer ${this.#token}`);
@@ -118,4 +117,18 @@ export class Dialer {
     this.#failures += 1;
     this.#timer = setTimeout(() => this.#connect(), maxDelayMs / 2 + (Math.random() * maxDelayMs) / 2);
   }
+}
+
+/**
+ * Only names may be sent in a handshake (RFC 6066, §3), but the library sends an IP address, too, which newer versions of
+ * Node refuse. Such a peer gets a name that means nothing (RFC 2606), and its certificate is checked against the address.
+ */
+function createClient(address: string, tls: Tls | undefined): Client {
+  if (tls === undefined) return new Client(address, credentials.createInsecure(), CHANNEL_OPTIONS);
+  const { host } = splitAddress(address);
+  const secure = credentials.createSsl(tls.ca ?? null, tls.key, tls.cert, {
+    checkServerIdentity: (_, certificate) => checkServerIdentity(host, certificate),
+  });
+  const serverName = isIP(host) === 0 ? {} : { 'grpc.ssl_target_name_override': 'peer.invalid' };
+  return new Client(address, secure, { ...CHANNEL_OPTIONS, ...serverName });
 }

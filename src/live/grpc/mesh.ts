@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { Socket } from 'node:net';
-import type { ChannelCredentials, MethodDefinition, ServerDuplexStream } from '@grpc/grpc-js';
+import type { MethodDefinition, ServerDuplexStream } from '@grpc/grpc-js';
 import { status } from '@grpc/grpc-js';
 import type { NodeId } from '../../core/ids.ts';
 import type { Message } from '../../core/message.ts';
@@ -27,8 +27,7 @@ export interface MeshOptions {
   readonly cluster: string;
   readonly token: string | undefined;
   readonly method: MethodDefinition<Frame, Frame>;
-  readonly credentials: () => ChannelCredentials;
-  /** Files for pipes; undefined without TLS. */
+  /** The files for new connections; undefined without TLS. */
   readonly tls: () => Tls | undefined;
   /** Whether messages may go through pipes: only without tracing. */
   readonly hasPipes: boolean;
@@ -127,12 +126,11 @@ export class Mesh {
   /** Connects to an address, and reconnects whenever the stream is lost. */
   dial(address: string): void {
     if (this.#stopped || this.#dialers.has(address) || this.#ownAddresses.has(address)) return;
-    const { method, credentials, tls, token, route, hasPipes, refused } = this.#options;
+    const { method, tls, token, route, hasPipes, refused } = this.#options;
     this.#dialers.set(
       address,
       new Dialer(route(address), {
         method,
-        credentials,
         tls,
         token,
         usesPipes: hasPipes,
