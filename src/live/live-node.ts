@@ -2,33 +2,28 @@ import { randomInt } from 'node:crypto';
 import type { ServerDuplexStream } from '@grpc/grpc-js';
 import type { NodeId } from '../core/ids.ts';
 import type { RecoveredLog } from '../core/log-entry.ts';
-import { PLAIN_SEAT } from '../core/membership/seat.ts';
 import type { Note } from '../core/note.ts';
 import type { Epoch } from '../core/ownership/epoch.ts';
 import type { RingChangeRequest } from '../core/ownership/ring-change-request.ts';
 import { warnOfAbsentOwners } from './absent-owners.ts';
 import type { ClusterJoinerOptions } from './cluster-joiner.ts';
-import { ClusterJoiner, DEFAULT_REPLICAS } from './cluster-joiner.ts';
-import type { FaultInjection } from './fault-injection/fault-injection.ts';
-import type { FlightHead } from './flight/flight-file.ts';
-import type { FlightRecorder } from './flight/flight-recorder.ts';
-import { startFlightRecorder } from './flight/flight-recorder.ts';
-import { openRandomStreams } from './flight/replay-flight.ts';
+import { ClusterJoiner } from './cluster-joiner.ts';
 import { AddressBook } from './grpc/address-book.ts';
 import type { Frame } from './grpc/frame.ts';
 import { loadTalkMethod } from './grpc/frame.ts';
 import { Mesh } from './grpc/mesh.ts';
+import type { IncarnationOptions } from './incarnation.ts';
+import { Incarnation, MAX_RANDOM } from './incarnation.ts';
 import { MemberHealth } from './member-health.ts';
 import { handleClaimNote, logNote } from './notes.ts';
 import { getRingIdentity, withoutFoundingEpoch } from './other-cluster.ts';
 import { findUnreadyReason } from './readiness.ts';
 import { Problem } from './rest/problem.ts';
 import type { Clock } from './runtime/clock.ts';
-import { nowMicros, openClock } from './runtime/clock.ts';
+import { openClock } from './runtime/clock.ts';
 import { RequestQueue } from './runtime/request-queue.ts';
-import { Runtime } from './runtime/runtime.ts';
+import type { Runtime } from './runtime/runtime.ts';
 import { Watchers } from './runtime/watchers.ts';
-import { createCoreSettings } from './settings.ts';
 import type { Recovery } from './storage/engine.ts';
 import type { DataFolder } from './storage/folder.ts';
 import { GroupCommit } from './storage/group-commit.ts';
@@ -38,29 +33,20 @@ import type { Tracing } from './tracing/tracing.ts';
 
 /** Timeout for pending requests when a node is stopped. */
 const DRAIN_TIMEOUT_MS = 2_000;
-/** Time for which a node that has left the ring waits until other nodes have its records. */
-const HAND_OVER_TIMEOUT_MS = 5_000;
-const HAND_OVER_CHECK_INTERVAL_MS = 100;
-/** Upper bound of random names and seeds. `randomInt` allows less than 2^48. */
-const MAX_RANDOM = 2 ** 47;
 
-export interface LiveNodeOptions extends ClusterJoinerOptions {
+export interface LiveNodeOptions extends ClusterJoinerOptions, IncarnationOptions {
   readonly folder: DataFolder;
   readonly recovery: Recovery;
   /** Undefined: connections are not encrypted. */
   readonly tls: TlsFiles | undefined;
   readonly tracing: Tracing | undefined;
-  /** Undefined outside of torture tests. */
-  readonly faultInjection: FaultInjection | undefined;
   /** Called when the node has failed: its state is no longer valid. */
   readonly onFailure: (error: Error) => void;
-  /** Called when the node has left the ring on request, and other nodes have its records. */
-  readonly onLeft: () => void;
 }
 
 /**
- * A node of the core with its data folder, its connections to peers and its queue of client requests. `ClusterJoiner` decides
- * when it boots; before that it has no runtime.
+ * What a node has from the start of its process to the end: its data folder, its connections to peers and its queue of client
+ * requests. `ClusterJoiner` decides when it boots; from then on it has an `Incarnation`.
  */
 export class LiveNode {
   readonly requestQueue: RequestQueue;
@@ -81,21 +67,18 @@ export class LiveNode {
   readonly #joiner: ClusterJoiner;
   readonly #commit: GroupCommit;
   readonly #clock: Clock;
-  /** Random name of this process, by which peers distinguish it from a process that uses a copy of its folder. */
   readonly #processName = randomInt(1, MAX_RANDOM);
-  #runtime: Runtime | undefined;
+  #incarnation: Incarnation | undefined;
   /** The runtime, while it accepts requests of clients and joining nodes. */
   #serving: Runtime | undefined;
-  #flight: FlightRecorder | undefined;
   /** The log that is replayed at boot, and cleared then. */
   #recoveredLog: { -readonly [Name in keyof RecoveredLog]: RecoveredLog[Name] };
   /** Why writes wait: the disk is full, or too many files are open. */
   #writeDelayReason: string | undefined;
   #stopOwnerChecks: () => void = () => {};
-  #isLeaving = false;
 
   constructor(options: LiveNodeOptions) {
-    const { configuration, folder, recovery, address, log, tls, tracing, faultInjection } = options;
+    const { configuration, folder, recovery, address, tracing, faultInjection } = options;
     // The entries are kept once only, in `#recoveredLog`, which is cleared at boot.
     this.#options = { ...options, recovery: { ...recovery, entries: [] } };
     this.#recoveredLog = { ...(folder.isFounder ? recovery : withoutFoundingEpoch(recovery, folder.node)) };
@@ -109,48 +92,8 @@ export class LiveNode {
     );
     this.memberHealth = new MemberHealth(folder.node);
     this.addressBook = new AddressBook(folder.peers.filter((peer) => peer.node !== folder.node));
-    this.mesh = new Mesh({
-      self: { node: folder.node, address },
-      incarnation: () => this.#runtime?.process.incarnation ?? folder.incarnation,
-      name: this.#processName,
-      isKnown: (node, name) => this.#runtime?.process.isKnown(node, name) === true,
-      cluster: configuration.cluster,
-      token: configuration.token,
-      method: loadTalkMethod(),
-      tls: () => tls?.current,
-      hasPipes: tracing === undefined,
-      route: (to) => faultInjection?.route(to) ?? to,
-      addressBook: this.addressBook,
-      // A node that has not entered a cluster cannot admit others, even if its replication factor is known.
-      replicas: () => (this.#serving === undefined ? 0 : (folder.replicas ?? 0)),
-      ringIdentity: () => getRingIdentity(this.#runtime?.process.epoch),
-      receive: (from, message) => this.#runtime?.receive(from, message),
-      checkPeer: (peer) => this.#joiner.checkPeer(peer),
-      refused: (peer, why) => this.#joiner.addRefusal(peer, why),
-      addressesChanged: () => this.#saveAddresses(),
-      log,
-      tracing,
-    });
-    this.#commit = new GroupCommit(
-      faultInjection?.wrapEngine(folder.engine) ?? folder.engine,
-      configuration.data ?? 'memory',
-      recovery.nextIndex,
-      {
-        onAppended: (index) => this.#runtime?.appended(index),
-        onSnapshotted: (upTo) => this.#runtime?.snapshotted(upTo),
-        onWritesDelayed: (error) => {
-          this.#writeDelayReason = error?.message;
-          if (error === undefined) log.info({}, 'writes continue');
-          else log.error({ why: error.message }, 'writes wait');
-        },
-        onSnapshotDelayed: (error) => {
-          this.warning = error && `the log grows, because no snapshot of it can be written: ${error.message}`;
-          if (error === undefined) log.info({}, 'a snapshot of the log is written again');
-          else log.warn({ why: error.message }, 'the log grows, because no snapshot of it can be written');
-        },
-        onFailure: (error) => this.fail(error),
-      },
-    );
+    this.mesh = this.#createMesh();
+    this.#commit = this.#createCommit();
   }
 
   start(): void {
@@ -168,7 +111,7 @@ export class LiveNode {
   }
 
   get runtime(): Runtime | undefined {
-    return this.#runtime;
+    return this.#incarnation?.runtime;
   }
 
   get replicas(): number | undefined {
@@ -188,7 +131,7 @@ export class LiveNode {
       this.#joiner.conflict ??
       findUnreadyReason({
         node: this.id,
-        runtime: this.#runtime,
+        runtime: this.runtime,
         expectedNodes: this.#options.configuration.expectNodes,
         unreachableOwners: this.unreachableOwners,
         lostAt: this.mesh.lostAt,
@@ -201,13 +144,13 @@ export class LiveNode {
   /** Owners of the ring without a connection. */
   get unreachableOwners(): readonly NodeId[] {
     const reachableNodes = new Set([this.id, ...this.mesh.connected()]);
-    const owners = this.#runtime?.process.epoch?.owners ?? [];
+    const owners = this.runtime?.process.epoch?.owners ?? [];
     return owners.flatMap(({ id }) => (reachableNodes.has(id) ? [] : [id]));
   }
 
   /** The current epoch of the ring. @throws Problem if the node does not know it yet */
   get epoch(): Epoch {
-    const epoch = this.#runtime?.process.epoch;
+    const epoch = this.runtime?.process.epoch;
     if (epoch === undefined)
       throw new Problem(503, 'Not ready', this.unreadyReason ?? 'it does not know the ring yet');
     return epoch;
@@ -222,7 +165,7 @@ export class LiveNode {
   /** The request is repeated until the ring has changed, or this process ends. */
   requestRingChange(request: RingChangeRequest): void {
     this.#options.log.info({ request }, 'an operator requests a change of the ring');
-    this.#runtime?.requestRingChange(request);
+    this.runtime?.requestRingChange(request);
   }
 
   accept(call: ServerDuplexStream<Frame, Frame>): void {
@@ -231,29 +174,11 @@ export class LiveNode {
 
   /** Starts the node of the core with its recovered log. Without effect if it runs already. */
   boot(introducers: readonly NodeId[]): void {
-    if (this.#runtime !== undefined || this.isClosing) return;
+    if (this.runtime !== undefined || this.isClosing) return;
     this.#joiner.stop();
-    const { folder, log, configuration, faultInjection } = this.#options;
-    const { node: id, incarnation } = folder;
-    const { entries, nextIndex } = this.#recoveredLog;
-    const head: FlightHead = {
-      id,
-      incarnation,
-      name: this.#processName,
-      introducers,
-      founders: folder.isFounder ? [{ id, seat: PLAIN_SEAT }] : [],
-      settings: {
-        ...createCoreSettings(folder.replicas ?? DEFAULT_REPLICAS, configuration),
-        ...faultInjection?.settings,
-      },
-      seed: randomInt(MAX_RANDOM),
-      begun: this.#clock.now(),
-      nextIndex,
-    };
-    const inputTime = faultInjection === undefined ? nowMicros : () => faultInjection.nowMicros();
-    this.#flight = startFlightRecorder(configuration, head, entries, log, inputTime);
-    this.#runtime = new Runtime(
-      { ...head, openStream: openRandomStreams(head), recovered: this.#recoveredLog },
+    this.#incarnation = new Incarnation(
+      this.#options,
+      { processName: this.#processName, introducers, recovered: this.#recoveredLog },
       {
         clock: this.#clock,
         send: (to, message) => this.mesh.send(to, message),
@@ -261,14 +186,12 @@ export class LiveNode {
         snapshot: (upTo, snapshot) => this.#commit.snapshot(upTo, snapshot),
         note: (note) => this.#handleNote(note),
         onFailure: (error) => this.fail(error),
-        flight: this.#flight,
       },
-      { now: head.begun, firstRequest: faultInjection?.firstRequest },
     );
     // The core keeps a reference to this object. With the entries, it would keep each value that is overwritten later.
     this.#recoveredLog.entries = [];
-    this.#serving = this.#runtime;
-    this.#runtime.start();
+    this.#serving = this.#incarnation.runtime;
+    this.#serving.start();
   }
 
   /** Refuses requests of clients and joining nodes from now on. */
@@ -279,9 +202,8 @@ export class LiveNode {
 
   /** Discards the runtime and its data, as if the node had never been in a cluster. */
   reset(): void {
-    this.#runtime?.stop();
-    this.#runtime = undefined;
-    this.#flight?.close();
+    this.#incarnation?.close();
+    this.#incarnation = undefined;
     this.#recoveredLog = { entries: [], nextIndex: this.#commit.nextIndex };
   }
 
@@ -289,7 +211,7 @@ export class LiveNode {
   fail(error: Error): void {
     if (this.failure !== undefined) return;
     this.failure = error.message;
-    this.#runtime?.stop();
+    this.runtime?.stop();
     this.stopServing();
     this.#options.onFailure(error);
   }
@@ -301,11 +223,60 @@ export class LiveNode {
     this.#stopOwnerChecks();
     this.watchers.close();
     await this.requestQueue.close(DRAIN_TIMEOUT_MS);
-    this.#runtime?.stop();
-    this.#flight?.close();
+    this.#incarnation?.close();
     this.mesh.stop();
     await this.#commit.close();
     this.#options.folder.release();
+  }
+
+  #createMesh(): Mesh {
+    const { configuration, folder, address, log, tls, tracing, faultInjection } = this.#options;
+    return new Mesh({
+      self: { node: folder.node, address },
+      incarnation: () => this.runtime?.process.incarnation ?? folder.incarnation,
+      name: this.#processName,
+      isKnown: (node, name) => this.runtime?.process.isKnown(node, name) === true,
+      cluster: configuration.cluster,
+      token: configuration.token,
+      method: loadTalkMethod(),
+      tls: () => tls?.current,
+      hasPipes: tracing === undefined,
+      route: (to) => faultInjection?.route(to) ?? to,
+      addressBook: this.addressBook,
+      // A node that has not entered a cluster cannot admit others, even if its replication factor is known.
+      replicas: () => (this.#serving === undefined ? 0 : (folder.replicas ?? 0)),
+      ringIdentity: () => getRingIdentity(this.runtime?.process.epoch),
+      receive: (from, message) => this.runtime?.receive(from, message),
+      checkPeer: (peer) => this.#joiner.checkPeer(peer),
+      refused: (peer, why) => this.#joiner.addRefusal(peer, why),
+      addressesChanged: () => this.#saveAddresses(),
+      log,
+      tracing,
+    });
+  }
+
+  #createCommit(): GroupCommit {
+    const { configuration, folder, recovery, log, faultInjection } = this.#options;
+    return new GroupCommit(
+      faultInjection?.wrapEngine(folder.engine) ?? folder.engine,
+      configuration.data ?? 'memory',
+      recovery.nextIndex,
+      {
+        onAppended: (index) => this.runtime?.appended(index),
+        onSnapshotted: (upTo) => this.runtime?.snapshotted(upTo),
+        onWritesDelayed: (error) => {
+          this.#writeDelayReason = error?.message;
+          if (error === undefined) log.info({}, 'writes continue');
+          else log.error({ why: error.message }, 'writes wait');
+        },
+        onSnapshotDelayed: (error) => {
+          this.warning = error && `the log grows, because no snapshot of it can be written: ${error.message}`;
+          if (error === undefined) log.info({}, 'a snapshot of the log is written again');
+          else log.warn({ why: error.message }, 'the log grows, because no snapshot of it can be written');
+        },
+        onFailure: (error) => this.fail(error),
+      },
+    );
   }
 
   /** If the addresses cannot be saved, the node learns them again after its next start. */
@@ -319,21 +290,9 @@ export class LiveNode {
   }
 
   #handleNote(note: Note): void {
-    if (note.kind === 'epoch-adopted')
-      setImmediate(() => (this.#runtime?.node?.hasLeft === true ? void this.#finishLeaving() : undefined));
     handleClaimNote(note, this, this.#options.folder.incarnation);
     this.noteCounts[note.kind] = (this.noteCounts[note.kind] ?? 0) + 1;
     this.memberHealth.apply(note);
     logNote(note, this.#options.log, this.id, this.mesh.otherAddress);
-  }
-
-  /** After leaving the ring, waits until other nodes have all records, but not forever. */
-  async #finishLeaving(): Promise<void> {
-    if (this.#isLeaving) return;
-    this.#isLeaving = true;
-    const deadline = performance.now() + HAND_OVER_TIMEOUT_MS;
-    while ((this.#runtime?.node?.heldKeys().length ?? 0) > 0 && performance.now() < deadline)
-      await new Promise((resolve) => setTimeout(resolve, HAND_OVER_CHECK_INTERVAL_MS));
-    this.#options.onLeft();
   }
 }
