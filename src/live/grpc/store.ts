@@ -57,6 +57,7 @@ interface HttpResult {
 }
 
 type UnaryCall = ServerUnaryCall<KeyRequest, object>;
+type WatchCall = ServerWritableStream<WatchRequest, object>;
 
 /** The service of `store.proto`. The file lies beside this one, or beside the bundle that contains it. */
 export function loadStoreService(): ServiceDefinition {
@@ -78,8 +79,7 @@ export function createStoreHandlers({
     (call: UnaryCall, send: sendUnaryData<object>): void => {
       let endSpan = (_: SpanResult): void => {};
       const reply: sendUnaryData<object> = (error, message) => {
-        const code = error?.code ?? grpcStatus.OK;
-        endSpan({ attributes: { 'rpc.grpc.status_code': code }, isError: SERVER_ERRORS.has(code) });
+        endSpan(createSpanResult(call.cancelled ? grpcStatus.CANCELLED : (error?.code ?? grpcStatus.OK)));
         send(error, message);
       };
       const fail = (error: unknown): void => reply(toStatusError(error, reportError));
@@ -120,12 +120,17 @@ export function createStoreHandlers({
     }),
     Put: unary('PUT', createWriteReply),
     Delete: unary('DELETE', createWriteReply),
-    Watch: (call: ServerWritableStream<WatchRequest, object>) => {
+    Watch: (call: WatchCall) => {
+      const endSpan = tracing?.serve(createSpan(call), () => {});
+      let code = grpcStatus.OK;
+      call.once('close', () => endSpan?.(createSpanResult(code)));
       try {
         accessControl.check('GET', getHeader(call, 'authorization'));
         watch(watchers, call);
       } catch (error) {
-        call.emit('error', toStatusError(error, reportError));
+        const statusError = toStatusError(error, reportError);
+        code = statusError.code;
+        call.emit('error', statusError);
       }
     },
   };
@@ -137,7 +142,7 @@ function createWriteReply({ status, etag, body }: HttpResult): object | undefine
 }
 
 /** @throws Problem */
-function watch(watchers: Watchers, call: ServerWritableStream<WatchRequest, object>): void {
+function watch(watchers: Watchers, call: WatchCall): void {
   const { key, prefix = '', after } = call.request;
   const selection: Selection = key === undefined ? { prefix } : { prefix: parseKey(key), isSingleKey: true };
   const ring = requireRing(watchers);
@@ -158,7 +163,7 @@ function toWatchMessage(event: WatchEvent, cluster: string): object {
 }
 
 /** Creates the span of a call. Source: OpenTelemetry semantic conventions for gRPC. */
-function createSpan(call: UnaryCall): ServerSpan {
+function createSpan(call: UnaryCall | WatchCall): ServerSpan {
   // `/orrery.v1.Store/Get` without the slash at its beginning.
   const path = call.getPath().slice(1);
   const [service = '', method = ''] = path.split('/');
@@ -167,6 +172,10 @@ function createSpan(call: UnaryCall): ServerSpan {
     traceparent: getHeader(call, 'traceparent'),
     attributes: { 'rpc.system': 'grpc', 'rpc.service': service, 'rpc.method': method },
   };
+}
+
+function createSpanResult(code: grpcStatus): SpanResult {
+  return { attributes: { 'rpc.grpc.status_code': code }, isError: SERVER_ERRORS.has(code) };
 }
 
 const SERVER_ERRORS: ReadonlySet<grpcStatus> = new Set([
