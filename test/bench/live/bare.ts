@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 
-/** The ceiling of every server on node:http: the same requests and answers, from a Map. Its port is its first word. */
+/** The upper bound for any server on node:http: the same requests and replies, from a Map. Its argument is its port. */
 const values = new Map<string, string>();
 
 createServer((request, response) => {

@@ -1,82 +1,82 @@
 import type { Socket } from 'node:net';
 import { connect } from 'node:net';
-import type { Dialect, Fate } from './dialect.ts';
+import type { Outcome, Protocol } from './protocols.ts';
 
-/** Until somebody who hung up is called again. Unit: milliseconds. */
-const PAUSE_MS = 20;
+/** Delay before a lost connection is opened again. Unit: milliseconds. */
+const RECONNECT_DELAY_MS = 20;
 
-/** One connection of a client: asks, and hears of each answer. One question at a time; a lost connection is opened again. */
+/** One connection of a client, with one request at a time. It is opened again if it is lost. */
 export class Connection {
   readonly #port: number;
-  readonly #dialect: Dialect;
-  readonly #ready: (connection: Connection) => void;
-  readonly #answered: (fate: Fate, since: number) => void;
+  readonly #protocol: Protocol;
+  readonly #onIdle: (connection: Connection) => void;
+  readonly #onReply: (outcome: Outcome, dueAt: number) => void;
   #socket: Socket | undefined;
-  #heard = '';
-  #since = 0;
-  #isAsking = false;
-  #isOver = false;
+  #received = '';
+  #dueAt = 0;
+  #isWaiting = false;
+  #isClosed = false;
 
   /**
-   * @param ready called whenever it can be asked
-   * @param answered told of each question, and of when it was due
+   * @param onIdle called whenever it can send a request
+   * @param onReply called with the outcome of each request, and the time at which it was due
    */
   constructor(
     port: number,
-    dialect: Dialect,
-    ready: (connection: Connection) => void,
-    answered: (fate: Fate, since: number) => void,
+    protocol: Protocol,
+    onIdle: (connection: Connection) => void,
+    onReply: (outcome: Outcome, dueAt: number) => void,
   ) {
     this.#port = port;
-    this.#dialect = dialect;
-    this.#ready = ready;
-    this.#answered = answered;
+    this.#protocol = protocol;
+    this.#onIdle = onIdle;
+    this.#onReply = onReply;
     this.#open();
   }
 
-  /** Since when an answer is awaited; none is where it is undefined. */
+  /** When the open request was due; undefined if there is none. */
   get waitsSince(): number | undefined {
-    return this.#isAsking ? this.#since : undefined;
+    return this.#isWaiting ? this.#dueAt : undefined;
   }
 
-  /** @param since when it should have been asked */
-  ask(text: string, since: number): void {
-    this.#since = since;
-    this.#isAsking = true;
+  /** @param dueAt when the request should have been sent */
+  send(text: string, dueAt: number): void {
+    this.#dueAt = dueAt;
+    this.#isWaiting = true;
     this.#socket?.write(text, 'latin1');
   }
 
   close(): void {
-    this.#isOver = true;
+    this.#isClosed = true;
     this.#socket?.destroy();
   }
 
   #open(): void {
     const socket = connect({ port: this.#port, host: '127.0.0.1', noDelay: true });
     this.#socket = socket;
-    this.#heard = '';
+    this.#received = '';
     socket.setEncoding('latin1');
-    socket.on('connect', () => this.#ready(this));
-    socket.on('data', (part: string) => this.#take(part));
+    socket.on('connect', () => this.#onIdle(this));
+    socket.on('data', (part: string) => this.#receive(part));
     socket.on('error', () => {});
     socket.on('close', () => {
-      if (this.#isOver) return;
-      if (this.#isAsking) this.#tell('failed');
-      setTimeout(() => this.#isOver || this.#open(), PAUSE_MS);
+      if (this.#isClosed) return;
+      if (this.#isWaiting) this.#finish('failed');
+      setTimeout(() => this.#isClosed || this.#open(), RECONNECT_DELAY_MS);
     });
   }
 
-  #take(part: string): void {
-    this.#heard = this.#heard === '' ? part : this.#heard + part;
-    const answer = this.#dialect.take(this.#heard);
-    if (answer === undefined) return;
-    this.#heard = this.#heard.slice(answer.length);
-    this.#tell(answer.fate);
-    this.#ready(this);
+  #receive(part: string): void {
+    this.#received = this.#received === '' ? part : this.#received + part;
+    const reply = this.#protocol.parseReply(this.#received);
+    if (reply === undefined) return;
+    this.#received = this.#received.slice(reply.length);
+    this.#finish(reply.outcome);
+    this.#onIdle(this);
   }
 
-  #tell(fate: Fate): void {
-    this.#isAsking = false;
-    this.#answered(fate, this.#since);
+  #finish(outcome: Outcome): void {
+    this.#isWaiting = false;
+    this.#onReply(outcome, this.#dueAt);
   }
 }

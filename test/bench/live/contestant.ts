@@ -1,54 +1,62 @@
 import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
-import type { DialectName } from './dialect.ts';
+import type { ProtocolName } from './protocols.ts';
 
-/** Something that is measured, running. */
+/** A running system that is measured. */
 export interface Contestant {
   readonly name: string;
   readonly ports: readonly number[];
-  /** Of its processes, in the order of the ports. */
+  /** Its processes, in the order of the ports. */
   readonly pids: readonly number[];
-  /** What is promised, and how that is asked for. */
-  readonly levels: readonly (readonly [level: string, dialect: DialectName])[];
-  /** What its processes have computed so far. Unit: milliseconds; NaN where the system does not tell. */
+  /** Its consistency levels, each with the protocol that requests it. */
+  readonly levels: readonly (readonly [level: string, protocol: ProtocolName])[];
+  /** Processor time of its processes so far. Unit: milliseconds; NaN without /proc. */
   readonly cpuMs: () => number;
   readonly close: () => Promise<void>;
 }
 
-/** Until a process that was started can be called. Unit: milliseconds. */
+/** Time that a new process gets to open its port. Unit: milliseconds. */
 const START_MS = 1_000;
 
-export async function openContestant(of: {
+export async function openContestant(options: {
   readonly name: string;
   readonly levels: Contestant['levels'];
   readonly ports: readonly number[];
   readonly commands: readonly (readonly string[])[];
-  /** Taken away in the end. */
+  /** Deleted when it is closed. */
   readonly folder?: string;
 }): Promise<Contestant> {
-  const { name, levels, ports, commands, folder } = of;
+  const { name, levels, ports, commands, folder } = options;
   const processes: ChildProcess[] = [];
-  for (const [program = '', ...words] of commands)
-    processes.push(spawn(program, words, { stdio: ['ignore', 'ignore', 'inherit'] }));
-  const end = () => {
-    for (const one of processes) one.kill('SIGKILL');
+  for (const [program = '', ...args] of commands)
+    processes.push(spawn(program, args, { stdio: ['ignore', 'ignore', 'inherit'] }));
+  const killAll = () => {
+    for (const child of processes) child.kill('SIGKILL');
   };
-  process.once('exit', end);
+  process.once('exit', killAll);
   await new Promise((resolve) => setTimeout(resolve, START_MS));
   const pids = processes.map(({ pid }) => pid ?? 0);
   return {
-    ...{ name, ports, pids, levels },
-    cpuMs: () => pids.reduce((sum, pid) => sum + cpuMsOf(pid), 0),
+    name,
+    ports,
+    pids,
+    levels,
+    cpuMs: () => pids.reduce((sum, pid) => sum + readCpuMs(pid), 0),
     close: async () => {
-      await Promise.all(processes.map(ended));
-      process.off('exit', end);
+      await Promise.all(processes.map(stopProcess));
+      process.off('exit', killAll);
       if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
     },
   };
 }
 
-/** Resident memory of a process. Unit: bytes; NaN where it is gone or the system does not tell. */
+/** The protocol of the contestant's first level, for loads that compare no levels. */
+export function getDefaultProtocol({ levels }: Contestant): ProtocolName {
+  return levels[0]?.[1] ?? 'orrery';
+}
+
+/** Resident memory of a process. Unit: bytes; NaN if it has exited, or without /proc. */
 export function residentBytes(pid: number): number {
   try {
     const [, kilobytes] = /VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8')) ?? [];
@@ -58,16 +66,16 @@ export function residentBytes(pid: number): number {
   }
 }
 
-function ended(one: ChildProcess): Promise<void> {
-  if (one.exitCode !== null || one.signalCode !== null) return Promise.resolve();
+function stopProcess(child: ChildProcess): Promise<void> {
+  if (child.exitCode !== null || child.signalCode !== null) return Promise.resolve();
   return new Promise((resolve) => {
-    one.once('close', () => resolve());
-    one.kill();
+    child.once('close', () => resolve());
+    child.kill();
   });
 }
 
 /** Linux counts in hundredths of a second. */
-function cpuMsOf(pid: number): number {
+function readCpuMs(pid: number): number {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
     const fields = stat.slice(stat.lastIndexOf(')')).split(' ');

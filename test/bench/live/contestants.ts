@@ -25,7 +25,7 @@ export const CONTESTANTS = {
 } satisfies Readonly<Record<string, () => Promise<Contestant | undefined>>>;
 export type ContestantName = keyof typeof CONTESTANTS;
 
-/** The ceiling of a server on node:http; several share the connections and nothing else. */
+/** The upper bound for a server on node:http. Several of them share the load, and no data. */
 export async function openBare(servers: number): Promise<Contestant> {
   const first = await freePorts(servers);
   const program = join(repositoryRoot, 'dist/test/bench/live/bare.js');
@@ -38,7 +38,7 @@ export async function openBare(servers: number): Promise<Contestant> {
   });
 }
 
-/** Started as a controller starts them. @param flags of node, such as --cpu-prof */
+/** Starts three nodes as a controller would. @param flags of node, such as --cpu-prof */
 export async function openOrrery(storage: 'memory' | 'log', flags: readonly string[]): Promise<Contestant> {
   const first = await freePorts(NODES);
   const folder = mkdtempSync(join(tmpdir(), 'orrery-bench-'));
@@ -52,17 +52,11 @@ export async function openOrrery(storage: 'memory' | 'log', flags: readonly stri
     ],
     ports,
     commands: ports.map((port) => [
-      ...[
-        process.execPath,
-        ...WORKER_FLAGS,
-        ...flags,
-        bundle,
-        'serve',
-        '--listen',
-        `127.0.0.1:${port}`,
-        '--log-level',
-        'error',
-      ],
+      process.execPath,
+      ...WORKER_FLAGS,
+      ...flags,
+      bundle,
+      ...['serve', '--listen', `127.0.0.1:${port}`, '--log-level', 'error'],
       ...['--storage', storage, ...(port === first ? [] : ['--join', `127.0.0.1:${first}`])],
       ...(storage === 'memory' ? [] : ['--data', join(folder, String(port))]),
     ]),
@@ -70,8 +64,8 @@ export async function openOrrery(storage: 'memory' | 'log', flags: readonly stri
   });
   for (const port of ports)
     await until('a whole cluster', async () => {
-      if ((await page(`http://127.0.0.1:${port}/ready`)) === undefined) return undefined;
-      const seen = (await page(`http://127.0.0.1:${port}/nodes`)) ?? '';
+      if ((await fetchText(`http://127.0.0.1:${port}/ready`)) === undefined) return undefined;
+      const seen = (await fetchText(`http://127.0.0.1:${port}/nodes`)) ?? '';
       return seen.split('"alive"').length - 1 === NODES ? true : undefined;
     });
   return contestant;
@@ -114,31 +108,23 @@ async function openEtcd(where: 'memory' | 'disk', root: string): Promise<Contest
     levels: [['linearizable', 'etcd']],
     ports,
     commands: ports.map((port) => [
-      ...[
-        'etcd',
-        '--name',
-        `n${port}`,
-        '--data-dir',
-        join(folder, String(port)),
-        '--logger',
-        'zap',
-        '--log-level',
-        'fatal',
-      ],
+      ...['etcd', '--name', `n${port}`, '--data-dir', join(folder, String(port))],
+      ...['--logger', 'zap', '--log-level', 'fatal'],
       ...['--listen-client-urls', `http://127.0.0.1:${port}`, '--initial-cluster', cluster],
       ...['--advertise-client-urls', `http://127.0.0.1:${port}`, '--listen-peer-urls', peer(port)],
       ...['--initial-advertise-peer-urls', peer(port)],
     ]),
     folder,
   });
-  for (const port of ports) await until('etcd', () => page(`http://127.0.0.1:${port}/health`));
+  for (const port of ports) await until('etcd', () => fetchText(`http://127.0.0.1:${port}/health`));
   return contestant;
 }
 
-const portsFrom = (first: number, count: number) => Array.from({ length: count }, (_, nth) => first + nth);
+const portsFrom = (first: number, count: number) =>
+  Array.from({ length: count }, (_, index) => first + index);
 
-/** @returns nothing where it does not answer, or not well */
-async function page(url: string): Promise<string | undefined> {
+/** @returns undefined without a reply, or for an error */
+async function fetchText(url: string): Promise<string | undefined> {
   try {
     const response = await fetch(url);
     return response.ok ? await response.text() : undefined;

@@ -1,13 +1,13 @@
-/** Buckets for each doubling: a percentile is told within 1.6 %. */
+/** Buckets for each doubling: percentiles are accurate to 1.6 %. */
 const PER_DOUBLING = 64;
 const DOUBLINGS = 26;
 
-/** How long things took, in microseconds, without keeping each of them. */
+/** Latencies in microseconds, counted in logarithmic buckets. */
 export class Histogram {
   readonly #counts = new Float64Array(PER_DOUBLING * DOUBLINGS);
   count = 0;
   #sum = 0;
-  #most = 0;
+  #max = 0;
 
   add(micros: number): void {
     const bucket = Math.floor(Math.log2(Math.max(1, micros)) * PER_DOUBLING);
@@ -15,7 +15,7 @@ export class Histogram {
     this.#counts[at] = (this.#counts[at] ?? 0) + 1;
     this.count += 1;
     this.#sum += micros;
-    this.#most = Math.max(this.#most, micros);
+    this.#max = Math.max(this.#max, micros);
   }
 
   /** Unit: milliseconds. */
@@ -24,8 +24,8 @@ export class Histogram {
   }
 
   /** Unit: milliseconds. */
-  get most(): number {
-    return this.#most / 1_000;
+  get max(): number {
+    return this.#max / 1_000;
   }
 
   /** @returns milliseconds */

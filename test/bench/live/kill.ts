@@ -1,14 +1,15 @@
 import type { Contestant } from './contestant.ts';
+import { getDefaultProtocol } from './contestant.ts';
 import type { LoadProcess } from './load-process.ts';
 
 /** What clients of the surviving nodes see while one node is killed. Times in milliseconds. */
 export interface Kill {
   readonly name: string;
   readonly verb: 'put' | 'get';
-  /** Of all that was asked; 1: nothing failed. */
+  /** Share of the requests that succeeded. */
   readonly availability: number;
   readonly failures: number;
-  /** The longest wait for any answer. */
+  /** The longest wait for a reply. */
   readonly stall: number;
   /** The same without a kill, just before. */
   readonly stallBefore: number;
@@ -18,7 +19,7 @@ export interface Kill {
 const CONNECTIONS = 50;
 const MEASURED_MS = 9_000;
 
-/** Kills one node after the other, each of a cluster that was whole: whoever leads is among them. */
+/** Kills each node once, each time in a new cluster, so that a leader is killed, too. */
 export async function* measureKills(
   open: () => Promise<Contestant | undefined>,
   load: LoadProcess,
@@ -27,24 +28,30 @@ export async function* measureKills(
     for (let victim = 0; ; victim += 1) {
       const contestant = await open();
       if (contestant === undefined) return;
-      const kills = contestant.pids[victim];
-      const [[, dialect] = ['', 'orrery'] as const] = contestant.levels;
-      if (kills !== undefined) {
+      const victimPid = contestant.pids[victim];
+      const protocol = getDefaultProtocol(contestant);
+      if (victimPid !== undefined) {
         await load.fill(contestant);
-        const ports = contestant.ports.filter((_, nth) => nth !== victim);
-        const plan = { dialect, ports, verb, connections: CONNECTIONS, warmUpMs: 500 };
-        const before = await load.slice(contestant, { ...plan, measuredMs: MEASURED_MS / 3 });
-        const { fates, most, toFirstSuccessMs } = await load.slice(contestant, {
-          ...{ ...plan, measuredMs: MEASURED_MS, kills },
+        const ports = contestant.ports.filter((_, index) => index !== victim);
+        const plan = { protocol, ports, verb, connections: CONNECTIONS, warmUpMs: 500 };
+        const before = await load.measure(contestant, { ...plan, measuredMs: MEASURED_MS / 3 });
+        const { outcomes, max, toFirstSuccessMs } = await load.measure(contestant, {
+          ...plan,
+          measuredMs: MEASURED_MS,
+          victimPid,
         });
-        const failures = fates.failed + fates.refused;
+        const failures = outcomes.failed + outcomes.refused;
         yield {
-          ...{ name: `${contestant.name}, node ${victim + 1}`, verb, failures },
-          ...{ stall: most, stallBefore: before.most, toFirstSuccess: toFirstSuccessMs ?? Number.NaN },
-          availability: fates.ok / (fates.ok + failures),
+          name: `${contestant.name}, node ${victim + 1}`,
+          verb,
+          failures,
+          stall: max,
+          stallBefore: before.max,
+          toFirstSuccess: toFirstSuccessMs ?? Number.NaN,
+          availability: outcomes.ok / (outcomes.ok + failures),
         };
       }
       await contestant.close();
-      if (kills === undefined) break;
+      if (victimPid === undefined) break;
     }
 }

@@ -1,43 +1,41 @@
-import type { DialectName, Fate, Verb } from './dialect.ts';
+import type { Outcome, ProtocolName, Verb } from './protocols.ts';
 
-/** What the process that makes the load is told. */
+/** The order to the process that generates the load. */
 export interface Load {
-  readonly dialect: DialectName;
+  readonly protocol: ProtocolName;
   readonly ports: readonly number[];
   readonly verb: Verb;
   readonly connections: number;
-  /** It ends after so many questions; none: after its time. */
-  readonly questions?: number;
-  /** Open loop: so many questions a second, whoever has answered. None: closed loop, each connection asks when it was answered. */
+  /** The load ends after this many requests; without it, after its time. */
+  readonly requests?: number;
+  /** Requests a second of an open loop, which does not wait for replies. Without it the loop is closed: each connection waits for its reply. */
   readonly rate?: number;
   readonly warmUpMs: number;
   readonly measuredMs: number;
-  /** This process is killed when a third of the time is over. */
-  readonly kills?: number;
+  /** A process to kill when a third of the time is over. */
+  readonly victimPid?: number;
 }
 
-/** What it says. Rates are a second, times milliseconds. */
-export interface Measured {
-  /** Of good answers. */
+/** The result of a load. Units: requests a second, and milliseconds. */
+export interface LoadResult {
+  /** Successful requests. The latencies are theirs, too. */
   readonly rate: number;
   readonly mean: number;
   readonly p50: number;
   readonly p99: number;
   readonly p999: number;
-  /** Of those that were still waited for at the end as well. */
-  readonly most: number;
-  readonly fates: Readonly<Record<Fate, number>>;
-  /** The slowest refusal but for one in a hundred. */
+  /** The longest wait, including requests that were still open at the end. */
+  readonly max: number;
+  readonly outcomes: Readonly<Record<Outcome, number>>;
+  /** 99th percentile of the latency of refusals. */
   readonly refusedP99: number;
-  /** Asked, and not answered when the time was over though it was due before. */
-  readonly unanswered: number;
-  /** While it warmed up as well. */
+  /** Number of replies, including those of the warm-up. */
   readonly answered: number;
-  /** What the load itself computed, for `answered` questions. */
+  /** Processor time of the generator for all these replies. */
   readonly loadCpuMs: number;
-  /** From the kill to the first good answer to what was asked after it. */
+  /** Time from the kill to the first success of a request that was sent after it. */
   readonly toFirstSuccessMs: number | undefined;
 }
 
-/** Keys that a load asks for. */
+/** Number of keys that a load uses. */
 export const KEYS = 5_000;

@@ -3,8 +3,6 @@ import { cpus, loadavg } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { repositoryRoot } from '../../tidy/repository.ts';
-import type { Results } from './bars.ts';
-import { barsOf, isMet } from './bars.ts';
 import type { Contestant } from './contestant.ts';
 import type { ContestantName } from './contestants.ts';
 import { CONTESTANTS, openBare, openOrrery } from './contestants.ts';
@@ -20,6 +18,8 @@ import { measureSingleTimes, measureWatchedPuts } from './single-times.ts';
 import type { Soak } from './soak.ts';
 import { soak } from './soak.ts';
 import * as table from './table.ts';
+import type { Results } from './targets.ts';
+import { isMet, listTargets } from './targets.ts';
 import { playYear } from './year/year.ts';
 
 const HELP = `make bench-live BENCH='…': a cluster of three beside what else is there, in one run
@@ -32,7 +32,7 @@ const HELP = `make bench-live BENCH='…': a cluster of three beside what else i
 --for 2h               how long the year lasts: s, m or h
 --node-flags=…         of our nodes, such as --cpu-prof; they are then measured by rates only
 `;
-const { values: given } = parseArgs({
+const { values: options } = parseArgs({
   options: {
     connections: { type: 'string', default: '50,200,1000' },
     seconds: { type: 'string', default: '2' },
@@ -46,9 +46,9 @@ const { values: given } = parseArgs({
   },
 });
 
-const flags = given['node-flags'].split(' ').filter((flag) => flag !== '');
-const parts = given.parts.split(',');
-const measuredMs = 1_000 * Number(given.seconds);
+const nodeFlags = options['node-flags'].split(' ').filter((flag) => flag !== '');
+const parts = options.parts.split(',');
+const measuredMs = 1_000 * Number(options.seconds);
 const load = new LoadProcess();
 const rates: Rate[] = [];
 const times: SingleTime[] = [];
@@ -56,32 +56,33 @@ const kills: Kill[] = [];
 const loops: OpenLoop[] = [];
 const soaks: Soak[] = [];
 
-if (given.help) print(HELP);
-else if (parts.includes('year')) process.exitCode = (await playYear(secondsOf(given.for), print)) ? 0 : 1;
+if (options.help) print(HELP);
+else if (parts.includes('year'))
+  process.exitCode = (await playYear(parseSeconds(options.for), print)) ? 0 : 1;
 else await measureAll();
 load.close();
 
 async function measureAll(): Promise<void> {
-  const names = given.only.split(',').map(nameOf);
-  if (parts.includes('rates')) await section(table.HEADS.rates, names, ratesOf);
-  if (parts.includes('times')) await section(table.HEADS.times, names, timesOf);
+  const names = options.only.split(',').map(parseName);
+  if (parts.includes('rates')) await printTable(table.HEADERS.rates, names, addRates);
+  if (parts.includes('times')) await printTable(table.HEADERS.times, names, addTimes);
   if (parts.includes('kill')) {
-    print(`\n${table.HEADS.kills}`);
+    print(`\n${table.HEADERS.kills}`);
     for (const name of names)
       if (/memory|etcd$/.test(name))
-        for await (const kill of measureKills(CONTESTANTS[name], load)) keep(kills, kill, table.killLine);
+        for await (const kill of measureKills(CONTESTANTS[name], load)) addRow(kills, kill, table.killLine);
   }
-  const own = names.filter((name) => name === 'memory' || name === 'log');
-  if (parts.includes('open')) await section(table.HEADS.loops, own, loopsOf);
+  const orreryNames = names.filter((name) => name === 'memory' || name === 'log');
+  if (parts.includes('open')) await printTable(table.HEADERS.loops, orreryNames, addOpenLoops);
   if (parts.includes('soak'))
-    await section(table.HEADS.soaks, own, async (contestant) =>
-      keep(soaks, await soak(contestant, load, secondsOf(given.soak)), table.soakLine),
+    await printTable(table.HEADERS.soaks, orreryNames, async (contestant) =>
+      addRow(soaks, await soak(contestant, load, parseSeconds(options.soak)), table.soakLine),
     );
   report({ rates, times, kills, loops, soaks });
 }
 
-/** Opens one after the other. */
-async function section(
+/** Prints a table: starts, measures and stops one contestant after the other. */
+async function printTable(
   head: string,
   names: readonly ContestantName[],
   measure: (contestant: Contestant) => Promise<void>,
@@ -99,58 +100,58 @@ async function section(
 }
 
 function openByName(name: ContestantName): Promise<Contestant | undefined> {
-  if (flags.length > 0 && (name === 'memory' || name === 'log')) return openOrrery(name, flags);
+  if (nodeFlags.length > 0 && (name === 'memory' || name === 'log')) return openOrrery(name, nodeFlags);
   return CONTESTANTS[name]();
 }
 
-async function ratesOf(contestant: Contestant): Promise<void> {
+async function addRates(contestant: Contestant): Promise<void> {
   const bare = await openBare(1);
   await load.fill(bare);
   await load.warmUp(bare);
   const plan = {
-    connections: given.connections.split(',').map(Number),
-    rounds: Number(given.rounds),
+    connections: options.connections.split(',').map(Number),
+    rounds: Number(options.rounds),
     measuredMs,
   };
-  for await (const rate of measureRates(bare, contestant, load, plan)) keep(rates, rate, table.rateLine);
+  for await (const rate of measureRates(bare, contestant, load, plan)) addRow(rates, rate, table.rateLine);
   await bare.close();
 }
 
-async function timesOf(contestant: Contestant): Promise<void> {
-  for (const time of await measureSingleTimes(contestant, load)) keep(times, time, table.timeLine);
+async function addTimes(contestant: Contestant): Promise<void> {
+  for (const time of await measureSingleTimes(contestant, load)) addRow(times, time, table.timeLine);
   if (contestant.name.startsWith('orrery'))
-    keep(times, await measureWatchedPuts(contestant, load), table.timeLine);
+    addRow(times, await measureWatchedPuts(contestant, load), table.timeLine);
 }
 
-async function loopsOf(contestant: Contestant): Promise<void> {
+async function addOpenLoops(contestant: Contestant): Promise<void> {
   for await (const loop of measureOpenLoops(contestant, load, 2 * measuredMs))
-    keep(loops, loop, table.loopLine);
+    addRow(loops, loop, table.loopLine);
 }
 
-function keep<T>(all: T[], one: T, line: (one: T) => string): void {
-  all.push(one);
-  print(line(one));
+function addRow<Row>(rows: Row[], row: Row, format: (row: Row) => string): void {
+  rows.push(row);
+  print(format(row));
 }
 
 function report(results: Results): void {
-  const bars = barsOf(results).map((bar) => ({ ...bar, met: isMet(bar) }));
-  print(`\n${table.HEADS.bars}`);
-  for (const bar of bars) print(table.barLine(bar));
+  const targets = listTargets(results).map((target) => ({ ...target, met: isMet(target) }));
+  print(`\n${table.HEADERS.targets}`);
+  for (const target of targets) print(table.targetLine(target));
   const machine = { node: process.version, cpus: cpus().length, load: loadavg() };
   const path = join(repositoryRoot, 'out/bench/live.json');
   mkdirSync(join(path, '..'), { recursive: true });
-  writeFileSync(path, `${JSON.stringify({ machine, ...results, bars }, null, 2)}\n`);
+  writeFileSync(path, `${JSON.stringify({ machine, ...results, targets }, null, 2)}\n`);
   print(`\nwritten to ${path}\n`);
 }
 
-function nameOf(name: string): ContestantName {
-  const known = (Object.keys(CONTESTANTS) as ContestantName[]).find((one) => one === name);
+function parseName(name: string): ContestantName {
+  const known = (Object.keys(CONTESTANTS) as ContestantName[]).find((candidate) => candidate === name);
   if (known === undefined) throw new Error(`there is no contestant ${name}\n${HELP}`);
   return known;
 }
 
 /** @param text such as 30s, 5m or 1h */
-function secondsOf(text: string): number {
+function parseSeconds(text: string): number {
   const [, count, unit = 's'] = /^(\d+)([smh])?$/.exec(text) ?? [];
   if (count === undefined) throw new Error(`${text} is no time: say how long, such as 30s, 5m or 1h`);
   return Number(count) * ({ s: 1, m: 60, h: 3_600 }[unit] ?? 1);

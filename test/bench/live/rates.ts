@@ -1,8 +1,8 @@
 import { median } from '../measure.ts';
 import type { Contestant } from './contestant.ts';
-import type { LoadProcess, Slice } from './load-process.ts';
+import type { LoadProcess, Measurement } from './load-process.ts';
 
-/** A closed loop, over all rounds. Ratios are to the bare server in the same round: the median of them. */
+/** Medians of a closed loop over all rounds. `…OfBare` is the ratio to the bare server in the same round. */
 export interface Rate {
   readonly name: string;
   readonly level: string;
@@ -17,10 +17,10 @@ export interface Rate {
   readonly p999: number;
   /** Refused, failed or cut off. */
   readonly failures: number;
-  /** Of all its processes, for one answer. */
+  /** Processor time of all its processes for one request. */
   readonly cpuMicros: number;
   readonly cpuOfBare: number;
-  /** Of the load, for one answer. */
+  /** The same of the load generator. */
   readonly loadMicros: number;
 }
 
@@ -33,47 +33,55 @@ export interface RatePlan {
 const WARM_UP_MS = 300;
 
 /**
- * The bare server and all levels of a contestant in turn, round by round, each for a short while: what else the machine has to
- * do slows all of them. Yields a row for each verb, number of connections and level.
+ * Measures the bare server and all levels of a contestant in turn, each for a short while, so that other work of the machine
+ * slows them alike. Yields a row for each verb, number of connections and level.
  */
 export async function* measureRates(
   bare: Contestant,
   contestant: Contestant,
   load: LoadProcess,
-  { connections: several, rounds, measuredMs }: RatePlan,
+  { connections: connectionCounts, rounds, measuredMs }: RatePlan,
 ): AsyncGenerator<Rate> {
   await load.fill(contestant);
   await load.warmUp(contestant);
-  for (const connections of several)
+  for (const connections of connectionCounts)
     for (const verb of ['put', 'get'] as const) {
       const plan = { verb, connections, warmUpMs: WARM_UP_MS, measuredMs };
-      const bares: Slice[] = [];
-      const slices = contestant.levels.map((): Slice[] => []);
+      const bares: Measurement[] = [];
+      const measurements = contestant.levels.map((): Measurement[] => []);
       for (let round = 0; round < rounds; round += 1) {
-        bares.push(await load.slice(bare, { ...plan, dialect: 'orrery' }));
-        for (const [nth, [, dialect]] of contestant.levels.entries())
-          slices[nth]?.push(await load.slice(contestant, { ...plan, dialect }));
+        bares.push(await load.measure(bare, { ...plan, protocol: 'orrery' }));
+        for (const [index, [, protocol]] of contestant.levels.entries())
+          measurements[index]?.push(await load.measure(contestant, { ...plan, protocol }));
       }
-      for (const [nth, [level]] of contestant.levels.entries())
-        yield { name: contestant.name, level, verb, connections, ...summaryOf(slices[nth] ?? [], bares) };
+      for (const [index, [level]] of contestant.levels.entries())
+        yield {
+          name: contestant.name,
+          level,
+          verb,
+          connections,
+          ...summarize(measurements[index] ?? [], bares),
+        };
     }
 }
 
-export function summaryOf(slices: readonly Slice[], bares: readonly Slice[]) {
-  const of = (figure: (slice: Slice) => number) => median(slices.map(figure));
-  const ofBare = (figure: (slice: Slice) => number) =>
-    median(slices.map((slice, round) => figure(slice) / figure(bares[round] ?? slice)));
+function summarize(measurements: readonly Measurement[], bares: readonly Measurement[]) {
+  const getMedian = (figure: (measurement: Measurement) => number) => median(measurements.map(figure));
+  const getMedianRatio = (figure: (measurement: Measurement) => number) =>
+    median(
+      measurements.map((measurement, round) => figure(measurement) / figure(bares[round] ?? measurement)),
+    );
   return {
-    rate: of(({ rate }) => rate),
-    rateOfBare: ofBare(({ rate }) => rate),
-    mean: of(({ mean }) => mean),
-    p50: of(({ p50 }) => p50),
-    p99: of(({ p99 }) => p99),
-    p99OfBare: ofBare(({ p99 }) => p99),
-    p999: of(({ p999 }) => p999),
-    failures: slices.reduce((sum, { fates }) => sum + fates.failed + fates.refused, 0),
-    cpuMicros: of(({ cpuMicros }) => cpuMicros),
-    cpuOfBare: ofBare(({ cpuMicros }) => cpuMicros),
-    loadMicros: of(({ loadCpuMs, answered }) => (1_000 * loadCpuMs) / answered),
+    rate: getMedian(({ rate }) => rate),
+    rateOfBare: getMedianRatio(({ rate }) => rate),
+    mean: getMedian(({ mean }) => mean),
+    p50: getMedian(({ p50 }) => p50),
+    p99: getMedian(({ p99 }) => p99),
+    p99OfBare: getMedianRatio(({ p99 }) => p99),
+    p999: getMedian(({ p999 }) => p999),
+    failures: measurements.reduce((sum, { outcomes }) => sum + outcomes.failed + outcomes.refused, 0),
+    cpuMicros: getMedian(({ cpuMicros }) => cpuMicros),
+    cpuOfBare: getMedianRatio(({ cpuMicros }) => cpuMicros),
+    loadMicros: getMedian(({ loadCpuMs, answered }) => (1_000 * loadCpuMs) / answered),
   };
 }

@@ -1,9 +1,11 @@
+import { once } from 'node:events';
+import { connect } from 'node:net';
 import type { Contestant } from './contestant.ts';
-import type { Verb } from './dialect.ts';
+import { getDefaultProtocol } from './contestant.ts';
 import type { LoadProcess } from './load-process.ts';
-import { openWatches } from './watches.ts';
+import type { Verb } from './protocols.ts';
 
-/** How long one client waits that asks one thing after the other. Unit: milliseconds. */
+/** Latency of a single client that sends one request after the other. Unit: milliseconds. */
 export interface SingleTime {
   readonly name: string;
   readonly verb: Verb;
@@ -26,7 +28,7 @@ export async function measureSingleTimes(
   return times;
 }
 
-/** Insertion time while many clients watch the keys at the node that is asked. */
+/** Insertion time while many clients watch the keys at the same node. */
 export async function measureWatchedPuts(contestant: Contestant, load: LoadProcess): Promise<SingleTime> {
   const [port = 0] = contestant.ports;
   const close = await openWatches(port, WATCHERS);
@@ -36,8 +38,23 @@ export async function measureWatchedPuts(contestant: Contestant, load: LoadProce
 }
 
 async function measureSingleTime(contestant: Contestant, load: LoadProcess, verb: Verb): Promise<SingleTime> {
-  const [[, dialect] = ['', 'orrery'] as const] = contestant.levels;
-  const plan = { dialect, verb, connections: 1, questions: OPERATIONS, warmUpMs: 0, measuredMs: 30_000 };
-  const { mean, p50, p99 } = await load.slice(contestant, plan);
+  const protocol = getDefaultProtocol(contestant);
+  const plan = { protocol, verb, connections: 1, requests: OPERATIONS, warmUpMs: 0, measuredMs: 30_000 };
+  const { mean, p50, p99 } = await load.measure(contestant, plan);
   return { name: contestant.name, verb, mean, p50, p99 };
+}
+
+/** Clients that watch all keys at one node, and read what they get. @returns a function that disconnects them */
+async function openWatches(port: number, count: number): Promise<() => void> {
+  const sockets = Array.from({ length: count }, () => connect(port, '127.0.0.1'));
+  await Promise.all(
+    sockets.map(async (socket) => {
+      socket.write('GET /watch?after=now HTTP/1.1\r\nhost: bench\r\n\r\n');
+      await once(socket, 'data');
+      socket.resume();
+    }),
+  );
+  return () => {
+    for (const socket of sockets) socket.destroy();
+  };
 }

@@ -12,11 +12,9 @@ export class Certificates {
 
   constructor(folder: string) {
     this.#folder = folder;
-    [this.ca, this.cert, this.key] = ['ca.pem', 'node.pem', 'node.key'].map((name) => join(folder, name)) as [
-      string,
-      string,
-      string,
-    ];
+    this.ca = join(folder, 'ca.pem');
+    this.cert = join(folder, 'node.pem');
+    this.key = join(folder, 'node.key');
     this.#openssl('req -x509 -newkey rsa:2048 -nodes -days 365 -subj /CN=year-ca -keyout ca.key -out ca.pem');
     writeFileSync(join(folder, 'names.txt'), 'subjectAltName=DNS:localhost,IP:127.0.0.1\n');
     this.renew();
@@ -36,7 +34,7 @@ export class Certificates {
     return new Client({ nodes, ca: readFileSync(this.ca, 'utf8') });
   }
 
-  #openssl(words: string): void {
-    execFileSync('openssl', words.split(' '), { cwd: this.#folder, stdio: 'ignore' });
+  #openssl(args: string): void {
+    execFileSync('openssl', args.split(' '), { cwd: this.#folder, stdio: 'ignore' });
   }
 }

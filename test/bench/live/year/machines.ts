@@ -16,53 +16,53 @@ export class Machines {
   constructor(folder: string, firstPort: number, count: number, certificates: Certificates) {
     this.#folder = folder;
     this.#certificates = certificates;
-    this.addresses = Array.from({ length: count }, (_, nth) => `127.0.0.1:${firstPort + nth}`);
+    this.addresses = Array.from({ length: count }, (_, machine) => `127.0.0.1:${firstPort + machine}`);
     this.#nodes = this.addresses.map(() => undefined);
   }
 
   /** @param isFirst the node begins the cluster */
-  async start(nth: number, program: string, isFirst = false): Promise<void> {
+  async start(machine: number, program: string, isFirst = false): Promise<void> {
     const { ca, cert, key } = this.#certificates;
-    const address = this.addresses[nth] ?? '';
+    const address = this.addresses[machine] ?? '';
     const others = this.addresses.filter((other) => other !== address).join();
-    const words = ['serve', '--listen', address, '--data', this.#disk(nth)];
+    const args = ['serve', '--listen', address, '--data', this.#disk(machine)];
     const tls = ['--tls-cert', cert, '--tls-key', key, '--tls-ca', ca];
-    const entry = isFirst ? ['--replicas', '3'] : ['--join', others];
-    const node = new Running([...words, ...tls, ...entry], { ORRERY_DRILL: '{}' }, program);
-    this.#nodes[nth] = node;
+    const joinArgs = isFirst ? ['--replicas', '3'] : ['--join', others];
+    const node = new Running([...args, ...tls, ...joinArgs], { ORRERY_DRILL: '{}' }, program);
+    this.#nodes[machine] = node;
     await node.says('listening');
   }
 
-  async stop(nth: number, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
-    await this.#nodes[nth]?.stop(signal);
+  async stop(machine: number, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
+    await this.#nodes[machine]?.stop(signal);
   }
 
   /** Resolves when a node has left the ring and ended by itself. */
-  async left(nth: number): Promise<void> {
-    await this.#nodes[nth]?.ended;
+  async waitForExit(machine: number): Promise<void> {
+    await this.#nodes[machine]?.ended;
   }
 
-  loseDisk(nth: number): void {
-    rmSync(this.#disk(nth), { recursive: true, force: true });
+  loseDisk(machine: number): void {
+    rmSync(this.#disk(machine), { recursive: true, force: true });
   }
 
-  injectFault(nth: number, fault: FaultCommand): void {
-    this.#nodes[nth]?.process.send?.(fault);
+  injectFault(machine: number, fault: FaultCommand): void {
+    this.#nodes[machine]?.process.send?.(fault);
   }
 
   /** Resolves when a node can serve, as operators wait before they restart the next one. */
-  async ready(nth: number): Promise<void> {
-    const [address = ''] = this.addresses.slice(nth);
+  async waitUntilReady(machine: number): Promise<void> {
+    const [address = ''] = this.addresses.slice(machine);
     const client = this.#certificates.createClient([address]);
     await until(`${address} to be ready`, async () => {
-      const answer = await client.ask('GET', '/ready').catch(() => undefined);
-      return answer?.status === 200 ? true : undefined;
+      const reply = await client.ask('GET', '/ready').catch(() => undefined);
+      return reply?.status === 200 ? true : undefined;
     });
     await client.close();
   }
 
   /** Resolves when every machine owns a part of the ring, and no change of the ring is pending. */
-  async whole(client: Client): Promise<void> {
+  async waitForWholeRing(client: Client): Promise<void> {
     await until('the whole ring', async () => {
       const { members, pending } = await readRing(client);
       const owners = new Set(members.map(({ address }) => address));
@@ -72,8 +72,8 @@ export class Machines {
   }
 
   /** The number of the node that runs on a machine. */
-  async numberOf(nth: number, client: Client): Promise<number> {
-    const address = this.addresses[nth];
+  async findNodeNumber(machine: number, client: Client): Promise<number> {
+    const address = this.addresses[machine];
     return until(`the number of ${address}`, async () => {
       const { members } = await readRing(client);
       return members.find((member) => member.address === address)?.node_id;
@@ -81,7 +81,7 @@ export class Machines {
   }
 
   /** Resident memory of each node. Unit: bytes; NaN while it is down. */
-  memory(): readonly number[] {
+  readMemory(): readonly number[] {
     return this.#nodes.map((node) => residentBytes(node?.process.pid ?? 0));
   }
 
@@ -89,8 +89,8 @@ export class Machines {
     await Promise.all(this.#nodes.map((node) => node?.stop('SIGKILL')));
   }
 
-  #disk(nth: number): string {
-    return join(this.#folder, `n${nth + 1}`);
+  #disk(machine: number): string {
+    return join(this.#folder, `n${machine + 1}`);
   }
 }
 
@@ -100,6 +100,6 @@ interface Ring {
 }
 
 async function readRing(client: Client): Promise<Ring> {
-  const answer = await client.ask('GET', '/ring').catch(() => undefined);
-  return answer?.status === 200 ? (answer.body as Ring) : { members: [] };
+  const reply = await client.ask('GET', '/ring').catch(() => undefined);
+  return reply?.status === 200 ? (reply.body as Ring) : { members: [] };
 }

@@ -1,5 +1,5 @@
 import { cpus, loadavg } from 'node:os';
-import type { Stretch } from './customers.ts';
+import type { Interval } from './workload.ts';
 
 export interface YearResult {
   readonly seconds: number;
@@ -10,10 +10,10 @@ export interface YearResult {
     readonly begin: number;
     readonly end: number;
   }[];
-  /** Of each node, at equal distances. Unit: bytes. */
+  /** Samples of the resident memory of each node, at equal intervals. Unit: bytes. */
   readonly memory: readonly (readonly number[])[];
   readonly memoryGrowth: number;
-  readonly stretches: readonly Stretch[];
+  readonly intervals: readonly Interval[];
   /** Why requests failed, with the number of those. */
   readonly reasons: ReadonlyMap<string, number>;
   /** Acknowledged writes that were lost, and values that went backwards. */
@@ -29,88 +29,90 @@ interface Demand {
   readonly name: string;
   readonly found: string;
   readonly demanded: string;
-  readonly holds: boolean;
+  readonly isMet: boolean;
 }
 
-function demandsOf({ stretches, problems, memoryGrowth }: YearResult): readonly Demand[] {
-  const done = sum(stretches.map((one) => one.done));
-  const failed = sum(stretches.map((one) => one.failed));
-  const availability = done / Math.max(1, done + failed);
+function listDemands({ intervals, problems, memoryGrowth }: YearResult): readonly Demand[] {
+  const succeeded = sum(intervals.map(({ succeeded }) => succeeded));
+  const failed = sum(intervals.map(({ failed }) => failed));
+  const availability = succeeded / Math.max(1, succeeded + failed);
   return [
     {
       name: 'acknowledged writes that were lost',
       found: String(problems.length),
       demanded: '0',
-      holds: problems.length === 0,
+      isMet: problems.length === 0,
     },
     {
-      name: `requests that succeeded, of ${done + failed}`,
+      name: `requests that succeeded, of ${succeeded + failed}`,
       found: percent(availability),
       demanded: `at least ${percent(MIN_AVAILABILITY)}`,
-      holds: availability >= MIN_AVAILABILITY,
+      isMet: availability >= MIN_AVAILABILITY,
     },
     {
       name: 'growth of memory, last quarter against the second',
       found: percent(memoryGrowth),
       demanded: `at most ${percent(MAX_GROWTH)}`,
-      holds: memoryGrowth <= MAX_GROWTH,
+      isMet: memoryGrowth <= MAX_GROWTH,
     },
   ];
 }
 
 export function isGoodYear(result: YearResult): boolean {
-  return demandsOf(result).every(({ holds }) => holds);
+  return listDemands(result).every(({ isMet }) => isMet);
 }
 
 export function formatSummary(result: YearResult): string {
-  const lines = demandsOf(result).map(
-    ({ name, found, demanded, holds }) => `${holds ? '✓' : '✗'} ${name}: ${found} (${demanded})`,
+  const lines = listDemands(result).map(
+    ({ name, found, demanded, isMet }) => `${isMet ? '✓' : '✗'} ${name}: ${found} (${demanded})`,
   );
   const reasons = Array.from(result.reasons, ([reason, count]) => `    ${count} × ${reason}`);
-  return ['', ...lines, ...reasons, ...result.problems.slice(0, 10).map((one) => `    ${one}`)].join('\n');
+  return ['', ...lines, ...reasons, ...result.problems.slice(0, 10).map((problem) => `    ${problem}`)].join(
+    '\n',
+  );
 }
 
 /** A page with what was demanded, charts over time with the events in them, and a list of the events. */
-export function writePage(result: YearResult): string {
-  const { seconds, events, stretches, memory, addresses, keys, problems } = result;
+export function formatPage(result: YearResult): string {
+  const { seconds, events, intervals, memory, addresses, keys, problems } = result;
   const chart = (title: string, unit: string, lines: readonly (readonly number[])[]): string =>
     `<h2>${title}</h2>${drawChart(unit, lines, events, seconds)}`;
   const rows = events.map(({ name, machine, begin, end }) => {
-    const within = stretches.filter(({ at }) => at <= end && at + seconds / stretches.length >= begin);
+    const within = intervals.filter(({ at }) => at <= end && at + seconds / intervals.length >= begin);
     const where = machine === undefined ? 'all' : (addresses[machine] ?? '');
     return [begin.toFixed(0), name, where, (end - begin).toFixed(0), sum(within.map(({ failed }) => failed))];
   });
-  const span = seconds / Math.max(1, stretches.length);
+  const span = seconds / Math.max(1, intervals.length);
   return `<!doctype html><html lang="en"><meta charset="utf-8"><title>A year of a cluster</title>
 <style>body{font:16px/1.5 system-ui;max-width:60rem;margin:2rem auto;padding:0 1rem}table{border-collapse:collapse}
 td,th{padding:.2rem .8rem;border-bottom:1px solid #ccc;text-align:left}svg{width:100%}.no{color:#b00}.yes{color:#070}</style>
 <h1>A year of a cluster</h1>
 <p>${addresses.length} nodes with three copies of ${keys} keys, for ${(seconds / 60).toFixed(0)} minutes, on one machine with
 ${cpus().length} processors, a load of ${(loadavg()[0] ?? 0).toFixed(1)} at the end, and Node.js ${process.version}.</p>
-${writeTable(
+${formatTable(
   ['', 'found', 'demanded'],
-  demandsOf(result).map(({ name, found, demanded, holds }) => [
+  listDemands(result).map(({ name, found, demanded, isMet }) => [
     name,
-    `<b class="${holds ? 'yes' : 'no'}">${found}</b>`,
+    `<b class="${isMet ? 'yes' : 'no'}">${found}</b>`,
     demanded,
   ]),
 )}
 ${problems.length === 0 ? '' : `<ul>${problems.map((problem) => `<li>${escapeHtml(problem)}`).join('')}</ul>`}
-${chart('Requests a second: succeeded and failed', '/s', [stretches.map(({ done }) => done / span), stretches.map(({ failed }) => failed / span)])}
+${chart('Requests a second: succeeded and failed', '/s', [intervals.map(({ succeeded }) => succeeded / span), intervals.map(({ failed }) => failed / span)])}
 ${chart(
   'Duration of requests: median and 99 %',
   'ms',
-  [0.5, 0.99].map((part) => stretches.map(({ durations }) => quantile(durations, part))),
+  [0.5, 0.99].map((part) => intervals.map(({ durations }) => quantile(durations, part))),
 )}
 ${chart(
   'Memory of each node',
   'MB',
-  addresses.map((_, nth) => memory.map((each) => (each[nth] ?? 0) / 1e6)),
+  addresses.map((_, index) => memory.map((sample) => (sample[index] ?? 0) / 1e6)),
 )}
 <h2>What happened</h2>
-${writeTable(['at second', 'event', 'node', 'seconds until all was well', 'failed requests meanwhile'], rows)}
+${formatTable(['at second', 'event', 'node', 'seconds until all was well', 'failed requests meanwhile'], rows)}
 ${result.reasons.size === 0 ? '' : '<h2>Why requests failed</h2>'}
-${writeTable(
+${formatTable(
   ['requests', 'reason'],
   Array.from(result.reasons, ([reason, count]) => [count, escapeHtml(reason)]),
 )}
@@ -126,22 +128,22 @@ function drawChart(
   events: YearResult['events'],
   seconds: number,
 ): string {
-  const most = Math.max(1, ...lines.flat().filter(Number.isFinite));
-  const paths = lines.map((line, nth) => {
+  const max = Math.max(1, ...lines.flat().filter(Number.isFinite));
+  const paths = lines.map((line, index) => {
     const points = line.map((value, at) => {
-      const y = HEIGHT - ((Number.isFinite(value) ? value : 0) / most) * (HEIGHT - 20);
+      const y = HEIGHT - ((Number.isFinite(value) ? value : 0) / max) * (HEIGHT - 20);
       return `${((at / Math.max(1, line.length - 1)) * WIDTH).toFixed(1)},${y.toFixed(1)}`;
     });
-    return `<polyline fill="none" stroke="${COLOURS[nth % COLOURS.length]}" points="${points.join(' ')}"/>`;
+    return `<polyline fill="none" stroke="${COLOURS[index % COLOURS.length]}" points="${points.join(' ')}"/>`;
   });
   const bands = events.map(({ name, begin, end }) => {
     const [x, width] = [(begin / seconds) * WIDTH, Math.max(1, ((end - begin) / seconds) * WIDTH)];
     return `<rect x="${x.toFixed(1)}" width="${width.toFixed(1)}" height="${HEIGHT}" fill="#0001"><title>${escapeHtml(name)}</title></rect>`;
   });
-  return `<svg viewBox="0 0 ${WIDTH} ${HEIGHT}">${bands.join('')}${paths.join('')}<text x="4" y="14" font-size="12">${most.toFixed(0)} ${unit}</text></svg>`;
+  return `<svg viewBox="0 0 ${WIDTH} ${HEIGHT}">${bands.join('')}${paths.join('')}<text x="4" y="14" font-size="12">${max.toFixed(0)} ${unit}</text></svg>`;
 }
 
-function writeTable(head: readonly string[], rows: readonly (readonly (string | number)[])[]): string {
+function formatTable(head: readonly string[], rows: readonly (readonly (string | number)[])[]): string {
   const line = (cells: readonly (string | number)[], tag: string): string =>
     `<tr>${cells.map((cell) => `<${tag}>${cell}</${tag}>`).join('')}</tr>`;
   return `<table>${line(head, 'th')}${rows.map((row) => line(row, 'td')).join('')}</table>`;

@@ -1,67 +1,67 @@
 import type { Client } from '../../../../src/client/client.ts';
 
-/** What clients saw in a stretch of time. */
-export interface Stretch {
-  /** Since the begin. Unit: seconds. */
+/** What clients saw in an interval of time. */
+export interface Interval {
+  /** Its start, since the start of the year. Unit: seconds. */
   readonly at: number;
-  done: number;
+  succeeded: number;
   failed: number;
   /** Unit: milliseconds. */
   readonly durations: number[];
 }
 
-const CUSTOMERS = 12;
-const KEYS_OF_EACH = 100;
+const CLIENTS = 12;
+const KEYS_PER_CLIENT = 100;
 /** The load has one peak a day, and a year has few days here. Unit: milliseconds. */
 const DAY_MS = 60_000;
 const MIN_PAUSE_MS = 5;
 const MAX_PAUSE_MS = 100;
 
 /** Clients that write rising numbers to keys of their own, and read them, faster by day than by night. */
-export class Customers {
-  readonly stretches: Stretch[] = [];
+export class Workload {
+  readonly intervals: Interval[] = [];
   readonly problems: string[] = [];
   /** Why requests failed, with the number of those. */
   readonly reasons = new Map<string, number>();
   /** The last acknowledged value of each key. */
   readonly acknowledged = new Map<string, number>();
   readonly #client: Client;
-  readonly #begun = performance.now();
-  readonly #stretchMs: number;
+  readonly #startedAt = performance.now();
+  readonly #intervalMs: number;
   readonly #ended: Promise<unknown>;
-  #isOver = false;
+  #isStopped = false;
 
-  constructor(client: Client, stretchMs: number) {
+  constructor(client: Client, intervalMs: number) {
     this.#client = client;
-    this.#stretchMs = stretchMs;
-    this.#ended = Promise.all(Array.from({ length: CUSTOMERS }, (_, nth) => this.#live(nth)));
+    this.#intervalMs = intervalMs;
+    this.#ended = Promise.all(Array.from({ length: CLIENTS }, (_, index) => this.#runClient(index)));
   }
 
   async stop(): Promise<void> {
-    this.#isOver = true;
+    this.#isStopped = true;
     await this.#ended;
   }
 
-  /** Reads a key, and notes a value that is older than the last acknowledged one. @returns whether there was an answer */
+  /** Reads a key, and records a value that is older than the last acknowledged one. @returns whether there was a reply */
   async check(key: string): Promise<boolean> {
-    const least = this.acknowledged.get(key);
+    const lastAcknowledged = this.acknowledged.get(key);
     const { status, body } = await this.#client.get<number>(key);
     if (status !== 200 && status !== 404) return this.#fail('read', status, body);
     const value = status === 200 ? (body as { readonly value: number }).value : undefined;
-    if (least !== undefined && (value === undefined || value < least))
-      this.problems.push(`${key} holds ${value ?? 'nothing'}, though ${least} was acknowledged`);
+    if (lastAcknowledged !== undefined && (value === undefined || value < lastAcknowledged))
+      this.problems.push(`${key} holds ${value ?? 'nothing'}, though ${lastAcknowledged} was acknowledged`);
     return true;
   }
 
-  async #live(customer: number): Promise<void> {
-    for (let turn = 0; !this.#isOver; turn += 1) {
-      const key = `customer-${customer}-${turn % KEYS_OF_EACH}`;
-      const begun = performance.now();
-      const act = turn % 3 === 2 ? this.check(key) : this.#write(key, turn);
-      const isDone = await act.catch((error: unknown) =>
+  async #runClient(clientNumber: number): Promise<void> {
+    for (let turn = 0; !this.#isStopped; turn += 1) {
+      const key = `customer-${clientNumber}-${turn % KEYS_PER_CLIENT}`;
+      const startedAt = performance.now();
+      const request = turn % 3 === 2 ? this.check(key) : this.#write(key, turn);
+      const isSuccess = await request.catch((error: unknown) =>
         this.#fail('request', 0, { detail: error instanceof Error ? error.message : '' }),
       );
-      this.#count(isDone, performance.now() - begun);
+      this.#count(isSuccess, performance.now() - startedAt);
       await new Promise((resolve) => setTimeout(resolve, this.#pauseMs));
     }
   }
@@ -81,23 +81,23 @@ export class Customers {
   }
 
   get #pauseMs(): number {
-    const night = (1 + Math.cos((2 * Math.PI * (performance.now() - this.#begun)) / DAY_MS)) / 2;
+    const night = (1 + Math.cos((2 * Math.PI * (performance.now() - this.#startedAt)) / DAY_MS)) / 2;
     return MIN_PAUSE_MS + night * (MAX_PAUSE_MS - MIN_PAUSE_MS);
   }
 
-  #count(isDone: boolean, tookMs: number): void {
-    const nth = Math.floor((performance.now() - this.#begun) / this.#stretchMs);
-    while (this.stretches.length <= nth)
-      this.stretches.push({
-        at: (this.stretches.length * this.#stretchMs) / 1_000,
-        done: 0,
+  #count(isSuccess: boolean, tookMs: number): void {
+    const index = Math.floor((performance.now() - this.#startedAt) / this.#intervalMs);
+    while (this.intervals.length <= index)
+      this.intervals.push({
+        at: (this.intervals.length * this.#intervalMs) / 1_000,
+        succeeded: 0,
         failed: 0,
         durations: [],
       });
-    const stretch = this.stretches[nth];
-    if (stretch === undefined) return;
-    if (isDone) stretch.done += 1;
-    else stretch.failed += 1;
-    stretch.durations.push(tookMs);
+    const interval = this.intervals[index];
+    if (interval === undefined) return;
+    if (isSuccess) interval.succeeded += 1;
+    else interval.failed += 1;
+    interval.durations.push(tookMs);
   }
 }

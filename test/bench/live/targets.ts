@@ -1,0 +1,131 @@
+import type { Kill } from './kill.ts';
+import type { OpenLoop } from './overload.ts';
+import type { Rate } from './rates.ts';
+import type { SingleTime } from './single-times.ts';
+import type { Soak } from './soak.ts';
+
+/** All that a run has measured. */
+export interface Results {
+  readonly rates: readonly Rate[];
+  readonly times: readonly SingleTime[];
+  readonly kills: readonly Kill[];
+  readonly loops: readonly OpenLoop[];
+  readonly soaks: readonly Soak[];
+}
+
+/** A measured figure, and the bounds that it should keep. */
+export interface Target {
+  readonly what: string;
+  readonly value: number;
+  readonly min?: number;
+  readonly max?: number;
+  /** The same ratio by processor time for a request, which other work of the machine disturbs less than rates. */
+  readonly byCpu?: number;
+}
+
+export function isMet({
+  value,
+  min = Number.NEGATIVE_INFINITY,
+  max = Number.POSITIVE_INFINITY,
+}: Target): boolean {
+  return value >= min && value <= max;
+}
+
+/** What is compared: the same verb at the same number of connections. */
+interface Comparison {
+  readonly verb: 'put' | 'get';
+  readonly connections: number;
+}
+
+/** Lists the targets whose figures were measured. */
+export function listTargets(results: Results): readonly Target[] {
+  const cases = [50, 200].flatMap((connections) =>
+    (['put', 'get'] as const).map((verb): Comparison => ({ verb, connections })),
+  );
+  return [
+    ...cases.flatMap((comparison) => listRatioTargets(results.rates, comparison)),
+    ...(['put', 'get'] as const).flatMap((verb) => listCrowdTargets(results.rates, verb)),
+    ...results.kills.filter(({ name }) => name.startsWith('orrery')).flatMap(listKillTargets),
+    ...results.loops.filter(({ share }) => share > 1).map(createOverloadTarget),
+    ...results.soaks.map(({ name, seconds, growth }) => ({
+      what: `${name}: memory after ${seconds} s, growth`,
+      value: growth,
+      max: 0.1,
+    })),
+  ];
+}
+
+function listRatioTargets(rates: readonly Rate[], { verb, connections }: Comparison): readonly Target[] {
+  const find = (name: string, level: string) =>
+    rates.find(
+      (row) =>
+        row.name === name && row.level === level && row.verb === verb && row.connections === connections,
+    );
+  const [memory, durable] = [find('orrery, memory', 'quorum'), find('orrery, log', 'quorum')];
+  const atomic = find('orrery, memory', 'linearizable');
+  const [etcd, etcdDisk] = [find('etcd, memory', 'linearizable'), find('etcd, disk', 'linearizable')];
+  const express = find('express + unary gRPC', 'quorum');
+  const label = `${verb.toUpperCase()} at ${connections}`;
+  const isPut = verb === 'put';
+  return [
+    ...compareWithBare(`quorum ${label}, memory, of bare`, memory, 0.6),
+    ...(isPut ? compareWithBare(`quorum ${label}, durable, of bare`, durable, 0.35) : []),
+    ...compareRates(`quorum ${label}, memory, of etcd`, memory, etcd, isPut ? 3 : 4),
+    ...compareRates(`quorum ${label}, durable, of etcd`, durable, etcdDisk, isPut ? 2.5 : 4),
+    ...(isPut ? compareRates(`linearizable ${label}, memory, of etcd`, atomic, etcd, 1.5) : []),
+    ...compareRates(`quorum ${label}, memory, of Express`, memory, express, 15),
+    ...compareLatencies(`p99 of quorum ${label}, memory, of etcd`, memory, etcd),
+    ...compareLatencies(`p99 of quorum ${label}, durable, of etcd`, durable, etcdDisk),
+  ];
+}
+
+function compareWithBare(what: string, row: Rate | undefined, min: number): readonly Target[] {
+  return row === undefined ? [] : [{ what, value: row.rateOfBare, byCpu: 1 / row.cpuOfBare, min }];
+}
+
+/** Both were measured beside the bare server, each in its own rounds. */
+function compareRates(
+  what: string,
+  ours: Rate | undefined,
+  theirs: Rate | undefined,
+  min: number,
+): readonly Target[] {
+  if (ours === undefined || theirs === undefined) return [];
+  const [value, byCpu] = [ours.rateOfBare / theirs.rateOfBare, theirs.cpuOfBare / ours.cpuOfBare];
+  return [{ what, value, byCpu, min }];
+}
+
+function compareLatencies(what: string, ours: Rate | undefined, theirs: Rate | undefined): readonly Target[] {
+  if (ours === undefined || theirs === undefined) return [];
+  return [{ what, value: ours.p99OfBare / theirs.p99OfBare, max: 1 }];
+}
+
+function listCrowdTargets(rates: readonly Rate[], verb: 'put' | 'get'): readonly Target[] {
+  const rows = rates.filter(
+    (row) =>
+      row.name.startsWith('orrery') &&
+      row.level === 'quorum' &&
+      row.verb === verb &&
+      row.connections === 1_000,
+  );
+  return rows.flatMap(({ name, mean, failures }) => [
+    { what: `${name}: mean ${verb} of 1 000 at once, ms`, value: mean, max: verb === 'put' ? 100 : 50 },
+    { what: `${name}: failed ${verb}s of 1 000 at once`, value: failures, max: 0 },
+  ]);
+}
+
+function listKillTargets({ name, verb, failures, stall, availability }: Kill): readonly Target[] {
+  return [
+    { what: `${name} killed: failed ${verb}s at the others`, value: failures, max: 0 },
+    { what: `${name} killed: longest ${verb}, ms`, value: stall, max: 250 },
+    { what: `${name} killed: ${verb}s answered`, value: availability, min: 0.999 },
+  ];
+}
+
+function createOverloadTarget({ name, verb, failures }: OpenLoop): Target {
+  return {
+    what: `${name}: ${verb}s at twice its rate that failed otherwise than by 503`,
+    value: failures,
+    max: 0,
+  };
+}
