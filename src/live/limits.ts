@@ -4,6 +4,8 @@ export const LIMITS = {
   keyBytes: 1_024,
   /** Number of keys that one request may read. */
   keysPerRequest: 1_000,
+  /** Length of the URL and the headers of a request, which is the default of Node. */
+  headBytes: 16_384,
   /** Number of keys in one page of a listing. */
   keysPerPage: 10_000,
   /** Timeout that a client may set. */

@@ -13,6 +13,8 @@ test('each refusal beyond a limit names the limit', async (t) => {
   const many = Array.from({ length: LIMITS.keysPerRequest + 1 }, (_, index) => `key=${index}`).join('&');
   t.regex(await refused('GET', `/kv/${'k'.repeat(LIMITS.keyBytes + 1)}`), /^414 .*1024 bytes/);
   t.regex(await refused('GET', `/kv?${many}`), /^400 1001 keys at once; allowed: up to 1000/);
+  const long = `key=${'k'.repeat(1_000)}&`.repeat(17);
+  t.regex(await refused('GET', `/kv?${long}`), /^431 the URL .* 16384 bytes: name fewer keys/);
   t.regex(await refused('GET', `/kv?limit=${LIMITS.keysPerPage + 1}`), /^400 .* to 10000$/);
   t.regex(await refused('PUT', `/kv/k?ttl_ms=${LIMITS.ttlMs + 1}`, value), /^400 .* to 315360000000$/);
   t.regex(await refused('PUT', `/kv/k?timeout_ms=${LIMITS.timeoutMs + 1}`, value), /^400 .* to 60000$/);

@@ -1,5 +1,6 @@
 import type { Server } from 'node:http';
 import { createServer, STATUS_CODES } from 'node:http';
+import { LIMITS } from '../limits.ts';
 import { Problem } from './problem.ts';
 
 /**
@@ -12,6 +13,7 @@ export function createHttpServer(options: {
 }): Server {
   const { keepAliveMs, requestTimeoutMs } = options;
   const http = createServer({
+    maxHeaderSize: LIMITS.headBytes,
     keepAliveTimeout: keepAliveMs,
     requestTimeout: requestTimeoutMs,
     headersTimeout: requestTimeoutMs,
@@ -28,7 +30,11 @@ export function createHttpServer(options: {
 function toProblem(error: Error): Problem {
   const code = 'code' in error ? error.code : undefined;
   if (code === 'HPE_HEADER_OVERFLOW')
-    return new Problem(431, 'Too large', 'the headers are larger than 16 KB: send fewer, or shorter ones');
+    return new Problem(
+      431,
+      'Too large',
+      `the URL and the headers have more than ${LIMITS.headBytes} bytes: name fewer keys, or send fewer headers`,
+    );
   if (code === 'ERR_HTTP_REQUEST_TIMEOUT')
     return new Problem(408, 'Too slow', 'the request stalled: send it without long pauses');
   return new Problem(400, 'Bad request', `this is not valid HTTP: ${error.message}`);

@@ -1,3 +1,4 @@
+import { MAX_NODES } from '../../../src/cli/live/configure.ts';
 import { MAX_CHARACTERS } from '../../../src/cli/testcase/read-text.ts';
 import { toKebabCase } from '../../../src/live/configuration.ts';
 import { LIMITS } from '../../../src/live/limits.ts';
@@ -16,6 +17,7 @@ export function storeLimits(): string {
       ['a key', `${number(LIMITS.keyBytes)} bytes in UTF-8`, '', '414'],
       ['a value, as JSON', ...flag('maxValueBytes', 'bytes'), '413'],
       ['keys that one request reads', number(LIMITS.keysPerRequest), '', '400'],
+      ['URL and headers of a request, with those keys', `${number(LIMITS.headBytes)} bytes`, '', '431'],
       ['keys on a page of a list', number(LIMITS.keysPerPage), '', '400'],
       ['clients that watch keys at one node', number(LIMITS.watchers), '', '503'],
       [code('ttl_ms'), `${number(LIMITS.ttlMs)} (ten years)`, '', '400'],
@@ -23,6 +25,7 @@ export function storeLimits(): string {
       ['time that a client may take to send a request', ...flag('requestTimeoutMs', 'ms'), 'disconnected'],
       ['all data of a node', ...flag('maxMemory'), '507'],
       ['replicas of a key', ...flag('replicas'), 'refused at the start'],
+      [`nodes that ${code('cluster')} starts`, number(MAX_NODES), '', 'refused at the start'],
     ],
   );
 }
