@@ -22,7 +22,7 @@ import { importOptional } from './optional-package.ts';
 import { Port } from './port.ts';
 import { AccessControl } from './rest/access-control.ts';
 import { createFastPath } from './rest/fast-path.ts';
-import { createHttpServer } from './rest/http-server.ts';
+import { createHttpServer, IDLE_TIMEOUT_MS } from './rest/http-server.ts';
 import { KvRoutes } from './rest/kv.ts';
 import { NODE_ROUTES } from './rest/node-routes.ts';
 import { RingChanges } from './rest/ring-changes.ts';
@@ -32,10 +32,8 @@ import { DataFolder } from './storage/folder.ts';
 import { TlsFiles } from './tls.ts';
 import type { Tracing } from './tracing/tracing.ts';
 
-/** A connection that is idle for this long is closed. */
-const KEEP_ALIVE_MS = 65_000;
 /** Room for the other fields of a gRPC request, beside its value. */
-const ENVELOPE_BYTES = 8_192;
+const GRPC_ENVELOPE_BYTES = 8_192;
 
 /** A node that is up, with its port. */
 export interface RunningServer {
@@ -62,10 +60,10 @@ export async function openServer(configuration: Configuration, log: Log): Promis
   const httpClient = new HttpClient({ token, tls });
   const folder = await DataFolder.open({ ...configuration, path: configuration.data });
   const tracing = await openTracing(configuration, folder);
-  const http = createHttpServer({ keepAliveMs: KEEP_ALIVE_MS, requestTimeoutMs });
+  const http = createHttpServer(requestTimeoutMs);
   const peerServer = new GrpcServer(CHANNEL_OPTIONS);
   const clientServer = new GrpcServer({
-    'grpc.max_receive_message_length': configuration.maxValueBytes + ENVELOPE_BYTES,
+    'grpc.max_receive_message_length': configuration.maxValueBytes + GRPC_ENVELOPE_BYTES,
   });
   const { port, handlers } = createPort({ http, peerServer, clientServer }, tls, requestTimeoutMs);
   let opened: LiveNode | undefined;
@@ -212,7 +210,7 @@ function createHttpHandler(
   if (options.tracing !== undefined) return (socket) => void http.emit('connection', socket);
   return createFastPath({
     ...options,
-    idleMs: KEEP_ALIVE_MS,
+    idleMs: IDLE_TIMEOUT_MS,
     handOff: (socket) => http.emit('connection', socket),
   });
 }

@@ -141,7 +141,7 @@ export class LiveClientsWorld implements ClientsWorld {
 const KEY_PREFIX = 'torture-';
 
 /** The Idempotency-Key of a request, by which it is found in flight records. */
-export function formatIdempotencyKey(request: number): string {
+function formatIdempotencyKey(request: number): string {
   return `${KEY_PREFIX}${request}`;
 }
 

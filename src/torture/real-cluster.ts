@@ -13,8 +13,13 @@ import { DiskCopies } from './disk-copies.ts';
 import { findFreePorts } from './free-ports.ts';
 import { LinkProxy } from './link-proxy.ts';
 import { Links } from './links.ts';
-import { CLOCK_ZERO, nowMicros } from './machine-clock.ts';
 import { NodeProcess } from './node-process.ts';
+
+/**
+ * Time at which the monotonic clock of the machine was 0. Unit: microseconds since 1970. Nodes get this value from here:
+ * processes that each computed it would differ by up to tens of milliseconds on a busy machine.
+ */
+const CLOCK_ZERO = Math.floor((performance.timeOrigin + performance.now()) * 1_000 - readMonotonicMicros());
 
 /** One incarnation of a node, with its flight record. */
 export interface StartedIncarnation {
@@ -322,4 +327,15 @@ async function isReady({ address }: Host, connections: Connections): Promise<boo
     deadline: performance.now() + REPLY_TIMEOUT_MS,
   });
   return exchange.kind === 'answered' && exchange.answer.status === 200;
+}
+
+/** The time in microseconds since 1970. */
+function nowMicros(): number {
+  return Math.floor(CLOCK_ZERO + readMonotonicMicros());
+}
+
+/** Reads the monotonic clock, which all processes of the machine share. */
+function readMonotonicMicros(): number {
+  const [seconds, nanoseconds] = process.hrtime();
+  return seconds * 1_000_000 + nanoseconds / 1_000;
 }

@@ -6,13 +6,20 @@ import { canServe } from '../../src/core/cache/cache-settings.ts';
 
 const LONG_MS = 600_000;
 const answer = (value: number): Answer => ({
-  ...{ status: 200, etag: `"${value}"`, version: `${value}@1.1`, address: 'n1' },
+  status: 200,
+  etag: `"${value}"`,
+  version: `${value}@1.1`,
+  address: 'n1',
   body: { found: true, value, node_id: 1 },
   expires: undefined,
 });
 const change = (value: number) => ({
-  ...{ key: 'k', value, isDeleted: false, position: undefined },
-  ...{ etag: `"${value}"`, version: `${value}@1.1` },
+  key: 'k',
+  value,
+  isDeleted: false,
+  position: undefined,
+  etag: `"${value}"`,
+  version: `${value}@1.1`,
 });
 const getValue = ({ body }: Answer) => (body as { readonly value: unknown }).value;
 

@@ -77,7 +77,11 @@ test('a request that never got a connection was not sent', async (t) => {
   const connections = new Connections({ token: undefined, ca: undefined, connections: 1 });
   const put = (ms: number) =>
     connections.send({
-      ...{ method: 'PUT', path: '/kv/key', headers: {}, body: 1, address },
+      method: 'PUT',
+      path: '/kv/key',
+      headers: {},
+      body: 1,
+      address,
       deadline: performance.now() + ms,
     });
   const [first, second] = await Promise.all([put(2_000), put(300)]);
@@ -124,7 +128,7 @@ test('a read is sent to another node if one is unresponsive; a write has an unkn
   const writer = new Client({ nodes: [address], timeoutMs: 60_000 });
   const client = new Client({ nodes: [sleeper, address], timeoutMs: 60_000 });
   const hasty = new Client({ nodes: [sleeper], timeoutMs: 500 });
-  t.teardown(() => Promise.all([writer, client, hasty].map((one) => one.close())));
+  t.teardown(() => Promise.all([writer, client, hasty].map((opened) => opened.close())));
   t.is((await writer.put('key', 'value')).status, 200);
   t.like((await client.get('key')).body, { found: true, value: 'value' });
   await t.throwsAsync(hasty.put('key', 'another'), {

@@ -37,7 +37,7 @@ test.serial(
     t.is((JSON.parse(body) as { value: string }).value.length, BYTES);
     const store = new StoreClient(address(2), { maxBytes: 2 * BYTES });
     t.teardown(() => store.close());
-    t.like(await store.ask('Get', { key: 'large' }), { found: true });
+    t.like(await store.call('Get', { key: 'large' }), { found: true });
   },
 );
 

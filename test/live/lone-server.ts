@@ -11,10 +11,10 @@ const silent = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {
  */
 export async function openLoneServer(
   t: ExecutionContext,
-  given: Readonly<Record<string, unknown>> = {},
+  overrides: Readonly<Record<string, unknown>> = {},
 ): Promise<Pick<RunningServer, 'address' | 'close' | 'node' | 'failed' | 'faultInjection'>> {
-  const patient = { operationTimeoutMs: 5_000, requestTimeoutMs: 60_000 };
-  const settings = { listen: '127.0.0.1:0', replicas: 1, ...patient, ...given };
+  const longTimeouts = { operationTimeoutMs: 5_000, requestTimeoutMs: 60_000 };
+  const settings = { listen: '127.0.0.1:0', replicas: 1, ...longTimeouts, ...overrides };
   const server = await openServer(
     readConfiguration([{ formatName: (name) => name, values: settings }]),
     silent,

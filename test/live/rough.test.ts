@@ -98,7 +98,7 @@ test('a node with a full disk reports it, serves reads, and loses nothing', asyn
   const folder = temporaryFolder(t);
   const port = await freePorts(1);
   const url = (path: string) => `http://127.0.0.1:${port}${path}`;
-  const words = [
+  const args = [
     'serve',
     '--listen',
     `127.0.0.1:${port}`,
@@ -111,7 +111,7 @@ test('a node with a full disk reports it, serves reads, and loses nothing', asyn
   ];
   const serve = (limit: string) =>
     new Running(
-      ['-c', `ulimit -f ${limit}; exec "$0" "$@"`, application, ...words, '--data', join(folder, 'n1')],
+      ['-c', `ulimit -f ${limit}; exec "$0" "$@"`, application, ...args, '--data', join(folder, 'n1')],
       {},
       '/bin/sh',
     );
@@ -155,9 +155,9 @@ test('a node with a full disk reports it, waits for space, and loses nothing', a
   const url = (path: string) => `http://127.0.0.1:${port}${path}`;
   const [disk, enough] = [join(folder, 'disk'), join(folder, 'enough')];
   mkdirSync(disk);
-  const words = ['serve', '--listen', `127.0.0.1:${port}`, '--replicas', '1', '--data', join(disk, 'n1')];
+  const args = ['serve', '--listen', `127.0.0.1:${port}`, '--replicas', '1', '--data', join(disk, 'n1')];
   const node = new Running(
-    ['-rm', 'sh', '-c', SMALL_DISK, disk, enough, application, ...words, '--operation-timeout-ms', '5000'],
+    ['-rm', 'sh', '-c', SMALL_DISK, disk, enough, application, ...args, '--operation-timeout-ms', '5000'],
     {},
     'unshare',
   );

@@ -10,13 +10,13 @@ import { application } from '../cli/application.ts';
 import { send } from './clients.ts';
 
 /** Far longer than any reply takes, even on a busy machine. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
-/** Polls until `look` returns something. @throws after a timeout */
-export async function until<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
-  const deadline = performance.now() + PATIENCE_MS;
+/** Polls until `check` returns something. @throws after a timeout */
+export async function until<T>(what: string, check: () => Promise<T | undefined>): Promise<T> {
+  const deadline = performance.now() + TIMEOUT_MS;
   for (;;) {
-    const found = await look();
+    const found = await check();
     if (found !== undefined) return found;
     if (performance.now() > deadline) throw new Error(`waited in vain for ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 25));
@@ -64,8 +64,8 @@ export class Running {
     // However the tests end, the IPC channel closes, and the process exits with it.
     const stdio = ['ignore', 'pipe', 'pipe', 'ipc'] as const;
     this.process = spawn(program, args, { env: { PATH, ...environment }, stdio: [...stdio] });
-    this.process.stdout?.on('data', (part) => this.#take(part));
-    this.process.stderr?.on('data', (part) => this.#take(part));
+    this.process.stdout?.on('data', (part) => this.#collect(part));
+    this.process.stderr?.on('data', (part) => this.#collect(part));
     this.ended = new Promise((resolve) => this.process.once('close', (code) => resolve(code)));
   }
 
@@ -87,7 +87,7 @@ export class Running {
     });
   }
 
-  #take(part: unknown): void {
+  #collect(part: unknown): void {
     this.output += String(part);
   }
 }
@@ -165,7 +165,11 @@ export class TestCluster {
   async waitUntilHealthy(starts: readonly number[]): Promise<void> {
     await until('a healthy cluster', async () => {
       const report = await this.report();
-      if (report.some(({ status, starts: so }, index) => status !== 'online' || so < (starts[index] ?? 1)))
+      if (
+        report.some(
+          ({ status, starts: startCount }, index) => status !== 'online' || startCount < (starts[index] ?? 1),
+        )
+      )
         return undefined;
       const views = await Promise.all(this.nodes.map((node) => send('GET', `http://${node}/nodes`)));
       const seesAllNodes = ({ body }: { readonly body: string }) =>

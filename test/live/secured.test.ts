@@ -45,8 +45,8 @@ test('nodes with TLS authenticate each other by certificate, find each other by 
   });
   t.regex(reply.stdout, /"value":\{"a":1\}/);
   const store = new StoreClient(address(1), { ca: readFileSync(cert), token: 'reads' });
-  t.like(await store.ask('Get', { key: 'k' }), { found: true, value: '{"a":1}' });
-  t.like(await store.ask('Delete', { key: 'k' }), { status: 'PERMISSION_DENIED' });
+  t.like(await store.call('Get', { key: 'k' }), { found: true, value: '{"a":1}' });
+  t.like(await store.call('Delete', { key: 'k' }), { status: 'PERMISSION_DENIED' });
   const authority = readFileSync(cert);
   t.is(
     await negotiateProtocol(port, authority, ['h2', 'http/1.1']),
@@ -62,7 +62,7 @@ test('nodes with TLS authenticate each other by certificate, find each other by 
   await other.says('cannot join there');
   t.is(((await writer.ask('GET', '/nodes')).body as { nodes: object[] }).nodes.length, 2);
   t.deepEqual(await Promise.all(nodes.map((node) => node.stop())), [0, 0, 0]);
-  await Promise.all([writer, reader, stranger].map((one) => one.close()));
+  await Promise.all([writer, reader, stranger].map((opened) => opened.close()));
 });
 
 test('a restarted node with a wrong token, or without TLS, is not ready, and says why', async (t) => {

@@ -23,27 +23,28 @@ export class StoreClient {
 
   constructor(
     address: string,
-    of: { readonly ca?: Buffer; readonly token?: string; readonly maxBytes?: number } = {},
+    options: { readonly ca?: Buffer; readonly token?: string; readonly maxBytes?: number } = {},
   ) {
     const file = join(repositoryRoot, 'src/live/grpc/store.proto');
     const { orrery } = loadPackageDefinition(loadSync(file)) as unknown as {
-      readonly orrery: { readonly v1: { readonly Store: new (...of: readonly unknown[]) => Stub } };
+      readonly orrery: { readonly v1: { readonly Store: new (...args: readonly unknown[]) => Stub } };
     };
     // The certificate is for an address, which TLS does not allow as a server name.
     const trust =
-      of.ca === undefined
+      options.ca === undefined
         ? credentials.createInsecure()
-        : credentials.createSsl(of.ca, null, null, { checkServerIdentity: () => undefined });
-    const limit = of.maxBytes === undefined ? {} : { 'grpc.max_receive_message_length': of.maxBytes };
+        : credentials.createSsl(options.ca, null, null, { checkServerIdentity: () => undefined });
+    const limit =
+      options.maxBytes === undefined ? {} : { 'grpc.max_receive_message_length': options.maxBytes };
     this.#stub = new orrery.v1.Store(address, trust, {
       'grpc.ssl_target_name_override': 'orrery.test',
       ...limit,
     });
-    if (of.token !== undefined) this.#metadata.set('authorization', `Bearer ${of.token}`);
+    if (options.token !== undefined) this.#metadata.set('authorization', `Bearer ${options.token}`);
   }
 
   /** @returns the reply, or the name of the status with its details */
-  ask(method: 'Get' | 'Put' | 'Delete', request: object): Promise<object> {
+  call(method: 'Get' | 'Put' | 'Delete', request: object): Promise<object> {
     return new Promise((resolve) =>
       this.#stub[method]?.(request, this.#metadata, (error, reply) =>
         resolve(error === null ? reply : { status: status[error.code], why: error.details }),

@@ -7,16 +7,16 @@ test.serial('a gRPC client can get, put, delete and watch as over HTTP', async (
   const { address } = await openLoneServer(t, { maxValueBytes: 1_000 });
   const client = new StoreClient(address);
   t.teardown(() => client.close());
-  t.like(await client.ask('Get', { key: 'k' }), { found: false });
-  t.like(await client.ask('Delete', { key: 'k' }), { status: 'NOT_FOUND' });
-  t.like(await client.ask('Put', { key: 'k', value: '{"a":"ü"}', ifAbsent: true }), { replicas: 1 });
-  t.like(await client.ask('Put', { key: 'k', value: '1', ifAbsent: true }), {
+  t.like(await client.call('Get', { key: 'k' }), { found: false });
+  t.like(await client.call('Delete', { key: 'k' }), { status: 'NOT_FOUND' });
+  t.like(await client.call('Put', { key: 'k', value: '{"a":"ü"}', ifAbsent: true }), { replicas: 1 });
+  t.like(await client.call('Put', { key: 'k', value: '1', ifAbsent: true }), {
     status: 'FAILED_PRECONDITION',
   });
-  const got = (await client.ask('Get', { key: 'k', level: 'LINEARIZABLE' })) as { readonly etag: string };
+  const got = (await client.call('Get', { key: 'k', level: 'LINEARIZABLE' })) as { readonly etag: string };
   t.like(got, { found: true, value: '{"a":"ü"}' });
-  t.like(await client.ask('Put', { key: 'k', value: '2', ifEtag: got.etag }), { inBackground: false });
-  t.like(await client.ask('Put', { key: 'k', value: '3', ifEtag: got.etag }), {
+  t.like(await client.call('Put', { key: 'k', value: '2', ifEtag: got.etag }), { inBackground: false });
+  t.like(await client.call('Put', { key: 'k', value: '3', ifEtag: got.etag }), {
     status: 'FAILED_PRECONDITION',
   });
   const over = await send('GET', `http://${address}/kv/k`);
@@ -30,16 +30,16 @@ test.serial('a gRPC client can get, put, delete and watch as over HTTP', async (
     [{ key: 'k', value: `"${'v'.repeat(2_000)}"` }, 'RESOURCE_EXHAUSTED'],
     [{ key: 'k'.repeat(2_000), value: '1' }, 'INVALID_ARGUMENT'],
   ] as const)
-    t.like(await client.ask('Put', request), { status }, JSON.stringify(request).slice(0, 50));
+    t.like(await client.call('Put', request), { status }, JSON.stringify(request).slice(0, 50));
 
-  const heard: object[] = [];
+  const events: object[] = [];
   const call = client.watch({ prefix: 'k' });
   for await (const event of call) {
-    heard.push(event);
-    if ('changed' in event && heard.length < 3) void client.ask('Delete', { key: 'k' });
+    events.push(event);
+    if ('changed' in event && events.length < 3) void client.call('Delete', { key: 'k' });
     if (JSON.stringify(event).includes('"deleted":true')) break;
   }
-  t.like(heard[0], { changed: { key: 'k', value: '2' } });
+  t.like(events[0], { changed: { key: 'k', value: '2' } });
   const wrong = client.watch({ key: 'k', after: 'x' });
   await t.throwsAsync(
     async () => {
@@ -56,8 +56,8 @@ test.serial('gRPC requires the token, too, and the read-only one does not allow 
   );
   const answers = await Promise.all(
     clients.map(async (client) => [
-      await client.ask('Get', { key: 'k' }),
-      await client.ask('Put', { key: 'k', value: '1' }),
+      await client.call('Get', { key: 'k' }),
+      await client.call('Put', { key: 'k', value: '1' }),
     ]),
   );
   t.like(answers[0], [{ status: 'UNAUTHENTICATED' }, { status: 'UNAUTHENTICATED' }]);

@@ -82,7 +82,7 @@ test.serial('a trace covers the client, the coordinator and every replica', asyn
   });
   t.is((await client.put('k', 'v')).status, 200);
   const store = new StoreClient(first.address);
-  t.like(await store.ask('Get', { key: 'k' }), { found: true });
+  t.like(await store.call('Get', { key: 'k' }), { found: true });
   store.close();
   await client.close();
   await Promise.all([first, ...others].map(({ close }) => close()));
@@ -142,7 +142,7 @@ test.serial(
     t.like(await waitForSpan('GET /watch'), { status: { code: STATUS_UNSET } });
     const store = new StoreClient(address);
     t.teardown(() => store.close());
-    await store.ask('Put', { key: 'k', value: '1' });
+    await store.call('Put', { key: 'k', value: '1' });
     const call = store.watch({ prefix: '' });
     const events = call[Symbol.asyncIterator]();
     await events.next();

@@ -53,7 +53,9 @@ test('a cluster of 0.1.0 is upgraded node by node under load, without a failed r
     await until('the requests under way', async () => (load.requests > begun ? true : undefined));
     // A coordinator of 0.1.0 may wait in vain for a replica that has just restarted, whatever the version of
     // the replica.
-    const failures = load.failures.splice(0).filter((one) => [...renewed].some((at) => one.includes(at)));
+    const failures = load.failures
+      .splice(0)
+      .filter((failure) => [...renewed].some((address) => failure.includes(address)));
     t.deepEqual(failures, [], running.map(({ output }) => output).join('\n'));
   }
   await load.stop();

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isLoopback, splitAddress } from '../../live/address.ts';
+import { DEFAULT_REPLICAS } from '../../live/cluster-joiner.ts';
 import { checkAccess } from '../../live/configuration.ts';
 import { Controller } from '../../live/controller/controller.ts';
 import type { Worker } from '../../live/controller/worker.ts';
@@ -17,11 +18,8 @@ import { readClusterSettings, readNodeSettings } from './configure.ts';
 import { formatFirstRequests } from './first-requests.ts';
 import { createNodeLauncher } from './launch-node.ts';
 import { formatNodeTable, printTableChanges } from './node-table.ts';
-import { waitForParentExit } from './parent-exit.ts';
 import { waitForPorts } from './ports.ts';
-import { makeDataFolder } from './serve.ts';
-
-const DEFAULT_REPLICAS = 3;
+import { makeDataFolder, waitForStop } from './serve.ts';
 
 /**
  * Runs a whole cluster on this machine until it is stopped by a signal.
@@ -55,7 +53,7 @@ export async function cluster(flags: Flags): Promise<ExitStatus> {
       replayIncident:
         configuration.flight === undefined ? undefined : replayIncident.bind(undefined, configuration.flight),
     });
-    const stopped = Promise.race([waitForSignal(), waitForParentExit()]);
+    const stopped = waitForStop();
     const { length: workerCount } = controller.pool.workers;
     await waitForPorts(splitAddress(configuration.listen).host, [
       port,
@@ -70,13 +68,13 @@ export async function cluster(flags: Flags): Promise<ExitStatus> {
     );
     const isReady = controller.start().then(() => true);
     if (await Promise.race([isReady, stopped.then(() => false)])) {
-      const home = `${tls === undefined ? 'http' : 'https'}://${host}:${port}`;
+      const origin = `${tls === undefined ? 'http' : 'https'}://${host}:${port}`;
       const { workers } = controller.pool;
       const requests = formatFirstRequests(configuration, [
         workers[0]?.address ?? '',
         workers.at(-1)?.address ?? '',
       ]);
-      const table = await printReady(controller, home, existsSync(join(site, 'live.html')), requests);
+      const table = await printReady(controller, origin, existsSync(join(site, 'live.html')), requests);
       const stopPrinting = printTableChanges(controller.pool, table);
       await stopped;
       stopPrinting();
@@ -104,15 +102,15 @@ function printWorkerEvent(worker: Worker, event: string): void {
  */
 async function printReady(
   controller: Controller,
-  home: string,
+  origin: string,
   hasPage: boolean,
   requests: readonly string[],
 ): Promise<readonly string[]> {
   hasStarted = true;
   const table = await formatNodeTable(controller.pool);
   for (const line of table) out.line(`  ${line}`);
-  if (hasPage) out.line(`  see it  ${home}/`);
-  out.line(`  controller  ${home}/status`);
+  if (hasPage) out.line(`  see it  ${origin}/`);
+  out.line(`  controller  ${origin}/status`);
   out.line('  try');
   for (const request of requests) out.line(`    ${request}`);
   out.line('ready; Ctrl-C stops it');
@@ -122,11 +120,4 @@ async function printReady(
 /** The local time as `14:05:09`. */
 function formatTimeOfDay(): string {
   return new Date().toTimeString().slice(0, 8);
-}
-
-function waitForSignal(): Promise<void> {
-  return new Promise((resolve) => {
-    process.once('SIGINT', () => resolve());
-    process.once('SIGTERM', () => resolve());
-  });
 }

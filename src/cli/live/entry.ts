@@ -1,5 +1,5 @@
+import { readFlights } from '../../live/flight/read-events.ts';
 import { cluster } from './cluster.ts';
-import { readFlights } from './read-flights.ts';
 import { replayRecord } from './replay-record.ts';
 import { serve } from './serve.ts';
 import { restoreStopped, snapshotStopped } from './stopped-nodes.ts';

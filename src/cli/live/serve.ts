@@ -14,7 +14,6 @@ import { describeSystemError, isSystemError } from '../system-error.ts';
 import { badInput, UserError } from '../user-error.ts';
 import type { Flags } from './configure.ts';
 import { readNodeSettings } from './configure.ts';
-import { waitForParentExit } from './parent-exit.ts';
 
 /** Time for which a failed node still replies to health probes with the reason, before it exits. */
 const FAILURE_VISIBLE_MS = 1_000;
@@ -35,7 +34,7 @@ const SIGTERM_STATUS = 128 + constants.signals.SIGTERM;
  */
 export async function serve(flags: Flags): Promise<ExitStatus> {
   const configuration = readNodeSettings(flags, process.env);
-  const stopped = Promise.race([waitForSignal('SIGTERM'), waitForSignal('SIGINT'), waitForParentExit()]);
+  const stopped = waitForStop();
   const crashed = new Promise<Error>((resolve) => process.on('uncaughtException', resolve));
   // At the limit of a file's size, a write should fail as on a full disk. By default this signal ends the process.
   process.on('SIGXFSZ', () => {});
@@ -116,6 +115,14 @@ export function makeDataFolder(path: string): void {
   }
 }
 
-function waitForSignal(signal: NodeJS.Signals): Promise<string> {
-  return new Promise((resolve) => process.once(signal, () => resolve(signal)));
+/**
+ * Resolves with the reason when this process should stop: on SIGINT or SIGTERM, or when the parent that started it with a
+ * channel has exited. The channel does not keep this process running.
+ */
+export function waitForStop(): Promise<string> {
+  return new Promise((resolve) => {
+    for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => resolve(signal));
+    process.once('disconnect', () => resolve('its parent process has exited'));
+    process.channel?.unref();
+  });
 }

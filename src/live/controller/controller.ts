@@ -12,7 +12,6 @@ import type { ControllerOptions } from './worker-pool.ts';
 import { WorkerPool } from './worker-pool.ts';
 
 const REQUEST_TIMEOUT_MS = 30_000;
-const KEEP_ALIVE_MS = 65_000;
 
 /** Runs the nodes of a cluster as processes, and serves the page and the HTTP API of the whole cluster. */
 export class Controller {
@@ -41,7 +40,7 @@ export class Controller {
     this.#options = options;
     this.#release = release;
     this.pool = new WorkerPool(options, () => this.#eventFeed.refresh());
-    this.#http = createHttpServer({ keepAliveMs: KEEP_ALIVE_MS, requestTimeoutMs: REQUEST_TIMEOUT_MS });
+    this.#http = createHttpServer(REQUEST_TIMEOUT_MS);
     this.#eventFeed = new EventFeed(() => readClusterEvents(this.pool, options));
     this.#http.on('request', createControllerHandler(this.pool, options, this.#eventFeed));
     // Only nodes speak gRPC and have pipes.

@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { readBody } from '../rest/body.ts';
+import { ENVELOPE_BYTES, readBody } from '../rest/body.ts';
 import { parseKeyInPath } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
@@ -19,8 +19,6 @@ interface Dump {
 }
 const EMPTY_DUMP: Dump = { data: {}, versions: {} };
 
-/** Room for the other fields of a request, beside its value. */
-const ENVELOPE_BYTES = 1_024;
 /** Headers without which a write would mean something else. */
 const WRITE_HEADERS = ['if-match', 'if-none-match', 'idempotency-key', 'idempotency-repeated'];
 

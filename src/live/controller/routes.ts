@@ -3,7 +3,7 @@ import { must } from '../../lib/assert.ts';
 import { handleControllerPage } from '../compat/controller-pages.ts';
 import { getEffectiveMethod } from '../compat/key-pages.ts';
 import { AccessControl, isSafeMethod } from '../rest/access-control.ts';
-import { parseJson, readBody } from '../rest/body.ts';
+import { readBodyField } from '../rest/body.ts';
 import { NODE_ROUTES } from '../rest/node-routes.ts';
 import {
   createOpenApi,
@@ -27,8 +27,6 @@ import { findIncident } from './incident.ts';
 import { collectRecords, forwardRead, forwardToAnyNode, forwardWrite } from './key-proxy.ts';
 import { serveSite } from './site.ts';
 import type { ControllerOptions, WorkerPool } from './worker-pool.ts';
-
-const MAX_BODY_BYTES = 4_096;
 
 interface ControllerContext {
   readonly pool: WorkerPool;
@@ -139,7 +137,7 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
       409: problemResponse('It has another one'),
     },
     handle: async ({ options }, { request }) =>
-      json(confirmReplicationFactor(parseJson(await readBody(request, MAX_BODY_BYTES)), options)),
+      json(confirmReplicationFactor(await readBodyField(request, 'replica_count'), options)),
   },
   'POST /cluster/nodes': {
     summary: 'Start another node, which joins the ring',
@@ -224,9 +222,7 @@ function checkSameOrigin(method: string, headers: IncomingHttpHeaders): void {
 }
 
 /** The replication factor is fixed when a cluster is founded: this only confirms it. @throws Problem */
-function confirmReplicationFactor(body: unknown, { replicas }: ControllerOptions): unknown {
-  const requested =
-    typeof body === 'object' && body !== null && 'replica_count' in body ? body.replica_count : undefined;
+function confirmReplicationFactor(requested: unknown, { replicas }: ControllerOptions): unknown {
   if (!Number.isInteger(requested) || Number(requested) < 1 || Number(requested) > 7)
     throw badRequest('the body must be {"replica_count": n}, with n from 1 to 7');
   if (requested !== replicas)

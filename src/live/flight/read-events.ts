@@ -4,6 +4,9 @@ import type { Seat } from '../../core/membership/seat.ts';
 import { writtenValue } from '../../core/operation.ts';
 import type { Settings } from '../../core/settings.ts';
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
+import { CorruptDataError } from '../codec/reader.ts';
+import { ServeError } from '../serve-error.ts';
+import { findRecords } from './record-files.ts';
 import { replayFlight } from './replay-flight.ts';
 
 /** An event of a recorded node. */
@@ -91,4 +94,21 @@ function getSubject(event: TraceEvent): string | undefined {
   const { note } = event;
   if (note.kind === 'epoch-adopted') return 'ring';
   return note.kind.startsWith('member-') && 'member' in note ? `n${note.member}` : undefined;
+}
+
+/**
+ * Reads what all nodes of a cluster recorded in a range of time. Records of another version are left out.
+ * @param range its `maxEvents` is divided among the nodes
+ */
+export function readFlights(flight: string, range: FlightTimeRange): readonly FlightEvents[] {
+  const records = findRecords(flight);
+  const maxEvents = Math.ceil(range.maxEvents / Math.max(1, records.length));
+  return records.flatMap((path) => {
+    try {
+      return [readFlightEvents(path, { ...range, maxEvents })];
+    } catch (error) {
+      if (error instanceof CorruptDataError || error instanceof ServeError) return [];
+      throw error;
+    }
+  });
 }

@@ -9,7 +9,7 @@ export function formatRecordPath(flight: string, number: number): string {
 }
 
 /** The path to which the record of the previous incarnation is moved: `n1.before.rec` for `n1.rec`. */
-export function formatPreviousRecordPath(path: string): string {
+function formatPreviousRecordPath(path: string): string {
   const { dir, name, ext } = parse(path);
   return format({ dir, name: `${name}.before`, ext });
 }

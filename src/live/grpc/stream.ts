@@ -190,7 +190,7 @@ export class PeerStream {
 const NO_CONNECTION = /^No connection established\. Last error: (?:Error: )?(.*?)\.?\s*Resolution note: /s;
 
 /** Explains why a call has ended. The text is the same each time for the same cause, so that it is logged once. */
-export function explainClosed(error: Error): string {
+function explainClosed(error: Error): string {
   const details = 'details' in error && typeof error.details === 'string' ? error.details : '';
   const why = NO_CONNECTION.exec(details)?.[1] ?? (details === '' ? error.message : details);
   if (/wrong version number/.test(why))

@@ -3,6 +3,17 @@ import type { IncomingMessage } from 'node:http';
 import { brotliDecompress, gunzip, inflate } from 'node:zlib';
 import { badRequest, Problem } from './problem.ts';
 
+/** Room in the body of a write for everything but its value. */
+export const ENVELOPE_BYTES = 1_024;
+/** Limit of the bodies of operators' requests. */
+const MAX_COMMAND_BYTES = 4_096;
+
+/** Reads a field of the small JSON object that an operator has sent. @throws Problem if the body is no JSON */
+export async function readBodyField(request: IncomingMessage, name: string): Promise<unknown> {
+  const body = parseJson(await readBody(request, MAX_COMMAND_BYTES));
+  return typeof body === 'object' && body !== null ? Reflect.get(body, name) : undefined;
+}
+
 /** Reads the body as text. @throws Problem if it is larger than `maxBytes`, or not valid UTF-8 */
 export async function readBody(request: IncomingMessage, maxBytes: number): Promise<string> {
   const encoding = request.headers['content-encoding']?.trim().toLowerCase() ?? 'identity';

@@ -3,18 +3,17 @@ import { createServer, STATUS_CODES } from 'node:http';
 import { LIMITS } from '../limits.ts';
 import { Problem } from './problem.ts';
 
+/** A connection without a request for this long is closed. Longer than the minute that load balancers keep theirs. */
+export const IDLE_TIMEOUT_MS = 65_000;
+
 /**
  * An HTTP server that does not listen, but is passed connections.
- * @param options.requestTimeoutMs a connection whose request stalls for this long is closed
+ * @param requestTimeoutMs a connection whose request stalls for this long is closed
  */
-export function createHttpServer(options: {
-  readonly keepAliveMs: number;
-  readonly requestTimeoutMs: number;
-}): Server {
-  const { keepAliveMs, requestTimeoutMs } = options;
+export function createHttpServer(requestTimeoutMs: number): Server {
   const http = createServer({
     maxHeaderSize: LIMITS.headBytes,
-    keepAliveTimeout: keepAliveMs,
+    keepAliveTimeout: IDLE_TIMEOUT_MS,
     requestTimeout: requestTimeoutMs,
     headersTimeout: requestTimeoutMs,
     connectionsCheckingInterval: Math.ceil(requestTimeoutMs / 2),

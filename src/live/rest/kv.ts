@@ -6,7 +6,7 @@ import { choosePath } from '../../core/replication/level.ts';
 import { formatVersion } from '../../core/version.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import type { DecisionNote } from '../runtime/runtime.ts';
-import { parseJson } from './body.ts';
+import { ENVELOPE_BYTES, parseJson } from './body.ts';
 import { computeEtag, isUnchanged, matchesEtag } from './etag.ts';
 import { findLossyNumber } from './lossy-number.ts';
 import { exceedsBytes, Parameters, parseKeyInPath } from './parameters.ts';
@@ -20,8 +20,6 @@ export interface KvOptions {
   readonly maxValueBytes: number;
 }
 
-/** Room in a request body for everything but the value. */
-const ENVELOPE_BYTES = 1_024;
 const READ_PARAMETERS = ['level', 'timeout_ms'];
 const WRITE_PARAMETERS = [...READ_PARAMETERS, 'ttl_ms', 'sloppy'];
 /** An expected value that never matches: stored values are JSON, and this text is not. */

@@ -5,12 +5,11 @@ import type { RingChangeRequest } from '../../core/ownership/ring-change-request
 import { tryParseJson } from '../../lib/json.ts';
 import type { HttpClient } from '../http-client.ts';
 import type { LiveNode } from '../live-node.ts';
-import { parseJson, readBody } from './body.ts';
+import { readBodyField } from './body.ts';
 import { badRequest, Problem } from './problem.ts';
 import type { HttpReply } from './reply.ts';
 import { json } from './reply.ts';
 
-const MAX_BODY_BYTES = 4_096;
 const ACTIONS = ['cancel', 'halt', 'go-on'] as const;
 
 /** Changes of the ring that operators request. The reply comes at once; `GET /ring` shows when a change is done. */
@@ -82,8 +81,7 @@ export class RingChanges {
 
   /** Cancels, halts or continues the pending change. @throws Problem if there is none */
   async change(request: IncomingMessage): Promise<HttpReply> {
-    const body = parseJson(await readBody(request, MAX_BODY_BYTES));
-    const requested = typeof body === 'object' && body !== null && 'action' in body ? body.action : undefined;
+    const requested = await readBodyField(request, 'action');
     const action = ACTIONS.find((word) => word === requested);
     if (action === undefined)
       throw badRequest(`the body must be {"action": …}; allowed: ${ACTIONS.join(', ')}`);

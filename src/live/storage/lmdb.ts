@@ -10,9 +10,11 @@ import { CorruptDataError, Reader } from '../codec/reader.ts';
 import { Writer } from '../codec/writer.ts';
 import type { Engine, Recovery } from './engine.ts';
 import { checkLmdbFile } from './lmdb-header.ts';
-import { LOW_TABLE_KEY_COUNT, readWrapped } from './lmdb-wrapped.ts';
 import { RecoveredEntries } from './recovered-entries.ts';
 import { StorageError } from './storage-error.ts';
+
+/** Number of keys in the first table of the log, whose keys have 32 bits. */
+const LOW_TABLE_KEY_COUNT = 2 ** 32;
 
 /** Format 2 has no entry from index `LOW_TABLE_KEY_COUNT` on, so version 0.1.0 can read it. */
 const FORMATS = [2, 3];
@@ -251,5 +253,22 @@ function decode(encoded: Buffer): LogEntry | undefined {
   } catch (error) {
     if (error instanceof CorruptDataError) return undefined;
     throw error;
+  }
+}
+
+/**
+ * Reads entries with indexes from `LOW_TABLE_KEY_COUNT` on, as version 0.1.0 wrote them: its keys wrapped around to 0.
+ * @param firstIndex index at which reading starts, since the snapshot replaces all entries before it
+ */
+function readWrapped(
+  log: Database<Buffer, number>,
+  firstIndex: number,
+): readonly (readonly [index: number, entry: Buffer])[] {
+  const wrapped: [number, Buffer][] = [];
+  if (firstIndex < LOW_TABLE_KEY_COUNT && log.get(LOW_TABLE_KEY_COUNT - 1) === undefined) return wrapped;
+  for (let index = Math.max(firstIndex, LOW_TABLE_KEY_COUNT); ; index += 1) {
+    const entry = log.get(index % LOW_TABLE_KEY_COUNT);
+    if (entry === undefined) return wrapped;
+    wrapped.push([index, entry]);
   }
 }

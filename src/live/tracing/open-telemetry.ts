@@ -6,7 +6,6 @@ import { detectResources, envDetector, resourceFromAttributes } from '@opentelem
 import { BasicTracerProvider, BatchSpanProcessor } from '@opentelemetry/sdk-trace-base';
 import type { NodeId } from '../../core/ids.ts';
 import type { Message } from '../../core/message.ts';
-import { RecentMap } from './recent-map.ts';
 import type { ServerSpan, SpanResult, TraceMark, Tracing } from './tracing.ts';
 import { listRequestReferences } from './tracing.ts';
 
@@ -98,4 +97,32 @@ function parseParent(traceparent: string | undefined): Context {
 function formatTraceparent(span: Span): string {
   const { traceId, spanId, traceFlags } = span.spanContext();
   return `00-${traceId}-${spanId}-${traceFlags.toString(16).padStart(2, '0')}`;
+}
+
+/** A map with a limit of entries. Beyond it, the entry that was set first is dropped. */
+class RecentMap<Name, Value> {
+  readonly #max: number;
+  readonly #entries = new Map<Name, Value>();
+
+  constructor(max: number) {
+    this.#max = max;
+  }
+
+  get(name: Name): Value | undefined {
+    return this.#entries.get(name);
+  }
+
+  set(name: Name, value: Value): void {
+    this.#entries.delete(name);
+    this.#entries.set(name, value);
+    if (this.#entries.size <= this.#max) return;
+    for (const oldest of this.#entries.keys()) {
+      this.#entries.delete(oldest);
+      return;
+    }
+  }
+
+  delete(name: Name): void {
+    this.#entries.delete(name);
+  }
 }

@@ -11,7 +11,9 @@ test('the size of a cluster comes from flags, the environment or a file, in this
   t.deepEqual(
     readClusterSettings({ port: '9000', config: file }, { ORRERY_NODES: '1', ORRERY_PORT: '8000' }),
     {
-      ...{ nodes: 1, host: 'localhost', port: 9_000 },
+      nodes: 1,
+      host: 'localhost',
+      port: 9_000,
     },
   );
   t.like(readNodeSettings({}, { ORRERY_CONFIG: file }), { maxValueBytes: 9, logLevel: 'warn' });

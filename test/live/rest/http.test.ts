@@ -5,8 +5,8 @@ import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { openLoneServer } from '../lone-server.ts';
 
-async function open(t: ExecutionContext, given = {}) {
-  const { address } = await openLoneServer(t, given);
+async function open(t: ExecutionContext, settings = {}) {
+  const { address } = await openLoneServer(t, settings);
   return (method: string, path: string, more: RequestInit = {}) =>
     fetch(`http://${address}${path}`, { method, ...more });
 }

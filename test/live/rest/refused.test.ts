@@ -19,7 +19,7 @@ test.serial('a value that could not be stored exactly is refused, over HTTP and 
     const { status, body } = await send('PUT', url, `{"value":${value}}`);
     t.is(status, 400);
     t.regex(body, why);
-    const refused = (await store.ask('Put', { key: 'k', value })) as { status: string; why: string };
+    const refused = (await store.call('Put', { key: 'k', value })) as { status: string; why: string };
     t.is(refused.status, 'INVALID_ARGUMENT');
     t.regex(refused.why, why);
   }

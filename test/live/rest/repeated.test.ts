@@ -51,11 +51,11 @@ test.serial(
     t.is((await send('GET', `http://${address}/kv/k`, undefined, name)).status, 200);
 
     const write = { key: 'k', value: '2', idempotencyKey: 'a-call-of-grpc' };
-    t.like(await store.ask('Put', write), { status: 'INVALID_ARGUMENT' });
-    t.like(await store.ask('Put', { ...write, level: 'CAS' }), { replicas: 1 });
-    await store.ask('Put', { key: 'k', value: '3', level: 'CAS' });
-    t.like(await store.ask('Put', { ...write, level: 'CAS', idempotencyRepeated: true }), { replicas: 1 });
-    t.like(await store.ask('Get', { key: 'k' }), { value: '3' });
+    t.like(await store.call('Put', write), { status: 'INVALID_ARGUMENT' });
+    t.like(await store.call('Put', { ...write, level: 'CAS' }), { replicas: 1 });
+    await store.call('Put', { key: 'k', value: '3', level: 'CAS' });
+    t.like(await store.call('Put', { ...write, level: 'CAS', idempotencyRepeated: true }), { replicas: 1 });
+    t.like(await store.call('Get', { key: 'k' }), { value: '3' });
   },
 );
 
@@ -81,7 +81,7 @@ test.serial('a different write with a used Idempotency-Key gets 422 and does not
   );
   t.regex(others[0]?.body ?? '', /send it with a new one/);
   const write = { key: 'k', value: '2', level: 'CAS', idempotencyKey: 'one-creation' };
-  t.like(await store.ask('Put', write), { status: 'INVALID_ARGUMENT' });
+  t.like(await store.call('Put', write), { status: 'INVALID_ARGUMENT' });
   t.is((await send('POST', url, '{ "value": 1 }', { ...named, ...AGAIN })).status, 201);
   t.regex((await send('GET', url)).body, /"value":"since"/);
 });

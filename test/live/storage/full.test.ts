@@ -113,6 +113,6 @@ for (const rows of [0, 3])
       return;
     }
     const program = join(repositoryRoot, 'dist/test/live/storage/keep-without-room.js');
-    const said = runShell(`'${process.execPath}' '${program}' . ${rows}`, folder);
-    t.is(said, 'waits for room\nroom\nkept\n');
+    const output = runShell(`'${process.execPath}' '${program}' . ${rows}`, folder);
+    t.is(output, 'waits for room\nroom\nkept\n');
   });

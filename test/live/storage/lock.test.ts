@@ -53,8 +53,8 @@ test('of several processes that lock a folder at once, at most one succeeds', as
   const folder = temporaryFolder(t);
   let held = 0;
   for (let round = 0; round < 5; round += 1) {
-    const wanted = await Promise.allSettled([lockFolder(folder), lockFolder(folder), lockFolder(folder)]);
-    const locks = wanted.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
+    const attempts = await Promise.allSettled([lockFolder(folder), lockFolder(folder), lockFolder(folder)]);
+    const locks = attempts.flatMap((attempt) => (attempt.status === 'fulfilled' ? [attempt.value] : []));
     t.true(locks.length <= 1);
     for (const lock of locks) lock.release();
     held += locks.length;
@@ -72,8 +72,8 @@ test('of several machines that lock a shared folder at once, at most one succeed
   for (const left of [undefined, '1 1 fourth some-id 7\n']) {
     const folder = temporaryFolder(t);
     if (left !== undefined) writeFileSync(join(folder, 'lock'), left);
-    const wanted = await Promise.allSettled(machines.map((machine) => lockFolder(folder, machine)));
-    const locks = wanted.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
+    const attempts = await Promise.allSettled(machines.map((machine) => lockFolder(folder, machine)));
+    const locks = attempts.flatMap((attempt) => (attempt.status === 'fulfilled' ? [attempt.value] : []));
     t.is(locks.length, 1);
     for (const lock of locks) {
       await lock.check();

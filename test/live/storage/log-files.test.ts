@@ -10,7 +10,7 @@ test('a node that starts again and again keeps few files, and all that it stored
     const engine = new LogFiles(folder);
     const { entries, nextIndex, corrupt } = await engine.recover();
     const held = new Map(
-      entries.flatMap((one) => ('record' in one ? [[one.record.key, one.record.value]] : [])),
+      entries.flatMap((entry) => ('record' in entry ? [[entry.record.key, entry.record.value]] : [])),
     );
     const last = Array.from({ length: Math.min(7, index) }, (_, back) => createPut(index - 1 - back));
     for (const put of last) if ('record' in put) t.is(held.get(put.record.key), put.record.value);
