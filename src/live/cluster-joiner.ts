@@ -128,7 +128,7 @@ export class ClusterJoiner {
     const shouldJoin = firstSeed !== ownAddress;
     if (this.conflict !== undefined || !isNew || (epoch === 1 && !shouldJoin)) return why;
     this.#node.stopServing();
-    const keyCount = runtime.node?.heldKeys().length;
+    const keyCount = runtime.node?.storageSize.keyCount;
     if (keyCount === 0) this.#leaveOwnCluster(address);
     else {
       this.conflict = formatOtherCluster(address, keyCount ?? 0, configuration.data);

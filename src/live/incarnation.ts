@@ -93,7 +93,7 @@ export class Incarnation {
     if (this.#isLeaving || this.runtime.node?.hasLeft !== true) return;
     this.#isLeaving = true;
     const deadline = performance.now() + HAND_OVER_TIMEOUT_MS;
-    while ((this.runtime.node?.heldKeys().length ?? 0) > 0 && performance.now() < deadline)
+    while ((this.runtime.node?.storageSize.keyCount ?? 0) > 0 && performance.now() < deadline)
       await sleep(HAND_OVER_CHECK_INTERVAL_MS);
     this.#onLeft();
   }

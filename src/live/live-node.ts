@@ -239,7 +239,6 @@ export class LiveNode {
       token: configuration.token,
       method: loadTalkMethod(),
       tls: () => tls?.current,
-      hasPipes: tracing === undefined,
       route: (to) => faultInjection?.route(to) ?? to,
       addressBook: this.addressBook,
       // A node that has not entered a cluster cannot admit others, even if its replication factor is known.

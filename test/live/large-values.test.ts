@@ -7,7 +7,7 @@ import test from 'ava';
 import { Client } from '../../src/client/client.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { writeCertificate } from './certificate.ts';
-import { send } from './clients.ts';
+import { listen, send } from './clients.ts';
 import { openLoneServer } from './lone-server.ts';
 import { freePorts, Running, until } from './running.ts';
 import { StoreClient } from './store-client.ts';
@@ -67,43 +67,49 @@ class LongLink {
   }
 }
 
-test.serial(
-  'nodes with TLS send a value of 1 MB to each other without waiting for the other side',
-  async (t) => {
-    const { cert, key } = writeCertificate(temporaryFolder(t));
-    const link = new LongLink();
-    const firstPort = await freePorts(2);
-    const openNode = async (port: number, settings: object) => {
-      const advertise = await link.openProxy(t, port);
-      const listen = `127.0.0.1:${port}`;
-      const { node } = await openLoneServer(t, {
-        listen,
-        advertise,
-        tlsCert: cert,
-        tlsKey: key,
-        tlsCa: cert,
-        ...settings,
-      });
-      const client = new Client({ nodes: [listen], ca: readFileSync(cert, 'utf8') });
-      t.teardown(() => client.close());
-      return { node, client };
-    };
-    const first = await openNode(firstPort, { replicas: 2 });
-    const second = await openNode(firstPort + 1, { replicas: undefined, join: [first.node.address] });
-    await until(
-      'two owners',
-      async () =>
-        [first, second].every(({ node }) => {
-          const epoch = node.runtime?.process.epoch;
-          return node.unreadyReason === undefined && epoch?.owners.length === 2 && epoch.target === undefined;
-        }) || undefined,
-    );
-    link.isHolding = true;
-    const value = 'x'.repeat(1_000_000);
-    for (const [index, { client }] of [first, second].entries())
-      void client.ask('PUT', `/kv/k${index}?timeout_ms=1000`, { value }).catch(() => {});
-    await t.notThrowsAsync(
-      until('both values on their way', async () => link.heldBytes > 2 * value.length || undefined),
-    );
-  },
-);
+for (const features of ['TLS', 'TLS and tracing'])
+  test.serial(
+    `nodes with ${features} send a value of 1 MB to each other without waiting for the other side`,
+    async (t) => {
+      const { cert, key } = writeCertificate(temporaryFolder(t));
+      const collector = await listen(t, (_, response) => response.end('{}'));
+      const tracing = features === 'TLS' ? {} : { otlpEndpoint: `http://${collector}` };
+      const link = new LongLink();
+      const firstPort = await freePorts(2);
+      const openNode = async (port: number, settings: object) => {
+        const advertise = await link.openProxy(t, port);
+        const address = `127.0.0.1:${port}`;
+        const { node } = await openLoneServer(t, {
+          listen: address,
+          advertise,
+          tlsCert: cert,
+          tlsKey: key,
+          tlsCa: cert,
+          ...tracing,
+          ...settings,
+        });
+        const client = new Client({ nodes: [address], ca: readFileSync(cert, 'utf8') });
+        t.teardown(() => client.close());
+        return { node, client };
+      };
+      const first = await openNode(firstPort, { replicas: 2 });
+      const second = await openNode(firstPort + 1, { replicas: undefined, join: [first.node.address] });
+      await until(
+        'two owners',
+        async () =>
+          [first, second].every(({ node }) => {
+            const epoch = node.runtime?.process.epoch;
+            return (
+              node.unreadyReason === undefined && epoch?.owners.length === 2 && epoch.target === undefined
+            );
+          }) || undefined,
+      );
+      link.isHolding = true;
+      const value = 'x'.repeat(1_000_000);
+      for (const [index, { client }] of [first, second].entries())
+        void client.ask('PUT', `/kv/k${index}?timeout_ms=1000`, { value }).catch(() => {});
+      await t.notThrowsAsync(
+        until('both values on their way', async () => link.heldBytes > 2 * value.length || undefined),
+      );
+    },
+  );

@@ -21,7 +21,6 @@ import { until } from './running.ts';
 class RecordingCall extends EventEmitter {
   readonly metadata = new Metadata();
   readonly sent: Frame[] = [];
-  readonly writableLength = 0;
   writable = true;
 
   write(frame: Frame): boolean {
@@ -60,7 +59,6 @@ function openMesh(receive: (from: NodeId, message: Message) => void = () => {}, 
     log: openLog('silent'),
     tracing: undefined,
     tls: () => undefined,
-    hasPipes: false,
     replicas: () => knows.replicas,
     ringIdentity: () => ({}),
     receive,
@@ -73,9 +71,9 @@ function openMesh(receive: (from: NodeId, message: Message) => void = () => {}, 
     mesh.reconnect();
   };
   const call = () => {
-    const one = new RecordingCall();
-    mesh.accept(one as unknown as ServerDuplexStream<Frame, Frame>);
-    return one;
+    const recording = new RecordingCall();
+    mesh.accept(recording as unknown as ServerDuplexStream<Frame, Frame>);
+    return recording;
   };
   return { mesh, begin, call };
 }

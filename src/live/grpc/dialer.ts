@@ -36,7 +36,6 @@ export class Dialer {
   readonly #method: MethodDefinition<Frame, Frame>;
   readonly #tls: () => Tls | undefined;
   readonly #token: string | undefined;
-  readonly #usesPipes: boolean;
   readonly #listener: StreamListener;
   readonly #onOpened: (stream: PeerStream) => void;
   readonly #onRefused: (why: string) => void;
@@ -53,8 +52,6 @@ export class Dialer {
       /** The files for the next connection; undefined without TLS. */
       readonly tls: () => Tls | undefined;
       readonly token: string | undefined;
-      /** Use a pipe for messages if the peer offers one. */
-      readonly usesPipes: boolean;
       readonly listener: StreamListener;
       /** Called with a stream on which nothing was sent yet. */
       readonly opened: (stream: PeerStream) => void;
@@ -66,7 +63,6 @@ export class Dialer {
     this.#method = options.method;
     this.#tls = options.tls;
     this.#token = options.token;
-    this.#usesPipes = options.usesPipes;
     this.#listener = options.listener;
     this.#onOpened = options.opened;
     this.#onRefused = options.refused;
@@ -92,7 +88,7 @@ export class Dialer {
       onHello: (stream, hello) => {
         const why = this.#listener.onHello(stream, hello);
         if (why === undefined) this.#failures = 0;
-        if (why === undefined && this.#usesPipes && hello.pass)
+        if (why === undefined && hello.pass)
           stream.attachPipe(
             Pipe.open(this.address, hello.pass, this.#tls(), (frame) => stream.receiveMessages(frame)),
           );

@@ -29,8 +29,6 @@ export interface MeshOptions {
   readonly method: MethodDefinition<Frame, Frame>;
   /** The files for new connections; undefined without TLS. */
   readonly tls: () => Tls | undefined;
-  /** Whether messages may go through pipes: only without tracing. */
-  readonly hasPipes: boolean;
   readonly addressBook: AddressBook;
   /** The address to dial in place of another one. */
   readonly route: (address: string) => string;
@@ -126,14 +124,13 @@ export class Mesh {
   /** Connects to an address, and reconnects whenever the stream is lost. */
   dial(address: string): void {
     if (this.#stopped || this.#dialers.has(address) || this.#ownAddresses.has(address)) return;
-    const { method, tls, token, route, hasPipes, refused } = this.#options;
+    const { method, tls, token, route, refused } = this.#options;
     this.#dialers.set(
       address,
       new Dialer(route(address), {
         method,
         tls,
         token,
-        usesPipes: hasPipes,
         opened: (stream) => stream.sendHello(this.#createHello()),
         refused: (why) => refused(address, why),
         listener: this.#createListener(address),
@@ -143,7 +140,7 @@ export class Mesh {
 
   /** Accepts a stream that a peer has opened. */
   accept(call: ServerDuplexStream<Frame, Frame>): void {
-    const { token, hasPipes } = this.#options;
+    const { token } = this.#options;
     // The library ends the call with the status of an emitted error.
     const refuse = (code: status, details: string) =>
       call.emit('error', Object.assign(new Error(details), { code, details }));
@@ -151,7 +148,6 @@ export class Mesh {
       return void refuse(status.UNAUTHENTICATED, 'the cluster has another token: give the same --token');
     const listener = this.#createListener(undefined);
     const stream = new PeerStream(call, false, (why) => refuse(status.FAILED_PRECONDITION, why), listener);
-    if (!hasPipes) return stream.sendHello(this.#createHello());
     const pass = randomBytes(SECRET_BYTES);
     this.#pipeOffers.set(pass.toString('hex'), stream);
     call.once('close', () => this.#pipeOffers.delete(pass.toString('hex')));

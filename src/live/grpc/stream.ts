@@ -11,12 +11,13 @@ import { HEAD_BYTES } from './pipe.ts';
 
 /** Limit of unsent bytes to one peer. Beyond it messages are dropped, as on an overloaded network. */
 const MAX_WAITING_BYTES = 64 * 1024 * 1024;
+/** What a gRPC server accepts in one round trip: the initial window of HTTP/2 (RFC 9113, §6.9.2). */
+const WINDOW_BYTES = 65_535;
 
 /** The common interface of both ends of a gRPC call. */
 export interface Call {
   readonly writable: boolean;
-  readonly writableLength: number;
-  write(frame: Frame): boolean;
+  write(frame: Frame, onWritten?: () => void): boolean;
   end(): unknown;
   on(event: 'data', listener: (frame: Frame) => void): unknown;
   on(event: 'end' | 'close', listener: () => void): unknown;
@@ -46,6 +47,10 @@ export class PeerStream {
   readonly #unsent = new Writer();
   #isFlushScheduled = false;
   #pipe: Pipe | undefined;
+  /** Whether marks of traces were sent. */
+  #isTraced = false;
+  /** Bytes of messages that were written to the call, and that it has not passed on yet. */
+  #callBacklogBytes = 0;
   #isClosed = false;
   /** False as soon as an invalid frame has arrived. */
   #isValid = true;
@@ -85,6 +90,7 @@ export class PeerStream {
 
   /** The mark belongs to messages that are sent after it. */
   sendTraceMark(mark: TraceMark): void {
+    this.#isTraced = true;
     this.#write({ mark });
   }
 
@@ -102,7 +108,7 @@ export class PeerStream {
 
   /** Sends a message with the next frame. @param message in its binary encoding */
   send(message: Uint8Array): void {
-    const waitingBytes = this.#call.writableLength + (this.#pipe?.waitingBytes ?? 0);
+    const waitingBytes = this.#callBacklogBytes + (this.#pipe?.waitingBytes ?? 0);
     if (waitingBytes + this.#unsent.length > MAX_WAITING_BYTES) {
       this.droppedCount += 1;
       return;
@@ -135,12 +141,17 @@ export class PeerStream {
     this.#isFlushScheduled = false;
     if (this.#unsent.length === 0) return;
     const frame = this.#unsent.take();
-    if (this.#pipe?.isOpen === true) this.#pipe.send(frame);
-    else this.#write({ messages: frame.subarray(HEAD_BYTES) });
+    // In the pipe, messages could overtake their marks. That costs spans at most, so it is better than waiting for the window.
+    const followsMarks = this.#isTraced && this.#callBacklogBytes + frame.length <= WINDOW_BYTES;
+    if (this.#pipe?.isOpen === true && !followsMarks) return this.#pipe.send(frame);
+    this.#callBacklogBytes += frame.length;
+    this.#write({ messages: frame.subarray(HEAD_BYTES) }, () => {
+      this.#callBacklogBytes -= frame.length;
+    });
   }
 
-  #write(frame: Frame): void {
-    if (!this.#isClosed && this.#call.writable) this.#call.write(frame);
+  #write(frame: Frame, onWritten?: () => void): void {
+    if (!this.#isClosed && this.#call.writable) this.#call.write(frame, onWritten);
   }
 
   #receiveFrame({ hello, addresses, messages, mark, room }: Frame): void {
