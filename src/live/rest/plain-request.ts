@@ -42,8 +42,8 @@ const REPLACEMENT = '\ufffd';
 const VERSION = ' HTTP/1.1';
 /** The path after `/kv/`, such as `user:7?level=one`, with characters that need no URL parser. */
 const TARGET = /^[!"$-;=?@-~]+$/;
-/** A header such as `Host: 127.0.0.1`. */
-const HEADER = /^([a-z-]+):[ \t]*([ -~]*?)[ \t]*$/i;
+/** A header such as `Host: 127.0.0.1`. No tab may follow the value, since node:http refuses one after a length. */
+const HEADER = /^([a-z-]+):[ \t]*([ -~]*?) *$/i;
 
 /** Parses the simple requests of one connection. */
 export class PlainRequestReader {

@@ -44,6 +44,7 @@ test('incomplete requests, cut off at any byte, and all others are left to node:
     ['/kv/k', '/kv/k l'],
     ['/kv/k', '/health'],
     ['11', '+11'],
+    ['11', '11\t'],
   ] as const)
     t.is(read(PUT.replace(plain, odd)), undefined, odd);
 });
