@@ -156,9 +156,9 @@ export class LiveNode {
   }
 
   /** host:port of a node, if it is known. */
-  addressOf(node: number): string | null {
+  addressOf(node: NodeId): string | null {
     if (node === this.id) return this.address;
-    return this.addressBook.all().find((entry) => entry.node === node)?.address ?? null;
+    return this.addressBook.get(node)?.address ?? null;
   }
 
   /** The request is repeated until the ring has changed, or this process ends. */

@@ -2,6 +2,7 @@ import test from 'ava';
 import { Client } from '../../src/client/client.ts';
 import type { Change } from '../../src/client/events.ts';
 import { Load, send } from './clients.ts';
+import { sendInvalidFrames } from './invalid-peer.ts';
 import { Running, TestCluster, until } from './running.ts';
 
 const SIZE = 4;
@@ -17,9 +18,9 @@ test.after.always(async () => {
   await cluster?.stop();
 });
 
-const at = (number: number, path: string): string => `http://${cluster.node(number)}${path}`;
+const urlOf = (number: number, path: string): string => `http://${cluster.node(number)}${path}`;
 const put = (number: number, key: string, value: unknown, query = '') =>
-  send('PUT', at(number, `/kv/${key}${query}`), JSON.stringify({ value }));
+  send('PUT', urlOf(number, `/kv/${key}${query}`), JSON.stringify({ value }));
 
 test.serial(
   'a put succeeds when a quorum has it, and reaches the third replica in the background',
@@ -45,14 +46,14 @@ test.serial(
 test.serial('every node serves every key', async (t) => {
   await put(2, 'everywhere', 'x');
   for (let number = 1; number <= SIZE; number += 1) {
-    const { status, body } = await send('GET', at(number, '/kv/everywhere'));
+    const { status, body } = await send('GET', urlOf(number, '/kv/everywhere'));
     t.is(status, 200);
     t.deepEqual(JSON.parse(body), { found: true, value: 'x', node_id: number });
   }
-  t.is((await send('DELETE', at(4, '/kv/everywhere'))).status, 200);
-  const gone = await send('GET', at(1, '/kv/everywhere'));
+  t.is((await send('DELETE', urlOf(4, '/kv/everywhere'))).status, 200);
+  const gone = await send('GET', urlOf(1, '/kv/everywhere'));
   t.deepEqual([gone.status, gone.body], [404, '{"found":false}']);
-  t.is((await send('DELETE', at(3, '/kv/everywhere'))).status, 404);
+  t.is((await send('DELETE', urlOf(3, '/kv/everywhere'))).status, 404);
 });
 
 test.serial('a page of keys has their values, those of other nodes too', async (t) => {
@@ -61,7 +62,7 @@ test.serial('a page of keys has their values, those of other nodes too', async (
   for (let number = 1; number <= SIZE; number += 1) {
     const found: [string, unknown][] = [];
     for (let cursor: string | undefined = ''; cursor !== undefined; ) {
-      const { body } = await send('GET', at(number, `/kv?prefix=paged-&values=true&limit=8${cursor}`));
+      const { body } = await send('GET', urlOf(number, `/kv?prefix=paged-&values=true&limit=8${cursor}`));
       const page = JSON.parse(body) as { results: Record<string, { value: unknown }>; cursor?: string };
       for (const [key, { value }] of Object.entries(page.results)) found.push([key, value]);
       cursor = page.cursor === undefined ? undefined : `&cursor=${page.cursor}`;
@@ -76,17 +77,17 @@ test.serial('a page of keys has their values, those of other nodes too', async (
 test.serial(
   'conditional writes are exact: create once, update an existing key, replace a value that was read',
   async (t) => {
-    const create = () => send('POST', at(1, '/kv/once'), '{"value":1}');
+    const create = () => send('POST', urlOf(1, '/kv/once'), '{"value":1}');
     t.is((await create()).status, 201);
     t.is((await create()).status, 409);
-    const seen = await send('GET', at(2, '/kv/once'));
+    const seen = await send('GET', urlOf(2, '/kv/once'));
     const condition = { 'if-match': String(seen.headers['etag']) };
     const replace = (number: number, value: number) =>
-      send('PUT', at(number, '/kv/once'), JSON.stringify({ value }), condition);
+      send('PUT', urlOf(number, '/kv/once'), JSON.stringify({ value }), condition);
     const both = await Promise.all([replace(3, 2), replace(4, 3)]);
     t.deepEqual(both.map(({ status }) => status).sort(), [200, 412]);
-    t.is((await send('PUT', at(1, '/kv/never'), '{"value":1}', { 'if-match': '*' })).status, 404);
-    t.is((await send('DELETE', at(1, '/kv/once'), undefined, condition)).status, 412);
+    t.is((await send('PUT', urlOf(1, '/kv/never'), '{"value":1}', { 'if-match': '*' })).status, 404);
+    t.is((await send('DELETE', urlOf(1, '/kv/once'), undefined, condition)).status, 412);
   },
 );
 
@@ -95,7 +96,7 @@ test.serial('every consistency level is served, and level one reads what was wri
     t.is((await put(1, `level-${level}`, level, `?level=${level}`)).status, 200, level);
     // At level `one`, the read may reach a replica that does not have the value yet.
     const { body } = await until(`what was written at level ${level}`, async () => {
-      const found = await send('GET', at(1, `/kv/level-${level}?level=${level}`));
+      const found = await send('GET', urlOf(1, `/kv/level-${level}?level=${level}`));
       return level === 'one' && found.status === 404 ? undefined : found;
     });
     t.is((JSON.parse(body) as { value: unknown }).value, level);
@@ -107,14 +108,14 @@ test.serial('keys are listed by prefix, page by page, and several are read at on
   for (const name of names) await put(1, encodeURIComponent(name), name);
   const listed: string[] = [];
   for (let cursor = ''; ; ) {
-    const { body } = await send('GET', at(2, `/kv?prefix=list/&limit=2${cursor}`));
+    const { body } = await send('GET', urlOf(2, `/kv?prefix=list/&limit=2${cursor}`));
     const page = JSON.parse(body) as { keys: string[]; cursor?: string };
     listed.push(...page.keys);
     if (page.cursor === undefined) break;
     cursor = `&cursor=${page.cursor}`;
   }
   t.deepEqual(listed, names);
-  const { body } = await send('GET', at(3, '/kv?key=list/a&key=nobody'));
+  const { body } = await send('GET', urlOf(3, '/kv?key=list/a&key=nobody'));
   t.deepEqual(JSON.parse(body), {
     results: { 'list/a': { found: true, value: 'list/a' }, nobody: { found: false } },
   });
@@ -123,7 +124,7 @@ test.serial('keys are listed by prefix, page by page, and several are read at on
 test.serial('a value with a time to live expires', async (t) => {
   await put(1, 'short', 'lived', '?ttl_ms=50');
   const gone = await until('its end', async () => {
-    const { status } = await send('GET', at(2, '/kv/short'));
+    const { status } = await send('GET', urlOf(2, '/kv/short'));
     return status === 404 ? status : undefined;
   });
   t.is(gone, 404);
@@ -156,26 +157,26 @@ const bad: readonly (readonly [
 test.serial('an invalid request is refused with what is allowed', async (t) => {
   for (const [what, method, path, body, status] of bad) {
     const headers: Record<string, string> = status === 431 ? { bomb: 'x'.repeat(20_000) } : {};
-    const answer = await send(method, at(1, path), body, headers);
+    const answer = await send(method, urlOf(1, path), body, headers);
     t.is(answer.status, status, what);
     if (status === 431) continue;
     t.is(answer.headers['content-type'], 'application/problem+json', what);
     t.true((JSON.parse(answer.body) as { detail: string }).detail.length > 10, what);
   }
-  t.is((await send('GET', at(1, '/health'))).status, 200);
+  t.is((await send('GET', urlOf(1, '/health'))).status, 200);
 });
 
 test.serial(
   'a node serves its metrics and its ring, and the controller its replication factor',
   async (t) => {
     await put(1, 'measured', 1);
-    const { body: metrics } = await send('GET', at(1, '/metrics'));
+    const { body: metrics } = await send('GET', urlOf(1, '/metrics'));
     t.regex(metrics, /orrery_http_requests_total\{method="PUT",status="200"\} \d+/);
     t.regex(metrics, /^orrery_ring_owners 4$/m);
     t.regex(metrics, /^orrery_ring_owners_away 0$/m);
     t.regex(metrics, /^orrery_ring_change_pending 0$/m);
-    t.is((await send('GET', at(1, '/ready'))).status, 200);
-    const { body } = await send('GET', at(1, '/ring'));
+    t.is((await send('GET', urlOf(1, '/ready'))).status, 200);
+    const { body } = await send('GET', urlOf(1, '/ring'));
     t.is((JSON.parse(body) as { members: unknown[] }).members.length, SIZE);
     const config = (count: unknown) =>
       send('POST', `${cluster.controller}/config`, JSON.stringify({ replica_count: count }));
@@ -192,7 +193,7 @@ test.serial(
     const client = new Client({ nodes: [cluster.node(1), '127.0.0.1:1'], level: 'linearizable' });
     t.teardown(() => client.close());
     for (const key of ['near', 'far', 'elsewhere', 'ünicode/%']) {
-      const { body } = await send('GET', at(1, `/partition/${encodeURIComponent(key)}`));
+      const { body } = await send('GET', urlOf(1, `/partition/${encodeURIComponent(key)}`));
       const { status, address } = await client.put(key, [key, null]);
       t.deepEqual(
         [status, address],
@@ -214,7 +215,7 @@ test.serial(
   'a write with an Idempotency-Key happens once, however often and at whichever node it is sent',
   async (t) => {
     const create = (number: number, id: string, repeated: boolean) =>
-      send('POST', at(number, '/kv/named'), '{"value":1}', {
+      send('POST', urlOf(number, '/kv/named'), '{"value":1}', {
         'idempotency-key': id,
         ...(repeated ? { 'idempotency-repeated': 'true' } : {}),
       });
@@ -232,11 +233,10 @@ test.serial(
 );
 
 test.serial('a peer that sends invalid frames is disconnected', async (t) => {
-  const { hostilePeer } = await import('./hostile-peer.ts');
-  t.regex(await hostilePeer(cluster.node(1), 'no hello'), /the first frame is not a Hello/);
-  t.regex(await hostilePeer(cluster.node(1), 'other cluster'), /it belongs to the cluster 'another'/);
-  t.regex(await hostilePeer(cluster.node(1), 'noise'), /it sent an invalid message/);
-  t.is((await send('GET', at(1, '/kv/latent'))).status, 200);
+  t.regex(await sendInvalidFrames(cluster.node(1), 'no hello'), /the first frame is not a Hello/);
+  t.regex(await sendInvalidFrames(cluster.node(1), 'other cluster'), /it belongs to the cluster 'another'/);
+  t.regex(await sendInvalidFrames(cluster.node(1), 'noise'), /it sent an invalid message/);
+  t.is((await send('GET', urlOf(1, '/kv/latent'))).status, 200);
 });
 
 test.serial(
@@ -254,7 +254,7 @@ test.serial(
     };
     const changes = client.watch({ prefix: 'seen/' });
     t.like(await next(changes, ({ key }) => key === 'seen/b'), { value: 2, isDeleted: false });
-    await send('DELETE', at(4, '/kv/seen%2Fa'));
+    await send('DELETE', urlOf(4, '/kv/seen%2Fa'));
     await next(changes, ({ key, isDeleted }) => key === 'seen/a' && isDeleted);
     await put(4, 'seen/c', [3]);
     const { position = '', etag = '' } = await next(changes, ({ key }) => key === 'seen/c');
@@ -329,7 +329,7 @@ test.serial('a node joins and another leaves under load, and no acknowledged wri
   await requests(load, 100);
   await load.stop();
   t.deepEqual(load.failures, []);
-  const { body } = await send('GET', at(1, '/ring'));
+  const { body } = await send('GET', urlOf(1, '/ring'));
   const owners = JSON.parse(body) as { members: { node_id: number; share: number }[]; pending: unknown };
   const { members, pending } = owners;
   t.deepEqual([members.map(({ node_id: id }) => id), pending], [[1, 3, 4, 5], null]);
@@ -338,8 +338,8 @@ test.serial('a node joins and another leaves under load, and no acknowledged wri
   const gone = (await cluster.report()).find(({ node_id: id }) => id === 5);
   t.is((await send('DELETE', `${cluster.controller}/cluster/nodes/5?dead=true`)).status, 409);
   t.is((await send('DELETE', `${cluster.controller}/cluster/nodes/9`)).status, 404);
-  t.is((await send('POST', at(1, '/cluster/change'), '{"action":"cancel"}')).status, 409);
-  t.is((await send('POST', at(1, '/cluster/change'), '{"action":"stop"}')).status, 400);
+  t.is((await send('POST', urlOf(1, '/cluster/change'), '{"action":"cancel"}')).status, 409);
+  t.is((await send('POST', urlOf(1, '/cluster/change'), '{"action":"stop"}')).status, 400);
   t.is(gone?.status, 'online');
   // Lost for good before it is restarted. The others restore three replicas of each key.
   await until('its burial', async () => {
@@ -348,7 +348,7 @@ test.serial('a node joins and another leaves under load, and no acknowledged wri
     return status === 202 ? true : undefined;
   });
   await until('a ring without it', async () => {
-    const ring = JSON.parse((await send('GET', at(1, '/ring'))).body) as typeof owners;
+    const ring = JSON.parse((await send('GET', urlOf(1, '/ring'))).body) as typeof owners;
     return ring.pending === null && ring.members.length === 3 ? true : undefined;
   });
   t.deepEqual(
@@ -372,7 +372,7 @@ async function allFound(
   let turn = 0;
   for (const [key, value] of load.acknowledged) {
     turn += 1;
-    const { body } = await send('GET', at(nodes[turn % nodes.length] ?? 1, `/kv/${key}`));
+    const { body } = await send('GET', urlOf(nodes[turn % nodes.length] ?? 1, `/kv/${key}`));
     if (!body.startsWith(`{"found":true,"value":${value},`)) lost.push(`${key}=${value}: ${body}`);
   }
   t.deepEqual(lost, []);

@@ -1,22 +1,22 @@
 import { cpSync, rmSync } from 'node:fs';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
-import { openPlace } from './place.ts';
+import { openManualCluster } from './manual-cluster.ts';
 import type { Running } from './running.ts';
 import { until } from './running.ts';
 
 /** Three nodes that own a ring. `start` passes the right `--join`. */
 async function openRing(t: ExecutionContext) {
-  const place = await openPlace(t);
-  const { address, ask, data, owners, serve } = place;
+  const cluster = await openManualCluster(t);
+  const { address, get, data, waitForOwners, serve } = cluster;
   const join = ['--join', [0, 1, 2].map(address).join()];
   const start = (index: number, ...words: string[]): Promise<Running> => serve(index, ...join, ...words);
   const first = await serve(0, '--node', '1', '--replicas', '3');
   const others = await Promise.all([start(1, '--node', '2'), start(2, '--node', '3')]);
-  await owners(0, 3);
+  await waitForOwners(0, 3);
   const isReady = (index: number) =>
     until(`node at ${address(index)}`, async () =>
-      (await ask(index, '/ready')).status === 200 ? true : undefined,
+      (await get(index, '/ready')).status === 200 ? true : undefined,
     );
   await Promise.all([0, 1, 2].map(isReady));
   const copy = (from: string, to: string) => {
@@ -24,11 +24,11 @@ async function openRing(t: ExecutionContext) {
     cpSync(from, to, { recursive: true });
   };
   const read = async (index: number, key: string) => {
-    const { status, body } = await ask(index, `/kv/${key}?level=linearizable&timeout_ms=3000`);
+    const { status, body } = await get(index, `/kv/${key}?level=linearizable&timeout_ms=3000`);
     return status === 200 ? (JSON.parse(body) as { readonly value: unknown }).value : status;
   };
   return {
-    ...place,
+    ...cluster,
     start,
     isReady,
     copy,
@@ -39,14 +39,14 @@ async function openRing(t: ExecutionContext) {
 }
 
 test("a process with a copy of a running node's folder refuses all requests, and says why", async (t) => {
-  const { ask, copy, data, isReady, nodes, put, serve, start, address } = await openRing(t);
+  const { get, copy, data, isReady, nodes, put, serve, start, address } = await openRing(t);
   await nodes[2].stop();
   copy(data(2), data(3));
   await start(2);
   await isReady(2);
   const second = await serve(3, '--join', address(0));
   await second.says('another process is node 3');
-  const { status, body } = await ask(3, '/ready');
+  const { status, body } = await get(3, '/ready');
   t.is(status, 503);
   t.true(body.includes(`another process is node 3 at ${address(2)}`), body);
   t.is((await put(3, 'k')).status, 503);
@@ -88,11 +88,11 @@ test('a node with an empty disk and its old number recovers its data from the ot
 });
 
 test('of two processes that start at once with copies of one folder, one becomes the node', async (t) => {
-  const { ask, copy, data, nodes, put, start } = await openRing(t);
+  const { get, copy, data, nodes, put, start } = await openRing(t);
   await nodes[2].stop();
   copy(data(2), data(3));
   await Promise.all([start(2), start(3)]);
-  const statuses = () => Promise.all([2, 3].map(async (index) => (await ask(index, '/ready')).status));
+  const statuses = () => Promise.all([2, 3].map(async (index) => (await get(index, '/ready')).status));
   const ready = await until('one of them', async () => {
     const found = await statuses();
     return found.includes(200) ? found : undefined;

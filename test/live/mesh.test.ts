@@ -45,7 +45,7 @@ function encodeClaim(name: number): Frame {
 
 /** A node that is in no cluster yet. */
 function openMesh(receive: (from: NodeId, message: Message) => void = () => {}, node = 1) {
-  const knows = { replicas: 0 };
+  const cluster = { replicas: 0 };
   const mesh = new Mesh({
     self: { node: nodeId(node), address: '127.0.0.1:2' },
     incarnation: () => 1,
@@ -59,35 +59,35 @@ function openMesh(receive: (from: NodeId, message: Message) => void = () => {}, 
     log: openLog('silent'),
     tracing: undefined,
     tls: () => undefined,
-    replicas: () => knows.replicas,
+    replicas: () => cluster.replicas,
     ringIdentity: () => ({}),
     receive,
     checkPeer: () => undefined,
     refused: () => {},
     addressesChanged: () => {},
   });
-  const begin = () => {
-    knows.replicas = 3;
+  const foundCluster = () => {
+    cluster.replicas = 3;
     mesh.reconnect();
   };
-  const call = () => {
+  const acceptCall = () => {
     const recording = new RecordingCall();
     mesh.accept(recording as unknown as ServerDuplexStream<Frame, Frame>);
     return recording;
   };
-  return { mesh, begin, call };
+  return { mesh, foundCluster, acceptCall };
 }
 
 test('a peer that is waiting to join is reconnected when a cluster is founded, even before its Hello', (t) => {
-  const { mesh, begin, call } = openMesh();
+  const { mesh, foundCluster, acceptCall } = openMesh();
   t.teardown(() => mesh.stop());
-  const [early, late] = [call(), call()];
+  const [early, late] = [acceptCall(), acceptCall()];
   early.emit('data', { hello: WAITING });
-  begin();
+  foundCluster();
   t.false(early.writable, 'it was told that no peer can admit it');
   late.emit('data', { hello: WAITING });
   t.false(late.writable, 'it was told the same');
-  const again = call();
+  const again = acceptCall();
   again.emit('data', { hello: WAITING });
   t.like(again.sent[0], { hello: { replicas: 3 } });
   t.true(again.writable);
@@ -95,9 +95,9 @@ test('a peer that is waiting to join is reconnected when a cluster is founded, e
 
 test('of two processes with the same node number, the second one is accepted once the first is gone', async (t) => {
   const received: Message[] = [];
-  const { mesh, call } = openMesh((_, message) => received.push(message));
+  const { mesh, acceptCall } = openMesh((_, message) => received.push(message));
   t.teardown(() => mesh.stop());
-  const [first, second] = [call(), call()];
+  const [first, second] = [acceptCall(), acceptCall()];
   first.emit('data', { hello: { ...WAITING, name: 5 } });
   second.emit('data', { hello: { ...WAITING, name: 6 } });
   second.emit('data', encodeClaim(6));
@@ -116,9 +116,9 @@ test('of two processes with the same node number, the second one is accepted onc
 
 test('a peer whose version has no process names gets no claim, and counts as granting it', async (t) => {
   const received: Message[] = [];
-  const { mesh, call } = openMesh((_, message) => received.push(message));
+  const { mesh, acceptCall } = openMesh((_, message) => received.push(message));
   t.teardown(() => mesh.stop());
-  const old = call();
+  const old = acceptCall();
   old.emit('data', { hello: WAITING });
   const before = old.sent.length;
   mesh.send(nodeId(2), { kind: 'claim', own: { incarnation: 1, name: 1 }, logLength: 0 });
@@ -143,7 +143,7 @@ async function openPeer(t: ExecutionContext) {
 
 test('of two streams to a peer, the redundant one ends once the peer sends on the other, so that no message is lost', async (t) => {
   const received: Message[] = [];
-  const { mesh, call } = openMesh((_, message) => received.push(message), 3);
+  const { mesh, acceptCall } = openMesh((_, message) => received.push(message), 3);
   t.teardown(() => mesh.stop());
   const { address, dialed } = await openPeer(t);
   const hello = { hello: { ...HELLO, self: { node: nodeId(2), incarnation: 1, address } } };
@@ -157,7 +157,7 @@ test('of two streams to a peer, the redundant one ends once the peer sends on th
   });
   spare.write(hello);
   await until('its addresses', async () => (frames.some(({ addresses }) => addresses) ? true : undefined));
-  const common = call();
+  const common = acceptCall();
   common.emit('data', hello);
   await new Promise((resolve) => setTimeout(resolve, 100));
   t.false(isOver, 'the peer may not know the other one yet');

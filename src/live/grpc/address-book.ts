@@ -24,7 +24,7 @@ export class AddressBook {
     return [...this.#addresses.values()].sort((a, b) => a.node - b.node);
   }
 
-  of(node: NodeId): Address | undefined {
+  get(node: NodeId): Address | undefined {
     return this.#addresses.get(node);
   }
 

@@ -233,7 +233,7 @@ export class Mesh {
     if (hello.cluster !== cluster)
       return `it belongs to the cluster '${hello.cluster}', and this node to '${cluster}': give the same --cluster`;
     if (hello.self.node === self.node) return this.#checkOwnNumber(hello, address);
-    const knownAddress = addressBook.of(hello.self.node);
+    const knownAddress = addressBook.get(hello.self.node);
     if (
       hello.name === undefined &&
       knownAddress !== undefined &&
@@ -350,7 +350,7 @@ export class Mesh {
     if (peer !== undefined && !this.#streams.has(peer)) this.#admitDuplicate(peer);
     const { log, addressBook } = this.#options;
     log.debug({ peer, address, why }, 'stream to a peer has ended');
-    const peerAddress = peer === undefined ? undefined : addressBook.of(peer)?.address;
+    const peerAddress = peer === undefined ? undefined : addressBook.get(peer)?.address;
     if (peerAddress !== undefined && peer !== undefined && !this.#streams.has(peer)) this.dial(peerAddress);
   }
 }

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../core/ids.ts';
+import { nodeId } from '../../core/ids.ts';
 import type { Epoch } from '../../core/ownership/epoch.ts';
 import { presentAndFutureOwners } from '../../core/ownership/epoch.ts';
 import { KEY_HIGH } from '../../core/ring/position.ts';
@@ -81,7 +82,7 @@ function computeShares(node: LiveNode): ReadonlyMap<number, number> {
  */
 export function describeArcs(node: LiveNode): unknown {
   const { owners, high } = computeTokens(node);
-  const ids = [...new Set(owners)].sort((a, b) => a - b);
+  const ids = [...new Set(owners)].sort((a, b) => a - b).map(nodeId);
   const alive = new Set(
     node.memberHealth.all().flatMap(({ node: id, health }) => (health === 'alive' ? [id] : [])),
   );
@@ -89,7 +90,7 @@ export function describeArcs(node: LiveNode): unknown {
     epoch: node.runtime?.node?.epoch?.number ?? null,
     hash_seed: KEY_HIGH,
     addresses: ids.map((id) => node.addressOf(id)),
-    away: ids.flatMap((id, index) => (alive.has(id as NodeId) ? [] : [index])),
+    away: ids.flatMap((id, index) => (alive.has(id) ? [] : [index])),
     tokens: [...high],
     owners: Array.from(owners, (owner) => ids.indexOf(owner as NodeId)),
   };

@@ -112,7 +112,7 @@ for (const rows of [0, 3])
       t.pass();
       return;
     }
-    const program = join(repositoryRoot, 'dist/test/live/storage/keep-without-room.js');
+    const program = join(repositoryRoot, 'dist/test/live/storage/snapshot-on-full-disk.js');
     const output = runShell(`'${process.execPath}' '${program}' . ${rows}`, folder);
     t.is(output, 'waits for room\nroom\nkept\n');
   });

@@ -5,21 +5,21 @@ import { loadTalkMethod, MESSAGE_FORMAT } from '../../src/live/grpc/frame.ts';
 
 const SELF = { node: nodeId(666), incarnation: 1, address: '127.0.0.1:1' };
 
-const SAYS: Readonly<Record<string, readonly Frame[]>> = {
+const INVALID_FRAMES = {
   'no hello': [{ addresses: { known: [] } }],
   'other cluster': [{ hello: { format: MESSAGE_FORMAT, cluster: 'another', self: SELF, replicas: 3 } }],
   noise: [
     { hello: { format: MESSAGE_FORMAT, cluster: 'orrery', self: SELF, replicas: 3 } },
-    { messages: Buffer.from(Array.from({ length: 300 }, (_, at) => (at * 131 + 7) % 256)) },
+    { messages: Buffer.from(Array.from({ length: 300 }, (_, index) => (index * 131 + 7) % 256)) },
   ],
-};
+} satisfies Readonly<Record<string, readonly Frame[]>>;
 
-/** Sends something to a node on a stream. @returns how the node ends the stream */
-export function hostilePeer(address: string, what: string): Promise<string> {
+/** Opens a stream to a node as a peer would, and sends invalid frames. @returns how the node ends the stream */
+export function sendInvalidFrames(address: string, mistake: keyof typeof INVALID_FRAMES): Promise<string> {
   const { path, requestSerialize, responseDeserialize } = loadTalkMethod();
   const client = new Client(address, credentials.createInsecure());
   const call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize);
-  for (const frame of SAYS[what] ?? []) call.write(frame);
+  for (const frame of INVALID_FRAMES[mistake]) call.write(frame);
   return new Promise((resolve) => {
     const end = (how: string) => {
       client.close();
