@@ -1,4 +1,3 @@
-import { nodeId } from '../../core/ids.ts';
 import type { Configuration } from '../configuration.ts';
 import type { HttpClient } from '../http-client.ts';
 import { LIMITS } from '../limits.ts';
@@ -136,7 +135,7 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
       503: problemResponse('It cannot be reached'),
     },
     handle: ({ ringChanges }, { parameter, query }) =>
-      ringChanges.remove(nodeId(Number(parameter)), parseRemovalMode(query)),
+      ringChanges.remove(Number(parameter), parseRemovalMode(query)),
   },
   'POST /cluster/change': {
     summary: 'Steer the pending change of the ring: cancel, halt or go-on',

@@ -34,16 +34,14 @@ export class RingChanges {
    * Removes a node from the ring. A node that is up must leave by itself, so that it hands over its keys. A lost one is removed by
    * the others.
    */
-  async remove(id: NodeId, mode: RemovalMode): Promise<HttpReply> {
+  async remove(number: number, mode: RemovalMode): Promise<HttpReply> {
     const { epoch, address } = this.#node;
-    if (
-      !epoch.owners.some((owner) => owner.id === id) &&
-      epoch.target?.some((owner) => owner.id === id) !== true
-    )
+    const id = [...epoch.owners, ...(epoch.target ?? [])].find((owner) => owner.id === number)?.id;
+    if (id === undefined)
       throw new Problem(
         404,
         'No such node',
-        `node ${id} owns no part of the ring; GET /ring lists the owners`,
+        `node ${number} owns no part of the ring; GET /ring lists the owners`,
       );
     if (mode === 'leaves' && id === this.#node.id) return this.leave();
     checkNotLast(epoch, id);

@@ -114,6 +114,15 @@ test('a request may name the whole URL, as proxies do', async (t) => {
   t.regex(String(answer), /^HTTP\/1\.1 200 OK/);
 });
 
+test('a number that no node can have is no such node', async (t) => {
+  const request = await open(t);
+  for (const number of [0, 9_999_999_999])
+    t.like(await (await request('DELETE', `/cluster/nodes/${number}`)).json(), {
+      status: 404,
+      title: 'No such node',
+    });
+});
+
 test('names of object properties are refused as query parameters', async (t) => {
   const request = await open(t);
   for (const query of ['toString', 'constructor', 'dead=maybe', 'force=true'])
