@@ -1,7 +1,7 @@
 import { Problem } from './problem.ts';
 
 /** Names and values in turn: the form that node:http writes fastest. */
-export type Headers = readonly string[];
+type Headers = readonly string[];
 
 /** The common interface of replies in node:http, the fast path and gRPC. */
 export interface Response {
