@@ -1,10 +1,10 @@
-import type { Server as HttpServer, IncomingMessage } from 'node:http';
+import type { Server as HttpServer } from 'node:http';
 import type { Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import type { ServerDuplexStream } from '@grpc/grpc-js';
 import { Server as GrpcServer, ServerCredentials } from '@grpc/grpc-js';
 import { getAdvertisedAddress, isLoopback, splitAddress } from './address.ts';
-import { LegacyNodeRoutes } from './compat/node-pages.ts';
+import { handleNodePage } from './compat/node-pages.ts';
 import type { Configuration } from './configuration.ts';
 import { checkAccess } from './configuration.ts';
 import { FaultInjection } from './fault-injection/fault-injection.ts';
@@ -22,19 +22,18 @@ import { importOptional } from './optional-package.ts';
 import { Port } from './port.ts';
 import { AccessControl } from './rest/access-control.ts';
 import { createFastPath } from './rest/fast-path.ts';
-import { createHttpServer } from './rest/http-server.ts';
+import { createHttpServer, IDLE_TIMEOUT_MS } from './rest/http-server.ts';
 import { KvRoutes } from './rest/kv.ts';
-import { handleRoute } from './rest/node-routes.ts';
+import { NODE_ROUTES } from './rest/node-routes.ts';
 import { RingChanges } from './rest/ring-changes.ts';
+import { RouteTable } from './rest/route-table.ts';
 import { createRouter } from './rest/router.ts';
 import { DataFolder } from './storage/folder.ts';
 import { TlsFiles } from './tls.ts';
 import type { Tracing } from './tracing/tracing.ts';
 
-/** A connection that is idle for this long is closed. */
-const KEEP_ALIVE_MS = 65_000;
 /** Room for the other fields of a gRPC request, beside its value. */
-const ENVELOPE_BYTES = 8_192;
+const GRPC_ENVELOPE_BYTES = 8_192;
 
 /** A node that is up, with its port. */
 export interface RunningServer {
@@ -61,10 +60,10 @@ export async function openServer(configuration: Configuration, log: Log): Promis
   const httpClient = new HttpClient({ token, tls });
   const folder = await DataFolder.open({ ...configuration, path: configuration.data });
   const tracing = await openTracing(configuration, folder);
-  const http = createHttpServer({ keepAliveMs: KEEP_ALIVE_MS, requestTimeoutMs });
+  const http = createHttpServer(requestTimeoutMs);
   const peerServer = new GrpcServer(CHANNEL_OPTIONS);
   const clientServer = new GrpcServer({
-    'grpc.max_receive_message_length': configuration.maxValueBytes + ENVELOPE_BYTES,
+    'grpc.max_receive_message_length': configuration.maxValueBytes + GRPC_ENVELOPE_BYTES,
   });
   const { port, handlers } = createPort({ http, peerServer, clientServer }, tls, requestTimeoutMs);
   let opened: LiveNode | undefined;
@@ -183,16 +182,16 @@ function createClientHandlers(
   const ringChanges = new RingChanges(node, httpClient);
   const accessControl = new AccessControl(configuration);
   const warningSources = tls === undefined ? [node, memory] : [node, memory, tls];
-  const context = { node, configuration, metrics, httpClient, warningSources, ringChanges };
-  const legacyRoutes = configuration.compat
-    ? new LegacyNodeRoutes(node, () => ringChanges.leave())
-    : undefined;
+  const kv = new KvRoutes({ requestQueue, node: () => node.id, maxValueBytes: configuration.maxValueBytes });
+  const keyContext = { kv, requestQueue, watchers };
+  const context = { ...keyContext, node, configuration, metrics, httpClient, warningSources, ringChanges };
   return {
-    kv: new KvRoutes({ requestQueue, node: () => node.id, maxValueBytes: configuration.maxValueBytes }),
-    requestQueue,
-    watchers,
-    handleRoute: (request: IncomingMessage, path: string, query: string) =>
-      legacyRoutes?.handle(accessControl, request, path, query) ?? handleRoute(context, request, path, query),
+    ...keyContext,
+    routes: new RouteTable(NODE_ROUTES),
+    context,
+    handleLegacy: configuration.compat
+      ? (path: string, query: string) => handleNodePage(context, path, query)
+      : undefined,
     accessControl,
     tracing,
     recordRequest: (method: string, status: number, seconds: number) =>
@@ -211,7 +210,7 @@ function createHttpHandler(
   if (options.tracing !== undefined) return (socket) => void http.emit('connection', socket);
   return createFastPath({
     ...options,
-    idleMs: KEEP_ALIVE_MS,
+    idleMs: IDLE_TIMEOUT_MS,
     handOff: (socket) => http.emit('connection', socket),
   });
 }

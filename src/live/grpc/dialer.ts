@@ -1,5 +1,8 @@
-import type { ChannelCredentials, MethodDefinition } from '@grpc/grpc-js';
-import { Client, Metadata } from '@grpc/grpc-js';
+import { isIP } from 'node:net';
+import { checkServerIdentity } from 'node:tls';
+import type { MethodDefinition } from '@grpc/grpc-js';
+import { Client, credentials, Metadata } from '@grpc/grpc-js';
+import { splitAddress } from '../address.ts';
 import type { Tls } from '../tls.ts';
 import type { Frame } from './frame.ts';
 import { Pipe } from './pipe.ts';
@@ -31,10 +34,8 @@ export const CHANNEL_OPTIONS = {
 export class Dialer {
   readonly address: string;
   readonly #method: MethodDefinition<Frame, Frame>;
-  readonly #credentials: () => ChannelCredentials;
   readonly #tls: () => Tls | undefined;
   readonly #token: string | undefined;
-  readonly #usesPipes: boolean;
   readonly #listener: StreamListener;
   readonly #onOpened: (stream: PeerStream) => void;
   readonly #onRefused: (why: string) => void;
@@ -48,13 +49,9 @@ export class Dialer {
     address: string,
     options: {
       readonly method: MethodDefinition<Frame, Frame>;
-      /** Of the next connection. */
-      readonly credentials: () => ChannelCredentials;
-      /** The same for its pipe; undefined without TLS. */
+      /** The files for the next connection; undefined without TLS. */
       readonly tls: () => Tls | undefined;
       readonly token: string | undefined;
-      /** Use a pipe for messages if the peer offers one. */
-      readonly usesPipes: boolean;
       readonly listener: StreamListener;
       /** Called with a stream on which nothing was sent yet. */
       readonly opened: (stream: PeerStream) => void;
@@ -64,10 +61,8 @@ export class Dialer {
   ) {
     this.address = address;
     this.#method = options.method;
-    this.#credentials = options.credentials;
     this.#tls = options.tls;
     this.#token = options.token;
-    this.#usesPipes = options.usesPipes;
     this.#listener = options.listener;
     this.#onOpened = options.opened;
     this.#onRefused = options.refused;
@@ -82,7 +77,7 @@ export class Dialer {
   }
 
   #connect(): void {
-    const client = new Client(this.address, this.#credentials(), CHANNEL_OPTIONS);
+    const client = createClient(this.address, this.#tls());
     const { path, requestSerialize, responseDeserialize } = this.#method;
     const metadata = new Metadata();
     if (this.#token !== undefined) metadata.set('authorization', `Bearer ${this.#token}`);
@@ -93,7 +88,7 @@ export class Dialer {
       onHello: (stream, hello) => {
         const why = this.#listener.onHello(stream, hello);
         if (why === undefined) this.#failures = 0;
-        if (why === undefined && this.#usesPipes && hello.pass)
+        if (why === undefined && hello.pass)
           stream.attachPipe(
             Pipe.open(this.address, hello.pass, this.#tls(), (frame) => stream.receiveMessages(frame)),
           );
@@ -118,4 +113,18 @@ export class Dialer {
     this.#failures += 1;
     this.#timer = setTimeout(() => this.#connect(), maxDelayMs / 2 + (Math.random() * maxDelayMs) / 2);
   }
+}
+
+/**
+ * Only names may be sent in a handshake (RFC 6066, §3), but the library sends an IP address, too, which newer versions of
+ * Node refuse. Such a peer gets a name that means nothing (RFC 2606), and its certificate is checked against the address.
+ */
+function createClient(address: string, tls: Tls | undefined): Client {
+  if (tls === undefined) return new Client(address, credentials.createInsecure(), CHANNEL_OPTIONS);
+  const { host } = splitAddress(address);
+  const secure = credentials.createSsl(tls.ca ?? null, tls.key, tls.cert, {
+    checkServerIdentity: (_, certificate) => checkServerIdentity(host, certificate),
+  });
+  const serverName = isIP(host) === 0 ? {} : { 'grpc.ssl_target_name_override': 'peer.invalid' };
+  return new Client(address, secure, { ...CHANNEL_OPTIONS, ...serverName });
 }

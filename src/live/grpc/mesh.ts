@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { Socket } from 'node:net';
-import type { ChannelCredentials, MethodDefinition, ServerDuplexStream } from '@grpc/grpc-js';
+import type { MethodDefinition, ServerDuplexStream } from '@grpc/grpc-js';
 import { status } from '@grpc/grpc-js';
 import type { NodeId } from '../../core/ids.ts';
 import type { Message } from '../../core/message.ts';
@@ -27,11 +27,8 @@ export interface MeshOptions {
   readonly cluster: string;
   readonly token: string | undefined;
   readonly method: MethodDefinition<Frame, Frame>;
-  readonly credentials: () => ChannelCredentials;
-  /** Files for pipes; undefined without TLS. */
+  /** The files for new connections; undefined without TLS. */
   readonly tls: () => Tls | undefined;
-  /** Whether messages may go through pipes: only without tracing. */
-  readonly hasPipes: boolean;
   readonly addressBook: AddressBook;
   /** The address to dial in place of another one. */
   readonly route: (address: string) => string;
@@ -127,15 +124,13 @@ export class Mesh {
   /** Connects to an address, and reconnects whenever the stream is lost. */
   dial(address: string): void {
     if (this.#stopped || this.#dialers.has(address) || this.#ownAddresses.has(address)) return;
-    const { method, credentials, tls, token, route, hasPipes, refused } = this.#options;
+    const { method, tls, token, route, refused } = this.#options;
     this.#dialers.set(
       address,
       new Dialer(route(address), {
         method,
-        credentials,
         tls,
         token,
-        usesPipes: hasPipes,
         opened: (stream) => stream.sendHello(this.#createHello()),
         refused: (why) => refused(address, why),
         listener: this.#createListener(address),
@@ -145,7 +140,7 @@ export class Mesh {
 
   /** Accepts a stream that a peer has opened. */
   accept(call: ServerDuplexStream<Frame, Frame>): void {
-    const { token, hasPipes } = this.#options;
+    const { token } = this.#options;
     // The library ends the call with the status of an emitted error.
     const refuse = (code: status, details: string) =>
       call.emit('error', Object.assign(new Error(details), { code, details }));
@@ -153,7 +148,6 @@ export class Mesh {
       return void refuse(status.UNAUTHENTICATED, 'the cluster has another token: give the same --token');
     const listener = this.#createListener(undefined);
     const stream = new PeerStream(call, false, (why) => refuse(status.FAILED_PRECONDITION, why), listener);
-    if (!hasPipes) return stream.sendHello(this.#createHello());
     const pass = randomBytes(SECRET_BYTES);
     this.#pipeOffers.set(pass.toString('hex'), stream);
     call.once('close', () => this.#pipeOffers.delete(pass.toString('hex')));
@@ -239,7 +233,7 @@ export class Mesh {
     if (hello.cluster !== cluster)
       return `it belongs to the cluster '${hello.cluster}', and this node to '${cluster}': give the same --cluster`;
     if (hello.self.node === self.node) return this.#checkOwnNumber(hello, address);
-    const knownAddress = addressBook.of(hello.self.node);
+    const knownAddress = addressBook.get(hello.self.node);
     if (
       hello.name === undefined &&
       knownAddress !== undefined &&
@@ -356,7 +350,7 @@ export class Mesh {
     if (peer !== undefined && !this.#streams.has(peer)) this.#admitDuplicate(peer);
     const { log, addressBook } = this.#options;
     log.debug({ peer, address, why }, 'stream to a peer has ended');
-    const peerAddress = peer === undefined ? undefined : addressBook.of(peer)?.address;
+    const peerAddress = peer === undefined ? undefined : addressBook.get(peer)?.address;
     if (peerAddress !== undefined && peer !== undefined && !this.#streams.has(peer)) this.dial(peerAddress);
   }
 }

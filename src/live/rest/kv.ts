@@ -6,11 +6,11 @@ import { choosePath } from '../../core/replication/level.ts';
 import { formatVersion } from '../../core/version.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import type { DecisionNote } from '../runtime/runtime.ts';
-import { parseJson } from './body.ts';
+import { ENVELOPE_BYTES, parseJson } from './body.ts';
 import { computeEtag, isUnchanged, matchesEtag } from './etag.ts';
 import { findLossyNumber } from './lossy-number.ts';
 import { exceedsBytes, Parameters, parseKeyInPath } from './parameters.ts';
-import { badRequest, methodNotAllowed, Problem } from './problem.ts';
+import { badRequest, Problem } from './problem.ts';
 import type { Response } from './reply.ts';
 import { replyJson, replyProblem, replyUnchanged } from './reply.ts';
 
@@ -20,11 +20,8 @@ export interface KvOptions {
   readonly maxValueBytes: number;
 }
 
-/** Room in a request body for everything but the value. */
-const ENVELOPE_BYTES = 1_024;
 const READ_PARAMETERS = ['level', 'timeout_ms'];
 const WRITE_PARAMETERS = [...READ_PARAMETERS, 'ttl_ms', 'sloppy'];
-export const KEY_METHODS = ['GET', 'HEAD', 'PUT', 'POST', 'DELETE', 'OPTIONS'];
 /** An expected value that never matches: stored values are JSON, and this text is not. */
 const NEVER_EQUAL = '';
 
@@ -73,7 +70,7 @@ export class KvRoutes {
       case 'DELETE':
         return this.#delete(exchange);
       default:
-        throw methodNotAllowed(method, KEY_METHODS);
+        throw new Error(`no route for a key has the method ${method}`);
     }
   }
 
@@ -344,7 +341,7 @@ function replyPartial(response: Response, result: OperationResult, replicas: num
   const detail =
     outcome === 'failed'
       ? 'it was not done in time, and nothing was changed: too few replicas replied, or other clients wrote the same key; retry'
-      : 'the result is unknown, since too few replicas replied in time, or other clients wrote the same key: read the key to see whether it happened; large values may need a higher --operation-timeout-ms of the nodes';
+      : 'the result is unknown, since too few replicas replied in time, or other clients wrote the same key: read the key to see whether it happened';
   const body = JSON.stringify({ status: 'partial_failure', replicas, outcome, detail });
   replyJson(response, 503, body, ['retry-after', '1']);
 }

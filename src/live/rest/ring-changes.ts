@@ -5,11 +5,11 @@ import type { RingChangeRequest } from '../../core/ownership/ring-change-request
 import { tryParseJson } from '../../lib/json.ts';
 import type { HttpClient } from '../http-client.ts';
 import type { LiveNode } from '../live-node.ts';
-import { parseJson, readBody } from './body.ts';
+import { readBodyField } from './body.ts';
 import { badRequest, Problem } from './problem.ts';
 import type { HttpReply } from './reply.ts';
+import { json } from './reply.ts';
 
-const MAX_BODY_BYTES = 4_096;
 const ACTIONS = ['cancel', 'halt', 'go-on'] as const;
 
 /** Changes of the ring that operators request. The reply comes at once; `GET /ring` shows when a change is done. */
@@ -27,23 +27,21 @@ export class RingChanges {
     const { epoch, id } = this.#node;
     checkNotLast(epoch, id);
     this.#node.requestRingChange({ kind: 'leave', node: id, epoch: epoch.number });
-    return replyAccepted({ status: 'leaving', node_id: id });
+    return json({ status: 'leaving', node_id: id }, 202);
   }
 
   /**
    * Removes a node from the ring. A node that is up must leave by itself, so that it hands over its keys. A lost one is removed by
    * the others.
    */
-  async remove(id: NodeId, mode: RemovalMode): Promise<HttpReply> {
+  async remove(number: number, mode: RemovalMode): Promise<HttpReply> {
     const { epoch, address } = this.#node;
-    if (
-      !epoch.owners.some((owner) => owner.id === id) &&
-      epoch.target?.some((owner) => owner.id === id) !== true
-    )
+    const id = [...epoch.owners, ...(epoch.target ?? [])].find((owner) => owner.id === number)?.id;
+    if (id === undefined)
       throw new Problem(
         404,
         'No such node',
-        `node ${id} owns no part of the ring; GET /ring lists the owners`,
+        `node ${number} owns no part of the ring; GET /ring lists the owners`,
       );
     if (mode === 'leaves' && id === this.#node.id) return this.leave();
     checkNotLast(epoch, id);
@@ -53,7 +51,7 @@ export class RingChanges {
       nodeAddress === null
         ? undefined
         : await this.#httpClient.request('POST', nodeAddress, '/cluster/leave');
-    if (reply !== undefined) return { status: reply.status, body: reply.body };
+    if (reply !== undefined) return reply;
     throw new Problem(
       503,
       'Unreachable',
@@ -76,13 +74,12 @@ export class RingChanges {
       epoch: this.#node.epoch.number,
       ...(lost ? { lost } : {}),
     });
-    return replyAccepted({ status: 'leaving', node_id: id });
+    return json({ status: 'leaving', node_id: id }, 202);
   }
 
   /** Cancels, halts or continues the pending change. @throws Problem if there is none */
   async change(request: IncomingMessage): Promise<HttpReply> {
-    const body = parseJson(await readBody(request, MAX_BODY_BYTES));
-    const requested = typeof body === 'object' && body !== null && 'action' in body ? body.action : undefined;
+    const requested = await readBodyField(request, 'action');
     const action = ACTIONS.find((word) => word === requested);
     if (action === undefined)
       throw badRequest(`the body must be {"action": …}; allowed: ${ACTIONS.join(', ')}`);
@@ -94,7 +91,7 @@ export class RingChanges {
         'the ring is not changing now; GET /ring shows pending changes',
       );
     this.#node.requestRingChange(createRingChange(action, number));
-    return replyAccepted({ status: action, epoch: number });
+    return json({ status: action, epoch: number }, 202);
   }
 }
 
@@ -130,8 +127,4 @@ export function parseRemovalMode(query: string): RemovalMode {
 function isHealthOf(health: string, id: NodeId): boolean {
   const parsed = tryParseJson(health);
   return typeof parsed === 'object' && parsed !== null && 'node_id' in parsed && parsed.node_id === id;
-}
-
-function replyAccepted(body: object): HttpReply {
-  return { status: 202, body: JSON.stringify(body) };
 }

@@ -5,8 +5,8 @@ import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { openLoneServer } from '../lone-server.ts';
 
-async function open(t: ExecutionContext, given = {}) {
-  const { address } = await openLoneServer(t, given);
+async function open(t: ExecutionContext, settings = {}) {
+  const { address } = await openLoneServer(t, settings);
   return (method: string, path: string, more: RequestInit = {}) =>
     fetch(`http://${address}${path}`, { method, ...more });
 }
@@ -64,6 +64,20 @@ test('a request without a token, or with one of too few rights, gets the expecte
   t.regex(refused.headers.get('www-authenticate') ?? '', /error="insufficient_scope"/);
 });
 
+test('the scheme of a token may be written in any case, and the token only as it is', async (t) => {
+  const request = await open(t, { token: 'secret' });
+  const getStatus = async (authorization: string) =>
+    (await request('GET', '/kv/k', { headers: { authorization } })).status;
+  t.is(await getStatus('bearer secret'), 404);
+  t.is(await getStatus('Bearer SECRET'), 401);
+  t.is(await getStatus('secret'), 401);
+});
+
+test('an empty key is refused as such', async (t) => {
+  const request = await open(t);
+  t.like(await (await request('DELETE', '/kv/')).json(), { status: 400, detail: 'the key is empty' });
+});
+
 test('caches must revalidate every reply, and proxies must not buffer a watch', async (t) => {
   const request = await open(t);
   await request('PUT', '/kv/k', { body: '{"value":1}' });
@@ -98,6 +112,15 @@ test('a request may name the whole URL, as proxies do', async (t) => {
   socket.write(`GET http://${address}/health?a=1 HTTP/1.1\r\nhost: ${address}\r\nconnection: close\r\n\r\n`);
   const [answer] = await once(socket, 'data');
   t.regex(String(answer), /^HTTP\/1\.1 200 OK/);
+});
+
+test('a number that no node can have is no such node', async (t) => {
+  const request = await open(t);
+  for (const number of [0, 9_999_999_999])
+    t.like(await (await request('DELETE', `/cluster/nodes/${number}`)).json(), {
+      status: 404,
+      title: 'No such node',
+    });
 });
 
 test('names of object properties are refused as query parameters', async (t) => {
