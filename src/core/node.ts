@@ -133,6 +133,16 @@ export class Node {
     return this.#parts.store.keys();
   }
 
+  /** The first keys of durable records, including tombstones. The time does not grow with the number of keys. */
+  firstKeys(limit: number): readonly Key[] {
+    const keys: Key[] = [];
+    for (const { key } of this.#parts.store.recordsFrom('')) {
+      if (keys.length >= limit) break;
+      keys.push(key);
+    }
+    return keys;
+  }
+
   /** How many copies the node has cached. */
   get copyCount(): number {
     return this.#parts.caching?.cache.size ?? 0;

@@ -104,13 +104,19 @@ export class RecordStore implements StorageSize {
 
   /** The keys of all records, including tombstones and records that are not durable yet, in code-unit order. */
   keys(): readonly Key[] {
-    const durable = [...this.#log.state.records.keys()].filter((key) => !this.#dropping.has(key));
-    return [...new Set([...durable, ...this.#unsynced.keys()])].sort(compareText);
+    const { records } = this.#log.state;
+    const durable = [...(this.#sortedKeys?.from('') ?? records.keys())].filter(
+      (key) => !this.#dropping.has(key),
+    );
+    const others = [...this.#unsynced.keys()].filter((key) => this.get(key) === undefined);
+    // With the index nearly all keys are in order already, and sorting takes linear time.
+    return durable.concat(others).sort(compareText);
   }
 
   /** The keys of all records, and those that only have a promise, in code-unit order. */
   keysWithPromises(): readonly Key[] {
-    return [...new Set([...this.keys(), ...this.#promises.keys()])].sort(compareText);
+    const others = [...this.#promises.keys()].filter((key) => this.newest(key) === undefined);
+    return this.keys().concat(others).sort(compareText);
   }
 
   /** All durable records, including tombstones, in no particular order. */

@@ -77,8 +77,9 @@ const MAX_DUMP_CHARACTERS = 1_000_000;
  * @param part only these keys, or the first few; then with the versions of all keys, including deleted ones
  */
 export function dumpRecords({ id, runtime }: LiveNode, part?: Pick<Parameters, 'keys' | 'limit'>): unknown {
-  const keys = part !== undefined && part.keys.length > 0 ? part.keys : (runtime?.node?.heldKeys() ?? []);
-  const selectedKeys = part === undefined ? keys : keys.slice(0, part.limit);
+  const limit = part?.limit ?? Number.POSITIVE_INFINITY;
+  const hasKeys = part !== undefined && part.keys.length > 0;
+  const selectedKeys = hasKeys ? part.keys.slice(0, limit) : (runtime?.node?.firstKeys(limit) ?? []);
   let characters = 0;
   const values = selectedKeys.flatMap((key) => {
     const value = runtime?.node?.getRecord(key)?.value ?? null;

@@ -57,7 +57,9 @@ export class Workload {
     for (let turn = 0; !this.#isStopped; turn += 1) {
       const key = `customer-${clientNumber}-${turn % KEYS_PER_CLIENT}`;
       const startedAt = performance.now();
-      const request = turn % 3 === 2 ? this.check(key) : this.#write(key, turn);
+      // Each key is written and read in turn, so that no later write can hide the loss of an earlier one.
+      const isRead = (Math.floor(turn / KEYS_PER_CLIENT) + (turn % KEYS_PER_CLIENT)) % 2 === 1;
+      const request = isRead ? this.check(key) : this.#write(key, turn);
       const isSuccess = await request.catch((error: unknown) =>
         this.#fail('request', 0, { detail: error instanceof Error ? error.message : '' }),
       );
