@@ -206,9 +206,9 @@ const HANDING_OVER: readonly Mutant[] = [
   {
     name: 'nothing-handed-over',
     file: 'src/core/repair/stabilizer.ts',
-    find: 'if (ring === this.#stabilizedRing || this.#store.isEmpty) return;',
+    find: 'if (ring !== this.#stabilizedRing && !this.#store.isEmpty) {',
     replace:
-      'if (this.#view.epoch?.target !== undefined) this.#stabilizedRing = ring;\n    if (ring === this.#stabilizedRing || this.#store.isEmpty) return;',
+      'if (this.#view.epoch?.target !== undefined) this.#stabilizedRing = ring;\n    if (ring !== this.#stabilizedRing && !this.#store.isEmpty) {',
     breaks: 'while a change is pending nothing is offered to the next replicas',
   },
   {

@@ -6,7 +6,7 @@ import type { RecordStore } from '../replication/record-store.ts';
 import type { ReplicaPlacement } from '../ring/joint-ring.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import type { Tick } from '../time.ts';
+import type { Tick, Ticks } from '../time.ts';
 import { timer } from '../timer.ts';
 import type { KeyVersion, Version } from '../version.ts';
 import { compareVersion, listVersions } from '../version.ts';
@@ -15,6 +15,14 @@ import type { OfferPlan } from './plan-offers.ts';
 import { planHandOver, planOffers } from './plan-offers.ts';
 
 const STABILIZE_TIMER = timer('stabilize');
+/** Planning for more keys than this takes several steps, so that a large node goes on replying meanwhile. */
+export const KEYS_PER_PLANNING_STEP = 20_000;
+
+/** The planning of offers for a new ring, which yields after each step but the last. */
+interface Planning {
+  readonly ring: ReplicaPlacement;
+  readonly steps: Iterator<void, void, Tick>;
+}
 
 /**
  * Stabilization (rebalancing): restores N replicas of every key after the ring has changed, and deletes surplus copies,
@@ -33,6 +41,7 @@ export class Stabilizer {
   readonly #offers = new PendingOffers();
   /** The ring for which the offers were planned; undefined while the node holds nothing to offer. */
   #stabilizedRing: ReplicaPlacement | undefined;
+  #planning: Planning | undefined;
   #isScheduled = false;
   /** The ring, and the number of removed records, for which all open offers are known to be needed. */
   #checkedRing: ReplicaPlacement | undefined;
@@ -48,7 +57,7 @@ export class Stabilizer {
   /** Open offers are not in the log, so they are planned anew for all recovered records. */
   start(now: Tick, effects: Effects): void {
     for (const key of this.#store.keys()) this.recordArrived(key, this.#view.getReplicas(key), now, effects);
-    this.#planHandOver(now);
+    for (const key of this.#listKeysToHandOver()) this.#offerToNext(key, now);
     if (this.#offers.size > 0) this.#schedule(effects);
   }
 
@@ -83,6 +92,7 @@ export class Stabilizer {
   /** Forgets all offers, because the node has discarded its records. */
   reset(): void {
     this.#offers.keepOnly(() => false);
+    this.#planning = undefined;
     this.#stabilizedRing = undefined;
   }
 
@@ -112,8 +122,9 @@ export class Stabilizer {
     this.#isScheduled = false;
     // While an operator has paused the ring change, no records move.
     if (this.#view.epoch?.paused === true) return this.#schedule(effects);
-    this.#planForNewRing(now);
+    const isPlanned = this.#planForNewRing(now);
     this.#keepNeededOffers();
+    if (!isPlanned) return this.#schedule(effects, 1 as Ticks);
     const { offerRetryTicks, offersAtOnce } = this.#settings;
     for (const [to, keys] of this.#offers.takeDue(now, offerRetryTicks, offersAtOnce)) {
       const entries = listVersions(keys, (key) => this.#store.get(key)?.version);
@@ -153,16 +164,32 @@ export class Stabilizer {
     this.#checkedRemovedCount = removedCount;
   }
 
-  #planForNewRing(now: Tick): void {
+  /** Takes one step of planning, which begins anew if the ring has changed again. @returns whether all is planned */
+  #planForNewRing(now: Tick): boolean {
     const ring = this.#view.ring;
-    if (ring === this.#stabilizedRing || this.#store.isEmpty) return;
-    const previousRing = this.#stabilizedRing ?? ring;
-    for (const key of this.#store.keys()) {
+    if (ring !== this.#stabilizedRing && !this.#store.isEmpty) {
+      if (this.#planning?.ring !== ring)
+        this.#planning = { ring, steps: this.#plan(this.#stabilizedRing ?? ring, now) };
+      if (this.#planning.steps.next(now).done !== true) return false;
+      this.#stabilizedRing = ring;
+    }
+    this.#planning = undefined;
+    return true;
+  }
+
+  /** Plans for the keys that the node holds at first. `recordArrived` plans for those that come later. */
+  *#plan(previousRing: ReplicaPlacement, start: Tick): Generator<void, void, Tick> {
+    let now = start;
+    const keys = this.#store.keys();
+    for (const [index, key] of keys.entries()) {
+      if (index > 0 && index % KEYS_PER_PLANNING_STEP === 0) now = yield;
       const previousReplicas = previousRing.preferenceList(key, this.#settings.replicas);
       this.#planOffers(key, previousReplicas, this.#view.getReplicas(key), now);
     }
-    this.#planHandOver(now);
-    this.#stabilizedRing = ring;
+    for (const [index, key] of this.#listKeysToHandOver().entries()) {
+      if (index > 0 && index % KEYS_PER_PLANNING_STEP === 0) now = yield;
+      this.#offerToNext(key, now);
+    }
   }
 
   #planOffers(
@@ -175,9 +202,8 @@ export class Stabilizer {
   }
 
   /** Before a pending ring change takes effect, the new replicas must hold every record and promise. */
-  #planHandOver(now: Tick): void {
-    if (this.#view.epoch?.target === undefined) return;
-    for (const key of this.#store.keysWithPromises()) this.#offerToNext(key, now);
+  #listKeysToHandOver(): readonly Key[] {
+    return this.#view.epoch?.target === undefined ? [] : this.#store.keysWithPromises();
   }
 
   #offerToNext(key: Key, now: Tick): void {
@@ -220,9 +246,9 @@ export class Stabilizer {
     }
   }
 
-  #schedule(effects: Effects): void {
+  #schedule(effects: Effects, after = this.#settings.stabilizeDelayTicks): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    effects.setTimer(STABILIZE_TIMER, this.#settings.stabilizeDelayTicks);
+    effects.setTimer(STABILIZE_TIMER, after);
   }
 }

@@ -2,6 +2,7 @@ import test from 'ava';
 import type { Key } from '../../../src/core/ids.ts';
 import { key, nodeId } from '../../../src/core/ids.ts';
 import type { LogEntry } from '../../../src/core/log-entry.ts';
+import { KEYS_PER_PLANNING_STEP } from '../../../src/core/repair/stabilizer.ts';
 import { timer } from '../../../src/core/timer.ts';
 import type { KeyVersion } from '../../../src/core/version.ts';
 import { AgreedNode } from '../ownership/agreed-node.ts';
@@ -136,4 +137,24 @@ test('an owner without records has nothing to hand over', (t) => {
   one.start();
   one.admit(2, 3, 4);
   t.true(isDone(one));
+});
+
+test('a node with many keys plans in several steps, and offers every key before it reports', (t) => {
+  const keys = Array.from({ length: KEYS_PER_PLANNING_STEP + 5 }, (_, nth) => key(`many${nth}`));
+  const one = createOwner(
+    keys.map((each) => ({ kind: 'put', record: { key: each, version: VERSION, value: 'v' } })),
+  );
+  t.deepEqual(offers(one.elapse(STABILIZE)), []);
+  t.false(isDone(one));
+  const offered = new Set<Key>();
+  for (let step = 0; step < keys.length && !isDone(one); step += 1) {
+    one.now += 1000;
+    const entries = offers(one.elapse(STABILIZE)).filter(({ to }) => to === 4);
+    for (const entry of entries) offered.add(entry.key);
+    const confirmed = entries.map((entry) => held(entry.key));
+    for (const from of [3, 4])
+      one.receive(from, { kind: 'offered', held: confirmed, wanted: [], inEpoch: 2 });
+  }
+  t.true(isDone(one));
+  t.is(offered.size, keys.length + 1);
 });
