@@ -5,7 +5,9 @@ import { status } from '@grpc/grpc-js';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { Client } from '../../src/client/client.ts';
+import type { Message } from '../../src/core/message.ts';
 import { tracesUrl } from '../../src/live/tracing/open-telemetry.ts';
+import { listRequestReferences } from '../../src/live/tracing/tracing.ts';
 import { listen, send } from './clients.ts';
 import { openLoneServer } from './lone-server.ts';
 import { freePorts, Running, until } from './running.ts';
@@ -172,3 +174,11 @@ for (const [endpoint, url] of [
   test(`traces for ${endpoint} go to ${url}`, (t) => {
     t.is(tracesUrl(endpoint), url);
   });
+
+test('a replica that ignores a write replies to the coordinator with that', (t) => {
+  const messages = ['replicate', 'replicated', 'unheard'].map((kind) => ({ kind, request: 1 }) as Message);
+  t.deepEqual(
+    messages.flatMap(listRequestReferences).map(({ isReply }) => isReply),
+    [false, true, true],
+  );
+});

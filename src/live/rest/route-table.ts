@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { assert } from '../../lib/assert.ts';
 import type { RouteDescription } from './openapi.ts';
 import { methodNotAllowed, Problem } from './problem.ts';
 import type { HttpReply } from './reply.ts';
@@ -76,9 +77,9 @@ export class RouteTable<Context> {
     return undefined;
   }
 
-  /** Whether requests for a path need no token. */
-  isPublic(path: string): boolean {
-    return this.#fixed.get(`GET ${path}`)?.route.isPublic === true;
+  /** Whether a request needs no token. One without a route needs none where GET needs none, so that it gets its 405. */
+  isPublic(method: string, path: string): boolean {
+    return (this.find(method, path) ?? this.find('GET', path))?.route.isPublic === true;
   }
 
   /** Passes a request to its route, and sends the reply. Rejects with a Problem if it is refused. */
@@ -111,5 +112,6 @@ function createPattern(name: string): RegExp {
     // An empty key matches here, so that its refusal says what is wrong.
     .replace('/kv/{key}', '/kv/(.*)')
     .replace('{key}', '(.+)');
+  assert(!/\{[a-z]/.test(pattern), 'a path has one parameter, {id} or {key}:', name);
   return new RegExp(`^${pattern}$`);
 }

@@ -35,7 +35,7 @@ export async function routeRequest<Context>(routing: Routing<Context>, exchange:
   const { routes, context, accessControl, handleLegacy } = routing;
   const { request, response, method, path, query } = exchange;
   const checkedMethod = handleLegacy === undefined ? method : getEffectiveMethod(method, path);
-  if (!routes.isPublic(path)) accessControl.check(checkedMethod, request.headers.authorization);
+  if (!routes.isPublic(method, path)) accessControl.check(checkedMethod, request.headers.authorization);
   if (handleLegacy !== undefined && method === 'GET') {
     const reply = await handleLegacy(path, query);
     if (reply !== undefined) return sendReply(response, reply);

@@ -54,6 +54,6 @@ export function listRequestReferences(message: Message): readonly RequestReferen
   if (message.kind === 'bundle') return message.messages.flatMap(listRequestReferences);
   if (!('request' in message) || message.request === undefined || message.request === null) return [];
   const { kind, request } = message;
-  // Replies are named by participles: `stored` is the reply to `store`.
-  return [{ kind, request, isReply: kind.endsWith('ed') }];
+  // All replies but `unheard` are named as `stored` is, the reply to `store`.
+  return [{ kind, request, isReply: kind.endsWith('ed') || kind === 'unheard' }];
 }

@@ -32,3 +32,20 @@ for (const [method, path] of [
   test(`${method} ${path} is no route`, (t) => {
     t.is(table.find(method, path), undefined);
   });
+
+test('a route needs the token although another method of its path is public', (t) => {
+  const routes = new RouteTable({
+    'GET /health': { ...createRoute('health'), isPublic: true },
+    'POST /health': createRoute('change'),
+  });
+  t.deepEqual(
+    ['GET', 'HEAD', 'POST', 'PUT'].map((method) => routes.isPublic(method, '/health')),
+    [true, true, false, true],
+  );
+});
+
+test('a path with an unknown parameter is a bug', (t) => {
+  t.throws(() => new RouteTable({ 'GET /zones/{name}': createRoute('zone') }), {
+    message: /\{id\} or \{key\}/,
+  });
+});
