@@ -27,8 +27,11 @@ export interface BundledService {
 const HASHBANG = /^#!.*/;
 /** Placeholders that the bundler writes for `import.meta.url`, `import.meta.dirname` and `import.meta.filename`. */
 const IMPORT_META_PLACEHOLDER = /\bimportMeta(Url|Dirname|Filename)\b/g;
-/** The function by which the bundler applies the experimental decorators of TypeScript. */
-const DECORATOR_HELPER = '__decorateClass(';
+/**
+ * The function by which the bundler applies the experimental decorators of TypeScript. It stands before the comment that
+ * names the first file; a later one belongs to a package that was compiled in the same way.
+ */
+const DECORATOR_HELPER = 'var __decorateClass =';
 const NODE_MODULES_SEGMENT = `${sep}node_modules${sep}`;
 /**
  * The line with which the bundler begins each CommonJS file of a package, such as
@@ -75,7 +78,8 @@ export function bundleService(testcase: string, file: string): BundledService {
           'a bundle',
         ).text;
       const sources = listSourceFiles(findOutput('.map'));
-      if (findOutput('.js').includes(DECORATOR_HELPER)) refuseDecoratorMetadata(path);
+      const [helpers = ''] = findOutput('.js').split(/^\/\/ /m, 1);
+      if (helpers.includes(DECORATOR_HELPER)) refuseDecoratorMetadata(path);
       const code = insertModulePaths(findOutput('.js').replace(HASHBANG, ''), new Set(sources));
       return {
         script: insertFileNames(format === 'esm' ? wrapInAsyncFunction(code) : code, path),
