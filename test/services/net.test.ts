@@ -165,3 +165,53 @@ connect(7, 'server').on('data', (text) => console.log(\`\${text}\`));`;
     'client1: true',
   ]);
 });
+
+test('the socket below TLS stays usable, and does not time out while data flows', async (t) => {
+  const client = `import { Socket } from 'node:net';
+import tls from 'node:tls';
+const plain = new Socket().setTimeout(300, () => console.log('idle', echoes));
+const secure = tls.connect({ socket: plain });
+plain.connect(7, 'server').write('x');
+let echoes = 0;
+secure.on('data', () => ++echoes < 10 && setTimeout(() => secure.write('x'), 100));`;
+  t.deepEqual((await runPrograms(t, { server: ECHO, client })).printed, ['client1: idle 10']);
+});
+
+test('a server of tls can reply after its client has ended', async (t) => {
+  const server = `import { createServer } from 'node:tls';
+createServer({ allowHalfOpen: true }, (socket) =>
+  socket.resume().on('end', () => setTimeout(() => socket.end('late'), 10))).listen(7);`;
+  const client = `import { connect } from 'node:tls';
+connect(7, 'server').end().on('data', (text) => console.log(\`\${text}\`));`;
+  t.deepEqual((await runPrograms(t, { server, client })).printed, ['client1: late']);
+});
+
+test('a process that has exited tries no further address', async (t) => {
+  const server = `import { createServer } from 'node:net';
+createServer((socket) => socket.on('data', (text) => console.log(\`\${text}\`))).listen(7);`;
+  const client = `import { connect } from 'node:net';
+for (let nth = 0; nth < 20; nth += 1) {
+  const socket = connect(7, 'server', () => socket.write(Date.now() % 1000 < 200 ? 'in time' : 'too late'));
+}`;
+  const faults = [
+    { at: 50, crash: 'server1' },
+    { at: 200, signal: 'client1' },
+  ];
+  const { printed } = await runPrograms(t, { server, client }, { services: THREE_SERVERS, faults });
+  t.true(printed.includes('server2: in time'));
+  t.false(printed.some((line) => line.endsWith('too late')));
+});
+
+test('a process that has exited does not write the rest of a stream', async (t) => {
+  const server = `import { createServer } from 'node:net';
+import { Readable } from 'node:stream';
+createServer((socket) => {
+  Readable.from(Array(100).fill(Buffer.alloc(9))).pipe(socket);
+  setImmediate(process.exit);
+}).listen(7);`;
+  const client = `import { connect } from 'node:net';
+const socket = connect(7, 'server').on('error', ({ code }) => console.log(code)).on('end', () => console.log('end'));
+setTimeout(() => socket.resume(), 500);`;
+  const { printed } = await runPrograms(t, { server, client });
+  t.deepEqual(printed, ['server1: exits with code 0', 'client1: end']);
+});

@@ -152,11 +152,11 @@ try { await fail(); } catch ({ stack }) { console.log(stack); }`;
 test('decorators that need metadata of types are refused with what to do, and others run', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'orrery-services-'));
   t.teardown(() => rmSync(folder, { recursive: true }));
-  const load = (setting: string) => {
+  const load = (setting: string, main = '@((type: Function) => console.log(typeof type)) class Shop {}') => {
     const files = {
       'base.json': `{ "compilerOptions": { "experimentalDecorators": true,\n${setting}\n} }`,
       'tsconfig.json': '{ "extends": "./base" }',
-      'main.ts': '@((type: Function) => console.log(typeof type)) class Shop {}',
+      'main.ts': main,
       'run.yaml': 'title: decorators\nservices: { shop: { file: main.ts } }\n',
     };
     for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
@@ -164,6 +164,10 @@ test('decorators that need metadata of types are refused with what to do, and ot
   };
   t.throws(() => load('"emitDecoratorMetadata": true'), { message: /only tsc has; compile the service/ });
   t.deepEqual((await runScenario(load('// "emitDecoratorMetadata": true'))).printed, ['shop1: function']);
+  const compiled = "var __decorateClass = console.log;\n__decorateClass('compiled');";
+  t.deepEqual((await runScenario(load('"emitDecoratorMetadata": true', compiled))).printed, [
+    'shop1: compiled',
+  ]);
 });
 
 test('a signal ends a process, unless it listens for it and shuts down by itself', async (t) => {
@@ -196,4 +200,12 @@ for (const ms of [100, 300])
     'server1: ENOSPC',
     'server1: written',
   ]);
+});
+
+test('a signal of a process to itself reaches listeners later, and some signals end no process', async (t) => {
+  const server = `process.on('SIGTERM', () => console.log('listener'));
+process.kill(process.pid, 'SIGWINCH');
+process.kill(process.pid);
+console.log('sent');`;
+  t.deepEqual((await runPrograms(t, { server })).printed, ['server1: sent', 'server1: listener']);
 });

@@ -31,7 +31,6 @@ interface OpenConnection {
   readonly connection: Connection;
   unsentBytes: number;
   isPaused: boolean;
-  hasEnded: boolean;
 }
 
 /**
@@ -139,9 +138,8 @@ export class CommandProcess {
       if (!entry.isPaused) connection.read();
     } else {
       if (kind === 'reset') connection.reset();
-      else if (number === 1) connection.close(entry.hasEnded);
-      else connection.end(() => {});
-      entry.hasEnded = true;
+      else if (number === 1) connection.close();
+      else connection.end();
       if (kind === 'reset' || number === 1) this.#connections.delete(id);
     }
   }
@@ -187,7 +185,7 @@ export class CommandProcess {
   }
 
   #register(id: number, connection: Connection, onOpen: () => void): ConnectionUser {
-    const entry: OpenConnection = { connection, unsentBytes: 0, isPaused: false, hasEnded: false };
+    const entry: OpenConnection = { connection, unsentBytes: 0, isPaused: false };
     this.#connections.set(id, entry);
     return {
       onOpen,

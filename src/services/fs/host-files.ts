@@ -107,7 +107,7 @@ export class HostFiles {
     file.write(offset, bytes, this.#process.wallClock);
     this.#writtenBytes += bytes.length;
     this.#unsavedFiles.add(file);
-    this.#stopContentsTimer ??= this.#process.startTimer(CONTENTS_DELAY_MS, () => this.#saveContents());
+    this.#stopContentsTimer ??= this.#process.startSystemTimer(CONTENTS_DELAY_MS, () => this.#saveContents());
   }
 
   /**
@@ -123,7 +123,7 @@ export class HostFiles {
 
   #addUnsaved(change: DiskEntry): void {
     this.#unsavedNames.push(change);
-    this.#stopNamesTimer ??= this.#process.startTimer(NAMES_DELAY_MS, () => this.#saveNames());
+    this.#stopNamesTimer ??= this.#process.startSystemTimer(NAMES_DELAY_MS, () => this.#saveNames());
   }
 
   #saveNames(): void {

@@ -33,7 +33,7 @@ export function connectToAny(
   let stopTimer: (() => void) | undefined;
   const giveUp = (): void => {
     stopTimer?.();
-    connection?.close(false);
+    connection?.close();
     connection = undefined;
   };
   const attempt = (address: string): void => {

@@ -25,6 +25,8 @@ export interface ConnectOptions extends SocketOptions {
   readonly autoSelectFamilyAttemptTimeout?: number;
   readonly keepAlive?: boolean;
   readonly keepAliveInitialDelay?: number;
+  /** No option of Node. False if the requests are not those of the process, and must not be recorded as such. */
+  readonly isTraced?: boolean;
 }
 
 type Callback = (...args: unknown[]) => void;
@@ -69,7 +71,8 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
   #keepAliveMs: number | undefined;
   /** Executes the first write, or the end, when the connection is open. */
   #whenOpen: (() => void) | undefined;
-  #hasEnded = false;
+  /** The socket whose connection this one continues with TLS. */
+  #plain: SimulatedSocket | undefined;
   #httpTrace: HttpTrace | undefined;
 
   constructor(options: SocketOptions = {}) {
@@ -115,7 +118,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
       if (addresses[0] !== name) this.emit('lookup', null, addresses[0], 4, name);
       this.#stopConnecting = connectToAny(process, stack, { addresses, port, attemptTimeoutMs }, (result) => {
         if (result instanceof Error) return void this.destroy(result);
-        this.#httpTrace = new HttpTrace(process, result.remote);
+        if (options.isTraced !== false) this.#httpTrace = new HttpTrace(process, result.remote);
         this.#attach(result);
         this.emit('connect');
         this.emit('ready');
@@ -129,7 +132,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
   takeOver(other: SimulatedSocket): void {
     const connection = other.#connection;
     if (connection === undefined || other.destroyed) return void this.destroy();
-    other.#connection = undefined;
+    this.#plain = other;
     this.#httpTrace = other.#httpTrace;
     this.#keepAliveMs = other.#keepAliveMs;
     this.#attach(connection);
@@ -189,7 +192,6 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
       this.#whenOpen = () => this._final(done);
       return;
     }
-    this.#hasEnded = true;
     if (this.#connection === undefined) done();
     else this.#connection.end(done);
   }
@@ -200,7 +202,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
     this.#stopConnecting?.();
     this.#stopTimeout?.();
     this.#httpTrace?.recordClosed(error);
-    this.#connection?.close(this.#hasEnded);
+    this.#connection?.close();
     done(error);
     this.#network.process.addImmediate(() => this.emit('close', error !== null));
   }
@@ -236,6 +238,8 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
   }
 
   #restartTimeout(): void {
+    // Activity counts for the socket below, too. Source: lib/net.js, `_unrefTimer`.
+    if (this.#plain !== undefined) this.#plain.#restartTimeout();
     if (this.timeout <= 0) return;
     this.#stopTimeout?.();
     this.#stopTimeout = this.#network.process.startTimer(Math.max(1, Math.trunc(this.timeout)), () => {

@@ -44,14 +44,14 @@ function upgrade(secure: SimulatedSocket, plain: unknown): SimulatedSocket {
   secure.connecting = true;
   plain.on('error', (error) => secure.destroy(error)).on('close', () => secure.destroy());
   secure.on('close', () => plain.destroy());
-  if (plain.connecting) plain.once('connect', takeOver);
+  if (plain.pending) plain.once('connect', takeOver);
   else takeOver();
   return secure;
 }
 
 class TlsServer extends SimulatedServer {
   constructor(...args: unknown[]) {
-    super();
+    super(typeof args[0] === 'object' ? { ...args[0] } : {});
     const callback = args.find((word) => typeof word === 'function');
     if (callback !== undefined) this.on('secureConnection', callback as () => void);
     this.on('connection', (socket) => this.emit('secureConnection', Object.assign(socket, SECURE_MEMBERS)));

@@ -57,7 +57,11 @@ export function createProcessObject(process: ServiceProcess): object {
     kill: (target: number, signal: string | number = 'SIGTERM') => {
       if (target !== pid)
         throw new Error(`process ${target} is not simulated; a service sends signals to itself only`);
-      if (signal !== 0) process.signal(parseSignal(signal));
+      if (signal === 0) return true;
+      const signalName = parseSignal(signal);
+      // Listeners are called by the event loop.
+      if (emitter.listenerCount(signalName) > 0) process.addImmediate(() => process.signal(signalName));
+      else process.signal(signalName);
       return true;
     },
     memoryUsage: Object.assign(() => ({ ...MEMORY_USAGE }), { rss: () => MEMORY_USAGE.rss }),

@@ -20,6 +20,9 @@ import { handlingRejections, runWithJobs } from './turn.ts';
  */
 const MAX_IMMEDIATE_ROUNDS = 100;
 
+/** Signals that end no process of Node. Source: signal(7), and Node's process.md, "Signal events". */
+const HARMLESS_SIGNALS = ['SIGCHLD', 'SIGCONT', 'SIGPIPE', 'SIGURG', 'SIGUSR1', 'SIGWINCH'];
+
 /** Thrown by `process.exit` to stop the running code. */
 const EXIT_SIGNAL = new Error('the process has exited');
 
@@ -130,10 +133,20 @@ export class ServiceProcess {
   }
 
   /**
-   * Starts a timer of the operating system, which continues after the process has exited.
+   * Starts a timer that has no effect once the process has exited.
    * @returns a function that stops the timer
    */
   startTimer(ms: number, callback: () => void): () => void {
+    return this.startSystemTimer(ms, () => {
+      if (!this.hasExited) callback();
+    });
+  }
+
+  /**
+   * Starts a timer of the operating system, which continues after the process has exited.
+   * @returns a function that stops the timer
+   */
+  startSystemTimer(ms: number, callback: () => void): () => void {
     if (this.#isOver) return () => {};
     const { node } = this.loop;
     let timer: number | undefined = node.startTimer('system', ms, () => {
@@ -187,6 +200,7 @@ export class ServiceProcess {
   signal(name: NodeJS.Signals): void {
     const number = constants.signals[name];
     if (name !== 'SIGKILL' && this.emitter.emit(name, name, number)) return;
+    if (HARMLESS_SIGNALS.includes(name)) return;
     // The code is what a shell would report.
     this.#end(128 + number, `is ended by ${name}`);
   }

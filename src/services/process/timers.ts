@@ -25,7 +25,7 @@ export function createTimers(process: ServiceProcess): TimersModule {
         const run = keepContext(callback, name);
         const stopTimer = process.startTimer(after, () => {
           stops.delete(timer);
-          if (!process.hasExited) run();
+          run();
         });
         stops.set(timer, stopTimer);
         return timer;

@@ -55,6 +55,8 @@ export class Connection {
   #isReading = true;
   #isPeerPaused = false;
   #isOpen = false;
+  /** Whether the last segment of this end has been queued. */
+  #hasEnded = false;
   #isClosed = false;
   #mustAcknowledge = false;
   #retries = 0;
@@ -87,7 +89,7 @@ export class Connection {
     this.#queue('data', onSent, bytes.toString('latin1'));
   }
 
-  end(onSent: () => void): void {
+  end(onSent?: () => void): void {
     this.#queue('end', onSent);
   }
 
@@ -101,17 +103,14 @@ export class Connection {
     if (unread.length >= MAX_UNREAD) this.#send('ack');
   }
 
-  /**
-   * The process has closed its socket.
-   * @param hasEnded whether `end` was called before
-   */
-  close(hasEnded: boolean): void {
+  /** The process has closed its socket. */
+  close(): void {
     this.user = undefined;
     if (this.#isClosed) return;
     this.setKeepAlive(undefined);
     if (!this.#isOpen && this.#head.fromClient) this.#dispose();
     else if (this.#unread.length > 0) this.reset();
-    else if (!hasEnded) this.#queue('end');
+    else this.end();
   }
 
   reset(): void {
@@ -191,7 +190,8 @@ export class Connection {
   }
 
   #queue(kind: OutgoingSegment['kind'], onSent?: () => void, data?: string): void {
-    if (this.#isClosed) return;
+    if (this.#isClosed || this.#hasEnded) return;
+    this.#hasEnded = kind === 'end';
     this.#outbox.push({ seq: this.#nextSeq, kind, data, onSent });
     this.#nextSeq += 1;
     this.#sendQueued();
@@ -208,9 +208,13 @@ export class Connection {
       this.#unacknowledged += 1;
       if (next === undefined) return;
       this.#send(next.kind, next.seq, next.data);
-      next.onSent?.();
+      this.#reportSent(next);
     }
     if (this.#stopTimer === undefined && this.#outbox.length > 0) this.#startRetryTimer();
+  }
+
+  #reportSent({ onSent }: OutgoingSegment): void {
+    if (!this.#process.hasExited) onSent?.();
   }
 
   #handleAcknowledgement({ ack, isFull }: Segment): void {
@@ -231,7 +235,7 @@ export class Connection {
 
   #startRetryTimer(): void {
     const { firstDelayMs } = this.#isOpen ? DATA_RETRIES : OPENING_RETRIES;
-    this.#stopTimer = this.#process.startTimer(
+    this.#stopTimer = this.#process.startSystemTimer(
       Math.min(firstDelayMs * 2 ** this.#retries, MAX_RETRY_DELAY_MS),
       () => this.#retry(),
     );
@@ -247,7 +251,7 @@ export class Connection {
       return this.#fail('ETIMEDOUT');
     if (this.#unacknowledged === 0) {
       this.#unacknowledged = 1;
-      first.onSent?.();
+      this.#reportSent(first);
     }
     this.#send(first.kind, first.seq, first.data);
     this.#startRetryTimer();

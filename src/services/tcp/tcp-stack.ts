@@ -108,7 +108,7 @@ export class TcpStack {
 
   #closeAll(): void {
     this.#listeners.clear();
-    for (const connection of this.#connections.values()) connection.close(false);
+    for (const connection of this.#connections.values()) connection.close();
   }
 }
 
