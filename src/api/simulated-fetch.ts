@@ -2,9 +2,9 @@
 import type { Operation, OperationResult } from '../core/operation.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { formatHostNames } from '../scenario/services.ts';
-import type { ExternalResponse } from '../services/http/external-request.ts';
 import { DEFAULT_PORT, encodeHttpRequest } from '../services/http/external-request.ts';
 import { DECOMPRESS } from '../services/http/fetch.ts';
+import type { ExternalResponse } from '../services/http/http-operation.ts';
 
 /** How `fetch` reaches the hosts of a run. */
 export interface HostConnector {
@@ -58,12 +58,14 @@ function createSender(
   const names = formatHostNames(hosts);
   /** Number of requests by host name of the URL. */
   const requestCounts = new Map<string, number>();
-  return async ({ url, method, headers, body }) => {
+  /** @param refused the hosts that have refused this request */
+  const send = async (request: BufferedRequest, refused: readonly number[] = []): Promise<Response> => {
+    const { url, method, headers, body } = request;
     const { hostname, pathname, search } = url;
     const named = hosts.filter(
       ({ process }, index) => process?.service === hostname || names[index] === hostname,
     );
-    const running = named.filter(({ number }) => !connector.isDown(number));
+    const running = named.filter(({ number }) => !connector.isDown(number) && !refused.includes(number));
     const candidates = running.length > 0 ? running : named;
     const requestCount = requestCounts.get(hostname) ?? 0;
     requestCounts.set(hostname, requestCount + 1);
@@ -80,6 +82,8 @@ function createSender(
     const result = await connector.send(operation as Operation, host.number);
     if (result.kind === 'ok') return toResponse(JSON.parse(result.value ?? '') as ExternalResponse);
     const name = names[host.number - 1];
+    // A refused request has had no effect, so another host may get it.
+    if (result.kind === 'failed' && running.length > 1) return send(request, [...refused, host.number]);
     if (result.kind === 'failed')
       throw createFetchError(`nothing listens at port ${port} of ${name}`, 'ECONNREFUSED');
     if (connector.isDown(host.number)) throw createFetchError(`${name} is down`, 'ECONNRESET');
@@ -88,6 +92,7 @@ function createSender(
       'ECONNRESET',
     );
   };
+  return send;
 }
 
 function toResponse({ status, headers: rawHeaders, body }: ExternalResponse): Response {

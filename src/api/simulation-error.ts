@@ -1,3 +1,4 @@
+import { repeatsOperation } from '../cli/explain/http-events.ts';
 import { formatEventLines, formatLeadUp } from '../cli/explain/lead-up.ts';
 import { runUntilFailure } from '../explore/failures.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
@@ -75,11 +76,13 @@ const FAULT_EVENTS: readonly RareEvent['kind'][] = [
   'disk-changed',
   'loss-changed',
 ];
+/** A signal is in a trace as the note of its process. */
+const SIGNAL_NOTE = /^gets SIG[A-Z\d]+$/;
 
 function formatLastEvents(built: BuiltScenario): readonly string[] {
   const events: RareEvent[] = [];
   runUntilFailure(() => simulate(built, new Recorder({ onRareEvent: (event) => void events.push(event) })));
-  const unusual = events.filter(({ kind }) => !ROUTINE_EVENTS.includes(kind));
+  const unusual = events.filter((event) => !ROUTINE_EVENTS.includes(event.kind) && !repeatsOperation(event));
   return formatEventLines(selectLast(unusual), built, PLAIN);
 }
 
@@ -87,12 +90,18 @@ function formatLastEvents(built: BuiltScenario): readonly string[] {
 function selectLast(events: readonly RareEvent[]): readonly RareEvent[] {
   const activity = events.filter(({ kind }) => !FAULT_EVENTS.includes(kind)).slice(-MAX_EVENTS);
   const firstIndex = activity[0] === undefined ? 0 : events.indexOf(activity[0]);
-  /** The latest change of each link fault, and of the clock, disk and speed of each host. */
+  /** The latest change of each link fault, and of the process, clock, disk and speed of each host. */
   const inForce = new Map<string, RareEvent>();
   for (const event of events.slice(0, firstIndex)) {
     if (event.kind === 'healed') inForce.clear();
     else if (event.kind === 'fault-removed') inForce.delete(`${event.fault}`);
     else if (event.kind === 'fault-installed') inForce.set(`${event.fault}`, event);
+    else if (event.kind === 'host-started' || event.kind === 'host-resumed')
+      inForce.delete(`process ${event.node}`);
+    else if (event.kind === 'host-crashed' || event.kind === 'host-paused')
+      inForce.set(`process ${event.node}`, event);
+    else if (event.kind === 'noted' && event.note.kind === 'said' && SIGNAL_NOTE.test(event.note.text))
+      inForce.set(`process ${event.node}`, event);
     else if (FAULT_EVENTS.includes(event.kind))
       inForce.set(`${event.kind} ${'node' in event ? event.node : ''}`, event);
   }

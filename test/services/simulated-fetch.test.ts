@@ -14,6 +14,7 @@ const ROUTES = {
   '/moved': (_, response) => response.writeHead(302, { location: '/' }).end(),
   '/slow': (_, response) => setTimeout(() => response.end('late'), 5000),
   '/echo': (request, response) => request.pipe(response),
+  '/method': (request, response) => response.end(request.method),
   '/exit': () => process.exit(1),
 };
 const server = createServer((request, response) => ROUTES[request.url](request, response));
@@ -96,6 +97,57 @@ test('a service that shuts down at a signal finishes its requests, and refuses n
     t.regex(await readCause(fetch('http://web1/')), /^ECONNREFUSED/);
     t.is(await slow, 'late');
   });
+});
+
+test('fetch goes to the next host of a service if one has shut down', async (t) => {
+  await run(async ({ fetch, sleep, signal }) => {
+    await sleep(100);
+    signal('SIGKILL', 'web1');
+    for (const _ of [1, 2, 3]) t.is(await readText(fetch('http://web/')), 'web2 GET web:8080');
+    signal('SIGTERM', 'web2');
+    t.regex(await readCause(fetch('http://web/')), /^ECONNREFUSED/);
+  });
+});
+
+test('fetch sends any method, and the body as it is', async (t) => {
+  await run(async ({ fetch }) => {
+    t.is(await readText(fetch('http://web/method', { method: 'PURGE' })), 'PURGE');
+    t.is(await readText(fetch('http://web/echo', { method: 'DELETE', body: 'why' })), 'why');
+    const headers = { 'content-transfer-encoding': 'base64' };
+    t.is(await readText(fetch('http://web/echo', { method: 'PUT', headers, body: 'd2h5' })), 'd2h5');
+  });
+});
+
+test('the message of a failed test has its requests in words of HTTP', async (t) => {
+  const askAndFail = async ({ fetch }: SimulatedWorld): Promise<void> => {
+    await fetch('http://web1/echo', { method: 'POST', body: 'x' });
+    await fetch('http://web1:9999/');
+  };
+  const { message } = await t.throwsAsync(run(askAndFail));
+  t.deepEqual(message.match(/(?<=\d {2}).*(POST|GET).*/g), [
+    'a client asks web1: POST /echo',
+    'a client asked web1: POST /echo → 200',
+    'a client asks web1: GET /',
+    'a client asked web1: GET / → ECONNREFUSED',
+  ]);
+});
+
+test('the message of a failed test names a crash and a signal long before, unless the host has restarted', async (t) => {
+  const failLate = async ({ fetch, sleep }: SimulatedWorld): Promise<void> => {
+    await sleep(100);
+    for (let nth = 0; nth < 30; nth += 1) await fetch('http://web1/');
+    assert.fail('late');
+  };
+  const faults: SimulateOptions['faults'] = [
+    { at: 30, crash: 'web1', until: 40 },
+    { at: 50, crash: 'web2' },
+    { at: 60, signal: 'web3' },
+  ];
+  const { message } = await t.throwsAsync(
+    run(failLate, { faults, services: { web: { ...services.web, hosts: 3 } } }),
+  );
+  t.regex(message, /web2 crashes\n.*web3 .*gets SIGTERM/);
+  t.notRegex(message, /web1 crashes/);
 });
 
 test('a short test meets the faults of a swarm', async (t) => {

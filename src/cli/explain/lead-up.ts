@@ -7,6 +7,7 @@ import { formatEventLine } from '../../report/terminal/replay.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { TIMER_NAMES } from '../trace-line.ts';
+import { formatHttpEvent, repeatsOperation } from './http-events.ts';
 
 /** Kinds of events that only name a fault. Its details are in the scenario. */
 const FAULT_EVENTS: readonly TraceEvent['kind'][] = [
@@ -28,7 +29,9 @@ export function formatEventLines(
   paint: Paint,
 ): readonly string[] {
   const lines = events.flatMap((event) => {
-    if (!FAULT_EVENTS.includes(event.kind)) return [formatEventLine(event, TIMER_NAMES, paint)];
+    if (repeatsOperation(event)) return [];
+    if (!FAULT_EVENTS.includes(event.kind))
+      return [formatEventLine(event, TIMER_NAMES, paint, formatHttpEvent(event, scenario))];
     const text = formatFault(event, scenario);
     return text === undefined ? [] : [formatEventLine(event, TIMER_NAMES, paint, text)];
   });

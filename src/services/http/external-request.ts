@@ -5,16 +5,16 @@ import type { Answer, ClientRequest } from '../../scenario/protocol.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import type { TcpStack } from '../tcp/tcp-stack.ts';
 import { BOUNDARY } from './fetch.ts';
+import type { ExternalResponse } from './http-operation.ts';
+import { formatRequestLine, HTTP_KEY } from './http-operation.ts';
 
 /** The port of a service whose plan names none. */
 export const DEFAULT_PORT = 80;
 /** How long a request waits for a process that has never listened at its port, as a load balancer would. */
 const START_TIMEOUT_MS = 10_000;
 
-/** A key can contain a whole HTTP request: `POST /buy`, followed by one line for each header. */
-const HTTP_KEY = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) (\/[^\n]*)(?:\n([\s\S]*))?$/;
 /** Marks a value that holds bytes as base64. The service does not see this header. */
-const ENCODING_HEADER = 'content-transfer-encoding';
+const ENCODING_HEADER = 'orrery-body-encoding';
 const TIMEOUT = { kind: 'unknown', reason: 'timeout' } as const;
 const UNAVAILABLE = { kind: 'failed', reason: 'unavailable' } as const;
 
@@ -24,15 +24,6 @@ interface HttpRequest {
   /** `host` may name another port than that of the service. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Buffer;
-}
-
-/** The value of a reply to a key with a whole request, as JSON. */
-export interface ExternalResponse {
-  readonly status: number;
-  /** Names and values in turn, as in `rawHeaders` of Node. */
-  readonly headers: readonly string[];
-  /** Bytes as Latin-1. */
-  readonly body: string;
 }
 
 /** Converts a request to a `put`, whose key has the method, the path and the headers, and whose value is the body. */
@@ -45,7 +36,11 @@ export function encodeHttpRequest({ method, path, headers, body }: HttpRequest):
   const encoding = isUtf8(bytes) ? 'utf8' : 'base64';
   const allHeaders = encoding === 'utf8' ? headers : { ...headers, [ENCODING_HEADER]: encoding };
   const lines = Object.entries(allHeaders).map(([name, value]) => `\n${name}: ${fixBoundary(value)}`);
-  return { kind: 'put', key: `${method} ${path}${lines.join('')}`, value: bytes.toString(encoding) };
+  return {
+    kind: 'put',
+    key: `${method.toUpperCase()} ${path}${lines.join('')}`,
+    value: bytes.toString(encoding),
+  };
 }
 
 /**
@@ -65,7 +60,9 @@ export function sendExternalRequest(
   if (httpRequest === undefined || process.hasExited) return reply(UNAVAILABLE);
   const { method, path, body } = httpRequest;
   const { service, port: servicePort = DEFAULT_PORT } = process.plan;
-  const headers = { host: `${service}:${servicePort}`, ...httpRequest.headers };
+  // Node's client would send the body of a DELETE without its length.
+  const length = body.length === 0 ? {} : { 'content-length': body.length };
+  const headers = { host: `${service}:${servicePort}`, ...length, ...httpRequest.headers };
   const port = Number(URL.parse(`http://${headers.host}`)?.port || servicePort);
   const onExit = (): void => reply(TIMEOUT);
   const finish = (answer: Answer): void => {
@@ -73,15 +70,19 @@ export function sendExternalRequest(
     reply(answer);
   };
   const send = (): void => {
-    if (process.hasExited) return;
-    const clientRequest = request({ port, method, path, headers, agent: false }, (response) => {
+    const line = formatRequestLine(method, path);
+    const options = { port, method, path, headers, agent: false, isTraced: false };
+    process.note(`gets ${line}`);
+    const clientRequest = request(options, (response) => {
+      process.note(`replies to ${line} → ${response.statusCode}`);
       response.on('error', () => finish(TIMEOUT));
       readBody(response, (text) => finish(toAnswer(operation, response, text)));
     });
     // If the service does not listen, the request has had no effect.
-    clientRequest.on('error', (error: NodeJS.ErrnoException) =>
-      finish(error.code === 'ECONNREFUSED' ? UNAVAILABLE : TIMEOUT),
-    );
+    clientRequest.on('error', ({ code }: NodeJS.ErrnoException) => {
+      process.note(`replies to ${line} → ${code}`);
+      finish(code === 'ECONNREFUSED' ? UNAVAILABLE : TIMEOUT);
+    });
     clientRequest.end(body);
   };
   process.exitListeners.add(onExit);

@@ -1,9 +1,8 @@
+import { formatRequestLine, MAX_PATH_LENGTH } from '../http/http-operation.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 
 const REQUEST = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) (\/\S*)/;
 const RESPONSE = /^HTTP\/1\.[01] ([1-5]\d\d)/;
-/** Longest part of a path that is shown in the trace. */
-const MAX_PATH_LENGTH = 80;
 
 /**
  * Records the HTTP requests of a client and their results in the trace. It reads the bytes of the connection,
@@ -22,7 +21,7 @@ export class HttpTrace {
   recordSent(bytes: Buffer): void {
     const [, method, path = ''] = REQUEST.exec(bytes.toString('latin1', 0, 2 * MAX_PATH_LENGTH)) ?? [];
     if (method === undefined) return;
-    const line = `${method} ${path.slice(0, MAX_PATH_LENGTH)}`;
+    const line = formatRequestLine(method, path);
     this.#pendingRequests.push(line);
     this.#process.note(`asks ${this.#host}: ${line}`);
   }
