@@ -62,7 +62,10 @@ export function nameHosts(line: string, hosts: readonly ServiceHost[]): string {
   const names = formatHostNames(hosts);
   return line
     .replace(/(?<!\\)\bn(?:ode )?(\d+)\b/g, (defaultName, number) => names[Number(number) - 1] ?? defaultName)
-    .replace(/ notes: (?=(?:asks|asked|breaks|exits|keeps|replies|waits) )/, ' ')
+    .replace(
+      / notes: (?=(?:asks|asked|breaks|exits|keeps|replies|waits) |gets (?:SIG|[A-Z-]+ \/)|is ended by SIG)/,
+      ' ',
+    )
     .replace(' notes: ', ' prints: ');
 }
 

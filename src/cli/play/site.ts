@@ -18,7 +18,9 @@ export function findOrBuildSite(): string {
     if (isBuilt) return site;
     throw badInput(`${site}: the page was not built; only a checkout can build it`);
   }
-  if (!isBuilt) err.line('building the page …');
+  // `make -q` only asks whether anything has to be done.
+  if (spawnSync('make', ['-q', 'site'], { cwd: home }).status === 0) return site;
+  err.line('building the page …');
   const { status, stdout, stderr } = spawnSync('make', ['-s', 'site'], { cwd: home, encoding: 'utf8' });
   if (status === 0) return site;
   throw badInput(
