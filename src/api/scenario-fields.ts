@@ -953,8 +953,8 @@ export interface Settings {
   readonly offerRetryTicks?: number;
   /** Rounds of gossip between two messages to a removed member; 0: none. From 0 to 1000. */
   readonly knockEveryRounds?: number;
-  /** Failure detector. */
-  readonly detector?: 'heartbeat' | 'swim';
+  /** Failure detector; waves assumes that all clocks agree and that no host restarts. */
+  readonly detector?: 'heartbeat' | 'swim' | 'waves';
   /** Name of the cluster; nodes with another name are refused. */
   readonly cluster?: string;
   /** Swim: time of a round, in which a node probes one member. From 1 to 1000000. */
@@ -965,7 +965,7 @@ export interface Settings {
   readonly probeInStep?: boolean;
   /** Swim: members that are asked to probe a silent one. From 0 to 100. */
   readonly indirectProbes?: number;
-  /** Swim: fewest rounds in which a suspected member may refute. From 1 to 1000. */
+  /** Swim: fewest rounds in which a suspected member may refute. From 0.5 to 1000. */
   readonly suspicionMultiplier?: number;
   /** Swim: times as many rounds while nobody else suspects it. From 1 to 1000. */
   readonly suspicionMaxMultiplier?: number;

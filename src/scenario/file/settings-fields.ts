@@ -7,6 +7,14 @@ import { objectOf, optional, scalar } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
 const ticks = (min: number) => integer(min, 1_000_000, ' of ticks');
+/** The parser keeps a number with a fraction as its text. */
+const multiplier = scalar<number>(
+  (input) => {
+    const value = typeof input === 'number' || typeof input === 'string' ? Number(input) : Number.NaN;
+    return value >= 0.5 && value <= 1000 ? value : undefined;
+  },
+  { allowed: 'a number from 0.5 to 1000', json: { type: 'number', minimum: 0.5, maximum: 1000 } },
+);
 const flag = scalar<boolean>((input) => ON_OFF.get(input), {
   allowed: 'on or off',
   json: { enum: ['on', 'off', 1, 0, true, false] },
@@ -50,16 +58,16 @@ const FIELDS = {
     integer(0, 1000),
     'rounds of gossip between two messages to a removed member; 0: none',
   ),
-  detector: optional(oneOf(['heartbeat', 'swim']), 'failure detector'),
+  detector: optional(
+    oneOf(['heartbeat', 'swim', 'waves']),
+    'failure detector; waves assumes that all clocks agree and that no host restarts',
+  ),
   cluster: optional(text(64, 1), 'name of the cluster; nodes with another name are refused'),
   probeIntervalTicks: optional(ticks(1), 'swim: time of a round, in which a node probes one member'),
   probeTimeoutTicks: optional(ticks(1), 'swim: time until other members are asked to probe a silent one'),
   probeInStep: optional(flag, 'swim: each member is probed by one other in each round; needs equal clocks'),
   indirectProbes: optional(integer(0, 100), 'swim: members that are asked to probe a silent one'),
-  suspicionMultiplier: optional(
-    integer(1, 1000),
-    'swim: fewest rounds in which a suspected member may refute',
-  ),
+  suspicionMultiplier: optional(multiplier, 'swim: fewest rounds in which a suspected member may refute'),
   suspicionMaxMultiplier: optional(
     integer(1, 1000),
     'swim: times as many rounds while nobody else suspects it',
