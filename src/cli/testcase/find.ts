@@ -43,7 +43,8 @@ function readFilesBelow(folder: string, endings: readonly string[]): string[] {
     () =>
       readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
         const path = join(folder, entry.name);
-        if (entry.isDirectory()) return readFilesBelow(path, endings);
+        // Installed packages have YAML files of their own.
+        if (entry.isDirectory()) return entry.name === 'node_modules' ? [] : readFilesBelow(path, endings);
         return endings.some((ending) => entry.name.endsWith(ending)) ? [path] : [];
       }),
     (reason) => `${folder}: ${reason}; allowed: a folder of ${formatWildcards(endings)} files`,
