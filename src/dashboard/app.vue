@@ -2,7 +2,7 @@
 import { defineAsyncComponent, provide, ref } from 'vue';
 import NodeCards from './cards/node-cards.vue';
 import { useFindings } from './findings/use-findings.ts';
-import { useAddress } from './link/use-address.ts';
+import { useUrlSync } from './link/use-url-sync.ts';
 import KeyHolders from './panels/key-holders.vue';
 import type { Tab } from './panels/tabs.ts';
 import { PLAYER, Player } from './player/player.ts';
@@ -25,56 +25,56 @@ const PANELS = {
 };
 const LessonGuide = defineAsyncComponent(() => import('./lessons/lesson-guide.vue'));
 
-const runs = new SimulatorThreads(
+const simulator = new SimulatorThreads(
   () => new Worker(new URL('./simulator/simulator.worker.ts', import.meta.url), { type: 'module' }),
 );
-const player = new Player(runs);
+const player = new Player(simulator);
 provide(PLAYER, player);
 useClock(player);
 const theme = useTheme();
 const { copied, copy } = useCopy();
 
-/** The testcase to show if the address names none. */
+/** The testcase to open if the URL does not specify one. */
 const DEFAULT_TESTCASE = 'read.conf';
 const tab = ref<Tab>('story');
-const isLearning = ref(false);
+const showLessons = ref(false);
 
-const address = useAddress(player, tab, () => run(DEFAULT_TESTCASE, undefined));
-const { linkProblem } = address;
-const findings = useFindings(player, () => address.isPlaced);
+const urlSync = useUrlSync(player, tab, () => openTestcase(DEFAULT_TESTCASE, undefined));
+const { linkProblem } = urlSync;
+const findings = useFindings(player, () => urlSync.linkHasTime);
 useKeys(player, findings);
-const isOver = useDroppedFiles(player);
+const isDraggingFile = useDroppedFiles(player);
 
-async function pick(file: string, seed: number | undefined) {
+async function selectTestcase(file: string, seed: number | undefined) {
   linkProblem.value = '';
-  await run(file, seed);
+  await openTestcase(file, seed);
 }
 
-/** Runs a bundled testcase, or the shown one under another seed. */
-async function run(file: string, seed: number | undefined) {
+/** Runs a bundled testcase, or reruns the current one with a different seed. */
+async function openTestcase(file: string, seed: number | undefined) {
   const shownText = player.request.value?.file === file ? player.request.value.text : undefined;
   const text = shownText ?? (await import('./testcases/bundled-testcases.ts')).testcases.get(file);
   if (text !== undefined) await player.open({ file, text, seed, changes: [] });
 }
 
 async function share() {
-  await address.write();
+  await urlSync.write();
   await copy(location.href);
 }
 </script>
 
 <template>
-  <PageHeader :theme="theme" @run="pick" @theme="theme = $event" @lessons="isLearning = !isLearning" />
+  <PageHeader :theme="theme" @run="selectTestcase" @theme="theme = $event" @lessons="showLessons = !showLessons" />
   <main class="run-page" :aria-busy="player.isBusy.value">
     <p v-if="linkProblem" role="alert" class="alert panel">{{ linkProblem }}</p>
-    <p v-else-if="player.mistake.value" role="alert" class="alert panel" data-mistake>{{ player.mistake.value }}</p>
-    <p v-if="player.progress.value > 0" class="progress" role="status" data-progress><progress :value="player.progress.value" aria-label="How much of the run is made"></progress> <span class="small muted">{{ Math.round(player.progress.value * 100) }} % of the run is made</span> <button type="button" class="small" data-cancel @click="runs.cancel()">Cancel</button></p>
-    <LessonGuide v-if="isLearning" @close="isLearning = false" @run="run" @tab="tab = $event" />
+    <p v-else-if="player.errorMessage.value" role="alert" class="alert panel" data-mistake>{{ player.errorMessage.value }}</p>
+    <p v-if="player.progress.value > 0" class="progress" role="status" data-progress><progress :value="player.progress.value" aria-label="Progress of the simulation"></progress> <span class="small muted">{{ Math.round(player.progress.value * 100) }} % simulated</span> <button type="button" class="small" data-cancel @click="simulator.cancel()">Cancel</button></p>
+    <LessonGuide v-if="showLessons" @close="showLessons = false" @run="openTestcase" @tab="tab = $event" />
     <HistoryView v-if="player.history.value" :history="player.history.value" can-close @close="player.history.value = undefined" />
     <RunView v-else-if="player.shown.value" v-model="tab" :findings="findings" :panels="PANELS" :copied="copied" @share="share" />
-    <p v-else class="muted loading" role="status">{{ player.isBusy.value ? 'the run is made …' : '' }}</p>
+    <p v-else class="muted loading" role="status">{{ player.isBusy.value ? 'simulating …' : '' }}</p>
   </main>
-  <p v-if="isOver" class="drop">Drop a testcase or a history</p>
+  <p v-if="isDraggingFile" class="drop">Drop a testcase or a history</p>
 </template>
 
 <style scoped>

@@ -1,7 +1,10 @@
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vite';
 
-/** A folder that works wherever a web server puts it, offline: all paths are relative, nothing is asked of another host. */
+/**
+ * Builds a static site that works offline and under any base path: URLs are relative and nothing is loaded from a
+ * CDN.
+ */
 export default defineConfig({
   root: import.meta.dirname,
   base: './',
@@ -13,13 +16,13 @@ export default defineConfig({
     emptyOutDir: true,
     target: 'es2022',
     modulePreload: { polyfill: false },
-    // A file of its own for each asset: a policy without `data:` admits no other.
+    // Never inline assets as `data:` URLs, which the Content Security Policy (CSP) blocks.
     assetsInlineLimit: 0,
     reportCompressedSize: false,
-    // Of the packages whose code the page holds.
+    // Collect the licences of the bundled dependencies.
     license: { fileName: 'third-party.md' },
     rollupOptions: {
-      // How long each plugin took is of no use to who builds the page.
+      // Silence the warning about slow plugins.
       checks: { pluginTimings: false },
       input: ['index', 'live', 'recorded'].map((name) => `${import.meta.dirname}/${name}.html`),
     },

@@ -2,13 +2,13 @@ import vue from '@vitejs/plugin-vue';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vite';
 
-/** A file of the build, which ends up in the script. */
+/** A temporary build asset, which `inlineAssets` moves into the script. */
 const LICENCES = 'licences.md';
 
-/** The player as one script, for pages with a recorded run inside: it brings its style along and loads nothing. */
+/** Builds the player as a single self-contained script, CSS included, for embedding in HTML reports. */
 export default defineConfig({
   root: import.meta.dirname,
-  plugins: [vue(), inOneScript()],
+  plugins: [vue(), inlineAssets()],
   define: { __VUE_OPTIONS_API__: 'false', 'process.env.NODE_ENV': '"production"' },
   build: {
     outDir: '../../dist',
@@ -29,26 +29,26 @@ export default defineConfig({
 });
 
 /**
- * Puts the style and the licences of the bundled packages into the script, which is passed on alone, within a page. A policy
- * admits the sheets that a script makes, but no style element that it adds.
+ * Inlines the CSS and the third-party licences into the script, since a report is shared as a single file. The CSS
+ * becomes a constructed style sheet, because the Content Security Policy blocks injected `<style>` elements.
  */
-function inOneScript(): Plugin {
+function inlineAssets(): Plugin {
   return {
-    name: 'in-one-script',
+    name: 'inline-assets',
     enforce: 'post',
     generateBundle: {
-      // After Vite has collected the licences.
+      // Run after Vite has collected the licences.
       order: 'post',
       handler(_, bundle) {
-        const take = (ending: string): string => {
+        const extractAssets = (suffix: string): string => {
           const files = Object.values(bundle).flatMap((file) =>
-            file.type === 'asset' && file.fileName.endsWith(ending) ? [file] : [],
+            file.type === 'asset' && file.fileName.endsWith(suffix) ? [file] : [],
           );
           for (const { fileName } of files) delete bundle[fileName];
           return files.map(({ source }) => `${source}`).join('');
         };
-        const style = JSON.stringify(take('.css'));
-        const licences = take(LICENCES).replaceAll('*/', '* /');
+        const style = JSON.stringify(extractAssets('.css'));
+        const licences = extractAssets(LICENCES).replaceAll('*/', '* /');
         for (const file of Object.values(bundle))
           if (file.type === 'chunk')
             file.code = `/*!\n${licences}*/\n{const sheet=new CSSStyleSheet();sheet.replaceSync(${style});document.adoptedStyleSheets=[sheet]}${file.code}`;

@@ -92,7 +92,7 @@ async function againstNode(browser: Browser, url: string): Promise<Figure> {
     let digest = '';
     inNode.push(
       millisOf(() => {
-        digest = playScenario(scenario).film.outcome.digest;
+        digest = playScenario(scenario).playback.outcome.digest;
       }),
     );
     await page.goto(url + formatFragment({ file, text, seed, digest: undefined }));

@@ -33,7 +33,7 @@ inBrowser('a long run shows its progress, and can be cancelled', async (t) => {
   const digest = await page.locator('[data-digest]').textContent();
   const long = formatFragment({ file: 'million.yaml', text: MILLION_EVENTS, seed: 1, digest: undefined });
   await page.evaluate(`location.hash = ${JSON.stringify(long)}`);
-  await page.locator('[data-progress]', { hasText: '% of the run is made' }).waitFor();
+  await page.locator('[data-progress]', { hasText: '% simulated' }).waitFor();
   await page.locator('[data-cancel]').click();
   await page.locator('main[aria-busy="false"]').waitFor();
   t.is(await page.locator('[data-digest]').textContent(), digest);

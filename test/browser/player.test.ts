@@ -99,7 +99,7 @@ inBrowser(
     const forked = await page.locator('[data-digest]').textContent();
     const changes = [{ at: 60, crash: 'n1' }];
     const order = { file: 'singlefailure.conf', text: textOf('singlefailure.conf'), seed: 1, changes };
-    t.is(forked, playScenario(buildScenario(order)).film.outcome.digest);
+    t.is(forked, playScenario(buildScenario(order)).playback.outcome.digest);
     t.not(forked, before);
     t.regex((await page.locator('[data-parting]').textContent()) ?? '', /parts from as written at tick 60/);
     await fileHas(page, /at: 60, crash: n1/);

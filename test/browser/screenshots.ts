@@ -94,7 +94,7 @@ async function takeLive(browser: Browser): Promise<void> {
     await page.locator('[data-do="random"]').click();
     await page.locator('[data-told]', { hasText: 'were written' }).waitFor();
     await page.getByRole('button', { name: 'Pause n4' }).click();
-    await page.locator('[data-fault="4"] .noticed').waitFor();
+    await page.locator('[data-fault="4"] .detection').waitFor();
     await page.locator('[data-do="put"]').click();
     await page.locator('[data-record]').nth(2).waitFor();
     await page.locator('[data-keys] button', { hasText: 'greeting' }).waitFor();

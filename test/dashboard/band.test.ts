@@ -4,17 +4,17 @@ import { placeFaultLabels } from '../../src/dashboard/band/band-painter.ts';
 import { faultStretches } from '../../src/dashboard/band/fault-stretches.ts';
 import { placeBars } from '../../src/dashboard/band/place-bars.ts';
 import { describeChangedResults, findChangedResults } from '../../src/dashboard/branches/changed-results.ts';
-import type { OperationBar } from '../../src/explore/recorded/film.ts';
-import { filmed } from './filmed.ts';
+import type { OperationBar } from '../../src/explore/recorded/playback.ts';
+import { playTestcase } from './play-testcase.ts';
 
 test('nodes that crash together are one fault, which lasts until they restart', (t) => {
-  const { film } = filmed('read.conf', 1, [{ at: 300, restart: ['n2', 'n3'] }]);
-  const words = faultStretches(film).map(({ from, to, text }) => `${from} to ${to}: ${text}`);
+  const { playback } = playTestcase('read.conf', 1, [{ at: 300, restart: ['n2', 'n3'] }]);
+  const words = faultStretches(playback).map(({ from, to, text }) => `${from} to ${to}: ${text}`);
   t.deepEqual(words, ['175 to 700: n8 down', '225 to 300: n2 n3 down', '285 to 700: n4 down']);
 });
 
 test('a partition is described by its smaller side', (t) => {
-  const [cut] = faultStretches(filmed('partition/a-short-partition-loses-nothing.yaml').film);
+  const [cut] = faultStretches(playTestcase('partition/a-short-partition-loses-nothing.yaml').playback);
   t.regex(cut?.text ?? '', /^n\d( n\d)* cut off$/);
 });
 
@@ -58,7 +58,7 @@ test('a failed operation keeps room for its text among many others', (t) => {
 });
 
 test('where the texts of faults would cover each other, that of the latest before the moment is shown', (t) => {
-  const faults = faultStretches(filmed('read.conf').film);
+  const faults = faultStretches(playTestcase('read.conf').playback);
   const textsAt = (time: number) =>
     placeFaultLabels(
       { faults, view: { from: 0, to: 700 }, width: 350, time },

@@ -15,12 +15,12 @@ import { getKindCode } from '../../src/explore/recorded/event-log.ts';
 import { must } from '../../src/lib/assert.ts';
 import { formatScenario } from '../../src/scenario/format/format.ts';
 import { ScenarioError } from '../../src/scenario/scenario-error.ts';
-import { filmed } from './filmed.ts';
+import { playTestcase } from './play-testcase.ts';
 
 const AT = 60;
-const base = filmed('multifailure.conf');
+const base = playTestcase('multifailure.conf');
 const hosts = base.scenario.hosts.length;
-const { log } = base.film;
+const { log } = base.playback;
 
 /** The sending of a packet that arrives, in the tick before AT. */
 const sent = log.kind.findLastIndex(
@@ -46,18 +46,18 @@ const deeds = {
 
 for (const [name, deed] of Object.entries(deeds)) {
   test(`${name} forks the run: the past stays as it was to the event, and the file of the branch runs alike`, (t) => {
-    const branch = filmed('multifailure.conf', 1, deed);
-    const parts = must(findFirstDifference(log, branch.film.log), 'a parting');
+    const branch = playTestcase('multifailure.conf', 1, deed);
+    const parts = must(findFirstDifference(log, branch.playback.log), 'a parting');
     t.true((log.tick[parts] ?? 0) >= AT - 1, `parts at tick ${log.tick[parts]}`);
-    t.not(branch.film.outcome.digest, base.film.outcome.digest);
-    const again = filmedText('branch.yaml', formatScenario(branch.scenario));
-    t.is(again.film.outcome.digest, branch.film.outcome.digest);
+    t.not(branch.playback.outcome.digest, base.playback.outcome.digest);
+    const again = playText('branch.yaml', formatScenario(branch.scenario));
+    t.is(again.playback.outcome.digest, branch.playback.outcome.digest);
   });
 }
 
 test('a fork is named by its changes alone', (t) => {
   const name = (changes: readonly Change[]) =>
-    describeChanges(changes, base.film, filmed('multifailure.conf', 1, changes).film);
+    describeChanges(changes, base.playback, playTestcase('multifailure.conf', 1, changes).playback);
   const message = `a message n${log.node[sent]} → n${log.peer[sent]} of tick 59`;
   t.is(name(deeds['restart with a lost disk']), 'n3 starts with an empty disk at 60');
   t.is(name(deeds['a slow node']), 'n2 is slow by 10 ticks at 60');
@@ -71,20 +71,23 @@ test('a fork is named by its changes alone', (t) => {
 });
 
 test('a fork without some faults is named by those that it lacks, and not by others of the same tick', (t) => {
-  const origin = filmed('read.conf');
+  const origin = playTestcase('read.conf');
   const [act] = origin.scenario.acts.filter(({ kind, at }) => kind === 'crash' && at === 225);
   const changes = [{ at: 225, without: [must(act, 'a crash').number] }];
   const added = { at: 225, crash: 'n9' };
-  const [before, after] = [filmed('read.conf', 1, [added]), filmed('read.conf', 1, [added, ...changes])];
-  t.regex(describeChanges(changes, before.film, after.film), /^without “n[23]( n3)? down” at 225$/);
+  const [before, after] = [
+    playTestcase('read.conf', 1, [added]),
+    playTestcase('read.conf', 1, [added, ...changes]),
+  ];
+  t.regex(describeChanges(changes, before.playback, after.playback), /^without “n[23]( n3)? down” at 225$/);
 });
 
-function filmedText(file: string, text: string): ReturnType<typeof filmed> {
-  return filmed(file, undefined, [], text);
+function playText(file: string, text: string): ReturnType<typeof playTestcase> {
+  return playTestcase(file, undefined, [], text);
 }
 
 test('a message that is delivered first arrives before all others in transit to its receiver', (t) => {
-  const branch = filmed('multifailure.conf', 1, deeds['a message that arrives first']).film.log;
+  const branch = playTestcase('multifailure.conf', 1, deeds['a message that arrives first']).playback.log;
   const isIt = (at: number) =>
     branch.kind[at] === getKindCode('sent') &&
     branch.tick[at] === log.tick[sent] &&
@@ -114,7 +117,7 @@ test('impossible changes are refused with a message', (t) => {
     { at: 1, operation: { put: 'k', value: 'x'.repeat(10), by: '<script>' } },
   ];
   for (const change of hostile)
-    t.throws(() => filmed('multifailure.conf', 1, [change]), { instanceOf: ScenarioError });
+    t.throws(() => playTestcase('multifailure.conf', 1, [change]), { instanceOf: ScenarioError });
 });
 
 test('without changes, the scenario is that of the testcase', (t) => {

@@ -9,8 +9,8 @@ const session = new Session();
 
 function opened(file: string, changes: Parameters<Session['open']>[0]['changes'] = []) {
   const text = readFileSync(join(repositoryRoot, 'testcases', file), 'utf8');
-  const { run, film } = session.open({ file, text, seed: 1, changes });
-  return { run, film, ...session.findings(run) };
+  const { run, playback } = session.open({ file, text, seed: 1, changes });
+  return { run, playback, ...session.findings(run) };
 }
 
 test('a failed read is explained by the replicas that had crashed', (t) => {
@@ -25,7 +25,7 @@ test('a read fails no more where its replicas do not crash', (t) => {
   const [finding] = opened('read.conf').findings;
   const fork = opened('read.conf', [{ at: 225, without: finding?.acts ?? [] }]);
   t.deepEqual(fork.findings, []);
-  t.is(fork.film.operations.find(({ request }) => request === 102)?.result, "ok, 'value79'");
+  t.is(fork.playback.operations.find(({ request }) => request === 102)?.result, "ok, 'value79'");
   t.regex(fork.survival, /a reply to 106 operations, and the group went through 2 crashes/);
 });
 
@@ -41,7 +41,7 @@ test('a read of an overwritten value is described with both values', (t) => {
 });
 
 test('a fork is judged by the checkers, and gets no points', (t) => {
-  const { outcome } = opened('read.conf', [{ at: 60, crash: 'n1' }]).film;
+  const { outcome } = opened('read.conf', [{ at: 60, crash: 'n1' }]).playback;
   t.is(outcome.points, undefined);
   t.is(outcome.verdict, 'holds');
   t.true(outcome.rows.length > 0);
@@ -50,21 +50,21 @@ test('a fork is judged by the checkers, and gets no points', (t) => {
 test('a testcase that shows a failure may hold once it is changed', (t) => {
   const file = 'museum/a-paused-node-answers-what-it-knew.yaml';
   const acts = opened(file).findings[0]?.acts ?? [];
-  t.is(opened(file, [{ at: 1, without: acts }]).film.outcome.verdict, 'holds');
+  t.is(opened(file, [{ at: 1, without: acts }]).playback.outcome.verdict, 'holds');
 });
 
 test('every step of a story has a moment, also one that follows from two events', (t) => {
-  const { run, film } = opened('museum/a-paused-node-answers-what-it-knew.yaml');
-  const times = new Times(film.log, film.outcome.endTick);
+  const { run, playback } = opened('museum/a-paused-node-answers-what-it-knew.yaml');
+  const times = new Times(playback.log, playback.outcome.endTick);
   const lines = session.story(run, 0)?.lines ?? [];
   t.true(lines.some(({ eventIndex }) => !Number.isInteger(eventIndex)));
   for (const { eventIndex, tick } of lines) t.is(Math.ceil(times.momentOf(eventIndex + 1)) - 1, tick);
 });
 
 test('one pass answers what the nodes hold of every key of a run', (t) => {
-  const { run, film } = opened('read.conf');
+  const { run, playback } = opened('read.conf');
   const counts = session.recordCounts(run);
-  for (const key of film.keys.slice(0, 3)) t.is(session.holdings(run, key), session.holdings(run, key));
+  for (const key of playback.keys.slice(0, 3)) t.is(session.holdings(run, key), session.holdings(run, key));
   t.true(session.holdings(run, '0FsU9').some(({ value }) => value === 'value79'));
   t.is(session.recordCounts(run), counts);
   t.deepEqual(session.holdings(run, 'no key of the run'), []);

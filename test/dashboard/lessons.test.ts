@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import test from 'ava';
 import { LESSONS } from '../../src/dashboard/lessons/lessons.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
-import { filmed } from './filmed.ts';
+import { playTestcase } from './play-testcase.ts';
 
 test('there are ten lessons, each with an existing testcase', (t) => {
   t.is(LESSONS.length, 10);
@@ -15,13 +15,13 @@ test('there are ten lessons, each with an existing testcase', (t) => {
 
 for (const { title, testcase, seed, steps } of LESSONS) {
   test(`the lesson “${title}” goes forward within its run, and names what is there`, (t) => {
-    const { film, scenario } = filmed(testcase, seed);
-    t.is(film.outcome.verdict, 'holds');
+    const { playback, scenario } = playTestcase(testcase, seed);
+    t.is(playback.outcome.verdict, 'holds');
     for (const [nth, { tick, node, key }] of steps.entries()) {
       t.true(tick < scenario.endTick, `tick ${tick} of ${scenario.endTick}`);
       if (nth > 0) t.true(tick >= (steps[nth - 1]?.tick ?? 0));
       if (node !== undefined) t.true(node <= scenario.hosts.length);
-      if (key !== undefined) t.true(film.keys.includes(key), key);
+      if (key !== undefined) t.true(playback.keys.includes(key), key);
     }
   });
 }

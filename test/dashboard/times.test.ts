@@ -3,14 +3,14 @@ import fc from 'fast-check';
 import { SpanIndex } from '../../src/dashboard/diagram/span-index.ts';
 import { Times } from '../../src/dashboard/player/times.ts';
 import { getKindCode } from '../../src/explore/recorded/event-log.ts';
-import { filmed } from './filmed.ts';
+import { playTestcase } from './play-testcase.ts';
 
-const { film, scenario } = filmed('read.conf');
-const times = new Times(film.log, scenario.endTick);
+const { playback, scenario } = playTestcase('read.conf');
+const times = new Times(playback.log, scenario.endTick);
 
 test('numbers of events and times convert into each other', (t) => {
   fc.assert(
-    fc.property(fc.nat(film.log.length), (at) => {
+    fc.property(fc.nat(playback.log.length), (at) => {
       t.is(times.eventsAt(times.momentOf(at)), at);
     }),
     { seed: 1, numRuns: 2000 },
@@ -18,18 +18,18 @@ test('numbers of events and times convert into each other', (t) => {
 });
 
 test('an event has happened at the end of its tick, and not at its beginning', (t) => {
-  for (let at = 0; at < film.log.length; at += 997) {
-    const tick = film.log.tick[at] ?? -1;
+  for (let at = 0; at < playback.log.length; at += 997) {
+    const tick = playback.log.tick[at] ?? -1;
     t.true(times.eventsAt(tick) <= at);
     t.true(times.eventsAt(tick + 1) > at);
   }
 });
 
 test('the index counts the packets that were lost in any stretch of time', (t) => {
-  const index = new SpanIndex(film.log);
+  const index = new SpanIndex(playback.log);
   const isLost = (nth: number): boolean => {
-    const end = film.log.partner[index.sendEvents[nth] as number] as number;
-    return end >= 0 && film.log.kind[end] === getKindCode('dropped');
+    const end = playback.log.partner[index.sendEvents[nth] as number] as number;
+    return end >= 0 && playback.log.kind[end] === getKindCode('dropped');
   };
   const { length } = index.sendEvents;
   for (const [first, end] of [
@@ -44,8 +44,8 @@ test('the index counts the packets that were lost in any stretch of time', (t) =
 });
 
 test('the index finds exactly the packets in transit in a stretch of time', (t) => {
-  const index = new SpanIndex(film.log);
-  t.is(index.sendEvents.length, film.outcome.messages);
+  const index = new SpanIndex(playback.log);
+  t.is(index.sendEvents.length, playback.outcome.messages);
   for (const [from, to] of [
     [0, 3],
     [150, 152],
@@ -54,12 +54,12 @@ test('the index finds exactly the packets in transit in a stretch of time', (t) 
   ] as const) {
     const found: number[] = [];
     index.visit(from, to, (nth) => found.push(index.sendEvents[nth] ?? -1));
-    const wanted = [...film.log.kind.keys()].filter((at) => {
-      const end = film.log.partner[at] === -1 ? at : (film.log.partner[at] ?? at);
+    const wanted = [...playback.log.kind.keys()].filter((at) => {
+      const end = playback.log.partner[at] === -1 ? at : (playback.log.partner[at] ?? at);
       return (
-        film.log.kind[at] === getKindCode('sent') &&
-        (film.log.tick[at] ?? 0) <= to &&
-        (film.log.tick[end] ?? 0) >= from
+        playback.log.kind[at] === getKindCode('sent') &&
+        (playback.log.tick[at] ?? 0) <= to &&
+        (playback.log.tick[end] ?? 0) >= from
       );
     });
     t.deepEqual(found, wanted);

@@ -4,7 +4,7 @@ import { WorldTimeline } from '../../src/dashboard/world/world-timeline.ts';
 import { openSimulation } from '../../src/hosted/simulate.ts';
 import { getStore } from '../../src/hosted/store/store-node.ts';
 import { Recorder } from '../../src/trace/recorder.ts';
-import { filmed } from './filmed.ts';
+import { playTestcase } from './play-testcase.ts';
 
 function createRingMembers(state: WorldState, rows: WorldTimeline['rows'], id: number): readonly number[] {
   const row = rows.rowOf(id);
@@ -13,8 +13,8 @@ function createRingMembers(state: WorldState, rows: WorldTimeline['rows'], id: n
 
 for (const file of ['read.conf', 'msgdropsinglefailure.conf']) {
   test(`the world folded from the events of ${file} is, at each tick, what its nodes believe`, (t) => {
-    const { film, scenario } = filmed(file);
-    const timeline = new WorldTimeline(film);
+    const { playback, scenario } = playTestcase(file);
+    const timeline = new WorldTimeline(playback);
     const recorder = new Recorder();
     const simulation = openSimulation(scenario, recorder);
     while (!simulation.isOver) {
@@ -28,13 +28,13 @@ for (const file of ['read.conf', 'msgdropsinglefailure.conf']) {
           t.fail(`tick ${simulation.world.now}: n${nodeId}`);
       }
     }
-    t.is(recorder.digest.events, film.log.length);
+    t.is(recorder.digest.events, playback.log.length);
   });
 }
 
 test('the owners of the ring follow from its epochs, through joins, crashes and lost disks', (t) => {
-  const { film, scenario } = filmed('ring/several-join-at-once.yaml', undefined);
-  const timeline = new WorldTimeline(film);
+  const { playback, scenario } = playTestcase('ring/several-join-at-once.yaml', undefined);
+  const timeline = new WorldTimeline(playback);
   const recorder = new Recorder();
   const simulation = openSimulation({ ...scenario, expectations: [] }, recorder);
   while (!simulation.isOver) {
@@ -52,10 +52,10 @@ test('the owners of the ring follow from its epochs, through joins, crashes and 
 });
 
 test('going back gives exactly the same state as going forward', (t) => {
-  const { film } = filmed('read.conf');
-  const forwards = new WorldTimeline(film);
-  const backwards = new WorldTimeline(film);
-  const places = Array.from({ length: 40 }, (_, nth) => ((nth * film.log.length) / 39) | 0);
+  const { playback } = playTestcase('read.conf');
+  const forwards = new WorldTimeline(playback);
+  const backwards = new WorldTimeline(playback);
+  const places = Array.from({ length: 40 }, (_, nth) => ((nth * playback.log.length) / 39) | 0);
   const ahead = places.map((at) => forwards.at(at));
   const back = [...places]
     .reverse()

@@ -59,5 +59,5 @@ export function describeIncident({ title, from, flights, faults, remarks }: Reco
   const seats = scenario.hosts.map(
     ({ number }) => founders.find(({ id }) => id === number)?.seat ?? PLAIN_SEAT,
   );
-  return { ...run, film: { ...run.film, ring: { ...run.film.ring, seats } } };
+  return { ...run, playback: { ...run.playback, ring: { ...run.playback.ring, seats } } };
 }

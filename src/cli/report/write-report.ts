@@ -100,7 +100,7 @@ function describeWithRecords(recording: Recording, isReal: boolean): RecordedRun
   const { scenario } = recording;
   const run = describeRecording(recording, isReal ? '' : formatScenario(scenario));
   if (isReal || scenario.protocol !== undefined) return run;
-  const { keys } = run.film;
+  const { keys } = run.playback;
   const isAffordable = keys.length * scenario.hosts.length * scenario.endTick <= MAX_LOOKUPS;
   const failed = run.findings.findings.flatMap(({ key }) => key ?? []).slice(0, MAX_FAILED_KEYS);
   return { ...run, stored: followRecords(scenario, isAffordable ? keys : [...new Set(failed)]) };

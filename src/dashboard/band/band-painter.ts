@@ -20,7 +20,7 @@ export interface BandPicture {
   readonly axisLabels: readonly { readonly tick: number; readonly text: string }[];
   readonly faults: readonly FaultStretch[];
   readonly bars: readonly PlacedBar[];
-  /** The requests of operations that have another result in the compared run. */
+  /** Request numbers of the operations whose result differs in the compared run. */
   readonly changedRequests: ReadonlySet<number>;
 }
 
@@ -38,7 +38,7 @@ export function paintBand(pen: CanvasRenderingContext2D, picture: BandPicture, p
   for (const placed of picture.bars)
     paintBar(pen, placed, picture.changedRequests.has(placed.bar.request), palette);
   paintTime(pen, picture, palette);
-  // Last, so that no line crosses a text.
+  // Draw labels last, so that no line crosses them.
   for (const { text, x } of placeFaultLabels(picture, (label) => pen.measureText(label).width))
     paintText(pen, text, [x, LABELS_HEIGHT_PX / 2 + 1], 'bad', palette);
   for (const placed of picture.bars) paintBarText(pen, placed, palette);
@@ -62,8 +62,8 @@ function paintText(
 }
 
 /**
- * Places the texts of the faults in the view so that none covers another. That of the latest fault before the shown moment
- * is placed first, since a failure there is most likely due to it.
+ * Positions the fault labels without overlap. The most recent fault before the playback time gets priority, since
+ * it is the most likely cause of a failure at that time.
  */
 export function placeFaultLabels(
   picture: Pick<BandPicture, 'faults' | 'view' | 'width' | 'time'>,
@@ -75,7 +75,7 @@ export function placeFaultLabels(
   const labels: { readonly text: string; readonly x: number; readonly end: number }[] = [];
   for (const { from, text } of new Set(latest === undefined ? faults : [latest, ...faults])) {
     const length = measure(text) + 4;
-    // At the right end, the text moves left to fit.
+    // Near the right edge, shift the label left so that it fits.
     const x = Math.max(4, Math.min(xOf(from, picture) + 4, width - length));
     if (labels.every((other) => x >= other.end || x + length <= other.x))
       labels.push({ text, x, end: x + length });
@@ -158,7 +158,7 @@ function paintBar(
   }
 }
 
-/** The text stands in its bar if it fits there, and else behind it if there is more room. */
+/** Put the label inside the bar if it fits, or else after the bar if there is more space there. */
 function paintBarText(
   pen: CanvasRenderingContext2D,
   { bar, lane, x, width, room }: PlacedBar,

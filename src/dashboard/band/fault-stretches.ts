@@ -1,5 +1,5 @@
-import type { Film } from '../../explore/recorded/film.ts';
-import { getNodeName } from '../../explore/recorded/film.ts';
+import type { Playback } from '../../explore/recorded/playback.ts';
+import { getNodeName } from '../../explore/recorded/playback.ts';
 import { hostNumber } from '../../sim/identity.ts';
 import type { RareEvent } from '../../trace/event.ts';
 
@@ -30,12 +30,15 @@ interface EndedFault extends OpenFault {
 const MAX_NAMED = 4;
 
 /** Lists the faults of a run in order. A fault that affects several hosts at the same time is listed once. */
-export function faultStretches(film: Film): readonly FaultStretch[] {
-  return mergeAlike(listFaults(film), film);
+export function faultStretches(playback: Playback): readonly FaultStretch[] {
+  return mergeAlike(listFaults(playback), playback);
 }
 
-/** Lists the faults of a run that its fork does not have. One that only chose another host there is not missing. */
-export function findRemovedFaults(origin: Film, fork: Film): readonly FaultStretch[] {
+/**
+ * Lists the faults of a run that were removed in its fork. A fault that merely hit a different host does not
+ * count.
+ */
+export function findRemovedFaults(origin: Playback, fork: Playback): readonly FaultStretch[] {
   const [before, after] = [listFaults(origin), listFaults(fork)];
   const removed = before.filter(({ from, host, words }) => {
     const isAlike = (other: OpenFault): boolean => other.from === from && other.words === words;
@@ -45,8 +48,8 @@ export function findRemovedFaults(origin: Film, fork: Film): readonly FaultStret
   return mergeAlike(removed, origin);
 }
 
-function listFaults(film: Film): readonly EndedFault[] {
-  const { worldEvents, outcome } = film;
+function listFaults(playback: Playback): readonly EndedFault[] {
+  const { worldEvents, outcome } = playback;
   const openFaults = new Map<string, OpenFault>();
   const endedFaults: EndedFault[] = [];
   const endFault = (name: string, to: number): void => {
@@ -56,7 +59,7 @@ function listFaults(film: Film): readonly EndedFault[] {
   };
   for (const { at, event } of worldEvents) {
     if (event.kind === 'healed') for (const name of [...openFaults.keys()]) endFault(name, event.tick);
-    const change = describeChange(event, film);
+    const change = describeChange(event, playback);
     if (change === undefined) continue;
     for (const name of change.ends) endFault(name, event.tick);
     if (change.begins === undefined) continue;
@@ -72,11 +75,11 @@ interface FaultChange {
   readonly begins?: { readonly name: string; readonly host: number | undefined; readonly words: string };
 }
 
-function describeChange(event: RareEvent, film: Film): FaultChange | undefined {
+function describeChange(event: RareEvent, playback: Playback): FaultChange | undefined {
   if (event.kind === 'fault-installed')
     return {
       ends: [],
-      begins: { name: `fault ${event.fault}`, host: undefined, words: describeLinks(event, film) },
+      begins: { name: `fault ${event.fault}`, host: undefined, words: describeLinks(event, playback) },
     };
   if (event.kind === 'fault-removed') return { ends: [`fault ${event.fault}`] };
   if (event.kind === 'loss-changed') {
@@ -84,7 +87,7 @@ function describeChange(event: RareEvent, film: Film): FaultChange | undefined {
     return { ends: ['loss'], ...(event.loss.numerator === 0 ? {} : { begins }) };
   }
   if (!('node' in event)) return undefined;
-  const host = hostNumber(event.node, film.outcome.hosts);
+  const host = hostNumber(event.node, playback.outcome.hosts);
   const name = (what: string) => `${what} ${host}`;
   switch (event.kind) {
     case 'host-crashed':
@@ -106,7 +109,7 @@ function describeChange(event: RareEvent, film: Film): FaultChange | undefined {
   }
 }
 
-/** @param words '': the host is sound again */
+/** @param words the description of the fault; '' if the host has recovered */
 function changeLastingFault(name: string, host: number, words: string): FaultChange {
   return { ends: [name], ...(words === '' ? {} : { begins: { name, host, words } }) };
 }
@@ -114,20 +117,20 @@ function changeLastingFault(name: string, host: number, words: string): FaultCha
 /** For a partition, the smaller side is named. */
 function describeLinks(
   { name, groups = [] }: Extract<RareEvent, { kind: 'fault-installed' }>,
-  film: Film,
+  playback: Playback,
 ): string {
   const sides = [...groups].sort((a, b) => a.length - b.length);
-  return sides.length < 2 ? name : `${nameHosts(sides[0] ?? [], film)} cut off`;
+  return sides.length < 2 ? name : `${nameHosts(sides[0] ?? [], playback)} cut off`;
 }
 
-function nameHosts(hosts: readonly number[], film: Film): string {
+function nameHosts(hosts: readonly number[], playback: Playback): string {
   return hosts.length > MAX_NAMED
     ? `${hosts.length} nodes`
-    : hosts.map((host) => getNodeName(film, host)).join(' ');
+    : hosts.map((host) => getNodeName(playback, host)).join(' ');
 }
 
 /** Merges faults of the same kind that began and ended in the same ticks on several hosts. */
-function mergeAlike(faults: readonly EndedFault[], film: Film): readonly FaultStretch[] {
+function mergeAlike(faults: readonly EndedFault[], playback: Playback): readonly FaultStretch[] {
   const groups = new Map<string, { readonly first: EndedFault; readonly hosts: number[] }>();
   for (const fault of faults) {
     const name = fault.host === undefined ? `${fault.at}` : `${fault.from} ${fault.to} ${fault.words}`;
@@ -144,7 +147,7 @@ function mergeAlike(faults: readonly EndedFault[], film: Film): readonly FaultSt
         ? words
         : `${nameHosts(
             hosts.sort((a, b) => a - b),
-            film,
+            playback,
           )} ${words}`,
   }));
   return stretches.sort((a, b) => a.at - b.at);

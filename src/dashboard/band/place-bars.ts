@@ -1,4 +1,4 @@
-import type { OperationBar } from '../../explore/recorded/film.ts';
+import type { OperationBar } from '../../explore/recorded/playback.ts';
 import type { View } from './view.ts';
 
 /** The position of an operation in the band. Units: pixels. */
@@ -7,21 +7,21 @@ export interface PlacedBar {
   readonly lane: number;
   readonly x: number;
   readonly width: number;
-  /** The width for its text, from its left end; 0 if there is not enough. */
+  /** The width available for the label, from the left end of the bar; 0 if there is not enough space. */
   readonly room: number;
 }
 
 const MIN_WIDTH_PX = 3;
 const GAP_PX = 2;
-/** The smallest width for a text. */
+/** Minimum width of a label. */
 const MIN_ROOM_PX = 50;
-/** The width behind a failed operation that others leave to its text. */
+/** The space reserved for the label after a failed operation. */
 const FAILED_TEXT_PX = 90;
 
 /**
- * Places operations in lanes so that none covers another. Failed ones are placed first, with their texts, and so are always seen; others
- * are left out where there is no lane for them.
- * @param bars in the order of their requests
+ * Assigns operations to lanes without overlap. Failed operations and their labels go first, so they are always
+ * visible; other operations are dropped when no lane is free.
+ * @param bars in request order
  */
 export function placeBars(
   bars: readonly OperationBar[],
@@ -41,7 +41,7 @@ export function placeBars(
 
 type BarWithoutRoom = Omit<PlacedBar, 'room'>;
 
-/** @param taken by lane: the pixels that have a bar */
+/** @param taken the occupied pixels of each lane */
 function placeByResult(
   bars: readonly OperationBar[],
   isFailed: boolean,
@@ -51,7 +51,7 @@ function placeByResult(
 ): readonly BarWithoutRoom[] {
   const scale = width / (view.to - view.from);
   const placed: BarWithoutRoom[] = [];
-  /** Thousands of operations may begin in one column of pixels: once it is full, they need not be tried. */
+  /** Thousands of operations may start in the same pixel column. Skip the rest once the column is full. */
   let fullColumn = -1;
   for (const bar of bars) {
     if (bar.from > view.to) break;

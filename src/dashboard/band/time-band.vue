@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
-import type { OperationBar } from '../../explore/recorded/film.ts';
+import type { OperationBar } from '../../explore/recorded/playback.ts';
 import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
@@ -14,7 +14,7 @@ import { listAxisTicks } from './view.ts';
 
 const props = defineProps<{
   branch: Branch;
-  /** The requests of operations that have another result in the compared run. */
+  /** Request numbers of the operations whose result differs in the compared run. */
   changed: ReadonlySet<number>;
   /** Drawn below another band, with fewer lanes. */
   isSecond?: boolean;
@@ -28,9 +28,9 @@ const { size, repaint } = useCanvas(canvas, paint);
 const width = computed(() => Math.max(1, size.value.width));
 const lanes = computed(() => (props.isSecond ? 1 : LANE_COUNT));
 const height = computed(() => bandHeight(lanes.value));
-const faults = computed(() => faultStretches(props.branch.film));
+const faults = computed(() => faultStretches(props.branch.playback));
 const bars = computed(() =>
-  placeBars(props.branch.film.operations, player.view.value, { width: width.value, lanes: lanes.value }),
+  placeBars(props.branch.playback.operations, player.view.value, { width: width.value, lanes: lanes.value }),
 );
 const pointed = ref<{ readonly x: number; readonly words: string }>();
 
@@ -58,7 +58,7 @@ function paint(pen: CanvasRenderingContext2D) {
 watch([bars, faults, player.time, () => props.changed], repaint);
 
 const AXIS_HEIGHT_PX = 20;
-/** Dragging changes the moment at the axis; if the whole run is shown, anywhere. */
+/** Dragging on the axis seeks. When fully zoomed out, dragging anywhere seeks. */
 const isScrub = (y: number) => !player.isZoomed || y > height.value - AXIS_HEIGHT_PX;
 useTimeZoom(player, canvas, { left: 0, right: 0, isFree: ({ offsetY }) => !isScrub(offsetY) });
 
@@ -68,7 +68,7 @@ const tickAt = (x: number) => {
 };
 
 let pressed: { readonly x: number; isMoved: boolean; readonly isScrub: boolean } | undefined;
-/** A pointer that moves less than this between press and release has clicked. */
+/** Pointer movement below this distance counts as a click, not a drag. */
 const MAX_CLICK_MOVE_PX = 4;
 
 function press(event: PointerEvent) {

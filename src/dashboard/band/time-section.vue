@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { OperationBar } from '../../explore/recorded/film.ts';
+import type { OperationBar } from '../../explore/recorded/playback.ts';
 import { findChangedResults } from '../branches/changed-results.ts';
 import { usePlayer } from '../player/player.ts';
 import { SPEEDS } from '../player/speeds.ts';
@@ -14,7 +14,7 @@ const changed = computed(() => {
   const [shown, beside] = [player.shown.value, player.beside.value];
   if (shown === undefined || beside === undefined) return new Set<number>();
   return new Set(
-    findChangedResults(beside.film.operations, shown.film.operations).map(({ request }) => request),
+    findChangedResults(beside.playback.operations, shown.playback.operations).map(({ request }) => request),
   );
 });
 
@@ -50,7 +50,7 @@ function drag(event: Event) {
         <span class="small muted name">{{ player.beside.value.name }}</span>
         <TimeBand :branch="player.beside.value" :changed="changed" is-second @operation="emit('operation', $event)" />
       </template>
-      <button v-if="player.isZoomed" type="button" class="small whole" @click="player.see(player.whole)">whole run</button>
+      <button v-if="player.isZoomed" type="button" class="small whole" @click="player.setView(player.fullRange)">whole run</button>
     </div>
   </section>
 </template>

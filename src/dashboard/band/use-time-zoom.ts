@@ -7,7 +7,7 @@ import type { Player } from '../player/player.ts';
 import type { View } from './view.ts';
 import { MIN_VIEW_TICKS } from './view.ts';
 
-/** The margins of the time axis on an element, in pixels, and which presses may drag it. */
+/** The margins of the time axis in pixels, and which pointer presses may start a drag. */
 interface TimeArea {
   readonly left: number;
   readonly right: number;
@@ -15,12 +15,12 @@ interface TimeArea {
 }
 
 /**
- * Moves and zooms the stretch of time that all drawings of the page share: by dragging, by pinching, and by the wheel
- * with Ctrl; the wheel alone scrolls the page.
+ * Pans and zooms the time range shared by all views, by drag, pinch or Ctrl+wheel. The wheel alone scrolls the
+ * page.
  */
 export function useTimeZoom(player: Player, canvas: Ref<HTMLElement | undefined>, area: TimeArea): void {
   const behaviour = zoom<HTMLElement, unknown>();
-  /** The width of the element in pixels, from its observer. Reading it in every frame would lay out the page each time. */
+  /** The width of the element in pixels, from its observer. Reading it in every frame would force a reflow. */
   let width = 1;
   const measureAxis = () => [area.left, area.left + Math.max(1, width - area.left - area.right)] as const;
 
@@ -28,7 +28,7 @@ export function useTimeZoom(player: Player, canvas: Ref<HTMLElement | undefined>
   function updateTransform(): void {
     if (canvas.value === undefined) return;
     const [left, right] = measureAxis();
-    const { whole, view } = player;
+    const { fullRange, view } = player;
     behaviour
       .extent([
         [left, 0],
@@ -38,8 +38,8 @@ export function useTimeZoom(player: Player, canvas: Ref<HTMLElement | undefined>
         [left, Number.NEGATIVE_INFINITY],
         [right, Number.POSITIVE_INFINITY],
       ])
-      .scaleExtent([1, Math.max(1, (whole.to - whole.from) / MIN_VIEW_TICKS)]);
-    select(canvas.value).property('__zoom', createTransform(view.value, whole, [left, right]));
+      .scaleExtent([1, Math.max(1, (fullRange.to - fullRange.from) / MIN_VIEW_TICKS)]);
+    select(canvas.value).property('__zoom', createTransform(view.value, fullRange, [left, right]));
   }
 
   behaviour
@@ -49,7 +49,7 @@ export function useTimeZoom(player: Player, canvas: Ref<HTMLElement | undefined>
       return event.button === 0 && player.isZoomed && area.isFree(event);
     })
     .on('zoom', ({ transform, sourceEvent }: D3ZoomEvent<HTMLElement, unknown>) => {
-      if (sourceEvent !== null) player.see(createView(transform, player.whole, measureAxis()));
+      if (sourceEvent !== null) player.setView(createView(transform, player.fullRange, measureAxis()));
     });
 
   const size = new ResizeObserver(([entry]) => {
@@ -70,16 +70,16 @@ export function useTimeZoom(player: Player, canvas: Ref<HTMLElement | undefined>
 /** Where the time axis begins and ends on the element. Unit: pixels. */
 type AxisEnds = readonly [left: number, right: number];
 
-function createTransform({ from, to }: View, whole: View, [left, right]: AxisEnds): ZoomTransform {
-  const ticks = whole.to - whole.from;
+function createTransform({ from, to }: View, fullRange: View, [left, right]: AxisEnds): ZoomTransform {
+  const ticks = fullRange.to - fullRange.from;
   const scale = ticks / (to - from);
-  const begin = left + ((from - whole.from) / ticks) * (right - left);
+  const begin = left + ((from - fullRange.from) / ticks) * (right - left);
   return new ZoomTransform(scale, left - scale * begin, 0);
 }
 
-function createView({ x, k }: ZoomTransform, whole: View, [left, right]: AxisEnds): View {
-  const ticks = whole.to - whole.from;
-  const from = whole.from + (((left - x) / k - left) / (right - left)) * ticks;
+function createView({ x, k }: ZoomTransform, fullRange: View, [left, right]: AxisEnds): View {
+  const ticks = fullRange.to - fullRange.from;
+  const from = fullRange.from + (((left - x) / k - left) / (right - left)) * ticks;
   return { from, to: from + ticks / k };
 }
 
@@ -91,5 +91,5 @@ function scrollSideways(player: Player, event: WheelEvent): void {
   event.preventDefault();
   const { from, to } = player.view.value;
   const ticks = (distancePx / Math.max(1, (event.currentTarget as Element).clientWidth)) * (to - from);
-  player.see({ from: from + ticks, to: to + ticks });
+  player.setView({ from: from + ticks, to: to + ticks });
 }

@@ -1,10 +1,10 @@
-/** A stretch of time. Unit: ticks, or seconds since 1970 for a real cluster. */
+/** A time range. Unit: ticks, or seconds since 1970 for a real cluster. */
 export interface View {
   readonly from: number;
   readonly to: number;
 }
 
-/** The shortest stretch of time that is shown. Unit: ticks. */
+/** The shortest time range that is shown. Unit: ticks. */
 export const MIN_VIEW_TICKS = 2;
 
 /** Zooms around the tick `center`. @param factor below 1: zooms in */
@@ -21,21 +21,21 @@ export function moveView({ from, to }: View, ticks: number, whole: View): View {
 }
 
 const MIN_MARGIN_TICKS = 6;
-/** The margin on each side, as a share of the stretch of time. */
+/** The margin on each side, as a share of the time range. */
 const MARGIN_SHARE = 0.35;
 
-/** The view of a stretch of time, with a margin on both sides. */
+/** The view of a time range, with a margin on both sides. */
 export function viewAround(from: number, to: number, whole: View): View {
   const margin = Math.max(MIN_MARGIN_TICKS, (to - from) * MARGIN_SHARE);
   return clampView({ from: from - margin, to: to + margin }, whole);
 }
 
-/** Closer to the edge of the view than this share of its width, the time makes the view move. */
+/** The view scrolls when the playback time gets this close to an edge, as a fraction of the view's width. */
 const EDGE_SHARE = 0.04;
-/** Where the time is in the view after it has reached the left or the right edge, as a share of its width. */
+/** Position of the playback time after scrolling at the left or right edge, as a fraction of the view's width. */
 const LEFT_SHARE = 0.2;
 const RIGHT_SHARE = 0.8;
-/** Where the time is after a jump out of the view. */
+/** Position of the playback time after a seek to outside the view. */
 const JUMP_SHARE = 0.3;
 
 /** Keeps `time` inside the view. The view moves in steps, since a picture that moves all the time is hard to read. */

@@ -8,8 +8,11 @@ const player = usePlayer();
 const firstDifference = computed(() => {
   const [shown, beside] = [player.shown.value, player.beside.value];
   if (shown === undefined || beside === undefined) return undefined;
-  const at = findFirstDifference(shown.film.log, beside.film.log);
-  return { at, tick: at === undefined ? undefined : (shown.film.log.tick[at] ?? beside.film.log.tick[at]) };
+  const at = findFirstDifference(shown.playback.log, beside.playback.log);
+  return {
+    at,
+    tick: at === undefined ? undefined : (shown.playback.log.tick[at] ?? beside.playback.log.tick[at]),
+  };
 });
 
 function compare(branch: Branch) {
@@ -21,7 +24,7 @@ function compare(branch: Branch) {
   <nav class="branches" aria-label="Branches of the run">
     <span v-for="branch in player.branches.value" :key="branch.run" class="chip" :class="{ on: branch === player.shown.value }">
       <button type="button" class="small quiet" :aria-pressed="branch === player.shown.value" data-branch @click="player.show(branch)">
-        <span class="dot" :class="branch.film.outcome.verdict"></span>{{ branch.name }}
+        <span class="dot" :class="branch.playback.outcome.verdict"></span>{{ branch.name }}
       </button>
       <button v-if="branch !== player.shown.value" type="button" class="small quiet beside" :aria-pressed="player.beside.value === branch" :aria-label="`Compare with ${branch.name}`" @click="compare(branch)">⇄</button>
     </span>

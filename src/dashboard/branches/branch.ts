@@ -1,5 +1,5 @@
 import type { Change } from '../../explore/recorded/change.ts';
-import type { Film } from '../../explore/recorded/film.ts';
+import type { Playback } from '../../explore/recorded/playback.ts';
 import { SpanIndex } from '../diagram/span-index.ts';
 import { Times } from '../player/times.ts';
 import type { OpenedRun } from '../simulator/simulator.ts';
@@ -12,7 +12,7 @@ export interface Branch {
   /** `as written`, or its changes in a few words. */
   readonly name: string;
   readonly changes: readonly Change[];
-  readonly film: Film;
+  readonly playback: Playback;
   /** The time to simulate it. Unit: milliseconds. */
   readonly tookMs: number;
   readonly timeline: WorldTimeline;
@@ -21,21 +21,21 @@ export interface Branch {
   /** The tick of the first change; undefined for the run of the testcase. */
   readonly forkedAt: number | undefined;
   /** The digest in the link that opened it; undefined if it was not opened by a link. */
-  readonly promised: string | undefined;
+  readonly expectedDigest: string | undefined;
 }
 
-/** What a run does not say of itself. */
-type Plan = Pick<Branch, 'name' | 'changes' | 'forkedAt' | 'promised'>;
+/** The properties of a branch that cannot be derived from its run. */
+type Plan = Pick<Branch, 'name' | 'changes' | 'forkedAt' | 'expectedDigest'>;
 
 /** Prepares a run to be shown, with indexes that find its events by time. */
-export function createBranch({ run, film, tookMs }: OpenedRun, plan: Plan): Branch {
+export function createBranch({ run, playback, tookMs }: OpenedRun, plan: Plan): Branch {
   return {
     ...plan,
     run,
-    film,
+    playback,
     tookMs,
-    timeline: new WorldTimeline(film),
-    times: new Times(film.log, film.outcome.endTick),
-    spans: new SpanIndex(film.log),
+    timeline: new WorldTimeline(playback),
+    times: new Times(playback.log, playback.outcome.endTick),
+    spans: new SpanIndex(playback.log),
   };
 }

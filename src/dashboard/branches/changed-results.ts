@@ -1,4 +1,4 @@
-import type { OperationBar } from '../../explore/recorded/film.ts';
+import type { OperationBar } from '../../explore/recorded/playback.ts';
 
 /** An operation with another result in a fork. */
 export interface ChangedResult {

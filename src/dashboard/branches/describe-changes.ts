@@ -1,6 +1,6 @@
 import type { Change } from '../../explore/recorded/change.ts';
 import { isRemoval } from '../../explore/recorded/change.ts';
-import type { Film } from '../../explore/recorded/film.ts';
+import type { Playback } from '../../explore/recorded/playback.ts';
 import { count } from '../../lib/words.ts';
 import { renameHosts } from '../../scenario/format/rename-hosts.ts';
 import { findRemovedFaults } from '../band/fault-stretches.ts';
@@ -10,10 +10,11 @@ import { HOST_BUTTONS } from './fault-changes.ts';
 const MAX_DESCRIBED = 2;
 
 /**
- * Names a fork by its changes. A link does not carry the name, so it cannot claim another change than it makes.
- * @param changes valid ones: `fork` was made with them from the run `origin`
+ * Derives the name of a fork from its changes. The name is not stored in links, so a link cannot misrepresent its
+ * changes.
+ * @param changes the validated changes that turned `origin` into `fork`
  */
-export function describeChanges(changes: readonly Change[], origin: Film, fork: Film): string {
+export function describeChanges(changes: readonly Change[], origin: Playback, fork: Playback): string {
   const removed = changes.some(isRemoval) ? findRemovedFaults(origin, fork) : [];
   const removedActs = changes.filter(isRemoval).flatMap(({ without }) => without);
   const texts = [
@@ -31,7 +32,7 @@ export function describeChanges(changes: readonly Change[], origin: Film, fork: 
   );
 }
 
-/** The faults of the menus have words of their own; all others are shown as in a file. */
+/** Faults offered in menus have their own labels; all others use the syntax of scenario files. */
 function describeFault(change: Change): string {
   const { at, ...fields } = change;
   const host = Object.values(fields).find((value) => typeof value === 'string') ?? '';

@@ -4,7 +4,7 @@ import { getKindCode, NONE } from '../../explore/recorded/event-log.ts';
 import { hostNumber } from '../../sim/identity.ts';
 
 const SENT = getKindCode('sent');
-/** Limit of packets that one packet may overtake, since each needs a change of its own. */
+/** Maximum number of packets to overtake, since each one needs a separate change. */
 const MAX_OVERTAKEN = 60;
 
 /** Drops a packet. @param sent the index of the event that sent it @returns nothing for tick 0, which no fault can precede */
@@ -18,8 +18,8 @@ export function delayPacket(log: EventLog, hosts: number, sent: number, by: numb
 }
 
 /**
- * Lets a packet overtake all others on their way to the same host: those that would arrive before it arrive a tick after it.
- * @returns nothing if it overtakes none, or too many
+ * Makes a packet arrive first at its host, by delaying the packets ahead of it until one tick after it.
+ * @returns no changes if there are no such packets, or too many
  */
 export function deliverFirst(log: EventLog, hosts: number, sent: number): readonly Change[] {
   const arrival = log.partner[sent] as number;

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue';
-import { getNodeName } from '../../explore/recorded/film.ts';
+import { getNodeName } from '../../explore/recorded/playback.ts';
 import type { RecordCounts } from '../../explore/recorded/stored-records.ts';
 import { hostNumber } from '../../sim/identity.ts';
 import { keyName, valueName } from '../../trace/format/name.ts';
@@ -12,11 +12,11 @@ import { nodeColour } from '../style/palette.ts';
 import { presentNodes } from '../world/world-state.ts';
 import { countMessages } from './count-messages.ts';
 
-/** The messages of the latest so many ticks are counted. */
+/** The window, in ticks, over which messages are counted. */
 const MESSAGE_WINDOW_TICKS = 20;
 const MAX_RECORDS = 200;
 const MAX_TIMERS = 6;
-/** The time must not have changed for this long before the state of the node is computed. */
+/** Debounce delay for computing the state of the node after a seek. */
 const INSPECT_DELAY_MS = 160;
 
 const player = usePlayer();
@@ -30,13 +30,13 @@ watch(
   async (branch) => {
     counts.value = undefined;
     if (branch === undefined) return;
-    const found = await player.runs.ask('recordCounts', branch.run);
+    const found = await player.runSource.ask('recordCounts', branch.run);
     if (player.shown.value === branch) counts.value = found;
   },
   { immediate: true },
 );
 
-/** The index of the latest count at the shown moment. */
+/** The index of the latest count at the playback time. */
 const countIndex = computed(() => {
   const ticks = counts.value?.ticks ?? new Int32Array();
   return Math.max(
@@ -48,11 +48,11 @@ const countIndex = computed(() => {
 const cards = computed(() => {
   const [branch, world] = [player.shown.value, player.world.value];
   if (branch === undefined || world === undefined) return [];
-  const { film, timeline, times } = branch;
+  const { playback, timeline, times } = branch;
   const { rows } = timeline;
-  const { hosts } = film.outcome;
+  const { hosts } = playback.outcome;
   const load = countMessages(
-    film.log,
+    playback.log,
     rows,
     times.before(player.tick.value - MESSAGE_WINDOW_TICKS),
     player.at.value,
@@ -63,11 +63,11 @@ const cards = computed(() => {
     const suspects = rows.ids.filter((_, about) => world.opinions[row * rows.count + about] === 2);
     return {
       id,
-      name: getNodeName(film, id),
+      name: getNodeName(playback, id),
       host,
-      suspects: suspects.map((one) => getNodeName(film, one)),
+      suspects: suspects.map((one) => getNodeName(playback, one)),
       life: world.lives[row] ?? 'waiting',
-      members: getRingView(world, rows, film.ring, row).members.length,
+      members: getRingView(world, rows, playback.ring, row).members.length,
       epoch: world.epochs[row]?.number,
       records: counts.value?.records[countIndex.value * hosts + host - 1],
       sent: load.sent[row] ?? 0,
@@ -87,20 +87,20 @@ const maxRecords = computed(() => Math.max(1, ...cards.value.map(({ records }) =
 
 let timer = 0;
 watch(
-  [player.chosen, player.tick, player.shown, player.isPlaying],
+  [player.selectedNode, player.tick, player.shown, player.isPlaying],
   () => {
     clearTimeout(timer);
-    const [id, branch] = [player.chosen.value, player.shown.value];
+    const [id, branch] = [player.selectedNode.value, player.shown.value];
     if (id === undefined || branch === undefined) {
       detail.value = undefined;
       return;
     }
     if (player.isPlaying.value) return;
-    // This simulates the run again up to the tick, so it waits until the user stops moving the time.
+    // Debounced, because this re-simulates the run up to the tick.
     timer = window.setTimeout(async () => {
       const tick = player.tick.value;
-      const found = await player.runs.ask('inspect', branch.run, id, tick);
-      if (player.chosen.value === id && player.shown.value === branch)
+      const found = await player.runSource.ask('inspect', branch.run, id, tick);
+      if (player.selectedNode.value === id && player.shown.value === branch)
         [detail.value, detailTick.value] = [found, tick];
     }, INSPECT_DELAY_MS);
   },
@@ -108,15 +108,15 @@ watch(
 );
 
 function choose(id: number) {
-  player.chosen.value = player.chosen.value === id ? undefined : id;
+  player.selectedNode.value = player.selectedNode.value === id ? undefined : id;
 }
 </script>
 
 <template>
   <div class="wrap">
     <ul class="cards" aria-label="Nodes">
-      <li v-for="card in cards" :key="card.id" :class="[card.life, { chosen: player.chosen.value === card.id }]">
-        <button type="button" class="card" :aria-pressed="player.chosen.value === card.id" :data-card="card.id" @click="choose(card.id)">
+      <li v-for="card in cards" :key="card.id" :class="[card.life, { chosen: player.selectedNode.value === card.id }]">
+        <button type="button" class="card" :aria-pressed="player.selectedNode.value === card.id" :data-card="card.id" @click="choose(card.id)">
           <span class="top"><i :style="{ background: card.colour }"></i><b>{{ card.name }}</b><span class="life small">{{ card.life }}</span></span>
           <span class="bar" role="img" :aria-label="card.records === undefined ? 'number of records unknown' : `${card.records} records`"><i :style="{ width: `${((card.records ?? 0) / maxRecords) * 100}%`, background: card.colour }"></i></span>
           <span class="figures numbers small"><span><b>{{ card.records ?? '–' }}</b> records</span><span><b>{{ card.members }}</b> in its ring</span></span>

@@ -9,7 +9,7 @@ import type { Chart } from './series.ts';
 
 const props = defineProps<{
   chart: Chart;
-  /** The shortest stretch of time to show. */
+  /** The shortest time range to show. */
   span?: readonly [from: number, to: number];
   /** Whether times are seconds since 1970, labelled with the time of day. Otherwise they are ticks. */
   isClock?: boolean;
@@ -28,7 +28,7 @@ let plot: UPlot | undefined;
 
 const data = () => [props.chart.at, ...props.chart.lines.map(({ values }) => values)] as AlignedData;
 
-/** The value of each line under the pointer, or else at the shown moment. */
+/** The value of each line under the pointer, or else at the playback time. */
 const legend = computed(() =>
   props.chart.lines.map(({ name, colour, values }) => {
     const { now = Number.POSITIVE_INFINITY } = props;

@@ -26,8 +26,8 @@ const SUSPECTED = 2;
 const REQUESTED = getKindCode('requested');
 
 /** Charts the replies to clients by outcome, and their latency. */
-export function operationCharts({ film, times }: Branch): readonly Chart[] {
-  const { log } = film;
+export function operationCharts({ playback, times }: Branch): readonly Chart[] {
+  const { log } = playback;
   const bucketTicks = Math.max(1, Math.ceil((times.lastTick + 1) / MAX_BUCKETS));
   const count = Math.ceil((times.lastTick + 1) / bucketTicks);
   const replyCounts = OUTCOMES.map(() => new Array<number>(count).fill(0));
@@ -69,7 +69,7 @@ export function operationCharts({ film, times }: Branch): readonly Chart[] {
 }
 
 /** Charts how far the nodes disagree: suspicions, and nodes with another view of the ring than most. */
-export function agreementChart({ film, timeline, times }: Branch): Chart {
+export function agreementChart({ playback, timeline, times }: Branch): Chart {
   const step = Math.max(1, Math.ceil((times.lastTick + 1) / MAX_SAMPLES));
   const ticks = Array.from({ length: Math.ceil((times.lastTick + 1) / step) }, (_, nth) => nth * step);
   const { rows } = timeline;
@@ -77,7 +77,7 @@ export function agreementChart({ film, timeline, times }: Branch): Chart {
   const stale: number[] = [];
   for (const tick of ticks) {
     const state = timeline.at(times.before(tick + 1));
-    stale.push(compareRingViews(state, rows, film.ring).stale.size);
+    stale.push(compareRingViews(state, rows, playback.ring).stale.size);
     let count = 0;
     state.opinions.forEach((opinion, cell) => {
       if (opinion === SUSPECTED && state.lives[Math.floor(cell / rows.count)] === 'up') count += 1;

@@ -13,7 +13,7 @@ watch(
   async (branch) => {
     charts.value = [];
     if (branch === undefined) return;
-    const counts = await player.runs.ask('recordCounts', branch.run);
+    const counts = await player.runSource.ask('recordCounts', branch.run);
     if (player.shown.value !== branch) return;
     const balance = counts === undefined ? [] : [balanceChart(counts)];
     charts.value = [...operationCharts(branch), agreementChart(branch), ...balance];

@@ -1,8 +1,8 @@
-import type { Film } from '../../explore/recorded/film.ts';
+import type { Playback } from '../../explore/recorded/playback.ts';
 import type { NodeRows } from '../world/node-rows.ts';
 import type { Life } from '../world/world-state.ts';
 
-/** A stretch of time in which a node was in one state. */
+/** A time range in which a node was in one state. */
 export interface Stretch {
   readonly row: number;
   readonly from: number;
@@ -18,7 +18,7 @@ const STATE_AFTER: Readonly<Record<string, Life>> = {
 };
 
 /** Lists the states of all nodes over time. */
-export function listLifelines({ worldEvents, outcome }: Film, rows: NodeRows): readonly Stretch[] {
+export function listLifelines({ worldEvents, outcome }: Playback, rows: NodeRows): readonly Stretch[] {
   const stretches: Stretch[] = [];
   const latestByRow = new Map<number, Stretch>();
   for (const { event } of worldEvents) {

@@ -24,12 +24,12 @@ const canvas = ref<HTMLCanvasElement>();
 const menu = ref<InstanceType<typeof ActionMenu>>();
 const picked = ref<number>();
 
-/** The parts of the shown run that are drawn. */
+/** The parts of the current run that are drawn. */
 const drawing = computed(() => {
   const branch = player.shown.value;
   if (branch === undefined) return undefined;
-  const { log, worldEvents } = branch.film;
-  const requestsAndReplies = branch.film.operations.flatMap((bar) =>
+  const { log, worldEvents } = branch.playback;
+  const requestsAndReplies = branch.playback.operations.flatMap((bar) =>
     bar.endEvent < 0 ? [bar.requestEvent] : [bar.requestEvent, bar.endEvent],
   );
   const faults = worldEvents
@@ -46,12 +46,12 @@ const drawing = computed(() => {
     branch,
     spans: isAll ? branch.spans : new SpanIndex(log, isWanted),
     marks: Int32Array.from([...requestsAndReplies, ...faults]).sort(),
-    lifelines: listLifelines(branch.film, branch.timeline.rows),
+    lifelines: listLifelines(branch.playback, branch.timeline.rows),
   };
 });
 const storyEvents = computed(() => new Set(props.story?.slice ?? []));
 
-/** The view must not have changed for this long before the picture is drawn in full detail. */
+/** Debounce delay for redrawing in full detail after a pan or zoom. */
 const SETTLED_MS = 140;
 let isMoving = false;
 let settleTimer = 0;
@@ -109,7 +109,7 @@ async function press(event: MouseEvent) {
     return;
   }
   const { run } = drawn.branch;
-  const [words = ''] = await player.runs.ask('words', run, picked.value, picked.value + 1);
+  const [words = ''] = await player.runSource.ask('words', run, picked.value, picked.value + 1);
   const actions = [
     { label: 'Go to it', act: () => player.goToEvent((picked.value ?? 0) + 1) },
     ...packetActions(player, drawn.branch, picked.value),

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { getNodeName } from '../../explore/recorded/film.ts';
+import { getNodeName } from '../../explore/recorded/playback.ts';
 import { usePlayer } from '../player/player.ts';
 import type { Family } from './families.ts';
 import { FAMILIES } from './families.ts';
@@ -16,7 +16,7 @@ const NAMES: Readonly<Record<Family, string>> = {
   ownership: 'ownership',
   lost: 'lost',
 };
-const nameOf = (id: number): string => getNodeName(player.shown.value?.film ?? { names: [] }, id);
+const nameOf = (id: number): string => getNodeName(player.shown.value?.playback ?? { names: [] }, id);
 const nodes = computed(() => player.shown.value?.timeline.rows.ids ?? []);
 
 function toggle(family: Family) {

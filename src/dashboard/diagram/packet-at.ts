@@ -2,7 +2,7 @@ import type { DiagramContent } from './painter.ts';
 import { lineOf } from './painter.ts';
 
 const MAX_DISTANCE_PX = 8;
-/** With more visible packets than this, a click cannot mean a single one. */
+/** With more visible packets than this, a click is too ambiguous to select one. */
 const MAX_PACKETS = 6000;
 
 /** Finds the packet whose line is nearest to a point. @returns the index of the event that sent it; undefined if none is near */
@@ -23,7 +23,7 @@ export function findPacketAt(drawn: DiagramContent, x: number, y: number): numbe
 /** The distance of a point to the line from x1, y1 to x2, y2. */
 function measureDistance(x: number, y: number, x1: number, y1: number, x2: number, y2: number): number {
   const length = (x2 - x1) ** 2 + (y2 - y1) ** 2;
-  /** Where the nearest point of the line is: 0 at its begin, 1 at its end. */
+  /** Position of the nearest point on the line: 0 at the start, 1 at the end. */
   const fraction =
     length === 0 ? 0 : Math.min(1, Math.max(0, ((x - x1) * (x2 - x1) + (y - y1) * (y2 - y1)) / length));
   return Math.hypot(x - x1 - fraction * (x2 - x1), y - y1 - fraction * (y2 - y1));

@@ -1,5 +1,5 @@
 import { getKindCode, NONE } from '../../explore/recorded/event-log.ts';
-import { getNodeName } from '../../explore/recorded/film.ts';
+import { getNodeName } from '../../explore/recorded/playback.ts';
 import { lowerBound } from '../../lib/lower-bound.ts';
 import type { View } from '../band/view.ts';
 import { listAxisTicks } from '../band/view.ts';
@@ -20,10 +20,10 @@ const BOTTOM_MARGIN = 22;
 /** Up to MAX_ARROWS packets are drawn as arrows, and up to MAX_LINES as plain lines. More are drawn by a `Raster`. */
 const MAX_ARROWS = 420;
 const MAX_LINES = 1500;
-/** The raster draws an even sample of at most this many packets, and of fewer while the picture moves. */
+/** Maximum number of packets that the raster samples. It uses fewer during a pan or zoom. */
 const MAX_SAMPLE = 16_384;
 const MIN_SAMPLE = 512;
-/** How long the raster may take while the picture moves. */
+/** Time budget for the raster during a pan or zoom. */
 const MAX_RASTER_MS = 4;
 const MAX_MARKS = 1500;
 
@@ -58,7 +58,7 @@ export class Painter {
   readonly #palette: Palette;
   readonly #raster = new Raster();
   readonly #layer = document.createElement('canvas');
-  /** What the layer shows, to reuse it. */
+  /** Cache key: the layer is reused while this is unchanged. */
   #layerContent:
     | (Pick<DiagramContent, 'spans' | 'view' | 'width' | 'height'> & {
         readonly stride: number;
@@ -89,7 +89,7 @@ export class Painter {
     pen.lineWidth = 1;
     pen.beginPath();
     for (const tick of listAxisTicks(view, Math.max(2, drawn.width / 60))) {
-      const x = Math.round(xOf(tick, drawn)) + 0.5; // The middle of a pixel: a line of one pixel is sharp there.
+      const x = Math.round(xOf(tick, drawn)) + 0.5; // Align to the pixel centre, so that a one-pixel line is sharp.
       if (x < LEFT_MARGIN) continue;
       pen.moveTo(x, TOP_MARGIN);
       pen.lineTo(x, height - BOTTOM_MARGIN);
@@ -101,8 +101,8 @@ export class Painter {
     const step = Math.ceil((ids.length * 13) / Math.max(1, height - TOP_MARGIN - BOTTOM_MARGIN));
     ids.forEach((id, row) => {
       if (row % step !== 0) return;
-      pen.fillStyle = this.#palette.of(nodeColour(((id - 1) % branch.film.outcome.hosts) + 1));
-      pen.fillText(getNodeName(branch.film, id), LEFT_MARGIN - 10, yOf(row, drawn) + 4, LEFT_MARGIN - 12);
+      pen.fillStyle = this.#palette.of(nodeColour(((id - 1) % branch.playback.outcome.hosts) + 1));
+      pen.fillText(getNodeName(branch.playback, id), LEFT_MARGIN - 10, yOf(row, drawn) + 4, LEFT_MARGIN - 12);
     });
   }
 
@@ -136,7 +136,7 @@ export class Painter {
   }
 
   #paintLines(pen: CanvasRenderingContext2D, drawn: DiagramContent, hasArrows: boolean): void {
-    const { log } = drawn.branch.film;
+    const { log } = drawn.branch.playback;
     const groups: number[][] = FAMILIES.map(() => []);
     drawn.spans.visit(Math.floor(drawn.view.from), Math.ceil(drawn.view.to), (nth) => {
       const sent = drawn.spans.sendEvents[nth] as number;
@@ -166,7 +166,7 @@ export class Painter {
     const { spans, width, height, view, isMoving } = drawn;
     const max = isMoving ? this.#sampleLimit : MAX_SAMPLE;
     const stride = 2 ** Math.ceil(Math.log2(Math.max(1, (end - first) / max)));
-    /** Any colour that differs between the themes tells them apart. */
+    /** Any colour that differs between themes can serve as the theme's cache key. */
     const theme = this.#palette.of('family-members');
     const layer = this.#layerContent;
     const isCurrent =
@@ -186,7 +186,7 @@ export class Painter {
   }
 
   #rasterize(drawn: DiagramContent, first: number, end: number, stride: number): void {
-    const { log } = drawn.branch.film;
+    const { log } = drawn.branch.playback;
     const { spans, width, height } = drawn;
     this.#raster.clear(Math.ceil(width), Math.ceil(height));
     for (let nth = first; nth < end; nth += stride) {
@@ -210,7 +210,7 @@ export class Painter {
 
   #paintMarks(pen: CanvasRenderingContext2D, drawn: DiagramContent): void {
     const { marks, view, branch } = drawn;
-    const { log } = branch.film;
+    const { log } = branch.playback;
     const [first, end] = [
       lowerBound(marks, branch.times.before(view.from)),
       lowerBound(marks, branch.times.before(view.to + 1)),
@@ -226,7 +226,7 @@ export class Painter {
   }
 
   #paintStory(pen: CanvasRenderingContext2D, drawn: DiagramContent): void {
-    const { log } = drawn.branch.film;
+    const { log } = drawn.branch.playback;
     pen.strokeStyle = this.#palette.of('ink');
     pen.lineWidth = 2.4;
     pen.beginPath();
@@ -264,8 +264,8 @@ export function lineOf(
   sent: number,
   drawn: Pick<DiagramContent, 'branch' | 'view' | 'width' | 'height'>,
 ): readonly [number, number, number, number] {
-  const { film, times, timeline } = drawn.branch;
-  const { log } = film;
+  const { playback, times, timeline } = drawn.branch;
+  const { log } = playback;
   const end = log.partner[sent] as number;
   const sentAt = times.momentOf(sent + 1);
   // A packet without an end was still in transit when the run ended.
@@ -306,7 +306,7 @@ function paintArrowhead(
 const REQUESTED = getKindCode('requested');
 const REPLIED = getKindCode('replied');
 const CRASHED = getKindCode('host-crashed');
-/** These are no faults. */
+/** These events are not faults. */
 const BEGINS = ['host-started', 'host-resumed'].map(getKindCode);
 
 function paintMark(

@@ -5,7 +5,7 @@ const BLOCK_PACKETS = 512;
 const SENT = getKindCode('sent');
 const DROPPED = getKindCode('dropped');
 
-/** An index of the packets in a log, to find those that were in transit in a stretch of time. */
+/** An index of the packets in a log, to find those that were in transit in a time range. */
 export class SpanIndex {
   /** The indexes of the events that sent them, ascending. */
   readonly sendEvents: Int32Array;

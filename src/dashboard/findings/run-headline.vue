@@ -5,28 +5,28 @@ import { describeChangedResults, findChangedResults } from '../branches/changed-
 import { usePlayer } from '../player/player.ts';
 import { speedToFollow } from '../player/speeds.ts';
 import LegibleText from '../style/legible-text.vue';
-import { describeUnmetDemands } from './unmet-demands.ts';
+import { describeUnmetExpectations } from './unmet-expectations.ts';
 import type { Findings } from './use-findings.ts';
 
 const props = defineProps<{
   findings: Findings;
-  /** Whether the link was just copied; `no`: the browser does not allow it. */
+  /** The result of the last "copy link"; `no` means the browser denied clipboard access. */
   copied: '' | 'yes' | 'no';
 }>();
 const emit = defineEmits<{ share: [] }>();
 
 const player = usePlayer();
 const found = computed(() => props.findings.chosen.value);
-const outcome = computed(() => player.shown.value?.film.outcome);
+const outcome = computed(() => player.shown.value?.playback.outcome);
 const fork = computed(() => {
   const [shown, beside] = [player.shown.value, player.beside.value];
   if (shown?.forkedAt === undefined || beside === undefined) return undefined;
   return {
     name: shown.name,
-    words: describeFork(findChangedResults(beside.film.operations, shown.film.operations)),
+    words: describeFork(findChangedResults(beside.playback.operations, shown.playback.operations)),
   };
 });
-/** Where clients notice no difference, a failure that is still there was not caused by what the fork leaves out. */
+/** If the fork makes no difference to clients, the removed faults did not cause the remaining failure. */
 function describeFork(changed: readonly ChangedResult[]): string {
   const failure = changed.length === 0 ? found.value?.what : undefined;
   return failure === undefined ? describeChangedResults(changed) : `Clients notice no difference. ${failure}`;
@@ -41,7 +41,7 @@ const remark = computed(() => {
   return row === undefined && verdict === 'holds' ? 'The testcase expects or allows this.' : '';
 });
 const missed = computed(() =>
-  outcome.value === undefined ? undefined : describeUnmetDemands(outcome.value),
+  outcome.value === undefined ? undefined : describeUnmetExpectations(outcome.value),
 );
 const place = computed(() => {
   const all = props.findings.inOrder.value;

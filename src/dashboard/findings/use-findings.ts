@@ -7,7 +7,7 @@ import type { Player } from '../player/player.ts';
 
 type ShownFinding = RunFindings['findings'][number];
 
-/** The failures of the shown run, and the one that the page explains. */
+/** The failures of the current run, and the one that the page explains. */
 export interface Findings {
   readonly all: ShallowRef<RunFindings | undefined>;
   readonly chosen: ShallowRef<ShownFinding | undefined>;
@@ -20,8 +20,11 @@ export interface Findings {
   step(by: 1 | -1): void;
 }
 
-/** @param isPlaced whether a link determines the shown moment. If not, it is that of the first failure or fault */
-export function useFindings(player: Player, isPlaced: () => boolean): Findings {
+/**
+ * @param linkHasTime whether the link specifies a playback time; if not, the player seeks to the first failure or
+ * fault
+ */
+export function useFindings(player: Player, linkHasTime: () => boolean): Findings {
   const all = shallowRef<RunFindings>();
   const chosen = shallowRef<ShownFinding>();
   const story = shallowRef<Story>();
@@ -32,15 +35,15 @@ export function useFindings(player: Player, isPlaced: () => boolean): Findings {
     chosen.value = undefined;
     story.value = undefined;
     if (branch === undefined) return;
-    const findings = await player.runs.ask('findings', branch.run);
+    const findings = await player.runSource.ask('findings', branch.run);
     if (player.shown.value !== branch) return;
     all.value = findings;
     const [first] = findings.findings;
     // The user may have chosen a moment while the failures were being found.
     const hasMovedTime = player.time.value > 0 || player.isPlaying.value;
-    const isMoved = branch.forkedAt !== undefined || isPlaced() || hasMovedTime;
+    const isMoved = branch.forkedAt !== undefined || linkHasTime() || hasMovedTime;
     if (first === undefined) {
-      const [fault] = faultStretches(branch.film);
+      const [fault] = faultStretches(branch.playback);
       if (!isMoved && fault !== undefined) player.goTo(fault.from + 1);
     } else if (isMoved) select(first);
     else choose(first);
@@ -51,7 +54,7 @@ export function useFindings(player: Player, isPlaced: () => boolean): Findings {
     const [branch, index] = [player.shown.value, all.value?.findings.indexOf(finding) ?? -1];
     if (branch === undefined || index < 0) return;
     story.value = undefined;
-    void player.runs.ask('story', branch.run, index).then((found) => {
+    void player.runSource.ask('story', branch.run, index).then((found) => {
       if (player.shown.value === branch && chosen.value === finding) story.value = found;
     });
   }
@@ -69,7 +72,7 @@ export function useFindings(player: Player, isPlaced: () => boolean): Findings {
       by === 1
         ? inOrder.value.find(({ moment }) => moment > currentEvent)
         : inOrder.value.findLast(({ moment }) => moment < currentEvent);
-    // After the last failure follows the first one.
+    // Wrap around after the last failure.
     const target = next ?? (by === 1 ? inOrder.value[0] : inOrder.value.at(-1));
     if (target !== undefined) choose(target);
   }

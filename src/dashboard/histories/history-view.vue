@@ -24,7 +24,7 @@ const events = computed(
 /** The width of an event, so that most operations have room for their text. */
 const step = computed(() => {
   const lengths = props.history.bars.map(({ text }) => text.length).sort((a, b) => a - b);
-  // Four of five texts are not longer.
+  // Use the 80th percentile of the label lengths.
   const usualLength = lengths[Math.floor(lengths.length * 0.8)] ?? 0;
   return Math.min(EVENT_WIDTH_PX.max, Math.max(EVENT_WIDTH_PX.min, usualLength * CHARACTER_WIDTH_PX + 18));
 });

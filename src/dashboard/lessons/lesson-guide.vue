@@ -36,7 +36,7 @@ function go(to: number) {
 function showStep({ tick, tab, node, key }: Step) {
   player.isPlaying.value = false;
   if (key !== undefined) player.key.value = key;
-  player.chosen.value = node;
+  player.selectedNode.value = node;
   player.goTo(tick);
   if (tab !== undefined) emit('tab', tab);
 }

@@ -1,4 +1,4 @@
-/** Size limit of the text in a link. No testcase that is written by hand is as large. */
+/** Maximum size of the text in a link, well above any handwritten testcase. */
 const MAX_BYTES = 1_000_000;
 
 /** Compresses a text for a URL: deflate, then base64url. */

@@ -3,7 +3,7 @@ import { isChange } from '../../explore/recorded/change.ts';
 import { tryParseJson } from '../../lib/json.ts';
 import { compressText, decompressText } from './compress.ts';
 
-/** The run in a link: all that determines it, and the digest that it should have. */
+/** The run encoded in a link: all its inputs, and its expected digest. */
 export interface LinkedRun {
   /** The name of the testcase file. Its extension determines how the text is parsed. */
   readonly file: string;

@@ -9,7 +9,7 @@ export interface Card {
   readonly starts: number;
   /** `gone`: its process has ended, possibly a moment ago. */
   readonly life: 'up' | 'paused' | 'gone' | 'starting';
-  /** Its part in the ring; undefined: none. */
+  /** The node's role in the ring; undefined if it has none. */
   readonly part: 'owner' | 'joining' | 'leaving' | undefined;
   /** The share of the ring that it owns, 0 … 1. */
   readonly share: number | undefined;
@@ -64,7 +64,10 @@ export interface LostOwner {
   readonly share: number;
 }
 
-/** Finds owners without a process. @returns none while a process that starts may still be one of them */
+/**
+ * Finds owners without a process.
+ * @returns an empty list while a starting process could still turn out to be one of them
+ */
 export function findLostOwners({ nodes, ring }: ClusterUpdate): readonly LostOwner[] {
   const known = new Set(nodes.map(({ node_id: id }) => id));
   if (ring === null || known.has(null)) return [];

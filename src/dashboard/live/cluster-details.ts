@@ -57,7 +57,7 @@ export class ClusterDetails {
     await Promise.all([this.#refreshRing(), this.#refreshKeys()]);
   }
 
-  /** Fetches again what may have changed according to the status of the nodes. */
+  /** Refetches the data that may have changed, judging by the status of the nodes. */
   update({ nodes }: NodeUpdate): void {
     this.#ids = new Map(nodes.map(({ address, node_id: id }) => [address, id]));
     this.#responding = new Set(nodes.filter(({ status }) => status !== null).map(({ node_id: id }) => id));

@@ -6,7 +6,7 @@ export interface Answer {
 
 /** Sends requests to the controller that serves this page, with the token that the user has entered. */
 export class ControllerClient {
-  /** '': none was entered. It is not stored anywhere else. */
+  /** The token is kept only in memory; '' if none was entered. */
   token = '';
 
   async ask(method: string, path: string, body?: string, headers: HeadersInit = {}): Promise<Answer> {
@@ -42,14 +42,17 @@ export class ControllerClient {
   }
 }
 
-/** Encodes a key as a part of a URL. A lone surrogate is no valid text, and is replaced as browsers do it. */
+/**
+ * Encodes a key as a part of a URL. A lone surrogate is not valid Unicode, so it is replaced the way browsers
+ * replace it.
+ */
 export function encodeKey(key: string): string {
   return encodeURIComponent(key.replace(/\p{Surrogate}/gu, '\ufffd'));
 }
 
 /**
- * Formats the body of a write for a value that the user entered: as JSON if it is valid JSON, or else as a text. Valid JSON is
- * not parsed and formatted again, which could change its numbers.
+ * Formats user input as the body of a write: as JSON if it is valid JSON, otherwise as a string. Valid JSON is
+ * passed through verbatim, since a round trip could change its numbers.
  */
 export function formatValueBody(typed: string): string {
   try {
@@ -60,7 +63,9 @@ export function formatValueBody(typed: string): string {
   }
 }
 
-/** Whether a browser can request a key. It resolves `.` and `..` as folders, even if they are encoded. */
+/**
+ * Whether a key can be used in a URL. Browsers resolve `.` and `..` as path segments, even when percent-encoded.
+ */
 export function isAddressable(key: string): boolean {
   return key !== '' && key !== '.' && key !== '..';
 }

@@ -20,7 +20,7 @@ export interface Safety {
   readonly state: 'safe' | 'degraded' | 'unreadable' | 'unknown';
 }
 
-/** How many replicas of a key may be missing: the others are still a majority. */
+/** How many replicas of a key can be lost while a majority remains. */
 export function countSpareReplicas(replicaCount: number): number {
   return replicaCount - (Math.floor(replicaCount / 2) + 1);
 }

@@ -4,27 +4,45 @@ import type { Fault } from './faults.ts';
 
 const props = defineProps<{
   faults: readonly Fault[];
-  /** Whether the nodes record what a fault can be replayed from. */
+  /** Whether the nodes run a flight recorder, which is needed to replay a fault. */
   isRecorded: boolean;
 }>();
 const emit = defineEmits<{ replay: [fault: Fault] }>();
 
 const MAX_ROWS = 6;
 
-/** At least 1, since the page gets the status of the nodes once a second. */
-const seconds = (from: number | undefined, to: number | undefined) =>
+/** Elapsed seconds, at least 1 because the page receives node status only once a second. */
+const secondsBetween = (from: number | undefined, to: number | undefined) =>
   from === undefined || to === undefined ? undefined : Math.max(1, Math.round(to - from));
 
+/** The text for a fault that has no detection time. */
+function explainMissingDetection({ isWatched, backAt }: Fault): string {
+  if (!isWatched) return 'not observed';
+  return backAt === undefined ? '…' : 'came back first';
+}
+
+const isRecovering = ({ isWatched, backAt }: Fault) => isWatched && backAt !== undefined;
+
 const rows = computed(() => {
-  const found = props.faults.slice(0, MAX_ROWS).map((fault) => ({
+  const recentFaults = props.faults.slice(0, MAX_ROWS).map((fault) => ({
     ...fault,
-    clock: new Date(fault.at * 1_000).toTimeString().slice(0, 8),
-    noticed: seconds(fault.at, fault.noticedAt),
-    settled: seconds(fault.backAt, fault.settledAt),
+    timeOfDay: new Date(fault.at * 1_000).toTimeString().slice(0, 8),
+    detectionSeconds: secondsBetween(fault.at, fault.noticedAt),
+    recoverySeconds: secondsBetween(fault.backAt, fault.settledAt),
   }));
-  const longest = Math.max(1, ...found.flatMap(({ noticed, settled }) => [noticed ?? 0, settled ?? 0]));
-  const width = (duration: number | undefined) => `${((duration ?? 0) / longest) * 100}%`;
-  return found.map((row) => ({ ...row, noticedBar: width(row.noticed), settledBar: width(row.settled) }));
+  const longest = Math.max(
+    1,
+    ...recentFaults.flatMap(({ detectionSeconds, recoverySeconds }) => [
+      detectionSeconds ?? 0,
+      recoverySeconds ?? 0,
+    ]),
+  );
+  const toBarWidth = (duration: number | undefined) => `${((duration ?? 0) / longest) * 100}%`;
+  return recentFaults.map((row) => ({
+    ...row,
+    detectionBarWidth: toBarWidth(row.detectionSeconds),
+    recoveryBarWidth: toBarWidth(row.recoverySeconds),
+  }));
 });
 </script>
 
@@ -36,9 +54,9 @@ const rows = computed(() => {
       <thead><tr><th>fault</th><th>others noticed</th><th>all agreed again</th></tr></thead>
       <tbody>
         <tr v-for="row in rows" :key="`${row.node} ${row.at}`" :data-fault="row.node">
-          <td>n{{ row.node }} {{ row.kind }} <span class="muted">{{ row.clock }}</span><button v-if="isRecorded" type="button" class="small" :aria-label="`Replay this fault of n${row.node} in the simulator`" title="Replays what the nodes recorded around this fault" data-replay @click="emit('replay', row)">Replay</button></td>
-          <td><i class="noticed" :style="{ width: row.noticedBar }"></i>{{ row.noticed ?? (!row.isWatched ? 'nobody looked' : row.backAt === undefined ? '…' : 'back before') }}</td>
-          <td><i class="settled" :style="{ width: row.settledBar }"></i>{{ row.settled ?? (row.backAt === undefined || !row.isWatched ? '–' : '…') }}</td>
+          <td>n{{ row.node }} {{ row.kind }} <span class="muted">{{ row.timeOfDay }}</span><button v-if="isRecorded" type="button" class="small" :aria-label="`Replay this fault of n${row.node} in the simulator`" title="Replays what the nodes recorded around this fault" data-replay @click="emit('replay', row)">Replay</button></td>
+          <td><i class="detection" :style="{ width: row.detectionBarWidth }"></i>{{ row.detectionSeconds ?? explainMissingDetection(row) }}</td>
+          <td><i class="recovery" :style="{ width: row.recoveryBarWidth }"></i>{{ row.recoverySeconds ?? (isRecovering(row) ? '…' : '–') }}</td>
         </tr>
       </tbody>
     </table>
@@ -53,6 +71,6 @@ td, th { padding: 0.2rem 0.7rem 0.2rem 0; width: 30%; }
 td:first-child { width: 40%; }
 button { min-height: 24px; margin-left: 0.6rem; padding: 0 0.5rem; }
 i { display: block; height: 3px; border-radius: 2px; }
-.noticed { background: var(--doubt); }
-.settled { background: var(--good); }
+.detection { background: var(--doubt); }
+.recovery { background: var(--good); }
 </style>

@@ -11,7 +11,7 @@ export interface Fault {
   readonly at: number;
   /** Whether this page was open when it began. If not, `noticedAt` and `settledAt` are unknown. */
   readonly isWatched: boolean;
-  /** When all others suspected or had removed the node; undefined if it was back before. */
+  /** When all other nodes suspected or had removed the node; undefined if it came back first. */
   readonly noticedAt: number | undefined;
   readonly backAt: number | undefined;
   /** When all nodes were up again, without suspicions and hints, and saw the same ring. */

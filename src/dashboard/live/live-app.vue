@@ -92,7 +92,7 @@ function remove(node: number) {
 }
 
 function removeDead(node: number) {
-  // The ring changes only by a majority, which more lost nodes than this do not leave to some keys.
+  // A ring change needs a majority. With more lost nodes than this, some keys no longer have one.
   const isForced = lost.value.length > countSpareReplicas(replicaCount.value);
   question.value?.open(
     {

@@ -8,12 +8,12 @@ import type { LoadSample } from './load-history.ts';
 const props = defineProps<{
   moments: readonly LoadSample[];
   faults: readonly Fault[];
-  /** Whether the nodes record what a fault can be replayed from. */
+  /** Whether the nodes run a flight recorder, which is needed to replay a fault. */
   isRecorded: boolean;
 }>();
 const emit = defineEmits<{ replay: [fault: Fault] }>();
 
-/** The shortest stretch of time on the axis. Unit: seconds. */
+/** The shortest time range on the axis. Unit: seconds. */
 const SPAN = 120;
 
 const span = computed<readonly [number, number]>(() => {

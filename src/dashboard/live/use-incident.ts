@@ -7,12 +7,12 @@ export interface IncidentName {
   readonly since: number;
 }
 
-/** Formats the query of an address. */
+/** Formats the query string of the URL. */
 export function formatIncidentName({ node, since }: IncidentName): string {
   return `${new URLSearchParams({ node: `${node}`, since: `${since}` })}`;
 }
 
-/** @returns undefined for the address of a page that shows the cluster as it is now */
+/** @returns undefined if the URL is that of the live view */
 export function parseIncidentName(query: string): IncidentName | undefined {
   const fields = new URLSearchParams(query);
   const [node, since] = [Number(fields.get('node')), Number(fields.get('since'))];
@@ -21,7 +21,7 @@ export function parseIncidentName(query: string): IncidentName | undefined {
     : undefined;
 }
 
-/** The fault that is replayed in place of the live cluster. The address names it, so that the back button and links work. */
+/** The fault that is replayed in place of the live cluster. It is stored in the URL, so that the back button and links work. */
 export function useIncident(): {
   readonly incident: Ref<IncidentName | undefined>;
   readonly open: (incident: IncidentName | undefined) => void;

@@ -33,14 +33,14 @@ watch([typed, player.shown], () => {
 async function search(text: string) {
   const branch = player.shown.value;
   if (branch === undefined) return;
-  const numbers = await player.runs.ask('find', branch.run, text);
+  const numbers = await player.runSource.ask('find', branch.run, text);
   if (typed.value !== text || player.shown.value !== branch) return;
   found.value = numbers;
   isLooking.value = false;
 }
 
 const numbers = computed(() => {
-  const log = player.shown.value?.film.log;
+  const log = player.shown.value?.playback.log;
   if (log === undefined) return new Int32Array();
   return chooseEvents(log, { hidden: filter.hidden.value, node: filter.onlyNode.value, among: found.value });
 });
@@ -53,7 +53,7 @@ const list = useVirtualizer(
   })),
 );
 
-/** The index of the latest event before the shown moment. */
+/** The index of the latest event before the playback time. */
 const now = computed(() => lowerBound(numbers.value, player.at.value) - 1);
 function scrollToNow() {
   if (!player.isPlaying.value && now.value >= 0) list.value.scrollToIndex(now.value, { align: 'center' });
@@ -73,7 +73,7 @@ watch(
   async ([wanted, branch]) => {
     const missing = wanted.filter((at) => !words.value.has(at));
     if (branch === undefined || missing.length === 0) return;
-    const texts = await player.runs.ask('wordsOf', branch.run, missing);
+    const texts = await player.runSource.ask('wordsOf', branch.run, missing);
     if (player.shown.value === branch)
       words.value = new Map([...words.value, ...missing.map((at, nth) => [at, texts[nth] ?? ''] as const)]);
   },
@@ -82,9 +82,9 @@ watch(
 
 const menu = ref<InstanceType<typeof ActionMenu>>();
 const isSending = (at: number | undefined) =>
-  player.shown.value?.film.log.kind[at ?? -1] === getKindCode('sent');
+  player.shown.value?.playback.log.kind[at ?? -1] === getKindCode('sent');
 
-/** The menu of a message, which a keyboard cannot reach on the ring. */
+/** The context menu of a message. It is offered here because the ring is not keyboard-accessible. */
 function openMenu(sent: number, event: Event) {
   const branch = player.shown.value;
   if (branch === undefined) return;
@@ -101,11 +101,11 @@ function openMenu(sent: number, event: Event) {
   <div class="events">
     <input v-model="typed" type="text" class="small" placeholder="Search events" aria-label="Search events" spellcheck="false" data-event-search />
     <MessageFilter />
-    <p class="small muted numbers" role="status">{{ isLooking ? 'looking …' : `${numbers.length.toLocaleString('en')} of ${(player.shown.value?.film.log.length ?? 0).toLocaleString('en')} events` }}</p>
+    <p class="small muted numbers" role="status">{{ isLooking ? 'looking …' : `${numbers.length.toLocaleString('en')} of ${(player.shown.value?.playback.log.length ?? 0).toLocaleString('en')} events` }}</p>
     <div ref="box" class="box" tabindex="0" role="region" aria-label="Events in order">
       <ol :style="{ height: `${list.getTotalSize()}px` }" class="numbers" data-events>
         <li v-for="{ index, start, key } in list.getVirtualItems()" :key="String(key)" :style="{ transform: `translateY(${start}px)` }" :class="{ past: index <= now, now: index === now }" :aria-current="index === now ? 'step' : undefined">
-          <button type="button" class="quiet" :title="makeLegible(words.get(numbers[index] ?? 0) ?? '')" @click="player.goToEvent((numbers[index] ?? 0) + 1)"><span class="tick">{{ player.shown.value?.film.log.tick[numbers[index] ?? 0] }}</span><LegibleText :text="words.get(numbers[index] ?? 0) ?? '…'" /></button>
+          <button type="button" class="quiet" :title="makeLegible(words.get(numbers[index] ?? 0) ?? '')" @click="player.goToEvent((numbers[index] ?? 0) + 1)"><span class="tick">{{ player.shown.value?.playback.log.tick[numbers[index] ?? 0] }}</span><LegibleText :text="words.get(numbers[index] ?? 0) ?? '…'" /></button>
           <button v-if="index === now && isSending(numbers[index])" type="button" class="change" aria-haspopup="menu" aria-label="Change this message" @click="openMenu(numbers[index] ?? 0, $event)">Change</button>
         </li>
       </ol>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue';
-import { getNodeName } from '../../explore/recorded/film.ts';
+import { getNodeName } from '../../explore/recorded/playback.ts';
 import type { Holding } from '../../explore/recorded/stored-records.ts';
 import { valueName } from '../../trace/format/name.ts';
 import { usePlayer } from '../player/player.ts';
@@ -11,7 +11,7 @@ import LegibleText from '../style/legible-text.vue';
 const MAX_SUGGESTIONS = 500;
 
 const player = usePlayer();
-const nameOf = (node: number): string => getNodeName(player.shown.value?.film ?? { names: [] }, node);
+const nameOf = (node: number): string => getNodeName(player.shown.value?.playback ?? { names: [] }, node);
 const holdings = shallowRef<readonly Holding[]>();
 const isLooking = ref(false);
 
@@ -21,7 +21,7 @@ watch(
     holdings.value = undefined;
     isLooking.value = branch !== undefined && key !== undefined;
     if (branch === undefined || key === undefined) return;
-    const found = await player.runs.ask('holdings', branch.run, key);
+    const found = await player.runSource.ask('holdings', branch.run, key);
     if (player.shown.value !== branch || player.key.value !== key) return;
     holdings.value = found;
     isLooking.value = false;
@@ -50,14 +50,14 @@ const placed = computed(() => {
   const [branch, world, key] = [player.shown.value, player.world.value, player.key.value];
   if (branch === undefined || world === undefined || key === undefined) return [];
   const { rows } = branch.timeline;
-  const row = player.chosen.value === undefined ? -1 : rows.rowOf(player.chosen.value);
+  const row = player.selectedNode.value === undefined ? -1 : rows.rowOf(player.selectedNode.value);
   const seen =
     row < 0
-      ? compareRingViews(world, rows, branch.film.ring).usual
-      : getRingView(world, rows, branch.film.ring, row);
-  return seen === undefined ? [] : new KeyPlacements(branch.film.ring).find(key, seen).replicas;
+      ? compareRingViews(world, rows, branch.playback.ring).usual
+      : getRingView(world, rows, branch.playback.ring, row);
+  return seen === undefined ? [] : new KeyPlacements(branch.playback.ring).find(key, seen).replicas;
 });
-const keys = computed(() => player.shown.value?.film.keys ?? []);
+const keys = computed(() => player.shown.value?.playback.keys ?? []);
 /** The reason for an empty list. */
 const emptyReason = computed(() => {
   if (player.key.value === undefined) return 'no key is chosen';
@@ -77,7 +77,7 @@ function pick(event: Event) {
   <div class="key">
     <label class="small">key <input type="text" list="keys" class="mono" :value="player.key.value ?? ''" spellcheck="false" autocomplete="off" data-key @change="pick" /></label>
     <datalist id="keys"><option v-for="key in keys.slice(0, MAX_SUGGESTIONS)" :key="key" :value="key"></option></datalist>
-    <p v-if="placed.length > 0" class="small">{{ player.chosen.value === undefined ? 'by the ring that most nodes see' : `as ${nameOf(player.chosen.value)} sees the ring` }}:
+    <p v-if="placed.length > 0" class="small">{{ player.selectedNode.value === undefined ? 'by the ring that most nodes see' : `as ${nameOf(player.selectedNode.value)} sees the ring` }}:
       <span v-for="(id, nth) in placed" :key="id" class="place"><b>{{ (PLACES[nth] ?? `replica ${nth + 1}`).toLowerCase() }}</b> {{ nameOf(id) }}</span>
     </p>
     <table class="small">

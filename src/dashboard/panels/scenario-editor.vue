@@ -4,11 +4,11 @@ import { usePlayer } from '../player/player.ts';
 import { useCopy } from '../shell/use-copy.ts';
 
 const player = usePlayer();
-/** The shown run as a testcase file; '' until it is there. */
+/** The current run as a testcase file; '' while loading. */
 const text = ref('');
 const isEdited = ref(false);
 const { copied, copy } = useCopy();
-const { canRunTestcases } = player.runs;
+const { canRunTestcases } = player.runSource;
 const COPY = { '': 'Copy', yes: 'Copied', no: 'Select the text to copy it' };
 const FILE = 'scenario.yaml';
 
@@ -18,7 +18,7 @@ watch(
     isEdited.value = false;
     text.value = '';
     if (branch === undefined) return;
-    const yaml = await player.runs.ask('yaml', branch.run);
+    const yaml = await player.runSource.ask('yaml', branch.run);
     if (player.shown.value === branch && !isEdited.value) text.value = yaml;
   },
   { immediate: true },

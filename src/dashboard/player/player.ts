@@ -15,35 +15,36 @@ import { CancelledRun } from '../simulator/simulator-threads.ts';
 import type { WorldState } from '../world/world-state.ts';
 import { NORMAL_SPEED } from './speeds.ts';
 
-/** How much of a fork is played when it starts. Unit: ticks. */
+/** How many ticks of a new fork are played automatically: the lead-in, the minimum and the maximum. */
 const FORK_TICKS = { before: 10, min: 30, max: 120 };
 
-/** The state of the page: which run is shown, and at which moment. All drawings follow it. */
+/** The state of the page: which run is displayed, and at what time. All views render from it. */
 export class Player {
-  readonly runs: RunSource;
+  readonly runSource: RunSource;
   /** The testcase of all branches. */
   readonly request: ShallowRef<RunRequest | undefined> = shallowRef();
   readonly branches: ShallowRef<readonly Branch[]> = shallowRef([]);
   readonly shown: ShallowRef<Branch | undefined> = shallowRef();
   /** The branch that is shown for comparison, at the same moment. */
   readonly beside: ShallowRef<Branch | undefined> = shallowRef();
-  /** The shown moment. Unit: ticks, with fractions. */
+  /** The playback time. Unit: ticks, with fractions. */
   readonly time = ref(0);
   readonly isPlaying = ref(false);
-  /** The visible stretch of time. */
+  /** The visible time range. */
   readonly view: ShallowRef<View> = shallowRef({ from: 0, to: 1 });
   /** Unit: ticks per second. */
   readonly speed = ref(NORMAL_SPEED);
-  /** The identity of the node whose view is shown; undefined: the actual state is shown. */
-  readonly chosen: Ref<number | undefined> = ref();
+  /** The ID of the node whose view of the cluster is displayed; undefined displays the actual state. */
+  readonly selectedNode: Ref<number | undefined> = ref();
   readonly key: Ref<string | undefined> = ref();
   /** A checked history, shown instead of a run. */
   readonly history: ShallowRef<HistoryReport | undefined> = shallowRef();
   readonly isBusy = ref(false);
-  readonly mistake = ref('');
+  readonly errorMessage = ref('');
   /** A fork that the user requested but this page cannot run, with the command that can. */
-  readonly wanted: ShallowRef<{ readonly name: string; readonly command: string } | undefined> = shallowRef();
-  /** The finished share of the run in progress, 0 … 1; 0 without one. */
+  readonly unavailableFork: ShallowRef<{ readonly name: string; readonly command: string } | undefined> =
+    shallowRef();
+  /** Progress of the current simulation, from 0 to 1; 0 if none is running. */
   readonly progress = ref(0);
   /** The number of runs in progress. A cancelled one may end after the next one has started. */
   #runsInProgress = 0;
@@ -57,38 +58,38 @@ export class Player {
   );
   readonly world = computed<WorldState | undefined>(() => this.shown.value?.timeline.at(this.at.value));
 
-  constructor(runs: RunSource) {
-    this.runs = runs;
-    runs.onProgress = (share) => {
+  constructor(runSource: RunSource) {
+    this.runSource = runSource;
+    runSource.onProgress = (share) => {
       this.progress.value = share;
     };
   }
 
-  /** The stretch of time of the whole run. */
-  get whole(): View {
+  /** The time range of the whole run. */
+  get fullRange(): View {
     return { from: 0, to: (this.shown.value?.times.lastTick ?? 0) + 1 };
   }
 
   get isZoomed(): boolean {
     const { from, to } = this.view.value;
-    return to - from < (this.whole.to - this.whole.from) * 0.999; // Below 1 because of rounding errors.
+    return to - from < (this.fullRange.to - this.fullRange.from) * 0.999; // Below 1 because of rounding errors.
   }
 
-  /** Shows a stretch of time. */
-  see(view: View): void {
-    this.view.value = clampView(view, this.whole);
+  /** Sets the visible time range. */
+  setView(view: View): void {
+    this.view.value = clampView(view, this.fullRange);
   }
 
-  /** Zooms around the shown moment. @param factor below 1: zooms in */
+  /** Zooms around the playback time. @param factor below 1: zooms in */
   zoom(factor: number): void {
-    this.view.value = zoomView(this.view.value, this.time.value, factor, this.whole);
+    this.view.value = zoomView(this.view.value, this.time.value, factor, this.fullRange);
   }
 
   /**
    * Runs a testcase, and shows it instead of the previous one.
-   * @param promised the digest in the link that is followed
+   * @param expectedDigest the digest in the link being opened, if any
    */
-  async open(request: RunRequest, promised?: string): Promise<boolean> {
+  async open(request: RunRequest, expectedDigest?: string): Promise<boolean> {
     const isChanged = request.changes.length > 0;
     const opened = await this.#run({ ...request, changes: [] });
     if (opened === undefined) return false;
@@ -96,39 +97,39 @@ export class Player {
       name: 'as written',
       changes: [],
       forkedAt: undefined,
-      promised: isChanged ? undefined : promised,
+      expectedDigest: isChanged ? undefined : expectedDigest,
     });
-    for (const { run } of this.branches.value) this.runs.close(run);
-    const { seed } = base.film.outcome;
+    for (const { run } of this.branches.value) this.runSource.close(run);
+    const { seed } = base.playback.outcome;
     this.request.value = { ...request, seed, changes: [] };
     this.history.value = undefined;
     this.branches.value = [base];
     this.shown.value = base;
     this.beside.value = undefined;
-    this.chosen.value = undefined;
-    this.key.value = base.film.keys[0];
+    this.selectedNode.value = undefined;
+    this.key.value = base.playback.keys[0];
     this.isPlaying.value = false;
     this.time.value = 0;
-    this.view.value = this.whole;
-    if (isChanged) await this.#fork(request.changes, promised);
+    this.view.value = this.fullRange;
+    if (isChanged) await this.#fork(request.changes, expectedDigest);
     return true;
   }
 
   /**
-   * Forks the shown run: runs it again with further changes, and plays the part in which clients notice them.
-   * @param label of the button that asks for it
+   * Forks the current run: runs it again with further changes, and plays the part in which clients notice them.
+   * @param label the text of the button that requested the fork
    */
   async fork(added: readonly Change[], label: string): Promise<boolean> {
     const from = this.shown.value;
-    if (this.runs.commandFor !== undefined) {
-      this.wanted.value = { name: label, command: this.runs.commandFor(added) };
+    if (this.runSource.commandFor !== undefined) {
+      this.unavailableFork.value = { name: label, command: this.runSource.commandFor(added) };
       return false;
     }
     if (from === undefined || !(await this.#fork(added))) return false;
-    const operations = this.shown.value?.film.operations ?? [];
-    const [first] = findChangedResults(from.film.operations, operations);
+    const operations = this.shown.value?.playback.operations ?? [];
+    const [first] = findChangedResults(from.playback.operations, operations);
     const forkedAt = this.shown.value?.forkedAt ?? 0;
-    // What clients notice may come much later than the change.
+    // The first effect on clients may come long after the change.
     const isLate = first !== undefined && first.now.from > forkedAt + FORK_TICKS.max;
     const begin = isLate ? first.now.from - FORK_TICKS.before : forkedAt;
     const end = begin + FORK_TICKS.max;
@@ -140,11 +141,11 @@ export class Player {
   async openHistory(name: string, text: string): Promise<void> {
     this.isPlaying.value = false;
     this.isBusy.value = true;
-    this.mistake.value = '';
+    this.errorMessage.value = '';
     try {
-      this.history.value = await this.runs.readHistory(name, text);
+      this.history.value = await this.runSource.readHistory(name, text);
     } catch (error) {
-      this.mistake.value = `${name}: ${error instanceof Error ? error.message : String(error)}`;
+      this.errorMessage.value = `${name}: ${error instanceof Error ? error.message : String(error)}`;
     } finally {
       this.isBusy.value = false;
     }
@@ -156,15 +157,15 @@ export class Player {
     this.shown.value = this.branches.value[0];
   }
 
-  async #fork(added: readonly Change[], promised?: string): Promise<boolean> {
+  async #fork(added: readonly Change[], expectedDigest?: string): Promise<boolean> {
     const [request, from] = [this.request.value, this.shown.value];
     if (request === undefined || from === undefined || added.length === 0) return false;
     const changes = [...from.changes, ...added];
     const forkedAt = Math.min(...added.map(({ at }) => at));
     const opened = await this.#run({ ...request, changes });
     if (opened === undefined) return false;
-    const name = describeChanges(added, from.film, opened.film);
-    const branch = createBranch(opened, { name, changes, forkedAt, promised });
+    const name = describeChanges(added, from.playback, opened.playback);
+    const branch = createBranch(opened, { name, changes, forkedAt, expectedDigest });
     this.branches.value = [...this.branches.value, branch];
     this.beside.value = from;
     this.shown.value = branch;
@@ -177,12 +178,12 @@ export class Player {
     this.shown.value = branch;
   }
 
-  /** Shows a moment; after the end of the run, its end. */
+  /** Seeks to a time, clamped to the length of the run. */
   goTo(time: number): void {
     const last = (this.shown.value?.times.lastTick ?? 0) + 1;
     this.time.value = Math.max(0, Math.min(time, last));
     if (this.time.value >= last) this.isPlaying.value = false;
-    this.view.value = followTime(this.view.value, this.time.value, this.whole);
+    this.view.value = followTime(this.view.value, this.time.value, this.fullRange);
   }
 
   /** Advances the time while playing. */
@@ -192,9 +193,9 @@ export class Player {
     this.goTo(next);
   }
 
-  /** Zooms in on a stretch of time, and plays it. */
+  /** Zooms in on a time range, and plays it. */
   playThrough(from: number, to: number): void {
-    this.see(viewAround(from, to, this.whole));
+    this.setView(viewAround(from, to, this.fullRange));
     this.goTo(from);
     this.#stopTime = to;
     this.isPlaying.value = true;
@@ -226,13 +227,13 @@ export class Player {
   async #run(request: RunRequest): Promise<OpenedRun | undefined> {
     this.#runsInProgress += 1;
     this.isBusy.value = true;
-    this.mistake.value = '';
+    this.errorMessage.value = '';
     try {
-      return await this.runs.open(request);
+      return await this.runSource.open(request);
     } catch (error) {
       // The user cancelled it, or has started another run.
       if (!(error instanceof CancelledRun))
-        this.mistake.value = error instanceof Error ? error.message : String(error);
+        this.errorMessage.value = error instanceof Error ? error.message : String(error);
       return undefined;
     } finally {
       this.#runsInProgress -= 1;

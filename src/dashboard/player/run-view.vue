@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Component } from 'vue';
-import type { OperationBar } from '../../explore/recorded/film.ts';
+import type { OperationBar } from '../../explore/recorded/playback.ts';
 import TimeSection from '../band/time-section.vue';
 import BranchBar from '../branches/branch-bar.vue';
 import RunHeadline from '../findings/run-headline.vue';
@@ -16,14 +16,14 @@ const props = defineProps<{
   findings: Findings;
   /** The panels of further tabs, if the run has data for them. */
   panels: Readonly<Partial<Record<Tab, Component>>>;
-  /** Whether the link was just copied; `no`: the browser does not allow it. */
+  /** The result of the last "copy link"; `no` means the browser denied clipboard access. */
   copied: '' | 'yes' | 'no';
 }>();
 const emit = defineEmits<{ share: [] }>();
 
 const player = usePlayer();
 
-/** Explains a failed operation, and shows the moment of any other. */
+/** Explains the operation if it failed; otherwise seeks to it. */
 function lookAt(bar: OperationBar) {
   const finding = props.findings.all.value?.findings.find(({ moment }) => moment === bar.requestEvent + 1);
   if (finding !== undefined) {

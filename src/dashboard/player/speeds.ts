@@ -8,7 +8,7 @@ export const REAL_SPEED = 1000;
 const MIN_SECONDS = 6;
 const SLOW_SPEED = 4;
 
-/** The highest speed at which one can follow this number of ticks. */
+/** The highest speed at which a viewer can still follow this many ticks. */
 export function speedToFollow(ticks: number): number {
   return SPEEDS.findLast((speed) => speed > SLOW_SPEED && ticks / speed >= MIN_SECONDS) ?? SLOW_SPEED;
 }

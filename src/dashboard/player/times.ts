@@ -1,7 +1,7 @@
 import type { EventLog } from '../../explore/recorded/event-log.ts';
 import { tickStarts } from '../../explore/recorded/event-log.ts';
 
-/** Makes up for rounding errors: `momentOf(n)` must give a time at which `eventsAt` is n. */
+/** Compensates for rounding errors, so that `eventsAt(momentOf(n))` is n. */
 const ROUNDING = 1e-9;
 
 /**

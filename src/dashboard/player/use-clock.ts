@@ -1,7 +1,7 @@
 import { onBeforeUnmount, watch } from 'vue';
 import type { Player } from './player.ts';
 
-/** After a longer break between two frames, as in a hidden tab, the run continues where it was. */
+/** Caps the gap between frames, so that playback does not jump after the tab was hidden. */
 const MAX_STEP_MS = 100;
 
 /** Advances the time of the player in each frame while it plays. */

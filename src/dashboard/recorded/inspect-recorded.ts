@@ -6,29 +6,29 @@ import { WorldTimeline } from '../world/world-timeline.ts';
 
 /** Finds the state of a host, and the members that its node knew, at the end of a tick. */
 export function inspectRecorded(run: RecordedRun, node: number, tick: number): HostDetail | undefined {
-  const { film } = run;
-  const timeline = new WorldTimeline(film);
+  const { playback } = run;
+  const timeline = new WorldTimeline(playback);
   const row = timeline.rows.rowOf(node);
   if (row < 0) return undefined;
-  const world = timeline.at(new Times(film.log, film.outcome.endTick).before(tick + 1));
+  const world = timeline.at(new Times(playback.log, playback.outcome.endTick).before(tick + 1));
   const life = world.lives[row] ?? 'waiting';
   const records = listRecords(run, node, tick);
   return {
     identity: node,
     // A node that another one has replaced does not run any more.
     state: life === 'replaced' ? 'crashed' : life,
-    members: getRingView(world, timeline.rows, film.ring, row).members,
+    members: getRingView(world, timeline.rows, playback.ring, row).members,
     ...(records === undefined ? {} : { records }),
   };
 }
 
 /** @returns undefined if the record lacks some keys */
 function listRecords(
-  { film, stored }: RecordedRun,
+  { playback, stored }: RecordedRun,
   node: number,
   tick: number,
 ): readonly StoredValue[] | undefined {
-  if (stored === undefined || stored.holdings.size < film.keys.length) return undefined;
+  if (stored === undefined || stored.holdings.size < playback.keys.length) return undefined;
   return [...stored.holdings].flatMap(([key, holdings]) => {
     const last = holdings.findLast((one) => one.node === node && one.tick <= tick);
     return last === undefined || last.version === ''

@@ -2,7 +2,7 @@
 import { computed, provide, ref, watch } from 'vue';
 import NodeCards from '../cards/node-cards.vue';
 import { useFindings } from '../findings/use-findings.ts';
-import { useAddress } from '../link/use-address.ts';
+import { useUrlSync } from '../link/use-url-sync.ts';
 import KeyHolders from '../panels/key-holders.vue';
 import ScenarioEditor from '../panels/scenario-editor.vue';
 import type { Tab } from '../panels/tabs.ts';
@@ -31,31 +31,31 @@ useClock(player);
 const theme = useTheme();
 const { copied, copy } = useCopy();
 const tab = ref<Tab>('story');
-const address = useAddress(player, tab, async () => {
+const urlSync = useUrlSync(player, tab, async () => {
   // This page has a single run, which stays open when the user goes back.
   if (player.shown.value !== undefined) return;
   const { name, changes = [] } = props.about;
   await player.open({ file: name, text: '', seed: undefined, changes });
 });
-const { linkProblem } = address;
-const findings = useFindings(player, () => address.isPlaced);
+const { linkProblem } = urlSync;
+const findings = useFindings(player, () => urlSync.linkHasTime);
 useKeys(player, findings);
 
 /** An incident of a real cluster has no testcase. */
 const hasScenario = ref(false);
 watch(player.shown, async (branch) => {
-  hasScenario.value = branch !== undefined && (await player.runs.ask('yaml', branch.run)) !== '';
+  hasScenario.value = branch !== undefined && (await player.runSource.ask('yaml', branch.run)) !== '';
 });
 /** The panels for which the run has data. A page that `explain` wrote has the odds of the failure in its summary. */
 const panels = computed(() => ({
   nodes: NodeCards,
-  ...(player.shown.value?.film.keys.length ? { key: KeyHolders } : {}),
+  ...(player.shown.value?.playback.keys.length ? { key: KeyHolders } : {}),
   ...(document.getElementById('odds') === null ? {} : { charts: OddsPanel }),
   ...(hasScenario.value ? { scenario: ScenarioEditor } : {}),
 }));
 
 async function share() {
-  await address.write();
+  await urlSync.write();
   await copy(location.href);
 }
 </script>
@@ -64,16 +64,16 @@ async function share() {
   <header class="recorded">
     <LegibleText class="name" :text="about.name" />
     <template v-if="!about.isReal">
-      <span class="muted small">seed <span class="numbers">{{ player.shown.value?.film.outcome.seed }}</span></span>
+      <span class="muted small">seed <span class="numbers">{{ player.shown.value?.playback.outcome.seed }}</span></span>
       <RunVerdict />
     </template>
     <slot></slot>
     <ThemeButton :theme="theme" @theme="theme = $event" />
   </header>
   <main class="run-page" :aria-busy="player.isBusy.value">
-    <p v-if="linkProblem || player.mistake.value" role="alert" class="mistake" data-mistake>{{ linkProblem || player.mistake.value }}</p>
-    <p v-if="player.isBusy.value" class="muted" role="status">{{ about.isReal ? 'the nodes’ records are replayed …' : 'the run is made …' }}</p>
-    <p v-for="remark in player.shown.value?.film.outcome.remarks" :key="remark" class="small muted">note: {{ remark }}</p>
+    <p v-if="linkProblem || player.errorMessage.value" role="alert" class="mistake" data-mistake>{{ linkProblem || player.errorMessage.value }}</p>
+    <p v-if="player.isBusy.value" class="muted" role="status">{{ about.isReal ? 'the nodes’ records are replayed …' : 'simulating …' }}</p>
+    <p v-for="remark in player.shown.value?.playback.outcome.remarks" :key="remark" class="small muted">note: {{ remark }}</p>
     <RunView v-model="tab" :findings="findings" :panels="panels" :copied="copied" @share="share" />
   </main>
   <CommandDialog />

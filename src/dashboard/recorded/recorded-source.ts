@@ -38,7 +38,7 @@ export class RecordedSource implements RunSource {
   readonly #runs = new Map<number, RecordedRun>();
   #lastNumber = 0;
 
-  /** @param commandFor formats the command that runs changes, where `load` knows one run only */
+  /** @param commandFor formats the command that runs a fork; given if `load` can only provide a single run */
   constructor(
     load: (request: RunRequest) => Promise<RecordedRun>,
     commandFor?: (changes: readonly Change[]) => string,
@@ -56,7 +56,7 @@ export class RecordedSource implements RunSource {
     const recorded = await this.#load(request);
     this.#lastNumber += 1;
     this.#runs.set(this.#lastNumber, recorded);
-    return { run: this.#lastNumber, film: recorded.film, tookMs: performance.now() - startMs };
+    return { run: this.#lastNumber, playback: recorded.playback, tookMs: performance.now() - startMs };
   }
 
   cancel(): void {}

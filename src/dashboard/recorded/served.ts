@@ -8,7 +8,7 @@ import { RecordedSource } from './recorded-source.ts';
 import '../style/fonts.css';
 import '../style/theme.css';
 
-/** Runs the testcase in the process that serves this page: services and programs need it. */
+/** Runs the testcase on the server of this page, since services and programs cannot run in a browser. */
 async function fetchRun({ name }: AboutRun, { file, seed, changes }: RunRequest): Promise<RecordedRun> {
   if (file !== name)
     throw new Error(
@@ -22,7 +22,7 @@ async function fetchRun({ name }: AboutRun, { file, seed, changes }: RunRequest)
   const text = await response.text();
   if (!response.ok) throw new Error(text);
   const recorded = parseRecordedRun(text);
-  const { seed: servedSeed } = recorded.film.outcome;
+  const { seed: servedSeed } = recorded.playback.outcome;
   if (seed !== undefined && seed !== servedSeed)
     throw new Error(
       `The link is to seed ${seed}, but this server runs seed ${servedSeed}: start orrery play with --seed ${seed}`,

@@ -1,5 +1,5 @@
 import type { Change } from '../../explore/recorded/change.ts';
-import { getNodeName } from '../../explore/recorded/film.ts';
+import { getNodeName } from '../../explore/recorded/playback.ts';
 import { hostNumber } from '../../sim/identity.ts';
 import type { Branch } from '../branches/branch.ts';
 import { cutOff, cutOneWay, HOST_BUTTONS, skewClock, slowDown } from '../branches/fault-changes.ts';
@@ -23,16 +23,16 @@ const POSSIBLE_FAULTS: Readonly<Record<string, RegExp>> = {
 const DELAY_TICKS = 10;
 const SKEW_TICKS = 50;
 
-/** The menu of a node at the shown moment. */
+/** The menu of a node at the playback time. */
 export function nodeActions(player: Player, branch: Branch, id: number, life: string): readonly MenuAction[] {
-  const { hosts } = branch.film.outcome;
+  const { hosts } = branch.playback.outcome;
   const host = hostNumber(id, hosts);
   const at = player.tick.value;
-  const isSeen = player.chosen.value === id;
+  const isSeen = player.selectedNode.value === id;
   const seeRing: MenuAction = {
-    label: isSeen ? 'See the ring as it is' : `See the ring as ${getNodeName(branch.film, id)} does`,
+    label: isSeen ? 'See the ring as it is' : `See the ring as ${getNodeName(branch.playback, id)} does`,
     act: () => {
-      player.chosen.value = isSeen ? undefined : id;
+      player.selectedNode.value = isSeen ? undefined : id;
     },
   };
   const pattern = POSSIBLE_FAULTS[life];
@@ -51,7 +51,7 @@ export function nodeActions(player: Player, branch: Branch, id: number, life: st
 
 /** The menu of a packet. @param sent the index of the event that sent it */
 export function packetActions(player: Player, branch: Branch, sent: number): readonly MenuAction[] {
-  const { log, outcome } = branch.film;
+  const { log, outcome } = branch.playback;
   const { hosts } = outcome;
   const [from = 0, to = 0] = [log.node[sent], log.peer[sent]].map((id) => hostNumber(id ?? 1, hosts));
   const forks: readonly (readonly [string, readonly Change[]])[] = [
@@ -59,7 +59,7 @@ export function packetActions(player: Player, branch: Branch, sent: number): rea
     [`${DELAY_TICKS} ticks late`, delayPacket(log, hosts, sent, DELAY_TICKS)],
     ['Deliver it first', deliverFirst(log, hosts, sent)],
     [
-      `Cut the link from ${getNodeName(branch.film, from)} to ${getNodeName(branch.film, to)}`,
+      `Cut the link from ${getNodeName(branch.playback, from)} to ${getNodeName(branch.playback, to)}`,
       [cutOneWay(Math.max(1, (log.tick[sent] ?? 1) - 1), from, to)],
     ],
   ];

@@ -1,5 +1,5 @@
 import { placeTokens } from '../../core/ring/tokens.ts';
-import type { RingPlan } from '../../explore/recorded/film.ts';
+import type { RingPlan } from '../../explore/recorded/playback.ts';
 import { hostNumber } from '../../sim/identity.ts';
 import type { Palette } from '../style/palette.ts';
 import { nodeColour } from '../style/palette.ts';

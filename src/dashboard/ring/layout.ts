@@ -6,7 +6,7 @@ import { tokenPosition } from '../../core/ring/position.ts';
 export const SIDE = 640;
 export const CENTRE = SIDE / 2;
 export const BAND_RADIUS = 206;
-/** The circle on which the nodes stand. */
+/** The circle on which the nodes are placed. */
 const ORBIT_RADIUS = 262;
 const MAX_NODE_RADIUS = 23;
 const MIN_NODE_RADIUS = 5;
@@ -84,7 +84,7 @@ export function placeNodes(ids: readonly number[], tokensPerNode: number): reado
   });
 }
 
-/** Each round halves the overlaps, roughly: after these, none is visible. */
+/** Each iteration roughly halves the overlaps; after this many, none is visible. */
 const MAX_ROUNDS = 80;
 
 /** Moves ascending angles apart, as little as possible, until neighbours are at least `gap` apart. */

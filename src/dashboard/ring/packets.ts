@@ -25,7 +25,7 @@ export interface FlyingPacket {
 
 /** Finds the packets in transit at a moment. `at` is the number of events that have happened. */
 export function packetsAt(
-  { film: { log }, spans, times }: Branch,
+  { playback: { log }, spans, times }: Branch,
   placedNodes: ReadonlyMap<number, PlacedNode>,
   { time, at: eventCount }: { readonly time: number; readonly at: number },
 ): readonly FlyingPacket[] {

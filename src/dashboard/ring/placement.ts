@@ -1,7 +1,7 @@
 import type { Key } from '../../core/ids.ts';
 import { keyPosition } from '../../core/ring/position.ts';
 import { Ring } from '../../core/ring/ring.ts';
-import type { RingPlan } from '../../explore/recorded/film.ts';
+import type { RingPlan } from '../../explore/recorded/playback.ts';
 import { positionToAngle } from './layout.ts';
 import type { RingView } from './views.ts';
 import { createRingMembers } from './views.ts';

@@ -3,25 +3,25 @@ import { computed } from 'vue';
 
 const props = defineProps<{
   id: number;
-  /** Where it has another than its number. */
+  /** The name of the node, if it differs from its number. */
   name?: string;
   radius: number;
   life: string;
   colour: string;
-  /** Where it stands on the ring, clockwise from the top; small ones have their names behind them. */
+  /** The angle of the node, clockwise from the top. Small nodes are labelled along this direction. */
   angle: number;
   /** How much of the halo is drawn. */
   knows?: number;
 }>();
 
-/** Smaller ones have no room for a name within them, and the smallest none behind them. */
+/** Size thresholds: smaller nodes have no space for a label inside, and the smallest have no label at all. */
 const MIN_NAMED = 12;
 const MIN_BESIDE = 5.5;
-/** A longer name stands below. Unit: characters. */
+/** Longer names are placed below the node. Unit: characters. */
 const MAX_WITHIN = 4;
 const label = computed(() => props.name ?? `n${props.id}`);
 
-/** Along the ray from the centre, and never upside down. */
+/** Rotates the label radially, but never upside down. */
 const ray = computed(() => {
   const degrees = (props.angle * 180) / Math.PI - 90;
   const isLeft = props.angle > Math.PI;
@@ -31,7 +31,7 @@ const ray = computed(() => {
     : { turn: `rotate(${degrees})`, x: away, anchor: 'start' as const };
 });
 
-/** A short name that has no room within stands outside of the ring, where no neighbour is; a long one below. */
+/** A short name that does not fit inside goes outside the ring, clear of the neighbours; a long name goes below. */
 const beside = computed(() => {
   const away = props.radius + 26;
   return label.value.length > MAX_WITHIN
@@ -44,7 +44,7 @@ const halo = computed(() => {
   const length = 2 * Math.PI * haloRadius.value;
   return props.knows === undefined ? undefined : `${length * props.knows} ${length}`;
 });
-/** Of a half of the cross of a stopped node, and of the bars of a paused one. */
+/** Half the size of the cross on a stopped node, and of the bars on a paused one. */
 const [far, near] = [computed(() => props.radius * 0.5), computed(() => props.radius * 0.25)];
 </script>
 

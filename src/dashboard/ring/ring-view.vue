@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
-import { getNodeName } from '../../explore/recorded/film.ts';
+import { getNodeName } from '../../explore/recorded/playback.ts';
 import { hostNumber } from '../../sim/identity.ts';
 import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/player.ts';
@@ -27,28 +27,28 @@ const props = defineProps<{
 }>();
 
 const player = usePlayer();
-const nameOf = (id: number): string => getNodeName(props.branch.film, id);
+const nameOf = (id: number): string => getNodeName(props.branch.playback, id);
 const palette = new Palette();
 const band = ref<HTMLCanvasElement>();
 const packets = ref<HTMLCanvasElement>();
 
-const plan = computed(() => props.branch.film.ring);
+const plan = computed(() => props.branch.playback.ring);
 const rows = computed(() => props.branch.timeline.rows);
 const at = computed(() => props.branch.times.eventsAt(player.time.value));
 const state = computed(() => props.branch.timeline.at(at.value));
-const hosts = computed(() => props.branch.film.outcome.hosts);
+const hosts = computed(() => props.branch.playback.outcome.hosts);
 
 /** The node that runs on each host now. */
 const shown = computed<readonly number[]>((before) => {
   const ids = presentNodes(state.value, rows.value, hosts.value);
-  // With the same array, the nodes are not placed again.
+  // Reusing the array avoids recomputing the layout.
   return `${ids}` === `${before}` ? (before ?? ids) : ids;
 });
 const placedNodes = computed(() => placeNodes(shown.value, plan.value.tokensPerNode));
 const placedNodeById = computed(() => new Map(placedNodes.value.map((planet) => [planet.id, planet])));
 const ringViews = computed(() => compareRingViews(state.value, rows.value, plan.value));
 const observer = computed(() =>
-  player.chosen.value === undefined ? -1 : rows.value.rowOf(player.chosen.value),
+  player.selectedNode.value === undefined ? -1 : rows.value.rowOf(player.selectedNode.value),
 );
 const seen = computed(() =>
   observer.value >= 0
@@ -153,9 +153,9 @@ const star = computed(() =>
 );
 
 const bandCanvas = useRingCanvas(band, (pen) => {
-  paintBand(pen, seen.value?.members ?? [], plan.value, palette, player.chosen.value);
+  paintBand(pen, seen.value?.members ?? [], plan.value, palette, player.selectedNode.value);
 });
-watch([() => seen.value?.fingerprint, player.chosen, () => props.branch], bandCanvas.repaint);
+watch([() => seen.value?.fingerprint, player.selectedNode, () => props.branch], bandCanvas.repaint);
 
 const flying = computed(() =>
   packetsAt(props.branch, placedNodeById.value, { time: player.time.value, at: at.value }),
@@ -185,7 +185,7 @@ async function pressRing(event: MouseEvent) {
   if (packet === undefined) return;
   player.isPlaying.value = false;
   const { run } = props.branch;
-  const [words = ''] = await player.runs.ask('words', run, packet.sent, packet.sent + 1);
+  const [words = ''] = await player.runSource.ask('words', run, packet.sent, packet.sent + 1);
   const actions = packetActions(player, props.branch, packet.sent);
   await menu.value?.open({ x: event.clientX + 8, y: event.clientY }, words, actions);
 }
@@ -212,7 +212,7 @@ async function pressRing(event: MouseEvent) {
       </g>
       <g v-for="node in nodes" :key="node.id"><title>{{ describeNode(node) }}</title><g
         class="node"
-        :class="[node.life, { chosen: player.chosen.value === node.id, differs: changedHosts.has(hostNumber(node.id, hosts)), suspected: node.opinion === 2 || (observer < 0 && node.suspecting > 0), unknown: node.opinion === 0, replica: node.place >= 0}]"
+        :class="[node.life, { chosen: player.selectedNode.value === node.id, differs: changedHosts.has(hostNumber(node.id, hosts)), suspected: node.opinion === 2 || (observer < 0 && node.suspecting > 0), unknown: node.opinion === 0, replica: node.place >= 0}]"
         :transform="`translate(${node.x} ${node.y})`"
         role="button"
         tabindex="0"
@@ -247,7 +247,7 @@ async function pressRing(event: MouseEvent) {
       <span class="label">tick</span>
       <span class="figure">{{ player.tick.value }}</span>
       <span v-if="seen?.epoch !== undefined" class="sub">epoch {{ seen.epoch }}</span>
-      <span class="sub">{{ observer >= 0 ? `as ${nameOf(player.chosen.value ?? 0)} sees it` : `${nodes.filter((n) => n.life === 'up').length} of ${hosts} up` }}</span>
+      <span class="sub">{{ observer >= 0 ? `as ${nameOf(player.selectedNode.value ?? 0)} sees it` : `${nodes.filter((n) => n.life === 'up').length} of ${hosts} up` }}</span>
       <span v-if="state.loss" class="sub trouble">loses {{ state.loss }}</span>
       <span v-if="cuts.length > 0" class="sub trouble">partition</span>
     </div>

@@ -4,8 +4,8 @@ import { useCanvas } from '../style/use-canvas.ts';
 import { SIDE } from './layout.ts';
 
 /**
- * Keeps a canvas of a ring painted, in the units of its drawing.
- * @returns `pixel` is a pixel of the screen in these units, as a length of CSS
+ * Keeps a ring canvas painted, in the coordinates of the drawing.
+ * @returns `pixel`, the size of one screen pixel in these coordinates, as a CSS length
  */
 export function useRingCanvas(
   canvas: Ref<HTMLCanvasElement | undefined>,

@@ -1,5 +1,5 @@
 import type { RingMembers } from '../../core/ring/ring-members.ts';
-import type { RingPlan } from '../../explore/recorded/film.ts';
+import type { RingPlan } from '../../explore/recorded/playback.ts';
 import { hostNumber } from '../../sim/identity.ts';
 import type { NodeRows } from '../world/node-rows.ts';
 import type { WorldState } from '../world/world-state.ts';
@@ -12,7 +12,7 @@ export interface RingView {
   readonly target: readonly number[] | undefined;
   /** undefined if the nodes do not agree on epochs. */
   readonly epoch: number | undefined;
-  /** Equal for equal views. */
+  /** A key that is the same for identical views. */
   readonly fingerprint: string;
 }
 

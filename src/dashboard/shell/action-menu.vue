@@ -9,7 +9,7 @@ const actions = ref<readonly MenuAction[]>([]);
 const place = ref({ x: 0, y: 0 });
 let opener: Element | null = null;
 
-/** Room that a menu needs to the right and below. Unit: pixels. */
+/** The space that a menu needs to the right and below. Unit: pixels. */
 const ROOM = { x: 270, line: 36 };
 
 /** Opens the menu at a point of the window. */
@@ -50,7 +50,7 @@ function type(event: KeyboardEvent) {
     End: items.length - 1,
   };
   const to = next[event.key];
-  // Keys mean nothing else while a menu is open.
+  // Suppress the page's shortcuts while a menu is open.
   event.stopPropagation();
   if (event.key === 'Escape' || event.key === 'Tab') close();
   else if (to === undefined) return;

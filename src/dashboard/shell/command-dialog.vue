@@ -9,22 +9,22 @@ const box = ref<HTMLDialogElement>();
 const { copied, copy } = useCopy();
 const COPY = { '': 'Copy', yes: 'Copied', no: 'Select the command to copy it' };
 
-watch(player.wanted, (wanted) => {
+watch(player.unavailableFork, (wanted) => {
   if (wanted !== undefined) box.value?.showModal();
 });
 </script>
 
 <template>
-  <dialog ref="box" aria-labelledby="wanted" data-command @click.self="box?.close()" @close="player.wanted.value = undefined">
-    <h2 id="wanted"><LegibleText :text="player.wanted.value?.name" /></h2>
-    <template v-if="player.wanted.value?.command">
+  <dialog ref="box" aria-labelledby="wanted" data-command @click.self="box?.close()" @close="player.unavailableFork.value = undefined">
+    <h2 id="wanted"><LegibleText :text="player.unavailableFork.value?.name" /></h2>
+    <template v-if="player.unavailableFork.value?.command">
       <p>This page holds the run as it was recorded. The command runs it again with this change, and shows both side by side:</p>
-      <pre tabindex="0"><code>{{ player.wanted.value.command }}</code></pre>
+      <pre tabindex="0"><code>{{ player.unavailableFork.value.command }}</code></pre>
     </template>
     <p v-else>This page holds the run as it was recorded, and no command can run it again.</p>
     <div>
       <button type="button" @click="box?.close()">Close</button>
-      <button v-if="player.wanted.value?.command" type="button" class="primary" autofocus @click="copy(player.wanted.value.command)">{{ COPY[copied] }}</button>
+      <button v-if="player.unavailableFork.value?.command" type="button" class="primary" autofocus @click="copy(player.unavailableFork.value.command)">{{ COPY[copied] }}</button>
     </div>
   </dialog>
 </template>

@@ -16,40 +16,44 @@ const emit = defineEmits<{
 }>();
 
 const player = usePlayer();
-const search = ref<InstanceType<typeof SearchBox>>();
+const searchBox = ref<InstanceType<typeof SearchBox>>();
 const MAX_SEED = Number.MAX_SAFE_INTEGER;
 
-const outcome = computed(() => player.shown.value?.film.outcome);
+const outcome = computed(() => player.shown.value?.playback.outcome);
 const file = computed(() => player.request.value?.file ?? '');
-const name = computed(() =>
+const testcaseName = computed(() =>
   file.value
     .replace(/^.*\//, '')
     .replace(/\.(conf|yaml)$/, '')
     .replaceAll('-', ' '),
 );
 
-/** The browser reports an invalid seed. */
+/**
+ * Reruns the testcase with the entered seed. For an invalid seed, the browser shows its validation message
+ * instead.
+ */
 function changeSeed(event: Event) {
   const field = event.target as HTMLInputElement;
   if (field.reportValidity()) emit('run', file.value, field.valueAsNumber);
 }
 
-function openSearch(event: KeyboardEvent) {
+/** Opens the search on `/`, unless the user is typing in a field or a dialog is open. */
+function handleSearchShortcut(event: KeyboardEvent) {
   const { target, key } = event;
   if (key !== '/' || event.ctrlKey || event.metaKey || event.altKey) return;
   if (target instanceof Element && target.closest('input, textarea, select, dialog')) return;
   event.preventDefault();
-  void search.value?.open();
+  void searchBox.value?.open();
 }
-onMounted(() => window.addEventListener('keydown', openSearch));
-onBeforeUnmount(() => window.removeEventListener('keydown', openSearch));
+onMounted(() => window.addEventListener('keydown', handleSearchShortcut));
+onBeforeUnmount(() => window.removeEventListener('keydown', handleSearchShortcut));
 </script>
 
 <template>
   <header>
     <BrandMark what="the simulation player" />
-    <button type="button" class="testcase" aria-haspopup="dialog" :aria-label="`Testcase ${name}: choose another, or search`" data-testcase @click="search?.open()">
-      <LegibleText class="name" :text="name || 'choose a testcase'" /><kbd aria-hidden="true">/</kbd>
+    <button type="button" class="testcase" aria-haspopup="dialog" :aria-label="`Testcase ${testcaseName}: choose another, or search`" data-testcase @click="searchBox?.open()">
+      <LegibleText class="name" :text="testcaseName || 'choose a testcase'" /><kbd aria-hidden="true">/</kbd>
     </button>
     <label class="seed"><span class="small muted">seed</span>
       <input type="number" min="0" :max="MAX_SEED" step="1" required :value="outcome?.seed ?? 1" class="numbers" data-seed @change="changeSeed" />
@@ -60,7 +64,7 @@ onBeforeUnmount(() => window.removeEventListener('keydown', openSearch));
       <button type="button" class="quiet" @click="emit('lessons')">Lessons</button>
       <ThemeButton :theme="theme" @theme="emit('theme', $event)" />
     </div>
-    <SearchBox ref="search" @run="emit('run', $event, undefined)" />
+    <SearchBox ref="searchBox" @run="emit('run', $event, undefined)" />
   </header>
 </template>
 

@@ -3,11 +3,11 @@ import { computed } from 'vue';
 import { usePlayer } from '../player/player.ts';
 
 const player = usePlayer();
-const outcome = computed(() => player.shown.value?.film.outcome);
+const outcome = computed(() => player.shown.value?.playback.outcome);
 /** Whether the run has the digest in the link that opened it; undefined if there was none. */
-const isAsPromised = computed(() => {
-  const promised = player.shown.value?.promised;
-  return promised === undefined ? undefined : promised === outcome.value?.digest;
+const matchesLink = computed(() => {
+  const expectedDigest = player.shown.value?.expectedDigest;
+  return expectedDigest === undefined ? undefined : expectedDigest === outcome.value?.digest;
 });
 </script>
 
@@ -18,7 +18,7 @@ const isAsPromised = computed(() => {
       {{ outcome.verdict }}<template v-if="outcome.points">&nbsp;{{ outcome.points.earned }}/{{ outcome.points.gradable }}</template>
     </span>
     <span class="digest small muted" title="All events of the run, in sixteen digits: equal digests are equal runs"><code data-digest :data-took="player.shown.value?.tookMs">{{ outcome.digest }}</code></span>
-    <span v-if="isAsPromised !== undefined" class="small" :class="isAsPromised ? 'same' : 'other'" data-promise>{{ isAsPromised ? '= as promised by the link' : '≠ the link promised another' }}</span>
+    <span v-if="matchesLink !== undefined" class="small" :class="matchesLink ? 'same' : 'other'" data-promise>{{ matchesLink ? '= as promised by the link' : '≠ the link promised another' }}</span>
   </div>
 </template>
 

@@ -29,7 +29,7 @@ interface Choice {
 }
 
 const choices = computed<readonly Choice[]>(() => {
-  const keys = player.shown.value?.film.keys ?? [];
+  const keys = player.shown.value?.playback.keys ?? [];
   const matchingKeys =
     typed.value === '' ? [] : keys.filter((key) => key.includes(typed.value)).slice(0, MAX_CHOICES.keys);
   return [
@@ -55,7 +55,7 @@ const choices = computed<readonly Choice[]>(() => {
       id: `event ${at}`,
       group: 'Events of this run',
       text,
-      detail: `tick ${player.shown.value?.film.log.tick[at] ?? 0}`,
+      detail: `tick ${player.shown.value?.playback.log.tick[at] ?? 0}`,
       act: () => player.goToEvent(at + 1),
     })),
   ];
@@ -73,8 +73,8 @@ watch([typed, player.shown], () => {
 async function findEvents(text: string) {
   const branch = player.shown.value;
   if (branch === undefined) return;
-  const found = [...(await player.runs.ask('find', branch.run, text)).slice(0, MAX_CHOICES.events)];
-  const words = await player.runs.ask('wordsOf', branch.run, found);
+  const found = [...(await player.runSource.ask('find', branch.run, text)).slice(0, MAX_CHOICES.events)];
+  const words = await player.runSource.ask('wordsOf', branch.run, found);
   if (typed.value === text && player.shown.value === branch)
     events.value = found.map((at, nth) => ({ at, text: words[nth] ?? '' }));
 }

@@ -5,8 +5,8 @@ import { ref } from 'vue';
 const SHOWN_MS = 1_600;
 
 /**
- * Copies texts to the clipboard, and reports success for a moment. Browsers allow it only on pages of https and localhost. On
- * others the result stays `no`, so that the user can copy the text by hand.
+ * Copies text to the clipboard and briefly confirms it. Browsers allow this only in secure contexts (https and
+ * localhost). Elsewhere the result stays `no`, and the user is asked to copy the text manually.
  */
 export function useCopy(): { readonly copied: Ref<'' | 'yes' | 'no'>; copy(text: string): Promise<void> } {
   const copied = ref<'' | 'yes' | 'no'>('');

@@ -7,12 +7,12 @@ const MAX_BYTES = 64_000_000;
 
 /** Runs testcases and checks histories that are dropped onto the page or pasted. @returns whether a file is being dragged over it */
 export function useDroppedFiles(player: Player): Ref<boolean> {
-  const isOver = ref(false);
+  const isDraggingFile = ref(false);
 
   async function openText(name: string, text: string): Promise<void> {
-    // The policy of the page admits no code but its own.
+    // The Content Security Policy allows only the page's own scripts.
     if (/\.[cm]?[jt]s$/.test(name))
-      player.mistake.value = `${name} is a program, and the page runs no code that is dropped in; name it as protocol in a scenario, and start: npx orrery play SCENARIO`;
+      player.errorMessage.value = `${name} is a program, and the page runs no code that is dropped in; name it as protocol in a scenario, and start: npx orrery play SCENARIO`;
     else if (isHistory(name, text)) await player.openHistory(name, text);
     else await player.open({ file: addExtension(name, text), text, seed: undefined, changes: [] });
   }
@@ -20,28 +20,28 @@ export function useDroppedFiles(player: Player): Ref<boolean> {
   function dragOver(event: DragEvent): void {
     if (event.dataTransfer?.types.includes('Files') !== true) return;
     event.preventDefault();
-    isOver.value = true;
+    isDraggingFile.value = true;
   }
 
   function dragLeave(event: DragEvent): void {
-    // Moving between elements of the page leaves one as well, but has a related target.
-    if (event.relatedTarget === null) isOver.value = false;
+    // `dragleave` also fires between elements of the page, but then it has a related target.
+    if (event.relatedTarget === null) isDraggingFile.value = false;
   }
 
   async function drop(event: DragEvent): Promise<void> {
-    isOver.value = false;
+    isDraggingFile.value = false;
     const file = event.dataTransfer?.files[0];
     if (file === undefined) return;
     event.preventDefault();
     if (file.size > MAX_BYTES)
-      player.mistake.value = `${file.name} is larger than 64 MB; check it with orrery check`;
+      player.errorMessage.value = `${file.name} is larger than 64 MB; check it with orrery check`;
     else await openText(file.name, await file.text());
   }
 
   function paste(event: ClipboardEvent): void {
     const text = event.clipboardData?.getData('text/plain') ?? '';
     const isTyping = event.target instanceof Element && event.target.closest('input, textarea') !== null;
-    // A single line is no testcase and no history.
+    // A single line cannot be a testcase or a history.
     if (isTyping || !text.trim().includes('\n')) return;
     event.preventDefault();
     void openText('pasted', text);
@@ -59,10 +59,10 @@ export function useDroppedFiles(player: Player): Ref<boolean> {
     window.removeEventListener('drop', drop);
     window.removeEventListener('paste', paste);
   });
-  return isOver;
+  return isDraggingFile;
 }
 
-/** Tells a history from a testcase, by the extension of the file or else by its content. */
+/** Distinguishes a history from a testcase by file extension, falling back to the content. */
 function isHistory(name: string, text: string): boolean {
   if (/\.(ya?ml|conf)$/.test(name)) return false;
   if (/\.(edn|ndjson|jsonl|csv|tsv|log|txt)$/.test(name)) return true;

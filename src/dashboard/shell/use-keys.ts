@@ -26,9 +26,9 @@ export function useKeys(player: Player, findings: Findings): void {
       p: () => findings.step(-1),
       '+': () => player.zoom(ZOOM_FACTOR),
       '-': () => player.zoom(1 / ZOOM_FACTOR),
-      0: () => player.see(player.whole),
+      0: () => player.setView(player.fullRange),
       Escape: () => {
-        player.chosen.value = undefined;
+        player.selectedNode.value = undefined;
       },
     };
     const act = shortcuts[key];

@@ -41,7 +41,7 @@ function parseProtocol(text: string, file: string): string | undefined {
   try {
     return readTestcase(text, file, readScenarioFile).protocol;
   } catch {
-    // The run reports mistakes in the testcase.
+    // The run reports errors in the testcase.
     return undefined;
   }
 }

@@ -9,7 +9,7 @@ export type RestOf<M extends RunMethod> =
 
 /** Provides the runs of a page, and answers questions about them: a simulator, or recorded runs. */
 export interface RunSource {
-  /** Called with the finished share of the current run, 0 … 1. */
+  /** Called with the progress of the current run, from 0 to 1. */
   onProgress: (share: number) => void;
   open(request: RunRequest): Promise<OpenedRun>;
   /** Cancels the run in progress. */

@@ -34,7 +34,7 @@ export class Session implements Simulator {
   readonly #onProgress: (share: number) => void;
   #lastNumber = 0;
 
-  /** @param onProgress called with the finished share of the current run, 0 … 1 */
+  /** @param onProgress called with the progress of the current run, from 0 to 1 */
   constructor(onProgress: (share: number) => void = () => {}) {
     this.#onProgress = onProgress;
   }
@@ -46,7 +46,7 @@ export class Session implements Simulator {
     const tookMs = performance.now() - startMs;
     this.#lastNumber += 1;
     this.#runs.set(this.#lastNumber, played);
-    return { run: this.#lastNumber, film: played.film, tookMs };
+    return { run: this.#lastNumber, playback: played.playback, tookMs };
   }
 
   close(run: number): void {
@@ -72,7 +72,7 @@ export class Session implements Simulator {
     const played = this.#getRun(run);
     const searched = text.toLowerCase();
     const matches: number[] = [];
-    this.#visit(played, 0, played.film.log.length, (event, index) => {
+    this.#visit(played, 0, played.playback.log.length, (event, index) => {
       if (formatEvent(event, TIMER_NAMES).toLowerCase().includes(searched)) matches.push(index);
     });
     return Int32Array.from(matches);
@@ -101,12 +101,12 @@ export class Session implements Simulator {
     return this.#followRecords(this.#getRun(run), [key]).holdings.get(key) ?? [];
   }
 
-  /** One further simulation follows all keys of a run, unless they are too many; then it is one for each key. */
+  /** One extra simulation tracks all keys of the run. With too many keys, each key gets its own simulation. */
   #followRecords(played: PlayedRun, wanted: readonly string[]): StoredRecords {
     const known = this.#recordsByRun.get(played);
     if (known !== undefined && wanted.every((key) => known.holdings.has(key))) return known;
-    const { scenario, film } = played;
-    const others = known === undefined && canFollow(scenario, film.keys) ? film.keys : [];
+    const { scenario, playback } = played;
+    const others = known === undefined && canFollow(scenario, playback.keys) ? playback.keys : [];
     const { counts, holdings } = followRecords(scenario, [...new Set([...wanted, ...others])]);
     const records = { counts, holdings: new Map([...(known?.holdings ?? []), ...holdings]) };
     this.#recordsByRun.set(played, records);

@@ -6,24 +6,27 @@ type Method = keyof Simulator;
 export interface ThreadRequest {
   readonly id: number;
   readonly method: Method;
-  /** The parameters, by the name that they have had since version 0.1: other programs call the thread, too. */
+  /**
+   * The arguments of the call. The field keeps its name from version 0.1, because other programs also call the
+   * worker.
+   */
   readonly words: readonly unknown[];
 }
 
 /** A reply to a request: its progress, its result, or why it failed. */
 export interface ThreadReply {
   readonly id: number;
-  /** The finished share of the run, 0 … 1. The result follows in another reply. */
+  /** The progress of the run, from 0 to 1. The result follows in another reply. */
   readonly progress?: number;
   /** The result of the call. */
   readonly ok?: unknown;
-  /** The error message for a mistake in the testcase. */
+  /** The error message for an invalid testcase. */
   readonly mistake?: string;
   /** The stack of an internal error. */
   readonly bug?: string;
 }
 
-/** A mistake in a testcase. The message says what is wrong and where. */
+/** An error in a testcase. The message says what is wrong and where. */
 export class InvalidTestcase extends Error {
   override readonly name = 'InvalidTestcase';
 }
@@ -59,7 +62,7 @@ export class SimulatorThread {
     });
   }
 
-  /** Whether every call has its result. */
+  /** Whether no call is pending. */
   get isIdle(): boolean {
     return this.#pendingRequests.size === 0;
   }

@@ -23,11 +23,11 @@ export class SimulatorThreads implements RunSource {
   readonly canRunTestcases = true;
   readonly #startWorker: () => Worker;
   readonly #runs = new Map<number, FinishedRun>();
-  /** Ready for the next run. None is started during a run, with which it would compete for the processor. */
+  /** A spare thread for the next run. It is never started during a run, to avoid competing for the CPU. */
   #spareThread: SimulatorThread | undefined;
   #current: SimulatorThread | undefined;
   #lastNumber = 0;
-  /** Called with the finished share of the current run, 0 … 1. */
+  /** Called with the progress of the current run, from 0 to 1. */
   onProgress: (share: number) => void = () => {};
 
   constructor(startWorker: () => Worker) {
@@ -52,7 +52,7 @@ export class SimulatorThreads implements RunSource {
     } finally {
       if (this.#current === thread) {
         this.#current = undefined;
-        // Later, since the caller may close a run first, whose thread is the better one.
+        // Deferred, because the caller may close a run first and free a thread that is already warmed up.
         setTimeout(() => this.#current ?? this.#getSpareThread());
       }
     }

@@ -1,8 +1,8 @@
 import type { Story } from '../../explore/explain/story.ts';
 import type { HostState } from '../../explore/host-state.ts';
 import type { Change } from '../../explore/recorded/change.ts';
-import type { Film } from '../../explore/recorded/film.ts';
 import type { RunFindings } from '../../explore/recorded/finding.ts';
+import type { Playback } from '../../explore/recorded/playback.ts';
 import type { Holding, RecordCounts } from '../../explore/recorded/stored-records.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
 
@@ -37,7 +37,7 @@ export interface StoredValue {
 export interface OpenedRun {
   /** The number that identifies the run in later calls. */
   readonly run: number;
-  readonly film: Film;
+  readonly playback: Playback;
   /** The time to simulate and check the run. Unit: milliseconds. */
   readonly tookMs: number;
 }

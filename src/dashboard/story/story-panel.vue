@@ -10,22 +10,25 @@ const MAX_CHANGED = 30;
 const props = defineProps<{ findings: Findings }>();
 
 const player = usePlayer();
-const outcome = computed(() => player.shown.value?.film.outcome);
+const outcome = computed(() => player.shown.value?.playback.outcome);
 const story = computed(() => props.findings.story.value);
 /** The operations that have another result in a fork. */
 const changed = computed(() => {
   const [shown, beside] = [player.shown.value, player.beside.value];
   if (shown?.forkedAt === undefined || beside === undefined) return [];
-  return findChangedResults(beside.film.operations, shown.film.operations).slice(0, MAX_CHANGED);
+  return findChangedResults(beside.playback.operations, shown.playback.operations).slice(0, MAX_CHANGED);
 });
 
-/** The event of the latest line before the shown moment. */
+/** The event of the latest line before the playback time. */
 const now = computed(
   () => story.value?.lines.findLast(({ eventIndex }) => eventIndex < player.at.value)?.eventIndex,
 );
 
 const box = ref<HTMLElement>();
-/** Keeps that line in sight. Only the panel scrolls, since on a phone the page would leave the ring. */
+/**
+ * Scrolls the current line into view. Only the panel scrolls, since on a phone scrolling the page would hide the
+ * ring.
+ */
 function scrollToNow() {
   const panel = box.value?.parentElement;
   const line = box.value?.querySelector('[aria-current]')?.getBoundingClientRect();

@@ -6,8 +6,8 @@ const RIGHT_TO_LEFT =
 const RIGHT_TO_LEFT_WORDS = new RegExp(`${RIGHT_TO_LEFT}+(?: ${RIGHT_TO_LEFT}+)*`, 'gu');
 
 /**
- * Makes a sentence with keys or values in it read in the order in which it was written: control characters become a visible
- * mark, and words from right to left are isolated, so that they move nothing around them. Source: UAX #9, 2.4.
+ * Prevents keys and values from reordering the surrounding text: control characters become a visible mark, and
+ * right-to-left words are wrapped in bidi isolates. Source: UAX #9, 2.4.
  */
 export function makeLegible(text: string): string {
   return printable(text).replace(RIGHT_TO_LEFT_WORDS, '\u2067$&\u2069');

@@ -9,7 +9,7 @@ export interface Size {
 
 /**
  * Calls `draw` when an element appears, and when its size or the theme has changed.
- * @returns its size. Reading that from the element in every frame would lay out the page each time
+ * @returns its size. Reading that from the element in every frame would force a reflow
  */
 export function useRedraw(element: Ref<HTMLElement | undefined>, draw: () => void): ShallowRef<Size> {
   const size = shallowRef<Size>({ width: 0, height: 0 });
@@ -31,9 +31,9 @@ export function useRedraw(element: Ref<HTMLElement | undefined>, draw: () => voi
 }
 
 /**
- * Keeps a canvas painted, as sharp as the screen.
- * @param paint gets a cleared canvas whose unit is the CSS pixel
- * @returns `repaint` paints in the next frame, once however often it is called
+ * Keeps a canvas painted at the device pixel ratio.
+ * @param paint receives a cleared canvas, scaled to CSS pixels
+ * @returns `repaint`, which schedules at most one paint for the next frame
  */
 export function useCanvas(
   canvas: Ref<HTMLCanvasElement | undefined>,

@@ -16,7 +16,7 @@ export class NodeRows {
 
   /** The nodes that have an event in the log. */
   static of({ node }: EventLog): NodeRows {
-    // A set of a million numbers would block the page.
+    // Building a `Set` from a million numbers would block the page.
     const hasEvent: boolean[] = [];
     for (let at = 0; at < node.length; at += 1) hasEvent[node[at] as number] = true;
     return new NodeRows(Object.keys(hasEvent).map(Number));

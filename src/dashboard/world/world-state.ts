@@ -6,7 +6,7 @@ export const LIVES = ['waiting', 'up', 'paused', 'crashed', 'replaced'] as const
 
 export type Life = (typeof LIVES)[number];
 
-/** What one node thinks of another. It suspects a member that it has not heard of for too long. */
+/** What one node thinks of another. A member that has been silent for too long is suspected. */
 const OPINIONS = ['unknown', 'member', 'suspected'] as const;
 
 /** A fault of links that is in force. */

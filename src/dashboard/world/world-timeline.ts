@@ -1,4 +1,4 @@
-import type { Film } from '../../explore/recorded/film.ts';
+import type { Playback } from '../../explore/recorded/playback.ts';
 import { must } from '../../lib/assert.ts';
 import { NodeRows } from './node-rows.ts';
 import { addEventsUpTo, WorldBuilder } from './world-builder.ts';
@@ -14,15 +14,15 @@ const MIN_STEP_EVENTS = 2048;
  */
 export class WorldTimeline {
   readonly rows: NodeRows;
-  readonly #film: Film;
+  readonly #playback: Playback;
   readonly #step: number;
   /** Snapshots after every `step` events, each with the index of the next event in `worldEvents`. */
   readonly #snapshots: { readonly state: WorldState; readonly next: number }[] = [];
   #last: WorldState | undefined;
 
-  constructor(film: Film) {
-    const { log, outcome } = film;
-    this.#film = film;
+  constructor(playback: Playback) {
+    const { log, outcome } = playback;
+    this.#playback = playback;
     this.rows = NodeRows.of(log);
     /** An opinion for each pair of nodes, and about 64 bytes of other state for each node. */
     const snapshotBytes = this.rows.count ** 2 + this.rows.count * 64;
@@ -34,7 +34,7 @@ export class WorldTimeline {
   /** @param at the number of events that have happened */
   at(at: number): WorldState {
     if (this.#last?.at === at) return this.#last;
-    const { log, worldEvents, outcome } = this.#film;
+    const { log, worldEvents, outcome } = this.#playback;
     const to = Math.max(0, Math.min(at, log.length));
     this.#addSnapshots(Math.floor(to / this.#step));
     const from = must(this.#snapshots[Math.floor(to / this.#step)], 'a snapshot');
@@ -45,7 +45,7 @@ export class WorldTimeline {
   }
 
   #addSnapshots(index: number): void {
-    const { log, worldEvents, outcome } = this.#film;
+    const { log, worldEvents, outcome } = this.#playback;
     while (this.#snapshots.length <= index) {
       const from = must(this.#snapshots.at(-1), 'a snapshot');
       const builder = new WorldBuilder(this.rows, outcome.hosts, from.state);

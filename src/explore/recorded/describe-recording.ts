@@ -35,9 +35,9 @@ export function describeFindings(recording: Recording): DescribedFindings {
  */
 export function describeRecording(recording: Recording, scenario: string): RecordedRun {
   const { run, named, findings, stories } = describe(recording);
-  const operations = run.film.operations.map((bar) => ({ ...bar, text: named(bar.text) }));
+  const operations = run.playback.operations.map((bar) => ({ ...bar, text: named(bar.text) }));
   return {
-    film: { ...run.film, operations },
+    playback: { ...run.playback, operations },
     findings,
     stories,
     scenario,

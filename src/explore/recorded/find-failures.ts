@@ -173,8 +173,8 @@ function findFaultActs({ scenario }: PlayedRun, tick: number): readonly number[]
   );
 }
 
-function toRecording({ scenario, judged, film }: PlayedRun): Omit<Recording, 'events'> {
-  const { points, digest } = film.outcome;
+function toRecording({ scenario, judged, playback }: PlayedRun): Omit<Recording, 'events'> {
+  const { points, digest } = playback.outcome;
   return { scenario, judged, points, digest };
 }
 

@@ -17,8 +17,8 @@ const AVAILABILITY_ROW: JudgedRow = {
 
 /** Explains a finding in steps. If the events of the run were not kept, the scenario is run again. */
 export function explainFinding(run: PlayedRun, { what, row, events: proof }: Finding): Story | undefined {
-  const { scenario, judged, film, events } = run;
-  const { points, digest } = film.outcome;
+  const { scenario, judged, playback, events } = run;
+  const { points, digest } = playback.outcome;
   const recording = events === undefined ? recordRun(scenario) : { scenario, events, judged, points, digest };
   if (row !== undefined) {
     const judgedRow = recording.judged.rows[row];

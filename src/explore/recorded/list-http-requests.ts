@@ -1,7 +1,7 @@
 import type { RareEvent } from '../../trace/event.ts';
 import { nodeName } from '../../trace/format/name.ts';
 import { NONE } from './event-log.ts';
-import type { OperationBar } from './film.ts';
+import type { OperationBar } from './playback.ts';
 
 /** The note of a service about its request: `asks shop1: GET /`. */
 const REQUEST = /^asks (\S+): (.+)$/s;

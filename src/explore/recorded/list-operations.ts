@@ -3,7 +3,7 @@ import type { RareEvent } from '../../trace/event.ts';
 import { bodyName } from '../../trace/format/name.ts';
 import { formatOperation, formatOutcome } from '../../trace/format/operation.ts';
 import { NONE } from './event-log.ts';
-import type { OperationBar } from './film.ts';
+import type { OperationBar } from './playback.ts';
 
 /** The operations of clients and their calls to programs, in order, with their results. */
 export function listOperations(

@@ -13,10 +13,10 @@ import type { JudgedRun } from '../judge.ts';
 import { Judge } from '../judge.ts';
 import { RunGrader } from '../run-grader.ts';
 import { getPointsVerdict, getScenarioVerdict } from '../verdict.ts';
-import type { Film, RingPlan, RunOutcome, WorldEvent } from './film.ts';
 import { listHttpRequests } from './list-http-requests.ts';
 import { listOperations } from './list-operations.ts';
 import { EventLogWriter } from './log-writer.ts';
+import type { Playback, RingPlan, RunOutcome, WorldEvent } from './playback.ts';
 
 /** Maximum number of events that are kept as objects. Without them, explanations need another run. */
 const MAX_KEPT_EVENTS = 1_500_000;
@@ -26,7 +26,7 @@ const PROGRESS_EVENTS = 65_536;
 /** A finished run: the data for the player, and what is needed to explain its failures. */
 export interface PlayedRun {
   readonly scenario: Scenario;
-  readonly film: Film;
+  readonly playback: Playback;
   readonly judged: JudgedRun;
   /** All events; undefined if there are too many to keep. */
   readonly events: readonly TraceEvent[] | undefined;
@@ -124,7 +124,7 @@ class RunCollector {
       hosts: hosts.length,
       rows: isClassic ? [] : judged.rows.map(({ witness, ...row }) => ({ ...row, why: witness?.why ?? '' })),
     };
-    const film: Film = {
+    const playback: Playback = {
       outcome,
       worldEvents: this.#worldEvents,
       log: this.#log.finish(),
@@ -137,7 +137,7 @@ class RunCollector {
           : listOperations(this.#trace, getEventNumber),
     };
     const events = this.#events.length > MAX_KEPT_EVENTS ? undefined : this.#events;
-    return { scenario, film, judged, events, trace: this.#trace, getEventNumber };
+    return { scenario, playback, judged, events, trace: this.#trace, getEventNumber };
   }
 }
 

@@ -2,23 +2,23 @@ import { must } from '../../lib/assert.ts';
 import type { Story } from '../explain/story.ts';
 import type { EventLog } from './event-log.ts';
 import { NONE } from './event-log.ts';
-import type { Film, OperationBar } from './film.ts';
 import type { RunFindings } from './finding.ts';
+import type { OperationBar, Playback } from './playback.ts';
 import type { Holding, StoredRecords } from './stored-records.ts';
 
-/** A run with all texts that a page shows of it. For reports, whose page can neither simulate nor check runs. */
+/** A run together with every text that the page displays. Used for reports, which cannot simulate or check runs. */
 export interface RecordedRun {
-  readonly film: Film;
+  readonly playback: Playback;
   readonly findings: RunFindings;
   /** The explanations of the first findings, in their order. */
   readonly stories: readonly Story[];
   /** The texts of events, each text once. */
   readonly texts: readonly string[];
-  /** By event: the number of its text. */
+  /** For each event, the index of its text in `texts`. */
   readonly textOf: Int32Array<ArrayBuffer>;
-  /** The run as a testcase file; '' where nobody planned it. */
+  /** The run as a testcase file; '' for a run of a real cluster, which has none. */
   readonly scenario: string;
-  /** Undefined where only the events are known. */
+  /** Undefined if only the events of the run were recorded. */
   readonly stored?: StoredRecords;
 }
 
@@ -35,15 +35,16 @@ interface PlainRecords {
 }
 
 interface PlainRun extends Pick<RecordedRun, 'findings' | 'stories' | 'texts' | 'scenario'> {
-  readonly film: Omit<Film, 'log' | 'operations'>;
+  /** The rest of the playback. The name `film` is part of the released JSON format. */
+  readonly film: Omit<Playback, 'log' | 'operations'>;
   readonly operations: readonly PlainBar[];
   readonly columns: Readonly<Record<Column, readonly number[]>>;
   readonly stored?: PlainRecords;
 }
 
 /** Formats a run as JSON that compresses well: numbers are small, and equal for similar events. */
-export function formatRecordedRun({ film, textOf, stored, ...rest }: RecordedRun): string {
-  const { log, operations, ...others } = film;
+export function formatRecordedRun({ playback, textOf, stored, ...rest }: RecordedRun): string {
+  const { log, operations, ...others } = playback;
   const plain: PlainRun = {
     ...rest,
     ...(stored === undefined ? {} : { stored: toPlainRecords(stored) }),
@@ -85,7 +86,7 @@ export function parseRecordedRun(json: string): RecordedRun {
   return {
     ...rest,
     ...(stored === undefined ? {} : { stored: fromPlainRecords(stored) }),
-    film: {
+    playback: {
       ...film,
       operations: operations.map((bar) => ({ ...bar, to: bar.to ?? Number.POSITIVE_INFINITY })),
       log: {

@@ -10,19 +10,19 @@ const recording = recordRun(staleRead());
 const described = describeRecording(recording, 'title: a run');
 
 test('a recorded run is the same after formatting and parsing, also with operations that never end', (t) => {
-  const { operations } = described.film;
+  const { operations } = described.playback;
   const endless = {
     ...described,
-    film: {
-      ...described.film,
+    playback: {
+      ...described.playback,
       operations: operations.map((bar) => ({ ...bar, to: Number.POSITIVE_INFINITY })),
     },
   };
   for (const run of [described, endless]) {
     const json = formatRecordedRun(run);
-    const { film, textOf } = parseRecordedRun(json);
-    t.deepEqual([film.log, textOf], [run.film.log, run.textOf]);
-    t.is(film.operations[0]?.to, run.film.operations[0]?.to);
+    const { playback, textOf } = parseRecordedRun(json);
+    t.deepEqual([playback.log, textOf], [run.playback.log, run.textOf]);
+    t.is(playback.operations[0]?.to, run.playback.operations[0]?.to);
     t.is(formatRecordedRun(parseRecordedRun(json)), json);
   }
 });

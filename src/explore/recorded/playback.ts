@@ -68,7 +68,7 @@ export interface OperationBar {
 }
 
 /** The data that the player shows of one run, simulated or recorded. */
-export interface Film {
+export interface Playback {
   readonly outcome: RunOutcome;
   readonly log: EventLog;
   /** Events of hosts and links, and new epochs of the ring, in order. */
@@ -83,7 +83,7 @@ export interface Film {
 }
 
 /** The name of a node for users: that of its host, or `n` with its identity if the host has no other name. */
-export function getNodeName({ names }: Pick<Film, 'names'>, id: number): string {
+export function getNodeName({ names }: Pick<Playback, 'names'>, id: number): string {
   const host = names.length === 0 ? id : hostNumber(id, names.length);
   const name = names[host - 1] ?? `n${host}`;
   return name === `n${host}` ? `n${id}` : name;

@@ -7,7 +7,7 @@ import { playScenario } from '../../src/explore/recorded/played-run.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 /** A testcase by its path below `testcases/`, or its text, as the page takes it. */
-export function filmed(
+export function playTestcase(
   file: string,
   seed: number | undefined = 1,
   changes: readonly Change[] = [],

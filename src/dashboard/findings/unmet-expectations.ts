@@ -1,21 +1,21 @@
-import type { RunOutcome } from '../../explore/recorded/film.ts';
+import type { RunOutcome } from '../../explore/recorded/playback.ts';
 
 /**
- * Says which points and checks a run without a failed operation missed.
- * @returns undefined if it met everything, or could not be judged
+ * Lists the missed points and failed checks of a run in which no operation failed.
+ * @returns undefined if the run met all expectations or could not be judged
  */
-export function describeUnmetDemands(
+export function describeUnmetExpectations(
   outcome: Pick<RunOutcome, 'verdict' | 'points' | 'rows'>,
 ): string | undefined {
   if (outcome.verdict !== 'broken') return undefined;
   const missedPoints = (outcome.points?.rows ?? []).filter(
     ({ gradable, earned, points }) => gradable && earned < points,
   );
-  const missed = [
+  const unmet = [
     ...missedPoints.map(({ claim, earned, points }) => `${claim} (${earned} of ${points} points)`),
     ...outcome.rows.flatMap(({ checker, wanted, verdict, met }) =>
       met ? [] : [`${checker} should be ${wanted}, and is ${verdict}`],
     ),
   ];
-  return `No operation failed, but the run missed what it was to show: ${missed.join('; ')}`;
+  return `No operation failed, but the run did not meet its expectations: ${unmet.join('; ')}`;
 }

@@ -1,17 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { describeUnmetDemands } from '../../../src/dashboard/findings/unmet-demands.ts';
+import { describeUnmetExpectations } from '../../../src/dashboard/findings/unmet-expectations.ts';
 import { Session } from '../../../src/dashboard/simulator/session.ts';
 import { testcases } from '../../cli/application.ts';
 
 const open = (text: string) =>
-  new Session(() => undefined).open({ file: 'multifailure.conf', text, seed: 1, changes: [] }).film.outcome;
+  new Session(() => undefined).open({ file: 'multifailure.conf', text, seed: 1, changes: [] }).playback
+    .outcome;
 
 test('a run in which no operation failed is not praised if it missed its points', (t) => {
   const text = readFileSync(join(testcases, 'multifailure.conf'), 'utf8');
-  t.is(describeUnmetDemands(open(text)), undefined);
-  const unnoticed = describeUnmetDemands({
+  t.is(describeUnmetExpectations(open(text)), undefined);
+  const unnoticed = describeUnmetExpectations({
     verdict: 'broken',
     rows: [],
     points: {
@@ -23,6 +24,6 @@ test('a run in which no operation failed is not praised if it missed its points'
   });
   t.is(
     unnoticed,
-    'No operation failed, but the run missed what it was to show: completeness (4 of 10 points)',
+    'No operation failed, but the run did not meet its expectations: completeness (4 of 10 points)',
   );
 });

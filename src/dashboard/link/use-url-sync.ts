@@ -1,0 +1,162 @@
+import type { Ref } from 'vue';
+import { nextTick, onBeforeUnmount, onMounted, ref, watch } from 'vue';
+import type { Branch } from '../branches/branch.ts';
+import type { Tab } from '../panels/tabs.ts';
+import { TABS } from '../panels/tabs.ts';
+import type { Player } from '../player/player.ts';
+import { formatFragment, parseChanges, parseFragment } from './fragment.ts';
+import { formatPlace, parsePlace } from './place.ts';
+
+/** Debounce delay for writing the playback time to the URL. */
+const WRITE_DELAY_MS = 300;
+
+/** Two-way sync between the URL fragment and the player: run, time, visible range, selected node, key and tab. */
+export class UrlSync {
+  /** Why the latest link could not be followed; '' if it could. */
+  readonly linkProblem = ref('');
+  /** Whether the latest link specifies a playback time. */
+  linkHasTime = false;
+  readonly #player: Player;
+  readonly #tab: Ref<Tab>;
+  readonly #fragmentByBranch = new WeakMap<Branch, Promise<string>>();
+  /** Incremented on each navigation, so that the async result of an earlier one can be discarded. */
+  #navigationId = 0;
+  /** Whether a link is being followed. Its intermediate states do not belong in the browser history. */
+  #isFollowing = false;
+  /** The latest fragment that was written or followed. */
+  #currentFragment = location.hash;
+
+  constructor(player: Player, tab: Ref<Tab>) {
+    this.#player = player;
+    this.#tab = tab;
+  }
+
+  /**
+   * Writes the state of the player to the URL.
+   * @param historyMethod `pushState` adds a browser history entry
+   */
+  async write(historyMethod: 'pushState' | 'replaceState' = 'replaceState'): Promise<void> {
+    const [navigationId, branch] = [this.#navigationId, this.#player.shown.value];
+    if (branch === undefined || this.#isFollowing) return;
+    const run = await this.#formatRun(branch);
+    if (navigationId !== this.#navigationId || branch !== this.#player.shown.value) return;
+    const [time, node, key] = [
+      this.#player.time.value,
+      this.#player.selectedNode.value,
+      this.#player.key.value,
+    ];
+    const view = this.#player.isZoomed ? this.#player.view.value : undefined;
+    const place = formatPlace({ time, node, key, tab: this.#tab.value, view });
+    const link = run === '' ? `#${place.slice(1)}` : run + place;
+    // If the hash differs, the user has navigated and the `hashchange` event is still pending.
+    if (link === this.#currentFragment || location.hash !== this.#currentFragment) return;
+    history[historyMethod](null, '', link);
+    this.#currentFragment = location.hash;
+  }
+
+  /**
+   * Opens the run in a URL fragment. On failure, sets `linkProblem` and leaves the page unchanged.
+   * @param openDefault called if the fragment does not specify a run
+   */
+  async follow(fragment: string, openDefault: () => Promise<void>): Promise<void> {
+    this.#navigationId += 1;
+    const navigationId = this.#navigationId;
+    this.#currentFragment = location.hash;
+    this.#isFollowing = true;
+    this.linkProblem.value = '';
+    await this.#open(fragment, navigationId, openDefault);
+    await nextTick();
+    if (navigationId !== this.#navigationId) return;
+    this.#isFollowing = false;
+    await this.write();
+  }
+
+  async #open(fragment: string, navigationId: number, openDefault: () => Promise<void>): Promise<void> {
+    try {
+      const linked = await parseFragment(fragment);
+      if (linked === undefined) {
+        const linkHasTime = parsePlace(fragment).time !== undefined;
+        this.linkHasTime = linkHasTime;
+        await openDefault();
+        if (linkHasTime && navigationId === this.#navigationId) this.#showPlace(fragment);
+        return;
+      }
+      const { file, text, seed, changes, digest } = linked;
+      this.linkHasTime = parsePlace(fragment).time !== undefined;
+      const { errorMessage } = this.#player;
+      const request = { file, text, seed, changes: parseChanges(changes) };
+      if ((await this.#showOpenBranch(fragment)) || (await this.#player.open(request, digest))) {
+        if (navigationId === this.#navigationId) this.#showPlace(fragment);
+        return;
+      }
+      if (navigationId === this.#navigationId) this.linkProblem.value = errorMessage.value;
+    } catch (error) {
+      if (navigationId === this.#navigationId)
+        this.linkProblem.value = error instanceof Error ? error.message : String(error);
+    }
+    if (navigationId === this.#navigationId && this.#player.shown.value === undefined) await openDefault();
+  }
+
+  /**
+   * Switches to the linked run if it is already open as a branch.
+   * @returns whether it was open
+   */
+  async #showOpenBranch(fragment: string): Promise<boolean> {
+    const { branches, shown } = this.#player;
+    for (const branch of branches.value) {
+      if (!fragment.startsWith(await this.#formatRun(branch))) continue;
+      if (branch === branches.value[0]) this.#player.showOriginal();
+      else if (branch !== shown.value) this.#player.show(branch);
+      return true;
+    }
+    return false;
+  }
+
+  #showPlace(fragment: string): void {
+    const player = this.#player;
+    const { time, node, key, tab, view } = parsePlace(fragment);
+    this.#tab.value = TABS.find((name) => name === tab) ?? 'story';
+    player.selectedNode.value = node;
+    if (key !== undefined) player.key.value = key;
+    if (time === undefined) return;
+    player.isPlaying.value = false;
+    player.goTo(time);
+    player.setView(view ?? player.fullRange);
+  }
+
+  #formatRun(branch: Branch): Promise<string> {
+    const cached = this.#fragmentByBranch.get(branch);
+    if (cached !== undefined) return cached;
+    const { file = '', text = '' } = this.#player.request.value ?? {};
+    // A report page embeds a single fixed run, so its URL does not need to encode the run.
+    if (this.#player.runSource.commandFor !== undefined) return Promise.resolve('');
+    const { seed, digest } = branch.playback.outcome;
+    const changes = branch.changes.length === 0 ? '' : JSON.stringify(branch.changes);
+    const link = formatFragment({ file, text, seed, changes, digest });
+    this.#fragmentByBranch.set(branch, link);
+    return link;
+  }
+}
+
+/**
+ * Keeps the URL and the player in sync.
+ * @param openDefault called if the URL does not specify a run
+ */
+export function useUrlSync(player: Player, tab: Ref<Tab>, openDefault: () => Promise<void>): UrlSync {
+  const urlSync = new UrlSync(player, tab);
+  let writeTimer = 0;
+  watch([player.shown, tab, player.selectedNode], ([branch], [previousBranch]) => {
+    if (previousBranch !== undefined && branch !== undefined) void urlSync.write('pushState');
+  });
+  watch([player.time, player.view, player.key, player.isPlaying], () => {
+    clearTimeout(writeTimer);
+    if (!player.isPlaying.value) writeTimer = window.setTimeout(() => void urlSync.write(), WRITE_DELAY_MS);
+  });
+  const followHash = ({ newURL }: HashChangeEvent) => void urlSync.follow(new URL(newURL).hash, openDefault);
+  onMounted(() => {
+    window.addEventListener('hashchange', followHash);
+    void urlSync.follow(location.hash, openDefault);
+  });
+  onBeforeUnmount(() => window.removeEventListener('hashchange', followHash));
+  return urlSync;
+}
