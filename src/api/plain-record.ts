@@ -1,5 +1,5 @@
 import type { RawRecord } from '../check/formats/field-names.ts';
-import { findPurpose } from '../check/formats/field-names.ts';
+import { findCanonicalName } from '../check/formats/field-names.ts';
 import { formatShortValue, HistoryError } from '../check/history/history-error.ts';
 import type { Json } from '../lib/json.ts';
 import { canonicalText } from '../lib/json.ts';
@@ -34,7 +34,7 @@ function removeUnknownMembers(record: object): object {
   if ('toJSON' in record) return record;
   const members = record instanceof Map ? [...record] : Object.entries(record);
   return Object.fromEntries(
-    members.filter(([name, value]) => findPurpose(String(name)) !== undefined || isScalar(value)),
+    members.filter(([name, value]) => findCanonicalName(String(name)) !== undefined || isScalar(value)),
   );
 }
 

@@ -1,5 +1,11 @@
-/** Reads a variable of the environment. An empty one counts as missing, since scripts pass on unset values so. */
-export function readVariable(name: string, environment: NodeJS.ProcessEnv = process.env): string | undefined {
+/**
+ * Reads an environment variable. An empty value counts as unset, because shell scripts forward unset variables as
+ * ''.
+ */
+export function readEnvironmentVariable(
+  name: string,
+  environment: NodeJS.ProcessEnv = process.env,
+): string | undefined {
   const value = environment[name];
   return value === '' ? undefined : value;
 }

@@ -1,12 +1,12 @@
 /**
- * Quotes an argument for a POSIX shell if necessary: `a b` as `'a b'`. `a=b` is quoted too, since a shell would take it for
- * an assignment at the beginning of a command.
+ * Quotes an argument for a POSIX shell if necessary: `a b` becomes `'a b'`. `a=b` is also quoted, because at the
+ * start of a command the shell would parse it as an assignment.
  */
-export function quote(word: string): string {
-  return /^(--[\w-]+=)?[\w@%+:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
+export function quote(argument: string): string {
+  return /^(--[\w-]+=)?[\w@%+:,./-]+$/.test(argument) ? argument : `'${argument.replaceAll("'", `'\\''`)}'`;
 }
 
-/** Quotes a path, with the prefix `./` if it looks like a flag. */
+/** Quotes a path, and prepends `./` if it could be mistaken for a flag. */
 export function quotePath(path: string): string {
   return quote(path.startsWith('-') ? `./${path}` : path);
 }

@@ -1,6 +1,6 @@
 import type { Readable } from 'node:stream';
 import type { ServerEvent } from '../lib/server-events.ts';
-import { ServerEvents } from '../lib/server-events.ts';
+import { ServerEventParser } from '../lib/server-events.ts';
 
 /**
  * The newest value of a key. Versions in between may be skipped, and the same one may be reported twice.
@@ -22,7 +22,7 @@ export interface Change<Value = unknown> {
 /** Parses the events of one stream, until it ends. It is read only as fast as the events are consumed. */
 export async function* parseEvents(body: Readable): AsyncGenerator<ServerEvent> {
   const decoder = new TextDecoder();
-  const events = new ServerEvents();
+  const events = new ServerEventParser();
   for await (const part of body) yield* events.push(decoder.decode(part as Buffer, { stream: true }));
 }
 

@@ -191,11 +191,11 @@ export class Node {
       case 'ring-change-requested':
         return parts.ownership?.requestChange(input.change, input.now, effects);
       case 'appended':
-        parts.log.appended(input.index, effects);
+        parts.log.markDurable(input.index, effects);
         parts.capacity?.evict(effects);
         return parts.watches.recordsBecameDurable(input.now, effects);
       case 'snapshotted':
-        return parts.log.snapshotted(input.upTo, effects);
+        return parts.log.markSnapshotDurable(input.upTo, effects);
       default:
         return unreachable(input);
     }

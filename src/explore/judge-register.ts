@@ -1,7 +1,7 @@
 /** The checker `register`: whether the history of each key satisfies a consistency model. */
 import type { SingleModel } from '../check/consistency/check-model.ts';
 import { CONSISTENCY_MODELS, checkModel, SINGLE_MODELS } from '../check/consistency/check-model.ts';
-import { consistencyByKey } from '../check/consistency/consistency-by-key.ts';
+import { findConsistencyByKey } from '../check/consistency/consistency-by-key.ts';
 import { outcomeCode } from '../check/history/history.ts';
 import type { Budget } from '../check/linearizable/round-robin.ts';
 import type { Judgement, TraceWitness } from '../check/trace/witness.ts';
@@ -157,7 +157,7 @@ function getEffectiveLevel({ kind, level }: Operation, defaultLevel: Level): Lev
 
 /** The strongest model that holds for every key. */
 function formatStrongestModel(clients: ClientHistory): string {
-  const keys = consistencyByKey(clients.history(), { budget: STRONGEST_BUDGET }).filter(
+  const keys = findConsistencyByKey(clients.history(), { budget: STRONGEST_BUDGET }).filter(
     (key) => key !== undefined,
   );
   if (keys.length === 0) return 'not linearizable';

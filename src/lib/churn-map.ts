@@ -1,19 +1,19 @@
 /**
- * The map is rebuilt when there were this many more deletions than it has entries, so few entries are copied for each
- * deletion.
+ * The map is rebuilt once the deletions exceed its size by this much, which keeps the amortized cost of a deletion
+ * constant.
  */
 const MIN_DELETIONS = 512;
 
 /**
- * A map whose entries are added and removed very often; it keeps the order of insertion.
+ * An insertion-ordered map for entries that are added and removed at a high rate.
  *
- * V8 moves a `Map` to a new table when deletions have used up the old one, and the old table keeps a reference to the
- * new one. Once a table has reached the old generation of the garbage collector, it keeps all later tables alive,
- * with everything that they held, until the next full collection. Rebuilding the map cuts this chain.
+ * When deletions have used up a `Map`'s hash table, V8 allocates a new table and links the old one to it. Once a
+ * table is promoted to the old generation, it keeps all its successors and their contents alive until the next
+ * full garbage collection. Replacing the `Map` periodically breaks this chain.
  */
 export class ChurnMap<K, V> {
   #entries = new Map<K, V>();
-  #deleted = 0;
+  #deletionsSinceRebuild = 0;
 
   get size(): number {
     return this.#entries.size;
@@ -29,15 +29,15 @@ export class ChurnMap<K, V> {
 
   delete(key: K): void {
     if (!this.#entries.delete(key)) return;
-    this.#deleted += 1;
-    if (this.#deleted < MIN_DELETIONS + this.#entries.size) return;
+    this.#deletionsSinceRebuild += 1;
+    if (this.#deletionsSinceRebuild < MIN_DELETIONS + this.#entries.size) return;
     this.#entries = new Map(this.#entries);
-    this.#deleted = 0;
+    this.#deletionsSinceRebuild = 0;
   }
 
   clear(): void {
     this.#entries = new Map();
-    this.#deleted = 0;
+    this.#deletionsSinceRebuild = 0;
   }
 
   keys(): Iterable<K> {

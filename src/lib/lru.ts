@@ -16,9 +16,9 @@ interface Limits {
 }
 
 /**
- * A cache that is limited in number and bytes, and evicts the least recently used entries. A `Map` finds the slot of
- * a key, and a linked list in two flat arrays keeps the order of use. Deleting an entry from the `Map` and inserting
- * it again would be much slower with a hundred thousand entries.
+ * An LRU cache, bounded by entry count and total bytes. A `Map` gives the slot of each key, and a doubly linked
+ * list in two typed arrays tracks recency. The usual trick of deleting and reinserting `Map` entries is much
+ * slower with 100,000 entries.
  */
 export class Lru<K, V> {
   readonly #limits: Limits;
@@ -45,29 +45,32 @@ export class Lru<K, V> {
     return this.#bytes;
   }
 
-  /** Returns a value without changing the order. */
+  /** Returns a value without marking it as used. */
   peek(key: K): V | undefined {
     const slot = this.#slots.get(key);
     return slot === undefined ? undefined : this.#entries[slot]?.value;
   }
 
-  /** Returns a value, and makes its entry the most recently used one. */
+  /** Returns a value and marks it as most recently used. */
   use(key: K): V | undefined {
     const slot = this.#slots.get(key);
     if (slot === undefined) return undefined;
     this.#unlink(slot);
-    this.#link(slot);
+    this.#linkAsNewest(slot);
     return this.#entries[slot]?.value;
   }
 
-  /** @returns the evicted keys, oldest first. Includes the new key if it exceeds the limits alone. */
+  /**
+   * Inserts or replaces an entry.
+   * @returns the evicted keys, oldest first, including the new key if its entry alone exceeds the limits
+   */
   put(key: K, value: V, bytes: number): readonly K[] {
     this.delete(key);
     const slot = this.#freeSlots.pop() ?? this.#slots.size;
-    this.#growTo(slot);
+    this.#ensureCapacity(slot);
     this.#entries[slot] = { key, value, bytes };
     this.#slots.set(key, slot);
-    this.#link(slot);
+    this.#linkAsNewest(slot);
     this.#bytes += bytes;
     const evicted: K[] = [];
     while (this.size > this.#limits.entries || this.#bytes > this.#limits.bytes) {
@@ -101,7 +104,7 @@ export class Lru<K, V> {
     return keys;
   }
 
-  #growTo(slot: number): void {
+  #ensureCapacity(slot: number): void {
     if (slot < this.#newer.length) return;
     const newer = new Int32Array(2 * this.#newer.length);
     const older = new Int32Array(2 * this.#older.length);
@@ -111,7 +114,7 @@ export class Lru<K, V> {
     this.#older = older;
   }
 
-  #link(slot: number): void {
+  #linkAsNewest(slot: number): void {
     this.#newer[slot] = NONE;
     this.#older[slot] = this.#newest;
     if (this.#newest === NONE) this.#oldest = slot;

@@ -12,7 +12,7 @@ export const NEVER: Ratio = { numerator: 0, denominator: 1 };
 const MAX_DENOMINATOR = 1_000_000;
 const DECIMAL = /^(\d+)(?:\.(\d{1,6}))?$/;
 
-/** Checks that the fraction is a probability. */
+/** Creates a `Ratio`, and asserts that it is between 0 and 1. */
 export function ratio(numerator: number, denominator: number): Ratio {
   assert(
     Number.isInteger(numerator) &&
@@ -26,8 +26,8 @@ export function ratio(numerator: number, denominator: number): Ratio {
 }
 
 /**
- * Reads `0.1`, `1` or `.5` as a fraction, digit by digit.
- * @returns undefined where `text` is no number in 0 … 1 with at most six decimals
+ * Parses a decimal such as `0.1`, `1` or `.5` into an exact fraction.
+ * @returns undefined unless `text` is a number from 0 to 1 with at most six decimal places
  */
 export function parseRatio(text: string): Ratio | undefined {
   const match = DECIMAL.exec(text.startsWith('.') ? `0${text}` : text);
@@ -39,8 +39,8 @@ export function parseRatio(text: string): Ratio | undefined {
 }
 
 /**
- * An event of this probability happens if an unsigned 32-bit random number is below this value: ⌊ratio · 2^32⌋,
- * exact.
+ * Returns ⌊probability · 2^32⌋, exactly. An event with this probability occurs if a random uint32 is below the
+ * result.
  */
 export function threshold(probability: Ratio): number {
   return Math.floor((probability.numerator * 0x1_0000_0000) / probability.denominator);
@@ -48,7 +48,7 @@ export function threshold(probability: Ratio): number {
 
 const MAX_PERCENTAGE_LENGTH = 6;
 
-/** `1%`, `0.1%`; `1/3` where no short percentage is exact. */
+/** Formats a ratio as `1%` or `0.1%`, or as a fraction such as `1/3` if no short percentage is exact. */
 export function formatPercent({ numerator, denominator }: Ratio): string {
   const percent = `${(numerator * 100) / denominator}`;
   return percent.length <= MAX_PERCENTAGE_LENGTH ? `${percent}%` : `${numerator}/${denominator}`;

@@ -66,7 +66,7 @@ export class LiveNode {
   readonly #joiner: ClusterJoiner;
   readonly #commit: GroupCommit;
   readonly #clock: Clock;
-  readonly #processName = randomInt(1, MAX_RANDOM);
+  readonly #processNonce = randomInt(1, MAX_RANDOM);
   #incarnation: Incarnation | undefined;
   /** The runtime, while it accepts requests of clients and joining nodes. */
   #serving: Runtime | undefined;
@@ -177,7 +177,7 @@ export class LiveNode {
     this.#joiner.stop();
     this.#incarnation = new Incarnation(
       this.#options,
-      { processName: this.#processName, introducers, recovered: this.#recoveredLog },
+      { processName: this.#processNonce, introducers, recovered: this.#recoveredLog },
       {
         clock: this.#clock,
         send: (to, message) => this.mesh.send(to, message),
@@ -233,8 +233,8 @@ export class LiveNode {
     return new Mesh({
       self: { node: folder.node, address },
       incarnation: () => this.runtime?.process.incarnation ?? folder.incarnation,
-      name: this.#processName,
-      isKnown: (node, name) => this.runtime?.process.isKnown(node, name) === true,
+      nonce: this.#processNonce,
+      isKnownProcess: (node, nonce) => this.runtime?.process.isKnown(node, nonce) === true,
       cluster: configuration.cluster,
       token: configuration.token,
       method: loadTalkMethod(),

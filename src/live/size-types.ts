@@ -8,12 +8,12 @@ const BYTES_PER_UNIT = new Map([
 
 /** Converts a size such as `64MB` to bytes. @returns undefined for a number without a unit */
 export function parseBytes(size: string): number | undefined {
-  // All units have two letters.
+  // Every unit suffix is two letters long.
   const unitBytes = BYTES_PER_UNIT.get(size.slice(-2));
   return unitBytes === undefined ? undefined : Number(size.slice(0, -2)) * unitBytes;
 }
 
-/** A size, converted to bytes. A plain number is a number of bytes. */
+/** The type of a size setting, such as `512MB`. It parses to bytes; a number without a unit is in bytes. */
 export const SIZE_TYPE = {
   allowed: 'a size such as 512MB or 4GB',
   schema: v.pipe(
@@ -23,7 +23,10 @@ export const SIZE_TYPE = {
   ),
 };
 
-/** A limit of values, bytes or both: `1000`, `64MB`, `1000,64MB`. */
+/**
+ * The type of a capacity setting: a maximum number of values, a maximum size, or both (`1000`, `64MB`,
+ * `1000,64MB`).
+ */
 export const CAPACITY_TYPE = {
   allowed: 'a number of values, or of bytes as 64KB, 512MB, 2GB, or both with a comma',
   schema: v.pipe(

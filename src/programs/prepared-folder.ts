@@ -1,4 +1,7 @@
-/** The field `prepare` of a service: a command such as `initdb` fills a folder once, and each host gets a copy. */
+/**
+ * Implements the `prepare` field of a service: a command such as `initdb` fills a folder once, and each host gets
+ * a copy.
+ */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
@@ -10,57 +13,61 @@ import { LIMITS, lastLines } from './program-runner.ts';
 
 /** All runs share the prepared folder, so its content must not depend on the seed of a run. */
 const SEED = 1;
-/** The network of the command: it has no other host. */
+/** The command runs on a network without other hosts. */
 const NETWORK = { address: '10.0.0.1', names: '127.0.0.1 localhost\n' };
 /** Source: errno(3). */
 const ECONNREFUSED = 111;
 
-/** By the words of the command and the modification times of its files. */
+/** Keyed by the command line and the modification times of the files that it names. */
 const preparedFolders = new Map<string, PreparedFolder>();
 
 /**
  * Returns the prepared folder of a command. The command runs once, and again only after its files have changed.
- * @param newFolder returns the path of a folder that does not exist yet
+ * @param createFolderPath returns the path of a folder that does not exist yet
  * @throws ProgramError if there is no such program
  */
 export function getPreparedFolder(
-  words: readonly string[],
+  argv: readonly string[],
   tracer: string,
-  newFolder: () => string,
+  createFolderPath: () => string,
 ): PreparedFolder {
-  const files = words.filter(isAbsolute);
-  const times = files.map((file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs);
-  const key = JSON.stringify([words, times]);
-  const folder = preparedFolders.get(key) ?? new PreparedFolder(words, tracer, newFolder());
+  const files = argv.filter(isAbsolute);
+  const modificationTimes = files.map((file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs);
+  const key = JSON.stringify([argv, modificationTimes]);
+  const folder = preparedFolders.get(key) ?? new PreparedFolder(argv, tracer, createFolderPath());
   preparedFolders.set(key, folder);
   return folder;
 }
 
 /** A folder that a command has filled, in virtual time. Each host starts with a copy of it. */
 export class PreparedFolder {
-  readonly #words: readonly string[];
+  readonly #argv: readonly string[];
   readonly #tracer: string;
   readonly #folder: string;
   #isFilled = false;
 
-  constructor(words: readonly string[], tracer: string, folder: string) {
-    const [program = '', ...args] = words;
-    this.#words = [findProgram(program, words.join(' ')), ...args];
+  constructor(argv: readonly string[], tracer: string, folder: string) {
+    const [program = '', ...args] = argv;
+    this.#argv = [findProgram(program, argv.join(' ')), ...args];
     this.#tracer = tracer;
     this.#folder = folder;
   }
 
-  /** @param to the path of a folder that does not exist yet @throws ProgramError if the command fails */
-  copy(to: string): void {
+  /**
+   * Copies the folder, running the command first if necessary.
+   * @param destination a path that does not exist yet
+   * @throws ProgramError if the command fails
+   */
+  copy(destination: string): void {
     if (!this.#isFilled) this.#fill();
-    execFileSync('cp', ['-a', this.#folder, to]);
+    execFileSync('cp', ['-a', this.#folder, destination]);
   }
 
   #fill(): void {
-    // An earlier attempt may have broken off.
+    // Remove what a failed earlier attempt may have left behind.
     rmSync(this.#folder, { recursive: true, force: true });
     mkdirSync(this.#folder, { recursive: true });
-    const [command = '', ...args] = this.#words;
+    const [command = '', ...args] = this.#argv;
     const errorFile = `${this.#folder}.log`;
     const program = new TracedServer(this.#tracer, {
       command,
@@ -72,19 +79,22 @@ export class PreparedFolder {
       limits: LIMITS,
       ...NETWORK,
     });
-    const end = runToEnd(program);
+    const exitReason = runToEnd(program);
     program.kill();
-    if (end === 'exit status 0') {
+    if (exitReason === 'exit status 0') {
       this.#isFilled = true;
       return;
     }
     const errorOutput = lastLines(readFileSync(errorFile, 'utf8'));
     for (const path of [this.#folder, errorFile]) rmSync(path, { recursive: true });
-    throw new ProgramError(`prepare: ${command} ${args.join(' ')}: ${end}\n${errorOutput}`.trim());
+    throw new ProgramError(`prepare: ${command} ${args.join(' ')}: ${exitReason}\n${errorOutput}`.trim());
   }
 }
 
-/** Runs a program until it ends. Its connections are refused, since its network has no other host. @returns how it ended */
+/**
+ * Runs a program until it exits. All its connection attempts are refused, since there are no other hosts.
+ * @returns a description of how it ended
+ */
 function runToEnd(program: TracedServer): string {
   let refusals: readonly ToProgram[] = [];
   for (let now = 0; ; ) {

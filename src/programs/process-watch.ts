@@ -52,7 +52,7 @@ export class ProcessWatch {
   #hasAnyRun(): boolean {
     let hasRun = false;
     for (const { threads } of this.#processes.values())
-      for (const thread of threads.values()) if (thread.hasRun()) hasRun = true;
+      for (const thread of threads.values()) if (thread.hasRunSinceLastCheck()) hasRun = true;
     return hasRun;
   }
 

@@ -1,48 +1,54 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 
-/** Shared by all reads, since they are synchronous. The files are shorter than a page. */
+/** All reads are synchronous, so they can share a buffer. Each file is smaller than a page. */
 const buffer = Buffer.alloc(4096);
 
-/** Reads the current content of a file of `/proc`. @returns '' if its thread has ended */
-function readProcFile(file: number): string {
+/**
+ * Rereads an open `/proc` file from the start.
+ * @returns '' if the thread has exited
+ */
+function readProcFile(fd: number): string {
   try {
-    return buffer.toString('latin1', 0, readSync(file, buffer, 0, buffer.length, 0));
+    return buffer.toString('latin1', 0, readSync(fd, buffer, 0, buffer.length, 0));
   } catch {
     return '';
   }
 }
 
-/** Reads the state of a thread from `/proc`. Source: proc_pid_stat(5); Documentation/scheduler/sched-stats.rst of Linux. */
+/**
+ * Polls the state of a thread through `/proc`, keeping the files open between reads.
+ * Source: proc_pid_stat(5); Linux Documentation/scheduler/sched-stats.rst.
+ */
 export class ThreadWatch {
-  readonly #stat: number;
-  readonly #runs: number;
-  readonly #children: number;
+  readonly #statFd: number;
+  readonly #schedstatFd: number;
+  readonly #childrenFd: number;
   /** The content of `schedstat` at the previous call: how long the thread has run, and how often. */
-  #previousRuns = '';
+  #previousSchedstat = '';
   #previousChildren = '';
-  /** Whether it has run since its child processes were read. */
+  /** Whether the thread has run since its children were last read. */
   #mayHaveNewChildren = true;
 
   /** @throws Error if the thread has ended */
-  constructor(pid: number, thread: number) {
-    const folder = `/proc/${pid}/task/${thread}`;
-    this.#stat = openSync(`${folder}/stat`, 'r');
-    this.#runs = openSync(`${folder}/schedstat`, 'r');
-    this.#children = openSync(`${folder}/children`, 'r');
+  constructor(pid: number, threadId: number) {
+    const folder = `/proc/${pid}/task/${threadId}`;
+    this.#statFd = openSync(`${folder}/stat`, 'r');
+    this.#schedstatFd = openSync(`${folder}/schedstat`, 'r');
+    this.#childrenFd = openSync(`${folder}/children`, 'r');
   }
 
   /** The state: `S` sleeping, `R` running or ready to run, `Z` a zombie; '' if the thread has ended. */
   state(): string {
-    const text = readProcFile(this.#stat);
-    // `42 (name) S …`: the name may contain blanks and parentheses, so the last one counts.
+    const text = readProcFile(this.#statFd);
+    // The format is `42 (name) S …`. The name may contain spaces and parentheses, so search for the last `)`.
     return text[text.lastIndexOf(')') + 2] ?? '';
   }
 
-  /** Whether it has run since the previous call. */
-  hasRun(): boolean {
-    const runs = readProcFile(this.#runs);
-    if (runs === this.#previousRuns) return false;
-    this.#previousRuns = runs;
+  /** Whether the thread has been scheduled since the previous call. */
+  hasRunSinceLastCheck(): boolean {
+    const schedstat = readProcFile(this.#schedstatFd);
+    if (schedstat === this.#previousSchedstat) return false;
+    this.#previousSchedstat = schedstat;
     this.#mayHaveNewChildren = true;
     return true;
   }
@@ -51,7 +57,7 @@ export class ThreadWatch {
   haveChildrenChanged(): boolean {
     if (!this.#mayHaveNewChildren) return false;
     this.#mayHaveNewChildren = false;
-    const children = readProcFile(this.#children);
+    const children = readProcFile(this.#childrenFd);
     if (children === this.#previousChildren) return false;
     this.#previousChildren = children;
     return true;
@@ -63,6 +69,6 @@ export class ThreadWatch {
   }
 
   close(): void {
-    for (const file of [this.#stat, this.#runs, this.#children]) closeSync(file);
+    for (const fd of [this.#statFd, this.#schedstatFd, this.#childrenFd]) closeSync(fd);
   }
 }

@@ -1,11 +1,12 @@
 import { unreachable } from '../lib/assert.ts';
 import type { HostSelector } from '../scenario/host-selector.ts';
 
-/** The hosts that an act affects, or why it is skipped. */
+/** The hosts that an act (a scheduled step of a scenario) targets, or the reason for skipping the act. */
 export type SelectedHosts<Host> = { readonly hosts: readonly Host[] } | { readonly skipReason: string };
 
-/** The hosts to choose from, simulated ones or real processes. */
+/** The hosts to choose from, which may be simulated hosts or real processes. */
 type Candidates<Host> = {
+  /** Looks up a host by its number. */
   readonly host: (number: number) => Host;
   /** Running hosts without known pending operations. */
   readonly idle: readonly Host[];
@@ -13,11 +14,14 @@ type Candidates<Host> = {
   readonly replicas: readonly Host[];
   /** The hosts that earlier acts selected, by the number of the act. */
   readonly selected: ReadonlyMap<number, readonly Host[]>;
-  /** Whether the act can affect a crashed host, such as a restart. */
+  /** Whether the act also applies to crashed hosts, as a restart does. */
   readonly includesCrashed: boolean;
 };
 
-/** Chooses the hosts of an act when it is executed, in the simulator and among real processes alike. */
+/**
+ * Resolves a host selector when its act is executed. Shared by the simulator and by torture runs on real
+ * processes.
+ */
 export function selectHosts<Host extends { readonly state: string }>(
   selector: HostSelector,
   { host, idle, replicas, selected, includesCrashed }: Candidates<Host>,

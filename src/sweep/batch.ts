@@ -1,17 +1,17 @@
-/** The outcome of one seed, and the sum of those of a batch: a range of seeds that one worker runs. */
+/** Per-seed outcomes, and their aggregation per batch. A batch is a range of seeds that one worker runs. */
 import { formatFingerprint } from '../explore/fingerprint.ts';
 import { DigestSum } from './digest-sum.ts';
 import type { SeedRange } from './seed-range.ts';
 
 /** The outcome of one run, reduced to what a sweep reports. */
 export interface SeedOutcome {
-  /** `crashed`: the simulator itself failed, which is a bug of this program. */
+  /** `crashed`: the simulator itself failed, which is a bug in Orrery. */
   readonly verdict: 'passed' | FailureKind;
   /** Fingerprints of the claims that failed: equal for runs that fail in the same way. */
   readonly failures: readonly string[];
-  /** Claims for which the run had nothing to judge; these are no failures. */
+  /** Claims for which the run had nothing to judge; these do not count as failures. */
   readonly vacuous: readonly string[];
-  /** Sixteen hexadecimal digits over all events of the run. */
+  /** The digest of all events of the run, as 16 hex digits. */
   readonly digest: string;
 }
 
@@ -23,7 +23,10 @@ export const FAILURE_KINDS: readonly FailureKind[] = ['crashed', 'broken', 'unde
 /** The digest of a run that did not end. */
 const NO_DIGEST = '0'.repeat(16);
 
-/** Creates the outcome of a crash. @param reason without details that differ between seeds, since failures are grouped by it */
+/**
+ * Creates the outcome of a crashed run.
+ * @param reason must not vary between seeds, because failures are grouped by it
+ */
 export function crashedOutcome(reason: string): SeedOutcome {
   const failures = [formatFingerprint({ checker: 'crash', reason })];
   return { verdict: 'crashed', failures, vacuous: [], digest: NO_DIGEST };
@@ -31,16 +34,16 @@ export function crashedOutcome(reason: string): SeedOutcome {
 
 /** A range of seeds of one testcase. */
 export interface Batch extends SeedRange {
-  /** Its index in the list of testcases of the sweep. */
+  /** The index of the testcase in the sweep's list. */
   readonly testcase: number;
 }
 
 /** A failure and the seeds that have it. */
 export type BatchFailure = readonly [kind: FailureKind, name: string, seeds: readonly number[]];
 
-/** The outcomes of all seeds of a batch, summed up. Also the format of a line of the journal. */
+/** The aggregated outcomes of a batch. This is also the format of a line in the sweep journal. */
 export interface BatchResult extends Batch {
-  /** Number of seeds under which all claims were met. Journals on disk have this name. */
+  /** The number of seeds that passed. The name is fixed by the journal format. */
   readonly held: number;
   readonly broken: number;
   readonly undecided: number;
@@ -52,19 +55,19 @@ export interface BatchResult extends Batch {
   readonly vacuous: readonly (readonly [claim: string, seeds: number])[];
 }
 
-/** Sums up the outcomes of consecutive seeds. */
+/** Aggregates the outcomes of consecutive seeds. */
 export class BatchTally {
   readonly #testcase: number;
-  readonly #from: number;
+  readonly #firstSeed: number;
   #nextSeed: number;
   readonly #counts = { passed: 0, broken: 0, undecided: 0, crashed: 0 };
-  readonly #sum = new DigestSum();
+  readonly #digestSum = new DigestSum();
   readonly #failures = new Map<string, [kind: FailureKind, name: string, seeds: number[]]>();
-  readonly #vacuous = new Map<string, number>();
+  readonly #vacuousCounts = new Map<string, number>();
 
   constructor(testcase: number, from: number) {
     this.#testcase = testcase;
-    this.#from = from;
+    this.#firstSeed = from;
     this.#nextSeed = from;
   }
 
@@ -73,8 +76,8 @@ export class BatchTally {
     const seed = this.#nextSeed;
     this.#nextSeed += 1;
     this.#counts[verdict] += 1;
-    this.#sum.add(seed, digest);
-    for (const claim of vacuous) this.#vacuous.set(claim, (this.#vacuous.get(claim) ?? 0) + 1);
+    this.#digestSum.add(seed, digest);
+    for (const claim of vacuous) this.#vacuousCounts.set(claim, (this.#vacuousCounts.get(claim) ?? 0) + 1);
     if (verdict === 'passed') return;
     for (const name of new Set(failures)) {
       const group = this.#failures.get(`${verdict} ${name}`);
@@ -86,19 +89,19 @@ export class BatchTally {
     }
   }
 
-  /** The result of the seeds so far; there must be at least one. */
+  /** The result so far. At least one outcome must have been added. */
   result(): BatchResult {
     return {
       testcase: this.#testcase,
-      from: this.#from,
+      from: this.#firstSeed,
       to: this.#nextSeed - 1,
       held: this.#counts.passed,
       broken: this.#counts.broken,
       undecided: this.#counts.undecided,
       crashed: this.#counts.crashed,
-      sum: `${this.#sum}`,
+      sum: `${this.#digestSum}`,
       failures: [...this.#failures.values()],
-      vacuous: [...this.#vacuous],
+      vacuous: [...this.#vacuousCounts],
     };
   }
 }

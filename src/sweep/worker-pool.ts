@@ -6,34 +6,34 @@ import type { TestcaseText, WorkerReport, WorkerRequest } from './worker.ts';
 
 export interface WorkerPoolOptions {
   readonly size: number;
-  /** Starts a process that runs `serveRequests`, with a channel to it. */
+  /** Starts a process that runs `serveRequests`, with an IPC channel. */
   readonly spawn: () => ChildProcess;
   readonly testcases: readonly TestcaseText[];
-  /** Time after which a worker that reports nothing is killed. */
+  /** A worker that reports nothing for this long is killed. */
   readonly runTimeoutMs: number;
   readonly onResult: OnBatchResult;
 }
 
 interface PoolWorker {
   readonly child: ChildProcess;
-  ready: boolean;
+  isReady: boolean;
   batch: Batch | undefined;
-  /** Whether its batch is a single seed that may have crashed a worker before. */
+  /** Whether the batch is a single seed, rerun alone because it may have crashed a worker. */
   isolated: boolean;
   /** The first seed of the batch that the worker has not reported yet. */
   nextSeed: number;
   lastReportAt: number;
-  /** Whether it was killed since it reported nothing for too long. */
-  stuck: boolean;
+  /** Whether the watchdog killed the worker for being silent too long. */
+  isStuck: boolean;
 }
 
 /** The reason that is recorded for a run that exceeds its timeout. */
 export const STUCK_WORKER = 'the worker was stuck';
 
-/** Number of workers in a row that exit before they are ready, after which the sweep ends with an error. */
+/** The sweep fails after this many consecutive workers exit before becoming ready. */
 const MAX_FAILED_STARTS = 3;
 const WATCHDOG_INTERVAL_MS = 500;
-/** Timeout for the start of a worker, generous since a busy machine starts processes slowly. */
+/** Startup timeout of a worker. It is generous because processes start slowly on a busy machine. */
 const START_TIMEOUT_MS = 60_000;
 
 /**
@@ -45,12 +45,13 @@ export class WorkerPool implements Execution {
   readonly #source: BatchSource;
   readonly #crashIsolation: CrashIsolation;
   readonly #workers = new Set<PoolWorker>();
+  /** Resolves when the pool stops, and rejects if it fails. */
   readonly ended: Promise<void>;
   #resolve: () => void = () => {};
   #reject: (error: unknown) => void = () => {};
   readonly #watchdog: NodeJS.Timeout;
   #failedStarts = 0;
-  #stopped = false;
+  #isStopped = false;
 
   constructor(source: BatchSource, options: WorkerPoolOptions) {
     this.#source = source;
@@ -64,12 +65,12 @@ export class WorkerPool implements Execution {
       () => this.#killStuckWorkers(),
       Math.min(WATCHDOG_INTERVAL_MS, options.runTimeoutMs),
     );
-    for (let count = 0; count < options.size && !this.#stopped; count += 1) this.#spawnWorker();
+    for (let count = 0; count < options.size && !this.#isStopped; count += 1) this.#spawnWorker();
   }
 
   stop(): void {
-    if (this.#stopped) return;
-    this.#stopped = true;
+    if (this.#isStopped) return;
+    this.#isStopped = true;
     clearInterval(this.#watchdog);
     for (const { child } of this.#workers) child.kill('SIGKILL');
     this.#resolve();
@@ -78,18 +79,18 @@ export class WorkerPool implements Execution {
   /** Gives batches to idle workers. Call it when the source has batches again. */
   assignIdleWorkers(): void {
     for (const worker of this.#workers)
-      if (worker.ready && worker.batch === undefined) this.#stopOnError(() => this.#assignBatch(worker));
+      if (worker.isReady && worker.batch === undefined) this.#stopOnError(() => this.#assignBatch(worker));
   }
 
   #spawnWorker(): void {
     const worker: PoolWorker = {
       child: this.#options.spawn(),
-      ready: false,
+      isReady: false,
       batch: undefined,
       isolated: false,
       nextSeed: 0,
       lastReportAt: performance.now(),
-      stuck: false,
+      isStuck: false,
     };
     this.#workers.add(worker);
     worker.child.on('message', (report) =>
@@ -103,11 +104,11 @@ export class WorkerPool implements Execution {
   }
 
   #onReport(worker: PoolWorker, report: WorkerReport): void {
-    // The seeds of a report that arrives after the exit of its worker were requeued already.
-    if (this.#stopped || !this.#workers.has(worker)) return;
+    // Ignore a report that arrives after its worker exited: those seeds have already been requeued.
+    if (this.#isStopped || !this.#workers.has(worker)) return;
     worker.lastReportAt = performance.now();
     if (report.kind === 'ready') {
-      worker.ready = true;
+      worker.isReady = true;
       this.#failedStarts = 0;
     } else {
       const { result, millis } = report;
@@ -135,14 +136,14 @@ export class WorkerPool implements Execution {
   }
 
   #onExit(worker: PoolWorker, cause: string): void {
-    if (this.#stopped || !this.#workers.delete(worker)) return;
-    if (!worker.ready) {
+    if (this.#isStopped || !this.#workers.delete(worker)) return;
+    if (!worker.isReady) {
       this.#failedStarts += 1;
       if (this.#failedStarts >= MAX_FAILED_STARTS)
         throw new Error(`workers exit before they are ready: ${cause}`);
     }
     if (worker.batch !== undefined) {
-      const reason = worker.stuck ? STUCK_WORKER : `the worker died of ${cause}`;
+      const reason = worker.isStuck ? STUCK_WORKER : `the worker died of ${cause}`;
       const unreported = { ...worker.batch, from: worker.nextSeed };
       const crashed = this.#crashIsolation.recordCrash(unreported, worker.isolated, reason);
       if (crashed !== undefined) this.#options.onResult(crashed, 0);
@@ -156,17 +157,17 @@ export class WorkerPool implements Execution {
     const now = performance.now();
     const { runTimeoutMs } = this.#options;
     for (const worker of this.#workers) {
-      if (worker.ready && worker.batch === undefined) continue;
-      const timeoutMs = worker.ready ? runTimeoutMs : Math.max(runTimeoutMs, START_TIMEOUT_MS);
+      if (worker.isReady && worker.batch === undefined) continue;
+      const timeoutMs = worker.isReady ? runTimeoutMs : Math.max(runTimeoutMs, START_TIMEOUT_MS);
       if (now - worker.lastReportAt < timeoutMs) continue;
-      worker.stuck = true;
+      worker.isStuck = true;
       worker.child.kill('SIGKILL');
     }
   }
 
-  #stopOnError(act: () => void): void {
+  #stopOnError(action: () => void): void {
     try {
-      act();
+      action();
     } catch (error) {
       this.#reject(error);
       this.stop();

@@ -6,7 +6,7 @@ import { absorb, hashText } from '../lib/hash.ts';
 import type { AnyNote } from './custom-protocol.ts';
 import type { RareEvent } from './event.ts';
 import { hashListing, position, selection } from './fields/listing.ts';
-import { heartbeats, waves } from './fields/members.ts';
+import { heartbeatsField, wavesField } from './fields/members.ts';
 import { hashRecord, hashVersion, keyVersion } from './fields/record.ts';
 import type { LegacyHashLayouts } from './fields/table.ts';
 
@@ -18,8 +18,8 @@ export const LEGACY_MESSAGE_HASHES: LegacyHashLayouts<SingleMessage> = {
   join: 1,
   joined: 20,
   // Most messages are gossip, so this avoids the loop over the fields.
-  gossip: ({ members, cluster }) => hashCluster(heartbeats.digest(2, members), cluster),
-  waves: ({ waves: list, cluster }) => hashCluster(waves.digest(26, list), cluster),
+  gossip: ({ members, cluster }) => hashCluster(heartbeatsField.digest(2, members), cluster),
+  waves: ({ waves, cluster }) => hashCluster(wavesField.digest(26, waves), cluster),
   refused: 60,
   probe: 61,
   probed: 62,

@@ -8,7 +8,7 @@ import { epoch, ringChangeRequest, vote } from './fields/ring.ts';
 
 /**
  * One entry of the write-ahead log, as it is stored on disks. Kinds are encoded by their index, so add new ones at the
- * end. Any other change needs another `FORMAT` of the data folder.
+ * end. Any other change needs another `FORMAT_VERSION` of the data folder.
  */
 export const logEntryField = unionByIndex<LogEntry>({
   put: { record: storedRecord },

@@ -32,14 +32,14 @@ export function memberRecordsToJson(words: Int32Array): readonly MemberRecordJso
  * member.
  */
 export function findNewestHeartbeat(
-  { newestTick, count, width, words, start }: Waves,
+  { newestTick, count, wordsPerWave, words, start }: Waves,
   member: number,
 ): number | undefined {
   // Each word has the bits of 32 members: member 70 is bit 6 of word 2.
   const wordIndex = member >>> 5;
-  if (wordIndex >= width) return undefined;
+  if (wordIndex >= wordsPerWave) return undefined;
   for (let age = 0; age < count; age += 1) {
-    const word = words[start + (count - 1 - age) * width + wordIndex] as number;
+    const word = words[start + (count - 1 - age) * wordsPerWave + wordIndex] as number;
     if (((word >>> (member & 31)) & 1) === 1) return newestTick - age;
   }
   return undefined;
@@ -48,7 +48,7 @@ export function findNewestHeartbeat(
 /** All members in these waves, with the age of their newest heartbeats in ticks. */
 export function wavesToJson(waves: Waves): number[][] {
   const members: number[][] = [];
-  for (let member = 0; member < 32 * waves.width; member += 1) {
+  for (let member = 0; member < 32 * waves.wordsPerWave; member += 1) {
     const beat = findNewestHeartbeat(waves, member);
     if (beat !== undefined) members.push([member, waves.newestTick - beat]);
   }

@@ -23,8 +23,8 @@ export const MESSAGE_FAMILIES = {
 };
 
 /**
- * All messages between nodes. Their codes and fields are the same in all nodes of a cluster, which compare the number
- * `FORMAT` when they connect.
+ * All messages between nodes. Every node in a cluster must use the same codes and fields, so nodes compare
+ * `MESSAGE_FORMAT` when they connect.
  */
 export const MESSAGES: Table<SingleMessage> = {
   ...MEMBERSHIP_MESSAGES,
@@ -41,8 +41,8 @@ const bundleField = list(singleMessageField);
 const epochField = maybe(uint);
 
 /**
- * The encoding of a message between real nodes. It begins with 0 for a single message or 1 for a bundle. Then follows
- * the epoch for which the message is meant, if any.
+ * The wire encoding of a message: a flag (0 for a single message, 1 for a bundle), the optional epoch that the
+ * message is addressed to, then the content.
  */
 export const messageField: Field<Message> = {
   write: (writer, value) => {
@@ -75,7 +75,7 @@ export const messageField: Field<Message> = {
 
 const hashSingleMessage = hashByTable(MESSAGES, LEGACY_MESSAGE_HASHES, 0x100);
 
-/** A 32-bit hash of the content. It only samples heartbeat lists, which are very frequent. */
+/** A 32-bit hash of the message. Heartbeat lists are very frequent, so only a sample of each is hashed. */
 export function hashMessage(message: AnyMessage): number {
   if (message.kind === 'guest') return hashText(message.text, 90);
   const hash =
@@ -85,7 +85,7 @@ export function hashMessage(message: AnyMessage): number {
   return message.inEpoch === undefined ? hash : absorb(hash, message.inEpoch);
 }
 
-/** A short description of the message for people. */
+/** A short human-readable description of the message. */
 export function formatMessage(message: AnyMessage): string {
   if (message.kind === 'guest') return message.text;
   if (message.kind !== 'bundle') return formatByTable(MESSAGES, message);

@@ -21,7 +21,7 @@ export function hashArrays(value: unknown): number {
   // Several lists may share one block of memory, of which only this list's part must stay unchanged.
   if ('start' in value && 'words' in value) {
     const list = value as HeartbeatList | Waves;
-    const size = 'memberRows' in list ? 2 * list.memberRows.ids.length : list.count * list.width;
+    const size = 'memberRows' in list ? 2 * list.memberRows.ids.length : list.count * list.wordsPerWave;
     return hashArrays(list.words.slice(list.start, list.start + size));
   }
   return Object.entries(value).reduce((h, [name, part]) => absorb(hashText(name, h), hashArrays(part)), 1);

@@ -17,7 +17,7 @@ function filesOf(scenario: Scenario): Readonly<Record<string, string>> {
     statsLog: (chunk) => {
       files.stats += chunk;
     },
-    messageCount: (chunk) => {
+    messageCountLog: (chunk) => {
       files.messages += chunk;
     },
   });

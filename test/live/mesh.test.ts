@@ -36,10 +36,10 @@ class RecordingCall extends EventEmitter {
 const HELLO = { format: MESSAGE_FORMAT, cluster: 'ours', replicas: 0 };
 const WAITING = { ...HELLO, self: { node: nodeId(2), incarnation: 1, address: '127.0.0.1:1' } };
 
-/** @returns a frame with the claim of a process with this name */
-function encodeClaim(name: number): Frame {
+/** @returns a frame with the claim of a process with this nonce */
+function encodeClaim(nonce: number): Frame {
   const writer = new Writer();
-  messageField.write(writer, { kind: 'claim', own: { incarnation: 1, name }, logLength: 0 });
+  messageField.write(writer, { kind: 'claim', claimant: { incarnation: 1, nonce }, logLength: 0 });
   return { messages: Buffer.from(writer.take()) };
 }
 
@@ -49,8 +49,8 @@ function openMesh(receive: (from: NodeId, message: Message) => void = () => {}, 
   const mesh = new Mesh({
     self: { node: nodeId(node), address: '127.0.0.1:2' },
     incarnation: () => 1,
-    name: 1,
-    isKnown: () => false,
+    nonce: 1,
+    isKnownProcess: () => false,
     cluster: 'ours',
     token: undefined,
     method: loadTalkMethod(),
@@ -109,7 +109,7 @@ test('of two processes with the same node number, the second one is accepted onc
   first.emit('close');
   second.emit('data', encodeClaim(6));
   t.deepEqual(
-    received.map((message) => message.kind === 'claim' && message.own.name),
+    received.map((message) => message.kind === 'claim' && message.claimant.nonce),
     [5, 6],
   );
 });
@@ -121,7 +121,7 @@ test('a peer whose version has no process names gets no claim, and counts as gra
   const old = acceptCall();
   old.emit('data', { hello: WAITING });
   const before = old.sent.length;
-  mesh.send(nodeId(2), { kind: 'claim', own: { incarnation: 1, name: 1 }, logLength: 0 });
+  mesh.send(nodeId(2), { kind: 'claim', claimant: { incarnation: 1, nonce: 1 }, logLength: 0 });
   await new Promise((resolve) => setTimeout(resolve, 10));
   t.is(old.sent.length, before);
   t.like(received[0], { kind: 'claimed', verdict: 'granted' });

@@ -49,8 +49,8 @@ const DECIDING: readonly Mutant[] = [
   {
     name: 'vote-lost-with-the-rest',
     file: `${OWNERSHIP}/epoch-consensus.ts`,
-    find: 'return !lostKeys.has(undefined) && slot > abstainUpTo;',
-    replace: 'return slot > 0 || lostKeys.size > abstainUpTo;',
+    find: 'return !hasUnidentifiedLoss && slot > abstainUpTo;',
+    replace: 'return slot > 0 || (hasUnidentifiedLoss && abstainUpTo < 0);',
     breaks: 'a node whose damaged disk may have lost a vote votes again',
   },
   {

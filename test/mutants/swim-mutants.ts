@@ -28,8 +28,8 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'refutation-kept-secret',
     file: `${SWIM}/member-updates.ts`,
-    find: 'health.change(1);\n    gossip.queueNews(table.self, effects);',
-    replace: 'health.change(1);',
+    find: 'health.adjustScore(1);\n    gossip.queueNews(table.self, effects);',
+    replace: 'health.adjustScore(1);',
     breaks: 'a refutation is not gossiped, and travels only with probes',
     escapes: 'every message begins with the record of its sender, so probes spread it within one pass',
   },

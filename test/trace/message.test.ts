@@ -8,7 +8,7 @@ test('the hash of gossip in a large group includes when its last member sent a h
     const waves = {
       newestTick: tick(9),
       count: words.length,
-      width: 1,
+      wordsPerWave: 1,
       words: Int32Array.from(words),
       start: 0,
     };

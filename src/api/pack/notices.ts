@@ -1,6 +1,6 @@
 /**
- * Writes the licences of all packages that are part of our bundles, as these licences require.
- * Usage: `node notices.js <metafile of esbuild> <file to write>`
+ * Writes the third-party notices file, with the licence text of every bundled package, as those licences require.
+ * Usage: `node notices.js <esbuild metafile> <output file>`
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,15 +13,18 @@ interface EsbuildMetafile {
 
 const [, , metafile, noticesFile] = process.argv;
 const { inputs } = JSON.parse(readFileSync(must(metafile, 'a metafile'), 'utf8')) as EsbuildMetafile;
-const folders = new Set(
+// Reduce each input path to its package: `…/node_modules/name` or `…/node_modules/@scope/name`.
+const packageFolders = new Set(
   Object.keys(inputs).flatMap((path) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []),
 );
-const notices = [...folders].sort(compareText).map(readNotice);
+const notices = [...packageFolders].sort(compareText).map(readNotice);
 writeFileSync(must(noticesFile, 'a file'), `${notices.join('\n\n')}\n`);
 
 function readNotice(folder: string): string {
   const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Record<string, unknown>;
-  const files = readdirSync(folder).filter((name) => /^(licen[cs]e|notice|copying)/i.test(name));
-  const texts = files.map((name) => readFileSync(join(folder, name), 'utf8').trim());
-  return [`# ${manifest['name']} ${manifest['version']} (${manifest['license']})`, ...texts].join('\n\n');
+  const licenceFiles = readdirSync(folder).filter((name) => /^(licen[cs]e|notice|copying)/i.test(name));
+  const licenceTexts = licenceFiles.map((name) => readFileSync(join(folder, name), 'utf8').trim());
+  return [`# ${manifest['name']} ${manifest['version']} (${manifest['license']})`, ...licenceTexts].join(
+    '\n\n',
+  );
 }

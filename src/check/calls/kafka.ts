@@ -4,41 +4,42 @@ import type { TraceWitness } from '../trace/witness.ts';
 import type { CallRecord, MessageBody } from './call-history.ts';
 import { createCallWitness, formatTime } from './call-history.ts';
 
-/** A message at an offset of a log, and the call that showed it. */
+/** A message in a log, and the first send or poll that revealed its offset. */
 interface LoggedMessage {
   readonly message: string;
-  readonly shownBy: CallRecord;
+  readonly observedIn: CallRecord;
 }
 
 /**
- * Each offset of a log has one message, and each message one offset. A poll returns messages in order, from the
- * requested offset on, and skips none that are known to be there. The workload sends each message only once.
+ * Checks a Kafka-style log. Offsets and messages must map one to one, since the workload sends each message only
+ * once. A poll must return messages in order, starting at the requested offset, without skipping any known
+ * message.
  * Source: jepsen/tests/kafka.clj.
  */
 export function findLogAnomaly(calls: readonly CallRecord[]): TraceWitness | undefined {
   const logs = new Map<string, Map<number, LoggedMessage>>();
-  const offsetsByMessage = new Map<string, { readonly offset: number; readonly shownBy: CallRecord }>();
+  const offsetsByMessage = new Map<string, { readonly offset: number; readonly observedIn: CallRecord }>();
   const recordAndCheckOffset = (
     log: string,
     offset: number,
     message: string,
-    shownBy: CallRecord,
+    observedIn: CallRecord,
   ): TraceWitness | undefined => {
     const messages = logs.get(log) ?? new Map<number, LoggedMessage>();
     logs.set(log, messages);
     const loggedMessage = messages.get(offset);
     if (loggedMessage !== undefined && loggedMessage.message !== message) {
-      const why = `offset ${offset} of log ${log} is ${loggedMessage.message} to one client and ${message} to another`;
-      return createCallWitness('inconsistent offsets', why, [loggedMessage.shownBy, shownBy]);
+      const explanation = `offset ${offset} of log ${log} is ${loggedMessage.message} to one client and ${message} to another`;
+      return createCallWitness('inconsistent offsets', explanation, [loggedMessage.observedIn, observedIn]);
     }
     const messageKey = `${log} ${message}`;
-    const previousOffset = offsetsByMessage.get(messageKey);
-    if (previousOffset !== undefined && previousOffset.offset !== offset) {
-      const why = `message ${message} of log ${log} is at offset ${previousOffset.offset} and at ${offset}`;
-      return createCallWitness('duplicated', why, [previousOffset.shownBy, shownBy]);
+    const firstSeen = offsetsByMessage.get(messageKey);
+    if (firstSeen !== undefined && firstSeen.offset !== offset) {
+      const explanation = `message ${message} of log ${log} is at offset ${firstSeen.offset} and at ${offset}`;
+      return createCallWitness('duplicated', explanation, [firstSeen.observedIn, observedIn]);
     }
-    if (loggedMessage === undefined) messages.set(offset, { message, shownBy });
-    if (previousOffset === undefined) offsetsByMessage.set(messageKey, { offset, shownBy });
+    if (loggedMessage === undefined) messages.set(offset, { message, observedIn });
+    if (firstSeen === undefined) offsetsByMessage.set(messageKey, { offset, observedIn });
     return undefined;
   };
   for (const call of calls) {
@@ -94,7 +95,7 @@ function findWrongPoll(
   for (const call of calls)
     for (const poll of parsePolls(call)) {
       const anomaly =
-        findDecreasingOffset(call, poll) ?? findSkipped(call, poll, sortedLogs.get(poll.log) ?? []);
+        findDecreasingOffset(call, poll) ?? findSkippedMessage(call, poll, sortedLogs.get(poll.log) ?? []);
       if (anomaly !== undefined) return anomaly;
     }
   return undefined;
@@ -104,9 +105,10 @@ function findDecreasingOffset(call: CallRecord, { log, from, messages }: Poll): 
   let previousOffset = from - 1;
   for (const [offset] of messages) {
     if (offset <= previousOffset) {
-      const reason = previousOffset === from - 1 ? `${from} was asked for` : `it follows ${previousOffset}`;
-      const why = `${formatPlace(call, log)}: offset ${offset} came, and ${reason}`;
-      return createCallWitness('nonmonotonic poll', why, [call]);
+      const expectation =
+        previousOffset === from - 1 ? `${from} was asked for` : `it follows ${previousOffset}`;
+      const explanation = `${formatPollContext(call, log)}: offset ${offset} came, and ${expectation}`;
+      return createCallWitness('nonmonotonic poll', explanation, [call]);
     }
     previousOffset = offset;
   }
@@ -114,27 +116,27 @@ function findDecreasingOffset(call: CallRecord, { log, from, messages }: Poll): 
 }
 
 /** Finds a message that a poll left out. @param loggedMessages in order of their offsets */
-function findSkipped(
+function findSkippedMessage(
   call: CallRecord,
   { log, from, messages }: Poll,
-  loggedMessages: readonly (readonly [offset: number, placed: LoggedMessage])[],
+  loggedMessages: readonly (readonly [offset: number, logged: LoggedMessage])[],
 ): TraceWitness | undefined {
   let nextOffset = from;
   for (const [offset] of messages) {
     const skipped =
       offset > nextOffset
-        ? loggedMessages.find(([logged]) => logged >= nextOffset && logged < offset)
+        ? loggedMessages.find(([loggedOffset]) => loggedOffset >= nextOffset && loggedOffset < offset)
         : undefined;
     if (skipped !== undefined) {
-      const [skippedOffset, { message, shownBy }] = skipped;
-      const why = `${formatPlace(call, log)}: offset ${offset} came, and not ${skippedOffset}, which has ${message}`;
-      return createCallWitness('lost write', why, [shownBy, call]);
+      const [skippedOffset, { message, observedIn }] = skipped;
+      const explanation = `${formatPollContext(call, log)}: offset ${offset} came, and not ${skippedOffset}, which has ${message}`;
+      return createCallWitness('lost write', explanation, [observedIn, call]);
     }
     nextOffset = offset + 1;
   }
   return undefined;
 }
 
-function formatPlace(call: CallRecord, log: string): string {
+function formatPollContext(call: CallRecord, log: string): string {
   return `${call.node} at ${formatTime(call)}, log ${log}`;
 }

@@ -1,4 +1,7 @@
-/** Finds the strongest consistency model that each key satisfies, to say how far a history is from linearizable. */
+/**
+ * Finds the strongest consistency model that each key satisfies, which shows how far a history is from
+ * linearizable.
+ */
 import type { Json } from '../../lib/json.ts';
 import type { History } from '../history/history.ts';
 import { partitionByKey } from '../history/partition.ts';
@@ -25,8 +28,9 @@ export interface KeyConsistency {
 }
 
 export interface ConsistencyOptions {
+  /** The value of a key before its first write. Default: null. */
   readonly initial?: Json;
-  /** The largest k that is tried for k-atomicity. Default 3, since each further one takes many times longer. */
+  /** The largest k to try for k-atomicity. The default is 3, because the search time grows steeply with k. */
   readonly maxK?: number;
   readonly budget?: Budget;
 }
@@ -35,7 +39,7 @@ export interface ConsistencyOptions {
  * The models that each key satisfies, in the order of `History.keys`; `undefined` for a key that `buildKeyHistory`
  * does not support.
  */
-export function consistencyByKey(
+export function findConsistencyByKey(
   history: History,
   options: ConsistencyOptions = {},
 ): readonly (KeyConsistency | undefined)[] {
@@ -56,14 +60,14 @@ export function consistencyByKey(
 
 function findKeyConsistency(
   history: KeyHistory,
-  linearizable: boolean,
+  isLinearizable: boolean,
   options: ConsistencyOptions,
 ): KeyConsistency {
-  const atomicity: Atomicity = linearizable
+  const atomicity: Atomicity = isLinearizable
     ? { kind: 'atomic', k: 1 }
     : findSmallestK(history, 2, options.maxK ?? 3, options.budget ?? defaultBudget);
   const satisfied = CONSISTENCY_MODELS.filter((model) => {
-    if (model === 'linearizable') return linearizable;
+    if (model === 'linearizable') return isLinearizable;
     return model === 'k-atomic' ? atomicity.kind === 'atomic' : isSatisfied(history, model);
   });
   return { satisfied, strongest: satisfied[0] ?? 'none', atomicity };
@@ -87,9 +91,9 @@ export type Atomicity =
   | { readonly kind: 'undecided'; readonly reason: string };
 
 /**
- * The smallest k from `min` to `max` for which the key is k-atomic: in some order that respects real time,
- * every read returns one of the k latest values. Found by search, with the whole budget for each k. There is a
- * fast algorithm for k = 2 (Golab, Li and Shah, 2011), but none is known for larger k.
+ * Finds the smallest k from `min` to `max` for which the key is k-atomic: in some order that respects real time,
+ * every read returns one of the k latest values. Each k is a search that gets the full budget. A fast algorithm
+ * exists for k = 2 (Golab, Li and Shah, 2011), but none is known for larger k.
  */
 export function findSmallestK(history: KeyHistory, min: number, max: number, budget: Budget): Atomicity {
   const subHistory = removeUnreadWrites(createSubHistory(history.operations, history.ids));

@@ -1,7 +1,7 @@
 import type { Json } from '../../lib/json.ts';
 import { isRounded } from '../../lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
-import { findPurpose } from './field-names.ts';
+import { findCanonicalName } from './field-names.ts';
 import type { FormatReader } from './format-reader.ts';
 import { isTruncatedRecord, LineSplitter } from './format-reader.ts';
 import { addRecord } from './record.ts';
@@ -12,11 +12,11 @@ const DELIMITERS = [',', ';', '\t', '|'] as const;
 /** The delimiter of a line that names columns of events or operations; undefined for any other line. */
 export function findDelimiter(header: string): string | undefined {
   return DELIMITERS.find((delimiter) => {
-    const purposes = splitCells(header, delimiter).map(findPurpose);
+    const canonicalNames = splitCells(header, delimiter).map(findCanonicalName);
     const isTimed =
-      purposes.includes('callTime') ||
-      (purposes.includes('time') && DURATIONS.some((name) => purposes.includes(name)));
-    return purposes.includes('operation') && (purposes.includes('type') || isTimed);
+      canonicalNames.includes('callTime') ||
+      (canonicalNames.includes('time') && DURATIONS.some((name) => canonicalNames.includes(name)));
+    return canonicalNames.includes('operation') && (canonicalNames.includes('type') || isTimed);
   });
 }
 
@@ -71,7 +71,7 @@ export class CsvReader implements FormatReader {
       if (delimiter === undefined) return;
       this.#delimiter = delimiter;
       this.#names = splitCells(record, delimiter).map((name) =>
-        findPurpose(name) === 'type' ? 'type' : name,
+        findCanonicalName(name) === 'type' ? 'type' : name,
       );
       return;
     }

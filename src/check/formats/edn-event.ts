@@ -3,6 +3,7 @@ import type { EventType } from '../history/event.ts';
 import type { EventTable } from '../history/event-table.ts';
 import type { EdnCursor } from './edn.ts';
 
+// ASCII codes.
 const COLON = 58;
 const OPEN_BRACE = 123;
 const CLOSE_BRACE = 125;
@@ -10,8 +11,9 @@ const EVENT_TYPES: readonly EventType[] = ['invoke', 'ok', 'fail', 'info'];
 const JEPSEN_TAG = '#jepsen.history.Op';
 
 /**
- * A fast parser for Jepsen's operations, such as `{:type :invoke, :process 0, :f :read}`. It creates no object. It rejects
- * maps whose type, process or f is missing or malformed; for them the general parser is used.
+ * The fast path for Jepsen operations such as `{:type :invoke, :process 0, :f :read}`. It writes straight into the
+ * event table, without allocating a map. If `:type`, `:process` or `:f` is missing or malformed, the caller falls
+ * back to the general EDN parser.
  */
 export class EdnEventParser {
   readonly #table: EventTable;
@@ -22,23 +24,24 @@ export class EdnEventParser {
 
   /**
    * Adds the event at the cursor to the table.
-   * @returns whether it could be parsed; if so, the cursor is after it, otherwise unchanged
+   * @returns true if the event was parsed and the cursor advanced past it; false leaves the cursor unchanged
    * @throws UnfinishedError, EdnError
    */
   tryParse(cursor: EdnCursor, line: number): boolean {
     const start = cursor.position;
     if (cursor.isAt(JEPSEN_TAG)) cursor.position += JEPSEN_TAG.length;
-    if (cursor.code() !== OPEN_BRACE) return this.#reject(cursor, start);
+    if (cursor.code() !== OPEN_BRACE) return this.#rewind(cursor, start);
     cursor.position++;
     let type: EventType | undefined;
     let process: Json | undefined;
+    // Jepsen calls the name of the operation `:f`.
     let verb: Json | undefined;
     let key: Json | undefined;
     let value: Json | undefined;
     let time: Json | undefined;
     let isFinal = false;
     for (cursor.skipBlanks(); cursor.code() !== CLOSE_BRACE; cursor.skipBlanks()) {
-      if (cursor.code() !== COLON) return this.#reject(cursor, start);
+      if (cursor.code() !== COLON) return this.#rewind(cursor, start);
       if (cursor.skipText(':type ')) type = parseType(cursor.read());
       else if (cursor.skipText(':process ')) process = cursor.read();
       else if (cursor.skipText(':f ')) verb = cursor.read();
@@ -53,9 +56,9 @@ export class EdnEventParser {
       }
     }
     if (type === undefined || typeof process !== 'number' || typeof verb !== 'string')
-      return this.#reject(cursor, start);
-    if (key !== undefined && typeof key !== 'string') return this.#reject(cursor, start);
-    if (time !== undefined && typeof time !== 'number') return this.#reject(cursor, start);
+      return this.#rewind(cursor, start);
+    if (key !== undefined && typeof key !== 'string') return this.#rewind(cursor, start);
+    if (time !== undefined && typeof time !== 'number') return this.#rewind(cursor, start);
     cursor.position++;
     const table = this.#table;
     table.add(type, table.findOrAddProcess(process), verb, key, value, time ?? Number.NaN, line);
@@ -63,7 +66,7 @@ export class EdnEventParser {
     return true;
   }
 
-  #reject(cursor: EdnCursor, start: number): false {
+  #rewind(cursor: EdnCursor, start: number): false {
     cursor.position = start;
     return false;
   }

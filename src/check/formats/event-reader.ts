@@ -1,8 +1,8 @@
 import { EventTable } from '../history/event-table.ts';
 import { CsvReader, findDelimiter } from './csv-reader.ts';
 import { EdnReader } from './edn-reader.ts';
-import type { Purpose } from './field-names.ts';
-import { findPurpose } from './field-names.ts';
+import type { CanonicalName } from './field-names.ts';
+import { findCanonicalName } from './field-names.ts';
 import type { FormatReader } from './format-reader.ts';
 import { JepsenLogReader } from './jepsen-log-reader.ts';
 import { JsonReader } from './json-reader.ts';
@@ -84,15 +84,16 @@ export function looksLikeHistory(text: string): boolean {
   return text.split(isDocument ? '}' : '\n').some((record) => {
     const names = [...record.matchAll(NAMED)].map(([, name, keyword]) => name ?? keyword ?? '');
     return (
-      hasRequiredFields(names.map(findPurpose)) || hasRequiredFields(record.split(CELLS).map(findPurpose))
+      hasRequiredFields(names.map(findCanonicalName)) ||
+      hasRequiredFields(record.split(CELLS).map(findCanonicalName))
     );
   });
 }
 
-function hasRequiredFields(purposes: readonly (Purpose | undefined)[]): boolean {
+function hasRequiredFields(canonicalNames: readonly (CanonicalName | undefined)[]): boolean {
   return (
-    purposes.includes('process') &&
-    purposes.includes('operation') &&
-    (purposes.includes('key') || purposes.includes('value'))
+    canonicalNames.includes('process') &&
+    canonicalNames.includes('operation') &&
+    (canonicalNames.includes('key') || canonicalNames.includes('value'))
   );
 }

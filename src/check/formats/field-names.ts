@@ -1,9 +1,12 @@
 /**
- * Recognizes the fields of foreign histories, whatever a program calls them: `op`, `f` and `method` are one purpose.
+ * Maps the field names in third-party histories to canonical ones: `op`, `f` and `method` all become `operation`.
  */
 import type { Json } from '../../lib/json.ts';
 
-/** An event, an operation with its result, or the arguments of an operation, with the field names of its file. */
+/**
+ * A record with the field names used in its file: an event, an operation with its result, or the arguments of an
+ * operation.
+ */
 export type RawRecord = {
   readonly [name: string]: Json;
 } & { readonly [N in 'type' | 'process' | 'operation' | 'f' | 'key' | 'value' | 'time']?: Json };
@@ -13,8 +16,8 @@ function listDurationNames(...units: readonly string[]): readonly string[] {
   return ['duration', 'latency', 'elapsed', 'took'].flatMap((name) => units.map((unit) => name + unit));
 }
 
-/** The purposes of fields, with the names that programs use for them; the first one that is present counts. */
-const namesByPurpose = {
+/** The aliases of each canonical field name, in order of precedence. */
+const ALIASES = {
   type: ['type'],
   process: ['process', 'client', 'clientid', 'worker', 'thread', 'session', 'pid'],
   operation: [
@@ -74,16 +77,16 @@ const namesByPurpose = {
   to: ['to', 'new', 'newvalue', 'desired'],
 } as const satisfies Readonly<Record<string, readonly string[]>>;
 
-export type Purpose = keyof typeof namesByPurpose;
+export type CanonicalName = keyof typeof ALIASES;
 
-/** The fields of a record, by what they mean instead of by their names. */
-export type FieldsByPurpose = { readonly [P in Purpose]?: Json };
+/** The fields of a record under their canonical names. */
+export type CanonicalFields = { readonly [P in CanonicalName]?: Json };
 
-const purposes = Object.keys(namesByPurpose) as Purpose[];
-/** By name, its purpose and its rank among the names for that purpose. */
-const entriesByName = new Map<string, readonly [Purpose, number]>(
-  purposes.flatMap((purpose) =>
-    namesByPurpose[purpose].map((name, rank) => [name, [purpose, rank] as const] as const),
+const canonicalNames = Object.keys(ALIASES) as CanonicalName[];
+/** For each alias, its canonical name and its precedence (0 is highest). */
+const entriesByAlias = new Map<string, readonly [CanonicalName, number]>(
+  canonicalNames.flatMap((canonicalName) =>
+    ALIASES[canonicalName].map((name, rank) => [name, [canonicalName, rank] as const] as const),
   ),
 );
 
@@ -92,26 +95,26 @@ function normalizeName(name: string): string {
   return name.replace(/[^\p{L}\p{N}]/gu, '').toLowerCase();
 }
 
-/** The purpose of a column or field, if it is known. */
-export function findPurpose(name: string): Purpose | undefined {
+/** The canonical name of a column or field; undefined if it is not recognized. */
+export function findCanonicalName(name: string): CanonicalName | undefined {
   return findNameEntry(name)?.[0];
 }
 
-function findNameEntry(name: string): readonly [Purpose, number] | undefined {
-  return entriesByName.get(name) ?? entriesByName.get(normalizeName(name));
+function findNameEntry(name: string): readonly [CanonicalName, number] | undefined {
+  return entriesByAlias.get(name) ?? entriesByAlias.get(normalizeName(name));
 }
 
-/** Groups the fields of a record by purpose. If several have the same purpose, the first in the list of names counts. */
-export function groupByPurpose(record: RawRecord): FieldsByPurpose {
-  const fields: { [P in Purpose]?: Json } = {};
-  const ranks = new Map<Purpose, number>();
+/** Renames the fields of a record to their canonical names. If several map to one name, the earliest alias wins. */
+export function canonicalizeFields(record: RawRecord): CanonicalFields {
+  const fields: { [P in CanonicalName]?: Json } = {};
+  const ranks = new Map<CanonicalName, number>();
   for (const [name, value] of Object.entries(record)) {
     const entry = findNameEntry(name);
     if (entry === undefined) continue;
-    const [purpose, rank] = entry;
-    if (rank >= (ranks.get(purpose) ?? Number.POSITIVE_INFINITY)) continue;
-    ranks.set(purpose, rank);
-    fields[purpose] = value;
+    const [canonicalName, rank] = entry;
+    if (rank >= (ranks.get(canonicalName) ?? Number.POSITIVE_INFINITY)) continue;
+    ranks.set(canonicalName, rank);
+    fields[canonicalName] = value;
   }
   return fields;
 }

@@ -1,28 +1,31 @@
-/** Reads when an operation began and ended, from a record with two times, or with a time and a duration. */
+/** Parses the start and end of an operation, from either two timestamps or a timestamp and a duration. */
 import type { Json } from '../../lib/json.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
-import type { FieldsByPurpose } from './field-names.ts';
+import type { CanonicalFields } from './field-names.ts';
 import { readTime, readTimeRemainder } from './time.ts';
 
-/** A time as a number, and its rounding error. */
+/**
+ * A timestamp as `time + remainder`. Nanosecond timestamps exceed the precision of a double, so `remainder` holds
+ * the part that rounding removed.
+ */
 export interface Instant {
   readonly time: number;
   readonly remainder: number;
 }
 
-/** The times of an operation's call and return; without a return if there was none. */
+/** The start and end of an operation; `end` is absent if the operation never returned. */
 export interface Interval {
-  readonly call: Instant;
+  readonly start: Instant;
   readonly end?: Instant;
 }
 
 /** Nanoseconds in each unit. */
-const units = { nanoseconds: 1, microseconds: 1e3, milliseconds: 1e6, seconds: 1e9 } as const;
-const suffixes = { ns: 1, us: 1e3, µs: 1e3, ms: 1e6, s: 1e9 } as const;
+const NANOS_PER_UNIT = { nanoseconds: 1, microseconds: 1e3, milliseconds: 1e6, seconds: 1e9 } as const;
+const NANOS_PER_SUFFIX = { ns: 1, us: 1e3, µs: 1e3, ms: 1e6, s: 1e9 } as const;
 
 /**
- * Times since 1970 reveal their unit by their size. Each entry is the smallest number for a time after 1973, and the unit
- * in nanoseconds.
+ * The unit of a Unix timestamp is inferred from its magnitude. Each entry has the smallest value for a date after
+ * 1973, and the unit in nanoseconds.
  */
 const EPOCH_UNITS = [
   [1e17, 1],
@@ -32,27 +35,27 @@ const EPOCH_UNITS = [
 ] as const;
 
 /** Whether a record has the duration of its operation. */
-export function hasDuration(fields: FieldsByPurpose): boolean {
+export function hasDuration(fields: CanonicalFields): boolean {
   return parseDuration(fields) !== undefined;
 }
 
-/** @throws HistoryError if the operation ends before its call, or its duration has no plausible unit */
-export function parseInterval(record: FieldsByPurpose, line: number): Interval {
-  const begin = record.callTime ?? record.time;
-  const call = parseInstant(begin, line);
+/** @throws HistoryError if the operation ends before it starts, or its duration has no plausible unit */
+export function parseInterval(record: CanonicalFields, line: number): Interval {
+  const rawStart = record.callTime ?? record.time;
+  const start = parseInstant(rawStart, line);
   const duration = parseDuration(record);
-  const returned = record.returnTime ?? undefined;
-  if (returned === undefined)
-    return duration === undefined ? { call } : { call, end: addDuration(begin, call, duration, line) };
-  const end = parseInstant(returned, line);
-  // The zero value of Go, for a time that was not set.
-  if (end.time === 0 && call.time > 0) return { call };
-  if (end.time < call.time || (end.time === call.time && end.remainder < call.remainder))
+  const rawEnd = record.returnTime ?? undefined;
+  if (rawEnd === undefined)
+    return duration === undefined ? { start } : { start, end: addDuration(rawStart, start, duration, line) };
+  const end = parseInstant(rawEnd, line);
+  // Go programs write 0 for an end time that was never set.
+  if (end.time === 0 && start.time > 0) return { start };
+  if (end.time < start.time || (end.time === start.time && end.remainder < start.remainder))
     throw new HistoryError(
       line,
-      `the end ${formatShortValue(returned)} is before the start ${formatShortValue(begin)}; expected times of one clock`,
+      `the end ${formatShortValue(rawEnd)} is before the start ${formatShortValue(rawStart)}; expected times of one clock`,
     );
-  return { call, end };
+  return { start, end };
 }
 
 function parseInstant(time: Json | undefined, line: number): Instant {
@@ -60,38 +63,47 @@ function parseInstant(time: Json | undefined, line: number): Instant {
 }
 
 interface Duration {
-  readonly length: number;
-  /** In nanoseconds; undefined if the duration has the same unit as the times. */
-  readonly unit?: number;
+  readonly amount: number;
+  /** The unit of `amount` in nanoseconds; undefined if it is the same as that of the timestamps. */
+  readonly unitNanos?: number;
 }
 
-function parseDuration(record: FieldsByPurpose): Duration | undefined {
+function parseDuration(record: CanonicalFields): Duration | undefined {
   for (const name of ['nanoseconds', 'microseconds', 'milliseconds', 'seconds'] as const) {
-    const length = record[name];
-    if (typeof length === 'number' && length >= 0) return { length, unit: units[name] };
+    const amount = record[name];
+    if (typeof amount === 'number' && amount >= 0) return { amount, unitNanos: NANOS_PER_UNIT[name] };
   }
   const { duration } = record;
-  if (typeof duration === 'number' && duration >= 0) return { length: duration };
-  const [, length, unit] = /^(\d+(?:\.\d+)?)\s*(ns|us|\u00b5s|ms|s)$/.exec(String(duration)) ?? [];
-  return length === undefined ? undefined : { length: Number(length), unit: suffixes[unit as 'ns'] };
+  if (typeof duration === 'number' && duration >= 0) return { amount: duration };
+  const [, amount, suffix] = /^(\d+(?:\.\d+)?)\s*(ns|us|\u00b5s|ms|s)$/.exec(String(duration)) ?? [];
+  return amount === undefined
+    ? undefined
+    : { amount: Number(amount), unitNanos: NANOS_PER_SUFFIX[suffix as 'ns'] };
 }
 
-/** The end of an operation, from its call and duration. @param begin time of the call, as in the file */
+/**
+ * Computes the end of an operation from its start and duration.
+ * @param rawStart the start time as written in the file
+ */
 function addDuration(
-  begin: Json | undefined,
-  call: Instant,
-  { length, unit }: Duration,
+  rawStart: Json | undefined,
+  start: Instant,
+  { amount, unitNanos }: Duration,
   line: number,
 ): Instant {
-  // Dates are converted to microseconds, which are 1000 ns.
-  const isDate = typeof begin === 'string' && begin.includes('-');
-  const timeUnit = isDate ? 1e3 : EPOCH_UNITS.find(([min]) => call.time >= min)?.[1];
-  if ((unit === undefined && isDate) || (unit !== undefined && timeUnit === undefined))
+  // `readTime` converts dates to microseconds, so their unit is 1000 ns.
+  const isDate = typeof rawStart === 'string' && rawStart.includes('-');
+  const timestampUnitNanos = isDate ? 1e3 : EPOCH_UNITS.find(([min]) => start.time >= min)?.[1];
+  if ((unitNanos === undefined && isDate) || (unitNanos !== undefined && timestampUnitNanos === undefined))
     throw new HistoryError(
       line,
-      `a duration beside the start ${formatShortValue(begin)}; expected the time of the end, or both with a known unit`,
+      `a duration beside the start ${formatShortValue(rawStart)}; expected the time of the end, or both with a known unit`,
     );
-  const duration = unit === undefined || timeUnit === undefined ? length : (length * unit) / timeUnit;
-  const time = call.time + duration;
-  return { time, remainder: call.remainder + (duration - (time - call.time)) };
+  const duration =
+    unitNanos === undefined || timestampUnitNanos === undefined
+      ? amount
+      : (amount * unitNanos) / timestampUnitNanos;
+  const time = start.time + duration;
+  // `time - start.time` is the part of the duration that survived rounding; the rest goes into the remainder.
+  return { time, remainder: start.remainder + (duration - (time - start.time)) };
 }

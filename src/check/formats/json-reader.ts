@@ -5,7 +5,7 @@ import type { EventTable } from '../history/event-table.ts';
 import { HistoryError, shortenText } from '../history/history-error.ts';
 import { FastLineParser } from './fast-line.ts';
 import type { RawRecord } from './field-names.ts';
-import { groupByPurpose } from './field-names.ts';
+import { canonicalizeFields } from './field-names.ts';
 import type { FormatReader } from './format-reader.ts';
 import { isTruncatedRecord } from './format-reader.ts';
 import { addRecord } from './record.ts';
@@ -174,12 +174,18 @@ function findRecordList(record: RawRecord): readonly RawRecord[] | undefined {
       value.every(isObject),
   );
   if (lists.length <= 1) return lists[0];
-  const histories = lists.filter(([firstRecord = {}]) => isRecord(groupByPurpose(firstRecord)));
+  const histories = lists.filter(([firstRecord = {}]) => isRecord(canonicalizeFields(firstRecord)));
   return histories.length === 1 ? histories[0] : undefined;
 }
 
 /** Whether it may be an event or an operation. */
-function isRecord({ type, callTime, time, process, operation }: ReturnType<typeof groupByPurpose>): boolean {
+function isRecord({
+  type,
+  callTime,
+  time,
+  process,
+  operation,
+}: ReturnType<typeof canonicalizeFields>): boolean {
   return (type ?? callTime ?? time) !== undefined && (process ?? operation) !== undefined;
 }
 

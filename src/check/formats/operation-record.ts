@@ -2,8 +2,8 @@ import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
-import type { FieldsByPurpose } from './field-names.ts';
-import { groupByPurpose } from './field-names.ts';
+import type { CanonicalFields } from './field-names.ts';
+import { canonicalizeFields } from './field-names.ts';
 import { isCas, isProcess, parseKey, toCasPair } from './field-values.ts';
 import { parseInterval } from './interval.ts';
 import type { Status } from './status.ts';
@@ -16,7 +16,7 @@ const porcupineVerbs = ['get', 'put', 'append'];
  * Converts an operation with the times of its call and return to two events. If it never returned, or ended
  * with an ambiguous error, its result is unknown.
  */
-export function addOperation(table: EventTable, record: FieldsByPurpose, line: number): void {
+export function addOperation(table: EventTable, record: CanonicalFields, line: number): void {
   const interval = parseInterval(record, line);
   const request = toFields(record.input);
   const key = parseKey(request.key ?? record.key, line);
@@ -31,9 +31,9 @@ export function addOperation(table: EventTable, record: FieldsByPurpose, line: n
     verb,
     key,
     isReadVerb(verb) ? undefined : input,
-    interval.call.time,
+    interval.start.time,
     line,
-    interval.call.remainder,
+    interval.start.remainder,
   );
   table.isOrderedByTime = true;
   if ((record.callTime ?? undefined) === undefined)
@@ -63,8 +63,8 @@ function isReadVerb(verb: string): boolean {
 /** A compare-and-set that returned false did not happen. */
 function parseOutcome(
   verb: string,
-  record: FieldsByPurpose,
-  response: FieldsByPurpose,
+  record: CanonicalFields,
+  response: CanonicalFields,
   line: number,
 ): Status {
   if (response.unknown === true) return 'info';
@@ -78,10 +78,10 @@ function parseOutcome(
 }
 
 /** Arguments or results may consist of the value alone. */
-function toFields(value: Json | undefined): FieldsByPurpose {
+function toFields(value: Json | undefined): CanonicalFields {
   if (value === undefined) return {};
   if (value === null || typeof value !== 'object' || isList(value)) return { value };
-  return groupByPurpose(value);
+  return canonicalizeFields(value);
 }
 
 function parseVerb(verbOrNumber: Json | undefined, line: number): string {

@@ -5,7 +5,7 @@ import type { EventTable } from '../history/event-table.ts';
 import { eventTypes } from '../history/event-table.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import type { RawRecord } from './field-names.ts';
-import { groupByPurpose } from './field-names.ts';
+import { canonicalizeFields } from './field-names.ts';
 import { isCas, isProcess, parseKey, toCasPair } from './field-values.ts';
 import { hasDuration } from './interval.ts';
 import { addOperation } from './operation-record.ts';
@@ -24,7 +24,7 @@ const EVENT_TYPES_BY_NAME = new Map<Json | undefined, EventType>([
 export function addRecord(table: EventTable, members: RawRecord, line: number): void {
   const type = EVENT_TYPES_BY_NAME.get(members.type) ?? EVENT_TYPES_BY_NAME.get(normalizeWord(members.type));
   if (type === undefined) {
-    const fields = groupByPurpose(members);
+    const fields = canonicalizeFields(members);
     const isOperation =
       (fields.callTime ?? null) !== null || ((fields.time ?? null) !== null && hasDuration(fields));
     if (isOperation) addOperation(table, fields, line);
@@ -35,7 +35,7 @@ export function addRecord(table: EventTable, members: RawRecord, line: number): 
   let { process, key, value, time } = members;
   let operation = members.operation ?? members.f;
   if (process === undefined || (operation === undefined && type === 'invoke')) {
-    const fields = groupByPurpose(members);
+    const fields = canonicalizeFields(members);
     process ??= fields.process;
     operation ??= fields.operation;
     key ??= fields.key;
@@ -44,7 +44,7 @@ export function addRecord(table: EventTable, members: RawRecord, line: number): 
   }
   if (process === 'nemesis') return;
   if (!isPair(value) && typeof operation === 'string' && isCas(operation))
-    value = toCasPair(groupByPurpose(members)) ?? value;
+    value = toCasPair(canonicalizeFields(members)) ?? value;
   if (process === undefined && isTransaction(value))
     throw new HistoryError(
       line,
@@ -75,7 +75,7 @@ export function addRecord(table: EventTable, members: RawRecord, line: number): 
 function parseEndType(members: RawRecord, verb: string | undefined, line: number): EventType {
   if (normalizeWord(members.type) === 'ok')
     return isError(members['error']) && (members.value ?? null) === null ? 'info' : 'ok';
-  const { outcome, error } = groupByPurpose(members);
+  const { outcome, error } = canonicalizeFields(members);
   if (outcome === undefined) return isError(error) ? 'info' : 'ok';
   const endType = parseStatus(outcome, line);
   if (endType !== 'missing') return endType;

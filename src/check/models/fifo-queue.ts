@@ -1,7 +1,7 @@
 import { holds } from '../verdict.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import { findDisorder } from './queue/fifo-order.ts';
-import { queueVerbs, readQueue } from './queue/queue-operations.ts';
+import { classifyQueueOperations, queueVerbs } from './queue/queue-operations.ts';
 import { searchQueue } from './queue/queue-search.ts';
 import { hasUniqueValues, isMatchPossible, matchElements } from './queue/queued-elements.ts';
 import { findUnmatchedDequeue } from './unordered-queue.ts';
@@ -18,7 +18,7 @@ export const fifoQueue = {
 } as const satisfies ObjectModel;
 
 function judgeQueue(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
-  const queue = readQueue(operations, options);
+  const queue = classifyQueueOperations(operations, options);
   const unmatched = findUnmatchedDequeue(queue.dequeued, queue.enqueues);
   if (unmatched !== undefined) return unmatched;
   const elements = matchElements(queue);

@@ -4,7 +4,7 @@ import { getAmount, getInitialValue, getReadValue, judgeReads } from './counter.
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import type { SearchedObject } from './search/search-objects.ts';
 import { searchObjects } from './search/search-objects.ts';
-import { createTimeline, findFirstToEnd, returnPosition } from './timeline.ts';
+import { createTimeline, findFirstToReturn, returnPosition } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 
 /** A linearizable counter: each read returns the exact value at one moment between its call and its end. */
@@ -87,7 +87,7 @@ function judgeSingleAmount(operations: ObjectHistory, options: ModelOptions): Mo
     if (requiredSteps < (stepsAtCall.get(operation) ?? 0))
       return createStaleReadVerdict(operations, operation, amount);
     for (; steps < requiredSteps; steps++) {
-      const nextAdd = findFirstToEnd(pending);
+      const nextAdd = findFirstToReturn(pending);
       if (nextAdd !== undefined) pending.delete(nextAdd);
     }
   }

@@ -2,7 +2,7 @@ import type { ClientOperation } from '../operation.ts';
 import { holds } from '../verdict.ts';
 import { findLockPeriods, findOverlap, groupByOwner, isSequential } from './lock-periods.ts';
 import type { ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
-import { createTimeline, findFirstToEnd } from './timeline.ts';
+import { createTimeline, findFirstToReturn } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 
 /** Knossos's `mutex`: acquires and releases alternate, no matter which process calls them. */
@@ -54,7 +54,7 @@ function judgeAlternation(operations: ObjectHistory): ModelVerdict {
     if (!pending[kind].delete(operation)) continue;
     const isLocked = effectiveOperations.at(-1)?.f === 'acquire';
     if (isLocked === (kind === 'acquire')) {
-      const opposite = findFirstToEnd(pending[isLocked ? 'release' : 'acquire']);
+      const opposite = findFirstToReturn(pending[isLocked ? 'release' : 'acquire']);
       if (opposite === undefined) return createTurnVerdict(effectiveOperations, operation);
       pending[isLocked ? 'release' : 'acquire'].delete(opposite);
       effectiveOperations.push(opposite);

@@ -1,6 +1,6 @@
 import { holds } from '../verdict.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
-import { queueVerbs, readQueue } from './queue/queue-operations.ts';
+import { classifyQueueOperations, queueVerbs } from './queue/queue-operations.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 
 /**
@@ -19,7 +19,7 @@ export const totalQueue = {
 } as const satisfies ObjectModel;
 
 function judgeTotals(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
-  const { enqueues, dequeued, openDequeues } = readQueue(operations, options);
+  const { enqueues, dequeued, indeterminateDequeues } = classifyQueueOperations(operations, options);
   const dequeueCounts = new Map<string, number>();
   for (const { value, operation } of dequeued) {
     if (!enqueues.has(value))
@@ -32,7 +32,7 @@ function judgeTotals(operations: ObjectHistory, options: ModelOptions): ModelVer
     // Each dequeue accounts for one enqueue, so the next one is the first without a dequeue.
     const lost = successfulEnqueues[times];
     if (lost === undefined) continue;
-    const doubt = openDequeues.length === 0 ? '' : ', unless a dequeue without an answer took it';
+    const doubt = indeterminateDequeues.length === 0 ? '' : ', unless a dequeue without an answer took it';
     const why =
       times === 0
         ? `${value} was enqueued and never came out${doubt}`

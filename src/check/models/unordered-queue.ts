@@ -4,7 +4,7 @@ import { holds, undecided } from '../verdict.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import { findNeverEmpty } from './queue/never-empty.ts';
 import type { DequeuedElement } from './queue/queue-operations.ts';
-import { queueVerbs, readQueue } from './queue/queue-operations.ts';
+import { classifyQueueOperations, queueVerbs } from './queue/queue-operations.ts';
 import { hasUniqueValues, isMatchPossible, matchElements } from './queue/queued-elements.ts';
 import { returnPosition } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
@@ -23,7 +23,7 @@ export const unorderedQueue = {
 } as const satisfies ObjectModel;
 
 function judgeOrigins(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
-  const queue = readQueue(operations, options);
+  const queue = classifyQueueOperations(operations, options);
   const unmatched = findUnmatchedDequeue(queue.dequeued, queue.enqueues);
   if (unmatched !== undefined || queue.emptyDequeues.length === 0) return unmatched ?? holds;
   const elements = matchElements(queue);

@@ -4,7 +4,7 @@ import type { Answer } from '../../client/answer.ts';
 import { Client } from '../../client/client.ts';
 import { OptionsError, UnansweredError, UnreachableError } from '../../client/errors.ts';
 import { findLossyNumber } from '../../live/rest/lossy-number.ts';
-import { readVariable } from '../environment.ts';
+import { readEnvironmentVariable } from '../environment.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { err, out } from '../output.ts';
@@ -21,8 +21,8 @@ export interface ClientFlags {
 /** @throws UserError */
 export function createClient({
   at,
-  token = readVariable('ORRERY_TOKEN'),
-  tlsCa = readVariable('ORRERY_TLS_CA'),
+  token = readEnvironmentVariable('ORRERY_TOKEN'),
+  tlsCa = readEnvironmentVariable('ORRERY_TLS_CA'),
 }: ClientFlags): Client {
   if (at.includes('@'))
     throw badUsage('--at contains an @; allowed: host:port, with the token in --token or ORRERY_TOKEN');

@@ -1,6 +1,6 @@
 /** The commands that send requests to a running cluster. */
 import type { Argv } from 'yargs';
-import { readVariable } from '../environment.ts';
+import { readEnvironmentVariable } from '../environment.ts';
 import type { GlobalFlags } from './flags.ts';
 import { defineCommand, textFlag } from './flags.ts';
 
@@ -13,7 +13,7 @@ export const declareCluster = (parser: Argv<GlobalFlags>, defaultAddress: string
     .option('at', {
       type: 'string',
       requiresArg: true,
-      default: readVariable('ORRERY_AT') ?? defaultAddress,
+      default: readEnvironmentVariable('ORRERY_AT') ?? defaultAddress,
       describe: `${describe}; or ORRERY_AT`,
     })
     .option('token', textFlag('token of the cluster; or ORRERY_TOKEN'))

@@ -10,14 +10,11 @@ const MAX_RUNS = 1_000_000;
 const declareFlags = (parser: Argv<GlobalFlags>) =>
   parser
     .positional('run', { type: 'string', describe: 'folder of a run that failed, or a testcase file' })
-    .option('seed', textFlag('random seed under which it fails', 'of the run or testcase'))
+    .option('seed', textFlag('random seed of the failing run', 'of the run or testcase'))
     .option('out', textFlag('file to write', 'in testcases/regression/'))
-    .option('checker', textFlag('checker whose failure to keep', 'the first that fails'))
-    .option('runs', textFlagWithDefault('limit of runs', '5000'))
-    .option(
-      'time',
-      textFlagWithDefault('time limit, such as 90s or 1h; the best found by then is written', '5m'),
-    )
+    .option('checker', textFlag('checker that must keep failing', 'the first that fails'))
+    .option('runs', textFlagWithDefault('maximum number of runs', '5000'))
+    .option('time', textFlagWithDefault('time limit, such as 90s or 1h; writes the best result so far', '5m'))
     .epilogue(
       formatExamples(
         ['shrink out/storm/17', 'write a small testcase that fails as this run did'],

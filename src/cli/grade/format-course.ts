@@ -6,8 +6,8 @@ import { formatShare } from '../../report/terminal/points.ts';
 import type { Cell } from '../../report/terminal/table.ts';
 import { formatTable } from '../../report/terminal/table.ts';
 import { printable } from '../../trace/format/name.ts';
-import type { CourseCell, CourseLine, CourseVerdict } from './course-line.ts';
-import { COURSE_VERDICTS, sumPoints, worstVerdict } from './course-line.ts';
+import type { CourseCell, CourseRow, CourseVerdict } from './course-table.ts';
+import { COURSE_VERDICTS, sumPoints, worstVerdict } from './course-table.ts';
 
 const VERDICT_NAMES: Readonly<Record<CourseVerdict, string>> = {
   holds: 'passed',
@@ -18,7 +18,7 @@ const VERDICT_NAMES: Readonly<Record<CourseVerdict, string>> = {
 };
 
 /** Formats a line for each log or student with mark, points and first remark, and a line with the totals. */
-export function formatCourse(lines: readonly CourseLine[], paint: Paint): readonly string[] {
+export function formatCourse(lines: readonly CourseRow[], paint: Paint): readonly string[] {
   const marks: Readonly<Record<CourseVerdict, Cell>> = {
     holds: { text: '✓', paint: paint.good },
     undecided: { text: '–', paint: paint.faint },
@@ -47,7 +47,7 @@ export function formatCourse(lines: readonly CourseLine[], paint: Paint): readon
 }
 
 /** Formats the lines as a table for spreadsheets, with all remarks. */
-export function formatCourseCsv(lines: readonly CourseLine[]): string {
+export function formatCourseCsv(lines: readonly CourseRow[]): string {
   const testcases = listTestcases(lines);
   const paths = lines.some(({ path }) => path !== undefined) ? ['path'] : [];
   const head = ['student', ...paths, 'points', 'of', 'verdict', ...testcases, 'remarks'];
@@ -68,8 +68,8 @@ export function formatCourseCsv(lines: readonly CourseLine[]): string {
 }
 
 /** The names of the testcases, if each line has several. */
-function listTestcases([line]: readonly CourseLine[]): readonly string[] {
-  return line === undefined || line.cells.length < 2 ? [] : line.cells.map(({ as }) => as);
+function listTestcases([line]: readonly CourseRow[]): readonly string[] {
+  return line === undefined || line.cells.length < 2 ? [] : line.cells.map(({ testcase }) => testcase);
 }
 
 /** Lists each remark once, with the testcases that it concerns unless it concerns all. */
@@ -78,10 +78,10 @@ function groupRemarks(
   getParts: (remark: CourseCell['remarks'][number]) => readonly string[],
 ): readonly string[] {
   const testcases = new Map<string, string[]>();
-  for (const { as, remarks } of cells)
+  for (const { testcase, remarks } of cells)
     for (const remark of remarks) {
       const remarkText = getParts(remark).join(': ');
-      testcases.set(remarkText, [...(testcases.get(remarkText) ?? []), as]);
+      testcases.set(remarkText, [...(testcases.get(remarkText) ?? []), testcase]);
     }
   return [...testcases].map(([remarkText, names]) =>
     names.length === cells.length ? remarkText : `${names.join(', ')}: ${remarkText}`,
@@ -94,7 +94,7 @@ function createShareCell(cells: readonly CourseCell[]): Cell {
 }
 
 /** `4 logs: 1 unreadable, 1 failed, 2 passed; 86 of 120 points` */
-function formatSums(lines: readonly CourseLine[]): string {
+function formatSums(lines: readonly CourseRow[]): string {
   const verdicts = lines.map(({ cells }) => worstVerdict(cells));
   const counts = COURSE_VERDICTS.flatMap((verdict) => {
     const lineCount = verdicts.filter((worst) => worst === verdict).length;

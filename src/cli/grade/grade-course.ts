@@ -3,8 +3,8 @@ import { basename, join, parse, relative, sep } from 'node:path';
 import { findSubject } from '../../check/points/subject.ts';
 import { must } from '../../lib/assert.ts';
 import { badInput, UserError } from '../user-error.ts';
-import type { CourseLine, CourseLog } from './course-line.ts';
-import { createCell } from './course-line.ts';
+import type { CourseLog, CourseRow } from './course-table.ts';
+import { createCell } from './course-table.ts';
 import type { LogFolder } from './find-logs.ts';
 import type { LogGrading, RunLines } from './judge-log.ts';
 import { judgeLog } from './judge-log.ts';
@@ -12,7 +12,7 @@ import { parseDownloadedName } from './log-path.ts';
 
 export interface GradedCourse {
   readonly logs: readonly CourseLog[];
-  readonly lines: readonly CourseLine[];
+  readonly lines: readonly CourseRow[];
 }
 
 /** The rules that apply to all logs of a course. */

@@ -4,7 +4,7 @@ import { list } from '../../lib/words.ts';
 import type { LoggedRun } from '../../trace/classic/run-finder.ts';
 import { RunFinder } from '../../trace/classic/run-finder.ts';
 import { UserError } from '../user-error.ts';
-import type { CourseLog } from './course-line.ts';
+import type { CourseLog } from './course-table.ts';
 import type { GradingRules } from './grade-course.ts';
 import { judgeCourseLog } from './grade-course.ts';
 import { notALogError, withoutPosition } from './judge-log.ts';

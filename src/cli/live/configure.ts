@@ -6,7 +6,7 @@ import type { Configuration, ConfigurationSource } from '../../live/configuratio
 import { readConfiguration, toKebabCase } from '../../live/configuration.ts';
 import { SETTINGS } from '../../live/node-settings.ts';
 import { ServeError } from '../../live/serve-error.ts';
-import { readVariable } from '../environment.ts';
+import { readEnvironmentVariable } from '../environment.ts';
 import { parseInteger } from '../parse-number.ts';
 import { describeSystemError, isSystemError } from '../system-error.ts';
 import { badInput, badUsage } from '../user-error.ts';
@@ -79,7 +79,8 @@ function listSources(
   { config, ...flags }: Flags,
   environment: NodeJS.ProcessEnv,
 ): readonly ConfigurationSource[] {
-  const file = typeof config === 'string' ? config : readVariable(`${ENVIRONMENT_PREFIX}CONFIG`, environment);
+  const file =
+    typeof config === 'string' ? config : readEnvironmentVariable(`${ENVIRONMENT_PREFIX}CONFIG`, environment);
   return [readFlags(flags), readEnvironment(environment), ...(file === undefined ? [] : [readFile(file)])];
 }
 
@@ -100,7 +101,7 @@ function readEnvironment(environment: NodeJS.ProcessEnv): ConfigurationSource {
   const names = new Map([...SETTING_NAMES, 'config'].map((name) => [formatVariableName(name), name]));
   const values: Record<string, string> = {};
   for (const variable of Object.keys(environment)) {
-    const value = readVariable(variable, environment);
+    const value = readEnvironmentVariable(variable, environment);
     if (value === undefined || !variable.startsWith(ENVIRONMENT_PREFIX)) continue;
     if (KUBERNETES_VARIABLE.test(`${variable}=${value}`)) continue;
     const name = names.get(variable);

@@ -24,7 +24,7 @@ export interface RunPlan {
   readonly scenario: Scenario;
   /** Checks the expectations of the scenario. Undefined for a classic testcase, which is judged by points only. */
   readonly judge: Judge | undefined;
-  /** Folder for the files of the run; undefined: none are written. */
+  /** The output folder of the run; undefined to write no files. */
   readonly folder: string | undefined;
   /** Whether every event is written to `trace.ndjson`. */
   readonly trace: boolean;
@@ -33,19 +33,20 @@ export interface RunPlan {
   readonly execute?: (scenario: Scenario, listeners: RunListeners) => SimulatedRun;
 }
 
-/** Runs a scenario once and judges it, for the command line and the library. */
+/** Runs a scenario once and judges it. Shared by the CLI and the library. */
 export function runTestcase(plan: RunPlan): ScenarioResult {
   const { testcase, scenario, judge, execute = simulateRun } = plan;
   const folder = plan.folder === undefined ? undefined : new RunFolder(plan.folder);
   const grader = scenario.grading === undefined ? undefined : new LogGrader(scenario.grading);
-  const history = judge ?? new ClientHistory(chooseHistoryFamily(scenario));
+  // Converts trace events to client history events. A judge already does this, so reuse it if there is one.
+  const historyBuilder = judge ?? new ClientHistory(chooseHistoryFamily(scenario));
   const requestCounter = new RequestCounter();
   const skippedActs: Extract<RareEvent, { kind: 'act-skipped' }>[] = [];
   const files = folder === undefined ? undefined : openFiles(folder, plan);
   if (folder !== undefined) scenario.protocol?.runner?.saveLogs(join(folder.path, 'node-logs'));
-  let simulated: SimulatedRun;
+  let simulatedRun: SimulatedRun;
   try {
-    simulated = execute(scenario, {
+    simulatedRun = execute(scenario, {
       ...files?.logs,
       ...(grader === undefined
         ? {}
@@ -56,7 +57,7 @@ export function runTestcase(plan: RunPlan): ScenarioResult {
             },
           }),
       onRareEvent: (event) => {
-        const clientEvent = history.add(event);
+        const clientEvent = historyBuilder.add(event);
         if (clientEvent !== undefined) {
           requestCounter.add(clientEvent);
           files?.history?.add(formatHistoryEvent(clientEvent));
@@ -66,12 +67,12 @@ export function runTestcase(plan: RunPlan): ScenarioResult {
       },
     });
   } finally {
-    // Also after an error, since the events before it show its cause.
+    // Flush even if the run threw, since the preceding events show the cause.
     files?.history?.flush();
     files?.trace?.flush();
     folder?.close();
   }
-  const judged = judge?.end();
+  const judgement = judge?.end();
   const points = grader?.end();
   const callDurations = judge?.measureCalls();
   const { title, why, source, seed, remarks } = scenario;
@@ -86,22 +87,25 @@ export function runTestcase(plan: RunPlan): ScenarioResult {
     remarks,
     skipped: skippedActs,
     verdict:
-      judged === undefined ? getPointsVerdict(must(points, 'points')) : getScenarioVerdict(judged, points),
-    rows: judged?.rows ?? [],
+      judgement === undefined
+        ? getPointsVerdict(must(points, 'points'))
+        : getScenarioVerdict(judgement, points),
+    rows: judgement?.rows ?? [],
     points,
+    // `answers` and `calls` are the released names of these fields.
     answers: requestCounter.counts(),
     ...(callDurations === undefined ? {} : { calls: callDurations }),
-    ...simulated,
+    ...simulatedRun,
   };
-  folder?.finish(judged === undefined ? formatClassic(result) : formatClaims(result));
+  folder?.finish(judgement === undefined ? formatClassicResult(result) : formatScenarioResult(result));
   return result;
 }
 
-function formatClassic(result: ScenarioResult): string {
+function formatClassicResult(result: ScenarioResult): string {
   return formatClassicJson({ ...result, points: must(result.points, 'points') });
 }
 
-function formatClaims(result: ScenarioResult): string {
+function formatScenarioResult(result: ScenarioResult): string {
   return formatScenarioJson(result, (event) => JSON.parse(formatTraceLine(event)) as unknown);
 }
 
@@ -121,7 +125,7 @@ function openFiles(folder: RunFolder, { scenario, judge, trace: isTraced }: RunP
     logs: {
       ...(dbgLog === undefined ? {} : { dbgLog }),
       ...(judge === undefined
-        ? { statsLog: folder.open('stats.log'), messageCount: folder.open('msgcount.log') }
+        ? { statsLog: folder.open('stats.log'), messageCountLog: folder.open('msgcount.log') }
         : {}),
       ...(trace === undefined ? {} : { onEvent: (event) => trace.add(formatTraceLine(event)) }),
     },

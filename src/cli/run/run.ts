@@ -14,7 +14,7 @@ import { runAndWriteReport } from '../report/write-report.ts';
 import { formatRunCommand } from '../testcase/open-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { loadTestcases } from '../testcase/testcase.ts';
-import { describeActs } from './describe-acts.ts';
+import { createActDetails } from './act-details.ts';
 import type { RunPrinter } from './run-printer.ts';
 import { PRINTERS } from './run-printer.ts';
 import { runTestcase } from './run-testcase.ts';
@@ -82,7 +82,7 @@ function runAndPrint(
   for (const line of printer.formatHead(testcase.name, scenario, paint)) print(line);
   const folder = join(options.out, testcase.name, `${seed}`);
   const nameHosts = createRenamer(scenario);
-  const acts = new ActFormatter(describeActs(scenario), paint);
+  const acts = new ActFormatter(createActDetails(scenario), paint);
   const printAct = (line: string): void => print(nameHosts(line));
   const result = runTestcase({
     testcase,

@@ -16,7 +16,7 @@ export type WriteChunk = (chunk: string) => void;
 export interface RunListeners {
   readonly dbgLog?: WriteChunk;
   readonly statsLog?: WriteChunk;
-  readonly messageCount?: WriteChunk;
+  readonly messageCountLog?: WriteChunk;
   readonly onRareEvent?: (event: RareEvent) => void;
   readonly onEvent?: (event: TraceEvent) => void;
 }
@@ -28,10 +28,10 @@ export interface SimulatedRun {
 
 /** Simulates a scenario to its end. The listeners cannot influence the run. */
 export function simulateRun(scenario: Scenario, listeners: RunListeners): SimulatedRun {
-  const { statsLog, messageCount, onEvent } = listeners;
+  const { statsLog, messageCountLog, onEvent } = listeners;
   const dbgLog = listeners.dbgLog === undefined ? undefined : new DbgLog(listeners.dbgLog);
   const stats = statsLog === undefined ? undefined : new LineBuffer(statsLog);
-  const table = messageCount === undefined ? undefined : new MessageCount(scenario.hosts.length);
+  const table = messageCountLog === undefined ? undefined : new MessageCount(scenario.hosts.length);
   const recorder = new Recorder({
     onRareEvent: (event) => {
       dbgLog?.add(event);
@@ -48,9 +48,9 @@ export function simulateRun(scenario: Scenario, listeners: RunListeners): Simula
     dbgLog?.end();
     stats?.flush();
   }
-  if (messageCount !== undefined && table !== undefined) {
+  if (messageCountLog !== undefined && table !== undefined) {
     recorder.digest.flush();
-    const lines = new LineBuffer(messageCount);
+    const lines = new LineBuffer(messageCountLog);
     // The buffer adds the line end that each chunk has already.
     for (const chunk of table.chunks(scenario.endTick)) lines.add(chunk.slice(0, -1));
     lines.flush();

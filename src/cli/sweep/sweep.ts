@@ -31,8 +31,8 @@ import { createHeader, readJournalToResume, requireNoInterruptedSweep, summaryPa
 import { shrinkFailures } from './shrink-failures.ts';
 import { createLocalExecutor } from './spawn-worker.ts';
 
-/** Refuses custom protocols with a queue, which does not send their code to other machines. */
-function requireNoProtocols(testcases: readonly Testcase[], queue: string | undefined): void {
+/** Custom protocols cannot be swept on a queue, because their code is not sent to the other machines. */
+function rejectCustomProtocolsOnQueue(testcases: readonly Testcase[], queue: string | undefined): void {
   const customTestcase = testcases.find(({ source }) => source.program !== undefined);
   if (queue !== undefined && customTestcase !== undefined)
     throw badUsage(
@@ -45,30 +45,33 @@ export async function sweepTestcases(flags: SweepFlags): Promise<ExitStatus> {
   const testcases = findTestcases(flags.paths, FOLDER_ENDINGS).map(loadTestcase);
   const paint = await choosePaint(flags.colour);
   const folder = join(flags.out, 'sweep', formatSweepName(flags.paths));
-  const previous = flags.resume ? readJournalToResume(folder) : undefined;
+  const resumedJournal = flags.resume ? readJournalToResume(folder) : undefined;
   const { junit, queue } = flags;
-  requireNoProtocols(testcases, queue);
-  const headerWithoutQueue = createHeader(flags, testcases, previous);
-  if (previous === undefined)
-    await explainIoError(folder, () => requireNoInterruptedSweep(folder, headerWithoutQueue));
+  rejectCustomProtocolsOnQueue(testcases, queue);
+  const headerWithoutQueue = createHeader(flags, testcases, resumedJournal);
+  if (resumedJournal === undefined)
+    await withIoErrorMessage(folder, () => requireNoInterruptedSweep(folder, headerWithoutQueue));
   const header =
     queue === undefined ? headerWithoutQueue : { ...headerWithoutQueue, queue: createQueueName() };
   const broker = queue === undefined ? undefined : await connectToRedis(queue);
-  if (junit !== undefined) await explainIoError(junit, () => closeSync(openSync(junit, 'a')));
+  // Fail now, and not after a long sweep, if the JUnit file is not writable. Mode 'a' keeps its content.
+  if (junit !== undefined) await withIoErrorMessage(junit, () => closeSync(openSync(junit, 'a')));
   const progress = new ProgressPrinter(flags.timeMs);
-  const summary = await explainIoError(folder, () =>
-    runSweep(flags, { testcases, header, previous, folder, broker }, progress),
+  const summary = await withIoErrorMessage(folder, () =>
+    runSweep(flags, { testcases, header, resumedJournal, folder, broker }, progress),
   ).finally(() => {
     progress.end();
     broker?.close();
   });
   const report = createSweepReport(summary, testcases);
-  await explainIoError(folder, () => writeFileSync(summaryPath(folder), formatSweepJson(report)));
+  await withIoErrorMessage(folder, () => writeFileSync(summaryPath(folder), formatSweepJson(report)));
   if (junit !== undefined)
-    await explainIoError(junit, () => writeFileSync(junit, formatJUnit(report, progress.throughput.millis)));
+    await withIoErrorMessage(junit, () =>
+      writeFileSync(junit, formatJUnit(report, progress.throughput.millis)),
+    );
   const shouldShrink = flags.shrink && summary.ended !== 'stopped';
   const shrunk = shouldShrink
-    ? await explainIoError(folder, () => shrinkFailures(report, testcases, folder, flags))
+    ? await withIoErrorMessage(folder, () => shrinkFailures(report, testcases, folder, flags))
     : [];
   if (flags.json) out.write(formatSweepJson(report));
   else {
@@ -88,25 +91,30 @@ const EXIT_STATUSES: Readonly<Record<SweepReport['verdict'], ExitStatus>> = {
 interface PreparedSweep {
   readonly testcases: readonly Testcase[];
   readonly header: JournalHeader;
-  readonly previous: StoredJournal | undefined;
+  readonly resumedJournal: StoredJournal | undefined;
   readonly folder: string;
   readonly broker: Broker | undefined;
 }
 
-/** Runs until all is done, the time limit is reached, or Ctrl-C. A second Ctrl-C kills this process. */
+/**
+ * Runs until all seeds are done, the time limit is reached, or the user presses Ctrl-C. A second Ctrl-C kills the
+ * process.
+ */
 async function runSweep(
   flags: SweepFlags,
   prepared: PreparedSweep,
   progress: ProgressPrinter,
 ): Promise<SweepSummary> {
-  const { testcases, header, previous, folder, broker } = prepared;
+  const { testcases, header, resumedJournal, folder, broker } = prepared;
   const abortController = new AbortController();
   const abort = (): void => abortController.abort();
   makeFolder(folder);
   const previousQueue = readQueueName(folder);
   rmSync(summaryPath(folder), { force: true });
   const journal =
-    previous === undefined ? Journal.create(folder, header) : Journal.resume(folder, previous, header);
+    resumedJournal === undefined
+      ? Journal.create(folder, header)
+      : Journal.resume(folder, resumedJournal, header);
   process.once('SIGINT', abort);
   process.once('SIGTERM', abort);
   try {
@@ -117,14 +125,14 @@ async function runSweep(
       journal,
       timeMs: flags.timeMs,
       previous: hasNoQueuedResults
-        ? previous
-        : await fetchQueuedResults(broker, previousQueue, journal, previous),
+        ? resumedJournal
+        : await fetchQueuedResults(broker, previousQueue, journal, resumedJournal),
       // With a queue, other processes run the batches.
       workers: broker === undefined ? flags.workers : 1,
       executor:
         broker === undefined
           ? createLocalExecutor(testcases, flags)
-          : announceToQueue(flags, header, broker, progress),
+          : startQueueExecutor(flags, header, broker, progress),
       stop: abortController.signal,
       onProgress: (state) => progress.update(state),
     });
@@ -135,7 +143,8 @@ async function runSweep(
   }
 }
 
-function announceToQueue(
+/** Prints the command that starts a worker, and returns an executor that submits batches to the queue. */
+function startQueueExecutor(
   flags: SweepFlags,
   header: JournalHeader,
   broker: Broker,
@@ -146,10 +155,10 @@ function announceToQueue(
   return createQueueExecutor(broker, header, { name: formatSweepName(flags.paths), runTimeoutMs }, progress);
 }
 
-/** Turns errors of the file system and of Redis into messages that tell the user what to change. */
-async function explainIoError<T>(path: string, write: () => T): Promise<Awaited<T>> {
+/** Runs `action`, and converts file system and Redis errors to user errors that say what to change. */
+async function withIoErrorMessage<T>(path: string, action: () => T): Promise<Awaited<T>> {
   try {
-    return await write();
+    return await action();
   } catch (error) {
     if (error instanceof Error && error.name === 'ReplyError')
       throw badInput(`Redis refused a command of the sweep: ${error.message}`);

@@ -3,7 +3,7 @@ import type { Paint } from '../../report/terminal/paint.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { ERASE_LINE, err, out } from '../output.ts';
-import { describeActs } from '../run/describe-acts.ts';
+import { createActDetails } from '../run/act-details.ts';
 
 const TERMINAL_INTERVAL_MS = 200;
 const LOG_INTERVAL_MS = 10_000;
@@ -20,7 +20,7 @@ export class TortureProgress {
 
   constructor(scenario: Scenario, paint: Paint) {
     this.#endTick = scenario.endTick;
-    this.#acts = new ActFormatter(describeActs(scenario), paint);
+    this.#acts = new ActFormatter(createActDetails(scenario), paint);
     this.#timer = setInterval(
       () => this.#printProgress(),
       this.#isTerminal ? TERMINAL_INTERVAL_MS : LOG_INTERVAL_MS,

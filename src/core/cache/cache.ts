@@ -5,7 +5,7 @@ import type { Message } from '../message.ts';
 import type { Operation } from '../operation.ts';
 import type { StoredRecord } from '../record.ts';
 import { isExpired } from '../record.ts';
-import { readResult, replyToClient } from '../replication/client-reply.ts';
+import { replyToClient, toReadResult } from '../replication/client-reply.ts';
 import { findQuorum } from '../replication/key-quorum.ts';
 import { targetIncarnations } from '../replication/target-incarnations.ts';
 import type { RingView } from '../ring/ring-view.ts';
@@ -139,7 +139,7 @@ export class Cache {
     const { record } = copy;
     replyToClient(
       { request, operation, replicas: [], cached: true },
-      readResult(record),
+      toReadResult(record),
       record?.version,
       effects,
     );
@@ -154,7 +154,7 @@ export class Cache {
       this.#keepCopy(query, record, effects);
     if (operation === undefined) return;
     const { replicas } = quorumOfKey;
-    replyToClient({ request: number, operation, replicas }, readResult(record), record?.version, effects);
+    replyToClient({ request: number, operation, replicas }, toReadResult(record), record?.version, effects);
   }
 
   #keepCopy(

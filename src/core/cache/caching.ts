@@ -39,7 +39,7 @@ export class Caching {
       now: now(),
       send: (...options) => log.send(...options),
     });
-    log.holdsBack = (acknowledgement) => this.directory.holdsBack(acknowledgement);
+    log.interceptAcknowledgement = (acknowledgement) => this.directory.holdsBack(acknowledgement);
     store.onAppended = (record) => this.directory.recordAppended(record, now(), effects);
     store.addListener((_, __, record) => {
       if (record !== undefined) this.directory.recordDurable(record, now(), effects);

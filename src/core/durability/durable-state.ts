@@ -1,5 +1,5 @@
 import { unreachable } from '../../lib/assert.ts';
-import type { NamedIncarnation } from '../identity/identity-message.ts';
+import type { ProcessIdentity } from '../identity/identity-message.ts';
 import { fromProcessEntry, toProcessEntry } from '../identity/process-entry.ts';
 import type { Key, NodeId } from '../ids.ts';
 import type { LogEntry } from '../log-entry.ts';
@@ -51,7 +51,7 @@ export class DurableState {
    */
   readonly relearnedIncarnations = new Map<NodeId, number>();
   /** The newest process that each node is known to run as, this node included. */
-  readonly processes = new Map<NodeId, NamedIncarnation>();
+  readonly processes = new Map<NodeId, ProcessIdentity>();
   /** The highest counter of all versions and ballots in the log, including those that were deleted since. */
   counter = 0;
   /** Called after each change of a record. */
@@ -76,6 +76,11 @@ export class DurableState {
       this.changeRequests.size +
       Number(this.counter > 0);
     return recordEntries + epochEntries + otherEntries + this.lostEntryCount + this.#purgeFloors.size;
+  }
+
+  /** Whether the disk has lost an entry whose key is unknown. That entry could have been anything, even a vote. */
+  get hasUnidentifiedLoss(): boolean {
+    return this.lostKeys.has(undefined);
   }
 
   apply(entry: LogEntry): void {
@@ -160,7 +165,7 @@ export class DurableState {
    * epoch that it may have voted on: up to the one after the newest epoch that it can have known.
    */
   #clearLosses(): void {
-    if (this.lostKeys.has(undefined)) this.abstainUpTo = (this.epoch?.number ?? 0) + 2;
+    if (this.hasUnidentifiedLoss) this.abstainUpTo = (this.epoch?.number ?? 0) + 2;
     this.lostKeys.clear();
     this.#lostEntries.length = 0;
     this.#purgeFloors.clear();

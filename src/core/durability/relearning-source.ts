@@ -56,8 +56,8 @@ export class RelearningSource {
     const { after, incarnation } = message;
     // A node that is not on this node's ring owns nothing here; an empty page would tell it that it should hold
     // nothing.
-    const { lostKeys } = this.#log.state;
-    if (lostKeys.has(undefined) || !this.#view.isMember(from)) return;
+    const { lostKeys, hasUnidentifiedLoss } = this.#log.state;
+    if (hasUnidentifiedLoss || !this.#view.isMember(from)) return;
     this.#rejectEarlierIncarnations(from, incarnation, effects);
     const isOwnedByAsker = (key: Key | undefined): key is Key =>
       key !== undefined &&

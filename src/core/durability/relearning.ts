@@ -97,7 +97,7 @@ export class Relearning {
    */
   get knowsRing(): boolean {
     const { lostKeys } = this.#log.state;
-    return lostKeys.size === 0 || !this.#settings.vouchForWhole || !lostKeys.has(undefined);
+    return lostKeys.size === 0 || !this.#settings.vouchForWhole || !this.#log.state.hasUnidentifiedLoss;
   }
 
   start(effects: Effects): void {
@@ -127,7 +127,7 @@ export class Relearning {
     const theirLostKeys = message.lostKeys;
     if (
       theirLostKeys !== undefined &&
-      (lostKeys.has(undefined) || theirLostKeys.some((key) => lostKeys.has(key)))
+      (this.#log.state.hasUnidentifiedLoss || theirLostKeys.some((key) => lostKeys.has(key)))
     )
       return;
     if (
@@ -154,7 +154,7 @@ export class Relearning {
 
   #mayHaveLost(key: Key): boolean {
     const { lostKeys } = this.#log.state;
-    return lostKeys.has(key) || lostKeys.has(undefined);
+    return lostKeys.has(key) || this.#log.state.hasUnidentifiedLoss;
   }
 
   /**

@@ -15,7 +15,7 @@ import { DurableState } from './durable-state.ts';
  */
 const ENTRY_BYTES = 500;
 
-/** A message that leaves when everything that the node has written so far is durable. */
+/** A message that is sent only once everything that the node has appended so far is durable. */
 export interface Acknowledgement {
   readonly to: NodeId;
   readonly message: Message;
@@ -30,7 +30,7 @@ type SnapshotSettings = Pick<Settings, 'snapshotAfterEntries' | 'snapshotGrowth'
  * The write-ahead log of a node: what was appended, how much of that is durable, and which acknowledgements
  * wait for it.
  *
- * No acknowledgement leaves before all entries appended before it are durable. A long log is replaced by a
+ * No acknowledgement is sent until all entries appended before it are durable. A long log is replaced by a
  * snapshot of the durable state. The old log is deleted only after the snapshot is durable, so no crash can
  * lose both.
  * Source: Ongaro, Ousterhout, Raft, ATC 2014, §7 (log compaction).
@@ -39,10 +39,10 @@ export class WriteAheadLog {
   /** The state after all durable entries. */
   readonly state = new DurableState();
   /**
-   * Called before each acknowledgement is sent. If it returns true, it has taken over the acknowledgement and sends
-   * it later.
+   * An optional hook, called before each acknowledgement is sent. By returning true it takes responsibility for
+   * sending the acknowledgement later.
    */
-  holdsBack: ((acknowledgement: Acknowledgement) => boolean) | undefined;
+  interceptAcknowledgement: ((acknowledgement: Acknowledgement) => boolean) | undefined;
   readonly #settings: SnapshotSettings;
   /** Entries that were appended but are not durable yet, in order. */
   readonly #unsynced = new Queue<{
@@ -123,8 +123,8 @@ export class WriteAheadLog {
     });
   }
 
-  /** All entries up to and including `index` are durable. */
-  appended(index: number, effects: Effects): void {
+  /** Called when the disk reports that all entries up to and including `index` are durable. */
+  markDurable(index: number, effects: Effects): void {
     for (let durable = this.durableLength; durable <= index; durable += 1) {
       const next = this.#unsynced.shift();
       if (next === undefined) break;
@@ -141,8 +141,8 @@ export class WriteAheadLog {
     this.#snapshotIfLong(effects);
   }
 
-  /** The snapshot that replaces all entries before `upTo` is durable. */
-  snapshotted(upTo: number, effects: Effects): void {
+  /** Called when the disk reports that the snapshot replacing all entries before `upTo` is durable. */
+  markSnapshotDurable(upTo: number, effects: Effects): void {
     const writtenSnapshot = this.#snapshot;
     assert(writtenSnapshot?.upTo === upTo, 'a snapshot that was not asked for, up to', upTo);
     this.#snapshot = undefined;
@@ -151,16 +151,16 @@ export class WriteAheadLog {
     this.#snapshotIfLong(effects);
   }
 
-  /** Sends the message without waiting for the disk, unless `holdsBack` takes it over. */
+  /** Sends the message without waiting for the disk, unless `interceptAcknowledgement` takes it over. */
   send(acknowledgement: Acknowledgement, effects: Effects): void {
-    if (this.holdsBack?.(acknowledgement) === true) return;
+    if (this.interceptAcknowledgement?.(acknowledgement) === true) return;
     const { to, message, notes } = acknowledgement;
     if (notes !== undefined) for (const note of notes) effects.note(note);
     effects.send(to, message);
   }
 
   /**
-   * Starts a snapshot when the log has become long compared to the state, so that the cost for each appended entry is
+   * Starts a snapshot when the log is long relative to the state, which keeps the amortized cost per entry
    * constant.
    */
   #snapshotIfLong(effects: Effects): void {

@@ -5,7 +5,7 @@ import type { NodeOptions } from '../node-options.ts';
 import type { Epoch, Owner } from '../ownership/epoch.ts';
 import { createFirstEpoch, isSameCluster, presentAndFutureOwners } from '../ownership/epoch.ts';
 import type { Tick } from '../time.ts';
-import type { ClaimVerdict, IdentityMessage, NamedIncarnation } from './identity-message.ts';
+import type { ClaimVerdict, IdentityMessage, ProcessIdentity } from './identity-message.ts';
 import { isSameProcess } from './identity-message.ts';
 import { toProcessEntry } from './process-entry.ts';
 
@@ -21,12 +21,12 @@ export class Claim {
   readonly #options: NodeOptions;
   readonly #log: WriteAheadLog;
   /** The process that used this disk last; undefined if the disk names none. */
-  readonly #predecessor: NamedIncarnation | undefined;
+  readonly #predecessor: ProcessIdentity | undefined;
   /** Length of the log when this process started. */
   readonly #initialLogLength: number;
   readonly #startedAt: Tick;
   /** This process, as it claims to run as the node. */
-  #process: NamedIncarnation;
+  #process: ProcessIdentity;
   #relearns = false;
   #epoch: Epoch | undefined;
   readonly #verdicts = new Map<NodeId, { readonly verdict: ClaimVerdict; readonly receivedAt: Tick }>();
@@ -40,7 +40,7 @@ export class Claim {
     this.#startedAt = now;
     this.#process = {
       incarnation: Math.max(incarnation, (this.#predecessor?.incarnation ?? 0) + 1),
-      name: processNonce,
+      nonce: processNonce,
     };
     const isFounder = founders.some((founder) => founder.id === id);
     this.#epoch = log.state.epoch ?? (isFounder ? createFirstEpoch(founders, settings.cluster) : undefined);
@@ -65,17 +65,24 @@ export class Claim {
     return this.#registrars.some((id) => this.#isRefusedBy(id, now));
   }
 
-  /** Writes the name of this process to its disk, so that the next process there can prove to be its successor. */
+  /**
+   * Writes the identity of this process to its disk, so that the next process on that disk can prove that it is
+   * the successor.
+   */
   start(effects: Effects): void {
     this.#log.append(toProcessEntry(this.#options.id, this.#process), effects);
   }
 
   /**
-   * Claims the node at every owner that has not granted it yet, after the process name is durable. Also asks
+   * Claims the node at every owner that has not granted it yet, after the process identity is durable. Also asks
    * for the ring, which names the owners.
    */
   sendClaim(effects: Effects): void {
-    const state = { before: this.#predecessor, relearns: this.#relearns, logLength: this.#initialLogLength };
+    const state = {
+      predecessor: this.#predecessor,
+      relearns: this.#relearns,
+      logLength: this.#initialLogLength,
+    };
     for (const to of this.#registrars) {
       effects.send(to, { kind: 'epoch', number: this.#epoch?.number ?? 0 });
       if (this.#verdicts.get(to)?.verdict !== 'granted') this.#send(to, state, effects);
@@ -89,7 +96,7 @@ export class Claim {
   reportLogLength(effects: Effects): void {
     const { durableLength: logLength } = this.#log;
     for (const to of this.#registrars)
-      this.#send(to, { before: this.#process, relearns: false, logLength }, effects);
+      this.#send(to, { predecessor: this.#process, relearns: false, logLength }, effects);
   }
 
   /** Takes over a newer epoch of this cluster. */
@@ -99,8 +106,8 @@ export class Claim {
   }
 
   /** @returns whether the owner has changed its verdict about this process */
-  receive(from: NodeId, { own, verdict }: ClaimedMessage, now: Tick): boolean {
-    if (!isSameProcess(this.#process, own)) return false;
+  receive(from: NodeId, { claimant, verdict }: ClaimedMessage, now: Tick): boolean {
+    if (!isSameProcess(this.#process, claimant)) return false;
     const previous = this.#verdicts.get(from)?.verdict;
     this.#verdicts.set(from, { verdict, receivedAt: now });
     return previous !== verdict;
@@ -110,10 +117,13 @@ export class Claim {
    * An owner remembers a newer disk of this node. The process continues as a later incarnation, and relearns what it
    * should hold.
    */
-  relearn(newest: number, effects: Effects): void {
+  relearn(newestIncarnation: number, effects: Effects): void {
     if (!this.#relearns) this.#log.append({ kind: 'lost', key: undefined }, effects);
     this.#relearns = true;
-    this.#process = { ...this.#process, incarnation: Math.max(newest, this.#process.incarnation) + 1 };
+    this.#process = {
+      ...this.#process,
+      incarnation: Math.max(newestIncarnation, this.#process.incarnation) + 1,
+    };
     this.#verdicts.clear();
     this.start(effects);
   }
@@ -166,17 +176,17 @@ export class Claim {
   #send(
     to: NodeId,
     state: {
-      readonly before: NamedIncarnation | undefined;
+      readonly predecessor: ProcessIdentity | undefined;
       readonly relearns: boolean;
       readonly logLength: number;
     },
     effects: Effects,
   ): void {
-    const { before, relearns, logLength } = state;
+    const { predecessor, relearns, logLength } = state;
     const message: IdentityMessage = {
       kind: 'claim',
-      own: this.#process,
-      ...(before === undefined ? {} : { before }),
+      claimant: this.#process,
+      ...(predecessor === undefined ? {} : { predecessor }),
       ...(relearns ? { relearns } : {}),
       logLength,
     };

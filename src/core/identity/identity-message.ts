@@ -1,10 +1,10 @@
 /**
- * One process that runs as a node: its incarnation, and a nonce (`name`), which distinguishes it from processes on
- * copies of its disk.
+ * Identifies one process that runs as a node. The random nonce distinguishes processes that were started from
+ * copies of the same disk, and therefore have the same incarnation.
  */
-export interface NamedIncarnation {
+export interface ProcessIdentity {
   readonly incarnation: number;
-  readonly name: number;
+  readonly nonce: number;
 }
 
 /**
@@ -13,30 +13,34 @@ export interface NamedIncarnation {
  */
 export type ClaimVerdict = 'granted' | 'taken' | 'outdated';
 
-/** Messages by which nodes agree which process runs as which node. */
+/** Messages that nodes use to agree on which process runs as which node. */
 export type IdentityMessage =
-  /** From a process to the owners of the ring: I am this process of the node, and my log has this length. */
+  /** Sent by a process to the owners of the ring, to claim that it is the node named on its disk. */
   | {
       readonly kind: 'claim';
-      readonly own: NamedIncarnation;
-      /** The process that wrote to the disk before this one; absent if the disk names none. */
-      readonly before?: NamedIncarnation;
+      readonly claimant: ProcessIdentity;
+      /** The previous process that used this disk; absent if the disk records none. */
+      readonly predecessor?: ProcessIdentity;
       /**
-       * Set if the process takes its disk for incomplete: it does not rely on anything that an earlier
-       * incarnation did.
+       * Set if the process knows that its disk is incomplete, and so relies on nothing that an earlier incarnation
+       * did.
        */
       readonly relearns?: true;
-      /** How many entries the log ever had; before the claim is granted, when the process started. */
+      /**
+       * The total number of entries ever appended to the log. Until the claim is granted, this is the count at
+       * startup.
+       */
       readonly logLength: number;
     }
   | {
       readonly kind: 'claimed';
-      readonly own: NamedIncarnation;
+      /** Echoed from the claim that this message answers. */
+      readonly claimant: ProcessIdentity;
       readonly verdict: ClaimVerdict;
       /** The newest incarnation of the node that the owner remembers. */
-      readonly newest: number;
+      readonly newestIncarnation: number;
     };
 
-export function isSameProcess(a: NamedIncarnation | undefined, b: NamedIncarnation): boolean {
-  return a?.incarnation === b.incarnation && a.name === b.name;
+export function isSameProcess(a: ProcessIdentity | undefined, b: ProcessIdentity): boolean {
+  return a?.incarnation === b.incarnation && a.nonce === b.nonce;
 }

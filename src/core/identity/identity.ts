@@ -35,10 +35,10 @@ export class Identity {
   /** @param isUp whether the failure detector of this node takes the sender to be up */
   receive(from: NodeId, message: IdentityMessage, isUp: boolean, now: Tick, effects: Effects): void {
     if (message.kind === 'claim') return this.#registrar.receive(from, message, isUp, effects);
-    const { verdict, newest } = message;
+    const { verdict, newestIncarnation } = message;
     if (!this.claim.receive(from, message, now) || verdict === 'granted') return;
     effects.note({ kind: 'claim-refused', by: from, because: verdict });
-    if (verdict === 'outdated' && !this.#isGranted) this.claim.relearn(newest, effects);
+    if (verdict === 'outdated' && !this.#isGranted) this.claim.relearn(newestIncarnation, effects);
   }
 
   /** Called in each round of the ring, once the process is granted. */

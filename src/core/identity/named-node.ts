@@ -56,9 +56,9 @@ export class NamedNode {
     return this.#identity !== undefined && this.#identity.log.state.lostEntryCount > 0;
   }
 
-  /** Whether this node remembers the process of that name as the newest one of `node`. */
-  isKnown(node: NodeId, name: number): boolean {
-    return this.#identity?.log.state.processes.get(node)?.name === name;
+  /** Whether this node remembers the process with this nonce as the newest process of `node`. */
+  isKnown(node: NodeId, nonce: number): boolean {
+    return this.#identity?.log.state.processes.get(node)?.nonce === nonce;
   }
 
   /** Whether an owner of the ring has refused this process lately, because another one runs as the node. */
@@ -83,9 +83,9 @@ export class NamedNode {
         this.#receiveBeforeGrant(identity, input, effects);
         return this.#startIfGranted(identity, now, effects);
       case 'appended':
-        return identity.log.appended(input.index, effects);
+        return identity.log.markDurable(input.index, effects);
       case 'snapshotted':
-        return identity.log.snapshotted(input.upTo, effects);
+        return identity.log.markSnapshotDurable(input.upTo, effects);
       case 'requested':
         return effects.reply(input.request, UNAVAILABLE);
       case 'requested-many':

@@ -1,7 +1,7 @@
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { NodeId } from '../ids.ts';
-import type { ClaimVerdict, IdentityMessage, NamedIncarnation } from './identity-message.ts';
+import type { ClaimVerdict, IdentityMessage, ProcessIdentity } from './identity-message.ts';
 import { isSameProcess } from './identity-message.ts';
 import { toProcessEntry } from './process-entry.ts';
 
@@ -15,7 +15,7 @@ type ClaimMessage = Extract<IdentityMessage, { readonly kind: 'claim' }>;
 export class Registrar {
   readonly #log: WriteAheadLog;
   /** The newest process of each node, even if the entry is not durable yet. */
-  readonly #knownProcesses: Map<NodeId, NamedIncarnation>;
+  readonly #knownProcesses: Map<NodeId, ProcessIdentity>;
   /**
    * The log length that each process reported last. It is not written to disk, because that would make this log
    * grow, which would be reported in turn.
@@ -29,27 +29,34 @@ export class Registrar {
 
   /** @param isUp whether the failure detector of this node takes the remembered process to be up */
   receive(from: NodeId, claim: ClaimMessage, isUp: boolean, effects: Effects): void {
-    const { own, logLength } = claim;
+    const { claimant, logLength } = claim;
     const verdict = this.#judge(from, claim, isUp);
     if (verdict === 'granted') {
       this.#logLengths.set(from, logLength);
-      if (!isSameProcess(this.#knownProcesses.get(from), own)) {
-        this.#knownProcesses.set(from, own);
-        this.#log.append(toProcessEntry(from, own), effects);
+      if (!isSameProcess(this.#knownProcesses.get(from), claimant)) {
+        this.#knownProcesses.set(from, claimant);
+        this.#log.append(toProcessEntry(from, claimant), effects);
       }
     }
-    const newest = this.#knownProcesses.get(from)?.incarnation ?? 0;
-    this.#log.acknowledge({ to: from, message: { kind: 'claimed', own, verdict, newest } }, effects);
+    const newestIncarnation = this.#knownProcesses.get(from)?.incarnation ?? 0;
+    this.#log.acknowledge(
+      { to: from, message: { kind: 'claimed', claimant, verdict, newestIncarnation } },
+      effects,
+    );
   }
 
-  #judge(from: NodeId, { own, before, relearns, logLength }: ClaimMessage, isUp: boolean): ClaimVerdict {
+  #judge(
+    from: NodeId,
+    { claimant, predecessor, relearns, logLength }: ClaimMessage,
+    isUp: boolean,
+  ): ClaimVerdict {
     const knownProcess = this.#knownProcesses.get(from);
-    if (knownProcess === undefined || isSameProcess(knownProcess, own)) return 'granted';
-    if (relearns === true && own.incarnation > knownProcess.incarnation)
-      return isUp && own.name !== knownProcess.name ? 'taken' : 'granted';
+    if (knownProcess === undefined || isSameProcess(knownProcess, claimant)) return 'granted';
+    if (relearns === true && claimant.incarnation > knownProcess.incarnation)
+      return isUp && claimant.nonce !== knownProcess.nonce ? 'taken' : 'granted';
     // Other owners have granted later incarnations than the one remembered here.
-    if (before !== undefined && before.incarnation > knownProcess.incarnation) return 'granted';
-    const isSuccessor = before !== undefined && isSameProcess(knownProcess, before);
+    if (predecessor !== undefined && predecessor.incarnation > knownProcess.incarnation) return 'granted';
+    const isSuccessor = predecessor !== undefined && isSameProcess(knownProcess, predecessor);
     return isSuccessor && logLength >= (this.#logLengths.get(from) ?? 0) ? 'granted' : 'outdated';
   }
 }

@@ -9,23 +9,23 @@ import type { KeyPage, ListedKey, Listing } from './listing.ts';
 import type { ScannedKeys } from './scan-keys.ts';
 
 /**
- * One listing at its coordinator, complete when a quorum of replicas has answered for every arc of the ring. A
- * key is taken only from its own replicas, and its newest version decides whether it exists, so each key is
- * listed as a quorum read would find it. At most `limit` keys of each member are kept.
+ * The coordinator's state for one request to list keys. It is complete when a quorum of replicas has replied for
+ * every arc of the ring. A key is accepted only from its own replicas, and its newest version decides whether it
+ * exists, so the result matches a quorum read of each key. Each member contributes at most `limit` keys.
  */
 export class PendingListing {
   readonly listing: Listing;
   readonly #ring: Ring;
   readonly #settings: Pick<Settings, 'replicas' | 'quorum'>;
   readonly #repliedMembers = new Set<NodeId>();
-  readonly #silentMembers: Set<NodeId>;
-  readonly #newest = new Map<Key, ListedKey>();
+  readonly #awaitedMembers: Set<NodeId>;
+  readonly #newestByKey = new Map<Key, ListedKey>();
   /**
-   * Up to this key, the lists of all members that have replied are complete; undefined if those members have no more
-   * keys.
+   * The smallest key at which a reply was truncated. Results are complete only up to it; undefined if no reply was
+   * truncated.
    */
   #completeUpTo: Key | undefined;
-  /** The number of arcs, from the first one on, for which a quorum has answered. */
+  /** How many leading arcs of the ring already have a quorum of replies. */
   #coveredArcs = 0;
 
   constructor(
@@ -37,68 +37,67 @@ export class PendingListing {
     this.listing = listing;
     this.#ring = ring;
     this.#settings = settings;
-    this.#silentMembers = new Set(members);
+    this.#awaitedMembers = new Set(members);
   }
 
   addScan(from: NodeId, { keys, done }: ScannedKeys): void {
-    if (!this.#silentMembers.delete(from)) return;
+    if (!this.#awaitedMembers.delete(from)) return;
     this.#repliedMembers.add(from);
     for (const listed of keys) this.#addKey(from, listed);
-    const last = keys.at(-1)?.key;
+    const lastKey = keys.at(-1)?.key;
     if (
       !done &&
-      last !== undefined &&
-      (this.#completeUpTo === undefined || compareText(last, this.#completeUpTo) < 0)
+      lastKey !== undefined &&
+      (this.#completeUpTo === undefined || compareText(lastKey, this.#completeUpTo) < 0)
     )
-      this.#completeUpTo = last;
+      this.#completeUpTo = lastKey;
   }
 
   /** Stops waiting for a member that was removed. */
   removeMember(member: NodeId): void {
-    this.#silentMembers.delete(member);
+    this.#awaitedMembers.delete(member);
   }
 
   getVersion(key: Key): Version | undefined {
-    return this.#newest.get(key)?.version;
+    return this.#newestByKey.get(key)?.version;
   }
 
   /** The page if it is complete, a failure if it never will be; undefined while replies are missing. */
   page(): KeyPage | undefined {
-    if (this.#isCovered()) return this.#buildPage();
-    return this.#silentMembers.size === 0 ? UNAVAILABLE : undefined;
+    if (this.#hasQuorumForAllArcs()) return this.#buildPage();
+    return this.#awaitedMembers.size === 0 ? UNAVAILABLE : undefined;
   }
 
   #addKey(from: NodeId, listed: ListedKey): void {
-    const newestKey = this.#newest.get(listed.key);
-    if (newestKey !== undefined && compareVersion(newestKey.version, listed.version) >= 0) return;
+    const newestSoFar = this.#newestByKey.get(listed.key);
+    if (newestSoFar !== undefined && compareVersion(newestSoFar.version, listed.version) >= 0) return;
     if (this.#ring.preferenceList(listed.key, this.#settings.replicas).includes(from))
-      this.#newest.set(listed.key, listed);
+      this.#newestByKey.set(listed.key, listed);
   }
 
-  /**
-   * Whether a quorum has replied for every arc. Continues at the first arc that had none, since replies are never
-   * taken back.
-   */
-  #isCovered(): boolean {
+  /** Resumes at the first arc that lacked a quorum, since an arc never loses its quorum. */
+  #hasQuorumForAllArcs(): boolean {
     const { replicas, quorum } = this.#settings;
     for (; this.#coveredArcs < this.#ring.arcCount; this.#coveredArcs += 1) {
-      const answered = this.#ring
+      const repliedReplicas = this.#ring
         .preferenceListOfArc(this.#coveredArcs, replicas)
         .filter((node) => this.#repliedMembers.has(node));
-      if (answered.length < quorum) return false;
+      if (repliedReplicas.length < quorum) return false;
     }
     return true;
   }
 
-  /** Takes the first keys, deleted ones included, so the end of a page does not depend on the order of replies. */
+  /**
+   * Deleted keys count towards the limit, so that the end of a page does not depend on the order of the replies.
+   */
   #buildPage(): KeyPage {
     const completeUpTo = this.#completeUpTo;
-    const completeKeys = [...this.#newest.values()]
+    const completeKeys = [...this.#newestByKey.values()]
       .filter(({ key }) => completeUpTo === undefined || compareText(key, completeUpTo) <= 0)
       .sort((a, b) => compareText(a.key, b.key));
     const page = completeKeys.slice(0, this.listing.limit);
-    const isLast = completeUpTo === undefined && page.length === completeKeys.length;
+    const isLastPage = completeUpTo === undefined && page.length === completeKeys.length;
     const keys = page.filter(({ live }) => live).map(({ key }) => key);
-    return { kind: 'ok', keys, next: isLast ? undefined : (page.at(-1)?.key ?? completeUpTo) };
+    return { kind: 'ok', keys, next: isLastPage ? undefined : (page.at(-1)?.key ?? completeUpTo) };
   }
 }

@@ -21,14 +21,16 @@ export type EpochConsensusMessage = Extract<
 type VoterReply = Extract<EpochConsensusMessage, { readonly kind: 'epoch-promised' | 'epoch-accepted' }>;
 
 /**
- * A proposal without a majority is abandoned after 2 to 2 + this many intervals. The number is random, so that two
- * competing proposers do not retry at the same time.
+ * A proposal without a majority is abandoned after 2 to 5 intervals: this minimum plus a random jitter, which
+ * keeps competing proposers from retrying in lockstep.
  */
-const MAX_EXTRA_INTERVALS = 4;
+const MIN_TIMEOUT_INTERVALS = 2;
+/** Exclusive upper bound of the random addition. */
+const JITTER_INTERVALS = 4;
 
 /**
- * Paxos on the next epoch, as one owner takes part in it: an acceptor, and a proposer while this node leads the
- * ring. A vote is durable before it is sent.
+ * One owner's part in the Paxos instance that decides the next epoch. Every owner is an acceptor, and the ring
+ * leader is also the proposer. A vote is made durable before it is sent.
  */
 export class EpochConsensus {
   readonly #id: NodeId;
@@ -38,7 +40,7 @@ export class EpochConsensus {
   readonly #random: RandomStream;
   /** The latest vote, which may not be durable yet. */
   #vote: EpochVote | undefined;
-  /** Number of proposals of this node, a coordinate of their random timeouts. */
+  /** How many proposals this node has made. Each attempt draws a different random timeout. */
   #attempts = 0;
   /** The highest ballot counter that this node has seen. */
   #highestCounter = 0;
@@ -66,7 +68,10 @@ export class EpochConsensus {
     return this.#proposal !== undefined && now < this.#giveUpAt;
   }
 
-  /** Forgets the open proposal. Called when another epoch takes effect, since the proposed number is taken then. */
+  /**
+   * Forgets the open proposal. Called when another epoch takes effect, because the proposed epoch number is then
+   * taken.
+   */
   abandonProposal(): void {
     this.#proposal = undefined;
   }
@@ -80,7 +85,8 @@ export class EpochConsensus {
     effects: Effects,
   ): void {
     this.#attempts += 1;
-    const intervals = 2 + scale(draw(this.#random, this.#attempts, 0, 0, 0), MAX_EXTRA_INTERVALS);
+    const intervals =
+      MIN_TIMEOUT_INTERVALS + scale(draw(this.#random, this.#attempts, 0, 0, 0), JITTER_INTERVALS);
     this.#giveUpAt = addTicks(now, (intervals * this.#intervalTicks) as Ticks);
     this.#highestCounter += 1;
     const ballot = { counter: this.#highestCounter, writer: this.#id, incarnation: this.#incarnation };
@@ -142,8 +148,8 @@ export class EpochConsensus {
    * voted on.
    */
   mayVote(slot: number): boolean {
-    const { lostKeys, abstainUpTo } = this.#log.state;
-    return !lostKeys.has(undefined) && slot > abstainUpTo;
+    const { hasUnidentifiedLoss, abstainUpTo } = this.#log.state;
+    return !hasUnidentifiedLoss && slot > abstainUpTo;
   }
 
   #observe({ counter }: Version): void {

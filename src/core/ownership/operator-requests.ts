@@ -3,7 +3,7 @@ import type { Effects } from '../effect.ts';
 import type { NodeId } from '../ids.ts';
 import type { Epoch } from './epoch.ts';
 import type { RingChangeRequest } from './ring-change-request.ts';
-import { isFulfilled, requestKey } from './ring-change-request.ts';
+import { isResolved, requestKey } from './ring-change-request.ts';
 
 /** Ring change requests that operators sent to this node. They stay on disk until they are fulfilled or void. */
 export class OperatorRequests {
@@ -30,7 +30,7 @@ export class OperatorRequests {
    */
   removeFulfilled(epoch: Epoch, effects: Effects): readonly RingChangeRequest[] {
     for (const [name, request] of this.#open) {
-      if (!isFulfilled(request, epoch)) continue;
+      if (!isResolved(request, epoch)) continue;
       this.#open.delete(name);
       this.#log.append({ kind: 'ring-change-request', request, isOver: true }, effects);
     }

@@ -18,7 +18,7 @@ export type RingChangeRequest =
     }
   /**
    * `epoch` is the one in effect when the request was made: it applies only to a node that was an owner then.
-   * `lost`: the node is gone for good, so that nobody waits for its vote or its records.
+   * `lost`: the node is gone for good, so nobody waits for its vote or its records.
    */
   | { readonly kind: 'leave'; readonly node: NodeId; readonly epoch: number; readonly lost?: true }
   /** Undo the change that is pending in this epoch. */
@@ -29,13 +29,13 @@ export type RingChangeRequest =
    */
   | { readonly kind: 'halt'; readonly epoch: number; readonly halt: boolean };
 
-/** Whether the epoch fulfils the request or makes it void. */
-export function isFulfilled(request: RingChangeRequest, epoch: Epoch): boolean {
+/** Whether the request needs no further action in this epoch, because it is either fulfilled or obsolete. */
+export function isResolved(request: RingChangeRequest, epoch: Epoch): boolean {
   switch (request.kind) {
     case 'join':
       return epoch.owners.some(({ id }) => id === request.node);
     case 'leave':
-      return !isAddressed(findOwner(epoch, request.node), request.epoch);
+      return !appliesToOwner(findOwner(epoch, request.node), request.epoch);
     case 'halt':
       return request.halt
         ? epoch.number !== request.epoch || epoch.paused === true
@@ -46,10 +46,10 @@ export function isFulfilled(request: RingChangeRequest, epoch: Epoch): boolean {
 }
 
 /**
- * Whether a request to leave applies to this owner: not if it became an owner later, or if an operator
- * cancelled its removal since.
+ * Whether a leave request applies to this owner. It does not if the node became an owner after the request, or if
+ * an operator has since cancelled the removal.
  */
-function isAddressed(owner: Owner | undefined, requestedIn: number): boolean {
+function appliesToOwner(owner: Owner | undefined, requestedIn: number): boolean {
   return owner !== undefined && owner.since <= requestedIn && (owner.stays ?? 0) < requestedIn;
 }
 
@@ -80,14 +80,14 @@ export function combineRequests(requests: readonly RingChangeRequest[]): RingCha
   return { join: join.filter(({ id }) => !leave.includes(id)), leave };
 }
 
-/** A report that a node is lost stays open until the change is over. */
+/** Whether the request reports a permanently lost node. Such a request stays open until the change completes. */
 export function isLossReport(
   request: RingChangeRequest,
 ): request is Extract<RingChangeRequest, { readonly kind: 'leave' }> {
   return request.kind === 'leave' && request.lost === true;
 }
 
-/** A text that is equal for two requests with the same content. */
+/** A key for deduplicating requests. */
 export function requestKey(request: RingChangeRequest): string {
   if (isLossReport(request)) return `loss of ${request.node}`;
   return 'node' in request ? `${request.kind} ${request.node}` : `${request.kind} of ${request.epoch}`;

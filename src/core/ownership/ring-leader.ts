@@ -9,9 +9,9 @@ import { majorityOfReplicas } from './owner-count.ts';
 import type { RingChangeRequest } from './ring-change-request.ts';
 import {
   combineRequests,
-  isFulfilled,
   isInPendingChange,
   isLossReport,
+  isResolved,
   requestKey,
 } from './ring-change-request.ts';
 
@@ -56,7 +56,7 @@ export class RingLeader {
   /** Whether a node that owns nothing in this epoch has asked to join. */
   isAskedToAdmit(epoch: Epoch): boolean {
     return [...this.#requests.values()].some(
-      ({ request }) => request.kind === 'join' && !isFulfilled(request, epoch),
+      ({ request }) => request.kind === 'join' && !isResolved(request, epoch),
     );
   }
 
@@ -73,7 +73,7 @@ export class RingLeader {
       if (!owners.some((owner) => owner.id === id)) this.#absences.delete(id);
     const droppedBefore = now - REQUEST_LIFETIME_INTERVALS * this.#settings.ringIntervalTicks;
     for (const [name, { request, receivedAt }] of this.#requests)
-      if (receivedAt < droppedBefore || isFulfilled(request, epoch) || isInPendingChange(request, epoch))
+      if (receivedAt < droppedBefore || isResolved(request, epoch) || isInPendingChange(request, epoch))
         this.#requests.delete(name);
   }
 

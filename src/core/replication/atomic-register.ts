@@ -11,7 +11,7 @@ import type { Settings } from '../settings.ts';
 import type { Tick, Ticks } from '../time.ts';
 import { timer } from '../timer.ts';
 import { compareVersion } from '../version.ts';
-import { readResult, replyToClient } from './client-reply.ts';
+import { replyToClient, toReadResult } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
 import { findNewestRecord } from './consensus-proposal.ts';
 import type { KeyQuorum } from './key-quorum.ts';
@@ -213,7 +213,7 @@ export class AtomicRegister {
     pending.stage = 'storing';
     pending.record = newest;
     if (newest === undefined || isUnanimous || !this.#settings.readWriteBack) {
-      return this.#reply(pending, readResult(newest), effects);
+      return this.#reply(pending, toReadResult(newest), effects);
     }
     for (const reply of pending.replies) this.#addLateReply(pending, reply, effects);
     for (const replica of pending.quorumOfKey.replicas) {
@@ -251,7 +251,7 @@ export class AtomicRegister {
     const isRead = operation.kind === 'read';
     if (quorumOfKey.isReachedBy(holders)) {
       const result: OperationResult = isRead
-        ? readResult(record)
+        ? toReadResult(record)
         : { kind: 'ok', value: writtenValue(operation) };
       return this.#reply(pending, result, effects);
     }

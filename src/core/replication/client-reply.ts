@@ -13,22 +13,22 @@ interface DecidedOperation {
   readonly request: RequestId;
   readonly operation: Operation;
   readonly replicas: readonly NodeId[];
-  /** How many replicas are known to hold what was written; undefined for a read. */
+  /** The number of replicas known to have stored the write; undefined for a read. */
   readonly copies?: number | undefined;
   /** Set if the coordinator replied from its cache, without asking a replica. */
   readonly cached?: true | undefined;
 }
 
-/** The result of a read that found this record. */
-export function readResult(found: StoredRecord | undefined): OperationResult {
-  const value = found?.value ?? null;
+/** Converts the record that a read found to the result for the client. A tombstone counts as not found. */
+export function toReadResult(record: StoredRecord | undefined): OperationResult {
+  const value = record?.value ?? null;
   if (value === null) return { kind: 'failed', reason: 'not-found' };
-  const expires = found?.expires;
+  const expires = record?.expires;
   return expires === undefined ? { kind: 'ok', value } : { kind: 'ok', value, expires };
 }
 
 /**
- * Records the decision in the trace and replies to the client.
+ * Records the outcome of an operation in the trace, and replies to the client.
  * @param version the version of the record that was read or written, if known
  */
 export function replyToClient(
@@ -43,7 +43,7 @@ export function replyToClient(
   effects.reply(decided.request, result);
 }
 
-/** Records the decision in the trace. */
+/** Records the outcome of an operation in the trace, without replying to the client. */
 export function recordDecision(
   { request, operation, replicas, copies, cached }: DecidedOperation,
   { success, value, version }: Pick<Decision, 'success' | 'value' | 'version'>,

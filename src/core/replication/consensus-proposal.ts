@@ -6,7 +6,7 @@ import { createRecord, recordAt } from '../record.ts';
 import type { Tick } from '../time.ts';
 import type { Version } from '../version.ts';
 import { compareVersion } from '../version.ts';
-import { readResult } from './client-reply.ts';
+import { toReadResult } from './client-reply.ts';
 import { KeyQuorum } from './key-quorum.ts';
 import {
   computeFingerprint,
@@ -137,7 +137,7 @@ export function planProposal(
   const unchanged = newest === undefined || isDecided ? undefined : { ...newest, version: ballot };
   const noChange = { record: unchanged, isClientChange: false };
   if (operation.kind === 'read') {
-    return { ...noChange, result: readResult(newest), version: unchanged?.version ?? newest?.version };
+    return { ...noChange, result: toReadResult(newest), version: unchanged?.version ?? newest?.version };
   }
   const applied = findAppliedVersion(newest, id);
   const fingerprint = computeFingerprint(operation);

@@ -11,7 +11,7 @@ import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick, Ticks } from '../time.ts';
 import { timer } from '../timer.ts';
-import { readResult } from './client-reply.ts';
+import { toReadResult } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
 import { HintSender } from './hint-sender.ts';
 import type { KeyQuorum } from './key-quorum.ts';
@@ -316,7 +316,7 @@ export class Coordinator {
     const { operation, record, found, request } = pending;
     // Without a record it is a read, or a conditional write that found its key expired: that fails with `not-found`.
     const result: OperationResult =
-      record === undefined ? readResult(found) : { kind: 'ok', value: writtenValue(operation) };
+      record === undefined ? toReadResult(found) : { kind: 'ok', value: writtenValue(operation) };
     pending.recordDecision(result.kind === 'ok', effects);
     effects.reply(request, result);
   }

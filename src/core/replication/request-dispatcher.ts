@@ -20,8 +20,8 @@ type ReplicaMessageToCoordinator = Extract<
 >;
 
 /**
- * The entry for operations of clients. The consistency level selects the protocol, which also gets the replies
- * of the replicas.
+ * The entry point for client operations. Routes each operation to the protocol for its consistency level, and
+ * forwards the replies of replicas to the protocols.
  */
 export class RequestDispatcher {
   readonly #options: RegisterOptions;
@@ -43,7 +43,7 @@ export class RequestDispatcher {
     );
   }
 
-  /** How much longer than usual an operation may take, because its value is large. */
+  /** The extra time that an operation gets for transferring a large value. */
   getTransferTicks(operation: Operation): Ticks {
     return getTransferTicks(operation, this.#store.get(operation.key)?.value);
   }
@@ -67,7 +67,10 @@ export class RequestDispatcher {
     }
   }
 
-  /** Passes a reply to every protocol. Each ignores replies to requests of the others. */
+  /**
+   * Passes a reply to every protocol that uses this kind of message. Each protocol ignores requests that it does
+   * not own.
+   */
   receiveReply(from: NodeId, message: ReplicaMessageToCoordinator, now: Tick, effects: Effects): void {
     const { clock } = this.#options;
     switch (message.kind) {
@@ -81,7 +84,7 @@ export class RequestDispatcher {
       case 'fetched':
         clock.observe(message.promised);
         clock.observe(message.record?.version);
-        // A record below a promised ballot may never have been the value of the consensus register.
+        // The replica has promised a ballot newer than this record, so only consensus can tell the current value.
         if (message.promised !== undefined && this.coordinator.isOutdatedBy(message))
           this.#continueInConsensus(message.request, now, effects);
         else this.coordinator.fetched(from, message, now, effects);
@@ -105,7 +108,7 @@ export class RequestDispatcher {
     }
   }
 
-  /** The ring has changed, so open requests are sent again. */
+  /** Resends all open requests after a ring change. */
   ringChanged(now: Tick, effects: Effects): void {
     this.coordinator.ringChanged(effects);
     this.#singleReads.ringChanged(now, effects);
@@ -120,8 +123,8 @@ export class RequestDispatcher {
   }
 
   /**
-   * A read that finds a ballot continues in the consensus register, which alone knows whether that ballot was
-   * decided.
+   * Hands a read that has encountered a ballot over to the consensus register, which can find out whether that
+   * ballot was decided.
    */
   #continueInConsensus(request: RequestId, now: Tick, effects: Effects): void {
     const clientRequest = this.coordinator.release(request, effects);

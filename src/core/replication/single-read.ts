@@ -8,7 +8,7 @@ import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick, Ticks } from '../time.ts';
 import { timer } from '../timer.ts';
-import { readResult, replyToClient } from './client-reply.ts';
+import { replyToClient, toReadResult } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
 import { sortForReading } from './read-order.ts';
 
@@ -71,7 +71,7 @@ export class SingleReads {
   fetched(message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
     const pending = this.#pending.get(message.request);
     if (pending === undefined) return;
-    this.#reply(pending, readResult(recordAt(message.record, now)), effects);
+    this.#reply(pending, toReadResult(recordAt(message.record, now)), effects);
   }
 
   #reply(pending: PendingRead, result: OperationResult, effects: Effects): void {

@@ -7,50 +7,50 @@ import type { OperationTrace, ReplicaResult } from './operation-trace.ts';
 import type { ReplicaRequest } from './replica-request.ts';
 import { findReplicaRequest } from './replica-request.ts';
 
-/** Defines when a replica acknowledges a write. */
+/** The setting that decides whether a replica waits for the disk before it acknowledges a write. */
 export type Durability = Pick<Settings, 'acknowledgeDurable'>;
 
 /**
- * Describes the answer of one replica to a write: its record, the promise of a ballot, or whether it stored the
- * record.
+ * Describes how one replica replied to a read, a prepare or a write. Replicas with identical replies share a
+ * `group`, and are merged into one sentence.
  */
 export function formatReplica(
   operation: OperationTrace,
-  judged: ReplicaResult,
+  result: ReplicaResult,
   durability: Durability,
 ): LineDraft {
-  const { eventIndex, tick, node } = judged;
-  const words = chooseWords(operation, judged, durability);
+  const { eventIndex, tick, node } = result;
+  const [singularVerb, pluralVerb, complement] = describeReply(operation, result, durability);
   return {
     eventIndex,
     tick,
     weight: 'plain',
     node,
-    group: `${operation.id} ${words.join(' ')}`,
-    format: (who, several) => `${who} ${several ? words[1] : words[0]} ${words[2]}`,
+    group: `${operation.id} ${singularVerb} ${pluralVerb} ${complement}`,
+    format: (subject, isPlural) => `${subject} ${isPlural ? pluralVerb : singularVerb} ${complement}`,
   };
 }
 
-/** A predicate with its verb for one replica and for several: `promises`, `promise`, `ballot 3@n1.1`. */
-type Words = readonly [one: string, several: string, rest: string];
+/** The predicate of a sentence, with its verb in both numbers: `promises`, `promise`, `ballot 3@n1.1`. */
+type Predicate = readonly [singularVerb: string, pluralVerb: string, complement: string];
 
-function chooseWords(operation: OperationTrace, judged: ReplicaResult, durability: Durability): Words {
-  const { note } = judged;
-  const replicaRequest = findReplicaRequest(operation, judged);
+function describeReply(operation: OperationTrace, result: ReplicaResult, durability: Durability): Predicate {
+  const { note } = result;
+  const replicaRequest = findReplicaRequest(operation, result);
   const heldValue = note.value === null ? 'no value' : valueName(note.value);
   if (replicaRequest?.kind === 'prepare')
     return ['promises', 'promise', `ballot ${versionName(replicaRequest.ballot)}, holding ${heldValue}`];
   if (replicaRequest?.kind === 'read' || (replicaRequest === undefined && note.verb === 'read'))
     return ['tells', 'tell', `that it holds ${heldValue}`];
   const writtenValue = note.value === null ? 'the deletion' : heldValue;
-  if (!note.success) return ['refuses', 'refuse', `${writtenValue}: ${explainRefusal(operation, judged)}`];
+  if (!note.success) return ['refuses', 'refuse', `${writtenValue}: ${explainRefusal(operation, result)}`];
   if (!durability.acknowledgeDurable)
     return ['acknowledges', 'acknowledge', `${writtenValue} without waiting for the disk to have it`];
-  return ['has', 'have', `${writtenValue}${formatOrNewer(replicaRequest)} on disk`];
+  return ['has', 'have', `${writtenValue}${formatNewerClause(replicaRequest)} on disk`];
 }
 
-/** For atomic writes, a replica with a newer record also acknowledges. */
-function formatOrNewer(replicaRequest: ReplicaRequest | undefined): string {
+/** In an atomic write, a replica also acknowledges if it already has a newer record. */
+function formatNewerClause(replicaRequest: ReplicaRequest | undefined): string {
   return replicaRequest?.kind === 'store' && replicaRequest.acceptsNewer ? ', or something newer,' : '';
 }
 
@@ -73,7 +73,10 @@ function explainRefusal({ replicaReplies }: OperationTrace, { node, eventIndex }
   return 'what it holds or has promised does not allow it';
 }
 
-/** Describes ballots that replicas refused to promise. Replicas record no note of these. */
+/**
+ * Describes the ballots that replicas refused to promise. These come from the replies, since a refusal leaves no
+ * note.
+ */
 export function formatRefusedBallots({ replicaReplies, id }: OperationTrace): readonly LineDraft[] {
   return replicaReplies.flatMap(({ sent }): LineDraft[] => {
     const { message, node } = sent.event;
@@ -86,7 +89,7 @@ export function formatRefusedBallots({ replicaReplies, id }: OperationTrace): re
         weight: 'plain',
         node,
         group: `${id} ${text}`,
-        format: (who, several) => `${who} ${several ? 'refuse' : 'refuses'} ${text}`,
+        format: (subject, isPlural) => `${subject} ${isPlural ? 'refuse' : 'refuses'} ${text}`,
       },
     ];
   });
@@ -96,7 +99,7 @@ function formatHigherBallot(higher: Version): string {
   return `it has promised, or holds, the higher ${versionName(higher)}`;
 }
 
-/** A name for the part of an operation that did not reach its replicas. */
+/** Names a request from the coordinator to a replica, for sentences about messages that did not arrive. */
 export function formatRequestName(
   replicaRequest: ReplicaRequest | undefined,
   { requested, ...rest }: OperationTrace,

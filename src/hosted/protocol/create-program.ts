@@ -5,7 +5,7 @@ import { createGlobals } from '../globals/create-globals.ts';
 import { EventLoop } from '../globals/event-loop.ts';
 import type { Realm } from '../globals/realm.ts';
 import { CustomProtocolError } from './custom-protocol-error.ts';
-import { createPlaceholderModule, createTolerantModule } from './placeholder-module.ts';
+import { createStandInModule, createTolerantModule } from './stand-in-module.ts';
 import { startProtocol } from './start-protocol.ts';
 
 /**
@@ -30,7 +30,7 @@ interface Scope extends Globals {
 
 interface Require {
   (name: string): unknown;
-  /** For test files: returns a placeholder if nodes do not have the module. */
+  /** For test files: returns a stand-in if nodes do not have the module. */
   readonly orPlaceholder: (name: string) => unknown;
 }
 
@@ -147,7 +147,7 @@ export function createScope(
     const foundModule = findModule(name);
     return typeof foundModule === 'object' && foundModule !== null
       ? createTolerantModule(foundModule, name, isLoading)
-      : (foundModule ?? createPlaceholderModule(name, isLoading));
+      : (foundModule ?? createStandInModule(name, isLoading));
   };
   const ownGlobals = Object.create(globalPrototype);
   for (const name of MUTABLE_GLOBALS) ownGlobals[name] = { ...(globals[name] as object) };

@@ -78,7 +78,12 @@ export class ConnectedEffects extends StoreEffects {
   /** The reply to a process whose identity is used by another one. */
   refuse(address: NodeId, message: Message): void {
     if (message.kind === 'claim')
-      super.send(address, { kind: 'claimed', own: message.own, verdict: 'taken', newest: 0 });
+      super.send(address, {
+        kind: 'claimed',
+        claimant: message.claimant,
+        verdict: 'taken',
+        newestIncarnation: 0,
+      });
   }
 
   override send(to: NodeId, message: Message): void {

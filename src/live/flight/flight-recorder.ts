@@ -8,7 +8,7 @@ import { FlightFile } from './flight-file.ts';
 import { EffectObserver } from './observer.ts';
 import { keepPreviousRecord } from './record-files.ts';
 
-/** Number of inputs between two digests. */
+/** A digest of the node's effects is written every this many inputs, so that a replay can detect divergence. */
 const INPUTS_PER_DIGEST = 64;
 const BYTES_PER_MEGABYTE = 1_000_000;
 
@@ -21,11 +21,15 @@ interface FlightRecorderOptions {
   readonly onFailure: (error: Error) => void;
 }
 
-/** @returns undefined if no record is wanted. @throws ServeError if the file cannot be written */
+/**
+ * Starts the flight recorder if `--flight` is set.
+ * @returns undefined if it is not set
+ * @throws ServeError if the file cannot be written
+ */
 export function startFlightRecorder(
   { flight: path, flightMegabytes }: Configuration,
   head: FlightHead,
-  recovered: readonly LogEntry[],
+  recoveredEntries: readonly LogEntry[],
   log: Log,
   nowMicros: () => number,
 ): FlightRecorder | undefined {
@@ -33,7 +37,7 @@ export function startFlightRecorder(
   const onFailure = (error: Error) => log.warn({ why: error.message }, `recording to ${path} has stopped`);
   try {
     keepPreviousRecord(path);
-    return new FlightRecorder(path, head, recovered, {
+    return new FlightRecorder(path, head, recoveredEntries, {
       maxBytes: flightMegabytes * BYTES_PER_MEGABYTE,
       nowMicros,
       onFailure,
@@ -47,23 +51,23 @@ export function startFlightRecorder(
 }
 
 /**
- * Records the initial state and all inputs of one incarnation, so that `replay` can reproduce it. Recording
- * stops at a size limit: a record without its beginning could not be replayed.
+ * Records the initial state and all inputs of one incarnation, so that `replay` can reproduce it. At the size
+ * limit recording stops instead of dropping old inputs, because a replay needs every input from the start.
  */
 export class FlightRecorder {
   readonly observer: EffectObserver;
   readonly #file: FlightFile;
   readonly #options: FlightRecorderOptions;
-  #inputs = 0;
+  #inputCount = 0;
   #isClosed = false;
 
   constructor(
     path: string,
     head: FlightHead,
-    recovered: readonly LogEntry[],
+    recoveredEntries: readonly LogEntry[],
     options: FlightRecorderOptions,
   ) {
-    this.#file = new FlightFile(path, head, recovered);
+    this.#file = new FlightFile(path, head, recoveredEntries);
     this.observer = new EffectObserver(head.id);
     this.#options = options;
   }
@@ -81,14 +85,15 @@ export class FlightRecorder {
   }
 
   #writeInput(input: Input): void {
-    if (this.#inputs % INPUTS_PER_DIGEST === 0 && this.#inputs > 0) this.#file.digest(this.observer.digest);
-    this.#inputs += 1;
+    if (this.#inputCount % INPUTS_PER_DIGEST === 0 && this.#inputCount > 0)
+      this.#file.digest(this.observer.digest);
+    this.#inputCount += 1;
     this.#file.input(input, this.#options.nowMicros());
     this.observer.received(input);
     if (this.#file.bytes > this.#options.maxBytes) this.close();
   }
 
-  /** Ends the record. */
+  /** Stops recording and closes the file. */
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;

@@ -17,7 +17,7 @@ export interface Hello extends RingIdentity {
   readonly replicas: number;
   /** Secret that opens a pipe beside this stream; missing if there can be none. */
   readonly pass?: Buffer | null;
-  /** Random name of the process; missing in older versions. */
+  /** The random nonce of the process; absent in older versions. */
   readonly name?: number;
 }
 

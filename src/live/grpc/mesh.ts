@@ -20,17 +20,17 @@ import { PeerStream } from './stream.ts';
 export interface MeshOptions {
   readonly self: Pick<Address, 'node' | 'address'>;
   readonly incarnation: () => number;
-  /** Random name of this process. */
-  readonly name: number;
-  /** Whether the node is remembered as the process of this name. */
-  readonly isKnown: (node: NodeId, name: number) => boolean;
+  /** A random number that identifies this process. It is sent as `name` in the Hello. */
+  readonly nonce: number;
+  /** Whether the process with this nonce is the one on record for the node. */
+  readonly isKnownProcess: (node: NodeId, nonce: number) => boolean;
   readonly cluster: string;
   readonly token: string | undefined;
   readonly method: MethodDefinition<Frame, Frame>;
-  /** The files for new connections; undefined without TLS. */
+  /** The TLS certificates for new connections; undefined without TLS. */
   readonly tls: () => Tls | undefined;
   readonly addressBook: AddressBook;
-  /** The address to dial in place of another one. */
+  /** Maps the advertised address of a peer to the address to dial. */
   readonly route: (address: string) => string;
   /** Replication factor; 0 if unknown. */
   readonly replicas: () => number;
@@ -48,9 +48,12 @@ export interface MeshOptions {
 }
 
 /**
- * Streams to all other nodes, one for each pair. Every node dials all known addresses. Of two streams to the same peer, the one
- * that the node with the lower number dialed is kept. New addresses are flooded to all peers. A message without a stream to its
- * receiver is lost.
+ * A full mesh with one gRPC stream per pair of nodes. Every node dials all known addresses; if that yields two
+ * streams to a peer, the one dialed by the lower node ID is kept. New addresses are flooded to all peers. Messages
+ * to a disconnected peer are dropped.
+ *
+ * A stream may be paired with a pipe: a plain TCP or TLS connection that carries the messages with less overhead.
+ * The accepting node sends a secret in its Hello, and the dialing node presents it to open the pipe.
  */
 export class Mesh {
   readonly #options: MeshOptions;
@@ -59,25 +62,25 @@ export class Mesh {
   readonly #dialers = new Map<string, Dialer>();
   /** Addresses that turned out to lead to this node. */
   readonly #ownAddresses = new Set<string>();
-  /** Streams beside which a peer may open a pipe, by the secret that it was sent. */
+  /** Streams for which the peer may open a pipe, keyed by the pipe secret in hex. */
   readonly #pipeOffers = new Map<string, PeerStream>();
-  /** Streams of processes that use the number of a node that is already connected. */
+  /** Streams of processes that use the ID of a node that is already connected. */
   readonly #duplicates = new Set<PeerStream>();
   readonly #writer = new Writer();
   /** The last message and its encoding: the same message often goes to several nodes. */
   #lastMessage: Message | undefined;
   #lastBytes: Uint8Array = new Uint8Array(0);
-  #stopped = false;
-  /** Whether this node has no memory left for more data, as its peers know. */
+  #isStopped = false;
+  /** The out-of-memory state that was last announced to the peers. */
   #isFull = false;
   /**
    * Called with each message of a peer.
    * @returns the message to process; undefined to drop it, as a bad network would
    */
   filterMessage: (message: Message) => Message | undefined = (message) => message;
-  /** When the last peer was lost, by the clock of `performance`; -Infinity if none was. */
+  /** When a peer last disconnected, as `performance.now()`; -Infinity if none has. */
   lostAt = Number.NEGATIVE_INFINITY;
-  /** Another address that peers have for the number of this node. */
+  /** A different address that peers advertise for this node's ID, if any. */
   otherAddress: string | undefined;
 
   constructor(options: MeshOptions) {
@@ -90,7 +93,7 @@ export class Mesh {
     for (const { address } of this.#options.addressBook.all()) this.dial(address);
   }
 
-  /** Nodes with a stream, ascending. */
+  /** The IDs of the connected nodes, in ascending order. */
   connected(): readonly NodeId[] {
     return [...this.#streams.keys()].sort((a, b) => a - b);
   }
@@ -123,7 +126,7 @@ export class Mesh {
 
   /** Connects to an address, and reconnects whenever the stream is lost. */
   dial(address: string): void {
-    if (this.#stopped || this.#dialers.has(address) || this.#ownAddresses.has(address)) return;
+    if (this.#isStopped || this.#dialers.has(address) || this.#ownAddresses.has(address)) return;
     const { method, tls, token, route, refused } = this.#options;
     this.#dialers.set(
       address,
@@ -141,20 +144,20 @@ export class Mesh {
   /** Accepts a stream that a peer has opened. */
   accept(call: ServerDuplexStream<Frame, Frame>): void {
     const { token } = this.#options;
-    // The library ends the call with the status of an emitted error.
+    // grpc-js ends the call with the status of an emitted error.
     const refuse = (code: status, details: string) =>
       call.emit('error', Object.assign(new Error(details), { code, details }));
     if (token !== undefined && call.metadata.get('authorization')[0] !== `Bearer ${token}`)
       return void refuse(status.UNAUTHENTICATED, 'the cluster has another token: give the same --token');
     const listener = this.#createListener(undefined);
     const stream = new PeerStream(call, false, (why) => refuse(status.FAILED_PRECONDITION, why), listener);
-    const pass = randomBytes(SECRET_BYTES);
-    this.#pipeOffers.set(pass.toString('hex'), stream);
-    call.once('close', () => this.#pipeOffers.delete(pass.toString('hex')));
-    stream.sendHello({ ...this.#createHello(), pass });
+    const pipeSecret = randomBytes(SECRET_BYTES);
+    this.#pipeOffers.set(pipeSecret.toString('hex'), stream);
+    call.once('close', () => this.#pipeOffers.delete(pipeSecret.toString('hex')));
+    stream.sendHello({ ...this.#createHello(), pass: pipeSecret });
   }
 
-  /** Accepts a pipe. Its first frame is the secret that names its stream. */
+  /** Accepts a pipe. Its first frame is the secret that identifies the stream it belongs to. */
   acceptPipe(socket: Socket): void {
     let stream: PeerStream | undefined;
     const pipe = new Pipe(socket, (frame) => {
@@ -166,13 +169,13 @@ export class Mesh {
     });
   }
 
-  /** Ends all streams, so that all peers exchange their Hello anew. */
+  /** Closes all streams, which forces a new Hello exchange with every peer. */
   reconnect(): void {
     for (const stream of [...this.#streams.values()]) stream.end();
   }
 
   stop(): void {
-    this.#stopped = true;
+    this.#isStopped = true;
     for (const dialer of this.#dialers.values()) dialer.stop();
     for (const stream of this.#streams.values()) stream.end();
   }
@@ -182,24 +185,27 @@ export class Mesh {
     return { ...self, incarnation: incarnation() };
   }
 
-  /**
-   * Peers of versions without process names cannot judge claims, so accepting the connection counts as a grant.
-   */
-  #grantClaim(node: NodeId, { own }: Extract<Message, { kind: 'claim' }>): void {
+  /** Older peers send no nonce and cannot judge claims, so their accepting the connection counts as a grant. */
+  #grantClaim(node: NodeId, { claimant }: Extract<Message, { kind: 'claim' }>): void {
     setImmediate(() =>
-      this.#options.receive(node, { kind: 'claimed', own, verdict: 'granted', newest: own.incarnation }),
+      this.#options.receive(node, {
+        kind: 'claimed',
+        claimant,
+        verdict: 'granted',
+        newestIncarnation: claimant.incarnation,
+      }),
     );
   }
 
   #createHello(): Hello {
-    const { cluster, replicas, ringIdentity, name } = this.#options;
+    const { cluster, replicas, ringIdentity, nonce } = this.#options;
     return {
       format: MESSAGE_FORMAT,
       cluster,
       self: this.#self,
       replicas: replicas(),
       ...ringIdentity(),
-      name,
+      name: nonce,
     };
   }
 
@@ -207,7 +213,7 @@ export class Mesh {
   #createListener(address: string | undefined): StreamListener {
     const { tracing, receive } = this.#options;
     return {
-      onHello: (stream, hello) => this.#checkHello(stream, hello, address),
+      onHello: (stream, hello) => this.#handleHello(stream, hello, address),
       onAddresses: (stream, addresses) => {
         this.#learnAddresses(addresses);
         this.#endRedundantStream(stream);
@@ -228,11 +234,15 @@ export class Mesh {
     };
   }
 
-  #checkHello(stream: PeerStream, hello: Hello, address: string | undefined): string | undefined {
-    const { cluster, self, addressBook, checkPeer, isKnown } = this.#options;
+  /**
+   * Validates the Hello of a peer, and registers the peer if it is accepted.
+   * @returns the reason for a refusal, if any
+   */
+  #handleHello(stream: PeerStream, hello: Hello, address: string | undefined): string | undefined {
+    const { cluster, self, addressBook, checkPeer, isKnownProcess } = this.#options;
     if (hello.cluster !== cluster)
       return `it belongs to the cluster '${hello.cluster}', and this node to '${cluster}': give the same --cluster`;
-    if (hello.self.node === self.node) return this.#checkOwnNumber(hello, address);
+    if (hello.self.node === self.node) return this.#handleOwnNodeId(hello, address);
     const knownAddress = addressBook.get(hello.self.node);
     if (
       hello.name === undefined &&
@@ -243,9 +253,9 @@ export class Mesh {
     const why = checkPeer(hello);
     if (why !== undefined) return why;
     const duplicate = this.#findDuplicate(hello);
-    if (duplicate !== undefined && !isKnown(hello.self.node, hello.name ?? 0)) {
+    if (duplicate !== undefined && !isKnownProcess(hello.self.node, hello.name ?? 0)) {
       this.#duplicates.add(stream);
-      // The process learns from them where its duplicate is.
+      // The address book tells the rejected process where the other process with its node ID is running.
       stream.sendAddresses(addressBook.all());
       return undefined;
     }
@@ -254,7 +264,7 @@ export class Mesh {
     return undefined;
   }
 
-  /** From now on, messages of the stream count as messages of its node. */
+  /** Registers the stream, so that its messages are delivered as coming from the node in the Hello. */
   #addPeer(stream: PeerStream, hello: Hello): void {
     const { addressBook, replicas } = this.#options;
     this.#chooseStream(stream, hello);
@@ -263,16 +273,18 @@ export class Mesh {
     this.#learnAddresses([hello.self]);
     stream.sendAddresses(addressBook.all());
     if (this.#isFull) stream.sendMemoryState(true);
-    // The peer waits to join, and was told earlier that this node cannot admit it. Now it can: reconnect to
-    // tell it.
+    // The peer is waiting to join, and our Hello said that this node could not admit it yet. That has changed, so
+    // reconnect to send a new Hello.
     if (hello.replicas + (stream.sentHello?.replicas ?? 0) === 0 && replicas() > 0) stream.end();
   }
 
   /** The stream of another process that uses the same node number. */
-  #findDuplicate({ self, name }: Hello): PeerStream | undefined {
+  #findDuplicate({ self, name: nonce }: Hello): PeerStream | undefined {
     const stream = this.#streams.get(self.node);
-    const connectedName = stream?.peer?.name;
-    return name === undefined || connectedName === undefined || connectedName === name ? undefined : stream;
+    const connectedNonce = stream?.peer?.name;
+    return nonce === undefined || connectedNonce === undefined || connectedNonce === nonce
+      ? undefined
+      : stream;
   }
 
   /** After a node has disconnected, another process with its number may take its place. */
@@ -287,13 +299,19 @@ export class Mesh {
   /** Replies to claims of a process whose node number is taken, and ignores all its other messages. */
   #refuseClaim(stream: PeerStream, message: Message): void {
     if (message.kind !== 'claim') return;
-    messageField.write(this.#writer, { kind: 'claimed', own: message.own, verdict: 'taken', newest: 0 });
+    messageField.write(this.#writer, {
+      kind: 'claimed',
+      claimant: message.claimant,
+      verdict: 'taken',
+      newestIncarnation: 0,
+    });
     stream.send(this.#writer.take());
   }
 
-  #checkOwnNumber({ self: other, name }: Hello, address: string | undefined): string | undefined {
+  /** Handles a Hello with the ID of this node: either this node has dialed itself, or the peer is a duplicate. */
+  #handleOwnNodeId({ self: other, name: nonce }: Hello, address: string | undefined): string | undefined {
     const isThisProcess =
-      name === undefined ? other.incarnation === this.#self.incarnation : name === this.#options.name;
+      nonce === undefined ? other.incarnation === this.#self.incarnation : nonce === this.#options.nonce;
     if (isThisProcess && address !== undefined) {
       this.#ownAddresses.add(address);
       this.#stopDialing(address);
@@ -302,19 +320,19 @@ export class Mesh {
     return `two nodes have the number ${other.node}: one of them uses a copy of the other's data folder`;
   }
 
-  /** Keeps the stream that the node with the lower number dialed; until there is one, any other. */
-  #chooseStream(stream: PeerStream, { self: peer, name }: Hello): void {
+  /** Prefers the stream dialed by the lower node ID, and uses any other until that one exists. */
+  #chooseStream(stream: PeerStream, { self: peer, name: nonce }: Hello): void {
     const current = this.#streams.get(peer.node);
     const isSameIncarnation =
-      current?.peer?.self.incarnation === peer.incarnation && current.peer.name === name;
+      current?.peer?.self.incarnation === peer.incarnation && current.peer.name === nonce;
     const isDialedByLower = stream.dialed === this.#options.self.node < peer.node;
     if (!isSameIncarnation || isDialedByLower || current?.dialed === stream.dialed)
       this.#streams.set(peer.node, stream);
   }
 
   /**
-   * Ends the redundant stream that this node dialed, once the peer has sent addresses on the common one: from
-   * then on the peer sends everything there. Earlier, messages of the peer would be lost.
+   * Closes the redundant stream that this node dialed, once the peer has sent addresses on the preferred stream.
+   * From then on the peer uses only that stream; closing earlier would lose messages.
    */
   #endRedundantStream({ dialed, peer }: PeerStream): void {
     if (!dialed && peer !== undefined && peer.self.node < this.#options.self.node)
@@ -346,7 +364,7 @@ export class Mesh {
       this.#streams.delete(peer);
       this.lostAt = performance.now();
     }
-    if (this.#stopped) return;
+    if (this.#isStopped) return;
     if (peer !== undefined && !this.#streams.has(peer)) this.#admitDuplicate(peer);
     const { log, addressBook } = this.#options;
     log.debug({ peer, address, why }, 'stream to a peer has ended');

@@ -16,9 +16,9 @@ const MAX_FRAME_BYTES = 512 * 1024 * 1024;
 const SECRET_TIMEOUT_MS = 5_000;
 
 /**
- * A TCP or TLS connection beside a gRPC stream, for messages: a frame costs a sixth of one over gRPC, and the HTTP/2
- * window of 64 KiB does not limit the speed between distant nodes. The stream authenticates the peer and hands out the
- * secret that the first frame of the pipe must be.
+ * A plain TCP or TLS connection that carries the messages of a gRPC stream. A frame costs a sixth of a gRPC frame,
+ * and throughput between distant nodes is not limited by the 64 KiB HTTP/2 window. The stream authenticates the
+ * peer and hands out a secret, which must be the first frame on the pipe.
  */
 export class Pipe {
   readonly #socket: Socket;
@@ -39,11 +39,11 @@ export class Pipe {
   }
 
   /** Connects to the peer that offered the pipe. */
-  static open(address: string, pass: Buffer, tls: Tls | undefined, receive: (frame: Buffer) => void): Pipe {
+  static open(address: string, secret: Buffer, tls: Tls | undefined, receive: (frame: Buffer) => void): Pipe {
     const socket = openSocket(splitAddress(address), tls);
     const pipe = new Pipe(socket, receive);
     pipe.acceptLargeFrames();
-    pipe.send(Buffer.concat([Buffer.alloc(HEAD_BYTES), pass]));
+    pipe.send(Buffer.concat([Buffer.alloc(HEAD_BYTES), secret]));
     return pipe;
   }
 

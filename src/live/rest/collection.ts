@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http';
 import type { Key } from '../../core/ids.ts';
 import type { OperationResult } from '../../core/operation.ts';
 import type { StoredRecord } from '../../core/record.ts';
-import { readResult } from '../../core/replication/client-reply.ts';
+import { toReadResult } from '../../core/replication/client-reply.ts';
 import { must } from '../../lib/assert.ts';
 import { compareText } from '../../lib/order.ts';
 import { LIMITS } from '../limits.ts';
@@ -74,7 +74,7 @@ function takeValues(
     if (isFull && last !== undefined) return { local, remote, last };
     last = key;
     if (record === undefined) remote.push(key);
-    else local.push([key, readResult(record)]);
+    else local.push([key, toReadResult(record)]);
   }
   return { local, remote, last: undefined };
 }

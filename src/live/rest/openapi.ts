@@ -15,14 +15,14 @@ interface ResponseDescription {
   readonly headers?: Readonly<Record<string, object>>;
 }
 
-/** What a route does, as an operation of OpenAPI, and who may use it. */
+/** The OpenAPI description of a route, and its access rule. */
 export interface RouteDescription {
   readonly summary: string;
   readonly parameters?: readonly ParameterDescription[];
   readonly requestBody?: object;
-  /** By status. Without it: 200, with a JSON object. */
+  /** The responses by status code. Default: 200 with a JSON object. */
   readonly responses?: Readonly<Record<number, ResponseDescription>>;
-  /** It needs no token. Of the other routes, the read token allows those that change nothing. */
+  /** Set if the route needs no token. Other routes need one; the read-only token is enough for safe methods. */
   readonly isPublic?: true;
 }
 
@@ -39,7 +39,7 @@ export const textResponse = (description: string, mediaType: string): ResponseDe
   content: { [mediaType]: { schema: { type: 'string' } } },
 });
 
-/** An error in the form of RFC 9457. */
+/** An error response in the Problem Details format (RFC 9457). */
 export const problemResponse = (description: string): ResponseDescription => ({
   description,
   content: { 'application/problem+json': { schema: { $ref: '#/components/schemas/Problem' } } },
@@ -114,7 +114,10 @@ const SCHEMAS = {
   },
 };
 
-/** The OpenAPI 3.1 description of a server. @param routes by method and path, such as `GET /ring` */
+/**
+ * Builds the OpenAPI 3.1 document of a server.
+ * @param routes keyed by method and path, such as `GET /ring`
+ */
 export function createOpenApi(title: string, routes: Readonly<Record<string, RouteDescription>>): object {
   const paths: Record<string, object> = {};
   for (const [name, route] of Object.entries(routes)) {
@@ -130,7 +133,7 @@ export function createOpenApi(title: string, routes: Readonly<Record<string, Rou
     openapi: '3.1.0',
     info: { title, version: '1', description: 'A replicated key-value store' },
     servers: [{ url: '/' }],
-    // A cluster without `--token` needs none.
+    // The empty entry makes the token optional, for clusters started without `--token`.
     security: [{ token: [] }, {}],
     paths,
     components: { securitySchemes: { token: { type: 'http', scheme: 'bearer' } }, schemas: SCHEMAS },
@@ -141,15 +144,15 @@ function createOperation(method: string, path: string, route: RouteDescription):
   const { summary, parameters, requestBody, responses = { 200: jsonResponse(summary) }, isPublic } = route;
   const operation = { operationId: formatOperationId(method, path), summary, parameters, requestBody };
   if (isPublic) return { ...operation, security: [], responses };
-  const refusals = {
+  const errorResponses = {
     401: problemResponse('The token is missing or wrong'),
     ...(isSafeMethod(method) ? {} : { 403: problemResponse('The token only allows reading') }),
     default: problemResponse('Refused or failed; `detail` says what to do'),
   };
-  return { ...operation, responses: { ...responses, ...refusals } };
+  return { ...operation, responses: { ...responses, ...errorResponses } };
 }
 
-/** `GET /kv/{key}` as `getKvKey`. Generators of clients name their functions by it. */
+/** Turns `GET /kv/{key}` into `getKvKey`. Client generators use this as the function name. */
 function formatOperationId(method: string, path: string): string {
   const words = path.match(/[a-z]+/g) ?? ['root'];
   return method.toLowerCase() + words.map((word) => word.charAt(0).toUpperCase() + word.slice(1)).join('');

@@ -8,40 +8,41 @@ import type { ScenarioRequest } from './requests.ts';
 import { formatRequests } from './requests.ts';
 import { RingChanges } from './ring-changes.ts';
 
-/** Details of faults that only the scenario has, and not the trace. */
+/** Details of faults that are in the scenario but not in the trace. */
 export interface ActDetails {
   /** Such as `TERTIARY of k`, `50 ticks ahead` or `cut node 1 off from nodes 2 and 3`. */
   readonly detailOf: (event: RareEvent) => string | undefined;
-  /** The host that runs a node. After the loss of its disk, a host runs a node of another number. */
+  /** Maps a node to its host. They differ after a disk loss, when the host restarts with a new node ID. */
   readonly hostOf: (node: number) => number;
 }
 
-/** Events that share one line, which is complete once all of them have happened. */
+/** An output line that is still collecting its events. */
 type PendingLine =
-  | { readonly kind: 'starts'; readonly first: number; last: number; readonly nodes: number[] }
+  | { readonly kind: 'starts'; readonly firstTick: number; lastTick: number; readonly nodes: number[] }
   | {
       readonly kind: 'action';
-      readonly first: number;
-      readonly last: number;
+      readonly firstTick: number;
+      readonly lastTick: number;
       readonly action: NodeAction;
       readonly nodes: number[];
     }
   | {
       readonly kind: 'requests';
-      readonly first: number;
-      readonly last: number;
+      readonly firstTick: number;
+      readonly lastTick: number;
       readonly requests: ScenarioRequest[];
     }
-  | { readonly kind: 'remark'; readonly first: number; readonly last: number; readonly text: string };
+  | { readonly kind: 'remark'; readonly firstTick: number; readonly lastTick: number; readonly text: string };
 
 /**
- * Formats the faults and requests of a scenario while it runs, in their order. Consecutive events of a kind share a line,
- * and a request shares one with its reply, so a line may have to wait. Requests of workload clients are left out.
+ * Formats the faults and requests of a scenario while it runs, in their order. Consecutive events of the same kind
+ * share a line, as do a request and its reply, so lines are buffered until complete. Requests of workload clients
+ * are left out.
  */
 export class ActFormatter {
   readonly #details: ActDetails;
   readonly #paint: Paint;
-  readonly #pending: PendingLine[] = [];
+  readonly #pendingLines: PendingLine[] = [];
   /** Requests of the scenario, by request number. */
   readonly #requests = new Map<number, ScenarioRequest>();
   readonly #startedHosts = new Set<number>();
@@ -58,14 +59,14 @@ export class ActFormatter {
   add(event: RareEvent): readonly string[] {
     this.#addEvent(event);
     const lines: string[] = [];
-    while (this.#isFirstComplete(event.tick)) lines.push(...this.#formatFirst());
+    while (this.#isOldestLineComplete(event.tick)) lines.push(...this.#flushOldestLine());
     return lines;
   }
 
   /** Call it at the end of the run. @returns the remaining lines */
   end(): readonly string[] {
     const lines: string[] = [];
-    while (this.#pending.length > 0) lines.push(...this.#formatFirst());
+    while (this.#pendingLines.length > 0) lines.push(...this.#flushOldestLine());
     return lines;
   }
 
@@ -73,7 +74,7 @@ export class ActFormatter {
     const { tick } = event;
     switch (event.kind) {
       case 'host-created':
-      // The event of the restart already says it.
+      // Already covered by the restart event.
       case 'node-copied':
       case 'gave-up':
       case 'called':
@@ -92,10 +93,10 @@ export class ActFormatter {
       case 'requested':
         return this.#addRequest(event);
       case 'replied': {
-        const pending = this.#requests.get(event.request);
-        if (pending === undefined) return;
-        pending.outcome = event.outcome;
-        pending.repliedAt = tick;
+        const scenarioRequest = this.#requests.get(event.request);
+        if (scenarioRequest === undefined) return;
+        scenarioRequest.outcome = event.outcome;
+        scenarioRequest.repliedAt = tick;
         return;
       }
       case 'loss-changed':
@@ -118,60 +119,79 @@ export class ActFormatter {
     event: Extract<RareEvent, { kind: `host-${string}` | `clock-${string}` | `disk-${string}` }>,
   ): void {
     const { tick, node } = event;
-    const last = this.#pending[this.#pending.length - 1];
+    const previousLine = this.#pendingLines.at(-1);
     const host = this.#details.hostOf(node);
     if (event.kind === 'host-started' && !this.#startedHosts.has(host)) {
       this.#startedHosts.add(host);
-      if (last?.kind === 'starts' && tick - last.last <= 1) {
-        last.nodes.push(node);
-        last.last = tick;
-      } else this.#pending.push({ kind: 'starts', first: tick, last: tick, nodes: [node] });
+      if (previousLine?.kind === 'starts' && tick - previousLine.lastTick <= 1) {
+        previousLine.nodes.push(node);
+        previousLine.lastTick = tick;
+      } else this.#pendingLines.push({ kind: 'starts', firstTick: tick, lastTick: tick, nodes: [node] });
       return;
     }
     const action = describeNodeEvent(event, host, this.#details.detailOf(event));
-    // Healing resets every clock and disk, also those without a fault.
+    // Healing resets every clock and disk, even those without a fault, so do not report each reset.
     if (action === undefined || (action.ends && this.#healedAt === tick)) return;
     const target = event.kind === 'host-started' ? host : node;
-    const isSameTick = last?.kind === 'action' && last.first === tick;
-    if (isSameTick && last.action.verb === action.verb && last.action.detail === action.detail)
-      last.nodes.push(target);
-    else this.#pending.push({ kind: 'action', first: tick, last: tick, action, nodes: [target] });
+    const isSameTick = previousLine?.kind === 'action' && previousLine.firstTick === tick;
+    if (
+      isSameTick &&
+      previousLine.action.verb === action.verb &&
+      previousLine.action.detail === action.detail
+    )
+      previousLine.nodes.push(target);
+    else
+      this.#pendingLines.push({ kind: 'action', firstTick: tick, lastTick: tick, action, nodes: [target] });
   }
 
   #addRequest({ tick, request, node, operation, client }: Extract<RareEvent, { kind: 'requested' }>): void {
     if (client !== undefined) return;
-    const added: ScenarioRequest = { request, node, operation, outcome: undefined, repliedAt: undefined };
-    this.#requests.set(request, added);
-    const last = this.#pending[this.#pending.length - 1];
-    const isSameTick = last?.kind === 'requests' && last.first === tick;
-    if (isSameTick && last.requests[0]?.operation.kind === operation.kind) last.requests.push(added);
-    else this.#pending.push({ kind: 'requests', first: tick, last: tick, requests: [added] });
+    const scenarioRequest: ScenarioRequest = {
+      request,
+      node,
+      operation,
+      outcome: undefined,
+      repliedAt: undefined,
+    };
+    this.#requests.set(request, scenarioRequest);
+    const previousLine = this.#pendingLines.at(-1);
+    const isSameTick = previousLine?.kind === 'requests' && previousLine.firstTick === tick;
+    if (isSameTick && previousLine.requests[0]?.operation.kind === operation.kind)
+      previousLine.requests.push(scenarioRequest);
+    else
+      this.#pendingLines.push({
+        kind: 'requests',
+        firstTick: tick,
+        lastTick: tick,
+        requests: [scenarioRequest],
+      });
   }
 
   #addRemark(tick: number, text: string): void {
-    this.#pending.push({ kind: 'remark', first: tick, last: tick, text });
+    this.#pendingLines.push({ kind: 'remark', firstTick: tick, lastTick: tick, text });
   }
 
   /** Whether no further event can join the first pending line. */
-  #isFirstComplete(now: number): boolean {
-    const line = this.#pending[0];
+  #isOldestLineComplete(now: number): boolean {
+    const line = this.#pendingLines[0];
     if (line === undefined) return false;
     switch (line.kind) {
       case 'starts':
-        return this.#pending.length > 1 || now > line.last + 1;
+        return this.#pendingLines.length > 1 || now > line.lastTick + 1;
       case 'action':
-        return this.#pending.length > 1 || now > line.last;
+        return this.#pendingLines.length > 1 || now > line.lastTick;
       case 'requests':
-        return now > line.last && line.requests.every(({ outcome }) => outcome !== undefined);
+        return now > line.lastTick && line.requests.every(({ outcome }) => outcome !== undefined);
       case 'remark':
         return true;
     }
   }
 
-  #formatFirst(): readonly string[] {
-    const line = this.#pending.shift();
+  #flushOldestLine(): readonly string[] {
+    const line = this.#pendingLines.shift();
     if (line === undefined) return [];
-    const ticks = line.first === line.last ? `${line.first}` : `${line.first}–${line.last}`;
+    const ticks =
+      line.firstTick === line.lastTick ? `${line.firstTick}` : `${line.firstTick}–${line.lastTick}`;
     const stamp = this.#paint.faint(`tick ${ticks.padEnd(5)}`);
     return this.#format(line).map((text) => `  ${stamp} ${text}`);
   }

@@ -7,7 +7,7 @@ import { withCheck } from './with-check.ts';
 
 const delay = integer(1, 1_000_000, ' of ticks');
 const range = withCheck(
-  objectOf({ min: described(delay, 'the shortest'), max: described(delay, 'the longest') }),
+  objectOf({ min: described(delay, 'minimum delay'), max: described(delay, 'maximum delay') }),
   ({ min, max }, reportMistake) => {
     if (max < min)
       reportMistake(['max'], `the longest, ${max}, is below the shortest, ${min}`, `at least ${min}`);
@@ -28,13 +28,13 @@ const exponential = v.pipe(
 const bimodal = v.pipe(
   objectOf({
     fast: described(range, 'delay of most packets'),
-    slow: described(range, 'delay of the others'),
-    tail: described(share, 'share of the others'),
+    slow: described(range, 'delay of slow packets'),
+    tail: described(share, 'share of slow packets'),
   }),
   v.transform((values): LatencyShape => ({ kind: 'bimodal', ...values })),
 );
 
-/** The latency of packets. */
+/** The latency of packets. The keys of the input select the distribution. */
 export const latency = choice(
   'ticks, { min, max }, { mean } or { fast: { min, max }, slow: { min, max }, tail: share }',
   [constant, uniform, exponential, bimodal],
@@ -46,14 +46,13 @@ export const latency = choice(
 );
 
 const reordering = objectOf({
-  share: described(share, 'share of packets that later ones overtake'),
-  by: optional(delay, 'longest additional delay', 10),
+  share: described(share, 'share of packets that are delayed, so that later ones overtake them'),
+  by: optional(delay, 'maximum additional delay', 10),
 });
 
-const PER_TICK = 'packets that a link carries in a tick';
 export const bandwidth = objectOf({
-  packetsPerTick: described(integer(1, 1_000_000), PER_TICK),
-  queue: optional(integer(0, 1_000_000), 'packets that wait at a link; more are lost', 1000),
+  packetsPerTick: described(integer(1, 1_000_000), 'packets that a link carries per tick'),
+  queue: optional(integer(0, 1_000_000), 'queue length of a link; excess packets are dropped', 1000),
 });
 
 /** The baseline conditions of the network, from the first tick until `heal`. */
@@ -62,7 +61,7 @@ export const networkField = objectOf({
   loss: optional(share, 'share of packets that are lost'),
   duplicate: optional(share, 'share of packets that arrive twice'),
   corrupt: optional(share, 'share of packets that arrive damaged and are discarded'),
-  reorder: optional(reordering, 'packets that later ones overtake'),
+  reorder: optional(reordering, 'reordering of packets'),
   bandwidth: optional(bandwidth, 'capacity of a link'),
 });
 

@@ -6,18 +6,21 @@ import { atLeastOne } from './basic.ts';
 import type { ByteReader, Field } from './field.ts';
 import { node, seat, tick } from './ids.ts';
 
-const MIN_ROW_BYTES = 11;
-/** Copies of constants of the core, whose code this room may not import. */
+/** The smallest encoded row: three one-byte varints (node, incarnation, seat) and two int32s. */
+const MIN_ROW_BYTES = 3 + 2 * 4;
+/** Duplicated from `core`, because `trace` may import only its types. */
 const NO_NEWS: typeof NoNews = -1;
 /** The seat of a member without a zone and with weight 1. */
 const PLAIN_SEAT = 1;
 
 /**
- * A heartbeat list, row by row: node, incarnation and seat, then the heartbeat and when it was sent. Only the words
- * of this list are encoded, not others in the same array. JSON has a row for each member with news: node,
- * incarnation, heartbeat, its age in ticks, and its seat if it has one.
+ * The codec of a heartbeat list. Each row has node, incarnation, seat, heartbeat and the tick at which it was
+ * sent. `words` is a buffer shared by many lists, so only this list's slice is encoded.
+ *
+ * The JSON form has one row per member with a known heartbeat: node, incarnation, heartbeat, age in ticks, and the
+ * seat unless it is the default.
  */
-export const heartbeats: Field<HeartbeatList> = {
+export const heartbeatsField: Field<HeartbeatList> = {
   write: (writer, { memberRows, createdAt, words, start }) => {
     const rows = memberRows.ids.length;
     writer.uint(createdAt);
@@ -49,9 +52,9 @@ export const heartbeats: Field<HeartbeatList> = {
   },
   // These are by far the most frequent messages, so only a sample is hashed: the number of members, the first
   // heartbeat, and when the last one was sent.
-  digest: (h, { memberRows, words, start }) => {
+  digest: (hash, { memberRows, words, start }) => {
     const rows = memberRows.ids.length;
-    return absorb(absorb(absorb(h, rows), words[start] ?? 0), words[start + 2 * rows - 1] ?? 0);
+    return absorb(absorb(absorb(hash, rows), words[start] ?? 0), words[start + 2 * rows - 1] ?? 0);
   },
   toJson: ({ memberRows, createdAt, words, start }) => {
     const rows = memberRows.ids.length;
@@ -61,44 +64,45 @@ export const heartbeats: Field<HeartbeatList> = {
       words[start + row] ?? NO_NEWS,
       createdAt - (words[start + rows + row] ?? 0),
       ...(memberRows.seats[row] === PLAIN_SEAT ? [] : [memberRows.seats[row]]),
-    ]).filter(([, , beat]) => beat !== NO_NEWS);
+    ]).filter(([, , heartbeat]) => heartbeat !== NO_NEWS);
   },
 };
 
 function requireAscending(id: number, previousId: number, reader: ByteReader): number {
-  return id > previousId ? id : reader.refuse(`member ${id} behind ${previousId}`);
+  return id > previousId ? id : reader.refuse(`member ${id} after ${previousId}, expected ascending order`);
 }
 
-/** Records of SWIM messages, as 32-bit words. */
-export const memberRecords: Field<Int32Array> = {
+/** The codec of the member records in SWIM messages, which are packed into 32-bit words. */
+export const memberRecordsField: Field<Int32Array> = {
   write: (writer, words) => {
     writer.uint(words.length);
     for (const word of words) writer.int32(word);
   },
   read: (reader) => Int32Array.from({ length: reader.count(4) }, () => reader.int32()),
-  digest: (h, words) => words.reduce(absorb, h),
+  digest: (hash, words) => words.reduce(absorb, hash),
   toJson: memberRecordsToJson,
 };
 
-/** The waves of a node. Only the words of this list are encoded, not others in the same array. */
-export const waves: Field<Waves> = {
-  write: (writer, { newestTick, count, width, words, start }) => {
+/** The codec of `Waves`. `words` is a shared buffer, so only the slice from `start` is encoded. */
+export const wavesField: Field<Waves> = {
+  write: (writer, { newestTick, count, wordsPerWave, words, start }) => {
     writer.uint(newestTick);
-    writer.uint(width);
-    memberRecords.write(writer, words.subarray(start, start + count * width));
+    writer.uint(wordsPerWave);
+    memberRecordsField.write(writer, words.subarray(start, start + count * wordsPerWave));
   },
   read: (reader) => {
     const newestTick = tick.read(reader);
-    const width = atLeastOne.read(reader);
-    const words = memberRecords.read(reader);
-    const count = words.length / width;
-    if (!Number.isInteger(count)) reader.refuse(`${words.length} words in waves of ${width}`);
-    return { newestTick, count, width, words, start: 0 };
+    const wordsPerWave = atLeastOne.read(reader);
+    const words = memberRecordsField.read(reader);
+    const count = words.length / wordsPerWave;
+    if (!Number.isInteger(count))
+      reader.refuse(`${words.length} words are not a multiple of the wave size ${wordsPerWave}`);
+    return { newestTick, count, wordsPerWave, words, start: 0 };
   },
   // The newest wave contains only the sender, so the one before it is hashed.
-  digest: (h, { newestTick, count, width, words, start }) => {
-    const secondNewest = start + Math.max(0, count - 2) * width;
-    return absorb(absorb(absorb(h, newestTick), words[start] ?? 0), words[secondNewest] ?? 0);
+  digest: (hash, { newestTick, count, wordsPerWave, words, start }) => {
+    const secondNewest = start + Math.max(0, count - 2) * wordsPerWave;
+    return absorb(absorb(absorb(hash, newestTick), words[start] ?? 0), words[secondNewest] ?? 0);
   },
   toJson: wavesToJson,
 };

@@ -2,7 +2,7 @@ import type { SingleMessage } from '../../core/message.ts';
 import { text, uint } from '../fields/basic.ts';
 import { optional } from '../fields/compound.ts';
 import { node, seat } from '../fields/ids.ts';
-import { heartbeats, memberRecords as records, waves } from '../fields/members.ts';
+import { heartbeatsField, memberRecordsField as records, wavesField } from '../fields/members.ts';
 import type { Table } from '../fields/table.ts';
 import { nodeName } from '../format/name.ts';
 import { formatMembers } from '../format/record.ts';
@@ -23,17 +23,17 @@ export const MEMBERSHIP_MESSAGES = {
   },
   joined: {
     code: 1,
-    fields: { members: heartbeats, cluster },
+    fields: { members: heartbeatsField, cluster },
     text: ({ members }) => `joined about ${members.memberRows.ids.length} members`,
   },
   gossip: {
     code: 2,
-    fields: { members: heartbeats, cluster },
+    fields: { members: heartbeatsField, cluster },
     text: ({ members }) => `gossip about ${members.memberRows.ids.length} members`,
   },
   waves: {
     code: 3,
-    fields: { waves: { ...waves, jsonName: 'members' }, cluster },
+    fields: { waves: { ...wavesField, jsonName: 'members' }, cluster },
     text: (message) => `waves of ${message.waves.count} ticks`,
   },
   refused: { code: 4, fields: { cluster }, text: () => 'refused: you belong to another cluster' },

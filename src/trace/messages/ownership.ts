@@ -1,4 +1,4 @@
-import type { NamedIncarnation } from '../../core/identity/identity-message.ts';
+import type { ProcessIdentity } from '../../core/identity/identity-message.ts';
 import type { SingleMessage } from '../../core/message.ts';
 import type { Epoch, Owner } from '../../core/ownership/epoch.ts';
 import type { RingChangeRequest } from '../../core/ownership/ring-change-request.ts';
@@ -11,7 +11,7 @@ import type { Table } from '../fields/table.ts';
 import { nodeName, versionName } from '../format/name.ts';
 
 const higher = optional(version);
-const namedIncarnation = object<NamedIncarnation>({ incarnation: uint, name: uint });
+const processIdentity = object<ProcessIdentity>({ incarnation: uint, nonce: { ...uint, jsonName: 'name' } });
 
 /** Messages about the owners of the ring, and about which process runs as which owner. */
 export const OWNERSHIP_MESSAGES = {
@@ -66,18 +66,22 @@ export const OWNERSHIP_MESSAGES = {
   claim: {
     code: 53,
     fields: {
-      own: namedIncarnation,
-      before: optional(namedIncarnation),
+      claimant: { ...processIdentity, jsonName: 'own' },
+      predecessor: optional({ ...processIdentity, jsonName: 'before' }),
       relearns: optional(trueIfPresent),
       logLength: uint,
     },
-    text: ({ own, logLength }) =>
-      `claim: the node is incarnation ${own.incarnation}, its log has ${logLength} entries`,
+    text: ({ claimant, logLength }) =>
+      `claim: the node is incarnation ${claimant.incarnation}, its log has ${logLength} entries`,
   },
   claimed: {
     code: 54,
-    fields: { own: namedIncarnation, verdict: oneOf(['granted', 'taken', 'outdated']), newest: uint },
-    text: ({ own, verdict }) => `claim of incarnation ${own.incarnation}: ${verdict}`,
+    fields: {
+      claimant: { ...processIdentity, jsonName: 'own' },
+      verdict: oneOf(['granted', 'taken', 'outdated']),
+      newestIncarnation: { ...uint, jsonName: 'newest' },
+    },
+    text: ({ claimant, verdict }) => `claim of incarnation ${claimant.incarnation}: ${verdict}`,
   },
 } satisfies Partial<Table<SingleMessage>>;
 

@@ -1,6 +1,6 @@
 import test from 'ava';
 import type { ConsistencyModel } from '../../../src/check/consistency/check-model.ts';
-import { consistencyByKey, findSmallestK } from '../../../src/check/consistency/consistency-by-key.ts';
+import { findConsistencyByKey, findSmallestK } from '../../../src/check/consistency/consistency-by-key.ts';
 import { checkConvergent } from '../../../src/check/consistency/convergent.ts';
 import type { KeyHistory } from '../../../src/check/consistency/key-history.ts';
 import { buildKeyHistory } from '../../../src/check/consistency/key-history.ts';
@@ -84,7 +84,7 @@ const rows: readonly Row[] = [
 ];
 for (const { claim, lines, held, k } of rows) {
   test(`${claim}: only the expected models hold`, (t) => {
-    const consistency = consistencyByKey(readHistory(formatRegisterHistory(...lines)), { initial: 0 })[0];
+    const consistency = findConsistencyByKey(readHistory(formatRegisterHistory(...lines)), { initial: 0 })[0];
     t.deepEqual(consistency?.satisfied, held);
     t.is(consistency?.strongest, held[0] ?? 'none');
     t.deepEqual(consistency?.atomicity, k === undefined ? { kind: 'above', max: 3 } : { kind: 'atomic', k });
@@ -161,9 +161,9 @@ test('a write without a result may take effect between the last reads, but not b
 });
 
 test('a key is not checked if a value is written twice or it has other operations', (t) => {
-  t.is(consistencyByKey(readHistory(formatRegisterHistory('a w1 ok', 'a w1 ok')))[0], undefined);
+  t.is(findConsistencyByKey(readHistory(formatRegisterHistory('a w1 ok', 'a w1 ok')))[0], undefined);
   t.is(
-    consistencyByKey(readHistory('{"type":"invoke","process":0,"operation":"cas","value":[0,1]}'))[0],
+    findConsistencyByKey(readHistory('{"type":"invoke","process":0,"operation":"cas","value":[0,1]}'))[0],
     undefined,
   );
 });
@@ -174,7 +174,8 @@ test('each of 2 000 random linearizable histories also satisfies all weaker mode
     const history = createRandomHistory(createRandom(seed), 'unique register');
     const of = onlyKey(history);
     if (of === undefined) return t.fail(`seed ${seed}: no register`);
-    const held: readonly ConsistencyModel[] = consistencyByKey(history, { initial: 0 })[0]?.satisfied ?? [];
+    const held: readonly ConsistencyModel[] =
+      findConsistencyByKey(history, { initial: 0 })[0]?.satisfied ?? [];
     const atomic = findSmallestK(of, 1, 1, defaultBudget).kind === 'atomic';
     if (atomic !== held.includes('linearizable')) return t.fail(`seed ${seed}: ${held.join(', ')}`);
     if (!atomic) continue;

@@ -29,7 +29,7 @@ class FullReplica {
   #sync(): readonly string[] {
     const effects = this.effects.take();
     for (const effect of effects) if (effect.kind === 'append') this.#index = effect.index;
-    this.log.appended(this.#index, this.effects);
+    this.log.markDurable(this.#index, this.effects);
     return effects.flatMap((effect) =>
       effect.kind === 'note' && effect.note.kind === 'record-evicted' ? [effect.note.key] : [],
     );

@@ -8,7 +8,7 @@ import { anyOf } from '../../trace/any-value.ts';
 const anyProcess = fc
   .tuple(
     fc.constantFrom(...[2, 3].map(nodeId)),
-    fc.record({ incarnation: fc.integer({ min: 1, max: 3 }), name: fc.integer({ min: 1, max: 9 }) }),
+    fc.record({ incarnation: fc.integer({ min: 1, max: 3 }), nonce: fc.integer({ min: 1, max: 9 }) }),
   )
   .map(([node, process]) => toProcessEntry(node, process));
 

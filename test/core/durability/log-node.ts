@@ -80,13 +80,13 @@ export class LogNode {
     if (kind === 'snapshot') {
       if (!this.disk.syncSnapshot(index, this.now)) return;
       this.snapshots += 1;
-      this.#log.snapshotted(index, this.#effects);
+      this.#log.markSnapshotDurable(index, this.#effects);
       return;
     }
     const next = this.disk.sync(index, this.now);
     if (next === undefined) return;
     this.#dueWrites.push(...next);
-    this.#log.appended(index, this.#effects);
+    this.#log.markDurable(index, this.#effects);
   }
 
   #applyEffects(): void {

@@ -70,7 +70,7 @@ export class Process {
   sync(): readonly Packet[] {
     const letters = this.#take();
     this.durable = this.log.length;
-    this.identity.log.appended(this.durable - 1, this.#effects);
+    this.identity.log.markDurable(this.durable - 1, this.#effects);
     return [...letters, ...this.#take()];
   }
 
@@ -83,7 +83,7 @@ export class Process {
 
 /** The log of one of the owners of a ring, which was granted as incarnation 1. */
 export function logOf(owners: readonly number[], id: number): readonly LogEntry[] {
-  const names = owners.map((owner) => toProcessEntry(nodeId(owner), { incarnation: 1, name: owner }));
+  const names = owners.map((owner) => toProcessEntry(nodeId(owner), { incarnation: 1, nonce: owner }));
   const epoch: LogEntry = { kind: 'epoch', epoch: epochOf(1, owners), anew: false };
   return [
     epoch,

@@ -97,7 +97,7 @@ test('two processes on copies of one disk are never both granted, whatever resta
           const { from, to, message } = must(letter, 'letter');
           const isAnswer = message.kind === 'claimed';
           const receiver = isAnswer
-            ? rivals.find(({ name }) => name === message.own.name)
+            ? rivals.find(({ name }) => name === message.claimant.nonce)
             : owners.find(({ id }) => id === to);
           if (receiver !== undefined) letters.push(...receiver.receive({ from, to, message }, true));
         }

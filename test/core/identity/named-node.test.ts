@@ -38,7 +38,12 @@ function openNewcomer() {
   return { newcomer, start: () => step({ kind: 'started', now }), hear, elapse };
 }
 
-const granted = { kind: 'claimed', own: { incarnation: 1, name: 9 }, verdict: 'granted', newest: 1 } as const;
+const granted = {
+  kind: 'claimed',
+  claimant: { incarnation: 1, nonce: 9 },
+  verdict: 'granted',
+  newestIncarnation: 1,
+} as const;
 
 test('a new process that was granted by a node without a ring goes on asking for the ring', (t) => {
   const { newcomer, start, hear, elapse } = openNewcomer();
@@ -61,7 +66,7 @@ test('a new process that was granted by a node without a ring goes on asking for
 test('a process that is not granted yet judges claims, sends and requests the ring, and does nothing else', (t) => {
   const { start, hear } = openNewcomer();
   start();
-  const claim = { kind: 'claim', own: { incarnation: 1, name: 8 }, logLength: 0 } as const;
+  const claim = { kind: 'claim', claimant: { incarnation: 1, nonce: 8 }, logLength: 0 } as const;
   t.true(kinds(hear(1, claim)).includes('claimed'));
   t.deepEqual(kinds(hear(1, { kind: 'epoch', number: 4 })), ['ring-wanted']);
   hear(1, { kind: 'ring', epoch: epochOf(4, [1, 2, 3]) });
@@ -77,6 +82,6 @@ test('a granted process goes on judging claims', (t) => {
   hear(2, granted);
   hear(1, granted);
   t.not(newcomer.node, undefined);
-  const claim = { kind: 'claim', own: { incarnation: 1, name: 8 }, logLength: 0 } as const;
+  const claim = { kind: 'claim', claimant: { incarnation: 1, nonce: 8 }, logLength: 0 } as const;
   t.true(kinds(hear(4, claim)).includes('claimed'));
 });

@@ -107,7 +107,7 @@ function receiveMessage(log: readonly LogEntry[], question: EpochConsensusMessag
   });
   consensus.receive(nodeId(2), question, effects);
   const before = kinds(effects.take());
-  journal.appended(log.length, effects);
+  journal.markDurable(log.length, effects);
   return [...before, 'durable', ...kinds(effects.take())];
 }
 

@@ -54,7 +54,7 @@ class Voter {
 
   sync(): void {
     this.#disk.push(...this.#written.splice(0));
-    this.#log.appended(this.#disk.length - 1, this.effects);
+    this.#log.markDurable(this.#disk.length - 1, this.effects);
   }
 
   /**

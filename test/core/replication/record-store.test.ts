@@ -16,7 +16,7 @@ test('keys are listed in order, also while there get to be more than are sorted 
     const version = { counter: 1, writer: nodeId(1), incarnation: 1 };
     store.put({ key: key(`k${1_000_000 + number}`), version, value: 'v' }, effects);
     for (const effect of effects.take()) if (effect.kind === 'append') last = effect.index;
-    log.appended(last, effects);
+    log.markDurable(last, effects);
   }
   const listed = Array.from(store.recordsFrom('k1000002'), (record) => record.key);
   t.is(listed.length, count - 1);

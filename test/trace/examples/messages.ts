@@ -22,7 +22,13 @@ const offered = [
   { key: key('k'), version },
   { key: key('l'), version: expiredVersion },
 ];
-const waves = { newestTick: tick(90), count: 2, width: 1, words: Int32Array.of(0, 0b111, 0b101), start: 1 };
+const waves = {
+  newestTick: tick(90),
+  count: 2,
+  wordsPerWave: 1,
+  words: Int32Array.of(0, 0b111, 0b101),
+  start: 1,
+};
 const cluster = 'shop';
 
 const ABOUT_MEMBERS: readonly Message[] = [

@@ -60,7 +60,7 @@ function findDisorderedDrain(elements: readonly QueuedElement[]): ModelVerdict |
   }
   for (const elements of drains.values()) {
     let earliestEnqueued: QueuedElement | undefined;
-    for (const element of elements.sort((a, b) => b.place - a.place)) {
+    for (const element of elements.sort((a, b) => b.positionInDrain - a.positionInDrain)) {
       if (earliestEnqueued !== undefined && returnPosition(earliestEnqueued.enqueue) < element.enqueue.call)
         return createOvertakenVerdict(earliestEnqueued, element);
       if (

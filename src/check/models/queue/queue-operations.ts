@@ -1,4 +1,4 @@
-/** Sorts the operations of a queue's history by their effect, for all models of queues. */
+/** Classifies the operations in the history of a queue by their effect. Shared by all queue models. */
 import type { Json } from '../../../lib/json.ts';
 import { canonicalText } from '../../../lib/json.ts';
 import { addToList } from '../../collections.ts';
@@ -13,7 +13,7 @@ export interface DequeuedElement {
   readonly value: string;
   readonly operation: ClientOperation;
   /** The position of the element in the result of a drain; 0 for a dequeue. */
-  readonly place: number;
+  readonly positionInDrain: number;
 }
 
 /** The operations on a queue by their effect, in order of their calls. Values are canonical JSON texts. */
@@ -24,14 +24,17 @@ export interface QueueOperations {
   /** Dequeues that found the queue empty. */
   readonly emptyDequeues: readonly ClientOperation[];
   /** Dequeues and drains with an unknown result: they may have removed any elements. */
-  readonly openDequeues: readonly ClientOperation[];
+  readonly indeterminateDequeues: readonly ClientOperation[];
 }
 
 /**
- * A dequeue found the queue empty if its result has no value, or the value of `absent`, or `null` unless `null`
- * was enqueued.
+ * Groups operations into enqueues and the different kinds of dequeue. A dequeue counts as empty if it returned
+ * nothing, or the `absent` value. If `absent` is not set, `null` means empty unless `null` was enqueued.
  */
-export function readQueue(operations: ObjectHistory, { absent }: ModelOptions): QueueOperations {
+export function classifyQueueOperations(
+  operations: ObjectHistory,
+  { absent }: ModelOptions,
+): QueueOperations {
   const enqueues = new Map<string, ClientOperation[]>();
   for (const operation of operations) {
     if (operation.f !== 'enqueue') continue;
@@ -44,23 +47,23 @@ export function readQueue(operations: ObjectHistory, { absent }: ModelOptions): 
     (canonicalText(output) === absentText && (absent !== undefined || !enqueues.has(absentText)));
   const dequeued: DequeuedElement[] = [];
   const emptyDequeues: ClientOperation[] = [];
-  const openDequeues: ClientOperation[] = [];
+  const indeterminateDequeues: ClientOperation[] = [];
   for (const operation of operations) {
     const { f, outcome, output } = operation;
     if (f === 'enqueue' || outcome === 'failed') continue;
-    if (outcome === 'unknown') openDequeues.push(operation);
+    if (outcome === 'unknown') indeterminateDequeues.push(operation);
     else if (f === 'drain') dequeued.push(...listDrained(operation));
     else if (isEmpty(output)) emptyDequeues.push(operation);
-    else dequeued.push({ value: canonicalText(output ?? null), operation, place: 0 });
+    else dequeued.push({ value: canonicalText(output ?? null), operation, positionInDrain: 0 });
   }
-  return { enqueues, dequeued, emptyDequeues, openDequeues };
+  return { enqueues, dequeued, emptyDequeues, indeterminateDequeues };
 }
 
 function listDrained(operation: ClientOperation): readonly DequeuedElement[] {
   if (operation.output === undefined || operation.output === null) return [];
-  return expectList(operation, operation.output).map((value, place) => ({
+  return expectList(operation, operation.output).map((value, positionInDrain) => ({
     value: canonicalText(value),
     operation,
-    place,
+    positionInDrain,
   }));
 }

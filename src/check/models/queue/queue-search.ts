@@ -11,7 +11,12 @@ import type { QueueOperations } from './queue-operations.ts';
 /** The effect of an operation on the queue. A drain consists of one step for each element that it returned. */
 type Step =
   | { readonly kind: 'enqueue'; readonly value: string }
-  | { readonly kind: 'dequeue'; readonly value: string; readonly drain: number; readonly place: number }
+  | {
+      readonly kind: 'dequeue';
+      readonly value: string;
+      readonly drain: number;
+      readonly positionInDrain: number;
+    }
   | { readonly kind: 'find empty' }
   | { readonly kind: 'dequeue something' };
 
@@ -50,11 +55,11 @@ export function searchQueue(
   const drains = [...new Set(queue.dequeued.map(({ operation }) => operation))].filter(
     ({ f }) => f === 'drain',
   );
-  for (const { operation, value, place } of queue.dequeued)
-    add(operation, { kind: 'dequeue', value, drain: drains.indexOf(operation), place });
+  for (const { operation, value, positionInDrain } of queue.dequeued)
+    add(operation, { kind: 'dequeue', value, drain: drains.indexOf(operation), positionInDrain });
   for (const operation of queue.emptyDequeues) add(operation, { kind: 'find empty' });
   const enqueueCount = steps.size - queue.dequeued.length - queue.emptyDequeues.length;
-  for (const operation of queue.openDequeues) {
+  for (const operation of queue.indeterminateDequeues) {
     const max = operation.f === 'drain' ? enqueueCount - queue.dequeued.length : 1;
     for (let count = 0; count < max; count++) add(operation, { kind: 'dequeue something' });
   }
@@ -98,10 +103,10 @@ function applyStep({ elements, drained }: QueueState, step: Step): QueueState | 
   if (step.kind === 'find empty') return elements === '' ? { elements, drained } : undefined;
   if (step.kind === 'dequeue something')
     return elements === '' ? undefined : { elements: elements.slice(elements.indexOf('\n') + 1), drained };
-  const { value, drain, place } = step;
-  if (!elements.startsWith(`${value}\n`) || (drained[drain] ?? 0) > place) return undefined;
+  const { value, drain, positionInDrain } = step;
+  if (!elements.startsWith(`${value}\n`) || (drained[drain] ?? 0) > positionInDrain) return undefined;
   return {
     elements: elements.slice(value.length + 1),
-    drained: drain < 0 ? drained : drained.with(drain, place + 1),
+    drained: drain < 0 ? drained : drained.with(drain, positionInDrain + 1),
   };
 }

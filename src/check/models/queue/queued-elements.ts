@@ -11,7 +11,7 @@ export interface QueuedElement {
   /** The dequeue or drain that returned the element; absent if none did. */
   readonly dequeue?: ClientOperation;
   /** The position of the element in the result of a drain. */
-  readonly place: number;
+  readonly positionInDrain: number;
 }
 
 /** Whether no value is enqueued twice, so that the enqueue of each dequeued element is known. */
@@ -28,7 +28,7 @@ export function hasUniqueValues({ enqueues }: QueueOperations): boolean {
 export function matchElements({
   enqueues,
   dequeued,
-  openDequeues,
+  indeterminateDequeues,
 }: QueueOperations): readonly QueuedElement[] {
   const dequeuedByValue = new Map<string, DequeuedElement[]>();
   for (const element of [...dequeued].sort(
@@ -45,26 +45,26 @@ export function matchElements({
     for (const [rank, enqueue] of successfulEnqueues.entries()) {
       const match = dequeuedByValue.get(value)?.[rank];
       if (match !== undefined)
-        elements.push({ value, enqueue, dequeue: match.operation, place: match.place });
+        elements.push({ value, enqueue, dequeue: match.operation, positionInDrain: match.positionInDrain });
       // An enqueue with an unknown result whose element nobody dequeued can be ignored.
-      else if (enqueue.outcome === 'ok') remainingElements.push({ value, enqueue, place: 0 });
+      else if (enqueue.outcome === 'ok') remainingElements.push({ value, enqueue, positionInDrain: 0 });
     }
   }
-  return [...elements, ...matchOpenDequeues(remainingElements, openDequeues)];
+  return [...elements, ...matchIndeterminateDequeues(remainingElements, indeterminateDequeues)];
 }
 
 /**
  * Matches elements that no dequeue returned with dequeues that have unknown results. Matching the oldest elements with
  * the earliest dequeues leaves the most possibilities; a drain can take all remaining elements.
  */
-function matchOpenDequeues(
+function matchIndeterminateDequeues(
   remainingElements: QueuedElement[],
-  openDequeues: readonly ClientOperation[],
+  indeterminateDequeues: readonly ClientOperation[],
 ): readonly QueuedElement[] {
-  const drainIndex = openDequeues.findIndex(({ f }) => f === 'drain');
+  const drainIndex = indeterminateDequeues.findIndex(({ f }) => f === 'drain');
   remainingElements.sort((a, b) => returnPosition(a.enqueue) - returnPosition(b.enqueue));
   return remainingElements.map((element, rank) => {
-    const dequeue = openDequeues[drainIndex < 0 ? rank : Math.min(rank, drainIndex)];
+    const dequeue = indeterminateDequeues[drainIndex < 0 ? rank : Math.min(rank, drainIndex)];
     return dequeue === undefined ? element : { ...element, dequeue };
   });
 }

@@ -20,13 +20,13 @@ export class LocalHealth {
     return this.#score;
   }
 
-  /** @param by added to the score: positive if the health got worse */
-  change(by: number): void {
-    this.#score = Math.max(0, Math.min(this.#settings.healthLimit, this.#score + by));
+  /** Adds `delta` to the score, within its limits. A positive delta means worse health. */
+  adjustScore(delta: number): void {
+    this.#score = Math.max(0, Math.min(this.#settings.healthLimit, this.#score + delta));
   }
 
-  /** Extends a duration in proportion to the score. */
-  stretch(span: Ticks): Ticks {
-    return ticks(span * (1 + this.#score));
+  /** Multiplies a probe interval or timeout by 1 + score. */
+  scaleDuration(duration: Ticks): Ticks {
+    return ticks(duration * (1 + this.#score));
   }
 }

@@ -117,7 +117,7 @@ export class MemberUpdates {
     if (refutation < this.#refutation) return;
     this.#refutation = refutation + 1;
     table.refute(refutation);
-    health.change(1);
+    health.adjustScore(1);
     gossip.queueNews(table.self, effects);
   }
 }

@@ -71,7 +71,7 @@ export class Prober {
     const sequence = this.#sequence;
     this.#probe = { target, sequence, helpers: undefined, unansweredHelpers: 0, isOver: false };
     gossip.send(target, { kind: 'probe', sequence, records: gossip.recordsFor(target) }, effects);
-    effects.setTimer(REPLY_TIMER, health.stretch(settings.probeTimeoutTicks));
+    effects.setTimer(REPLY_TIMER, health.scaleDuration(settings.probeTimeoutTicks));
   }
 
   #nextInOrder(): NodeId | undefined {
@@ -109,7 +109,7 @@ export class Prober {
     if (probe === undefined || probe.isOver || probe.sequence !== sequence) return;
     probe.isOver = true;
     effects.cancelTimer(REPLY_TIMER);
-    this.#parts.health.change(-1);
+    this.#parts.health.adjustScore(-1);
   }
 
   /** A helper reports that it got no reply (a nack in Lifeguard). This proves that the helper can be reached. */
@@ -137,7 +137,7 @@ export class Prober {
     if (probe === undefined || probe.isOver) return;
     const { table, memberUpdates, health } = this.#parts;
     const { helpers = 0, unansweredHelpers } = probe;
-    health.change(helpers === 0 ? 1 : Math.max(0, helpers - unansweredHelpers));
+    health.adjustScore(helpers === 0 ? 1 : Math.max(0, helpers - unansweredHelpers));
     if (table.isMember(probe.target)) memberUpdates.suspect(probe.target, now, effects);
   }
 }

@@ -171,8 +171,8 @@ export class SwimDetector implements FailureDetector {
     this.#memberUpdates.removeSuspected(now, effects);
     this.#probeRemovedMember(effects);
     this.#prober.begin(now, effects);
-    this.#probeTimeoutAt = now + this.#health.stretch(settings.probeTimeoutTicks);
-    const interval = this.#health.stretch(settings.probeIntervalTicks);
+    this.#probeTimeoutAt = now + this.#health.scaleDuration(settings.probeTimeoutTicks);
+    const interval = this.#health.scaleDuration(settings.probeIntervalTicks);
     this.#roundDue = now + interval;
     effects.setTimer(swimTimer(ROUND), interval);
   }
@@ -187,7 +187,7 @@ export class SwimDetector implements FailureDetector {
     if (settings.excuseByOwnLag && 2 * (now - due) > settings.probeTimeoutTicks) {
       this.#suspicions.extendDeadlines(now - this.#lastActiveAt);
       this.#prober.cancelProbe();
-      this.#health.change(1);
+      this.#health.adjustScore(1);
       this.#roundDue = now;
     }
     this.#lastActiveAt = now;

@@ -40,7 +40,7 @@ export class WaveTable implements MembershipView {
   /** The number of waves that are stored. A member that is in none of them is removed. */
   readonly #keptWaves: number;
   /** Size of a wave in words. */
-  #width = 1;
+  #wordsPerWave = 1;
   /** The waves, oldest first. After the present one there is room for more. */
   #words: Int32Array;
   /** The position of the present wave. */
@@ -136,40 +136,52 @@ export class WaveTable implements MembershipView {
     this.#advance(now);
     this.#widen(wordIndex(id) + 1);
     for (let age = now - sentAt; age < this.#keptWaves; age += 1) {
-      const position = this.#presentWave - age * this.#width + wordIndex(id);
+      const position = this.#presentWave - age * this.#wordsPerWave + wordIndex(id);
       this.#words[position] = (this.#words[position] as number) | bitMask(id);
     }
   }
 
   /** Takes over what is newer in the waves of another node. Commutative, associative and idempotent. */
-  merge({ newestTick, count, width, words, start }: Waves, now: Tick): void {
+  merge({ newestTick, count, wordsPerWave, words, start }: Waves, now: Tick): void {
     this.#advance(now);
-    this.#widen(width);
+    this.#widen(wordsPerWave);
     const age = now - newestTick;
     // Waves that are old enough for suspicion when they arrive are no news.
     const staleWaves = Math.max(0, count + age - this.#gossipedWaves);
-    const from = start + staleWaves * width;
-    const into = this.#presentWave - (age + count - 1 - staleWaves) * this.#width;
-    if (width === this.#width)
-      return mergeWords(this.#words, into, words, from, (count - staleWaves) * width);
+    const from = start + staleWaves * wordsPerWave;
+    const into = this.#presentWave - (age + count - 1 - staleWaves) * this.#wordsPerWave;
+    if (wordsPerWave === this.#wordsPerWave)
+      return mergeWords(this.#words, into, words, from, (count - staleWaves) * wordsPerWave);
     for (let wave = 0; wave < count - staleWaves; wave += 1)
-      mergeWords(this.#words, into + wave * this.#width, words, from + wave * width, width);
+      mergeWords(
+        this.#words,
+        into + wave * this.#wordsPerWave,
+        words,
+        from + wave * wordsPerWave,
+        wordsPerWave,
+      );
   }
 
   /** Marks members that were silent for too long, and returns the waves to gossip. */
   checkMembers(now: Tick): Waves {
     this.#advance(now);
     this.#updateStates();
-    const width = this.#width;
+    const wordsPerWave = this.#wordsPerWave;
     const count = this.#gossipedWaves;
-    const size = count * width;
-    const oldest = this.#presentWave - (count - 1) * width;
+    const size = count * wordsPerWave;
+    const oldest = this.#presentWave - (count - 1) * wordsPerWave;
     if (size > MAX_SHARED_WORDS)
-      return { newestTick: now, count, width, words: this.#words.slice(oldest, oldest + size), start: 0 };
+      return {
+        newestTick: now,
+        count,
+        wordsPerWave,
+        words: this.#words.slice(oldest, oldest + size),
+        start: 0,
+      };
     const start = this.#listBuffer.reserve(size);
     const { words } = this.#listBuffer;
     for (let word = 0; word < size; word += 1) words[start + word] = this.#words[oldest + word] as number;
-    return { newestTick: now, count, width, words, start };
+    return { newestTick: now, count, wordsPerWave, words, start };
   }
 
   /** The members in one word, without this node. */
@@ -180,18 +192,18 @@ export class WaveTable implements MembershipView {
 
   /** Updates which nodes are members and which are suspected, by the stored waves. */
   #updateStates(): void {
-    const width = this.#width;
+    const wordsPerWave = this.#wordsPerWave;
     const words = this.#words;
     // A wave contains all members of the later ones, so the oldest gossiped wave has every member with a recent heartbeat.
-    const oldestGossipedWave = this.#presentWave - (this.#gossipedWaves - 1) * width;
-    for (let index = 0; index < width; index += 1) {
+    const oldestGossipedWave = this.#presentWave - (this.#gossipedWaves - 1) * wordsPerWave;
+    for (let index = 0; index < wordsPerWave; index += 1) {
       const recent = words[oldestGossipedWave + index] as number;
       const members = this.#members[index] as number;
       const suspected = this.#suspected[index] as number;
       if (recent === members && suspected === 0) continue;
       let inAnyWave = recent;
-      const oldest = this.#presentWave - (this.#keptWaves - 1) * width;
-      for (let position = oldest + index; position < oldestGossipedWave; position += width)
+      const oldest = this.#presentWave - (this.#keptWaves - 1) * wordsPerWave;
+      for (let position = oldest + index; position < oldestGossipedWave; position += wordsPerWave)
         inAnyWave |= words[position] as number;
       // An unknown node becomes a member only by a recent heartbeat.
       const present = recent | (inAnyWave & members);
@@ -215,42 +227,45 @@ export class WaveTable implements MembershipView {
 
   /** Adds a wave for each tick that has passed. The node itself is in all of them. */
   #advance(now: Tick): void {
-    const width = this.#width;
+    const wordsPerWave = this.#wordsPerWave;
     for (let newWaves = Math.min(this.#keptWaves, now - this.#lastTick); newWaves > 0; newWaves -= 1) {
       // Room for the present wave and the next one.
-      if (this.#presentWave + 2 * width > this.#words.length) this.#moveToFront();
-      this.#presentWave += width;
-      for (let word = 0; word < width; word += 1) this.#words[this.#presentWave + word] = 0;
+      if (this.#presentWave + 2 * wordsPerWave > this.#words.length) this.#moveToFront();
+      this.#presentWave += wordsPerWave;
+      for (let word = 0; word < wordsPerWave; word += 1) this.#words[this.#presentWave + word] = 0;
       this.#words[this.#presentWave + wordIndex(this.self)] = bitMask(this.self);
     }
     this.#lastTick = now;
   }
 
   #moveToFront(): void {
-    const keptWords = this.#keptWaves * this.#width;
-    const end = this.#presentWave + this.#width;
+    const keptWords = this.#keptWaves * this.#wordsPerWave;
+    const end = this.#presentWave + this.#wordsPerWave;
     this.#words.copyWithin(0, end - keptWords, end);
-    this.#presentWave = keptWords - this.#width;
+    this.#presentWave = keptWords - this.#wordsPerWave;
   }
 
   /** Makes room for waves of this many words. */
-  #widen(width: number): void {
-    const oldWidth = this.#width;
-    if (width <= oldWidth) return;
-    const words = new Int32Array((this.#keptWaves + SPARE_WAVES) * width);
-    const oldest = this.#presentWave - (this.#keptWaves - 1) * oldWidth;
+  #widen(wordsPerWave: number): void {
+    const oldWordsPerWave = this.#wordsPerWave;
+    if (wordsPerWave <= oldWordsPerWave) return;
+    const words = new Int32Array((this.#keptWaves + SPARE_WAVES) * wordsPerWave);
+    const oldest = this.#presentWave - (this.#keptWaves - 1) * oldWordsPerWave;
     for (let wave = 0; wave < this.#keptWaves; wave += 1)
-      words.set(this.#words.subarray(oldest + wave * oldWidth, oldest + (wave + 1) * oldWidth), wave * width);
+      words.set(
+        this.#words.subarray(oldest + wave * oldWordsPerWave, oldest + (wave + 1) * oldWordsPerWave),
+        wave * wordsPerWave,
+      );
     this.#words = words;
-    this.#presentWave = (this.#keptWaves - 1) * width;
-    this.#members = widenSet(this.#members, width);
-    this.#suspected = widenSet(this.#suspected, width);
-    this.#width = width;
+    this.#presentWave = (this.#keptWaves - 1) * wordsPerWave;
+    this.#members = widenSet(this.#members, wordsPerWave);
+    this.#suspected = widenSet(this.#suspected, wordsPerWave);
+    this.#wordsPerWave = wordsPerWave;
   }
 }
 
-function widenSet(set: Int32Array, width: number): Int32Array<ArrayBuffer> {
-  const wider = new Int32Array(width);
+function widenSet(set: Int32Array, wordsPerWave: number): Int32Array<ArrayBuffer> {
+  const wider = new Int32Array(wordsPerWave);
   wider.set(set);
   return wider;
 }

@@ -1,22 +1,22 @@
 import type { Tick } from '../../time.ts';
 
 /**
- * The heartbeats that a node gossips: for each of the latest ticks, the set of members that are known to have
- * sent a heartbeat then or later.
+ * The heartbeats that a node gossips, as one "wave" per recent tick. A wave is the set of members known to have
+ * sent a heartbeat in that tick or later.
  */
 export interface Waves {
-  /** The tick of the newest wave. The clocks of all nodes show the same. */
+  /** The tick of the newest wave. This detector assumes that the clocks of all nodes are synchronized. */
   readonly newestTick: Tick;
   /** The number of waves. */
   readonly count: number;
-  /** Size of a wave in words. */
-  readonly width: number;
-  /** The waves from `start` on, oldest first. Many lists share one array. */
+  /** The size of one wave, in 32-bit words. */
+  readonly wordsPerWave: number;
+  /** A buffer shared by many `Waves` objects. The waves of this one begin at `start`, oldest first. */
   readonly words: Int32Array;
   readonly start: number;
 }
 
-// A wave is a bit set of members, 32 in a word: member 70 is bit 6 of word 2.
+// A wave is a bit set with 32 members per word: member 70 is bit 6 of word 2.
 
 /** The index of the word that has the bit of a member. */
 export function wordIndex(member: number): number {
@@ -40,26 +40,26 @@ export function lowestMember(word: number, index: number): number {
 }
 
 /**
- * All members, ascending.
- * @param size how many there are
+ * Lists the members of a bit set in ascending order.
+ * @param size the number of members in the set
  */
 export function listMembers(set: Int32Array, size: number): Int32Array {
   const members = new Int32Array(size);
-  let found = 0;
+  let count = 0;
   for (let index = 0; index < set.length; index += 1)
-    for (let left = set[index] as number; left !== 0; left &= left - 1) {
-      members[found] = lowestMember(left, index);
-      found += 1;
+    for (let remainingBits = set[index] as number; remainingBits !== 0; remainingBits &= remainingBits - 1) {
+      members[count] = lowestMember(remainingBits, index);
+      count += 1;
     }
   return members;
 }
 
 /**
- * How many members a word has.
+ * Counts the set bits of a word (population count).
  * Source: Warren, Hacker's Delight, §5-1.
  */
 export function countBits(word: number): number {
-  const pairs = word - ((word >>> 1) & 0x5555_5555);
-  const fours = (pairs & 0x3333_3333) + ((pairs >>> 2) & 0x3333_3333);
-  return Math.imul((fours + (fours >>> 4)) & 0x0f0f_0f0f, 0x0101_0101) >>> 24;
+  const bitsPerPair = word - ((word >>> 1) & 0x5555_5555);
+  const bitsPerNibble = (bitsPerPair & 0x3333_3333) + ((bitsPerPair >>> 2) & 0x3333_3333);
+  return Math.imul((bitsPerNibble + (bitsPerNibble >>> 4)) & 0x0f0f_0f0f, 0x0101_0101) >>> 24;
 }

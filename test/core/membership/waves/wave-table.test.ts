@@ -20,14 +20,14 @@ function createRecordedTable(now = 0) {
 
 /** The waves of a node that knows these members, by the age of their newest heartbeats. */
 function createWaves(ages: ReadonlyMap<number, number>, at: number): Waves {
-  const width = (Math.max(0, ...ages.keys()) >>> 5) + 1;
-  const words = new Int32Array(TFAIL * width);
+  const wordsPerWave = (Math.max(0, ...ages.keys()) >>> 5) + 1;
+  const words = new Int32Array(TFAIL * wordsPerWave);
   for (const [member, age] of ages)
     for (let wave = age; wave < TFAIL; wave += 1) {
-      const word = (TFAIL - 1 - wave) * width + (member >>> 5);
+      const word = (TFAIL - 1 - wave) * wordsPerWave + (member >>> 5);
       words[word] = (words[word] ?? 0) | (1 << (member & 31));
     }
-  return { newestTick: tick(at), count: TFAIL, width, words, start: 0 };
+  return { newestTick: tick(at), count: TFAIL, wordsPerWave, words, start: 0 };
 }
 
 const someMember = fc.integer({ min: 1, max: 100 }).filter((member) => member !== SELF);

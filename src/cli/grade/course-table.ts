@@ -1,4 +1,4 @@
-/** The table in which `grade --log` shows a whole course: a line for each student, a cell for each testcase. */
+/** The table that `grade --log` prints for a course: one row per student, one cell per testcase. */
 import { relative } from 'node:path';
 import { CourseGrader } from '../../check/points/course/course-grader.ts';
 import type { PointsTable } from '../../check/points/points-table.ts';
@@ -11,18 +11,19 @@ import type { JudgedLog } from './judge-log.ts';
 import { withoutPosition } from './judge-log.ts';
 
 /**
- * A log of a course with its points, or with the reason why it cannot be graded. `as` is its testcase, as in `--as`.
+ * The result of grading one log. The field names are those of the released JSON output: `log` is the path of the
+ * file, `as` is the testcase (as in `--as`), and `mistake` is the error message if the log cannot be graded.
  */
 export type CourseLog = { readonly log: string; readonly as: string } & (
   | JudgedLog
   | { readonly mistake: string }
 );
 
-/** A line in the table of a course: one log, or one student with the logs of several testcases. */
-export interface CourseLine {
-  /** The name from folders or files. */
+/** A row of the course table: either a single log, or a student with logs for several testcases. */
+export interface CourseRow {
+  /** The student's name, derived from folder or file names. */
   readonly student: string;
-  /** The log, or a folder without a log; undefined for a student with several logs. */
+  /** The path of the log, or of a folder that has none; undefined for a student with several logs. */
   readonly path?: string;
   readonly cells: readonly CourseCell[];
 }
@@ -32,7 +33,7 @@ type PointsSum = Pick<PointsTable, 'earned' | 'gradable' | 'total'>;
 
 /** The result of one testcase. */
 export interface CourseCell {
-  readonly as: string;
+  readonly testcase: string;
   readonly verdict: CourseVerdict;
   /** Zero for a missing log; undefined for one that cannot be graded. */
   readonly points: PointsSum | undefined;
@@ -48,38 +49,39 @@ interface RemarkContext {
   readonly otherLog?: string | undefined;
 }
 
-/** @param logs of this testcase; there should be exactly one */
+/** @param logs the student's logs for this testcase; anything other than exactly one is reported in the cell */
 export function createCell(
   testcase: string,
   logs: readonly CourseLog[],
   { folder = '', otherLog }: RemarkContext = {},
 ): CourseCell {
-  const [log] = logs;
-  if (log === undefined) {
+  const [result] = logs;
+  if (result === undefined) {
     const { total } = new CourseGrader(must(findSubject(testcase), testcase), 1).table();
     const points = { earned: 0, gradable: total, total };
     const text = otherLog === undefined ? 'no log' : `no log; ${otherLog}`;
-    return { as: testcase, verdict: 'missing', points, remarks: [{ text }] };
+    return { testcase, verdict: 'missing', points, remarks: [{ text }] };
   }
-  const unreadable = { as: testcase, verdict: 'unreadable', points: undefined } as const;
+  const unreadable = { testcase, verdict: 'unreadable', points: undefined } as const;
   if (logs.length > 1)
     return {
       ...unreadable,
-      remarks: [
-        { text: `${list(logs.map((duplicateLog) => relative(folder, duplicateLog.log)))}: keep one` },
-      ],
+      remarks: [{ text: `${list(logs.map(({ log: path }) => relative(folder, path)))}: keep one` }],
     };
-  if ('mistake' in log) return { ...unreadable, remarks: [{ text: withoutPosition(log.mistake, log.log) }] };
-  const { verdict, points, remarks } = log;
+  if ('mistake' in result) {
+    const { log: path, mistake: errorMessage } = result;
+    return { ...unreadable, remarks: [{ text: withoutPosition(errorMessage, path) }] };
+  }
+  const { verdict, points, remarks } = result;
   return {
-    as: testcase,
+    testcase,
     verdict,
     points,
     remarks: [...remarks.map((text) => ({ text })), ...listMissedPoints(points)],
   };
 }
 
-/** A reason for which several claims missed their points is listed once. */
+/** Lists the reasons for missed points. A reason shared by several claims appears once, without a claim. */
 function listMissedPoints({ rows }: PointsTable): CourseCell['remarks'] {
   const missed = rows.filter(isMissed);
   return [...new Set(missed.map(({ seen }) => seen))].map((text) => {

@@ -6,24 +6,26 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { hostNumber } from '../../sim/identity.ts';
 import type { RareEvent } from '../../trace/event.ts';
 
-/** Describes faults with details of the scenario that its events do not hold. */
-export function describeActs(scenario: Scenario): ActDetails {
+/**
+ * Creates the lookups that `ActFormatter` needs for fault details that are in the scenario but not in the trace.
+ */
+export function createActDetails(scenario: Scenario): ActDetails {
   return {
     hostOf: (node) => hostNumber(node, scenario.hosts.length),
     detailOf: (event) =>
       event.kind === 'host-crashed'
-        ? describeCrashedHost(event, scenario)
+        ? describeCrashTarget(event, scenario)
         : describeFault(event, scenario, formatNodes),
   };
 }
 
-/** `node 3`, `nodes 1–3 and 5`. */
+/** Formats node numbers as `node 3` or `nodes 1–3 and 5`. */
 function formatNodes(numbers: readonly number[]): string {
   return `node${numbers.length === 1 ? '' : 's'} ${ranges(numbers)}`;
 }
 
-/** Describes how the scenario chose the host that crashed. */
-function describeCrashedHost(
+/** Explains how the target of a crash was selected; undefined if the scenario simply named it. */
+function describeCrashTarget(
   { tick, node }: Extract<RareEvent, { readonly kind: 'host-crashed' }>,
   { acts, grading, hosts }: Scenario,
 ): string | undefined {
