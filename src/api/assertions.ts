@@ -21,7 +21,7 @@ export interface AssertionRecorder {
 /** Several tests may run at the same time. */
 const runs = new AsyncLocalStorage<AssertionRecorder>();
 
-/** Calls `callback` so that its conditions are reported to this run, also after an `await`. */
+/** Calls `callback` so that its conditions are reported to this run, even after an `await`. */
 export function withAssertions<T>(run: AssertionRecorder, callback: () => T): T {
   return runs.run(run, callback);
 }

@@ -48,7 +48,7 @@ export interface CheckResult {
  * const result = checkHistory(readFileSync('history.edn'));
  * assert.equal(result.verdict, 'holds', result.explain());
  * @param history text or bytes in any format of `docs/histories.md`, or its events or operations as objects
- * @throws HistoryError with the line if it is no valid history
+ * @throws HistoryError with the line if it is not a valid history
  */
 export function checkHistory(
   history: string | Uint8Array | readonly object[],

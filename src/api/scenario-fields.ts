@@ -251,18 +251,18 @@ export interface Network {
   readonly duplicate?: Share;
   /** Share of packets that arrive damaged and are discarded. */
   readonly corrupt?: Share;
-  /** Packets that later ones overtake. */
+  /** Reordering of packets. */
   readonly reorder?: {
-    /** Share of packets that later ones overtake. */
+    /** Share of packets that are delayed, so that later ones overtake them. */
     readonly share: Share;
-    /** Longest additional delay. From 1 to 1000000. Default: 10. */
+    /** Maximum additional delay. From 1 to 1000000. Default: 10. */
     readonly by?: number;
   };
   /** Capacity of a link. */
   readonly bandwidth?: {
-    /** Packets that a link carries in a tick. From 1 to 1000000. */
+    /** Packets that a link carries per tick. From 1 to 1000000. */
     readonly packetsPerTick: number;
-    /** Packets that wait at a link; more are lost. From 0 to 1000000. Default: 1000. */
+    /** Queue length of a link; excess packets are dropped. From 0 to 1000000. Default: 1000. */
     readonly queue?: number;
   };
 }
@@ -622,9 +622,9 @@ export interface BandwidthFault extends FaultStart, LinkFaultEnd, LinkSides {
   readonly bandwidth:
     | number
     | {
-        /** Packets that a link carries in a tick. From 1 to 1000000. */
+        /** Packets that a link carries per tick. From 1 to 1000000. */
         readonly packetsPerTick: number;
-        /** Packets that wait at a link; more are lost. From 0 to 1000000. Default: 1000. */
+        /** Queue length of a link; excess packets are dropped. From 0 to 1000000. Default: 1000. */
         readonly queue?: number;
       };
 }
@@ -895,9 +895,9 @@ export type Share = number | string;
 export type Latency =
   | number
   | {
-      /** The shortest. From 1 to 1000000. */
+      /** Minimum delay. From 1 to 1000000. */
       readonly min: number;
-      /** The longest. From 1 to 1000000. */
+      /** Maximum delay. From 1 to 1000000. */
       readonly max: number;
     }
   | {
@@ -907,25 +907,25 @@ export type Latency =
   | {
       /** Delay of most packets. */
       readonly fast: {
-        /** The shortest. From 1 to 1000000. */
+        /** Minimum delay. From 1 to 1000000. */
         readonly min: number;
-        /** The longest. From 1 to 1000000. */
+        /** Maximum delay. From 1 to 1000000. */
         readonly max: number;
       };
-      /** Delay of the others. */
+      /** Delay of slow packets. */
       readonly slow: {
-        /** The shortest. From 1 to 1000000. */
+        /** Minimum delay. From 1 to 1000000. */
         readonly min: number;
-        /** The longest. From 1 to 1000000. */
+        /** Maximum delay. From 1 to 1000000. */
         readonly max: number;
       };
-      /** Share of the others. */
+      /** Share of slow packets. */
       readonly tail: Share;
     };
 
 /** What a scenario changes in the settings of its profile. */
 export interface Settings {
-  /** Time between two rounds of gossip of one node. From 1 to 1000000. */
+  /** Interval between the gossip rounds of a node. From 1 to 1000000. */
   readonly gossipIntervalTicks?: number;
   /** Nodes that a node gossips to in one round. From 1 to 100. */
   readonly gossipFanout?: number;
@@ -935,7 +935,7 @@ export interface Settings {
   readonly suspectBySending?: boolean;
   /** Silence after which a member is removed, counted from its last heartbeat. From 1 to 1000000. */
   readonly removeAfterTicks?: number;
-  /** Time until a join request is repeated. From 1 to 1000000. */
+  /** Retry interval of a join request. From 1 to 1000000. */
   readonly joinRetryTicks?: number;
   /** Replication factor N. From 1 to 100. */
   readonly replicas?: number;
@@ -947,9 +947,9 @@ export interface Settings {
   readonly tokensPerNode?: number;
   /** Stabilization: time from a change of the ring to the first offer of records. From 1 to 1000000. */
   readonly stabilizeDelayTicks?: number;
-  /** Stabilization: head start of each surviving replica over the next. From 1 to 1000000. */
+  /** Stabilization: delay between the offers of successive surviving replicas. From 1 to 1000000. */
   readonly stabilizeStaggerTicks?: number;
-  /** Stabilization: time until an unanswered offer is repeated. From 1 to 1000000. */
+  /** Stabilization: retry interval of an unanswered offer. From 1 to 1000000. */
   readonly offerRetryTicks?: number;
   /** Rounds of gossip between two messages to a removed member; 0: none. From 0 to 1000. */
   readonly knockEveryRounds?: number;
@@ -957,41 +957,41 @@ export interface Settings {
   readonly detector?: 'heartbeat' | 'swim';
   /** Name of the cluster; nodes with another name are refused. */
   readonly cluster?: string;
-  /** Swim: time of a round, in which a node probes one member. From 1 to 1000000. */
+  /** Swim: length of a round; a node probes one member per round. From 1 to 1000000. */
   readonly probeIntervalTicks?: number;
-  /** Swim: time until other members are asked to probe a silent one. From 1 to 1000000. */
+  /** Swim: timeout of a direct probe, before indirect probes are sent. From 1 to 1000000. */
   readonly probeTimeoutTicks?: number;
   /** Swim: each member is probed by one other in each round; needs equal clocks. */
   readonly probeInStep?: boolean;
-  /** Swim: members that are asked to probe a silent one. From 0 to 100. */
+  /** Swim: number of members asked to probe indirectly. From 0 to 100. */
   readonly indirectProbes?: number;
-  /** Swim: fewest rounds in which a suspected member may refute. From 1 to 1000. */
+  /** Swim: minimum suspicion timeout, in rounds. From 1 to 1000. */
   readonly suspicionMultiplier?: number;
-  /** Swim: times as many rounds while nobody else suspects it. From 1 to 1000. */
+  /** Swim: maximum suspicion timeout, as a multiple of the minimum. From 1 to 1000. */
   readonly suspicionMaxMultiplier?: number;
-  /** Swim: other members that must suspect it until it has the fewest. From 0 to 100. */
+  /** Swim: confirmations that reduce the suspicion timeout to its minimum. From 0 to 100. */
   readonly suspicionConfirmations?: number;
-  /** Swim: how much slower a node that doubts itself may probe. From 0 to 100. */
+  /** Swim: maximum local health score; probe intervals grow by a factor of 1 + score. From 0 to 100. */
   readonly healthLimit?: number;
-  /** Swim: how often each rumour is sent, times log2 of the members. From 1 to 100. */
+  /** Swim: each rumour is sent this many times log2 of the number of members. From 1 to 100. */
   readonly rumourMultiplier?: number;
-  /** Swim: time between two messages that carry only rumours. From 1 to 1000000. */
+  /** Swim: interval between messages that carry only rumours. From 1 to 1000000. */
   readonly rumourIntervalTicks?: number;
-  /** Swim: time between two questions to an introducer about new members; 0: they are gossiped like all news. From 0 to 1000000. */
+  /** Swim: interval for polling an introducer for new members; 0: rely on gossip. From 0 to 1000000. */
   readonly introductionTicks?: number;
-  /** Swim: most rumours in a message. From 1 to 1000. */
+  /** Swim: maximum number of rumours per message. From 1 to 1000. */
   readonly rumoursPerMessage?: number;
-  /** Swim: time between two full exchanges of a node with another. From 1 to 1000000. */
+  /** Swim: interval between the full state exchanges of a node. From 1 to 1000000. */
   readonly exchangeIntervalTicks?: number;
-  /** Swim: time for which a removed member is remembered. From 1 to 1000000000. */
+  /** Swim: how long a removed member is remembered. From 1 to 1000000000. */
   readonly forgetAfterTicks?: number;
-  /** Time until a watch asks a silent member again. From 1 to 1000000. */
+  /** Interval at which a watch polls a silent member. From 1 to 1000000. */
   readonly watchIntervalTicks?: number;
-  /** Keys of which a watch remembers what it has reported. From 0 to 1000000. */
+  /** Number of keys whose last reported version a watch remembers. From 0 to 1000000. */
   readonly watchMemoryKeys?: number;
   /** Anti-entropy: time in which a node compares its data with every other member; 0: never. From 0 to 1000000. */
   readonly antiEntropyIntervalTicks?: number;
-  /** Longest life of a hint, and shortest of a tombstone; 0: no hints, and tombstones stay. From 0 to 1000000. */
+  /** Maximum lifetime of a hint and minimum of a tombstone; 0: no hints, no purging. From 0 to 1000000. */
   readonly hintLifeTicks?: number;
   /** Purge a tombstone once all owners have it, not once it is old. */
   readonly purgeCompares?: boolean;
@@ -1005,7 +1005,7 @@ export interface Settings {
   readonly readWriteBack?: boolean;
   /** Agree on the owners of the ring by consensus, epoch by epoch. */
   readonly agreedRing?: boolean;
-  /** Time between two messages of a node about the epoch of the ring. From 1 to 1000000. */
+  /** Interval between the messages of a node about the ring epoch. From 1 to 1000000. */
   readonly ringIntervalTicks?: number;
   /** Absence after which an owner is removed from the agreed ring; 0: never. From 0 to 1000000. */
   readonly evictAfterTicks?: number;
@@ -1013,7 +1013,7 @@ export interface Settings {
   readonly joinPatienceTicks?: number;
   /** Nodes that a new ring needs, with those that are joining, before it accepts writes. From 1 to 10000. */
   readonly expectedOwners?: number;
-  /** Records offered to one node at once. From 1 to 2147483647. */
+  /** Maximum number of records offered to one node at once. From 1 to 2147483647. */
   readonly offersAtOnce?: number;
   /** Refuse requests of an earlier epoch of the ring. */
   readonly fenceEpochs?: boolean;
@@ -1023,7 +1023,7 @@ export interface Settings {
   readonly countOldOwners?: boolean;
   /** A node that lost ownership discards its data. */
   readonly discardWhenOut?: boolean;
-  /** Consistency level of operations that name none. */
+  /** Default consistency level. */
   readonly level?: 'one' | 'quorum' | 'linearizable' | 'cas';
   /** A read asks all replicas at once, not only as many as must answer. */
   readonly readAsksAll?: boolean;
@@ -1031,53 +1031,53 @@ export interface Settings {
   readonly nextReplicaTicks?: number;
   /** Timeout of a ballot of the consensus register. From 1 to 1000000. */
   readonly ballotPatienceTicks?: number;
-  /** Longest pause after a lost ballot, doubled up to four times. From 1 to 10000. */
+  /** Maximum backoff after a lost ballot, doubled up to four times. From 1 to 10000. */
   readonly ballotBackoffTicks?: number;
   /** Requests that a record of the consensus register remembers. From 0 to 1000. */
   readonly lineageLength?: number;
   /** A replica refuses ballots below its promise. */
   readonly keepPromises?: boolean;
-  /** Longest log without a snapshot, in entries; 0: no snapshots. From 0 to 1000000. */
+  /** Log entries above which a snapshot may be taken; 0: no snapshots. From 0 to 1000000. */
   readonly snapshotAfterEntries?: number;
-  /** Growth of a log since its last snapshot that causes the next. From 1 to 1000. */
+  /** Take a snapshot when the log is this many times larger than the state. From 1 to 1000. */
   readonly snapshotGrowth?: number;
   /** A restarted node continues with the ring that it last knew. */
   readonly rememberMembers?: boolean;
-  /** A node that was paused does not take that time for the silence of others. */
+  /** A node that was paused does not count the pause as silence of others. */
   readonly excuseByOwnLag?: boolean;
   /** A replica ignores writes that are addressed to its previous incarnation. */
   readonly fenceRestarts?: boolean;
-  /** A version names the incarnation of its writer. */
+  /** A version includes the incarnation of its writer. */
   readonly versionNamesLife?: boolean;
   /** Versions are timestamps of the coordinator's clock (last write wins). */
   readonly versionsByClock?: boolean;
-  /** Most bytes of hints that a node keeps. From 0 to 1099511627776. */
+  /** Maximum size of the hints on a node, in bytes. From 0 to 1099511627776. */
   readonly hintBytes?: number;
-  /** Time between two batches of hints for one owner. From 1 to 1000000. */
+  /** Interval between batches of hints for one owner. From 1 to 1000000. */
   readonly hintReplayTicks?: number;
-  /** How copies at coordinators are kept coherent. */
+  /** How the caches of coordinators are kept coherent. */
   readonly cacheCoherence?: 'off' | 'ttl' | 'validate' | 'invalidate' | 'update' | 'lease';
   /** What a coordinator prefetches. */
   readonly cachePrefetch?: 'none' | 'sequential' | 'refresh-ahead' | 'successors' | 'warm-start';
-  /** Most copies at a coordinator. From 1 to 10000000. */
+  /** Maximum number of entries in the cache of a coordinator. From 1 to 10000000. */
   readonly cacheEntries?: number;
-  /** Most bytes of their keys and values. From 1 to 1099511627776. */
+  /** Maximum size of the cached keys and values, in bytes. From 1 to 1099511627776. */
   readonly cacheBytes?: number;
-  /** Time for which a copy may be used without a lease. From 1 to 1000000. */
+  /** How long a cache entry is valid without a lease. From 1 to 1000000. */
   readonly cacheTtlTicks?: number;
-  /** Time for which a copy may be used with a lease. From 1 to 1000000. */
+  /** How long a cache entry is valid with a lease. From 1 to 1000000. */
   readonly leaseTicks?: number;
-  /** Additional time that a replica waits for a lease to end, for clocks that drift. From 0 to 1000000. */
+  /** Additional time that a replica waits for a lease to end, to allow for clock drift. From 0 to 1000000. */
   readonly leaseMarginTicks?: number;
-  /** Most values of a replica, which evicts the least recently used; 0: no limit. From 0 to 10000000. */
+  /** Maximum number of values per replica, with LRU eviction; 0: no limit. From 0 to 10000000. */
   readonly capacityEntries?: number;
-  /** Most bytes of their keys and values; 0: no limit. From 0 to 1099511627776. */
+  /** Maximum size of the keys and values of a replica, in bytes; 0: no limit. From 0 to 1099511627776. */
   readonly capacityBytes?: number;
-  /** Keys that are prefetched after one that is read. From 1 to 64. */
+  /** Number of keys to prefetch after a read. From 1 to 64. */
   readonly prefetchDepth?: number;
   /** Hints count in the quorum of every write, not only of a sloppy one. */
   readonly countHints?: boolean;
-  /** A replica whose disk lost entries is silent until it has learned them again. */
+  /** A replica whose disk lost entries does not reply until it has recovered them. */
   readonly vouchForWhole?: boolean;
   /** A replica acknowledges a write only when it is durable. */
   readonly acknowledgeDurable?: boolean;

@@ -16,7 +16,7 @@ import type { ClientOperation } from './operation.ts';
 
 /**
  * Checks what clients saw, from any source. The table is modified, and cannot be used afterwards.
- * @throws HistoryError if it is no valid history of the model
+ * @throws HistoryError if it is not a valid history of the model
  */
 export function judgeEvents(table: EventTable, options: CheckOptions = {}): JudgedEvents {
   const notes: string[] = [...table.notes];

@@ -28,7 +28,7 @@ function isSecret(name: string, value: string): boolean {
   return SECRET_FLAGS.includes(name) || (ADDRESS_FLAGS.includes(name) && value.includes('@'));
 }
 
-/** `--read-token` and `--readToken`, which the parser treats alike, as `read-token`; undefined if it is no flag. */
+/** `--read-token` and `--readToken`, which the parser treats alike, as `read-token`; undefined if it is not a flag. */
 function parseFlagName(word: string): string | undefined {
   const [, name] = /^--([^=]+)$/.exec(word) ?? [];
   return name?.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);

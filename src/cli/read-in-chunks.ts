@@ -12,7 +12,7 @@ const STANDARD_INPUT = 0;
  * @param path `-` for the standard input
  * @param allowed what the file should have been, for error messages
  * @param decoder by default, one that refuses anything but text
- * @throws UserError; its cause is a `NotTextError` if the file is no text
+ * @throws UserError; its cause is a `NotTextError` if the file is not text
  */
 export function readInChunks(
   path: string,

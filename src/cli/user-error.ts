@@ -25,7 +25,7 @@ export function badInput(message: string, options?: { readonly cause: unknown })
   return new UserError(EXIT.badInput, message, options);
 }
 
-/** Waits for work of another bundle. The two share no classes, so a `UserError` from there is made anew here. */
+/** Awaits code from another bundle. The two share no classes, so a `UserError` from there is recreated here. */
 export async function convertUserErrors<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();

@@ -16,7 +16,7 @@ export interface ClientOptions {
   readonly level?: Level | undefined;
   /** Deadline of an operation, over all attempts. Unit: milliseconds; default 5000. */
   readonly timeoutMs?: number | undefined;
-  /** Limit of connections to each node; default 64. */
+  /** Maximum number of connections to each node; default 64. */
   readonly connections?: number | undefined;
   /** Returns the current trace, as W3C Trace Context; nodes that send traces continue it. */
   readonly traceparent?: (() => string | undefined) | undefined;

@@ -52,7 +52,7 @@ export interface Settings extends CacheSettings, Protections {
    * `one`. 1: it accepts them at once.
    */
   readonly expectedOwners: number;
-  /** Limit of records that are offered to one node at once. */
+  /** Maximum number of records that are offered to one node at once. */
   readonly offersAtOnce: number;
   /** N: number of replicas of each key. */
   readonly replicas: number;
@@ -160,7 +160,7 @@ export interface Settings extends CacheSettings, Protections {
   readonly snapshotAfterEntries: number;
   /** A log is replaced by a snapshot when it has this many times more entries than the snapshot would have. */
   readonly snapshotGrowth: number;
-  /** Limit of the keys and values that a node keeps as hints. Unit: bytes, 0 … 2^40. */
+  /** Maximum size of the keys and values that a node keeps as hints. Unit: bytes, 0 … 2^40. */
   readonly hintBytes: number;
   /** Interval between two batches of hints for one owner, and the timeout of a batch. */
   readonly hintReplayTicks: Ticks;

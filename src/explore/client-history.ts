@@ -10,8 +10,8 @@ import type { Scenario } from '../scenario/scenario.ts';
 import type { RareEvent } from '../trace/event.ts';
 
 /**
- * The type of all keys in a scenario, by which checkers choose a model: registers that are read and written, or keys that
- * are created and deleted.
+ * The type of all keys in a scenario, which determines the model: read/write registers, or keys that are created
+ * and deleted.
  */
 export type HistoryFamily = 'register' | 'kv';
 
@@ -40,7 +40,7 @@ export function chooseHistoryFamily({ workload, acts }: Scenario): HistoryFamily
   }
 }
 
-/** A request without a reply so far. */
+/** A request that has no reply yet. */
 interface Call {
   readonly process: ProcessName;
   readonly client: number | undefined;
@@ -52,11 +52,10 @@ const ALPHABET_SIZE = 26;
 const LETTER_A = 97;
 
 /**
- * Converts the events of a run to a history of its clients.
- * A client of the workload is one process until it does not learn the result of an operation: then it continues
- * as a new process with another name (3, 3b, 3c …). Each request that the scenario itself contains is a process (r17).
- * A reply after the client has given up is left out. An acknowledged sloppy write has no guarantee, so it
- * counts as one with an unknown result, and is marked.
+ * Converts the events of a run to a client history. A workload client remains one process until an operation has
+ * an unknown result; it then continues as a new process (3, 3b, 3c …). Each request listed in the scenario is its
+ * own process (r17). Replies that arrive after the client has given up are omitted. An acknowledged sloppy write
+ * guarantees nothing, so it is recorded with an unknown result, and flagged.
  */
 export class ClientHistory {
   readonly #family: HistoryFamily;
@@ -64,7 +63,7 @@ export class ClientHistory {
   readonly #calls = new Map<number, Call>();
   /** Number of processes of each client; missing for clients with one. */
   readonly #processCounts = new Map<number, number>();
-  /** The event of the run behind each event of the history. */
+  /** For each history event, the trace event that it came from. */
   readonly #runEvents: RareEvent[] = [];
 
   constructor(family: HistoryFamily) {
@@ -108,12 +107,12 @@ export class ClientHistory {
     return expiring.size === 0 ? this : this.filter(({ key }) => !expiring.has(key));
   }
 
-  /** The history with one process for each client, for guarantees to a client rather than to a process. */
+  /** The history with one process per client, for checking per-client (session) guarantees. */
   buildClientSessions(): History {
     const history = this.history();
     const firstProcessByClient = new Map<string, number>();
     const firstProcessOf = history.processes.map((name, number) => {
-      // Processes 3, 3b and 3c are of client 3.
+      // Processes 3, 3b and 3c all belong to client 3.
       const client = typeof name === 'number' ? `${name}` : name.replace(/^(\d+)[a-z]+$/, '$1');
       const firstProcess = firstProcessByClient.get(client) ?? number;
       firstProcessByClient.set(client, firstProcess);
@@ -123,7 +122,7 @@ export class ClientHistory {
     return { ...history, process };
   }
 
-  /** The events of the run behind some operations of the history, in order. */
+  /** The trace events of the given operations, in order. */
   findRunEvents(operations: readonly HistoryOperation[]): readonly RareEvent[] {
     const numbers = operations.flatMap(({ call, return: end }) => (end === undefined ? [call] : [call, end]));
     return numbers.sort((a, b) => a - b).map((number) => must(this.#runEvents[number], 'event', number));
@@ -163,7 +162,7 @@ export class ClientHistory {
     if (outcome.kind === 'failed' && readValue === undefined)
       return this.#createEvent('fail', process, operation, tick);
     const end = this.#createEvent('ok', process, operation, tick);
-    // Null is the value of a register without writes, whereas a missing key has no value.
+    // A register that was never written holds null, whereas a missing key has no value.
     if (readValue === undefined || (readValue === null && this.#family === 'kv')) return end;
     return { value: readValue, ...end };
   }

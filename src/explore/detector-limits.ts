@@ -1,5 +1,6 @@
 /**
- * What the checkers allow a failure detector in a scenario: how long it may take, and which faults excuse a mistake.
+ * The bounds that checkers put on a failure detector: how long it may take, and which faults excuse a false
+ * positive.
  */
 
 import type { LinkFaultInterval } from '../check/trace/fault-timeline.ts';
@@ -70,7 +71,7 @@ export function createLinkExcuse(
     const receiver = hostNumber(observer, hosts);
     if (groups !== undefined) return separates({ groups, oneWay: false }, sender, receiver);
     const linkFault = faults.get(faultId(fault, from));
-    // The trace has faults that are not in the scenario only for packet loss on all links.
+    // The only traced fault that is missing from the scenario is packet loss on all links.
     return linkFault === undefined || mayDelayHeartbeats(linkFault, sender, receiver, minSilenceTicks);
   };
 }

@@ -16,7 +16,7 @@ const FREQUENT_EVENTS = [
 export const EVENT_KINDS: readonly string[] = [
   ...FREQUENT_EVENTS,
   ...Object.keys({ ...RARE_EVENTS, ...NOTES, ...MESSAGES }),
-  // Several messages in one packet, and a message of a custom protocol.
+  // A bundle of messages, and a message of a custom protocol.
   'bundle',
   'guest',
 ];

@@ -1,5 +1,6 @@
 /**
- * Runs a scenario and names the ways in which it fails, so that shrinking can tell whether a smaller one fails alike.
+ * Runs a scenario and names the ways in which it fails, so that shrinking can tell whether a smaller one fails in
+ * the same way.
  */
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { InvariantError } from '../lib/assert.ts';
@@ -11,7 +12,7 @@ import { judgeRun } from './judge-run.ts';
 
 /** One way in which a run failed. */
 export interface Failure {
-  /** The same for runs that fail alike. */
+  /** The same for runs that fail in the same way. */
   readonly fingerprint: string;
   /**
    * The failed checker; undefined if the run itself ended, by an assertion or an error of a custom protocol.
@@ -46,7 +47,7 @@ export function runUntilFailure(run: () => void): Failure | undefined {
   } catch (error) {
     const isAssertion = error instanceof InvariantError;
     if (!isAssertion && !(error instanceof CustomProtocolError)) throw error;
-    // Numbers differ between runs that fail alike.
+    // Strip numbers, which vary between runs that fail in the same way.
     const reason = error.message.replaceAll(/\d+/g, '#');
     const checker = isAssertion ? 'assertion' : 'protocol';
     return { fingerprint: formatFingerprint({ checker, reason }), row: undefined };

@@ -26,7 +26,7 @@ const GUARANTEES: Readonly<Record<Level, readonly SingleModel[]>> = {
   cas: ['linearizable'],
 };
 
-/** Enough for about a second, and 64 MiB. Small, since a sweep checks thousands of runs. */
+/** About one second and 64 MiB. The budget is small because a sweep checks thousands of runs. */
 const RUN_BUDGET: Budget = { steps: 20_000_000, words: 1 << 24 };
 /** The budget for finding the strongest model that still holds after a failure. */
 const STRONGEST_BUDGET: Budget = { steps: 2_000_000, words: 1 << 22 };
@@ -47,7 +47,7 @@ export function checkRegister(run: CheckerInput): Judgement {
 function judgeByLevels(run: CheckerInput): Judgement {
   const { clients, scenario } = run;
   const defaultLevel = scenario.settings.level ?? 'quorum';
-  // Reads at level one have no guarantee, and do not affect others.
+  // Reads at level `one` guarantee nothing, and do not affect other operations.
   const guaranteedClients = clients.filter(
     (operation) => operation.kind !== 'read' || getEffectiveLevel(operation, defaultLevel) !== 'one',
   );

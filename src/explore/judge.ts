@@ -92,7 +92,7 @@ export function judge(scenario: Scenario, events: Iterable<RareEvent>): JudgedRu
   return run.end();
 }
 
-/** Formats the kind of a failure. Runs that fail alike have the same text. */
+/** Formats the kind of a failure. Runs that fail in the same way have the same text. */
 export function fingerprint({ checker, verdict, witness }: JudgedRow): string {
   return formatFingerprint({ checker, reason: witness?.kind ?? verdict });
 }

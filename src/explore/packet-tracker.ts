@@ -20,7 +20,7 @@ export interface TrackedPacket {
 export class PacketTracker {
   readonly packets: TrackedPacket[] = [];
   readonly #hosts: number;
-  /** By message: the packets that carry it, one for each receiver. */
+  /** For each message, the packets that carry it, one per receiver. */
   readonly #packetsByMessage = new Map<AnyMessage, TrackedPacket[]>();
   #tick = -1;
   /** Number of packets on each link in the current tick. */

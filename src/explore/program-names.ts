@@ -5,12 +5,12 @@ import { hostNumber } from '../sim/identity.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { isService } from './explain/format-services.ts';
 
-/** Matches `n5` and `node 5` in a text for people, and ranges such as `nodes 1–3 and 5`. */
+/** Matches `n5` and `node 5` in human-readable text, and ranges such as `nodes 1–3 and 5`. */
 const NAMES = /(?<!\\)\bn(\d+)\b|\b(nodes?) (\d+(?:\u2013\d+)?(?:(?:, | and )\d+(?:\u2013\d+)?)*)/g;
 
 /**
- * Texts about a run call its hosts n1, n2 …, but users and programs may know them by other names.
- * @returns a function that replaces these names in a text
+ * Output calls the hosts n1, n2 …, but users and programs may use other names.
+ * @returns a function that substitutes those names in a text
  */
 export function createRenamer(scenario: Scenario): (text: string) => string {
   const { protocol, hosts } = scenario;

@@ -3,7 +3,7 @@ import type { Scenario } from './scenario.ts';
 import { formatHostNames } from './services.ts';
 
 /**
- * The names of a scenario's hosts for people and programs, in order: n1 …, shop1 …, or n0 … and lin-kv for
+ * The names of a scenario's hosts for display and programs, in order: n1 …, shop1 …, or n0 … and lin-kv for
  * programs.
  */
 export function listHostNames({ hosts, protocol }: Pick<Scenario, 'hosts' | 'protocol'>): readonly string[] {

@@ -8,7 +8,7 @@ export type HostSelector =
    * sees the ring.
    */
   | { readonly kind: 'replicas'; readonly key: Key; readonly ranks: readonly number[] }
-  /** The first running host that is no replica of the key, and has no pending operation. */
+  /** The first running host that is not a replica of the key, and has no pending operation. */
   | { readonly kind: 'bystander'; readonly key: Key }
   /** The hosts that the act with this number chose earlier in the run. */
   | { readonly kind: 'chosen-by'; readonly act: number };

@@ -26,7 +26,7 @@ export interface CustomProtocol {
 export interface ProtocolProgram {
   /** Starts one node. @param hosts all hosts of the scenario */
   readonly start: (node: NodeContext, hosts: readonly ServiceHost[]) => Handlers;
-  /** The name of a host for people; undefined if it has none of its own. */
+  /** The name of a host for display; undefined if it has none of its own. */
   readonly getHostName?: (host: number, hosts: readonly ServiceHost[]) => string | undefined;
   /** The position of an error in the files, as `file:line:column`; empty if it is unknown. */
   readonly locateError: (error: unknown) => string;

@@ -56,7 +56,7 @@ export interface ServiceHost {
   readonly process?: ProcessPlan;
 }
 
-/** Uses the names of services in a line for people, instead of `n3` and `node 3`. */
+/** Uses the names of services in a human-readable line, instead of `n3` and `node 3`. */
 export function nameHosts(line: string, hosts: readonly ServiceHost[]): string {
   if (hosts[0]?.process === undefined) return line;
   const names = formatHostNames(hosts);

@@ -28,7 +28,7 @@ export interface ProgramStep {
    */
   readonly wakeAt: number | undefined;
   /**
-   * How it ended, for people, such as `exit status 1` or `more than 1024 MiB of memory`; undefined while it
+   * How it ended, for display, such as `exit status 1` or `more than 1024 MiB of memory`; undefined while it
    * runs.
    */
   readonly ended?: string;

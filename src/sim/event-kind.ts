@@ -2,7 +2,7 @@ import type { NodeId } from '../lib/numbers.ts';
 import type { AnyMessage } from '../trace/custom-protocol.ts';
 
 /**
- * The kinds of events in `EventQueue`, numbers below 32. For speed an event is no object, but a kind, a target, two
+ * The kinds of events in `EventQueue`, numbers below 32. For speed an event is not an object, but a kind, a target, two
  * integers `a` and `b`, and a reference. Each comment says what these mean for its kind.
  */
 export const EVENT_KIND = {

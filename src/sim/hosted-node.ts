@@ -10,7 +10,7 @@ export interface HostedNode {
   timerName?(timer: Timer): string;
   /** For observers and checkers; it must not change the node. */
   view?(): NodeView;
-  /** Its state as JSON, for people. */
+  /** Its state as JSON, for display. */
   ownState?(): string | undefined;
 }
 

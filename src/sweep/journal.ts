@@ -90,7 +90,7 @@ export function readJournal(folder: string): StoredJournal | undefined {
   const bytes = readIfExists(journalPath(folder));
   if (bytes === undefined) return undefined;
   const length = bytes.lastIndexOf(NEWLINE) + 1;
-  // The text after the last line end is empty.
+  // The text after the last newline is empty.
   const lines = bytes.subarray(0, length).toString('utf8').split('\n').slice(0, -1);
   const parsed = lines.map((line, index) => parseLine(line, `${journalPath(folder)}:${index + 1}`));
   const header = parsed.findLast((line): line is JournalHeader => 'journal' in line);

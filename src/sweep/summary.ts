@@ -1,4 +1,4 @@
-/** Sums up the results of batches for each testcase, and groups the seeds that fail alike. */
+/** Sums up the results of batches for each testcase, and groups the seeds that fail in the same way. */
 import { compareText } from '../lib/order.ts';
 import type { BatchResult, FailureKind } from './batch.ts';
 import { FAILURE_KINDS } from './batch.ts';

@@ -6,7 +6,7 @@ const HOST = '127.0.0.1';
 /** Interval of the checks whether a cut link with queued data is restored. */
 const CUT_LINK_POLL_MS = 5;
 /**
- * Limit of the data that is queued for one direction of a connection. At the limit the proxy reads no more.
+ * Maximum size of the data that is queued for one direction of a connection. At the limit the proxy reads no more.
  */
 const MAX_QUEUED_BYTES = 4 * 1024 * 1024;
 

@@ -20,7 +20,10 @@ const CONVERGE_MS = 15_000;
 /** Shortest timeout of clients, longer than a real cluster needs for its five attempts of 200 ms. */
 const MIN_TIMEOUT_MS = 2_000;
 const MIN_THINK_MS = 5;
-/** Limit of operations, since longer histories take too long to check. Clients of long runs pause longer between them. */
+/**
+ * Maximum number of operations, since longer histories take too long to check. Clients of long runs pause longer
+ * between them.
+ */
 const MAX_OPERATIONS = 150_000;
 
 /**

@@ -9,7 +9,7 @@ interface CustomMessage {
   readonly inEpoch?: never;
 }
 
-/** Notes that a custom protocol adds to the trace: texts for people, decisions as JSON, and results of assertions. */
+/** Notes that a custom protocol adds to the trace: human-readable text, decisions as JSON, and results of assertions. */
 type CustomNote =
   | { readonly kind: 'said'; readonly text: string }
   | { readonly kind: 'decided'; readonly matter: string; readonly outcome: string }

@@ -34,7 +34,7 @@ export interface Checkpoint {
 
 /**
  * A running hash of all events of a run, in order, in two halves of 32 bits. Equal digests mean equal runs. If
- * digests differ, the first differing checkpoint shows where the first differing event is at the latest.
+ * digests differ, the first differing checkpoint is an upper bound for the first differing event.
  */
 export class Digest {
   readonly checkpoints: Checkpoint[] = [];

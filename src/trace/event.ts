@@ -18,8 +18,8 @@ export type DropReason = 'loss' | 'receiver-down' | 'partition' | 'corrupt' | 'q
 export type TraceEvent = RareEvent | PacketEvent;
 
 /**
- * Events that people and checkers need: faults, requests, replies and notes. They are rare compared to packets, so an
- * object is created for each.
+ * The events that users and checkers care about: faults, requests, replies and notes. They are rare compared to
+ * packets, so each one is allocated as an object.
  */
 export type RareEvent =
   | { readonly kind: 'host-created'; readonly tick: Tick; readonly node: NodeId }
@@ -153,7 +153,7 @@ export interface SurveyedRecord extends StoredRecord {
   readonly replicas: readonly NodeId[];
 }
 
-/** Frequent events, of which objects are created only if there is a listener. */
+/** Frequent events, which are allocated as objects only if there is a listener. */
 export type PacketEvent =
   | {
       readonly kind: 'sent';

@@ -9,7 +9,7 @@ export class LineBuffer {
     this.#emit = emit;
   }
 
-  /** @param line without its line end */
+  /** @param line without its newline */
   add(line: string): void {
     this.#pending += `${line}\n`;
     if (this.#pending.length >= CHUNK_CHARACTERS) this.flush();

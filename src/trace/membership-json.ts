@@ -1,7 +1,7 @@
 import type { RECORD_WORDS as RecordWords } from '../core/membership/swim/record.ts';
 import type { Waves } from '../core/membership/waves/waves.ts';
 
-/** A copy, since this room may only import types of the core. The type keeps both equal. */
+/** Duplicated from `core`, because `trace` may import only its types. The type annotation keeps the two in sync. */
 const RECORD_WORDS: typeof RecordWords = 6;
 /** The states of a member in SWIM, by their numbers in a record. */
 const STANDINGS = ['alive', 'suspected', 'down'] as const;

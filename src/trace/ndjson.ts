@@ -6,7 +6,7 @@ import { rareEventToJson } from './rare-event.ts';
 export type { TimerNames };
 
 /**
- * One event as one line of `trace.ndjson`, without its line end. Keys have a fixed order: `kind`, `tick`,
+ * One event as one line of `trace.ndjson`, without its newline. Keys have a fixed order: `kind`, `tick`,
  * `node`, then those of the event. A heartbeat list is a list of [node, incarnation, heartbeat, age], without
  * members that have no news; a timer is its purpose and instance.
  */
@@ -21,7 +21,7 @@ function eventToJson(event: TraceEvent, timers: TimerNames): object {
       return { kind, tick, node: event.node, to: event.to, message: messageToJson(event.message) };
     case 'dropped': {
       const { node, to, reason, message } = event;
-      // Version 0.1.0 wrote this name, which scripts of users may know.
+      // Version 0.1.0 wrote this name, and users' scripts may depend on it.
       const cause = reason === 'receiver-down' ? 'deaf' : reason;
       return { kind, tick, node, to, reason: cause, message: messageToJson(message) };
     }

@@ -107,7 +107,7 @@ export class Recorder {
     this.#onEvent?.(event);
   }
 
-  /** Records any event but a packet, a timer, a durable entry or a note. */
+  /** Records any event other than a packet, a timer, a durable log entry or a note. */
   rare(event: RareEvent): void {
     const node = 'node' in event ? event.node : 0;
     this.digest.add(RARE, event.tick, node, RARE_EVENTS[event.kind].code, hashRareEvent(event));

@@ -9,7 +9,7 @@ import { addRecord } from './record.ts';
 const DURATIONS = ['duration', 'nanoseconds', 'microseconds', 'milliseconds', 'seconds'] as const;
 const DELIMITERS = [',', ';', '\t', '|'] as const;
 
-/** The delimiter of a line that names columns of events or operations; undefined for any other line. */
+/** The delimiter of a CSV header line for events or operations; undefined for any other line. */
 export function findDelimiter(header: string): string | undefined {
   return DELIMITERS.find((delimiter) => {
     const canonicalNames = splitCells(header, delimiter).map(findCanonicalName);
@@ -20,13 +20,13 @@ export function findDelimiter(header: string): string | undefined {
   });
 }
 
-/** Parses CSV (RFC 4180) below the line with the names of the columns. */
+/** Parses the CSV (RFC 4180) records that follow the header line. */
 export class CsvReader implements FormatReader {
   readonly #table: EventTable;
   readonly #lines: LineSplitter;
   #delimiter = '';
   #names: readonly string[] = [];
-  /** The lines so far of an unfinished record: one of its quoted cells spans several lines. */
+  /** The buffered lines of an unfinished record, in which a quoted cell spans several lines. */
   #record = '';
   /** The number of its first line. */
   #recordLine = 0;
@@ -59,7 +59,8 @@ export class CsvReader implements FormatReader {
   #addLine(line: string, number: number): void {
     const record = this.#record === '' ? line : `${this.#record}\n${line}`;
     if (this.#record === '') this.#recordLine = number;
-    // With an even number of quotes, no quoted cell is open. That splits the text into an odd number of parts.
+    // An even number of quotes, which splits the text into an odd number of parts, means that no quoted cell is
+    // open.
     const isWhole = record.split('"').length % 2 === 1;
     this.#record = isWhole ? '' : record;
     if (isWhole && record.trim() !== '') this.#addRecord(record, this.#recordLine);
@@ -98,7 +99,7 @@ function splitCells(record: string, delimiter: string): readonly string[] {
   return cells;
 }
 
-/** A cell has no type: text that looks like a number or a JSON list is parsed as one. */
+/** CSV cells are untyped, so text that looks like a number or a JSON array is parsed as one. */
 function parseCell(cell: string): Json | undefined {
   if (cell === '') return undefined;
   if (cell === 'nil') return null;

@@ -10,7 +10,7 @@ import { addRecord } from './record.ts';
 
 const LINE_FEED = 10;
 
-/** Parses maps of EDN, as Jepsen writes them to `history.edn`: one in each line, or in a vector or list. */
+/** Parses the EDN maps that Jepsen writes to `history.edn`: one per line, or wrapped in a vector or list. */
 export class EdnReader implements FormatReader {
   readonly #table: EventTable;
   readonly #eventParser: EdnEventParser;
@@ -66,7 +66,7 @@ export class EdnReader implements FormatReader {
   }
 
   #addValue(value: Json): void {
-    // Ignores words in a line that a program wrote among its events.
+    // Skips stray output that the program printed between its events.
     if (this.#table.size > 0 && (value === null || typeof value !== 'object')) return;
     if (value === null || typeof value !== 'object' || isList(value))
       throw new HistoryError(

@@ -1,4 +1,4 @@
-/** The single tokens of EDN, the data notation of Clojure in which Jepsen writes histories. */
+/** Tokenizer helpers for EDN, the Clojure data notation in which Jepsen writes histories. */
 import type { Json } from '../../lib/json.ts';
 
 const SPACE = 32;

@@ -34,7 +34,7 @@ const UNDERSCORE = 95;
 const OPEN_BRACE = 123;
 const CLOSE_BRACE = 125;
 
-/** Maximum nesting of values, far below the limit of a recursive parser. */
+/** Maximum nesting depth, well below the point of a stack overflow. */
 const MAX_DEPTH = 200;
 
 /**
@@ -113,7 +113,7 @@ export class EdnCursor {
       if (code === HASH && text.charCodeAt(this.position + 1) === UNDERSCORE) {
         this.position += 2;
         this.read();
-        // The loop goes to the next character, but `read` has already passed the value.
+        // Compensate for the loop's increment, since `read` has already moved past the value.
         this.position--;
         continue;
       }
@@ -246,7 +246,10 @@ export class EdnCursor {
     return characters.get(name) ?? String.fromCharCode(Number.parseInt(rest, 16));
   }
 
-  /** Reads up to a delimiter, which must be there: the end of a token may be in the next chunk. */
+  /**
+   * Reads up to a delimiter. The delimiter is required, because otherwise the token might continue in the next
+   * chunk.
+   */
   #readToken(): string {
     const text = this.#text;
     const from = this.position;

@@ -9,7 +9,7 @@ import { JsonReader } from './json-reader.ts';
 
 /** Number of characters from which the format is detected, unless the first line is shorter. */
 const DETECTION_CHARACTERS = 4096;
-/** Limit of the lines above the names of columns in a spreadsheet. */
+/** Maximum number of lines before the header row of a spreadsheet. */
 const MAX_TITLE_LINES = 20;
 
 /** Parses the events of a history in any supported format, which is detected from its beginning. */
@@ -17,7 +17,7 @@ export class EventReader implements FormatReader {
   readonly table: EventTable;
   #reader: FormatReader | undefined;
   readonly #line: number;
-  /** Whether lines end with a carriage return only, as on old computers. */
+  /** Whether lines end with a carriage return only, as on classic Mac OS. */
   #hasOldLineEnds = false;
   #beginning = '';
 
@@ -60,18 +60,18 @@ function createReader(beginning: string, table: EventTable, line: number): Forma
   const inner = beginning.replace(/^[\s[(]+/, '');
   // JSON: `{"type": …`
   if (/^\{\s*"(?:[^"\\]|\\.)*"?\s*(:|$)/.test(inner)) return new JsonReader(table, line);
-  // A dict of Python, `{'type': …`, which this reader refuses with an explanation.
+  // A Python dict, `{'type': …`, which this reader rejects with an explanation.
   if (/^\{\s*'/.test(inner)) return new JepsenLogReader(table, line);
   // EDN: `{:type …`, `#jepsen.history.Op{…`, a discarded value `#_…`, or a comment `; …`
   if (/^(\{|#[\w.]*[{(]|#_|;)/.test(inner)) return new EdnReader(table, line);
-  // Spreadsheets have titles and settings above the names of columns.
+  // Spreadsheets may have titles and settings above the header row.
   if (beginning.split('\n', MAX_TITLE_LINES).some((line) => findDelimiter(line) !== undefined))
     return new CsvReader(table, line);
-  // Anything else is a log of Jepsen, or else refused by this reader.
+  // Anything else is either a Jepsen log, or is rejected by this reader.
   return new JepsenLogReader(table, line);
 }
 
-/** A name with the text before its value: `"op":`, `'op': `, `op=`, `:op `. */
+/** A field name with its separator: `"op":`, `'op': `, `op=`, `:op `. */
 const NAMED = /["']?([\p{L}_][\p{L}\p{N}_-]*)["']?\s*[:=]|:([\p{L}_][\p{L}\p{N}_-]*)\s/gu;
 const CELLS = /[,;\t|]/;
 

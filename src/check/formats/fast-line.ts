@@ -25,8 +25,8 @@ const DIGIT_9 = 57;
 const MAX_DIGITS = 15;
 
 /**
- * A fast parser for lines in exactly the form of `formatHistoryEvent`, which creates no object. It rejects all other
- * lines, valid or not, for which the JSON parser is used.
+ * An allocation-free fast path for lines in exactly the format of `formatHistoryEvent`. Any other line, valid or
+ * not, falls back to the JSON parser.
  */
 export class FastLineParser {
   type: EventType = 'invoke';
@@ -75,7 +75,7 @@ export class FastLineParser {
   }
 
   #scanVerb(text: string, start: number): number {
-    // Here, too, comparing the first letter before the whole text is faster.
+    // As above, check the first letter before comparing the whole text.
     for (const head of verbHeads) {
       if (
         text.charCodeAt(start + VERB_INDEX) !== head.text.charCodeAt(VERB_INDEX) ||

@@ -1,4 +1,4 @@
-/** Parses the keys, processes and compare-and-set arguments in the records of foreign histories. */
+/** Parses the keys, processes and compare-and-set arguments in the records of third-party histories. */
 import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
 import type { ProcessName } from '../history/event.ts';

@@ -1,4 +1,6 @@
-/** What the readers of all history formats share: their interface, lines, and the detection of a truncated end. */
+/**
+ * Shared by the readers of all history formats: the interface, line splitting, and detection of a truncated file.
+ */
 import type { EventTable } from '../history/event-table.ts';
 
 /** Parses the events of one format from text in arbitrary chunks. Both functions throw `HistoryError`. */
@@ -51,7 +53,7 @@ export class LineSplitter {
     this.#incomplete = text.slice(start);
   }
 
-  /** Passes on the last line, if it has no end. */
+  /** Emits the last line if it has no trailing newline. */
   finish(): void {
     if (this.#incomplete !== '') this.#onLine(this.#incomplete, this.#number);
     this.drop();

@@ -45,7 +45,8 @@ export class JepsenLogReader implements FormatReader {
   readonly #firstLineNumber: number;
   #firstLine = '';
   /**
-   * The form of the first event; others are ignored, since warnings of Jepsen repeat some of its events in another form.
+   * The format of the first event. Lines in other formats are ignored, because Jepsen's warnings repeat some
+   * events in a different format.
    */
   #form: 'words' | 'record' | undefined;
 
@@ -139,8 +140,9 @@ function readValue(text: string, line: number): Json {
 }
 
 /**
- * The value of a `fail` or `info`, if it repeats that of the call. Usually there is an error instead, such as :timed-out,
- * or after the value: then the result is undefined. Only a compare-and-set may fail without an error.
+ * The value of a `fail` or `info` event, if it repeats the value of the call. Returns undefined in the usual case,
+ * where an error such as :timed-out replaces or follows the value. Only a compare-and-set can fail without an
+ * error.
  */
 function readRepeatedCall(text: string): Json | undefined {
   return /^\[[^\]]+\]+$/.test(text) ? readEdn(text) : undefined;

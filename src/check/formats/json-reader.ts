@@ -16,10 +16,10 @@ const COMMA = 44;
 const BACKSLASH = 92;
 const OPEN_BRACE = 123;
 const CLOSE_BRACE = 125;
-/** Maximum depth, far below the limit of a recursive parser. */
+/** Maximum nesting depth, well below the point of a stack overflow. */
 const MAX_DEPTH = 200;
 
-/** Parses objects of JSON: one in each line, over several lines, or in a list. */
+/** Parses JSON objects: one per line, spread over several lines, or in an array. */
 export class JsonReader implements FormatReader {
   readonly #table: EventTable;
   readonly #fastParser = new FastLineParser();
@@ -65,7 +65,7 @@ export class JsonReader implements FormatReader {
         position = end;
         continue;
       }
-      // 32 is the blank, and all white space of JSON is at or below it.
+      // All JSON whitespace has a character code of 32 (space) or less.
       if (code > 32 && !',[]'.includes(text.charAt(position))) {
         const end = text.indexOf('\n', position);
         if (end < 0) return position;
@@ -160,7 +160,7 @@ export class JsonReader implements FormatReader {
 }
 
 /**
- * The only list of records in a document that is no event itself, such as that of `{"seed": 1, "history":
+ * The only list of records in a document that is not itself an event, such as that of `{"seed": 1, "history":
  * […]}`.
  */
 function findRecordList(record: RawRecord): readonly RawRecord[] | undefined {

@@ -9,7 +9,7 @@ import { parseInterval } from './interval.ts';
 import type { Status } from './status.ts';
 import { isError, parseStatus } from './status.ts';
 
-/** Operations by their numbers in Porcupine's example of a key-value store, whose format many programs use. */
+/** The operation codes of Porcupine's key-value example, whose format many programs use. */
 const porcupineVerbs = ['get', 'put', 'append'];
 
 /**

@@ -31,7 +31,7 @@ export function addRecord(table: EventTable, members: RawRecord, line: number): 
     else throw new HistoryError(line, describeUnknownRecord(members));
     return;
   }
-  // Most files use these names. Searching for others takes time, so that is done only if one is missing.
+  // Most files use these names. Resolving aliases is slow, so it is done only if one of them is missing.
   let { process, key, value, time } = members;
   let operation = members.operation ?? members.f;
   if (process === undefined || (operation === undefined && type === 'invoke')) {
@@ -111,7 +111,7 @@ function isPair(value: Json | undefined): boolean {
   return value !== undefined && value !== null && isList(value);
 }
 
-/** Elle's test data do not say that `[["append", 3, 1], ["r", 4, null]]` is a transaction. */
+/** Elle's test data does not label `[["append", 3, 1], ["r", 4, null]]` as a transaction. */
 function isTransaction(value: Json | undefined): boolean {
   return (
     value !== undefined &&

@@ -1,5 +1,5 @@
 /**
- * Interprets the status and error fields of foreign histories: did the operation happen, not happen, or is it
+ * Interprets the status and error fields of third-party histories: did the operation happen, not happen, or is it
  * unknown?
  */
 import type { Json } from '../../lib/json.ts';
@@ -53,7 +53,7 @@ const outcomesByWord = new Map(
   ),
 );
 
-/** Words in errors after which it is unknown whether the operation happened. */
+/** Words in an error message that mean that the outcome of the operation is unknown. */
 const ERROR_WORDS =
   /err|fail|time|deadline|exce|reset|refus|clos|lost|unavail|cancel|abort|reject|crash|connect|interrupt|killed|conflict/;
 
@@ -102,7 +102,7 @@ const NO_ERROR: readonly (Json | undefined)[] = [
   'null',
 ];
 
-/** Whether an operation has an error: then its value is no result, and it is unknown whether it happened. */
+/** Whether an operation reports an error. If so, its value is not a result, and its outcome is unknown. */
 export function isError(error: Json | undefined): boolean {
   return !NO_ERROR.includes(error);
 }

@@ -1,4 +1,4 @@
-/** Parses the times in histories, numbers and dates, without `Date`, which this room must not use. */
+/** Parses numeric and date timestamps. `Date` is not available here, since this code must be deterministic. */
 import type { Json } from '../../lib/json.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 
@@ -27,8 +27,8 @@ const PLACES = 24;
 const SCALE = 1e24;
 
 /**
- * The rounding error of `readTime`, in the same unit: clocks that count nanoseconds since 1970 are more precise than a
- * number. It orders times that are equal as numbers.
+ * The rounding error of `readTime`, in the same unit. Nanosecond Unix timestamps exceed the precision of a double,
+ * so this breaks ties between times that round to the same number.
  */
 export function readTimeRemainder(value: Json | undefined): number {
   if (typeof value === 'number') return Number.isSafeInteger(value) ? 0 : findRoundingError(String(value));

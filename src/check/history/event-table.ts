@@ -119,7 +119,7 @@ export class EventTable {
     else this.value[row] = this.values.intern(pairSecond);
   }
 
-  /** The number of an event's whole value, also if it is a pair. */
+  /** The number of an event's whole value, even if it is a pair. */
   valueNumberAt(row: number): number {
     if (this.pairFirst[row] === ABSENT) return this.value[row] ?? ABSENT;
     return this.values.intern(this.valueAt(row) ?? null);

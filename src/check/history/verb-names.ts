@@ -3,7 +3,7 @@ import type { EventTable } from './event-table.ts';
 import type { Family, Verb } from './verb.ts';
 import { verbCode, verbNames } from './verb.ts';
 
-/** @returns undefined if the text is no operation of a register or a store */
+/** @returns undefined if the text is not an operation of a register or a store */
 export function parseVerb(text: unknown): Verb | undefined {
   return verbNames.find((name) => name === text);
 }

@@ -11,7 +11,7 @@ export class EntryList {
   readonly next: Int32Array;
   readonly #previous: Int32Array;
   readonly #size: number;
-  /** By position: 1 for an operation that never returned. */
+  /** Indexed by position: 1 for an operation that never returned. */
   readonly #open: Uint8Array;
 
   constructor(subHistory: SubHistory) {

@@ -13,7 +13,7 @@ import { VisitedPairs } from './visited-pairs.ts';
 export type SearchState = 'running' | 'holds' | 'broken' | 'full';
 
 export interface SearchLimits {
-  /** Limit of the cache, in words of four bytes. */
+  /** Maximum size of the cache, in words of four bytes. */
   readonly maxWords: number;
   /**
    * Whether to abandon an order as soon as it makes a later operation impossible. If false, it is abandoned only at that
@@ -57,7 +57,7 @@ export class Search {
   readonly #linearized: LinearizedSet;
   readonly #visited: VisitedPairs;
   readonly #flags: Uint8Array;
-  /** By position: the bit of the operation in the set of linearized ones. */
+  /** Indexed by position: the bit of the operation in the set of linearized ones. */
   readonly #bit: Int32Array;
   /** The state after unread writes, whichever was last; `NONE` if there are none or the model cannot tell. */
   #stateAfterUnread = NONE;

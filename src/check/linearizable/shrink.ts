@@ -9,7 +9,7 @@ import { selectOperations, truncateAt } from './sub-history.ts';
 /** The steps of a search are limited by the number of operations: this many for each, and some for any search. */
 const STEPS_PER_OPERATION = 64;
 const BASE_STEPS = 4096;
-/** Limit of the cache of a search: 16 MiB. */
+/** Maximum size of the cache of a search: 16 MiB. */
 const MAX_WORDS = 1 << 22;
 /** Counted for each trial besides its operations, so that many small trials end, too. */
 const TRIAL_COST = 64;

@@ -13,15 +13,15 @@ const NONE = -1;
  * value (`Specification.stateIsValue`). Values have consecutive numbers of their own here.
  */
 export class ValueSupply {
-  /** By position: the value that the operation stores, and the one that it requires; otherwise `NONE`. */
+  /** Indexed by position: the value that the operation stores, and the one that it requires; otherwise `NONE`. */
   readonly #stores: Int32Array;
   readonly #requires: Int32Array;
-  /** By value: the number of remaining operations that require it, and of those that store it. */
+  /** Indexed by value: the number of remaining operations that require it, and of those that store it. */
   readonly #requiredCounts: Int32Array;
   readonly #storingCounts: Int32Array;
-  /** By value: the last return of an operation that requires it. */
+  /** Indexed by value: the last return of an operation that requires it. */
   readonly #lastRequiredUntil: Int32Array;
-  /** By value: 1 if any operation observes it, including open ones. */
+  /** Indexed by value: 1 if any operation observes it, including open ones. */
   readonly #observed: Uint8Array;
   /** Whether an operation depends on whether the key is present. */
   readonly #checksPresence: boolean;

@@ -35,7 +35,7 @@ export class ZoneChecker {
   readonly #partition: OperationsByKey;
   readonly #history: History;
   readonly #initial: number;
-  /** By value number: the cluster of the value in the current register, if the value has the current stamp. */
+  /** Indexed by value number: the cluster of the value in the current register, if the value has the current stamp. */
   readonly #clusterOf: Int32Array;
   readonly #stamps: Int32Array;
   /** Increased for each register, so that the table of clusters need not be cleared. */

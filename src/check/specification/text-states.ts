@@ -5,7 +5,7 @@ import { verbCode } from '../history/verb.ts';
 import { IMPOSSIBLE } from './specification.ts';
 
 /**
- * States of texts that appends extend. A text that is no prefix of any observed text of its key can never be read,
+ * States of texts that appends extend. A text that is not a prefix of any observed text of its key can never be read,
  * whatever is appended. All such texts share the one state `unreadableState`, so that the search need not try
  * orders of appends which no read distinguishes.
  */

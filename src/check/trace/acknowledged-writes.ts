@@ -24,7 +24,7 @@ import {
  * may be overwritten by a later or concurrent one, or by one with an unknown result, but never by an earlier one.
  *
  * Requires that the notes of coordinators contain the chosen versions, and a survey of running nodes at the
- * end. A copy at a node that knows that it is no replica of the key does not count, since no read would find
+ * end. A copy at a node that knows that it is not a replica of the key does not count, since no read would find
  * it.
  */
 export function checkAcknowledgedWrites(trace: TraceIndex): Judgement {

@@ -42,7 +42,7 @@ function judge(
   return holds;
 }
 
-/** The witness of a copy at a node that is no replica of its key. */
+/** The witness of a copy at a node that is not a replica of its key. */
 export function findSurplusCopy(key: Key, copies: readonly Copy[]): TraceWitness | undefined {
   const surplus = copies.find(({ isReplica }) => !isReplica);
   return (

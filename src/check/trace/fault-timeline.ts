@@ -24,7 +24,7 @@ export interface LinkFaultInterval {
   readonly to: number;
 }
 
-/** In place of the number of a fault: packet loss on all links, which is set rather than installed. */
+/** Sentinel for the number of a fault: packet loss on all links, which is set rather than installed. */
 const GLOBAL_LOSS = -1;
 /** Clock faults that happen in an instant: afterwards the clock runs at normal speed. */
 const INSTANT_CLOCK_FAULTS = ['offset', 'step'];

@@ -3,7 +3,10 @@ import type { Verdict } from '../verdict.ts';
 
 /** The proof that a run violates what a checker demands. */
 export interface TraceWitness {
-  /** The kind of violation in a few words, without ticks, keys and nodes: the same for runs that fail alike. */
+  /**
+   * The kind of violation in a few words, without ticks, keys and nodes: the same for runs that fail in the same
+   * way.
+   */
   readonly kind: string;
   /** One sentence. */
   readonly why: string;

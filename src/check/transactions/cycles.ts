@@ -53,7 +53,7 @@ class PathFinder {
   readonly #walk: Walk;
   readonly #components: Int32Array;
   /**
-   * By state: the edge and the previous state that led to it, and the number of the search for which these are valid.
+   * Indexed by state: the edge and the previous state that led to it, and the number of the search for which these are valid.
    */
   readonly #edge: Int32Array;
   readonly #previous: Int32Array;

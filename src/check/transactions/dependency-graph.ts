@@ -33,7 +33,7 @@ export class DependencyGraph {
   #to = new Int32Array(1024);
   #kind = new Int32Array(1024);
   #writeIndex = new Int32Array(1024);
-  /** By node: its first edge. By edge: the next one from the same node. Filled by `indexEdges`. */
+  /** Indexed by node: its first edge. By edge: the next one from the same node. Filled by `indexEdges`. */
   #first = new Int32Array(0);
   #next = new Int32Array(0);
 

@@ -112,10 +112,10 @@ interface TakenCandidate {
 
 class OrderSearch {
   readonly #candidates: readonly Candidate[];
-  /** By position: which choice is tried first. */
+  /** Indexed by position: which choice is tried first. */
   readonly #rank: Int32Array;
   readonly #taken: TakenCandidate[] = [];
-  /** The positions that are not taken, as a circular list; the last position is no candidate, but marks its end. */
+  /** The positions that are not taken, as a circular list; the last position is not a candidate, but marks its end. */
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
 

@@ -23,7 +23,7 @@ export interface Transaction {
  * Parses the steps of a transaction.
  * @param verbs allowed verbs
  * @param example valid value, for the error message
- * @throws HistoryError if the value is no list of steps
+ * @throws HistoryError if the value is not a list of steps
  */
 export function toTransaction(
   operation: ClientOperation,

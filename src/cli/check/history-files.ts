@@ -25,7 +25,7 @@ export class HistoryFiles {
   /** The first characters of the last file. */
   #head = '';
 
-  /** @throws UserError if the file cannot be read, HistoryError if it is no history */
+  /** @throws UserError if the file cannot be read, HistoryError if it is not a history */
   read(path: string): void {
     const previousPart = this.#parts.at(-1);
     const linesBefore =

@@ -1,4 +1,4 @@
-/** Formats the JSON of the routes `/status`, `/nodes` and `/ring` as tables for people. */
+/** Formats the JSON of the routes `/status`, `/nodes` and `/ring` as tables for display. */
 
 import { count } from '../../lib/words.ts';
 import { formatTable } from '../../report/terminal/table.ts';

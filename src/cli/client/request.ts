@@ -93,10 +93,10 @@ export function parseTypedValue(text: string): unknown {
   );
 }
 
-/** Formats the body of a response for people. Returns no lines if it has another form than expected. */
+/** Formats the body of a response for display. Returns no lines if it has another form than expected. */
 export type FormatBody = (body: unknown) => readonly string[];
 
-/** Formats the body of a response for people, or else as JSON. */
+/** Formats the body of a response for display, or else as JSON. */
 export function formatResponse(body: unknown, formatBody: FormatBody = () => []): string {
   const lines = formatBody(body);
   if (lines.length > 0) return lines.join('\n');

@@ -19,7 +19,7 @@ export interface LogFolder {
   readonly folders: readonly string[];
 }
 
-/** @returns undefined if the path is no folder */
+/** @returns undefined if the path is not a folder */
 export function openLogFolder(path: string): LogFolder | undefined {
   try {
     const folders = readVisibleEntries(path).filter((entry) => entry.isDirectory());

@@ -55,7 +55,7 @@ export function findStudentFolder({ path }: LogFolder, log: string): string | un
 /**
  * Grades one log. An invalid one becomes a result with the reason, so that the others are still graded.
  * @param lines the part of the log with the run, if it holds several
- * @returns undefined for a text file that is no log
+ * @returns undefined for a text file that is not a log
  */
 export function judgeCourseLog(
   log: string,

@@ -77,7 +77,7 @@ function listStudents(
   const studentsWithLog = new Set(
     (namedLogs.length > 0 ? namedLogs : unnamedRuns).map(({ student }) => student),
   );
-  // If all logs are directly in the folder, as those of a single program, its subfolders are no students.
+  // If all logs are directly in the folder, as those of a single program, its subfolders are not students.
   if (studentsWithLog.size === 1 && studentsWithLog.has('')) return [''];
   const logs = [...namedLogs.map(({ log }) => log), ...unnamedRuns.map(({ run }) => run)];
   const foldersWithLog = new Set(logs.map(({ log }) => findStudentFolder(folder, log)));

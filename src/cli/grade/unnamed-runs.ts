@@ -23,7 +23,7 @@ export interface UnnamedRun {
   readonly mistake: string;
 }
 
-/** @returns none for a text file that is no log */
+/** @returns none for a text file that is not a log */
 export function findRuns(log: string, name: string): readonly UnnamedRun[] {
   const mistake = `the records in ${name} show no testcase; name each log after its testcase, as read.log`;
   try {

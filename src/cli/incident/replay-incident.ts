@@ -3,7 +3,7 @@ import type { Incident } from '../../live/controller/incident.ts';
 import { Problem } from '../../live/rest/problem.ts';
 import { programFile, WORKER_FLAGS } from '../home.ts';
 
-/** Limit of a run as JSON. */
+/** Maximum size of a run as JSON. */
 const MAX_OUTPUT_BYTES = 500_000_000;
 /** Only one replay runs at a time: it takes a processor and memory that the nodes need. */
 let isReplaying = false;

@@ -25,7 +25,7 @@ export type Flags = Readonly<Record<string, unknown>>;
 /** Settings of the command `cluster` besides those of its nodes. A --config file may hold both. */
 const CLUSTER_SETTINGS = ['nodes', 'host', 'port'] as const;
 const SETTING_NAMES: readonly string[] = [...Object.keys(SETTINGS), ...CLUSTER_SETTINGS];
-/** Limit of the nodes that `cluster` starts on one machine. */
+/** Maximum number of nodes that `cluster` starts on one machine. */
 export const MAX_NODES = 64;
 const MAX_PORT = 65_535;
 

@@ -54,7 +54,7 @@ async function* readKeys(): AsyncGenerator<string> {
 /** Lines for each system call, since one for each line would be slow. */
 const LINES_PER_WRITE = 500;
 
-/** Prints all events, for an output that is no terminal. */
+/** Prints all events, for an output that is not a terminal. */
 export function printAll(
   events: readonly TraceEvent[],
   format: (event: TraceEvent) => string,

@@ -41,11 +41,11 @@ export interface RunReport {
 }
 
 const REPORT_FILE = 'report.html';
-/** Limit of events in a page. A browser would take seconds to open one with more. */
+/** Maximum number of events in a page. A browser would take seconds to open one with more. */
 const MAX_EVENTS = 2_000_000;
 /**
- * Limit of look-ups, each of one key at one node after one tick, which take a few seconds in all. Beyond it, only the keys of
- * failures are followed.
+ * Maximum number of look-ups, each of one key at one node after one tick, which take a few seconds in all. Beyond
+ * it, only the keys of failures are followed.
  */
 const MAX_LOOKUPS = 50_000_000;
 const MAX_FAILED_KEYS = 10;

@@ -51,7 +51,7 @@ export function simulateRun(scenario: Scenario, listeners: RunListeners): Simula
   if (messageCountLog !== undefined && table !== undefined) {
     recorder.digest.flush();
     const lines = new LineBuffer(messageCountLog);
-    // The buffer adds the line end that each chunk has already.
+    // The buffer adds the newline that each chunk has already.
     for (const chunk of table.chunks(scenario.endTick)) lines.add(chunk.slice(0, -1));
     lines.flush();
   }

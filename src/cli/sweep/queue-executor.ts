@@ -9,7 +9,7 @@ import { identifyBuild } from './build.ts';
 import type { ProgressPrinter } from './progress.ts';
 import { readJournalIfValid } from './resume.ts';
 
-/** Creates a unique name. Every start of a sweep gets a new queue, also when it is resumed. */
+/** Creates a unique name. Every start of a sweep gets a new queue, even when it is resumed. */
 export function createQueueName(): string {
   return `sweep-${randomBytes(6).toString('hex')}`;
 }

@@ -13,9 +13,9 @@ import type { Testcase } from '../testcase/testcase.ts';
 import type { ShrinkRequest } from './shrink-in-worker.ts';
 import { shrinkInWorker } from './shrink-in-worker.ts';
 
-/** Limit of failures to shrink: it takes long, and nobody reads more. */
+/** Maximum number of failures to shrink: it takes long, and nobody reads more. */
 const MAX_FAILURES = 20;
-/** Limit of runs for shrinking one failure. */
+/** Maximum number of runs for shrinking one failure. */
 const MAX_RUNS = 1_000;
 
 type ShrinkJob = Omit<ShrinkRequest, 'runs' | 'timeMs'>;

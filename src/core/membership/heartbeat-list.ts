@@ -30,7 +30,8 @@ export interface HeartbeatList {
 }
 
 /**
- * In place of the heartbeat of a member of which the sender of a list knows no recent one. Lower than every heartbeat.
+ * Sentinel heartbeat for a member about which the sender has no recent news. It is lower than every real
+ * heartbeat.
  */
 export const NO_NEWS = -1;
 

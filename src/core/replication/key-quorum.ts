@@ -11,7 +11,7 @@ interface RingQuorum {
   readonly needed: number;
 }
 
-/** The state of a replica's reply. `removed`: the replica is no member any more, and will never reply. */
+/** The state of a replica's reply. `removed`: the replica is not a member any more, and will never reply. */
 export type ReplyState = 'silent' | 'success' | 'refusal' | 'removed';
 
 /**

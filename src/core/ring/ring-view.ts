@@ -56,7 +56,7 @@ export class RingView {
     this.#relearnedIncarnations = options.relearnedIncarnations;
   }
 
-  /** Must be called after each change of epoch or members: the rings are built anew when they are needed. */
+  /** Must be called after each change of epoch or members: the rings are rebuilt when they are needed. */
   invalidate(): void {
     this.#previousRing = this.#ring ?? this.#previousRing;
     this.#ring = undefined;

@@ -10,7 +10,7 @@ const MAX_STALE = 64;
 
 /**
  * The order in which the records of one replica changed. Each key is listed only at its latest change, so the
- * log is as long as there are keys. It is kept in memory and starts anew in each incarnation.
+ * log is as long as there are keys. It is kept in memory and starts over in each incarnation.
  * Source: Apache CouchDB, the by-sequence index behind `_changes`.
  */
 export class ChangeLog {

@@ -76,7 +76,7 @@ export function findLostOwners({ nodes, ring }: ClusterUpdate): readonly LostOwn
   );
 }
 
-/** Finds the addresses whose process has ended since `before`, also if it was restarted since. */
+/** Finds the addresses whose process has ended since `before`, even if it was restarted since. */
 export function findEndedProcesses(
   before: ClusterUpdate | undefined,
   { nodes }: ClusterUpdate,

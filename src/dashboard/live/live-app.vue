@@ -41,7 +41,7 @@ let clock = 0;
 const lost = computed(() => (update.value === undefined ? [] : findLostOwners(update.value)));
 const replicaCount = computed(() => update.value?.replica_count ?? 3);
 const up = computed(() => cards.value.filter(({ life }) => life === 'up').length);
-/** The keys of the whole cluster, also while those of one node are listed. */
+/** The keys of the whole cluster, even while those of one node are listed. */
 const allKeys = ref<readonly string[]>();
 watch(keys, (found) => {
   if (chosen.value === undefined && found !== undefined) allKeys.value = found;

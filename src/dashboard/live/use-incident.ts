@@ -21,7 +21,7 @@ export function parseIncidentName(query: string): IncidentName | undefined {
     : undefined;
 }
 
-/** The fault that is replayed in place of the live cluster. It is stored in the URL, so that the back button and links work. */
+/** The fault being replayed instead of the live view. It is kept in the URL, so links and the back button work. */
 export function useIncident(): {
   readonly incident: Ref<IncidentName | undefined>;
   readonly open: (incident: IncidentName | undefined) => void;

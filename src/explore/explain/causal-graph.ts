@@ -2,7 +2,7 @@ import { assert } from '../../lib/assert.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
-/** In place of the index of an event that does not exist. */
+/** Sentinel for the index of an event that does not exist. */
 const NONE = -1;
 
 /**
@@ -15,11 +15,11 @@ const NONE = -1;
  */
 export class CausalGraph {
   readonly events: readonly TraceEvent[];
-  /** By event: the previous one of the same node or client. */
+  /** For each event, the previous event of the same node or client. */
   readonly #previous: Int32Array;
-  /** By event: for the end of a packet its sending, and for the end of a request the request. */
+  /** For each delivery or drop, the send event; for each reply, the request. */
   readonly #origin: Int32Array;
-  /** By the sending of a packet: its ends. */
+  /** For each send event, its delivery and drop events. */
   readonly #ends = new Map<number, number[]>();
 
   constructor(events: readonly TraceEvent[]) {
@@ -76,24 +76,21 @@ export class CausalGraph {
   }
 
   /**
-   * The ends of the packet that was sent by this event: received or dropped. There are several if the packet
-   * was duplicated, and none if it is still on its way.
+   * The delivery and drop events for a send event. There are several if the packet was duplicated, and none if it
+   * is still in transit.
    */
   findEnds(sent: number): readonly number[] {
     return this.#ends.get(sent) ?? [];
   }
 
-  /** The sending of the packet that ended with this event. */
+  /** The send event for a delivery or drop event. */
   findSending(end: number): number | undefined {
     const kind = this.events[end]?.kind;
     const sent = this.#origin[end] ?? NONE;
     return (kind === 'received' || kind === 'dropped') && sent !== NONE ? sent : undefined;
   }
 
-  /**
-   * Everything that happened before any of these events, and the events themselves. The result has a 1 at the
-   * position of each.
-   */
+  /** The causal past of these events, including the events themselves, as a mask with a 1 at the index of each. */
   findPast(targets: Iterable<number>): Uint8Array {
     const past = new Uint8Array(this.events.length);
     const remainingEvents = [...targets];
@@ -124,8 +121,8 @@ function findChain(event: TraceEvent): string | undefined {
 }
 
 /**
- * Finds the sending of a packet by its content. If the same message was sent twice on the same way, the last
- * one is taken.
+ * Finds the send event of a packet by its content. If the same message was sent twice on one link, returns the
+ * later event.
  */
 class SentPackets {
   readonly #sent = new Map<

@@ -59,7 +59,7 @@ interface ActIndex {
   readonly byFault: ReadonlyMap<number, LinkAct>;
 }
 
-/** Indexes by the acts of their scenario. There can be thousands of acts, and each event looks one up. */
+/** Cached per list of acts, because there can be thousands of acts and every event needs a lookup. */
 const indexes = new WeakMap<readonly Act[], ActIndex>();
 
 function indexActs(acts: readonly Act[]): ActIndex {

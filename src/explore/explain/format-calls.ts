@@ -49,14 +49,14 @@ export function formatCalls(
       drafts.push({ tick: event.tick, eventIndex, weight: 'plain', format: () => text });
     if (event.tick < firstCall.tick) continue;
     const step = subjects.size === 0 ? undefined : formatMessage(event, subjects, scenario);
-    // Each step is described once, since nodes may repeat it often.
+    // Describe each step only once, since nodes may retry it many times.
     if (step === undefined || describedSteps.has(step.text)) continue;
     describedSteps.add(step.text);
     lastTick = event.tick;
     drafts.push({ tick: event.tick, eventIndex, weight: step.weight, format: () => step.text });
   }
   const span = { from: firstCall.tick, to: Math.max(...witness.events.map(({ tick }) => tick)) };
-  // Requests to a counter name no subject, so all messages are about it.
+  // Counter requests have no subject, so every message is relevant.
   const isAbout = (body: MessageBody): boolean => subjects.size === 0 || mentions(body, subjects);
   return {
     drafts: [...drafts, ...formatServices(events, scenario, span, isAbout)],

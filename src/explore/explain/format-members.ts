@@ -110,8 +110,7 @@ class HeartbeatTracker {
   }
 
   /**
-   * Describes the last news before a silence, and what happened to later heartbeats of the member. Once for
-   * each silence.
+   * Describes the last heartbeat received before each silence, and what happened to the member's later heartbeats.
    */
   formatSilence(): readonly LineDraft[] {
     const lastNews = this.#lastNews;

@@ -46,7 +46,7 @@ export function formatNotes(
   });
 }
 
-/** The notes of a node in the tick of its start, such as the version and settings of a server. */
+/** The notes that a node records in the tick in which it starts, such as a server's version and settings. */
 interface StartNotes {
   readonly tick: number;
   /** Position of the first note among all events. */
@@ -54,7 +54,7 @@ interface StartNotes {
   count: number;
 }
 
-/** Limit of the notes of a start that are shown. They rarely matter to a failure. */
+/** Maximum number of startup notes to show. They are rarely relevant to a failure. */
 const MAX_START_NOTES = 2;
 const EXIT = /^exits\b/;
 

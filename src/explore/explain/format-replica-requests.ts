@@ -25,7 +25,8 @@ export function formatFirstRequest(operation: OperationTrace): string {
 export function formatLaterRequests(operation: OperationTrace): readonly LineDraft[] {
   const coordinator = nodeName(operation.requested.event.node);
   const phases = listPhases(operation);
-  // `formatFirstRequest` describes the first phase. So the index in the rest is that of the previous phase in `phases`.
+  // `formatFirstRequest` covers the first phase, so an index into the remaining phases points at the previous
+  // phase in `phases`.
   return phases.slice(1).map(({ request, eventIndex, tick }, previousIndex): LineDraft => {
     const text =
       request.kind !== 'store' || request.underBallot

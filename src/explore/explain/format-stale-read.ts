@@ -34,7 +34,7 @@ export function formatStaleRead(graph: CausalGraph, slice: readonly number[]): r
     if (newerVersion === undefined || staleVersion.operation.replied === undefined) continue;
     const { eventIndex, tick } = staleVersion.operation.replied;
     const text = `so operation ${staleVersion.operation.id}, sent after operation ${newerVersion.operation.id} had ${formatEarlierResult(newerVersion.operation)}, returns an older value`;
-    // Half an index puts the line between the reply and the next event.
+    // A fractional index sorts the line between the reply and the next event.
     return [{ tick, eventIndex: eventIndex + 0.5, weight: 'strong', format: () => text }];
   }
   return [];

@@ -65,7 +65,7 @@ function formatEnd(operation: OperationTrace): readonly LineDraft[] {
   return drafts;
 }
 
-/** Describes a write that is only background, in one line. */
+/** Describes, in one line, a write that only provides context. */
 export function formatEarlierWrite(operation: OperationTrace): LineDraft {
   const { requested, replicaResults, id, replied } = operation;
   const { operation: clientOperation, node } = requested.event;

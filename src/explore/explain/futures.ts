@@ -5,8 +5,8 @@ import { fingerprint } from '../judge.ts';
 import { judgeRun } from '../judge-run.ts';
 
 /**
- * The number of futures of a run that fail in the same way. A future is a run that is equal up to a tick, and then makes
- * other random choices.
+ * The number of futures of a run that fail in the same way. A future is a run that is identical up to some tick,
+ * and makes different random choices after it.
  */
 export interface FailureOdds {
   readonly tick: number;
@@ -45,7 +45,7 @@ export const MOMENTS = SPREAD_MOMENTS + REFINING_MOMENTS;
 /**
  * Finds the moment from which a failure was inevitable. Returns for several moments of the run, in order, how
  * many continuations fail like `row`. The acts of the scenario stay the same; choices of packets, gossip,
- * clients and disks are made anew. The first moments are spread evenly, the others are placed where the share
+ * clients and disks are drawn again. The first moments are spread evenly, the others are placed where the share
  * rises most.
  */
 export function findOdds(scenario: Scenario, row: JudgedRow, plan: FuturesPlan): readonly FailureOdds[] {
@@ -72,7 +72,7 @@ export function findOdds(scenario: Scenario, row: JudgedRow, plan: FuturesPlan):
 }
 
 /**
- * The largest rise between two neighbours, or the first of equal ones; `undefined` if the share never rises.
+ * The largest increase between adjacent moments (the first, on a tie); `undefined` if the share never increases.
  */
 export function findSteepestRise(odds: readonly FailureOdds[]): Rise | undefined {
   let best: Rise | undefined;
@@ -102,7 +102,7 @@ function countFailures(
   return failed;
 }
 
-/** A run that ends with an error of a custom protocol counts as a different failure. */
+/** A run that ends with an error in a custom protocol counts as a different failure. */
 function failsLike(scenario: Scenario, failureFingerprint: string): boolean {
   try {
     return judgeRun(scenario).rows.some((row) => fingerprint(row) === failureFingerprint);

@@ -12,7 +12,7 @@ interface HostFault {
   readonly part: Part;
   readonly node: NodeId;
   readonly tick: number;
-  /** Without a verb, so that the text fits one host and several. `undefined` when the fault has ended. */
+  /** The text has no verb, so that it works for one host or several. `undefined` once the fault has ended. */
   readonly description: string | undefined;
 }
 

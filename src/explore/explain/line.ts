@@ -15,14 +15,16 @@ export interface StoryLine {
   readonly weight: 'slight' | 'plain' | 'strong';
 }
 
-/** A line before it is formatted. Neighbours of the same `group` are joined to one line that names all their nodes. */
+/**
+ * An unformatted line. Adjacent drafts with the same `group` are merged into one line that names all their nodes.
+ */
 export interface LineDraft extends Omit<StoryLine, 'text'> {
   readonly group?: string;
   readonly node?: NodeId;
   readonly format: (who: string, several: boolean) => string;
 }
 
-/** Sorts drafts and joins neighbours of the same group. */
+/** Sorts the drafts, and merges adjacent ones of the same group. */
 export function composeLines(drafts: readonly LineDraft[]): readonly StoryLine[] {
   const sorted = [...drafts].sort((a, b) => a.eventIndex - b.eventIndex);
   const lines: StoryLine[] = [];

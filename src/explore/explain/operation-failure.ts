@@ -16,9 +16,9 @@ export interface OperationFailure {
   readonly what: string;
   /** `two of its three replicas, n2 and n3, had just crashed`; '' if no fault explains it. */
   readonly why: string;
-  /** The crashes and pauses behind it. */
+  /** The crashes and pauses that caused the failure. */
   readonly faults: readonly RareEvent[];
-  /** The link faults behind it, by the numbers of their installations. */
+  /** The link faults that caused the failure, by their fault numbers. */
   readonly linkFaults: readonly number[];
   /** The nodes that could not reply. */
   readonly nodes: readonly NodeId[];

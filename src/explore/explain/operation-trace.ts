@@ -15,7 +15,7 @@ export interface NumberedEvent<Event> {
   readonly event: Event;
 }
 
-/** The first end of a packet. Later duplicates are ignored. */
+/** The first delivery or drop of a packet. Later duplicates are ignored. */
 export type Fate =
   | { readonly kind: 'received'; readonly eventIndex: number; readonly tick: number }
   | {
@@ -26,7 +26,7 @@ export type Fate =
     }
   | { readonly kind: 'under-way' };
 
-/** A packet from its sending to its end. */
+/** A packet, from its send event to its delivery or drop. */
 export interface Delivery {
   readonly sent: NumberedEvent<EventOf<'sent'>>;
   readonly fate: Fate;
@@ -55,7 +55,7 @@ export interface OperationTrace {
   readonly gaveUp: NumberedEvent<EventOf<'gave-up'>> | undefined;
 }
 
-/** Finds the end of a packet. Of several, its first arrival counts. */
+/** Finds the delivery or drop of a packet. If it was duplicated, the first delivery wins. */
 export function findDelivery(graph: CausalGraph, eventIndex: number, event: EventOf<'sent'>): Delivery {
   const sent = { eventIndex, tick: event.tick, event };
   const ends = graph.findEnds(eventIndex);

@@ -20,7 +20,7 @@ export interface Recording {
 
 /** The result of a run without its events. */
 export interface JudgedRecording extends Omit<Recording, 'events'> {
-  /** Places of a custom protocol that `sometimes` names and the run did not reach. */
+  /** The `sometimes` assertions of a custom protocol that the run did not reach. */
   readonly unreachedGoals: readonly string[];
 }
 

@@ -17,7 +17,7 @@ export type ReplicaRequest =
       readonly acceptsNewer: boolean;
     };
 
-/** `undefined` for messages that are no request of a coordinator. */
+/** `undefined` for messages that are not coordinator requests. */
 export function parseReplicaRequest(message: AnyMessage): ReplicaRequest | undefined {
   switch (message.kind) {
     case 'fetch':

@@ -1,12 +1,12 @@
 import { tryParseJson } from '../../lib/json.ts';
 
-/** Limit of the characters of a formatted segment. */
+/** Maximum length of a formatted segment. */
 const MAX_LENGTH = 120;
 
 /**
  * Formats a segment of a simulated TCP connection by what it carries: the first line of HTTP, the words of a Redis
  * command, or its size.
- * @returns undefined for a message that is no segment
+ * @returns undefined for a message that is not a segment
  */
 export function formatSegment(text: string): string | undefined {
   const { kind, port, data } = parseSegment(text);
@@ -23,7 +23,7 @@ export interface HttpSegment {
   /** `POST /buy`, or `200 OK`. */
   readonly line: string;
   readonly connection: string;
-  /** Equal for a segment and its repetitions. */
+  /** A key shared by a segment and its retransmissions. */
   readonly sequence: string;
 }
 
@@ -31,12 +31,12 @@ export interface HttpSegment {
 export function parseHttpSegment(text: string): HttpSegment | undefined {
   const { id, seq, data } = parseSegment(text);
   const start = typeof data === 'string' ? parseHttpStart(data) : undefined;
-  // An interim response, such as `100 Continue`, answers nothing.
+  // An interim response, such as `100 Continue`, does not complete a request.
   if (start === undefined || /^1(?!01)\d\d/.test(start.line)) return undefined;
   return { kind: start.kind, line: shorten(start.line), connection: `${id}`, sequence: `${seq}` };
 }
 
-/** @returns its fields; none for a message that is no segment */
+/** @returns its fields; none for a message that is not a segment */
 function parseSegment(text: string): Readonly<Record<string, unknown>> {
   const segment = tryParseJson(text);
   return typeof segment === 'object' && segment !== null && ('seq' in segment || 'ack' in segment)
@@ -56,7 +56,7 @@ function formatData(data: string): string {
   const http = parseHttpStart(data);
   if (http !== undefined) return http.line;
   const [firstLine = ''] = data.split('\r\n', 1);
-  // A command of Redis is an array of strings, each behind its length: `*1\r\n$4\r\nPING`.
+  // A Redis command is an array of length-prefixed strings: `*1\r\n$4\r\nPING`.
   if (/^\*\d+$/.test(firstLine))
     return [...data.matchAll(/\$\d+\r\n([^\r]*)/g)].map(([, word]) => word).join(' ');
   return /^[\x20-\x7e]+$/.test(firstLine) ? firstLine : `${data.length} bytes`;

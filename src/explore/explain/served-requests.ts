@@ -20,13 +20,13 @@ export interface ServedRequest {
   response: HttpStep | undefined;
 }
 
-/** Of more requests, the latest are described. */
+/** Maximum number of requests to describe; the latest are kept. */
 const MAX_DESCRIBED = 4;
 
 /**
- * Finds the HTTP requests that a service was serving when its assertion failed, and those that it answered meanwhile: what
- * one of them did while another waited is the usual cause.
- * @returns them in the order of their arrival; none if the witness is no assertion
+ * Finds the HTTP requests that a service was serving when its assertion failed, and those that it answered in the
+ * meantime. The usual cause is one request running while another is waiting.
+ * @returns the requests in arrival order; empty if the witness is not an assertion
  */
 export function findServedRequests(
   events: readonly TraceEvent[],
@@ -53,7 +53,7 @@ function listRequests(
   const requests: ServedRequest[] = [];
   /** By connection, in the order in which HTTP/1.1 answers them. */
   const unanswered = new Map<string, ServedRequest[]>();
-  /** Segments may be sent again. */
+  /** Segments may be retransmitted. */
   const seenSegments = new Set<string>();
   const firstIndex = events.findLastIndex(
     (event, index) => index < lastIndex && event.kind === 'host-started' && event.node === server,

@@ -8,8 +8,8 @@ import type { Change, Removal } from './change.ts';
 import { isRemoval } from './change.ts';
 
 /**
- * The number of the first added entry. It is above those of all entries that a file may have, so that the random choices
- * of the file's own entries stay the same.
+ * The number of the first added entry. It is higher than any entry number in a file, so the random choices of the
+ * file's own entries do not change.
  */
 const FIRST_NUMBER = 50_000_000;
 /** Distance between the numbers of two entries: one may expand into several acts. */
@@ -18,7 +18,7 @@ const BLOCK = 1000;
 /**
  * Adds faults to a scenario, and removes some. The changes are written to the text of a scenario file, which is then read
  * like any other, so that all checks apply. The protocol that was loaded is kept.
- * @throws ScenarioError at the first mistake in a change
+ * @throws ScenarioError at the first error in a change
  */
 export function changeScenario(scenario: Scenario, changes: readonly Change[]): Scenario {
   if (changes.length === 0) return scenario;
@@ -33,7 +33,7 @@ export function changeScenario(scenario: Scenario, changes: readonly Change[]): 
   return scenario.protocol === undefined ? changed : { ...changed, protocol: scenario.protocol };
 }
 
-/** The scenario without some of its acts and without their ends. */
+/** The scenario without the given acts, and without the acts that end them. */
 export function withoutActs(scenario: Scenario, removals: readonly Removal[]): Scenario {
   const numbers = new Set(removals.flatMap(({ without }) => without));
   if (numbers.size === 0) return scenario;

@@ -12,10 +12,10 @@ import type { PlayedRun } from './played-run.ts';
 import { convertRecording } from './played-run.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
-/** Limit of the events that are read for all stories of one run, since each story reads all events. */
+/** Maximum number of events to scan across all stories of a run, since each story scans the whole run. */
 const STORY_EVENTS = 4_000_000;
 
-/** What went wrong in a run, or what it went through. */
+/** What went wrong in a run, or which faults it survived. */
 export type DescribedFindings = Pick<RecordedRun, 'findings' | 'stories'>;
 
 interface Described extends DescribedFindings {
@@ -30,8 +30,8 @@ export function describeFindings(recording: Recording): DescribedFindings {
 }
 
 /**
- * Describes all that a page shows of a run: its events too, each as text.
- * @param scenario the run as a testcase file; '' for a run that nobody planned
+ * Describes everything that the page displays for a run, including the text of each event.
+ * @param scenario the run as a testcase file; '' for a run of a real cluster
  */
 export function describeRecording(recording: Recording, scenario: string): RecordedRun {
   const { run, named, findings, stories } = describe(recording);

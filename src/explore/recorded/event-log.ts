@@ -4,7 +4,7 @@ import { EVENT_KINDS } from '../event-kinds.ts';
 /** The outcomes of operations; an event log contains positions in this list. */
 export const OUTCOMES = ['ok', 'failed', 'unknown'] as const;
 
-/** In place of the row of an event that does not exist. */
+/** Sentinel for the row of an event that does not exist. */
 export const NONE = -1;
 
 /**
@@ -26,8 +26,8 @@ export interface EventLog {
   /** For a packet, the code of its message; otherwise `NO_MESSAGE`. */
   readonly message: Uint8Array<ArrayBuffer>;
   /**
-   * The row of the event that belongs to this one: for the sending of a packet its end, for a request its reply, and vice
-   * versa. `NONE` if there is none.
+   * The row of the paired event: a send is paired with its delivery or drop, and a request with its reply. `NONE`
+   * if there is no pair.
    */
   readonly partner: Int32Array<ArrayBuffer>;
 }
@@ -41,7 +41,7 @@ export function tickStarts({ tick, length }: EventLog, lastTick: number): Int32A
   return starts;
 }
 
-/** In place of the code of a message, for events without a message. */
+/** Sentinel for the code of a message, for events without a message. */
 export const NO_MESSAGE = 255;
 
 const CODES: ReadonlyMap<string, number> = new Map(EVENT_KINDS.map((name, code) => [name, code]));

@@ -58,7 +58,7 @@ function describeViolation(run: PlayedRun, row: JudgedRow, rowIndex: number): Fi
   };
 }
 
-/** Describes a failed assertion. Its own words say what should have been, so they cannot begin the sentence. */
+/** Describes a failed assertion. Its message states the expected condition, so it cannot serve as the headline. */
 function describeAssertion(events: readonly TraceEvent[], witness: readonly RareEvent[]): Partial<Finding> {
   const [event] = witness;
   if (event?.kind !== 'noted' || event.note.kind !== 'claim-failed') return {};
@@ -149,7 +149,10 @@ const ACT_KINDS: Readonly<Partial<Record<RareEvent['kind'], Act['kind']>>> = {
   'host-paused': 'pause',
 };
 
-/** Finds the acts behind the faults that caused a failure. One that chose its hosts during the run may be behind any. */
+/**
+ * Finds the acts that injected the faults which caused a failure. An act that picks its hosts at run time may
+ * match any fault.
+ */
 function findResponsibleActs(
   { scenario }: PlayedRun,
   { faults, linkFaults }: OperationFailure,

@@ -6,7 +6,7 @@ import type { JudgedRow } from '../judge.ts';
 import type { Finding } from './finding.ts';
 import type { PlayedRun } from './played-run.ts';
 
-/** A violation of `availability`, in place of the verdict that a failed operation does not have. */
+/** A failed operation has no verdict of its own, so it is explained as a violation of `availability`. */
 const AVAILABILITY_ROW: JudgedRow = {
   checker: 'availability',
   wanted: 'holds',
@@ -26,7 +26,7 @@ export function explainFinding(run: PlayedRun, { what, row, events: proof }: Fin
       ? undefined
       : explainFailure(recording, judgedRow, judgedRow.witness);
   }
-  // Another run has other event objects with equal contents.
+  // A rerun creates new event objects with the same contents.
   const proofInRecording = events === undefined ? findEqualEvents(recording.events, proof) : proof;
   const witness: TraceWitness = { kind: 'unanswered', why: what, events: proofInRecording };
   return explainFailure(recording, AVAILABILITY_ROW, witness);

@@ -18,9 +18,9 @@ export class EventLogWriter {
   #peer = new Int32Array(INITIAL_ROWS);
   #message = new Uint8Array(INITIAL_ROWS);
   #partner = new Int32Array(INITIAL_ROWS);
-  /** By message: the rows of its sendings. A message to several nodes is sent several times. */
+  /** For each message, the rows of its send events, one per receiver. */
   readonly #sendings = new WeakMap<AnyMessage, number[]>();
-  /** By number of a request: its row. */
+  /** The row of each request, by request number. */
   readonly #requests = new Map<number, number>();
 
   get length(): number {
@@ -87,7 +87,7 @@ export class EventLogWriter {
     this.#addRow(SENT, tick, node, to, getKindCode(message.kind));
   }
 
-  /** Links the end of a packet with its sending. If the packet was duplicated, the sending keeps its first end. */
+  /** Pairs a delivery or drop with its send event. For a duplicated packet, the send keeps its first partner. */
   #addPacketEnd(
     kind: number,
     tick: number,

@@ -24,7 +24,7 @@ export interface RecordedRun {
 
 type Column = Exclude<keyof EventLog, 'length'> | 'text';
 
-/** An operation as JSON, which has no infinity. */
+/** An operation in JSON form, where null stands for infinity. */
 type PlainBar = Omit<OperationBar, 'to'> & { readonly to: number | null };
 
 interface PlainRecords {

@@ -33,15 +33,15 @@ export interface StoredRecords {
 /** The records are counted at most this many times in a run. */
 const MAX_COUNTS = 400;
 
-/** So many records are looked up in a fraction of a second. */
+/** This many record lookups take a fraction of a second. */
 const MAX_LOOKUPS = 10_000_000;
 
-/** Whether somebody who waits for one of these keys can as well wait for all. */
+/** Whether tracking all these keys is cheap enough to do when only one was requested. */
 export function canFollow({ hosts, endTick }: Scenario, keys: readonly string[]): boolean {
   return keys.length * hosts.length * endTick <= MAX_LOOKUPS;
 }
 
-/** Simulates a scenario and looks after each tick at what every host holds of these keys. */
+/** Simulates a scenario, and samples after each tick what every host stores for these keys. */
 export function followRecords(scenario: Scenario, keys: readonly string[]): StoredRecords {
   const { endTick, hosts } = scenario;
   const interval = Math.max(1, Math.ceil(endTick / MAX_COUNTS));

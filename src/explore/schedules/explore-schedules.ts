@@ -5,17 +5,17 @@ import { addDeviation, delayLastLoss } from './next-schedules.ts';
 import type { Schedule } from './run-schedule.ts';
 import { runSchedule, runSchedules } from './run-schedule.ts';
 
-/** Number of runs that share one timer against endless loops, since starting a timer takes as long as a run. */
+/** The number of runs that share one infinite-loop watchdog, since starting a watchdog takes as long as a run. */
 const RUNS_PER_TIMER = 50;
 
 export interface ExploreOptions {
-  /** Limit of the lost or delayed packets in one run. */
+  /** Maximum number of lost or delayed packets in one run. */
   readonly deviations: number;
   /** Longest additional delay of a packet. Unit: ticks. */
   readonly maxDelayTicks: number;
   /** The first tick whose packets may deviate. */
   readonly firstTick: number;
-  /** Limit of the number of schedules. */
+  /** Maximum number of schedules. */
   readonly maxSchedules: number;
   /** Called after each run with the estimated number of all runs. */
   readonly onRun?: (about: number) => void;
@@ -24,7 +24,7 @@ export interface ExploreOptions {
 /** The result of an exploration. `counts` has the number of schedules without deviations, with one, with two … */
 export type Exploration = { readonly counts: readonly number[] } & (
   | { readonly kind: 'explored'; readonly met: JudgedRun['met'] }
-  /** A schedule that fails. None with fewer deviations does. */
+  /** A failing schedule. No schedule with fewer deviations fails. */
   | { readonly kind: 'failed'; readonly scenario: Scenario }
   /** The estimated number of schedules exceeds the limit. */
   | { readonly kind: 'too-many'; readonly about: number }

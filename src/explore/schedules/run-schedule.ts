@@ -48,8 +48,8 @@ const INPUT_EVENTS: readonly TraceEvent['kind'][] = [
 const RUNS_TIMEOUT_MS = 2_000;
 
 /**
- * Runs schedules in order, until the time limit. At least one result is returned, also if a protocol runs into an endless
- * loop.
+ * Runs schedules in order, until the time limit. At least one result is returned, even if a protocol runs into an
+ * endless loop.
  */
 export function runSchedules(base: Scenario, schedules: readonly Schedule[]): readonly ScheduleResult[] {
   const results: ScheduleResult[] = [];

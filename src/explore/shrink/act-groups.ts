@@ -43,13 +43,16 @@ export function sortActs(acts: readonly Act[]): readonly Act[] {
   return [...acts].sort((a, b) => a.at - b.at);
 }
 
-/** Whether shrinking must keep the group: the end of all faults, and the topology that Maelstrom programs are sent. */
+/**
+ * Whether shrinking must keep the group. This applies to the final heal, and to the topology message of Maelstrom
+ * programs.
+ */
 function isRequired(group: ActGroup): boolean {
   const [act] = group;
   return isHealing(group) || (act?.kind === 'call' && isTopology(act));
 }
 
-/** Whether the group ends all faults. */
+/** Whether the group is a heal, which ends all faults. */
 export function isHealing(group: ActGroup): boolean {
   return group[0]?.kind === 'heal';
 }

@@ -2,7 +2,7 @@
 import type { Act } from '../../scenario/act.ts';
 import type { LinkFault } from '../../scenario/faults/link-faults.ts';
 
-/** Returns other hosts for a list of hosts. */
+/** Maps a list of hosts to its replacement. */
 type ChangeHosts = (hosts: readonly number[]) => readonly number[];
 
 /** The hosts that an act names, each once. */

@@ -8,8 +8,8 @@ import type { ShrinkSearch } from './search.ts';
 const DEFAULT_REPLICAS = 3;
 
 /**
- * Removes hosts one by one, the last one first; those above move down by one. Keeps as many as a key has
- * replicas, since a store with fewer would behave differently.
+ * Removes hosts one by one, starting with the last, and renumbers the higher ones. Keeps at least as many hosts as
+ * the replication factor, since a smaller store would behave differently.
  */
 export function removeHosts(search: ShrinkSearch): void {
   const runsPrograms =

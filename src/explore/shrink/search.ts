@@ -8,7 +8,7 @@ export interface ShrinkSearchOptions {
   readonly targetFingerprint: string;
   /** The failed checker; `protocol` or `assertion` if the run itself ended. */
   readonly checker: string;
-  /** Limit of runs. */
+  /** Maximum number of runs. */
   readonly runs: number;
   /** Called before each run: true ends the shrinking, for example after a deadline. */
   readonly isOver?: (() => boolean) | undefined;

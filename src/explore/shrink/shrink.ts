@@ -1,4 +1,4 @@
-/** The entry of shrinking: applies all passes again and again, until none makes the scenario smaller. */
+/** The entry point of shrinking: repeats all passes until none makes the scenario smaller. */
 import type { Expectation } from '../../scenario/expectation.ts';
 import { CHECKER_NAMES } from '../../scenario/expectation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -16,11 +16,14 @@ import { closeGaps, endEarlier, shortenFaults } from './times.ts';
 import { replaceWorkload, shortenWorkload } from './workload.ts';
 
 export interface ShrinkOptions {
-  /** Limit of runs. The best scenario by then is the result, though it may not be minimal. */
+  /** Maximum number of runs. The best scenario by then is the result, though it may not be minimal. */
   readonly runs: number;
   /** Called before each run: true ends the shrinking, for example after a deadline. */
   readonly isOver?: () => boolean;
-  /** A further condition on the result besides failing alike: for example, that another core does not fail. */
+  /**
+   * A further condition on the result besides failing in the same way: for example, that it passes with another
+   * build of the core.
+   */
   readonly admits?: (candidate: Scenario) => boolean;
   /** Called after each run with the number of runs and the current size. */
   readonly onProgress?: (runs: number, size: Size) => void;
@@ -33,7 +36,7 @@ export interface Shrunk {
   readonly runs: number;
   readonly before: Size;
   readonly after: Size;
-  /** Whether no part of it can be left out. */
+  /** Whether the scenario is minimal: no part of it can be removed. */
   readonly isMinimal: boolean;
 }
 

@@ -1,10 +1,10 @@
 import type { Scenario } from '../../scenario/scenario.ts';
 import { groupActs, isHealing } from './act-groups.ts';
 
-/** The size of a scenario: the numbers of things that a reader has to understand. */
+/** The size of a scenario, counted in the things that a reader has to understand. */
 export interface Size {
   readonly hosts: number;
-  /** Number of faults. The end of a fault belongs to it, and the end of all faults does not count. */
+  /** The number of faults. The act that ends a fault is not counted separately, and neither is the final heal. */
   readonly faults: number;
   /** Number of operations, both of the workload and of requests in the scenario itself. */
   readonly operations: number;

@@ -42,7 +42,7 @@ export function endEarlier(search: ShrinkSearch): void {
   const scenario = search.best;
   const { heal } = scenario;
   if (heal === undefined) return;
-  // The end of all faults must follow the last fault. The time between it and the end of the run stays the same.
+  // The final heal must come after the last fault. Its distance from the end of the run is preserved.
   const faultActs = scenario.acts.filter(
     ({ kind }) => kind !== 'heal' && kind !== 'request' && kind !== 'call',
   );
@@ -69,7 +69,7 @@ export function shortenFaults(search: ShrinkSearch): void {
 export function closeGaps(search: ShrinkSearch): void {
   if (!isFinalViolation(search)) return;
   const ticks = listTicks(search.best);
-  // From the last gap to the first, so that ticks before a gap are still the original ones.
+  // Go from the last gap to the first, so that the ticks before each gap are still unchanged.
   for (let index = ticks.length - 1; index > 0; index -= 1) {
     const gapStart = ticks[index - 1] ?? 0;
     const gapEnd = ticks[index] ?? 0;
@@ -138,7 +138,7 @@ function healAt(scenario: Scenario, tick: number): Scenario {
   const acts = scenario.acts.filter(({ kind, at }) => kind !== 'request' || at < endTick - difference);
   const healed = changeActs({ ...scenario, acts }, (act) => {
     if (act.kind === 'heal' && act.at === heal.at) return { ...act, at: tick };
-    // The final reads of clients keep their distance to the end of all faults.
+    // The clients' final reads keep their distance from the final heal.
     return act.kind === 'call' && act.at > tick ? { ...act, at: Math.max(tick, act.at - difference) } : act;
   });
   return { ...healed, heal: { ...heal, at: tick }, endTick: endTick - difference };

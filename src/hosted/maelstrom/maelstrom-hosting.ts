@@ -118,7 +118,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     return this.#runner.start({ node, keepsFolder, seed, env: this.#env });
   }
 
-  /** Ends all programs. Called when the run is over, also after an error. */
+  /** Ends all programs. Called when the run is over, even after an error. */
   end(): void {
     this.#runner.end();
   }

@@ -23,7 +23,7 @@ export function findMisspelt(handlers: object, missing: keyof Handlers): string 
 /** Names of all methods, with those that classes inherit. */
 function listMethods(handlers: object): readonly string[] {
   const prototype: unknown = Object.getPrototypeOf(handlers);
-  // The end of the prototype chain: the methods of `Object.prototype` are no handlers.
+  // The end of the prototype chain: the methods of `Object.prototype` are not handlers.
   if (typeof prototype !== 'object' || prototype === null) return [];
   const ownProperties = Object.entries(Object.getOwnPropertyDescriptors(handlers));
   return [

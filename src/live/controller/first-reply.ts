@@ -6,10 +6,12 @@ export type Attempt = () => Promise<HttpResponse | undefined>;
 const FIRST_SERVER_ERROR = 500;
 
 /**
- * Sends a read to one node after the other: to the next one as soon as the one before fails, or is slow (request hedging). A
- * node without a quorum replies with an error after its whole timeout. That error is returned only if no node succeeds.
+ * Sends a read to one node after the other: to the next one as soon as the one before fails, or is slow (request
+ * hedging). A node without a quorum replies with an error after its whole timeout. That error is returned only if
+ * no node succeeds.
  * @param hedgeDelayMs time after which the next node gets the request, too
- * @returns the first reply that is no error of the server, or else the first error; undefined without any reply
+ * @returns the first reply that is not an error of the server, or else the first error; undefined without any
+ * reply
  */
 export async function requestUntilReply(
   attempts: readonly Attempt[],

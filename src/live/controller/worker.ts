@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 
 const MIN_RESTART_DELAY_MS = 100;
 const MAX_RESTART_DELAY_MS = 5_000;
-/** Time after which a node that is up counts as started, so that a later exit is no failed start. */
+/** Time after which a node that is up counts as started, so that a later exit is not a failed start. */
 const STABLE_AFTER_MS = 10_000;
 /**
  * After this many failed starts in a row, the worker is considered unable to start. A port or folder may be in

@@ -128,7 +128,7 @@ export interface OpenedFlight {
   readonly frames: Iterable<FlightFrame>;
 }
 
-/** @throws ServeError if the file is no flight record; CorruptDataError if it is corrupt */
+/** @throws ServeError if the file is not a flight record; CorruptDataError if it is corrupt */
 export function openFlight(path: string): OpenedFlight {
   const frames = readFrames(readFileSync(path));
   const headFrame = frames.next();

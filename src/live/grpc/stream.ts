@@ -9,7 +9,7 @@ import { MESSAGE_FORMAT } from './frame.ts';
 import type { Pipe } from './pipe.ts';
 import { HEAD_BYTES } from './pipe.ts';
 
-/** Limit of unsent bytes to one peer. Beyond it messages are dropped, as on an overloaded network. */
+/** Maximum number of unsent bytes to one peer. Beyond it messages are dropped, as on an overloaded network. */
 const MAX_WAITING_BYTES = 64 * 1024 * 1024;
 /** What a gRPC server accepts in one round trip: the initial window of HTTP/2 (RFC 9113, §6.9.2). */
 const WINDOW_BYTES = 65_535;

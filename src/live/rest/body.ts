@@ -5,7 +5,7 @@ import { badRequest, Problem } from './problem.ts';
 
 /** Room in the body of a write for everything but its value. */
 export const ENVELOPE_BYTES = 1_024;
-/** Limit of the bodies of operators' requests. */
+/** Maximum size of the bodies of operators' requests. */
 const MAX_COMMAND_BYTES = 4_096;
 
 /** Reads a field of the small JSON object that an operator has sent. @throws Problem if the body is no JSON */

@@ -12,9 +12,9 @@ import { badRequest, Problem } from './problem.ts';
 import { replyJson, replyProblem } from './reply.ts';
 
 const PARAMETERS = ['key', 'expires', 'prefix', 'limit', 'cursor', 'values', 'level', 'timeout_ms'];
-/** Limit of the values on a page, except for a single longer one. Unit: characters of JSON. */
+/** Maximum size of the values on a page, except for a single longer one. Unit: characters of JSON. */
 const MAX_CHARACTERS_ON_PAGE = 4 << 20;
-/** Limit of the values on a page that have to be read from other nodes. */
+/** Maximum size of the values on a page that have to be read from other nodes. */
 const MAX_REMOTE_VALUES = 256;
 
 /** `GET /kv?key=a&key=b` reads several keys; `GET /kv?prefix=p` lists keys, page by page. */

@@ -5,7 +5,7 @@ import { ReportedVersions } from '../../core/watch/watch-progress.ts';
 import { must } from '../../lib/assert.ts';
 import type { Runtime } from './runtime.ts';
 
-/** Limit of events that a client has not read, and so of the memory that a slow client takes. */
+/** Maximum number of events that a client has not read, and so of the memory that a slow client takes. */
 const MAX_UNREAD_EVENTS = 16;
 /**
  * Number of clients that get events in one turn of the event loop, so that requests do not wait until all clients have them.

@@ -2,7 +2,7 @@ import { closeSync, openSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 
-/** Limit of the path of a socket: 107 bytes on Linux, 103 on macOS. */
+/** Maximum length of a socket path: 107 bytes on Linux, 103 on macOS. */
 const MAX_PATH_BYTES = 103;
 
 const formatSocketName = (kernel: string, id: string): string => `lock-${kernel}-${id}`;

@@ -13,7 +13,7 @@ const EXPORT_INTERVAL_MS = 1_000;
 const TRACES_PATH = '/v1/traces';
 /** Version, trace, span and flags, as in `00-<32 digits>-<16 digits>-01` (W3C Trace Context, §3.2). */
 const TRACEPARENT = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
-/** Limit of requests whose messages can still be assigned to a trace. */
+/** Maximum number of requests whose messages can still be assigned to a trace. */
 const MAX_REQUESTS = 10_000;
 
 /** Exports traces to a collector, as OTLP over HTTP. @param endpoint for example `http://127.0.0.1:4318` */

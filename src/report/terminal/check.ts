@@ -84,7 +84,7 @@ function formatOperations(
   );
 }
 
-/** A file that is no valid history, with the reason. */
+/** A file that is not a valid history, with the reason. */
 export interface UnreadFile {
   readonly file: string;
   readonly problem: string;

@@ -48,7 +48,7 @@ function formatOutcome(request: ScenarioRequest, paint: Paint): string {
   return operation.kind === 'read' ? `ok, ${outcome.value ?? 'nothing'}` : 'ok';
 }
 
-/** A read of a missing key has the outcome `failed`, but is no failure. */
+/** A read of a missing key has the outcome `failed`, but is not a failure. */
 function isMissingKey({ operation, outcome }: ScenarioRequest): boolean {
   return operation.kind === 'read' && outcome?.kind === 'failed' && outcome.reason === 'not-found';
 }

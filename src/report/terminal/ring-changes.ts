@@ -4,7 +4,7 @@ import type { RareEvent } from '../../trace/event.ts';
 type Note = Extract<RareEvent, { kind: 'noted' }>['note'];
 type Adopted = Extract<Note, { kind: 'epoch-adopted' }>;
 
-/** Formats each change of the ring when the first node adopts it. The initial ring is no change. */
+/** Formats each change of the ring when the first node adopts it. The initial ring is not a change. */
 export class RingChanges {
   /** Epoch 1 is the initial ring. */
   #newestEpoch = 1;

@@ -16,7 +16,7 @@ export interface ValueDescription {
   readonly json: Json;
 }
 
-/** Returns the metadata of a schema, also if it is wrapped as optional. */
+/** Returns the metadata of a schema, even if it is wrapped as optional. */
 export function getMetadata(schema: Schema): SchemaMetadata {
   const { wrapped } = schema as { readonly wrapped?: Schema };
   return v.getMetadata(wrapped ?? schema) as SchemaMetadata;

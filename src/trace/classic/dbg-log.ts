@@ -28,7 +28,8 @@ export class DbgLog {
     switch (event.kind) {
       case 'host-created':
         this.#hostCount += 1;
-        // The program of the course logs each host twice: for its membership node (MP1) and for its store (MP2).
+        // The program of the university course logs each host twice: for its membership node (MP1) and for its
+        // store (MP2).
         this.#log(event, 'APP');
         return this.#log(event, 'APP MP2');
       case 'host-crashed':

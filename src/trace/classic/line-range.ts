@@ -4,7 +4,7 @@ export interface LineNumbers {
   readonly before: number;
 }
 
-/** Extracts some lines of a text that arrives in arbitrary pieces. */
+/** Extracts some lines of a text that arrives in arbitrary chunks. */
 export class LineRange {
   readonly #from: number;
   readonly #before: number;

@@ -9,7 +9,7 @@ export function formatAddress(node: number): string {
   return `${node}.0.0.0:0`;
 }
 
-/** One record of a classic log, without its line end: ` 7.0.0.0:0 [12] Trying to join...`. */
+/** One record of a classic log, without its newline: ` 7.0.0.0:0 [12] Trying to join...`. */
 export function formatLogLine(node: number, tick: number, text: string): string {
   return ` ${formatAddress(node)} [${tick}] ${text}`;
 }

@@ -13,7 +13,7 @@ const VERBS: readonly { readonly verb: OperationKind; readonly operation: string
 /**
  * Parses the line at the scanner's position.
  * @param defaultNode the node whose line has no address; `NO_MATCH` if every line must have one
- * @returns undefined if the line is no record, or if its text has another tick than its brackets
+ * @returns undefined if the line is not a record, or if its text has another tick than its brackets
  */
 export function parseLogLine(line: LineScanner, defaultNode = NO_MATCH): LogRecord | undefined {
   line.skipBlanks();

@@ -12,8 +12,8 @@ export const HEADER = '131';
 const ADDRESS_AND_TICK = /^([\d.]+:\d+)\s*(\[\d+\])\s*/;
 
 /**
- * Parses a `dbg.log` of any program, in arbitrary pieces. Unknown lines are counted; blank lines and the header
- * `131`, which may be missing, are not. Any line ends, blanks before the text, and colours are accepted.
+ * Parses a `dbg.log` of any program, in arbitrary chunks. Unknown lines are counted; blank lines and the header
+ * `131`, which may be missing, are not. Any line endings, leading whitespace and colour codes are accepted.
  */
 export class LogReader {
   readonly #onRecord: (record: LogRecord) => void;
@@ -42,7 +42,7 @@ export class LogReader {
     return this.#recordCount;
   }
 
-  /** Number of lines that are no records. */
+  /** Number of lines that are not records. */
   get unknown(): number {
     return this.#unknownLineCount;
   }
@@ -67,14 +67,14 @@ export class LogReader {
   }
 
   /**
-   * Whether the log was cut off within a line. If its records begin with a line end, the last one has none and is
+   * Whether the log was cut off within a line. If its records begin with a newline, the last one has none and is
    * still complete.
    */
   get isCutOff(): boolean {
     return this.#isCutOff;
   }
 
-  /** Parses a last line without a line end. */
+  /** Parses a last line without a newline. */
   end(): void {
     const lastLine = this.#rest;
     this.#rest = '';

@@ -7,7 +7,7 @@ import { FIRST_NODE, HEADER, LogReader } from './read-log.ts';
 export interface LoggedRun extends LineNumbers {
   /**
    * Number of the line that ends with the header of the next run, counted from 1 at the first line of this run.
-   * Undefined if the log ends with a line end.
+   * Undefined if the log ends with a newline.
    */
   readonly gluedLine: number | undefined;
   /** The kinds of operations in the run. */
@@ -20,7 +20,7 @@ export interface LoggedRun extends LineNumbers {
 const UNNAMED_START = /^\[\d+\]\s*APP$/;
 
 /**
- * Finds the runs of a log that arrives in arbitrary pieces. A run begins where a node starts again after a tick above
+ * Finds the runs of a log that arrives in arbitrary chunks. A run begins where a node starts again after a tick above
  * 0. So neither concatenated logs of all nodes nor duplicated lines count as several runs.
  */
 export class RunFinder {
@@ -69,8 +69,8 @@ export class RunFinder {
   }
 
   /**
-   * The line that ends with the header of the next run, if the log was written without a last line end. Only if the
-   * first run has a header do the others have one.
+   * The line that ends with the header of the next run, which happens when a log has no trailing newline. Later
+   * runs have a header only if the first run does.
    */
   #findGluedLine(run: OpenRun): number | undefined {
     const { text, number } = this.#previous;
@@ -100,7 +100,7 @@ interface OpenRun {
   readonly verbs: Set<OperationKind>;
   readonly failed: Set<number>;
   readonly started: Set<number>;
-  /** A record of a later tick than 0 was found. */
+  /** A record with a tick above 0 has been seen. */
   hasTicked: boolean;
   gluedLine: number | undefined;
 }

@@ -2,7 +2,7 @@ import type { RareEvent } from '../event.ts';
 import { formatAddress, formatLogLine } from './log-line.ts';
 
 /**
- * The line of `stats.log` for an event, without its line end. This log lists the records that stabilization moved:
+ * The line of `stats.log` for an event, without its newline. This log lists the records that stabilization moved:
  * `3.0.0.0:0 [201] #STATSLOG# 12 records sent to 5.0.0.0:0`.
  * @returns undefined for all other events
  */

@@ -7,15 +7,15 @@ export interface ByteWriter {
   text(value: string): void;
 }
 
-/** Reads what a `ByteWriter` wrote, and refuses everything else. */
+/** Reads what a `ByteWriter` wrote, and rejects anything else. */
 export interface ByteReader {
   byte(): number;
   uint(): number;
   int32(): number;
   text(): string;
-  /** Number of elements that follow, each of at least this many bytes. */
+  /** Reads the length of a list whose elements each take at least this many bytes. */
   count(leastBytes: number): number;
-  /** For a value that is well-formed but invalid. */
+  /** Rejects a value that is well-formed but invalid. */
   refuse(what: string): never;
 }
 

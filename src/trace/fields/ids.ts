@@ -22,7 +22,7 @@ export const maybeRequest: Field<RequestId | undefined> = {
   digest: (h, value) => absorb(h, value ?? -1),
 };
 
-/** A request of a client, or one of the sender itself, with a number below 0. */
+/** The number of a client request; negative for a request that the sender made itself. */
 export const signedRequest: Field<RequestId> = {
   ...request,
   write: (writer, value) => {

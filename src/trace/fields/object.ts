@@ -81,8 +81,8 @@ function createObjectField<T extends object>(fields: object, kind?: string): Fie
         ? { name, field: field.optional, isOptional: true }
         : { name, field, isOptional: false },
   );
-  // The functions are only generated when a live node first needs them: browsers may forbid code that is generated
-  // from text.
+  // Generate the functions lazily, when a live node first needs them, because a browser's Content Security Policy
+  // may forbid generated code.
   let codec: BinaryCodec<T> | undefined;
   const getCodec = (): BinaryCodec<T> => {
     if (codec !== undefined) return codec;
@@ -116,8 +116,8 @@ function createObjectField<T extends object>(fields: object, kind?: string): Fie
 type BinaryCodec<T> = Pick<Field<T>, 'write' | 'read'>;
 
 /**
- * Generates two functions whose source names each field. A loop over the table would access objects of all shapes at
- * the same place, which is several times slower in V8.
+ * Generates `write` and `read` functions that access each field by name. A loop over the table would make the
+ * property access megamorphic, which is several times slower in V8.
  */
 function compileCodec<T>(columns: readonly Column[], kind: string | undefined): BinaryCodec<T> {
   const variables = columns.map(({ name, isOptional }, index) => ({

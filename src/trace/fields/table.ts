@@ -3,7 +3,7 @@ import type { Field } from './field.ts';
 import type { Fields, Kind, Variant } from './object.ts';
 import { object, unionByCode } from './object.ts';
 
-/** One kind of a union: its fields, and its text for people. */
+/** One kind of a union: its fields, and its human-readable text. */
 interface KindDefinition<T extends Kind, Implied extends PropertyKey = 'kind'> {
   /** Identifies the kind in encoded messages. It is never reused, even if the kind is removed. */
   readonly code: number;
@@ -60,7 +60,7 @@ export function hashByTable<T extends Kind, Implied extends PropertyKey>(
   return (value) => (digests.get(value.kind) ?? missing('kind', value.kind))(value);
 }
 
-/** The text of a value for people. */
+/** Formats a value as human-readable text. */
 export function formatByTable<T extends Kind, Implied extends PropertyKey>(
   table: Table<T, Implied>,
   value: T,

@@ -19,7 +19,7 @@ export function formatDrop(reason: DropReason): string {
   return DROP_REASONS[reason];
 }
 
-/** Formats an event as one line for people, without its tick. */
+/** Formats an event as one human-readable line, without its tick. */
 export function formatEvent(event: TraceEvent, timers: TimerNames): string {
   switch (event.kind) {
     case 'sent':

@@ -1,12 +1,12 @@
 import type { NodeId } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 
-// Names of nodes, keys, values and versions in texts for people.
+// Names of nodes, keys, values and versions in human-readable text.
 
 const MAX_CHARACTERS = 40;
 const MAX_BODY_CHARACTERS = 160;
 
-/** Formats a node for people: `n3`. */
+/** Formats a node for display: `n3`. */
 export function nodeName(node: NodeId | number): string {
   return `n${node}`;
 }

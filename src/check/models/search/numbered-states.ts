@@ -14,7 +14,7 @@ export interface SequentialObject<State> {
 }
 
 /**
- * Limit of the characters in the texts of all states together. They take one or two bytes each, and the states
+ * Maximum number of characters in the texts of all states together. They take one or two bytes each, and the states
  * themselves about as much.
  */
 const MAX_CHARACTERS = 1 << 26;

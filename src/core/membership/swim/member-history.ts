@@ -6,7 +6,7 @@ const EXTRA_ENTRIES = 64;
 
 /**
  * The order in which an introducer got news of its members, so that it can send each node what is new since
- * that one last asked. A position in the history is a number that only grows, also when the introducer restarts.
+ * that one last asked. A position in the history is a number that only grows, even when the introducer restarts.
  */
 export class MemberHistory {
   #firstPosition: number;

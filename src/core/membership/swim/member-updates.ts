@@ -25,7 +25,7 @@ interface MemberUpdatesParts {
 export class MemberUpdates {
   readonly #parts: MemberUpdatesParts;
   #refutation = 0;
-  /** Set while a node without members applies its first full list, which is no news to anybody else. */
+  /** Set while a node without members applies its first full list, which is not news to anybody else. */
   #isNewcomer = false;
 
   constructor(parts: MemberUpdatesParts) {

@@ -194,7 +194,7 @@ export class SwimDetector implements FailureDetector {
   }
 
   /**
-   * Probes an absent node, which may be back: a member that is down, or an introducer that is no member. In
+   * Probes an absent node, which may be back: a member that is down, or an introducer that is not a member. In
    * each such round all nodes together send about as many of these probes as there are absent nodes. So the
    * sides of a healed partition find each other at once, and a lost node costs next to nothing.
    */

@@ -146,7 +146,7 @@ export class WaveTable implements MembershipView {
     this.#advance(now);
     this.#widen(wordsPerWave);
     const age = now - newestTick;
-    // Waves that are old enough for suspicion when they arrive are no news.
+    // Waves that are old enough for suspicion when they arrive are not news.
     const staleWaves = Math.max(0, count + age - this.#gossipedWaves);
     const from = start + staleWaves * wordsPerWave;
     const into = this.#presentWave - (age + count - 1 - staleWaves) * this.#wordsPerWave;

@@ -15,7 +15,7 @@ export type EntryTimes = {
 
 export type FaultEnd = 'once' | 'until' | 'links';
 
-/** An entry of a file that expands into other faults, or into acts that are no faults, such as requests. */
+/** An entry of a file that expands into other faults, or into acts that are not faults, such as requests. */
 export interface CompoundFault<Fields extends FieldSchemas> {
   /** One line for `help scenario`. */
   readonly meaning: string;
