@@ -1,7 +1,7 @@
 /** The checker `register`: whether the history of each key satisfies a consistency model. */
 import type { SingleModel } from '../check/consistency/check-model.ts';
 import { CONSISTENCY_MODELS, checkModel, SINGLE_MODELS } from '../check/consistency/check-model.ts';
-import { consistencyByKey } from '../check/consistency/consistency-by-key.ts';
+import { findConsistencyByKey } from '../check/consistency/consistency-by-key.ts';
 import { outcomeCode } from '../check/history/history.ts';
 import type { Budget } from '../check/linearizable/round-robin.ts';
 import type { Judgement, TraceWitness } from '../check/trace/witness.ts';
@@ -26,7 +26,7 @@ const GUARANTEES: Readonly<Record<Level, readonly SingleModel[]>> = {
   cas: ['linearizable'],
 };
 
-/** Enough for about a second, and 64 MiB. Small, since a sweep checks thousands of runs. */
+/** About one second and 64 MiB. The budget is small because a sweep checks thousands of runs. */
 const RUN_BUDGET: Budget = { steps: 20_000_000, words: 1 << 24 };
 /** The budget for finding the strongest model that still holds after a failure. */
 const STRONGEST_BUDGET: Budget = { steps: 2_000_000, words: 1 << 22 };
@@ -47,7 +47,7 @@ export function checkRegister(run: CheckerInput): Judgement {
 function judgeByLevels(run: CheckerInput): Judgement {
   const { clients, scenario } = run;
   const defaultLevel = scenario.settings.level ?? 'quorum';
-  // Reads at level one have no guarantee, and do not affect others.
+  // Reads at level `one` guarantee nothing, and do not affect other operations.
   const guaranteedClients = clients.filter(
     (operation) => operation.kind !== 'read' || getEffectiveLevel(operation, defaultLevel) !== 'one',
   );
@@ -157,7 +157,7 @@ function getEffectiveLevel({ kind, level }: Operation, defaultLevel: Level): Lev
 
 /** The strongest model that holds for every key. */
 function formatStrongestModel(clients: ClientHistory): string {
-  const keys = consistencyByKey(clients.history(), { budget: STRONGEST_BUDGET }).filter(
+  const keys = findConsistencyByKey(clients.history(), { budget: STRONGEST_BUDGET }).filter(
     (key) => key !== undefined,
   );
   if (keys.length === 0) return 'not linearizable';

@@ -3,8 +3,8 @@ import { SUBJECTS } from '../../check/points/subject.ts';
 import { compareText } from '../../lib/order.ts';
 import { list } from '../../lib/words.ts';
 import { badUsage } from '../user-error.ts';
-import type { CourseLog } from './course-line.ts';
-import { createCell } from './course-line.ts';
+import type { CourseLog } from './course-table.ts';
+import { createCell } from './course-table.ts';
 import type { LogFolder } from './find-logs.ts';
 import type { GradedCourse, GradingRules } from './grade-course.ts';
 import { findStudentFolder, judgeCourseLog } from './grade-course.ts';
@@ -77,7 +77,7 @@ function listStudents(
   const studentsWithLog = new Set(
     (namedLogs.length > 0 ? namedLogs : unnamedRuns).map(({ student }) => student),
   );
-  // If all logs are directly in the folder, as those of a single program, its subfolders are no students.
+  // If all logs are directly in the folder, as those of a single program, its subfolders are not students.
   if (studentsWithLog.size === 1 && studentsWithLog.has('')) return [''];
   const logs = [...namedLogs.map(({ log }) => log), ...unnamedRuns.map(({ run }) => run)];
   const foldersWithLog = new Set(logs.map(({ log }) => findStudentFolder(folder, log)));

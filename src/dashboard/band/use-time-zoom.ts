@@ -70,16 +70,16 @@ export function useTimeZoom(player: Player, canvas: Ref<HTMLElement | undefined>
 /** Where the time axis begins and ends on the element. Unit: pixels. */
 type AxisEnds = readonly [left: number, right: number];
 
-function createTransform({ from, to }: View, whole: View, [left, right]: AxisEnds): ZoomTransform {
-  const ticks = whole.to - whole.from;
+function createTransform({ from, to }: View, fullRange: View, [left, right]: AxisEnds): ZoomTransform {
+  const ticks = fullRange.to - fullRange.from;
   const scale = ticks / (to - from);
-  const begin = left + ((from - whole.from) / ticks) * (right - left);
+  const begin = left + ((from - fullRange.from) / ticks) * (right - left);
   return new ZoomTransform(scale, left - scale * begin, 0);
 }
 
-function createView({ x, k }: ZoomTransform, whole: View, [left, right]: AxisEnds): View {
-  const ticks = whole.to - whole.from;
-  const from = whole.from + (((left - x) / k - left) / (right - left)) * ticks;
+function createView({ x, k }: ZoomTransform, fullRange: View, [left, right]: AxisEnds): View {
+  const ticks = fullRange.to - fullRange.from;
+  const from = fullRange.from + (((left - x) / k - left) / (right - left)) * ticks;
   return { from, to: from + ticks / k };
 }
 

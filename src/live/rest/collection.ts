@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http';
 import type { Key } from '../../core/ids.ts';
 import type { OperationResult } from '../../core/operation.ts';
 import type { StoredRecord } from '../../core/record.ts';
-import { readResult } from '../../core/replication/client-reply.ts';
+import { toReadResult } from '../../core/replication/client-reply.ts';
 import { must } from '../../lib/assert.ts';
 import { compareText } from '../../lib/order.ts';
 import { LIMITS } from '../limits.ts';
@@ -12,9 +12,9 @@ import { badRequest, Problem } from './problem.ts';
 import { replyJson, replyProblem } from './reply.ts';
 
 const PARAMETERS = ['key', 'expires', 'prefix', 'limit', 'cursor', 'values', 'level', 'timeout_ms'];
-/** Limit of the values on a page, except for a single longer one. Unit: characters of JSON. */
+/** Maximum size of the values on a page, except for a single longer one. Unit: characters of JSON. */
 const MAX_CHARACTERS_ON_PAGE = 4 << 20;
-/** Limit of the values on a page that have to be read from other nodes. */
+/** Maximum size of the values on a page that have to be read from other nodes. */
 const MAX_REMOTE_VALUES = 256;
 
 /** `GET /kv?key=a&key=b` reads several keys; `GET /kv?prefix=p` lists keys, page by page. */
@@ -74,7 +74,7 @@ function takeValues(
     if (isFull && last !== undefined) return { local, remote, last };
     last = key;
     if (record === undefined) remote.push(key);
-    else local.push([key, readResult(record)]);
+    else local.push([key, toReadResult(record)]);
   }
   return { local, remote, last: undefined };
 }

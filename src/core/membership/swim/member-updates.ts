@@ -25,7 +25,7 @@ interface MemberUpdatesParts {
 export class MemberUpdates {
   readonly #parts: MemberUpdatesParts;
   #refutation = 0;
-  /** Set while a node without members applies its first full list, which is no news to anybody else. */
+  /** Set while a node without members applies its first full list, which is not news to anybody else. */
   #isNewcomer = false;
 
   constructor(parts: MemberUpdatesParts) {
@@ -117,7 +117,7 @@ export class MemberUpdates {
     if (refutation < this.#refutation) return;
     this.#refutation = refutation + 1;
     table.refute(refutation);
-    health.change(1);
+    health.adjustScore(1);
     gossip.queueNews(table.self, effects);
   }
 }
