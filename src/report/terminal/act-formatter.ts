@@ -87,6 +87,8 @@ export class ActFormatter {
       case 'surveyed':
         return;
       case 'noted': {
+        if (event.note.kind === 'said' && /^gets SIG[A-Z\d]+$/.test(event.note.text))
+          return this.#addRemark(tick, `node ${event.node} ${event.note.text}`);
         const change = event.note.kind === 'epoch-adopted' ? this.#ring.add(event.note) : undefined;
         return change === undefined ? undefined : this.#addRemark(tick, change);
       }
