@@ -137,8 +137,8 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'health-never-mends',
     file: `${SWIM}/local-health.ts`,
-    find: 'Math.min(this.#settings.healthLimit, this.#score + by)',
-    replace: 'Math.min(this.#settings.healthLimit, this.#score + Math.abs(by))',
+    find: 'Math.min(this.#settings.healthLimit, this.#score + delta)',
+    replace: 'Math.min(this.#settings.healthLimit, this.#score + Math.abs(delta))',
     breaks: 'local health only gets worse, so every node soon probes as slowly as it may',
   },
   {
