@@ -38,8 +38,8 @@ export function useTimeZoom(player: Player, canvas: Ref<HTMLElement | undefined>
         [left, Number.NEGATIVE_INFINITY],
         [right, Number.POSITIVE_INFINITY],
       ])
-      .scaleExtent([1, Math.max(1, (whole.to - whole.from) / MIN_VIEW_TICKS)]);
-    select(canvas.value).property('__zoom', createTransform(view.value, whole, [left, right]));
+      .scaleExtent([1, Math.max(1, (fullRange.to - fullRange.from) / MIN_VIEW_TICKS)]);
+    select(canvas.value).property('__zoom', createTransform(view.value, fullRange, [left, right]));
   }
 
   behaviour
