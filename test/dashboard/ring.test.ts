@@ -1,5 +1,13 @@
 import test from 'ava';
-import { BAND_RADIUS, CENTRE, drawBentLine, pointAt } from '../../src/dashboard/ring/layout.ts';
+import {
+  BADGE_RADIUS,
+  BAND_RADIUS,
+  CENTRE,
+  drawBentLine,
+  placeBadge,
+  placeNodes,
+  pointAt,
+} from '../../src/dashboard/ring/layout.ts';
 
 /** How near a curve comes to the centre. */
 function nearest(path: string): number {
@@ -26,4 +34,16 @@ test('a line across the ring bends around the text at its centre, and a short on
       .match(/[\d.]+/g)
       ?.map(Number) ?? [];
   t.true(Math.hypot(cx - x, cy - y) < 1);
+});
+
+test('among 100 nodes the badge of a replica covers no node', (t) => {
+  const nodes = placeNodes(
+    Array.from({ length: 100 }, (_, nth) => nth + 1),
+    1,
+  );
+  for (const [nth, node] of nodes.entries()) {
+    const [right, down] = placeBadge(node, 'top', nth % 3);
+    const distances = nodes.map(({ x, y }) => Math.hypot(node.x + right - x, node.y + down - y));
+    t.true(Math.min(...distances) >= node.radius + BADGE_RADIUS, `n${node.id}`);
+  }
 });

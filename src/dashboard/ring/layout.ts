@@ -84,6 +84,22 @@ export function placeNodes(ids: readonly number[], tokensPerNode: number): reado
   });
 }
 
+/** A badge at the corner of a smaller node would cover it. */
+const MIN_CORNER_BADGE_RADIUS = 16;
+/** The largest radius that `ring.css` gives a badge. */
+export const BADGE_RADIUS = 13;
+const BADGE_ROW_DISTANCE = 20;
+
+/**
+ * The position of a badge relative to its node: at a right corner, or for a small node towards the centre of the ring.
+ * @param nth badges of small nodes alternate between two rows by this number, so that those of neighbours do not overlap
+ */
+export function placeBadge({ radius, angle }: PlacedNode, corner: 'top' | 'bottom', nth: number): Point {
+  if (radius >= MIN_CORNER_BADGE_RADIUS) return [radius * 0.78, radius * (corner === 'top' ? -0.78 : 0.78)];
+  const distance = radius + BADGE_RADIUS + 1 + (nth % 2) * BADGE_ROW_DISTANCE;
+  return [-distance * Math.sin(angle), distance * Math.cos(angle)];
+}
+
 /** Each iteration roughly halves the overlaps; after this many, none is visible. */
 const MAX_ROUNDS = 80;
 

@@ -12,7 +12,7 @@ import type { WorldState } from '../world/world-state.ts';
 import { countOpinions, presentNodes } from '../world/world-state.ts';
 import { nodeActions, packetActions } from './actions.ts';
 import { paintBand } from './band-painter.ts';
-import { BAND_RADIUS, CENTRE, drawBentLine, placeNodes, pointAt, SIDE } from './layout.ts';
+import { BAND_RADIUS, CENTRE, drawBentLine, placeBadge, placeNodes, pointAt, SIDE } from './layout.ts';
 import { nearestPacket, packetsAt, paintPackets } from './packets.ts';
 import { KeyPlacements, PLACES } from './placement.ts';
 import PlanetShape from './planet-shape.vue';
@@ -228,7 +228,7 @@ async function pressRing(event: MouseEvent) {
         <PlanetShape :id="node.id" :name="nameOf(node.id)" :angle="node.angle" :radius="node.radius" :life="node.life" :colour="node.colour" :knows="node.knows" />
       </g></g>
       <g v-for="node in nodes" :key="`signs ${node.id}`" class="signs" aria-hidden="true" :transform="`translate(${node.x} ${node.y})`">
-        <g v-if="node.place >= 0" class="badge" :transform="`translate(${node.radius * 0.78} ${-node.radius * 0.78})`">
+        <g v-if="node.place >= 0" class="badge" :transform="`translate(${placeBadge(node, 'top', node.place)})`">
           <circle /><text dy="0.36em">{{ node.place + 1 }}</text>
         </g>
         <g v-if="observer < 0 && node.suspecting > 0 && node.life !== 'crashed' && node.radius >= MIN_BADGE_RADIUS" class="badge doubt" :transform="`translate(${-node.radius * 0.78} ${-node.radius * 0.78})`">
@@ -237,7 +237,7 @@ async function pressRing(event: MouseEvent) {
         <g v-if="node.stale && node.radius >= MIN_BADGE_RADIUS" class="badge doubt" :transform="`translate(${-node.radius * 0.78} ${node.radius * 0.78})`">
           <circle /><text dy="0.36em">≠</text>
         </g>
-        <g v-if="node.troubles.length > 0" class="badge trouble" :transform="`translate(${node.radius * 0.78} ${node.radius * 0.78})`">
+        <g v-if="node.troubles.length > 0" class="badge trouble" :transform="`translate(${placeBadge(node, 'bottom', node.place + 1)})`">
           <circle /><text dy="0.36em">!</text>
         </g>
       </g>
