@@ -174,16 +174,29 @@ inBrowser('is my data safe? the page says so while two nodes are paused, killed 
     .getByText(new RegExp(`cannot be read: n${first} and n${second} do not reply`))
     .waitFor(PATIENCE);
   await page
-    .locator('[data-held]', { hasText: `1 of ${SIZE} nodes have it, 2 did not reply` })
+    .locator('[data-held]', {
+      hasText: `stored on n${names[2]}; n${first} and n${second} had it when last seen`,
+    })
     .waitFor(PATIENCE);
   t.regex(
     (await page.locator(`[data-record="${first}"]`).textContent()) ?? '',
     /"hello" did not reply; last seen \d+ s ago/,
   );
+  t.regex(
+    (await page.locator('[data-outlook]').textContent()) ?? '',
+    /^Nothing is known to be lost.*readable again when/,
+  );
   await page.locator('[data-do="get"]').click();
   const told = page.locator('[data-told]', { hasText: /^get greeting: / });
   await told.filter({ hasNotText: '…' }).waitFor(PATIENCE);
-  t.notRegex((await told.textContent()) ?? '', /no node is up/);
+  t.regex(
+    (await told.textContent()) ?? '',
+    new RegExp(`no reply from n${first} and n${second}; nothing was changed`),
+  );
+  const { page: fresh } = await openAt(`${cluster.controller}/`);
+  await fresh.locator('[data-keys] li', { hasText: 'greeting' }).waitFor(PATIENCE);
+  await fresh.locator('[data-safety]', { hasText: 'cannot be read' }).waitFor(PATIENCE);
+  await fresh.close();
   await page.getByRole('button', { name: `Continue n${first}` }).click();
   await page.getByRole('button', { name: `Kill n${second}` }).click();
   await page.locator('[data-agree]').click();
@@ -202,6 +215,29 @@ inBrowser('is my data safe? the page says so while two nodes are paused, killed 
   await page.close();
 });
 
+inBrowser('the menu of a node on the ring pauses it, and its record is dated from then', async (t) => {
+  t.timeout(2 * PATIENCE.timeout);
+  const { page } = await openAt(`${cluster.controller}/`);
+  await green(page, SIZE);
+  await put(page, 'idle', '1');
+  await page.locator('[data-held]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
+  const node = await page.locator('[data-record]').first().getAttribute('data-record');
+  // An idle cluster sends no updates, so these requests are the page's own.
+  for (let nth = 0; nth < 5; nth += 1) await page.waitForResponse(/\/cluster\/records\/idle/);
+  await page.locator(`svg [data-node="${node}"]`).click();
+  await page.getByRole('menuitem', { name: 'Pause' }).click();
+  await page.locator(`[data-record="${node}"]`, { hasText: 'last seen' }).waitFor(PATIENCE);
+  await page.locator(`svg [data-node="${node}"].paused`).press('Enter');
+  t.deepEqual((await page.getByRole('menuitem').allTextContents()).slice(1), [
+    'Continue',
+    'Kill …',
+    'Remove …',
+  ]);
+  await page.getByRole('menuitem', { name: 'Continue' }).click();
+  await green(page, SIZE);
+  await page.close();
+});
+
 inBrowser('a list of keys that cannot be refreshed stays, with the reason', async (t) => {
   t.timeout(PATIENCE.timeout);
   const { page } = await openAt(`${cluster.controller}/`);
@@ -211,13 +247,15 @@ inBrowser('a list of keys that cannot be refreshed stays, with the reason', asyn
   const listing = /\/kv\?limit=/;
   await page.route(listing, (route) => route.fulfill({ status: 503, json: { detail: 'too few answered' } }));
   await put(page, 'meanwhile', '1');
-  const why = page.locator('[data-unlisted]', { hasText: 'Keys may be missing: too few answered' });
+  const why = page.locator('[data-unlisted]', {
+    hasText: 'The full list is not available now (too few answered)',
+  });
   await why.waitFor(PATIENCE);
   t.is(await listed('before').count(), 1);
   await page.unroute(listing);
   await put(page, 'after', '1');
-  await listed('meanwhile').waitFor(PATIENCE);
-  t.is(await why.count(), 0);
+  await why.waitFor({ ...PATIENCE, state: 'detached' });
+  t.is(await listed('meanwhile').count(), 1);
   await page.close();
 });
 

@@ -17,7 +17,7 @@ export class ClusterDetails {
   readonly arcs = shallowRef<Arcs>({ high: [], owners: [] });
   /** The first keys of the cluster, or of the chosen node. */
   readonly keys = shallowRef<readonly string[]>();
-  /** Why the latest request for keys failed, so that `keys` may be outdated; '' if it did not. */
+  /** Why the latest request for keys failed, so that `keys` may be incomplete or outdated; '' if it did not. */
   readonly unlisted = ref('');
   readonly key = ref('');
   /** The replicas of the chosen key, PRIMARY first. */
@@ -34,6 +34,7 @@ export class ClusterDetails {
   #writeCounts = '';
   /** The ring epochs of all nodes at the latest update. */
   #epochs = '';
+  #isPolling = false;
 
   constructor(controller: ControllerClient) {
     this.#controller = controller;
@@ -73,6 +74,15 @@ export class ClusterDetails {
       void this.#refreshPlaces();
     }
     this.#epochs = epochs;
+  }
+
+  /** Refreshes the chosen key unless the previous poll still waits. An idle cluster sends no updates, so its records would age. */
+  async pollKey(): Promise<void> {
+    if (this.#isPolling) return;
+    this.#isPolling = true;
+    await this.refreshKey().finally(() => {
+      this.#isPolling = false;
+    });
   }
 
   async refreshKey(): Promise<void> {
@@ -119,9 +129,21 @@ export class ClusterDetails {
     const answer = await this.#controller.watch(`${path}?limit=${MAX_KEYS}`);
     if (this.node.value !== node) return;
     this.unlisted.value = answer.status === 200 ? '' : describeFailure(answer);
-    if (answer.status !== 200) return;
-    this.keys.value = listKeys(JSON.parse(answer.text));
+    if (answer.status === 200) this.keys.value = listKeys(JSON.parse(answer.text));
+    else if (node === undefined) await this.#addStoredKeys();
     if (node === undefined) await this.#refreshPlaces();
+  }
+
+  /** Adds the keys that the responding nodes store. A listing needs a quorum of every range, and these do not. */
+  async #addStoredKeys(): Promise<void> {
+    const pages = await Promise.all(
+      [...this.#responding].map((node) =>
+        this.#controller.page<DumpPage>(`/cluster/nodes/${node}/dump?limit=${MAX_KEYS}`),
+      ),
+    );
+    if (this.node.value !== undefined || this.unlisted.value === '') return;
+    const stored = pages.flatMap((page) => (page === undefined ? [] : listKeys(page)));
+    this.keys.value = [...new Set([...(this.keys.value ?? []), ...stored])].sort().slice(0, MAX_KEYS);
   }
 }
 

@@ -1,5 +1,7 @@
 import { list } from '../../lib/words.ts';
 import type { Card } from './card.ts';
+import type { Answer } from './controller-client.ts';
+import { describeFailure } from './controller-client.ts';
 
 /** The keys of a cluster and the nodes that store them, as far as the page knows. */
 export interface ClusterKeys {
@@ -10,6 +12,8 @@ export interface ClusterKeys {
   readonly replicaCount: number;
   /** undefined until they are listed. */
   readonly keys: readonly string[] | undefined;
+  /** Whether `keys` has only the keys of the nodes that reply. */
+  readonly isPartial?: boolean;
   /** The replicas of each key, as far as they are known. */
   readonly places: ReadonlyMap<string, readonly number[]>;
 }
@@ -26,8 +30,9 @@ export function countSpareReplicas(replicaCount: number): number {
 }
 
 /** Says in a sentence whether the data of a cluster is safe, and can be read. */
-export function describeSafety({ cards, lostNodes, replicaCount, keys, places }: ClusterKeys): Safety {
-  const silent = cards.flatMap(({ node, life }) => (life === 'up' || node === undefined ? [] : [node]));
+export function describeSafety(cluster: ClusterKeys): Safety {
+  const { cards, lostNodes, replicaCount, keys, isPartial = false, places } = cluster;
+  const silent = findSilentNodes(cards);
   const missing = [...lostNodes, ...silent];
   if (cards.length === 0) return { text: 'Looking for the cluster …', state: 'unknown' };
   if (silent.length === cards.length)
@@ -49,7 +54,7 @@ export function describeSafety({ cards, lostNodes, replicaCount, keys, places }:
       unreadableKeys.length === 1 ? first : `${unreadableKeys.length} of ${placedKeys.length} keys`;
     return { text: `${what} cannot be read: ${reason}`, state: 'unreadable' };
   }
-  if (missing.length > spareReplicas && placedKeys.length < keys.length)
+  if (missing.length > spareReplicas && (isPartial || placedKeys.length < keys.length))
     return { text: `Some keys may not be readable: ${reason}`, state: 'degraded' };
   if (keys.length === 0)
     return missing.length === 0
@@ -61,10 +66,43 @@ export function describeSafety({ cards, lostNodes, replicaCount, keys, places }:
     : { text: `${all} readable, though ${reason}`, state: 'degraded' };
 }
 
+/** Says whether data is lost, and when it can be read again. @returns '' while every node replies */
+export function describeOutlook(cluster: ClusterKeys): string {
+  const { cards, lostNodes, replicaCount } = cluster;
+  if (lostNodes.length > 0) return `Writes that only ${listNodes(lostNodes)} had may be lost.`;
+  const silent = findSilentNodes(cards);
+  if (silent.length === 0) return '';
+  if (silent.length <= countSpareReplicas(Math.min(replicaCount, cards.length)))
+    return 'Nothing is known to be lost.';
+  return `Nothing is known to be lost. What cannot be read now is readable again when ${listNodes(silent)} ${silent.length === 1 ? 'replies' : 'reply'}.`;
+}
+
+/**
+ * Explains a failed request for a key. The node that coordinated it lists all possible causes; the page knows whether a
+ * majority of the replicas is missing.
+ */
+export function describeKeyFailure(
+  answer: Answer,
+  replicas: readonly number[],
+  cards: readonly Card[],
+): string {
+  const silent = findSilentNodes(cards).filter((node) => replicas.includes(node));
+  const outcome = /"outcome":"(failed|unknown)"/.exec(answer.text)?.[1];
+  if (outcome === undefined || silent.length <= Math.max(0, countSpareReplicas(replicas.length)))
+    return describeFailure(answer);
+  const effect = outcome === 'failed' ? 'nothing was changed' : 'it may still take effect';
+  return `it needs a majority of the ${replicas.length} replicas, and got no reply from ${listNodes(silent)}; ${effect}; retry when they are back`;
+}
+
+function findSilentNodes(cards: readonly Card[]): readonly number[] {
+  return cards.flatMap(({ node, life }) => (life === 'up' || node === undefined ? [] : [node]));
+}
+
 function countMissing(replicas: readonly number[] = [], missing: readonly number[]): number {
   return replicas.filter((node) => missing.includes(node)).length;
 }
 
-function listNodes(nodes: readonly number[]): string {
+/** `n2 and n3`. */
+export function listNodes(nodes: readonly number[]): string {
   return list([...nodes].sort((a, b) => a - b).map((node) => `n${node}`));
 }

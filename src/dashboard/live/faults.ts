@@ -53,11 +53,29 @@ export function followFaults(faults: readonly Fault[], now: number, state: Clust
 
 const FAULT_WORDS = { paused: 'paused', ended: 'down' } as const;
 
-/** Faults that begin and end this close to each other are one stretch on the band of an hour. */
-const SAME_STRETCH_SECONDS = 60;
+/** The lengths that the band can have, and the distance of the labels of its axis. Unit: seconds. */
+const HOUR_SCALE = { span: 3_600, labelInterval: 600 };
+const SCALES = [
+  { span: 120, labelInterval: 60 },
+  { span: 300, labelInterval: 60 },
+  { span: 900, labelInterval: 300 },
+];
 
-/** The stretches of some faults on the band, oldest first. @param faults newest first */
-export function listStretches(faults: readonly Fault[], now: number): readonly FaultStretch[] {
+/** The shortest band that shows all faults from their beginning, an hour at most. */
+export function chooseScale(faults: readonly Fault[], now: number): typeof HOUR_SCALE {
+  return SCALES.find(({ span }) => faults.every(({ at }) => now - at < span)) ?? HOUR_SCALE;
+}
+
+/** Faults that begin and end this close to each other are one stretch: a tenth of the band, and a minute at most. */
+const SAME_STRETCH = { share: 0.1, maxSeconds: 60 };
+
+/** The stretches of some faults on the band, oldest first. @param faults newest first @param span the length of the band, in seconds */
+export function listStretches(
+  faults: readonly Fault[],
+  now: number,
+  span = HOUR_SCALE.span,
+): readonly FaultStretch[] {
+  const maxDistance = Math.min(SAME_STRETCH.maxSeconds, span * SAME_STRETCH.share);
   const groups: {
     readonly kind: Fault['kind'];
     readonly from: number;
@@ -67,9 +85,7 @@ export function listStretches(faults: readonly Fault[], now: number): readonly F
   for (const { node, kind, at, backAt = now } of faults.toReversed()) {
     const group = groups.find(
       (other) =>
-        other.kind === kind &&
-        at - other.from < SAME_STRETCH_SECONDS &&
-        Math.abs(backAt - other.to) < SAME_STRETCH_SECONDS,
+        other.kind === kind && at - other.from < maxDistance && Math.abs(backAt - other.to) < maxDistance,
     );
     if (group === undefined) groups.push({ kind, from: at, to: backAt, nodes: new Set([node]) });
     else {

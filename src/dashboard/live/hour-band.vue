@@ -5,7 +5,7 @@ import { Palette } from '../style/palette.ts';
 import type { Size } from '../style/use-canvas.ts';
 import { useCanvas } from '../style/use-canvas.ts';
 import type { Fault } from './faults.ts';
-import { listStretches } from './faults.ts';
+import { chooseScale, listStretches } from './faults.ts';
 
 const props = defineProps<{
   faults: readonly Fault[];
@@ -13,16 +13,17 @@ const props = defineProps<{
   now: number;
 }>();
 
-const HOUR_SECONDS = 3_600;
-const LABEL_INTERVAL_SECONDS = 600;
 const palette = new Palette();
 const canvas = ref<HTMLCanvasElement>();
 
-const stretches = computed(() => listStretches(props.faults, props.now));
+const scale = computed(() => chooseScale(props.faults, props.now));
+const stretches = computed(() => listStretches(props.faults, props.now, scale.value.span));
 const summary = computed(() =>
   props.faults.length === 0
     ? 'No fault in the last hour'
-    : `Faults of the last hour: ${stretches.value.map(({ text }) => text).join(', ')}`,
+    : `Faults of the last hour: ${listStretches(props.faults, props.now)
+        .map(({ text }) => text)
+        .join(', ')}`,
 );
 
 /** `14:05`. @param time in seconds since 1970 */
@@ -31,10 +32,11 @@ function formatMinute(time: number): string {
 }
 
 function paint(pen: CanvasRenderingContext2D, { width, height }: Size) {
-  const view = { from: props.now - HOUR_SECONDS, to: props.now };
-  const firstLabel = Math.ceil(view.from / LABEL_INTERVAL_SECONDS) * LABEL_INTERVAL_SECONDS;
-  const axisLabels = Array.from({ length: HOUR_SECONDS / LABEL_INTERVAL_SECONDS }, (_, nth) => {
-    const time = firstLabel + nth * LABEL_INTERVAL_SECONDS;
+  const { span, labelInterval } = scale.value;
+  const view = { from: props.now - span, to: props.now };
+  const firstLabel = Math.ceil(view.from / labelInterval) * labelInterval;
+  const axisLabels = Array.from({ length: span / labelInterval }, (_, nth) => {
+    const time = firstLabel + nth * labelInterval;
     return { tick: time, text: formatMinute(time) };
   });
   paintBand(

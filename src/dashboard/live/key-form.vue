@@ -1,10 +1,18 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue';
 import LegibleText from '../style/legible-text.vue';
+import type { Card } from './card.ts';
 import type { Answer, ControllerClient } from './controller-client.ts';
-import { describeFailure, encodeKey, formatValueBody, isAddressable } from './controller-client.ts';
+import { encodeKey, formatValueBody, isAddressable } from './controller-client.ts';
+import { describeKeyFailure } from './describe-safety.ts';
 
-const props = defineProps<{ controller: ControllerClient; shown: string }>();
+const props = defineProps<{
+  controller: ControllerClient;
+  shown: string;
+  /** The replicas of the key `shown`. */
+  replicas: readonly number[];
+  cards: readonly Card[];
+}>();
 const emit = defineEmits<{ chosen: [key: string]; written: [] }>();
 
 const MAX_VALUE_LENGTH = 2_000;
@@ -34,15 +42,11 @@ async function act(what: string, operation: () => Promise<string>) {
 }
 
 function describeWrite(answer: Answer, what: 'have' | 'have deleted'): string {
-  if (answer.status === 404) return 'there is no such key';
-  if (answer.status !== 200) return describeFailure(answer);
   const { replicas, note } = JSON.parse(answer.text) as { readonly replicas: number; readonly note?: string };
   return `${replicas} replicas ${what} it${note === undefined ? '' : ', the others will soon'}`;
 }
 
 function describeRead(answer: Answer): string {
-  if (answer.status === 404) return 'there is no such key';
-  if (answer.status !== 200) return describeFailure(answer);
   const { value: found } = JSON.parse(answer.text) as { readonly value: unknown };
   const text = JSON.stringify(found);
   return text.length > MAX_VALUE_LENGTH
@@ -61,6 +65,9 @@ async function run(method: 'PUT' | 'GET' | 'DELETE') {
   const words = { PUT: 'put', GET: 'get', DELETE: 'delete' }[method];
   await act(`${words} ${name}`, async () => {
     const answer = await ask(method, name, body);
+    if (answer.status === 404) return 'there is no such key';
+    if (answer.status !== 200)
+      return describeKeyFailure(answer, props.shown === name ? props.replicas : [], props.cards);
     return method === 'GET'
       ? describeRead(answer)
       : describeWrite(answer, method === 'PUT' ? 'have' : 'have deleted');

@@ -17,7 +17,7 @@ const short = (text: string) => (text.length > MAX_LENGTH ? `${text.slice(0, MAX
 <template>
   <section class="list" data-keys>
     <h2>{{ node === undefined ? 'All keys' : `Keys on n${node}` }} <button v-if="node !== undefined" type="button" class="small quiet" @click="emit('all')">show all</button></h2>
-    <p v-if="unlisted !== ''" class="small unlisted" role="status" data-unlisted>Keys may be missing: {{ unlisted }}</p>
+    <p v-if="unlisted !== ''" class="small unlisted" role="status" data-unlisted>{{ node === undefined ? 'These are the keys known from nodes that reply. ' : '' }}The full list is not available now ({{ unlisted }})</p>
     <p v-else-if="keys === undefined" class="small muted">{{ node === undefined ? 'looking …' : `n${node} has not answered yet` }}</p>
     <p v-else-if="keys.length === 0" class="small muted">{{ node === undefined ? 'None yet: put one, or some random ones.' : 'It holds none.' }}</p>
     <ul v-if="keys !== undefined && keys.length > 0" tabindex="0" :aria-label="node === undefined ? 'All keys' : `Keys on n${node}`">

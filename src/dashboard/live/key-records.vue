@@ -4,6 +4,7 @@ import { PLACES } from '../ring/placement.ts';
 import LegibleText from '../style/legible-text.vue';
 import type { KeyRecord } from './controller-pages.ts';
 import type { KnownRecord } from './known-records.ts';
+import { describeHolders } from './known-records.ts';
 import { findNewestVersion } from './versions.ts';
 
 const props = defineProps<{
@@ -37,13 +38,6 @@ const rows = computed(() => {
     };
   });
 });
-/** Nodes that did not reply are counted separately, since they may have the key. */
-const summary = computed(() => {
-  const all = [...props.records.values()];
-  const holders = all.filter(({ record, isSilent }) => !isSilent && record?.value !== undefined).length;
-  const silent = all.filter(({ isSilent }) => isSilent).length;
-  return `${holders} of ${all.length} nodes have it${silent === 0 ? '' : `, ${silent} did not reply`}`;
-});
 
 function formatValue({ value = '', length = 0 }: KeyRecord): string {
   return length > MAX_VALUE_LENGTH ? `${value.slice(0, MAX_VALUE_LENGTH)} … (${length} characters)` : value;
@@ -52,7 +46,7 @@ function formatValue({ value = '', length = 0 }: KeyRecord): string {
 
 <template>
   <section data-records>
-    <h2><LegibleText class="mono name" :text="name" /> <span class="small muted" data-held>{{ summary }}</span></h2>
+    <h2><LegibleText class="mono name" :text="name" /> <span class="small muted" data-held>{{ describeHolders(records) }}</span></h2>
     <table class="small">
       <thead><tr><th>node</th><th>place</th><th>stored there</th><th>version</th></tr></thead>
       <tbody>

@@ -1,4 +1,5 @@
 import type { KeyRecord, RecordsPage } from './controller-pages.ts';
+import { listNodes } from './describe-safety.ts';
 
 /** The last known record of a key at a node. */
 export interface KnownRecord {
@@ -29,4 +30,19 @@ export function mergeRecords(
       return [node, { record: found, at: now, isSilent: false }];
     }),
   );
+}
+
+/** Says which nodes have a key. While some do not reply they are named, since a lower count would look like a loss. */
+export function describeHolders(records: ReadonlyMap<number, KnownRecord>): string {
+  const findNodes = (isWanted: (known: KnownRecord) => boolean): readonly number[] =>
+    [...records].flatMap(([node, known]) => (isWanted(known) ? [node] : []));
+  const holders = findNodes(({ record, isSilent }) => !isSilent && record?.value !== undefined);
+  const earlier = findNodes(({ record, isSilent }) => isSilent && record?.value !== undefined);
+  const unknown = findNodes(({ at, isSilent }) => isSilent && at === undefined);
+  if (earlier.length + unknown.length === 0) return `${holders.length} of ${records.size} nodes have it`;
+  return [
+    ...(holders.length === 0 ? [] : [`stored on ${listNodes(holders)}`]),
+    ...(earlier.length === 0 ? [] : [`${listNodes(earlier)} had it when last seen`]),
+    ...(unknown.length === 0 ? [] : [`${listNodes(unknown)} did not reply, and may have it`]),
+  ].join('; ');
 }

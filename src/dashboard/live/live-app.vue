@@ -9,7 +9,7 @@ import { findLostOwners } from './card.ts';
 import { ClusterDetails } from './cluster-details.ts';
 import { ClusterWatch } from './cluster-watch.ts';
 import { ControllerClient, describeFailure } from './controller-client.ts';
-import { countSpareReplicas, describeSafety } from './describe-safety.ts';
+import { countSpareReplicas, describeOutlook, describeSafety } from './describe-safety.ts';
 import HourBand from './hour-band.vue';
 import KeyForm from './key-form.vue';
 import KeyList from './key-list.vue';
@@ -46,19 +46,21 @@ const allKeys = ref<readonly string[]>();
 watch(keys, (found) => {
   if (chosen.value === undefined && found !== undefined) allKeys.value = found;
 });
-const safety = computed(() =>
-  describeSafety({
-    cards: cards.value,
-    lostNodes: lost.value.map(({ node }) => node),
-    replicaCount: replicaCount.value,
-    keys: allKeys.value,
-    places: details.places.value,
-  }),
-);
+const clusterKeys = computed(() => ({
+  cards: cards.value,
+  lostNodes: lost.value.map(({ node }) => node),
+  replicaCount: replicaCount.value,
+  keys: allKeys.value,
+  isPartial: unlisted.value !== '',
+  places: details.places.value,
+}));
+const safety = computed(() => describeSafety(clusterKeys.value));
+const outlook = computed(() => describeOutlook(clusterKeys.value));
 
 onMounted(() => {
   clock = window.setInterval(() => {
     now.value = Date.now() / 1_000;
+    if (!document.hidden && trouble.value === '') void details.pollKey();
   }, 1_000);
   cluster.start();
   load.start();
@@ -139,15 +141,15 @@ function signal(what: 'pause' | 'continue' | 'kill', node: number) {
     </form>
     <p v-else-if="trouble === 'silent'" role="alert" class="panel alert" data-silent>The controller does not answer: what is shown is how it was. The command <code>cluster</code> starts one, with this page.</p>
     <template v-else>
-      <div role="status"><h1 :class="safety.state" data-safety><LegibleText :text="safety.text" /></h1></div>
+      <div role="status"><h1 :class="safety.state" data-safety><LegibleText :text="safety.text" /></h1><p class="outlook" data-outlook>{{ outlook }}</p></div>
       <HourBand :faults="faults" :now="now" />
     </template>
     <div class="stage">
       <section class="panel sky" aria-label="Ring">
-        <LiveRing :cards="cards" :arcs="arcs" :is-changing="update?.ring?.pending != null" :key-shown="key" :replicas="replicas" :chosen="chosen" @choose="details.chooseNode($event)" />
+        <LiveRing :cards="cards" :arcs="arcs" :is-changing="update?.ring?.pending != null" :key-shown="key" :replicas="replicas" :chosen="chosen" @choose="details.chooseNode($event)" @remove="remove" @signal="signal" />
       </section>
       <section class="panel keys" aria-label="Keys">
-        <KeyForm :controller="controller" :shown="key" @chosen="details.chooseKey($event)" @written="details.refreshKey()" />
+        <KeyForm :controller="controller" :shown="key" :replicas="replicas" :cards="cards" @chosen="details.chooseKey($event)" @written="details.refreshKey()" />
         <KeyRecords v-if="key !== ''" :name="key" :replicas="replicas" :records="records" :now="now * 1_000" />
         <KeyList :keys="keys" :unlisted="unlisted" :shown="key" :node="chosen" @chosen="details.chooseKey($event)" @all="details.chooseNode(undefined)" />
       </section>
@@ -169,6 +171,7 @@ nav { margin-left: auto; }
 a { color: var(--brass); }
 main { display: grid; grid-template-columns: minmax(0, 1fr); gap: 0.8rem; padding: 0.8rem 1.25rem 2rem; max-width: 1720px; margin: 0 auto; }
 h1 { font: 400 clamp(1.2rem, 1rem + 0.9vw, 1.7rem) / 1.28 var(--serif); overflow-wrap: anywhere; }
+.outlook { min-height: 1.5em; color: var(--soft); }
 .unreadable { color: var(--bad); }
 .degraded { color: var(--doubt); }
 .stage { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 1.2fr); gap: 0.8rem; }

@@ -1,6 +1,6 @@
 import test from 'ava';
 import type { ClusterState, Fault } from '../../../src/dashboard/live/faults.ts';
-import { followFaults, listStretches } from '../../../src/dashboard/live/faults.ts';
+import { chooseScale, followFaults, listStretches } from '../../../src/dashboard/live/faults.ts';
 import type { ClusterUpdate, NodeFault } from '../../../src/dashboard/live/updates.ts';
 import { processes, self } from './cluster-state.ts';
 
@@ -71,4 +71,13 @@ test('faults of one kind and one minute are one stretch of the band, which names
     { at: 0, from: 100, to: 110, text: 'n2 paused' },
     { at: 1, from: 900, to: 1000, text: 'n1 n4 paused' },
   ]);
+});
+
+test('the band is as short as its oldest fault allows, and an hour at most', (t) => {
+  const faults = follow([{ update: hurt(up, 4), statuses: calm }]);
+  t.deepEqual(
+    [30, 200, 800, 5_000].map((now) => chooseScale(faults, now).span),
+    [120, 300, 900, 3_600],
+  );
+  t.is(chooseScale([], 5_000).span, 120);
 });

@@ -1,8 +1,12 @@
 import test from 'ava';
 import type { Card } from '../../../src/dashboard/live/card.ts';
 import { createCards } from '../../../src/dashboard/live/card.ts';
-import { describeSafety } from '../../../src/dashboard/live/describe-safety.ts';
-import { mergeRecords } from '../../../src/dashboard/live/known-records.ts';
+import {
+  describeKeyFailure,
+  describeOutlook,
+  describeSafety,
+} from '../../../src/dashboard/live/describe-safety.ts';
+import { describeHolders, mergeRecords } from '../../../src/dashboard/live/known-records.ts';
 import { processes } from './cluster-state.ts';
 
 const cards = (...states: readonly ('online' | 'paused')[]): readonly Card[] =>
@@ -56,4 +60,58 @@ test('a node that does not reply keeps its last known record', (t) => {
   t.deepEqual(before.get(3), { record: undefined, at: undefined, isSilent: true });
   const none = mergeRecords(before, undefined, [1, 2, 3], 9_000);
   t.deepEqual(none.get(1), { record, at: 1_000, isSilent: true });
+});
+
+test('keys that only the responding nodes listed are not called all keys', (t) => {
+  const { text } = describeSafety({
+    cards: hurt,
+    lostNodes: [],
+    replicaCount: 3,
+    keys: ['other'],
+    isPartial: true,
+    places,
+  });
+  t.is(text, 'Some keys may not be readable: n2 and n3 do not reply');
+});
+
+test('nodes that do not reply are no loss of data, and nodes that are gone for good may be', (t) => {
+  const describe = (seen: readonly Card[], lostNodes: readonly number[] = []) =>
+    describeOutlook({ cards: seen, lostNodes, replicaCount: 3, keys, places });
+  t.is(describe(healthy), '');
+  t.is(describe(cards('online', 'paused', 'online')), 'Nothing is known to be lost.');
+  t.regex(describe(hurt), /^Nothing is known to be lost\. .* readable again when n2 and n3 reply\.$/);
+  t.is(describe(hurt, [7]), 'Writes that only n7 had may be lost.');
+});
+
+test('a failed request names the missing replicas only if they are why it failed', (t) => {
+  const answer = (outcome: string) => ({
+    status: 503,
+    text: JSON.stringify({ outcome, detail: 'any cause' }),
+  });
+  t.regex(
+    describeKeyFailure(answer('failed'), [1, 2, 3], hurt),
+    /no reply from n2 and n3; nothing was changed/,
+  );
+  t.regex(describeKeyFailure(answer('unknown'), [1, 2, 3], hurt), /it may still take effect/);
+  t.is(describeKeyFailure(answer('failed'), [4, 1, 2], hurt), 'any cause');
+  t.is(describeKeyFailure(answer('failed'), [], hurt), 'any cause');
+});
+
+test('holders of a key that do not reply are named instead of left out of a count', (t) => {
+  const page = (silent: readonly number[]) => ({
+    replica_node_ids: [1, 2, 3],
+    records: [1, 2, 3].map((node) => ({ node_id: node, version: '4@1.1', value: '1' })),
+    unanswered_node_ids: silent,
+  });
+  const nodes = [1, 2, 3, 4];
+  const before = mergeRecords(new Map(), page([]), nodes, 0);
+  t.is(describeHolders(before), '3 of 4 nodes have it');
+  t.is(
+    describeHolders(mergeRecords(before, page([2, 3]), nodes, 1)),
+    'stored on n1; n2 and n3 had it when last seen',
+  );
+  t.is(
+    describeHolders(mergeRecords(new Map(), page([2, 3]), nodes, 1)),
+    'stored on n1; n2 and n3 did not reply, and may have it',
+  );
 });
