@@ -25,6 +25,8 @@ interface Choice {
   readonly group: string;
   readonly text: string;
   readonly detail: string;
+  /** The folder of a testcase, such as `museum`. */
+  readonly folder?: string;
   readonly act: () => void;
 }
 
@@ -39,6 +41,7 @@ const choices = computed<readonly Choice[]>(() => {
         id: file,
         group: 'Testcases',
         text: title,
+        folder: file.split('/').slice(0, -1).join('/'),
         detail: isMeantToFail ? 'shows a failure' : '',
         act: () => emit('run', file),
       })),
@@ -129,7 +132,7 @@ defineExpose({ open });
       <template v-for="(choice, nth) in choices" :key="choice.id">
         <li v-if="choice.group !== choices[nth - 1]?.group" class="group small" role="presentation">{{ choice.group }}</li>
         <li :id="`choice-${nth}`" role="option" :aria-selected="nth === active" :data-choice="choice.id" @click="choose(choice)" @pointermove="active = nth">
-          <LegibleText :text="choice.text" /> <span class="small" :class="choice.detail === 'shows a failure' ? 'bad' : 'muted'">{{ choice.detail }}</span>
+          <LegibleText :text="choice.text" /> <span class="small" :class="choice.detail === 'shows a failure' ? 'bad' : 'muted'">{{ choice.detail }}</span> <span v-if="choice.folder" class="small muted" data-folder>{{ choice.folder }}</span>
         </li>
       </template>
     </ul>
@@ -144,7 +147,8 @@ dialog::backdrop { background: rgb(0 0 0 / 45%); }
 input { width: 100%; min-height: 50px; border: 0; border-bottom: 1px solid var(--line); border-radius: 0; padding: 0 1.1rem; font-size: 1.05rem; background: none; }
 input:focus-visible { outline: none; border-bottom-color: var(--brass); }
 ul { list-style: none; margin: 0; padding: 0.3rem 0.4rem 0.6rem; overflow: auto; }
-li[role="option"] { display: flex; gap: 0.8rem; justify-content: space-between; padding: 0.38rem 0.7rem; border-radius: 8px; cursor: pointer; overflow-wrap: anywhere; }
+li[role="option"] { display: flex; gap: 0.8rem; align-items: baseline; padding: 0.38rem 0.7rem; border-radius: 8px; cursor: pointer; overflow-wrap: anywhere; }
+li > :first-child { margin-right: auto; }
 li span { white-space: nowrap; }
 li[aria-selected="true"] { background: color-mix(in srgb, var(--brass) 18%, transparent); }
 .group { padding: 0.6rem 0.7rem 0.2rem; color: var(--muted); }

@@ -3,6 +3,8 @@ export interface Example {
   readonly file: string;
   /** What it shows, in a sentence. */
   readonly title: string;
+  /** Its `why` and `source`, which the search reads too. */
+  readonly background: string;
   /** Whether it shows a failure on purpose. */
   readonly isMeantToFail: boolean;
 }
@@ -27,16 +29,24 @@ export function createExample(file: string, text: string): Example {
       CLASSIC_TITLES[file.replace(/\.conf$/, '')] ??
       title?.slice(1).find(Boolean) ??
       name.replaceAll('-', ' '),
+    background: [...text.matchAll(/^(?:why|source):(.*(?:\n .*)*)/gm)].map(([, value]) => value).join(' '),
     isMeantToFail: /^expect:(.*broken|(\n[ #].*)*: *broken)/m.test(text),
   };
 }
 
-/** Finds the examples that contain all typed words. Those whose file name starts with the first word come first. */
+/**
+ * Finds the examples that contain all typed words. First come those whose file name starts with the first word, last those
+ * that match only with their background.
+ */
 export function findExamples(examples: readonly Example[], typed: string): readonly Example[] {
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
   const textOf = ({ file, title, isMeantToFail }: Example): string =>
     `${file} ${title} ${isMeantToFail ? 'shows a failure' : ''}`.toLowerCase();
-  const matches = examples.filter((example) => words.every((word) => textOf(example).includes(word)));
+  const hasWords = (text: string): boolean => words.every((word) => text.includes(word));
+  const matches = examples.filter((example) => hasWords(textOf(example)));
+  const further = examples.filter((example) =>
+    hasWords(`${textOf(example)} ${example.background.toLowerCase()}`),
+  );
   const begins = ({ file }: Example): boolean => words[0] !== undefined && file.startsWith(words[0]);
-  return [...matches.filter(begins), ...matches.filter((example) => !begins(example))];
+  return [...new Set([...matches.filter(begins), ...matches, ...further])];
 }
