@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { labelVerdict } from '../../report/terminal/verdict-label.ts';
 import { usePlayer } from '../player/player.ts';
 import type { Branch } from './branch.ts';
 import { findFirstDifference } from './first-difference.ts';
@@ -24,7 +25,7 @@ function compare(branch: Branch) {
   <nav class="branches" aria-label="Branches of the run">
     <span v-for="branch in player.branches.value" :key="branch.run" class="chip" :class="{ on: branch === player.shown.value }">
       <button type="button" class="small quiet" :aria-pressed="branch === player.shown.value" data-branch @click="player.show(branch)">
-        <span class="dot" :class="branch.playback.outcome.verdict"></span>{{ branch.name }}
+        <span class="dot" :class="labelVerdict(branch.playback.outcome, player.branches.value[0]?.playback.outcome).style"></span>{{ branch.name }}
       </button>
       <button v-if="branch !== player.shown.value" type="button" class="small quiet beside" :aria-pressed="player.beside.value === branch" :aria-label="`Compare with ${branch.name}`" @click="compare(branch)">⇄</button>
     </span>
@@ -44,5 +45,6 @@ function compare(branch: Branch) {
 .chip .beside[aria-pressed="true"] { color: var(--brass); }
 .dot { width: 8px; height: 8px; border-radius: 50%; background: var(--doubt); }
 .dot.holds { background: var(--good); }
-.dot.broken { background: var(--bad); border-radius: 1px; transform: rotate(45deg); }
+.dot.broken { background: var(--bad); }
+.dot.broken, .dot.intended { border-radius: 1px; transform: rotate(45deg); }
 </style>

@@ -1,9 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { labelVerdict } from '../../report/terminal/verdict-label.ts';
 import { usePlayer } from '../player/player.ts';
 
 const player = usePlayer();
 const outcome = computed(() => player.shown.value?.playback.outcome);
+const label = computed(
+  () => outcome.value && labelVerdict(outcome.value, player.branches.value[0]?.playback.outcome),
+);
 /** Whether the run has the digest in the link that opened it; undefined if there was none. */
 const matchesLink = computed(() => {
   const expectedDigest = player.shown.value?.expectedDigest;
@@ -12,10 +16,10 @@ const matchesLink = computed(() => {
 </script>
 
 <template>
-  <div v-if="outcome" class="came" aria-live="polite">
-    <span class="verdict" :class="outcome.verdict" data-verdict>
-      <svg viewBox="0 0 16 16" aria-hidden="true"><path v-if="outcome.verdict === 'holds'" d="M3 8.5l3.2 3.2L13 4.8" /><path v-else-if="outcome.verdict === 'broken'" d="M4 4l8 8M12 4l-8 8" /><path v-else d="M3 8h10" /></svg>
-      {{ outcome.verdict }}<template v-if="outcome.points">&nbsp;{{ outcome.points.earned }}/{{ outcome.points.gradable }}</template>
+  <div v-if="outcome && label" class="came" aria-live="polite">
+    <span class="verdict" :class="label.style" data-verdict>
+      <svg viewBox="0 0 16 16" aria-hidden="true"><path v-if="label.style === 'holds'" d="M3 8.5l3.2 3.2L13 4.8" /><path v-else-if="label.style !== 'undecided'" d="M4 4l8 8M12 4l-8 8" /><path v-else d="M3 8h10" /></svg>
+      {{ label.text }}<template v-if="outcome.points">&nbsp;{{ outcome.points.earned }}/{{ outcome.points.gradable }}</template>
     </span>
     <span class="digest small muted" title="All events of the run, in sixteen digits: equal digests are equal runs"><code data-digest :data-took="player.shown.value?.tookMs">{{ outcome.digest }}</code></span>
     <span v-if="matchesLink !== undefined" class="small" :class="matchesLink ? 'same' : 'other'" data-promise>{{ matchesLink ? '= as promised by the link' : '≠ the link promised another' }}</span>
@@ -26,5 +30,5 @@ const matchesLink = computed(() => {
 .came { display: flex; flex-wrap: wrap; align-items: center; gap: 0.2rem 0.9rem; }
 .verdict { display: inline-flex; align-items: center; gap: 0.35rem; font-weight: 600; }
 .verdict svg { width: 17px; height: 17px; fill: none; stroke: currentcolor; stroke-width: 2.4; stroke-linecap: round; stroke-linejoin: round; }
-.holds, .same { color: var(--good); } .broken, .other { color: var(--bad); } .undecided { color: var(--doubt); }
+.holds, .same { color: var(--good); } .broken, .other { color: var(--bad); } .undecided, .intended { color: var(--doubt); }
 </style>

@@ -2,6 +2,7 @@ import type { FailureOdds, Rise } from '../../explore/explain/futures.ts';
 import type { Story } from '../../explore/explain/story.ts';
 import type { JudgedRow } from '../../explore/judge.ts';
 import { formatRise } from '../terminal/odds.ts';
+import { labelVerdict } from '../terminal/verdict-label.ts';
 import type { PageParts } from './document.ts';
 import { formatDocument } from './document.ts';
 import { escapeJson, escapeText } from './escape.ts';
@@ -54,14 +55,14 @@ export type ReportRow = Pick<JudgedRow, 'wanted' | 'verdict' | 'met' | 'seen'> &
  * and so do printed pages.
  */
 export function formatPage(content: ReportContent, parts: PageParts): string {
-  const { testcase, seed, verdict, play, run } = content;
+  const { testcase, seed, play, run } = content;
   const data = [
     `<script type="application/json" id="about">${escapeJson({ name: testcase, play })}</script>`,
     `<script type="text/plain" id="run">${run}</script>`,
   ];
   return formatDocument(
     {
-      title: `${testcase}, seed ${seed}: ${verdict}`,
+      title: `${testcase}, seed ${seed}: ${labelVerdict(content).text}`,
       head: [`<meta name="orrery-run" content="${encodeIdentity(content)}">`],
       summary: [
         ...formatHeader(content),
@@ -82,10 +83,11 @@ function encodeIdentity({ testcase, file, seed, version, digest }: ReportContent
 }
 
 function formatHeader(content: ReportContent): readonly string[] {
-  const { testcase, title, headline, why, source, seed, verdict, points, remarks } = content;
+  const { testcase, title, headline, why, source, seed, points, remarks } = content;
+  const { style, text } = labelVerdict(content);
   return [
     '<header>',
-    `<p class="badge ${verdict}">${verdict}${points === '' ? '' : `: ${points}`}</p>`,
+    `<p class="badge ${style}">${text}${points === '' ? '' : `: ${points}`}</p>`,
     `<h1>${escapeText(title)}</h1>`,
     `<p><strong>${escapeText(headline)}</strong></p>`,
     `<p><code>${escapeText(testcase)}</code>, seed <code>${seed}</code></p>`,

@@ -12,7 +12,7 @@ export const STYLE = `
 .summary code{font:.9em ui-monospace,monospace;background:var(--card);padding:.05em .35em;border-radius:4px;overflow-wrap:anywhere}
 .summary .faint{color:var(--faint)}.summary .good{color:var(--green)}.summary .bad{color:var(--red)}.summary .doubt{color:var(--gold)}
 .summary .badge{display:inline-block;margin:0;padding:.1rem .8rem;border:2px solid currentColor;border-radius:99px;font-weight:600}
-.summary .badge.holds{color:var(--green)}.summary .badge.broken{color:var(--red)}.summary .badge.undecided{color:var(--gold)}
+.summary .badge.holds{color:var(--green)}.summary .badge.broken{color:var(--red)}.summary .badge.undecided,.summary .badge.intended{color:var(--gold)}
 .summary .wide{overflow-x:auto}
 .summary table{border-collapse:collapse;width:100%}
 .summary th,.summary td{text-align:left;vertical-align:top;padding:.3rem .7rem .3rem 0;border-bottom:1px solid var(--line)}
