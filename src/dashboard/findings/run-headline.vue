@@ -29,7 +29,7 @@ const fork = computed(() => {
 /** If the fork makes no difference to clients, the removed faults did not cause the remaining failure. */
 function describeFork(changed: readonly ChangedResult[]): string {
   const failure = changed.length === 0 ? found.value?.what : undefined;
-  return failure === undefined ? describeChangedResults(changed) : `Clients notice no difference. ${failure}`;
+  return failure === undefined ? describeChangedResults(changed) : `The failure remains. ${failure}`;
 }
 
 /** Some testcases show a failure on purpose. */
@@ -97,7 +97,8 @@ async function undo() {
         <span class="numbers">{{ place.nth || '–' }} of {{ place.of }} failures</span>
         <button type="button" class="quiet" aria-label="The next failure" title="The next failure (n)" data-next-failure @click="findings.step(1)">›</button>
       </span>
-      <span v-if="remark" class="small muted">{{ remark }}</span>
+      <span v-if="player.isBusy.value" class="small muted" data-busy>simulating …</span>
+      <span v-else-if="remark" class="small muted">{{ remark }}</span>
     </div>
   </section>
 </template>

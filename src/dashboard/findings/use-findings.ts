@@ -41,7 +41,7 @@ export function useFindings(player: Player, linkHasTime: () => boolean): Finding
     const [first] = findings.findings;
     // The user may have chosen a moment while the failures were being found.
     const hasMovedTime = player.time.value > 0 || player.isPlaying.value;
-    const isMoved = branch.forkedAt !== undefined || linkHasTime() || hasMovedTime;
+    const isMoved = linkHasTime() || hasMovedTime;
     if (first === undefined) {
       const [fault] = faultStretches(branch.playback);
       if (!isMoved && fault !== undefined) player.goTo(fault.from + 1);

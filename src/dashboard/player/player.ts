@@ -99,9 +99,11 @@ export class Player {
       forkedAt: undefined,
       expectedDigest: isChanged ? undefined : expectedDigest,
     });
+    const baseRequest = { ...request, seed: base.playback.outcome.seed, changes: [] };
+    // Nothing is shown before the fork is ready: the unchanged run would be taken for it.
+    const fork = await this.#runFork(baseRequest, base, request.changes, expectedDigest);
     for (const { run } of this.branches.value) this.runSource.close(run);
-    const { seed } = base.playback.outcome;
-    this.request.value = { ...request, seed, changes: [] };
+    this.request.value = baseRequest;
     this.history.value = undefined;
     this.branches.value = [base];
     this.shown.value = base;
@@ -110,8 +112,8 @@ export class Player {
     this.key.value = base.playback.keys[0];
     this.isPlaying.value = false;
     this.time.value = 0;
+    if (fork !== undefined) this.#showFork(fork, base);
     this.view.value = this.fullRange;
-    if (isChanged) await this.#fork(request.changes, expectedDigest);
     return true;
   }
 
@@ -125,10 +127,13 @@ export class Player {
       this.unavailableFork.value = { name: label, command: this.runSource.commandFor(added) };
       return false;
     }
-    if (from === undefined || !(await this.#fork(added))) return false;
-    const operations = this.shown.value?.playback.operations ?? [];
-    const [first] = findChangedResults(from.playback.operations, operations);
-    const forkedAt = this.shown.value?.forkedAt ?? 0;
+    const request = this.request.value;
+    if (request === undefined || from === undefined) return false;
+    const fork = await this.#runFork(request, from, added);
+    if (fork === undefined) return false;
+    this.#showFork(fork, from);
+    const [first] = findChangedResults(from.playback.operations, fork.playback.operations);
+    const forkedAt = fork.forkedAt ?? 0;
     // The first effect on clients may come long after the change.
     const isLate = first !== undefined && first.now.from > forkedAt + FORK_TICKS.max;
     const begin = isLate ? first.now.from - FORK_TICKS.before : forkedAt;
@@ -157,19 +162,26 @@ export class Player {
     this.shown.value = this.branches.value[0];
   }
 
-  async #fork(added: readonly Change[], expectedDigest?: string): Promise<boolean> {
-    const [request, from] = [this.request.value, this.shown.value];
-    if (request === undefined || from === undefined || added.length === 0) return false;
+  /** @returns undefined if there are no changes, or the run failed or was cancelled */
+  async #runFork(
+    request: RunRequest,
+    from: Branch,
+    added: readonly Change[],
+    expectedDigest?: string,
+  ): Promise<Branch | undefined> {
+    if (added.length === 0) return undefined;
     const changes = [...from.changes, ...added];
     const forkedAt = Math.min(...added.map(({ at }) => at));
     const opened = await this.#run({ ...request, changes });
-    if (opened === undefined) return false;
+    if (opened === undefined) return undefined;
     const name = describeChanges(added, from.playback, opened.playback);
-    const branch = createBranch(opened, { name, changes, forkedAt, expectedDigest });
-    this.branches.value = [...this.branches.value, branch];
+    return createBranch(opened, { name, changes, forkedAt, expectedDigest });
+  }
+
+  #showFork(fork: Branch, from: Branch): void {
+    this.branches.value = [...this.branches.value, fork];
     this.beside.value = from;
-    this.shown.value = branch;
-    return true;
+    this.shown.value = fork;
   }
 
   /** Shows another branch, at the same moment. */

@@ -72,7 +72,7 @@ async function share() {
   </header>
   <main class="run-page" :aria-busy="player.isBusy.value">
     <p v-if="linkProblem || player.errorMessage.value" role="alert" class="mistake" data-mistake>{{ linkProblem || player.errorMessage.value }}</p>
-    <p v-if="player.isBusy.value" class="muted" role="status">{{ about.isReal ? 'the nodes’ records are replayed …' : 'simulating …' }}</p>
+    <p v-if="player.isBusy.value && !player.shown.value" class="muted" role="status">{{ about.isReal ? 'the nodes’ records are replayed …' : 'simulating …' }}</p>
     <p v-for="remark in player.shown.value?.playback.outcome.remarks" :key="remark" class="small muted">note: {{ remark }}</p>
     <RunView v-model="tab" :findings="findings" :panels="panels" :copied="copied" @share="share" />
   </main>
