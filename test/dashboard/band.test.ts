@@ -82,3 +82,12 @@ test('a fork is described by an operation that no longer fails, and the number o
   );
   t.regex(describeChangedResults([]), /notice nothing/);
 });
+
+test('faults that begin together share one label', (t) => {
+  const faults = faultStretches(playTestcase('museum/a-paused-node-answers-what-it-knew.yaml').playback);
+  const picture = { faults, view: { from: 0, to: 1400 }, width: 850, time: 601 };
+  t.deepEqual(
+    placeFaultLabels(picture, ({ length }) => 6 * length).map(({ text }) => text),
+    ['n3 paused, loss'],
+  );
+});

@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { markViolations } from '../../src/dashboard/band/place-bars.ts';
 import { Times } from '../../src/dashboard/player/times.ts';
 import { Session } from '../../src/dashboard/simulator/session.ts';
+import { labelVerdict } from '../../src/report/terminal/verdict-label.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 const session = new Session();
@@ -32,7 +34,10 @@ test('a read fails no more where its replicas do not crash', (t) => {
 test('a stale read is explained by the replica that caused it', (t) => {
   const [finding] = opened('museum/a-paused-node-answers-what-it-knew.yaml').findings;
   t.is(finding?.what, 'A read of k returned an outdated value at tick 601');
-  t.regex(finding?.why ?? '', /^n3 still answers 'old'/);
+  t.regex(
+    finding?.why ?? '',
+    /^n3 was paused from tick 500 to 600, missed the write at tick 550, and still answers 'old'$/,
+  );
 });
 
 test('a read of an overwritten value is described with both values', (t) => {
@@ -68,4 +73,30 @@ test('one pass answers what the nodes hold of every key of a run', (t) => {
   t.true(session.holdings(run, '0FsU9').some(({ value }) => value === 'value79'));
   t.is(session.recordCounts(run), counts);
   t.deepEqual(session.holdings(run, 'no key of the run'), []);
+});
+
+const PAUSED = 'museum/a-paused-node-answers-what-it-knew.yaml';
+
+test('a stale read is marked as failed, and the writes before it are not', (t) => {
+  const { playback, findings } = opened(PAUSED);
+  t.deepEqual(
+    markViolations(playback.operations, findings).map(({ end }) => end),
+    ['ok', 'ok', 'failed'],
+  );
+});
+
+test('a failure on purpose is labelled as such, in its testcase and in a fork that keeps it', (t) => {
+  const { playback, findings } = opened(PAUSED);
+  const origin = playback.outcome;
+  const kept = opened(PAUSED, [{ at: 650, crash: 'n2' }]).playback.outcome;
+  const mended = opened(PAUSED, [{ at: 1, without: findings[0]?.acts ?? [] }]).playback.outcome;
+  t.deepEqual(
+    [origin, kept, mended].map((outcome) => [outcome.verdict, labelVerdict(outcome, origin).text]),
+    [
+      ['holds', 'fails as intended'],
+      ['broken', 'still fails'],
+      ['holds', 'holds'],
+    ],
+  );
+  t.is(labelVerdict(kept, mended).text, 'broken');
 });

@@ -10,7 +10,12 @@ import { chooseRowToExplain, recordRun } from '../../explore/explain/recording.t
 import type { Story } from '../../explore/explain/story.ts';
 import { explainFailure } from '../../explore/explain/story.ts';
 import type { JudgedRow } from '../../explore/judge.ts';
-import { describeFindings, describeRecording } from '../../explore/recorded/describe-recording.ts';
+import { createRenamer } from '../../explore/program-names.ts';
+import {
+  describeFindings,
+  describeRecording,
+  renameNodesInStory,
+} from '../../explore/recorded/describe-recording.ts';
 import type { RecordedRun } from '../../explore/recorded/recorded-run.ts';
 import { formatRecordedRun } from '../../explore/recorded/recorded-run.ts';
 import { followRecords } from '../../explore/recorded/stored-records.ts';
@@ -70,6 +75,7 @@ function createContent(
   const run = isShown ? describeWithRecords(recording, isReal) : undefined;
   const { findings, stories } = run ?? describeFindings(recording);
   const [firstFinding] = findings.findings;
+  const named = createRenamer(scenario);
   return {
     testcase: testcase.name,
     file: formatPathFromRun(testcase.file, folder),
@@ -81,13 +87,16 @@ function createContent(
     digest,
     verdict: getScenarioVerdict(judged, points),
     points: points === undefined ? '' : formatTotal(points),
-    rows: [...(points?.rows ?? []).map(createPointsRow), ...judged.rows.map(createClaimRow)],
+    rows: [
+      ...(points?.rows ?? []).map(createPointsRow),
+      ...judged.rows.map((row) => createClaimRow(row, named)),
+    ],
     remarks: scenario.remarks,
     headline:
       firstFinding === undefined
         ? findings.survival
         : [firstFinding.what, firstFinding.why].filter(Boolean).join(': '),
-    story: story ?? stories[0],
+    story: story === undefined ? stories[0] : renameNodesInStory(story, named),
     odds: odds === undefined ? undefined : { ...odds, rise: findSteepestRise(odds.odds) },
     command,
     play,
@@ -117,8 +126,11 @@ function createPointsRow({ claim, points, earned, gradable, seen }: PointsRow): 
   return { claim, wanted: count(points, 'point'), found: resultText, verdict, met, seen, why: '' };
 }
 
-function createClaimRow({ checker, wanted, verdict, met, seen, witness }: JudgedRow): ReportRow {
-  return { claim: checker, wanted, found: verdict, verdict, met, seen, why: witness?.why ?? '' };
+function createClaimRow(
+  { checker, wanted, verdict, met, seen, witness }: JudgedRow,
+  named: (text: string) => string,
+): ReportRow {
+  return { claim: checker, wanted, found: verdict, verdict, met, seen, why: named(witness?.why ?? '') };
 }
 
 /** Runs a testcase again, and writes `report.html` to the folder of the run. @returns its path */

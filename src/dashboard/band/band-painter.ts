@@ -70,7 +70,9 @@ export function placeFaultLabels(
   measure: (text: string) => number,
 ): readonly { readonly text: string; readonly x: number }[] {
   const { view, width, time } = picture;
-  const faults = picture.faults.filter(({ from, to }) => to >= view.from && from <= view.to);
+  const faults = joinSimultaneous(
+    picture.faults.filter(({ from, to }) => to >= view.from && from <= view.to),
+  );
   const latest = faults.findLast(({ from }) => from <= time);
   const labels: { readonly text: string; readonly x: number; readonly end: number }[] = [];
   for (const { from, text } of new Set(latest === undefined ? faults : [latest, ...faults])) {
@@ -81,6 +83,16 @@ export function placeFaultLabels(
       labels.push({ text, x, end: x + length });
   }
   return labels;
+}
+
+/** Joins the texts of faults that begin together, since their labels have the same place. */
+export function joinSimultaneous(
+  faults: readonly FaultStretch[],
+): readonly Pick<FaultStretch, 'from' | 'text'>[] {
+  const textsByStart = new Map<number, Set<string>>();
+  for (const { from, text } of faults)
+    textsByStart.set(from, (textsByStart.get(from) ?? new Set<string>()).add(text));
+  return [...textsByStart].map(([from, texts]) => ({ from, text: [...texts].join(', ') }));
 }
 
 function paintTime(pen: CanvasRenderingContext2D, picture: BandPicture, palette: Palette): void {

@@ -1,3 +1,4 @@
+import { findSignal } from '../../explore/explain/signal-note.ts';
 import type { Playback } from '../../explore/recorded/playback.ts';
 import { getNodeName } from '../../explore/recorded/playback.ts';
 import { hostNumber } from '../../sim/identity.ts';
@@ -59,6 +60,11 @@ function listFaults(playback: Playback): readonly EndedFault[] {
   };
   for (const { at, event } of worldEvents) {
     if (event.kind === 'healed') for (const name of [...openFaults.keys()]) endFault(name, event.tick);
+    const signal = findSignal(event);
+    if (signal !== undefined && 'node' in event) {
+      const host = hostNumber(event.node, outcome.hosts);
+      endedFaults.push({ at, from: event.tick, to: event.tick, host, words: signal });
+    }
     const change = describeChange(event, playback);
     if (change === undefined) continue;
     for (const name of change.ends) endFault(name, event.tick);

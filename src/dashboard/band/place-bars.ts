@@ -1,3 +1,4 @@
+import type { RunFindings } from '../../explore/recorded/finding.ts';
 import type { OperationBar } from '../../explore/recorded/playback.ts';
 import type { View } from './view.ts';
 
@@ -79,4 +80,14 @@ function measureRoom({ x, width }: BarWithoutRoom, pixels: Uint8Array): number {
   const nextBar = pixels.indexOf(1, rightEnd);
   const room = (nextBar < 0 ? pixels.length : nextBar) - x - GAP_PX;
   return room < MIN_ROOM_PX ? 0 : room;
+}
+
+/** Marks as failed the operations whose reply completes a violation, such as a stale read. Their clients saw no error. */
+export function markViolations(
+  bars: readonly OperationBar[],
+  findings: RunFindings['findings'],
+): readonly OperationBar[] {
+  const lastEvents = new Set(findings.flatMap(({ row, moment }) => (row === undefined ? [] : [moment - 1])));
+  if (lastEvents.size === 0) return bars;
+  return bars.map((bar) => (lastEvents.has(bar.endEvent) ? { ...bar, end: 'failed' } : bar));
 }

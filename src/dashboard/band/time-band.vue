@@ -1,14 +1,14 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import type { OperationBar } from '../../explore/recorded/playback.ts';
 import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
 import { Palette } from '../style/palette.ts';
 import { useCanvas } from '../style/use-canvas.ts';
-import { bandHeight, barAt, LANE_COUNT, paintBand } from './band-painter.ts';
+import { bandHeight, barAt, joinSimultaneous, LANE_COUNT, paintBand } from './band-painter.ts';
 import { faultStretches } from './fault-stretches.ts';
-import { placeBars } from './place-bars.ts';
+import { markViolations, placeBars } from './place-bars.ts';
 import { useTimeZoom } from './use-time-zoom.ts';
 import { listAxisTicks } from './view.ts';
 
@@ -29,8 +29,18 @@ const width = computed(() => Math.max(1, size.value.width));
 const lanes = computed(() => (props.isSecond ? 1 : LANE_COUNT));
 const height = computed(() => bandHeight(lanes.value));
 const faults = computed(() => faultStretches(props.branch.playback));
+const operations = shallowRef<readonly OperationBar[]>([]);
+watch(
+  () => props.branch,
+  async (branch) => {
+    operations.value = branch.playback.operations;
+    const { findings } = await player.runSource.ask('findings', branch.run);
+    if (props.branch === branch) operations.value = markViolations(branch.playback.operations, findings);
+  },
+  { immediate: true },
+);
 const bars = computed(() =>
-  placeBars(props.branch.playback.operations, player.view.value, { width: width.value, lanes: lanes.value }),
+  placeBars(operations.value, player.view.value, { width: width.value, lanes: lanes.value }),
 );
 const pointed = ref<{ readonly x: number; readonly words: string }>();
 
@@ -83,9 +93,12 @@ function move(event: PointerEvent) {
     if (pressed.isMoved && pressed.isScrub) go(tickAt(event.offsetX));
   }
   const bar = barAt(bars.value, event.offsetX, event.offsetY)?.bar;
-  const fault = faults.value.findLast(
-    ({ from, to }) => tickAt(event.offsetX) >= from && tickAt(event.offsetX) <= to,
-  );
+  // A signal has no duration, so the pointer need only be near a fault.
+  const [left, right] = [
+    tickAt(event.offsetX - MAX_CLICK_MOVE_PX),
+    tickAt(event.offsetX + MAX_CLICK_MOVE_PX),
+  ];
+  const fault = joinSimultaneous(faults.value.filter(({ from, to }) => right >= from && left <= to)).at(-1);
   const words =
     bar === undefined
       ? fault && `tick ${fault.from}: ${fault.text}`

@@ -25,7 +25,9 @@ const player = usePlayer();
 
 /** Explains the operation if it failed; otherwise seeks to it. */
 function lookAt(bar: OperationBar) {
-  const finding = props.findings.all.value?.findings.find(({ moment }) => moment === bar.requestEvent + 1);
+  const finding = props.findings.all.value?.findings.find(
+    ({ moment, row }) => moment - 1 === (row === undefined ? bar.requestEvent : bar.endEvent),
+  );
   if (finding !== undefined) {
     props.findings.choose(finding);
     return;
@@ -70,6 +72,8 @@ figcaption { text-align: center; }
 @media (min-width: 900px) and (min-height: 600px) {
   /* Rows of a known height: otherwise a change in one panel measures the other, and lays out all names on the ring again. */
   .stage, .sky { flex: 1; grid-auto-rows: minmax(0, 1fr); }
+  /* Below lessons there may be no room left. Then the page scrolls. */
+  .stage { min-height: 15rem; }
   .stage > * { contain: size layout; }
 }
 @media (max-width: 899px) {

@@ -81,7 +81,7 @@ export class Session implements Simulator {
   findings(run: number): RunFindings {
     const played = this.#getRun(run);
     const findings = this.#findFailures(played).map(({ events: _, ...finding }) => finding);
-    return { findings, survival: describeSurvival(played.trace) };
+    return { findings, survival: describeSurvival(played.trace, played.playback.worldEvents) };
   }
 
   story(run: number, finding: number): Story | undefined {

@@ -1,9 +1,14 @@
 import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import { count, list } from '../../lib/words.ts';
+import type { RareEvent } from '../../trace/event.ts';
+import { findSignal } from './signal-note.ts';
 
-/** Summarizes in one sentence which faults a run without a failure survived. */
-export function describeSurvival(trace: TraceIndex): string {
+/** Summarizes in one sentence which faults a run without a failure survived. @param hostEvents include its signals, which the index leaves out */
+export function describeSurvival(
+  trace: TraceIndex,
+  hostEvents: readonly { readonly event: RareEvent }[],
+): string {
   const timeline = new FaultTimeline(trace);
   const nodeFaults = timeline.nodes.flatMap((node) =>
     timeline.faultsOf(node).filter(({ cause }) => cause !== undefined),
@@ -13,6 +18,7 @@ export function describeSurvival(trace: TraceIndex): string {
   const partitions = timeline.linkFaults.filter(({ groups }) => groups !== undefined).length;
   const faults = [
     ...countSome(countFaults('down'), 'crash', 'crashes'),
+    ...countSome(hostEvents.filter(({ event }) => findSignal(event) !== undefined).length, 'signal'),
     ...countSome(countFaults('paused'), 'pause'),
     ...countSome(countFaults('slow'), 'slow node'),
     ...countSome(countFaults('clock'), 'wrong clock'),

@@ -61,13 +61,14 @@ function describe(recording: Recording): Described {
         what: named(finding.what),
         why: named(finding.why),
       })),
-      survival: describeSurvival(run.trace),
+      survival: describeSurvival(run.trace, run.playback.worldEvents),
     },
     stories: stories.map((story) => renameNodesInStory(story, named)),
   };
 }
 
-function renameNodesInStory(story: Story, named: (text: string) => string): Story {
+/** Replaces n1, n2 … by the names that users know. */
+export function renameNodesInStory(story: Story, named: (text: string) => string): Story {
   return {
     ...story,
     why: named(story.why),

@@ -1,3 +1,5 @@
+import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
+import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import { writtenValue } from '../../core/operation.ts';
 import type { Act } from '../../scenario/act.ts';
 import { isEndAct } from '../../scenario/faults/end-acts.ts';
@@ -49,7 +51,7 @@ function describeViolation(run: PlayedRun, row: JudgedRow, rowIndex: number): Fi
   };
   if (run.events === undefined) return finding;
   const recording = { ...toRecording(run), events: run.events };
-  const staleRead = describeStaleRead(recording, explainFailure(recording, row, witness));
+  const staleRead = describeStaleRead(recording, run.trace, explainFailure(recording, row, witness));
   return {
     ...finding,
     ...(row.checker === 'register' ? describeOldValue(witness.events) : {}),
@@ -99,7 +101,7 @@ function describeOldValue(events: readonly RareEvent[]): Partial<Finding> {
 }
 
 /** Describes a stale read, with the replica that caused it, if the story contains one. */
-function describeStaleRead({ events }: Recording, { lines }: Story): Partial<Finding> {
+function describeStaleRead({ events }: Recording, trace: TraceIndex, { lines }: Story): Partial<Finding> {
   // `formatStaleRead` gives the line of a stale read an index between that of the reply and the next event.
   const contradiction = lines.find(({ eventIndex }) => !Number.isInteger(eventIndex));
   const replied = contradiction === undefined ? undefined : events[Math.floor(contradiction.eventIndex)];
@@ -114,7 +116,7 @@ function describeStaleRead({ events }: Recording, { lines }: Story): Partial<Fin
   });
   return {
     what: `A read of ${keyName(requested.operation.key)} returned an outdated value at tick ${contradiction.tick}`,
-    why: reasons[0]?.text ?? '',
+    why: describePause(trace, requested, events[reasons[0]?.eventIndex ?? -1]) ?? reasons[0]?.text ?? '',
     moment: Math.floor(contradiction.eventIndex) + 1,
     key: requested.operation.key,
     nodes: reasons.flatMap(({ eventIndex }) => {
@@ -122,6 +124,30 @@ function describeStaleRead({ events }: Recording, { lines }: Story): Partial<Fin
       return event !== undefined && 'node' in event ? [event.node] : [];
     }),
   };
+}
+
+/**
+ * Describes the pause of a replica, if it lasted throughout the last acknowledged write before a read.
+ * @param answer the event in which the replica answered the read with an older value
+ */
+function describePause(
+  trace: TraceIndex,
+  read: Extract<TraceEvent, { kind: 'requested' }>,
+  answer: TraceEvent | undefined,
+): string | undefined {
+  if (answer?.kind !== 'noted' || answer.note.kind !== 'operation-judged') return undefined;
+  const writes = [...trace.requests.values()].flatMap(({ requested, replied }) => {
+    const [request, reply] = [requested[0]?.event, replied[0]?.event];
+    if (request?.operation.key !== read.operation.key || request.operation.kind === 'read') return [];
+    return reply?.outcome.kind === 'ok' && reply.tick < read.tick
+      ? [{ from: request.tick, to: reply.tick }]
+      : [];
+  });
+  const write = writes.at(-1);
+  if (write === undefined) return undefined;
+  const pause = new FaultTimeline(trace).findFault(answer.node, write.from, write.from, ['paused']);
+  if (pause === undefined || pause.to < write.to || pause.to > answer.tick) return undefined;
+  return `${nodeName(answer.node)} was paused from tick ${pause.from} to ${pause.to}, missed the write at tick ${write.from}, and still answers ${valueName(answer.note.value)}`;
 }
 
 function describeOperationFailure(run: PlayedRun, failure: OperationFailure): Finding {

@@ -9,6 +9,7 @@ import { SERVICES } from '../../scenario/services.ts';
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
 import { Recorder } from '../../trace/recorder.ts';
 import type { Recording } from '../explain/recording.ts';
+import { findSignal } from '../explain/signal-note.ts';
 import type { JudgedRun } from '../judge.ts';
 import { Judge } from '../judge.ts';
 import { RunGrader } from '../run-grader.ts';
@@ -189,7 +190,7 @@ function isWorldEvent(event: RareEvent): boolean {
     case 'act-skipped':
       return true;
     case 'noted':
-      return event.note.kind === 'epoch-adopted';
+      return event.note.kind === 'epoch-adopted' || findSignal(event) !== undefined;
     default:
       return false;
   }
