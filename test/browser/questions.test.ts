@@ -212,3 +212,46 @@ inBrowser('an edited testcase runs in the page, and a mistake in it is reported 
   t.deepEqual(complaints, []);
   await page.close();
 });
+
+inBrowser('the search reads why a testcase exists and its source, and shows its folder', async (t) => {
+  const { page } = await open();
+  await page.locator('[data-testcase]').click();
+  const exhibit = page.locator('[data-choice="museum/a-paused-node-answers-what-it-knew.yaml"]');
+  for (const typed of ['stale read', 'museum stale', 'process that slept']) {
+    await page.locator('[data-search]').fill(typed);
+    t.is(await exhibit.locator('[data-folder]').textContent(), 'museum', typed);
+  }
+  await exhibit.click();
+  await page.locator('[data-verdict].intended', { hasText: 'fails as intended' }).waitFor();
+  await page.close();
+});
+
+inBrowser('a link to a fork shows no run until the fork is ready', async (t) => {
+  const { page } = await open(linkTo('read.conf'));
+  await page.locator('[data-undo]').click();
+  await page.waitForURL(/changes=/);
+  const digest = await page.locator('[data-digest]').textContent();
+  await page.addInitScript(`{
+    window.digests = new Set();
+    new MutationObserver(() => {
+      const shown = document.querySelector('[data-digest]');
+      if (shown !== null) digests.add(shown.textContent);
+    }).observe(document, { subtree: true, childList: true, characterData: true });
+  }`);
+  await page.reload();
+  await headline(page).getByText('succeeds now').waitFor();
+  t.deepEqual(await page.evaluate('[...digests]'), [digest]);
+  await page.close();
+});
+
+inBrowser('lessons push the rings of a fork down, and their text stays off the band', async (t) => {
+  const { page } = await open(linkTo('read.conf'), { width: 1024, height: 700 });
+  await page.locator('[data-undo]').click();
+  await page.locator('[data-parting]').waitFor();
+  await page.getByRole('button', { name: 'Lessons' }).click();
+  await page.getByText('Ten lessons').waitFor();
+  const band = await page.locator('[data-band]').last().boundingBox();
+  const label = await page.locator('.ring .label').first().boundingBox();
+  t.true(band !== null && label !== null && label.y > band.y + band.height);
+  await page.close();
+});
