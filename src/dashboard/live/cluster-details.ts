@@ -1,8 +1,9 @@
 import { ref, shallowRef } from 'vue';
 import type { Arcs } from '../ring/band-painter.ts';
-import type { ControllerClient } from './controller-client.ts';
+import type { Answer, ControllerClient } from './controller-client.ts';
 import { describeFailure, encodeKey, isAddressable } from './controller-client.ts';
 import type { ArcsPage, DumpPage, KeysPage, PartitionPage, RecordsPage } from './controller-pages.ts';
+import { listNodes } from './describe-safety.ts';
 import type { KnownRecord } from './known-records.ts';
 import { mergeRecords } from './known-records.ts';
 import type { NodeUpdate } from './updates.ts';
@@ -128,10 +129,19 @@ export class ClusterDetails {
     const path = node === undefined ? '/kv' : `/cluster/nodes/${node}/dump`;
     const answer = await this.#controller.watch(`${path}?limit=${MAX_KEYS}`);
     if (this.node.value !== node) return;
-    this.unlisted.value = answer.status === 200 ? '' : describeFailure(answer);
+    this.unlisted.value = answer.status === 200 ? '' : this.#explainUnlisted(answer);
     if (answer.status === 200) this.keys.value = listKeys(JSON.parse(answer.text));
     else if (node === undefined) await this.#addStoredKeys();
     if (node === undefined) await this.#refreshPlaces();
+  }
+
+  /** The controller would blame the nodes that are up, which only wait for the silent ones. */
+  #explainUnlisted(answer: Answer): string {
+    const silent = [...this.#ids.values()].flatMap((id) =>
+      id === null || this.#responding.has(id) ? [] : id,
+    );
+    const isForSilence = answer.status === 503 && this.node.value === undefined && silent.length > 0;
+    return isForSilence ? `no reply from ${listNodes(silent)}` : describeFailure(answer);
   }
 
   /** Adds the keys that the responding nodes store. A listing needs a quorum of every range, and these do not. */
