@@ -1,8 +1,9 @@
 import { ref, shallowRef } from 'vue';
 import type { Arcs } from '../ring/band-painter.ts';
-import type { ControllerClient } from './controller-client.ts';
+import type { Answer, ControllerClient } from './controller-client.ts';
 import { describeFailure, encodeKey, isAddressable } from './controller-client.ts';
 import type { ArcsPage, DumpPage, KeysPage, PartitionPage, RecordsPage } from './controller-pages.ts';
+import { listNodes } from './describe-safety.ts';
 import type { KnownRecord } from './known-records.ts';
 import { mergeRecords } from './known-records.ts';
 import type { NodeUpdate } from './updates.ts';
@@ -17,7 +18,7 @@ export class ClusterDetails {
   readonly arcs = shallowRef<Arcs>({ high: [], owners: [] });
   /** The first keys of the cluster, or of the chosen node. */
   readonly keys = shallowRef<readonly string[]>();
-  /** Why the latest request for keys failed, so that `keys` may be outdated; '' if it did not. */
+  /** Why the latest request for keys failed, so that `keys` may be incomplete or outdated; '' if it did not. */
   readonly unlisted = ref('');
   readonly key = ref('');
   /** The replicas of the chosen key, PRIMARY first. */
@@ -34,6 +35,7 @@ export class ClusterDetails {
   #writeCounts = '';
   /** The ring epochs of all nodes at the latest update. */
   #epochs = '';
+  #isPolling = false;
 
   constructor(controller: ControllerClient) {
     this.#controller = controller;
@@ -73,6 +75,15 @@ export class ClusterDetails {
       void this.#refreshPlaces();
     }
     this.#epochs = epochs;
+  }
+
+  /** Refreshes the chosen key unless the previous poll still waits. An idle cluster sends no updates, so its records would age. */
+  async pollKey(): Promise<void> {
+    if (this.#isPolling) return;
+    this.#isPolling = true;
+    await this.refreshKey().finally(() => {
+      this.#isPolling = false;
+    });
   }
 
   async refreshKey(): Promise<void> {
@@ -118,10 +129,31 @@ export class ClusterDetails {
     const path = node === undefined ? '/kv' : `/cluster/nodes/${node}/dump`;
     const answer = await this.#controller.watch(`${path}?limit=${MAX_KEYS}`);
     if (this.node.value !== node) return;
-    this.unlisted.value = answer.status === 200 ? '' : describeFailure(answer);
-    if (answer.status !== 200) return;
-    this.keys.value = listKeys(JSON.parse(answer.text));
+    this.unlisted.value = answer.status === 200 ? '' : this.#explainUnlisted(answer);
+    if (answer.status === 200) this.keys.value = listKeys(JSON.parse(answer.text));
+    else if (node === undefined) await this.#addStoredKeys();
     if (node === undefined) await this.#refreshPlaces();
+  }
+
+  /** The controller would blame the nodes that are up, which only wait for the silent ones. */
+  #explainUnlisted(answer: Answer): string {
+    const silent = [...this.#ids.values()].flatMap((id) =>
+      id === null || this.#responding.has(id) ? [] : id,
+    );
+    const isForSilence = answer.status === 503 && this.node.value === undefined && silent.length > 0;
+    return isForSilence ? `no reply from ${listNodes(silent)}` : describeFailure(answer);
+  }
+
+  /** Adds the keys that the responding nodes store. A listing needs a quorum of every range, and these do not. */
+  async #addStoredKeys(): Promise<void> {
+    const pages = await Promise.all(
+      [...this.#responding].map((node) =>
+        this.#controller.page<DumpPage>(`/cluster/nodes/${node}/dump?limit=${MAX_KEYS}`),
+      ),
+    );
+    if (this.node.value !== undefined || this.unlisted.value === '') return;
+    const stored = pages.flatMap((page) => (page === undefined ? [] : listKeys(page)));
+    this.keys.value = [...new Set([...(this.keys.value ?? []), ...stored])].sort().slice(0, MAX_KEYS);
   }
 }
 
