@@ -1,5 +1,6 @@
 import { repeatsOperation } from '../cli/explain/http-events.ts';
 import { formatEventLines, formatLeadUp } from '../cli/explain/lead-up.ts';
+import { findSignal } from '../explore/explain/signal-note.ts';
 import { runUntilFailure } from '../explore/failures.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { simulate } from '../hosted/simulate.ts';
@@ -76,8 +77,6 @@ const FAULT_EVENTS: readonly RareEvent['kind'][] = [
   'disk-changed',
   'loss-changed',
 ];
-/** A signal is in a trace as the note of its process. */
-const SIGNAL_NOTE = /^gets SIG[A-Z\d]+$/;
 
 function formatLastEvents(built: BuiltScenario): readonly string[] {
   const events: RareEvent[] = [];
@@ -100,7 +99,7 @@ function selectLast(events: readonly RareEvent[]): readonly RareEvent[] {
       inForce.delete(`process ${event.node}`);
     else if (event.kind === 'host-crashed' || event.kind === 'host-paused')
       inForce.set(`process ${event.node}`, event);
-    else if (event.kind === 'noted' && event.note.kind === 'said' && SIGNAL_NOTE.test(event.note.text))
+    else if (event.kind === 'noted' && findSignal(event) !== undefined)
       inForce.set(`process ${event.node}`, event);
     else if (FAULT_EVENTS.includes(event.kind))
       inForce.set(`${event.kind} ${'node' in event ? event.node : ''}`, event);

@@ -2,7 +2,7 @@ title: Without write-back a later read may return an older value
 why: >-
   R + W > N lets a read meet each finished write, and says nothing of a write that is still under way. k lies on n1,
   n2 and n4. The second write has reached n1 alone; n3 asks n1 and n4 and sees it, then n5 asks n2 and n4 and does
-  not
+  not, which is a stale read
 source: Attiya, Bar-Noy, Dolev, Sharing memory robustly in message-passing systems, JACM 1995, §3
 cluster: { nodes: 5, replicas: 3, tokens: 64 }
 settings: { readWriteBack: off }
