@@ -10,7 +10,7 @@ test('the help names every field, every fault and every default', (t) => {
   const help = helpScenario();
   for (const words of [
     'title: the claim that the scenario tests: a text of 1 to 200 characters, required',
-    'gossipIntervalTicks: time between two rounds of gossip of one node: a whole number of ticks from 1 to 1000000',
+    'gossipIntervalTicks: interval between the gossip rounds of a node: a whole number of ticks from 1 to 1000000',
     '  nodes: number of hosts, n1 … nN: a whole number from 1 to 10000, else 5',
     '  crash [until]: power fails',
     '  swizzle [until]: links of hosts are clogged one by one',
