@@ -5,6 +5,10 @@ import type { StreamResult } from './connections.ts';
 import { createUnreachableError, UnreachableError } from './errors.ts';
 import type { Change } from './events.ts';
 import { parseChange, parseEvents } from './events.ts';
+
+// Programs written for 0.1.0 import the type from this file.
+export type { Change } from './events.ts';
+
 import { backOff } from './retry.ts';
 
 /** All keys with a prefix, or a single key. */

@@ -20,7 +20,8 @@ export function findOrBuildSite(): string {
   }
   // `make -q` only asks whether anything has to be done.
   if (spawnSync('make', ['-q', 'site'], { cwd: home }).status === 0) return site;
-  err.line('building the page …');
+  // Scripts take the first line for the link, so a page that is only outdated is announced to people alone.
+  if (!isBuilt || process.stderr.isTTY) err.line('building the page …');
   const { status, stdout, stderr } = spawnSync('make', ['-s', 'site'], { cwd: home, encoding: 'utf8' });
   if (status === 0) return site;
   throw badInput(
