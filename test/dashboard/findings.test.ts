@@ -11,7 +11,7 @@ const session = new Session();
 
 function opened(file: string, changes: Parameters<Session['open']>[0]['changes'] = []) {
   const text = readFileSync(join(repositoryRoot, 'testcases', file), 'utf8');
-  const { run, playback } = session.open({ file, text, seed: 1, changes });
+  const { run, film: playback } = session.open({ file, text, seed: 1, changes });
   return { run, playback, ...session.findings(run) };
 }
 

@@ -28,7 +28,7 @@ export interface Branch {
 type Plan = Pick<Branch, 'name' | 'changes' | 'forkedAt' | 'expectedDigest'>;
 
 /** Prepares a run to be shown, with indexes that find its events by time. */
-export function createBranch({ run, playback, tookMs }: OpenedRun, plan: Plan): Branch {
+export function createBranch({ run, film: playback, tookMs }: OpenedRun, plan: Plan): Branch {
   return {
     ...plan,
     run,

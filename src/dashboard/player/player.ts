@@ -174,7 +174,7 @@ export class Player {
     const forkedAt = Math.min(...added.map(({ at }) => at));
     const opened = await this.#run({ ...request, changes });
     if (opened === undefined) return undefined;
-    const name = describeChanges(added, from.playback, opened.playback);
+    const name = describeChanges(added, from.playback, opened.film);
     return createBranch(opened, { name, changes, forkedAt, expectedDigest });
   }
 

@@ -56,7 +56,7 @@ export class RecordedSource implements RunSource {
     const recorded = await this.#load(request);
     this.#lastNumber += 1;
     this.#runs.set(this.#lastNumber, recorded);
-    return { run: this.#lastNumber, playback: recorded.playback, tookMs: performance.now() - startMs };
+    return { run: this.#lastNumber, film: recorded.playback, tookMs: performance.now() - startMs };
   }
 
   cancel(): void {}

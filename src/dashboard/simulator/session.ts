@@ -46,7 +46,7 @@ export class Session implements Simulator {
     const tookMs = performance.now() - startMs;
     this.#lastNumber += 1;
     this.#runs.set(this.#lastNumber, played);
-    return { run: this.#lastNumber, playback: played.playback, tookMs };
+    return { run: this.#lastNumber, film: played.playback, tookMs };
   }
 
   close(run: number): void {

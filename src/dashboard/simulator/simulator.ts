@@ -37,7 +37,8 @@ export interface StoredValue {
 export interface OpenedRun {
   /** The number that identifies the run in later calls. */
   readonly run: number;
-  readonly playback: Playback;
+  /** Has the name that it had in the replies of the worker in 0.1.0. */
+  readonly film: Playback;
   /** The time to simulate and check the run. Unit: milliseconds. */
   readonly tookMs: number;
 }

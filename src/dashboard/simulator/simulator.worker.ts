@@ -43,6 +43,6 @@ function callSession(method: keyof Simulator, parameters: readonly unknown[]): O
 /** The buffers of an event log. They are transferred to the page, not copied, since this thread no longer reads them. */
 function transferableColumns(opened: unknown): ArrayBuffer[] {
   if (opened === undefined) return [];
-  const { log } = (opened as OpenedRun).playback;
+  const { log } = (opened as OpenedRun).film;
   return [log.kind, log.tick, log.node, log.peer, log.message, log.partner].map((column) => column.buffer);
 }

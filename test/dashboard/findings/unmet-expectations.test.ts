@@ -6,8 +6,7 @@ import { Session } from '../../../src/dashboard/simulator/session.ts';
 import { testcases } from '../../cli/application.ts';
 
 const open = (text: string) =>
-  new Session(() => undefined).open({ file: 'multifailure.conf', text, seed: 1, changes: [] }).playback
-    .outcome;
+  new Session(() => undefined).open({ file: 'multifailure.conf', text, seed: 1, changes: [] }).film.outcome;
 
 test('a run in which no operation failed is not praised if it missed its points', (t) => {
   const text = readFileSync(join(testcases, 'multifailure.conf'), 'utf8');
