@@ -3,8 +3,9 @@ import type { HttpClient } from './http-client.ts';
 const SCAN_INTERVAL_MS = 3_000;
 
 /**
- * Searches addresses for nodes, again and again until it is stopped.
- * @param onFound called with the host:port of a node, of any cluster
+ * Discovers nodes by polling `/health` at each address, every few seconds until stopped.
+ * @param onFound called in every round with the host:port of each node that replies, whatever its cluster
+ * @returns a function that stops the polling
  */
 export function scanForNodes(
   addresses: readonly string[],

@@ -12,9 +12,9 @@ import { badRequest, Problem } from './problem.ts';
 import { replyJson, replyProblem } from './reply.ts';
 
 const PARAMETERS = ['key', 'expires', 'prefix', 'limit', 'cursor', 'values', 'level', 'timeout_ms'];
-/** Maximum size of the values on a page, except for a single longer one. Unit: characters of JSON. */
+/** Limit on the total JSON length of a page's values. A single larger value gets a page to itself. */
 const MAX_CHARACTERS_ON_PAGE = 4 << 20;
-/** Maximum size of the values on a page that have to be read from other nodes. */
+/** Limit on the number of values per page that are read from other nodes, whose sizes are not known yet. */
 const MAX_REMOTE_VALUES = 256;
 
 /** `GET /kv?key=a&key=b` reads several keys; `GET /kv?prefix=p` lists keys, page by page. */
@@ -29,61 +29,78 @@ export function handleCollection(requestQueue: RequestQueue, response: ServerRes
   );
 }
 
+/** Replies with one page of keys, and with their values if requested. `timeout_ms` covers both steps together. */
 function listKeys(requestQueue: RequestQueue, response: ServerResponse, parameters: Parameters): void {
-  const { prefix, after, limit, values, level = 'quorum' } = parameters;
-  requestQueue.list({ prefix, after, limit }, (page, newestHere) => {
-    if (page.kind === 'failed')
-      return replyProblem(
-        response,
-        new Problem(503, 'Keys may be missing', 'too few replicas of a range replied: retry'),
-      );
+  const { prefix, after, limit, values, level = 'quorum', timeoutMs = requestQueue.timeoutMs } = parameters;
+  const deadline = performance.now() + timeoutMs;
+  const timer = setTimeout(() => replyProblem(response, keysMayBeMissing()), timeoutMs);
+  requestQueue.list({ prefix, after, limit }, (page, getLocalNewest) => {
+    clearTimeout(timer);
+    if (response.headersSent) return;
+    if (page.kind === 'failed') return replyProblem(response, keysMayBeMissing());
     const { keys, next } = page;
     if (!values) return replyJson(response, 200, `{"keys":${JSON.stringify(keys)}${formatCursor(next)}}`);
-    const isQuorumEnough = level === 'quorum' || level === 'one';
-    const { local, remote, last } = takeValues(keys, isQuorumEnough ? newestHere : () => undefined);
+    // The listing has already consulted a quorum; stronger levels need a read of each key.
+    const canUseLocalValues = level === 'quorum' || level === 'one';
+    const { localResults, remoteKeys, lastKey } = fillPage(
+      keys,
+      canUseLocalValues ? getLocalNewest : () => undefined,
+    );
     const replyWith = (remoteResults: readonly KeyResult[]): void => {
-      const results = [...local, ...remoteResults].sort(([a], [b]) => compareText(a, b));
-      const cursor = formatCursor(last ?? next);
+      const results = [...localResults, ...remoteResults].sort(([a], [b]) => compareText(a, b));
+      const cursor = formatCursor(lastKey ?? next);
       replyJson(response, 200, `{"results":${formatResults(results, parameters)}${cursor}}`);
     };
-    if (remote.length === 0) return replyWith([]);
-    // A node that lists keys takes no request before it has ended its step.
-    setImmediate(() => readKeys(requestQueue, remote, parameters, replyWith));
+    if (remoteKeys.length === 0) return replyWith([]);
+    const remainingMs = Math.max(0, deadline - performance.now());
+    // Deferred: this callback runs inside a step of the node, which is not reentrant.
+    setImmediate(() =>
+      readKeys(requestQueue, remoteKeys, { level: parameters.level, timeoutMs: remainingMs }, replyWith),
+    );
   });
+}
+
+function keysMayBeMissing(): Problem {
+  return new Problem(503, 'Keys may be missing', 'too few replicas of a range replied: retry');
 }
 
 type KeyResult = readonly [key: Key, result: OperationResult];
 
-/**
- * Divides the keys of a page into those whose newest version is on this node and those that must be read from others, until
- * the page is full.
- * @returns `last`: the last key that fits; undefined if all do
- */
-function takeValues(
-  keys: readonly Key[],
-  newestHere: (key: Key) => StoredRecord | undefined,
-): { readonly local: readonly KeyResult[]; readonly remote: readonly Key[]; readonly last: Key | undefined } {
-  const local: KeyResult[] = [];
-  const remote: Key[] = [];
-  let length = 0;
-  let last: Key | undefined;
-  for (const key of keys) {
-    const record = newestHere(key);
-    length += record?.value?.length ?? 0;
-    const isFull = length > MAX_CHARACTERS_ON_PAGE || remote.length === MAX_REMOTE_VALUES;
-    if (isFull && last !== undefined) return { local, remote, last };
-    last = key;
-    if (record === undefined) remote.push(key);
-    else local.push([key, toReadResult(record)]);
-  }
-  return { local, remote, last: undefined };
+interface PageContents {
+  /** Results for the keys whose newest version is stored on this node. */
+  readonly localResults: readonly KeyResult[];
+  /** Keys whose values must be read from other nodes. */
+  readonly remoteKeys: readonly Key[];
+  /** The last key that fits on the page; undefined if all keys fit. */
+  readonly lastKey: Key | undefined;
 }
 
-/** Reads several keys. Each has a result of its own: found, not found or failed. */
+/** Takes keys in order until the page reaches one of its size limits. The first key is always taken. */
+function fillPage(
+  keys: readonly Key[],
+  getLocalNewest: (key: Key) => StoredRecord | undefined,
+): PageContents {
+  const localResults: KeyResult[] = [];
+  const remoteKeys: Key[] = [];
+  let characterCount = 0;
+  let lastKey: Key | undefined;
+  for (const key of keys) {
+    const record = getLocalNewest(key);
+    characterCount += record?.value?.length ?? 0;
+    const isFull = characterCount > MAX_CHARACTERS_ON_PAGE || remoteKeys.length === MAX_REMOTE_VALUES;
+    if (isFull && lastKey !== undefined) return { localResults, remoteKeys, lastKey };
+    lastKey = key;
+    if (record === undefined) remoteKeys.push(key);
+    else localResults.push([key, toReadResult(record)]);
+  }
+  return { localResults, remoteKeys, lastKey: undefined };
+}
+
+/** Reads several keys independently: each one is found, not found, or failed. */
 function readKeys(
   requestQueue: RequestQueue,
   keys: readonly Key[],
-  { level, timeoutMs }: Parameters,
+  { level, timeoutMs }: Pick<Parameters, 'level' | 'timeoutMs'>,
   onReply: (results: readonly KeyResult[]) => void,
 ): void {
   const reads = keys.map(
@@ -106,7 +123,7 @@ function formatResult(result: OperationResult, showsExpiry: boolean): string {
   return `{"found":true,"value":${result.value ?? 'null'}${expires}}`;
 }
 
-/** @param next the key after which the next page begins */
+/** Formats the `cursor` field of a reply; empty on the last page. The next page begins after the key `next`. */
 function formatCursor(next: Key | undefined): string {
   return next === undefined ? '' : `,"cursor":"${Buffer.from(next).toString('base64url')}"`;
 }

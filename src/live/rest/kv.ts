@@ -25,25 +25,31 @@ const WRITE_PARAMETERS = [...READ_PARAMETERS, 'ttl_ms', 'sloppy'];
 /** An expected value that never matches: stored values are JSON, and this text is not. */
 const NEVER_EQUAL = '';
 
-/** A request as HTTP and gRPC pass it on. */
+/** A key request, independent of whether it arrived over HTTP or gRPC. */
 export interface KvRequest {
   readonly method: string;
   readonly headers: IncomingHttpHeaders;
-  /** Reads the body; a promise if it has not arrived completely. @throws Problem if it is too large */
+  /**
+   * Reads the body; returns a promise if it has not fully arrived yet.
+   * @throws Problem if the body is larger than `maxBytes`
+   */
   readonly readText: (maxBytes: number) => string | Promise<string>;
 }
 
-/** A request for one key, and where to reply. */
+/** A parsed request for one key, together with its response. */
 interface KeyExchange {
   readonly key: Key;
   readonly parameters: Parameters;
-  /** Timeout of the reply, over all attempts. */
+  /** Overall timeout of the request, including retries. */
   readonly timeoutMs: number;
   readonly request: KvRequest;
   readonly response: Response;
 }
 
-/** `/kv/{key}`: create, read, update, delete. Status codes and bodies are part of the released API. */
+/**
+ * Handlers for `/kv/{key}`: translate HTTP methods and preconditions into store operations, and results into
+ * responses. Status codes and bodies are part of the released API.
+ */
 export class KvRoutes {
   readonly #options: KvOptions;
 
@@ -51,7 +57,10 @@ export class KvRoutes {
     this.#options = options;
   }
 
-  /** @param path after `/kv/`. @throws Problem, or rejects with one */
+  /**
+   * @param path the part of the URL path after `/kv/`
+   * @throws Problem if the request is invalid; a returned promise may also reject with one
+   */
   handle(request: KvRequest, response: Response, path: string, query: string): void | Promise<void> {
     const { method } = request;
     const key = parseKeyInPath(path);
@@ -166,7 +175,10 @@ export class KvRoutes {
     this.#write(exchangeWithTimeLeft, swap, current === null ? 404 : 412);
   }
 
-  /** Submits a conditional write. @param refusalStatus status if the condition does not hold */
+  /**
+   * Submits a conditional write and sends its response.
+   * @param refusalStatus HTTP status to send if the condition does not hold
+   */
   #write(exchange: KeyExchange, operation: Operation, refusalStatus: 404 | 409 | 412): void {
     const { response, key } = exchange;
     this.#submit(operation, exchange, (result, decision) => {
@@ -207,7 +219,7 @@ export class KvRoutes {
     return text.then((received) => handle(this.#extractValue(received)));
   }
 
-  /** The JSON text of `value` in the body. */
+  /** Returns the `value` field of a request body as normalized JSON text. */
   #extractValue(json: string): string {
     const { maxValueBytes } = this.#options;
     const [, plainValue] = VALUE_WITHOUT_ESCAPES.exec(json) ?? [];
@@ -226,7 +238,7 @@ export class KvRoutes {
   }
 }
 
-/** A body such as `{"value":"hello"}`, whose text without escapes is already in normal form. */
+/** Fast path: matches a body such as `{"value":"hello"}`, a plain ASCII string that needs no normalizing. */
 const VALUE_WITHOUT_ESCAPES = /^\{"value":("[ !#-[\]-~]*")\}$/;
 
 function parseValue(json: string): unknown {
@@ -242,7 +254,9 @@ function parseValue(json: string): unknown {
 }
 
 /**
- * @throws Problem if the value is nested too deeply to be written: that takes more of the stack than parsing it
+ * Serializes a parsed value.
+ * @throws Problem if it is nested too deeply, since `JSON.stringify` overflows the stack sooner than
+ * `JSON.parse`
  */
 function normalize(value: unknown): string {
   try {
@@ -258,7 +272,10 @@ function shortenNumber(number: string): string {
   return number.length > MAX_PRINTED_DIGITS ? `${number.slice(0, MAX_PRINTED_DIGITS)}…` : number;
 }
 
-/** Refuses a condition that the method does not support, since it must not be ignored. @throws Problem */
+/**
+ * Throws a Problem if the request has a precondition header that its method does not support, rather than
+ * ignoring it.
+ */
 function rejectCondition(
   condition: 'If-Match' | 'If-None-Match',
   { method, headers }: KvRequest,
@@ -268,7 +285,10 @@ function rejectCondition(
     throw badRequest(`${method} takes no ${condition}${context}: leave it out`);
 }
 
-/** Adds the Idempotency-Key to an operation. @throws Problem if it could happen twice nevertheless */
+/**
+ * Attaches the Idempotency-Key to an operation.
+ * @throws Problem if the operation's level cannot deduplicate retries
+ */
 function withToken(operation: Operation, token: Token, request: KvRequest): Operation {
   const isIdempotent = operation.kind === 'read' || choosePath(operation, LAN) === 'register';
   if (!isIdempotent && !isFirstAttempt(request))
@@ -283,7 +303,7 @@ function isFirstAttempt({ headers }: KvRequest): boolean {
   return headers['idempotency-repeated'] === 'false';
 }
 
-/** Adds the level that the client has named. */
+/** Applies the consistency level requested by the client, if any. */
 function withLevel(operation: Operation, { level }: Parameters): Operation {
   return level === undefined ? operation : { level, ...operation };
 }
@@ -316,8 +336,8 @@ function replyAbsent(response: Response): void {
 }
 
 /**
- * Replies to a successful write. Its `replicas` is the number of replicas that have stored it durably; its `note` is present
- * while others have not.
+ * Replies to a successful write. In the body, `replicas` counts the replicas that have stored it durably, and
+ * `note` is present if some have not yet.
  */
 function replySuccess(
   response: Response,
@@ -333,8 +353,8 @@ function replySuccess(
 }
 
 /**
- * Replies that the operation did not complete in time. `unknown`: it may have happened, or may happen yet. `failed`: it did not
- * happen and never will.
+ * Replies with 503 to an operation that did not complete in time. Its `outcome` is `failed` if it definitely
+ * did not take effect, and `unknown` if it may have, or still may.
  */
 function replyPartial(response: Response, result: OperationResult, replicas: number): void {
   const outcome = result.kind === 'failed' ? 'failed' : 'unknown';

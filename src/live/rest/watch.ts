@@ -9,12 +9,14 @@ import { badRequest } from './problem.ts';
 import { formatPosition, parseStart, requireRing } from './watch-position.ts';
 
 /**
- * `GET /watch?key=k` and `?prefix=p`: changes as server-sent events. `changed` has the newest version of a key.
- * The id of `reached` is a position from which any node can continue the watch. `after=now` skips current
- * values.
- * A browser that reconnects sends its original URL, and its last position in `Last-Event-ID`, so the header
- * overrides the URL. Source: WHATWG HTML, §9.2.3.
- * @throws Problem
+ * Handles `GET /watch?key=k` and `GET /watch?prefix=p`: streams changes as server-sent events.
+ *
+ * A `changed` event carries the newest version of a key. A `reached` event carries, as its id, a position
+ * from which the watch can be resumed at any node with `after=`. `after=now` skips the existing values.
+ *
+ * A browser reconnects with its original URL and sends its last position in `Last-Event-ID`, so that header
+ * takes precedence over the URL. Source: WHATWG HTML, §9.2.3.
+ * @throws Problem if the parameters or the position are invalid
  */
 export function handleWatch(
   watchers: Watchers,
@@ -31,7 +33,7 @@ export function handleWatch(
   startEventStream(response, () => watcher.close());
   if (response.writableEnded) return;
   const watcher = watchers.open(watchRequest, {
-    send: (events) => response.write(events.map((event) => formatOnce(event, ring.cluster)).join('')),
+    send: (events) => response.write(events.map((event) => formatCached(event, ring.cluster)).join('')),
     end: () => response.end(),
   });
   response.on('drain', () => watcher.resume());
@@ -46,10 +48,10 @@ function parseSelection(parameters: Parameters): Selection {
   return { prefix: parseKey(key), isSingleKey: true };
 }
 
-/** Formatted events, since many clients may get the same ones. */
+/** Cache of formatted events, because many clients may receive the same event. */
 const formattedEvents = new WeakMap<WatchEvent, string>();
 
-function formatOnce(event: WatchEvent, cluster: string): string {
+function formatCached(event: WatchEvent, cluster: string): string {
   let text = formattedEvents.get(event);
   if (text === undefined) {
     text = formatEvent(event, cluster);

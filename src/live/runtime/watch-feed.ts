@@ -5,20 +5,18 @@ import { ReportedVersions } from '../../core/watch/watch-progress.ts';
 import { must } from '../../lib/assert.ts';
 import type { Runtime } from './runtime.ts';
 
-/** Maximum number of events that a client has not read, and so of the memory that a slow client takes. */
+/** Limit on events buffered for a client, which bounds the memory that a slow client can use. */
 const MAX_UNREAD_EVENTS = 16;
-/**
- * Number of clients that get events in one turn of the event loop, so that requests do not wait until all clients have them.
- */
+/** Clients served per turn of the event loop, so that a large fan-out does not delay other requests. */
 const CLIENTS_PER_TURN = 32;
-/**
- * Time for which a new position is held back, since it can be sent together with the next change.
- */
+/** How long a `reached` event is delayed, in the hope of sending it together with the next change. */
 const POSITION_DELAY_MS = 50;
-/** Number of keys whose last reported version is remembered. A reply of a replica has fewer keys. */
+/**
+ * Number of keys tracked to suppress duplicate events; at least as many as one reply of a replica contains.
+ */
 const REMEMBERED_KEYS = 64;
 
-/** The keys that a client watches, and the position from which it does. */
+/** Which keys a client watches, and from which position. */
 export type WatchRequest = Pick<WatchOptions, 'selection' | 'after' | 'fromNow'>;
 
 /** The part of the runtime that a feed uses. */
@@ -27,19 +25,21 @@ export type WatchingRuntime = Pick<Runtime, 'watch' | 'requestMoreEvents' | 'unw
 /** A client that gets the events of a feed. */
 export interface Subscriber {
   feed: WatchFeed;
-  /** Number of the feed's events that it has received, or that precede its subscription. */
+  /** Number of feed events that the client has received, including those from before it subscribed. */
   eventCount: number;
-  /** The latest position that it has received. */
+  /** The last position sent to the client. */
   position: WatchPosition | undefined;
-  /** The client must read before it gets more. */
+  /** Backpressure: the client must drain its socket before it is sent more events. */
   readonly isBlocked: boolean;
   readonly send: (events: readonly WatchEvent[]) => void;
 }
 
 /**
- * One watch of the node for all clients that watch the same keys. Each client begins with a feed of its own. Once two feeds
- * have reached the same position, they are merged, so that replicas are asked about each change once instead of once for
- * each client.
+ * Fans one watch of the node out to all clients that watch the same keys.
+ *
+ * Each client starts with its own feed. A feed is *settled* when all its subscribers have received all its
+ * events. Two feeds that settle at the same position are merged, so replicas are polled once per change
+ * rather than once per client. A subscriber that falls behind is split off into its own feed again.
  */
 export class WatchFeed {
   readonly #runtime: WatchingRuntime;
@@ -47,23 +47,25 @@ export class WatchFeed {
   readonly #settledFeeds: Map<string, WatchFeed>;
   readonly #watch: RequestId;
   readonly #subscribers = new Set<Subscriber>();
-  /** The latest events. All earlier ones were sent to all subscribers. */
+  /** Events that at least one subscriber has not received yet. */
   readonly #events: WatchEvent[] = [];
   #eventCount = 0;
-  /** Changes since the node was last asked for more. */
+  /** Changes received since the node was last granted credit for more. */
   #changeCount = 0;
   /**
-   * Versions that were reported already. A subscriber from another feed may know newer ones than the next
-   * replies hold.
+   * Versions already sent. A subscriber merged in from another feed may have seen newer versions than the
+   * next replies contain.
    */
   readonly #reported = new ReportedVersions(REMEMBERED_KEYS, []);
-  /** Set if the latest event was a position. */
+  /** The position of the last event, if that was a `reached` event. */
   #latestPosition: WatchPosition | undefined;
   #settledKey: string | undefined;
   #isSending = false;
   #delay: NodeJS.Timeout | undefined;
 
-  /** @param settledFeeds the feeds that have sent all their events, by watched keys and position */
+  /**
+   * @param settledFeeds registry of settled feeds, shared by all feeds and keyed by selection and position
+   */
   constructor(runtime: WatchingRuntime, request: WatchRequest, settledFeeds: Map<string, WatchFeed>) {
     this.#runtime = runtime;
     this.#request = request;
@@ -71,7 +73,7 @@ export class WatchFeed {
     this.#watch = runtime.watch({ ...request, credit: MAX_UNREAD_EVENTS }, (event) => this.#receive(event));
   }
 
-  /** The subscriber gets the events that are still kept in `#events`, and all later ones. */
+  /** Adds a subscriber, which receives the buffered events and all later ones. */
   add(subscriber: Subscriber): void {
     subscriber.feed = this;
     subscriber.eventCount = this.#eventCount - this.#events.length;
@@ -82,7 +84,7 @@ export class WatchFeed {
     if (this.#subscribers.delete(subscriber) && this.#subscribers.size === 0) this.#end();
   }
 
-  /** A subscriber can take events again. */
+  /** Called when a blocked subscriber has drained its socket. */
   resume(): void {
     this.#startSending();
   }
@@ -115,7 +117,10 @@ export class WatchFeed {
     return true;
   }
 
-  /** Deferred, since a client must not step the node within its step. */
+  /**
+   * Schedules sending. It is deferred because events arrive inside a step of the node, which is not
+   * reentrant.
+   */
   #startSending(): void {
     clearTimeout(this.#delay);
     this.#delay = undefined;
@@ -153,7 +158,7 @@ export class WatchFeed {
       this.#runtime.requestMoreEvents(this.#watch, this.#changeCount);
       this.#changeCount = 0;
     }
-    // New events have come, or a client that was passed over can take events again.
+    // New events have arrived meanwhile, or a skipped subscriber has become unblocked.
     if (readers.some((reader) => reader.eventCount < this.#eventCount)) this.#startSending();
     else if (this.#events.length === 0) this.#settle();
   }
@@ -166,8 +171,8 @@ export class WatchFeed {
   }
 
   /**
-   * Moves blocked clients to feeds of their own, which continue from their positions, so that the others need
-   * not wait.
+   * Moves each blocked subscriber to a new feed that resumes from its position, so it does not hold up the
+   * others.
    */
   #separateBlocked(): void {
     for (const subscriber of [...this.#subscribers]) {
@@ -180,21 +185,21 @@ export class WatchFeed {
   }
 
   /**
-   * Called when all subscribers have received all events. If another feed has reached the same position, they
-   * move to it.
+   * Called when all subscribers are up to date. Merges this feed into one that has settled at the same
+   * position, or else registers it as settled.
    */
   #settle(): void {
     if (this.#latestPosition === undefined) return;
     const { prefix, isSingleKey } = this.#request.selection;
     const settledKey = JSON.stringify([prefix, isSingleKey, this.#latestPosition]);
-    const other = this.#settledFeeds.get(settledKey);
-    if (other === undefined || other === this) {
+    const settledFeed = this.#settledFeeds.get(settledKey);
+    if (settledFeed === undefined || settledFeed === this) {
       this.#settledFeeds.set(settledKey, this);
       this.#settledKey = settledKey;
       return;
     }
-    other.#reported.addAll(this.#reported);
-    for (const subscriber of this.#subscribers) other.add(subscriber);
+    settledFeed.#reported.addAll(this.#reported);
+    for (const subscriber of this.#subscribers) settledFeed.add(subscriber);
     this.#subscribers.clear();
     this.#end();
   }
