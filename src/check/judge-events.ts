@@ -15,8 +15,10 @@ import { createNoModelError, guessModel, judgeModel } from './models/judge.ts';
 import type { ClientOperation } from './operation.ts';
 
 /**
- * Checks what clients saw, from any source. The table is modified, and cannot be used afterwards.
- * @throws HistoryError if it is not a valid history of the model
+ * Entry point for checking a client history from any system, used by the `check` command and the library.
+ * Normalizes the parsed events, pairs calls with their completions, picks a model unless `options` names one,
+ * and runs that model's checker. Modifies `table` in place, so the same table cannot be checked twice.
+ * @throws HistoryError if the events are not a valid history of the model
  */
 export function judgeEvents(table: EventTable, options: CheckOptions = {}): JudgedEvents {
   const notes: string[] = [...table.notes];
@@ -30,7 +32,7 @@ export function judgeEvents(table: EventTable, options: CheckOptions = {}): Judg
   markRefusedAsFailed(table, pairs);
   if (table.isTruncated) notes.push('the file ends within its last record, which is left out');
   if (pairs.size === 0)
-    // An empty history has no other line to point to.
+    // The history is empty, so report the error at line 1.
     throw new HistoryError(1, 'no operation in it; expected calls of clients and their ends');
   const verbs = findCalledVerbs(table, pairs);
   const model =
@@ -44,8 +46,9 @@ export function judgeEvents(table: EventTable, options: CheckOptions = {}): Judg
 }
 
 /**
- * Turns `broken` into `undecided` if the file ends within a record: the missing operation may have stored the value that
- * a read returned. A stale read remains `broken`, since the operation would have had to store an old value again.
+ * Downgrades `broken` to `undecided` if the file was cut off mid-record, because the lost operation may have
+ * written the value that a read returned. A stale read stays `broken`: to explain it, the lost operation
+ * would have had to write an old value again.
  */
 function considerTruncation(
   { isTruncated, isOrderedByTime }: EventTable,
@@ -56,7 +59,9 @@ function considerTruncation(
   return { kind: 'undecided', why: `${verdict.why}, unless the record that is cut off explains it` };
 }
 
-/** A history without results cannot contradict a model, so `holds` becomes `undecided`, or gets a note. */
+/**
+ * Downgrades `holds` to `undecided`, or adds a note, if too few operations succeeded to expose a violation.
+ */
 function qualifyVerdict(verdict: JudgedVerdict, evidence: Evidence, notes: string[]): JudgedVerdict {
   if (verdict.kind !== 'holds') return verdict;
   if (!evidence.hasResults)
@@ -67,29 +72,34 @@ function qualifyVerdict(verdict: JudgedVerdict, evidence: Evidence, notes: strin
   return verdict;
 }
 
-/** The verbs of all calls. Events `info` may name others, since their operation may be arbitrary text. */
+/**
+ * Returns the verbs (operation names) used by calls. `table.verbs` also has the free-form text of `info`
+ * events.
+ */
 function findCalledVerbs({ verb, verbs }: EventTable, { size, call }: PairedEvents): readonly string[] {
-  const called = new Uint8Array(verbs.length);
-  for (let id = 0; id < size; id++) called[verb[call[id] ?? 0] ?? 0] = 1;
-  return verbs.filter((_, number) => called[number] === 1);
+  const isCalled = new Uint8Array(verbs.length);
+  for (let id = 0; id < size; id++) isCalled[verb[call[id] ?? 0] ?? 0] = 1;
+  return verbs.filter((_, verbNumber) => isCalled[verbNumber] === 1);
 }
 
 function listOperations(table: EventTable, pairs: PairedEvents): readonly ClientOperation[] {
   return Array.from({ length: pairs.size }, (_, id) => clientOperationAt(table, pairs, id));
 }
 
+/** Infers the model from the operations. Throws a `HistoryError` if the model is unknown or ambiguous. */
 function guessObjectModel(operations: readonly ClientOperation[]): ModelName {
-  const guessed = guessModel(operations);
+  const model = guessModel(operations);
   const pushOrPop = operations.find(({ f }) => /^(push|pop)$/i.test(f));
-  if (guessed === undefined && pushOrPop !== undefined)
+  if (model === undefined && pushOrPop !== undefined)
     throw new HistoryError(
       pushOrPop.line,
       `${pushOrPop.f} may be that of a queue or a stack; name the model, such as fifo-queue (stacks are not checked)`,
     );
-  if (guessed === undefined) throw createNoModelError(operations);
-  return guessed;
+  if (model === undefined) throw createNoModelError(operations);
+  return model;
 }
 
+/** Runs a checker from `models/`. These take one object per operation instead of columns. */
 function judgeObjects(
   model: ModelName,
   operations: readonly ClientOperation[],
@@ -110,7 +120,7 @@ function toJudgedVerdict(verdict: ModelVerdict): JudgedVerdict {
   return verdict.kind === 'undecided' ? { kind: verdict.kind, why: verdict.reason } : verdict;
 }
 
-/** Pairs the events. If they are in no valid order although they have times, the error suggests sorting them by time. */
+/** Calls `pairEvents`. If that fails and `notes` is not empty, the error also suggests `--sort-by-time`. */
 function pairOrSuggestSorting(table: EventTable, notes: readonly string[]): PairedEvents {
   try {
     return pairEvents(table);
@@ -123,6 +133,7 @@ function pairOrSuggestSorting(table: EventTable, notes: readonly string[]): Pair
   }
 }
 
+/** Returns a note if the timestamps disagree with the line order, or an empty list if they agree. */
 function describeTimeContradiction(table: EventTable): readonly string[] {
   const row = findDecreasingTime(table);
   if (row === undefined) return [];
@@ -132,8 +143,8 @@ function describeTimeContradiction(table: EventTable): readonly string[] {
 }
 
 /**
- * Guesses the model of registers or a store with plain values, without looking at every operation: there may be a
- * million. Undefined for other histories.
+ * Fast path for inferring the model: recognizes registers and key-value stores from the verbs and the first
+ * value, without allocating an object per operation. Returns undefined for any other history.
  */
 function guessColumnModel(table: EventTable, verbs: readonly string[]): ModelName | undefined {
   const family = commonFamily(verbs);
@@ -145,32 +156,33 @@ function guessColumnModel(table: EventTable, verbs: readonly string[]): ModelNam
   return typeof (table.valueAt(row) ?? '') === 'object' ? undefined : 'register';
 }
 
-/** Which operations of a history have results, so that a violation could show at all. */
+/** Summarizes which operations succeeded. A history without successful reads may pass trivially. */
 export interface Evidence {
-  /** Whether any operation succeeded. */
+  /** True if any operation succeeded. */
   readonly hasResults: boolean;
-  /** Whether all successful operations were writes, which are possible in any state. */
+  /** True if only blind writes succeeded. These are legal in any state, so they cannot violate a model. */
   readonly hasOnlyWriteResults: boolean;
-  /** Whether there are any reads, with or without a result. */
+  /** True if any read was called, whatever its outcome. */
   readonly hasReads: boolean;
 }
 
-const WRITES = ['write', 'put', 'append'];
-const READS = ['read', 'get'];
+const WRITE_VERBS = ['write', 'put', 'append'];
+const READ_VERBS = ['read', 'get'];
 
 function collectEvidence({ type, verb, verbs }: EventTable, { size, call, end }: PairedEvents): Evidence {
-  const succeeded = new Uint8Array(verbs.length);
-  const called = new Uint8Array(verbs.length);
+  const hasSucceeded = new Uint8Array(verbs.length);
+  const isCalled = new Uint8Array(verbs.length);
   for (let id = 0; id < size; id++) {
     const endRow = end[id] ?? NO_END;
     const verbNumber = verb[call[id] ?? 0] ?? 0;
-    called[verbNumber] = 1;
-    if (endRow !== NO_END && type[endRow] === eventCode.ok) succeeded[verbNumber] = 1;
+    isCalled[verbNumber] = 1;
+    if (endRow !== NO_END && type[endRow] === eventCode.ok) hasSucceeded[verbNumber] = 1;
   }
-  const succeededVerbs = verbs.filter((_, number) => succeeded[number] === 1);
+  const succeededVerbs = verbs.filter((_, verbNumber) => hasSucceeded[verbNumber] === 1);
   return {
     hasResults: succeededVerbs.length > 0,
-    hasOnlyWriteResults: succeededVerbs.length > 0 && succeededVerbs.every((name) => WRITES.includes(name)),
-    hasReads: verbs.some((name, number) => called[number] === 1 && READS.includes(name)),
+    hasOnlyWriteResults:
+      succeededVerbs.length > 0 && succeededVerbs.every((name) => WRITE_VERBS.includes(name)),
+    hasReads: verbs.some((name, verbNumber) => isCalled[verbNumber] === 1 && READ_VERBS.includes(name)),
   };
 }

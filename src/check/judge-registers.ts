@@ -1,4 +1,6 @@
-/** Checks foreign histories of registers and key-value stores for linearizability, and names the anomaly. */
+/**
+ * Checks register and key-value histories for linearizability and names the anomaly. Called by `judgeEvents`.
+ */
 import type { Json } from '../lib/json.ts';
 import { canonicalText, isList } from '../lib/json.ts';
 import { guessAbsentValues, removeAbsentValues } from './history/absent-values.ts';
@@ -25,14 +27,19 @@ const verbsByModel: Readonly<Partial<Record<ModelName, readonly string[]>>> = {
 };
 
 /**
- * Whether a history with these operations can be checked as columns, which takes a tenth of the time and memory of
- * a list of operations.
+ * Returns true if `judgeRegisters` supports this model and these verbs. It works on typed-array columns,
+ * which take a tenth of the time and memory of one object per operation.
  */
 export function isColumnar(model: ModelName, verbs: readonly string[]): boolean {
   return verbs.every((verb) => verbsByModel[model]?.includes(verb));
 }
 
-/** Checks registers, or a store. @param notes gets a sentence for each assumed value */
+/**
+ * Checks a register or key-value history in up to two passes. The first pass ignores failed compare-and-sets.
+ * If it succeeds and strict mode is on, the second pass also treats each failed compare-and-set as proof that
+ * the key did not hold the expected value.
+ * @param notes receives one sentence for each assumption made about the history
+ */
 export function judgeRegisters(
   table: EventTable,
   pairs: PairedEvents,
@@ -43,35 +50,35 @@ export function judgeRegisters(
   const resolved = resolveInitialValues(history, options, notes);
   const aligned = withIdempotentDeletes(resolved.aligned);
   const { initial } = resolved;
-  const plainVerdict = checkLinearizable(aligned, { initial });
-  const size = { operations: history.size, keys: history.keys.length };
-  if (plainVerdict.kind === 'undecided')
-    return { ...size, verdict: { kind: 'undecided', why: plainVerdict.reason } };
-  const describeWitness = (judged: History, witness: HistoryWitness): BrokenVerdict => {
-    const { longest = [], ...described } = addLongestOrder(judged, witness, initial);
+  const lenientVerdict = checkLinearizable(aligned, { initial });
+  const counts = { operations: history.size, keys: history.keys.length };
+  if (lenientVerdict.kind === 'undecided')
+    return { ...counts, verdict: { kind: 'undecided', why: lenientVerdict.reason } };
+  const describeWitness = (checkedHistory: History, witness: HistoryWitness): BrokenVerdict => {
+    const { longest = [], ...details } = addLongestOrder(checkedHistory, witness, initial);
     const rowsOf = (operations: readonly Operation[]) => operations.map(({ id }) => operationAt(history, id));
     const operationsOf = (operations: readonly Operation[]) =>
       operations.map(({ id }) => clientOperationAt(table, pairs, id));
     return {
       kind: 'broken',
-      anomaly: described.anomaly ?? 'not linearizable',
-      why: described.why,
-      operations: operationsOf(described.operations),
+      anomaly: details.anomaly ?? 'not linearizable',
+      why: details.why,
+      operations: operationsOf(details.operations),
       longest: operationsOf(longest),
-      rows: { operations: rowsOf(described.operations), longest: rowsOf(longest) },
+      rows: { operations: rowsOf(details.operations), longest: rowsOf(longest) },
     };
   };
-  if (plainVerdict.kind === 'broken')
-    return { ...size, verdict: nameStaleRead(describeWitness(aligned, plainVerdict.witness)) };
-  const strictHistory =
-    (options.strictCas ?? table.hasValuesInFailures) ? withMismatches(aligned, table, pairs) : undefined;
+  if (lenientVerdict.kind === 'broken')
+    return { ...counts, verdict: nameStaleRead(describeWitness(aligned, lenientVerdict.witness)) };
+  const isStrict = options.strictCas ?? table.hasValuesInFailures;
+  const strictHistory = isStrict ? withMismatches(aligned, table, pairs) : undefined;
   const strictVerdict =
-    strictHistory === undefined ? plainVerdict : checkLinearizable(strictHistory, { initial });
-  // If only the second search reaches its limit, the result of the first one remains valid.
+    strictHistory === undefined ? lenientVerdict : checkLinearizable(strictHistory, { initial });
+  // If the strict pass runs out of budget, the verdict of the first pass stands.
   if (strictHistory === undefined || strictVerdict.kind !== 'broken')
-    return { ...size, verdict: { kind: 'holds' } };
+    return { ...counts, verdict: { kind: 'holds' } };
   notes.push('a cas that failed is taken to have found another value (--no-strict-cas: it proves nothing)');
-  return { ...size, verdict: { ...describeWitness(strictHistory, strictVerdict.witness), ...FAILED_CAS } };
+  return { ...counts, verdict: { ...describeWitness(strictHistory, strictVerdict.witness), ...FAILED_CAS } };
 }
 
 type BrokenVerdict = Extract<JudgedVerdict, { kind: 'broken' }>;
@@ -81,12 +88,16 @@ const FAILED_CAS = {
   why: 'a compare-and-set failed, though the value that it expected was there',
 };
 
+/** Relabels the verdict as a stale read if its operations show one. */
 function nameStaleRead(verdict: BrokenVerdict): BrokenVerdict {
   const why = explainStaleRead(verdict.operations);
   return why === undefined ? verdict : { ...verdict, anomaly: 'stale read', why };
 }
 
-/** Determines which results mean that a key was missing. */
+/**
+ * Replaces the values that stand for "key not found" with `ABSENT`, inferring them unless the option names
+ * one.
+ */
 function resolveAbsentValues(history: History, { absent }: CheckOptions, notes: string[]): History {
   if (history.family === 'register') return history;
   if (absent !== undefined) return removeAbsentValues(history, [absent]);
@@ -96,13 +107,14 @@ function resolveAbsentValues(history: History, { absent }: CheckOptions, notes: 
 }
 
 interface ResolvedInitial {
-  /** The history, changed so that all registers begin with the same value. */
+  /** The history, rewritten so that every register starts with `initial`. */
   readonly aligned: History;
   readonly initial: Json;
 }
 
 /**
- * Determines the initial values. A key that is only read and written, and existed at the start, is a register.
+ * Takes the initial values from the options, or infers them from the first reads. A store with only gets and
+ * puts whose keys have initial values is treated as a set of registers.
  */
 function resolveInitialValues(
   history: History,
@@ -110,14 +122,16 @@ function resolveInitialValues(
   notes: string[],
 ): ResolvedInitial {
   const isStore = history.family === 'store';
-  // Keys without writes are missing in a store, which null stands for here.
+  // In a store, an initial value of null means that keys start out missing.
   if (isStore && initial === null) return { aligned: history, initial };
-  const isPlain = history.verb.every((code) => !isStore || code === verbCode.get || code === verbCode.put);
-  if (initial !== undefined && !isPlain)
+  const isRegisterLike = history.verb.every(
+    (code) => !isStore || code === verbCode.get || code === verbCode.put,
+  );
+  if (initial !== undefined && !isRegisterLike)
     throw new HistoryError(1, 'keys of this store come and go; expected an initial value for registers only');
   const givenValue = initial === undefined && !isStore ? absent : initial;
   if (givenValue !== undefined) return { aligned: { ...history, family: 'register' }, initial: givenValue };
-  const guessed = isPlain ? guessInitialValues(history) : undefined;
+  const guessed = isRegisterLike ? guessInitialValues(history) : undefined;
   if (guessed === undefined) return { aligned: history, initial: null };
   const { byKey, example, isProven } = guessed;
   const exampleText = canonicalText(example);
@@ -136,7 +150,7 @@ function resolveInitialValues(
   return { aligned: { ...aligned, family: 'register' }, initial: example };
 }
 
-/** Allows deletions of missing keys, as most stores do, by changing them to writes of no value. */
+/** Rewrites each delete as a put of `ABSENT`, so that deleting a missing key is legal, as in most stores. */
 function withIdempotentDeletes(history: History): History {
   if (!history.verb.includes(verbCode.delete)) return history;
   const isDelete = (id: number): boolean => history.verb[id] === verbCode.delete;
@@ -148,10 +162,10 @@ function withIdempotentDeletes(history: History): History {
 }
 
 /**
- * Marks each failed compare-and-set as a mismatch: as proof that the key had another value than the expected one. Only
- * if its end repeats the value of the call, since otherwise it failed because of an error. One without an expected
- * value proves nothing, since registers may begin with any value.
- * @returns undefined if there is no mismatch
+ * Rewrites failed compare-and-sets as successful `MISMATCH` operations, which assert that the key did not
+ * hold the expected value. Skips a failure whose completion does not echo the call's value (an error, not a
+ * refusal), and a failure that expected null (a register may start with any value).
+ * @returns undefined if nothing was rewritten
  */
 function withMismatches(
   history: History,
@@ -160,30 +174,30 @@ function withMismatches(
 ): History | undefined {
   const verb = history.verb.slice();
   const outcome = history.outcome.slice();
-  let count = 0;
+  let mismatchCount = 0;
   for (let id = 0; id < history.size; id++) {
     if (verb[id] !== verbCode.cas || outcome[id] !== outcomeCode.failed) continue;
     const callRow = call[id] ?? 0;
     const endRow = end[id] ?? 0;
-    const isRepeated =
+    const echoesCall =
       table.pairFirst[endRow] === table.pairFirst[callRow] && table.value[endRow] === table.value[callRow];
-    if (!isRepeated || (history.values.at(history.observed[id] ?? ABSENT) ?? null) === null) continue;
+    if (!echoesCall || (history.values.at(history.observed[id] ?? ABSENT) ?? null) === null) continue;
     verb[id] = MISMATCH;
     outcome[id] = outcomeCode.ok;
-    count++;
+    mismatchCount++;
   }
-  return count === 0 ? undefined : { ...history, verb, outcome };
+  return mismatchCount === 0 ? undefined : { ...history, verb, outcome };
 }
 
 /**
- * Describes a stale read, the simplest anomaly, if the operations of a witness show one: a read returned a
- * value that had certainly been replaced. Undefined if they show something else.
+ * Looks for a stale read among the operations of a witness: a read that returned a value after another value
+ * had definitely replaced it. Returns a one-sentence explanation, or undefined if there is no stale read.
  */
 function explainStaleRead(witness: readonly ClientOperation[]): string | undefined {
-  // The result of an append depends on the value before.
+  // An append's resulting value depends on the previous value, so values cannot be compared directly.
   if (witness.some(({ f }) => f === 'append')) return undefined;
   for (const read of witness) {
-    if (!isAnsweredRead(read)) continue;
+    if (!isSuccessfulRead(read)) continue;
     const readValue = formatValue(read.output);
     const sources = witness.filter(
       (operation) => operation.outcome !== 'failed' && formatWrittenValue(operation) === readValue,
@@ -202,13 +216,13 @@ function explainStaleRead(witness: readonly ClientOperation[]): string | undefin
   return undefined;
 }
 
-function isAnsweredRead({ f, outcome }: ClientOperation): boolean {
+function isSuccessfulRead({ f, outcome }: ClientOperation): boolean {
   return (f === 'read' || f === 'get') && outcome === 'ok';
 }
 
-/** The value that the object certainly had when the operation happened. */
+/** Formats the value that the key held right after the operation. Returns undefined if that is unknown. */
 function formatValueAfter(operation: ClientOperation): string | undefined {
-  return isAnsweredRead(operation) ? formatValue(operation.output) : formatWrittenValue(operation);
+  return isSuccessfulRead(operation) ? formatValue(operation.output) : formatWrittenValue(operation);
 }
 
 function formatWrittenValue({ f, input }: ClientOperation): string | undefined {

@@ -3,20 +3,19 @@ import type { ModelName } from './models/judge.ts';
 import type { ObjectOptions, Violation } from './models/object-model.ts';
 import type { ClientOperation } from './operation.ts';
 
-/** How a history is read. Options that are left out are detected from its content. */
+/** Options for checking a history. Omitted options are inferred from the history itself. */
 export interface CheckOptions extends ObjectOptions {
-  /** The kind of object that was tested. */
+  /** The type of object under test. */
   readonly model?: ModelName | undefined;
-
-  /** Order events by their times instead of their lines. */
+  /** Order events by timestamp instead of by line. */
   readonly sortByTime?: boolean | undefined;
   /** Whether values are `[key, value]` pairs. */
   readonly independent?: boolean | undefined;
-  /** Whether a failed compare-and-set proves that another value was there. */
+  /** Whether a failed compare-and-set proves that the key did not hold the expected value. */
   readonly strictCas?: boolean | undefined;
 }
 
-/** All options by name, to reject misspelt ones of callers without types. */
+/** The set of option names, used to reject misspelled options from JavaScript callers. */
 export const CHECK_OPTIONS: Readonly<Record<keyof CheckOptions, true>> = {
   model: true,
   initial: true,
@@ -27,22 +26,25 @@ export const CHECK_OPTIONS: Readonly<Record<keyof CheckOptions, true>> = {
   isolation: true,
 };
 
+/** The verdict of `judgeEvents`. `holds` means passed; a `Violation` has the kind `broken`. */
 export type JudgedVerdict =
   | { readonly kind: 'holds' }
   | { readonly kind: 'undecided'; readonly why: string }
   | (Violation & {
-      /** The longest legal order of the object's operations that was found, for registers and stores. */
+      /** Registers and stores only: the longest legal order of the key's operations that the search found. */
       readonly longest?: readonly ClientOperation[];
-      /** `operations` and `longest` as rows of the history, for registers and stores. */
+      /** Registers and stores only: `operations` and `longest` again, as rows of the columnar `History`. */
       readonly rows?: { readonly operations: readonly Operation[]; readonly longest: readonly Operation[] };
     });
 
-/** The result of checking a history of any system. */
+/** The result of `judgeEvents`: the verdict, plus what was checked. */
 export interface JudgedEvents {
   readonly model: ModelName;
+  /** Number of operations in the history. */
   readonly operations: number;
+  /** Number of distinct keys. */
   readonly keys: number;
   readonly verdict: JudgedVerdict;
-  /** Assumptions, one sentence each. */
+  /** Assumptions made while interpreting the history, one sentence each. */
   readonly notes: readonly string[];
 }

@@ -1,22 +1,28 @@
 import type { Json } from '../lib/json.ts';
 
-/** An operation of a client, in the form that every model uses. */
+/**
+ * One client operation: a call paired with its completion. This is the input to the checkers in `models/`.
+ */
 export interface ClientOperation {
+  /** The client that made the call. */
   readonly process: number | string;
-  /** The operation as the history names it: read, write, cas, add, enqueue, transfer … */
+  /** The operation name (Jepsen's `:f`), such as read, write, cas, add, enqueue or transfer. */
   readonly f: string;
-  /** Undefined throughout a history of one object. */
+  /** Undefined if the history covers a single object. */
   readonly key?: string;
   /** The argument of the call. */
   readonly input?: Json;
-  /** The result; only if the operation succeeded. */
+  /** The result. Set only if the operation succeeded. */
   readonly output?: Json;
-  /** Position of the call among all events; unique. */
+  /** Index of the call among all events. Serves as a unique logical timestamp. */
   readonly call: number;
-  /** Position of the end; undefined if there is none, or if it is `info`. */
+  /** Index of the completion event. Undefined if the outcome is unknown. */
   readonly return?: number;
-  /** `failed`: it did not happen and never will. `unknown`: it may have happened, or may yet. */
+  /**
+   * `failed`: definitely did not take effect. `unknown`: may take effect at any time after the call, or
+   * never.
+   */
   readonly outcome: 'ok' | 'failed' | 'unknown';
-  /** The line of the call in its file, counted from 1. */
+  /** The 1-based line number of the call in the history file. */
   readonly line: number;
 }

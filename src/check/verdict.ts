@@ -1,10 +1,11 @@
-/** The verdict that every checker returns, and the witness of a violation in a history. */
+/** The verdict type that all checkers return, with its constructors. */
 import type { History, Operation } from './history/history.ts';
 import { operationAt } from './history/history.ts';
 
 /**
- * The result of a checker. `broken` has a witness: a proof that a reader can follow by hand. `undecided` means that
- * the search exceeded its budget, or that the recording lacks information.
+ * The result of a checker. `holds` means passed. `broken` means failed and carries a witness: evidence small
+ * enough to verify by hand. `undecided` means that the search ran out of budget or the recording lacks
+ * information.
  */
 export type Verdict<Witness> =
   | { readonly kind: 'holds' }
@@ -14,7 +15,7 @@ export type Verdict<Witness> =
 export interface Undecided {
   readonly kind: 'undecided';
   readonly reason: string;
-  /** True if nothing happened to which the expectation applies. */
+  /** True if the run never exercised the property, so there was nothing to check. */
   readonly vacuous?: true;
 }
 
@@ -28,12 +29,12 @@ export function undecided(reason: string): Undecided {
   return { kind: 'undecided', reason };
 }
 
-/** Undecided, because nothing happened to which the expectation applies. */
+/** Returns an `undecided` verdict for a property that the run never exercised. */
 export function vacuous(reason: string): Undecided {
   return { kind: 'undecided', reason, vacuous: true };
 }
 
-/** Combines the verdicts of several parts: the first `broken`, or else the first `undecided`, or else `holds`. */
+/** Returns the first `broken` verdict if there is one, otherwise the first `undecided`, otherwise `holds`. */
 export function mergeVerdicts<Witness>(verdicts: Iterable<Verdict<Witness>>): Verdict<Witness> {
   let merged: Verdict<Witness> = holds;
   for (const verdict of verdicts) {
@@ -45,13 +46,15 @@ export function mergeVerdicts<Witness>(verdicts: Iterable<Verdict<Witness>>): Ve
 
 /** The proof that a history violates a model. */
 export interface HistoryWitness {
-  /** One sentence. */
+  /** A one-sentence explanation. */
   readonly why: string;
-  /** The usual name in one or two words, such as `stale read`. */
+  /** The conventional name of the anomaly, such as `stale read`. */
   readonly anomaly?: string;
-  /** Operations that contradict each other, by their calls; as few as could be found. */
+  /** A small set of operations that contradict each other, in call order. */
   readonly operations: readonly Operation[];
-  /** The longest legal order of the key's operations that the search found; undefined if it was decided without one. */
+  /**
+   * The longest legal order of the key's operations that the search found. Undefined if no search was needed.
+   */
   readonly longest?: readonly Operation[];
 }
 

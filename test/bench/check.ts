@@ -1,11 +1,11 @@
 import { formatHistoryEvent } from '../../src/check/history/event.ts';
 import type { History } from '../../src/check/history/history.ts';
-import { HistoryReader } from '../../src/check/history/history-reader.ts';
-import { checkLinearizable, searchLinearizable, searchWhole } from '../../src/check/linearizable/check.ts';
+import { checkLinearizable, searchLinearizable } from '../../src/check/linearizable/check.ts';
 import { defaultBudget } from '../../src/check/linearizable/round-robin.ts';
 import { createRegister } from '../../src/check/specification/register.ts';
 import { createStoreKey } from '../../src/check/specification/store-key.ts';
-import { createWholeStore } from '../../src/check/specification/whole-store.ts';
+import { HistoryReader } from '../check/history/history-reader.ts';
+import { searchWholeStore } from '../check/specification/whole-store.ts';
 import { drawEvents, historyOfLoad } from './check-load.ts';
 import { mediansInTurn } from './measure.ts';
 import { plainlyLinearizable } from './plain-search.ts';
@@ -39,8 +39,7 @@ export function benchCheck(): readonly CheckFigure[] {
   const search = (history: History) => searchLinearizable(history, createStoreKey, defaultBudget).kind;
   const searchRegister = (history: History) =>
     searchLinearizable(history, createRegister(null), defaultBudget).kind;
-  const whole = (history: History) =>
-    searchWhole(history, createWholeStore(createStoreKey), defaultBudget).kind;
+  const whole = (history: History) => searchWholeStore(history, createStoreKey).kind;
   const zones = (history: History) => checkLinearizable(history).kind;
   const manyKeys = historyOfLoad(many, 4);
   return [

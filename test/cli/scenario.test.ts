@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { HistoryReader } from '../../src/check/history/history-reader.ts';
 import { checkLinearizable } from '../../src/check/linearizable/check.ts';
+import { HistoryReader } from '../check/history/history-reader.ts';
 import { filesIn, runApplication, temporaryFolder, testcases } from './application.ts';
 import { follow } from './follow.ts';
 

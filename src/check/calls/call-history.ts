@@ -1,4 +1,7 @@
-/** The requests that clients sent to Maelstrom programs (calls), with their replies, as input for checkers. */
+/**
+ * Extracts calls from a trace for the workload checkers. A call is one client request to a program that
+ * speaks the Maelstrom protocol, together with its reply.
+ */
 import type { Json } from '../../lib/json.ts';
 import type { ClientOperation } from '../operation.ts';
 import type { Call, IndexedEvent, TraceIndex } from '../trace/trace-index.ts';
@@ -7,23 +10,23 @@ import type { TraceWitness } from '../trace/witness.ts';
 /** The body of a Maelstrom message, such as `{ type: 'read', key: 1 }`. */
 export type MessageBody = { readonly [name: string]: Json };
 
-/** Errors after which a request certainly did not happen, and never will. Source: resources/errors.edn of Maelstrom. */
+/** Error codes that mean the request definitely had no effect. Source: Maelstrom's resources/errors.edn. */
 const DEFINITE_ERRORS = new Set<Json | undefined>([1, 10, 11, 12, 14, 20, 21, 22, 30]);
 
-/** A request to a program and its result, from the trace. */
+/** One call, with its request and reply parsed. */
 export interface CallRecord {
   readonly events: Call;
   readonly request: MessageBody;
-  /** Only if the request succeeded. */
+  /** Undefined unless the request succeeded. */
   readonly reply: MessageBody | undefined;
   readonly outcome: ClientOperation['outcome'];
   /** The name of the node in Maelstrom messages, such as `n1`. */
   readonly node: string;
-  /** Whether it reads the final state, after all faults have ended. */
+  /** True for a read of the final state, sent after all faults have healed. */
   readonly isFinal: boolean;
 }
 
-/** All calls of a run, in order. @param getNodeName returns the name of a node in messages */
+/** Returns all calls of a run, in order. `getNodeName` maps a node ID to its Maelstrom name. */
 export function readCalls(trace: TraceIndex, getNodeName: (node: number) => string): readonly CallRecord[] {
   return [...trace.calls.values()].map((events) => {
     const { event } = events.called;
@@ -51,14 +54,15 @@ function toOutcome(reply: MessageBody | undefined): ClientOperation['outcome'] {
 export type OperationFields = Pick<ClientOperation, 'f' | 'key' | 'input' | 'output'>;
 
 /**
- * Converts calls to operations that a model can check; `line` is the position of the call in the list, from 1.
- * @param toFields returns the fields of a call; undefined if the model ignores it
+ * Converts calls to operations for the checkers in `models/`. Each operation's `line` is the call's 1-based
+ * index.
+ * @param toFields returns the workload-specific fields of a call, or undefined to skip the call
  */
 export function toOperations(
   calls: readonly CallRecord[],
   toFields: (call: CallRecord) => OperationFields | undefined,
 ): readonly ClientOperation[] {
-  // For each client, the number of requests with an unknown result. After each, the client continues as a new process, as in Jepsen.
+  // As in Jepsen, a client continues as a new process after each request with an unknown outcome.
   const unknownResultCounts = new Map<number, number>();
   return calls.flatMap((call, index) => {
     const { events, outcome } = call;
@@ -82,7 +86,7 @@ export function toOperations(
   });
 }
 
-/** The proof of a violation by the requests and replies of these calls, in order. */
+/** Creates a witness (the evidence for a violation) from the request and reply events of these calls. */
 export function createCallWitness(
   kind: string,
   why: string,
@@ -96,7 +100,7 @@ export function createCallWitness(
   return { kind, why, events: events.sort((a, b) => a.position - b.position).map(({ event }) => event) };
 }
 
-/** When the call was sent, for messages. */
+/** Formats the time at which the call was sent, for error messages. */
 export function formatTime({ events }: CallRecord): string {
   return `tick ${events.called.event.tick}`;
 }

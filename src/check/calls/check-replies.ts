@@ -1,44 +1,44 @@
-/** Checks of Maelstrom programs that need only their replies: the shape of each, echoes, and unique identifiers. */
+/**
+ * Checks for Maelstrom workloads that look at replies alone: reply format, echo contents, and ID uniqueness.
+ */
 import type { Json } from '../../lib/json.ts';
 import { canonicalText, isList } from '../../lib/json.ts';
 import type { TraceWitness } from '../trace/witness.ts';
 import type { CallRecord } from './call-history.ts';
 import { createCallWitness, formatTime } from './call-history.ts';
 
-/** The type that a field of a reply must have. */
+/** The required type of a reply field. */
 type FieldType = { readonly description: string; readonly matches: (value: Json | undefined) => boolean };
 
-const anything: FieldType = { description: 'any value', matches: (value) => value !== undefined };
-const integer: FieldType = { description: 'a whole number', matches: (value) => Number.isInteger(value) };
-const list: FieldType = { description: 'a list', matches: (value) => value !== undefined && isList(value) };
-const map: FieldType = {
+const ANY_VALUE: FieldType = { description: 'any value', matches: (value) => value !== undefined };
+const INTEGER: FieldType = { description: 'a whole number', matches: (value) => Number.isInteger(value) };
+const LIST: FieldType = { description: 'a list', matches: (value) => value !== undefined && isList(value) };
+const OBJECT: FieldType = {
   description: 'an object',
   matches: (value) => typeof value === 'object' && value !== null && !isList(value),
 };
 
-/**
- * The fields of a reply besides its type, by the type of the request. Source: `defrpc` in maelstrom/workload.
- */
+/** The required reply fields for each request type. Source: `defrpc` in maelstrom/workload. */
 const REPLY_FIELDS: Readonly<Record<string, Readonly<Record<string, FieldType>>>> = {
-  echo: { echo: anything },
-  generate: { id: anything },
-  send: { offset: integer },
-  poll: { msgs: map },
-  list_committed_offsets: { offsets: map },
-  txn: { txn: list },
+  echo: { echo: ANY_VALUE },
+  generate: { id: ANY_VALUE },
+  send: { offset: INTEGER },
+  poll: { msgs: OBJECT },
+  list_committed_offsets: { offsets: OBJECT },
+  txn: { txn: LIST },
 };
 
 /** The shape of a reply to `read`, which depends on the workload. */
 export type ReadReplyShape = 'messages' | 'value' | 'number' | 'list';
 
 const READ_REPLY_FIELDS: Readonly<Record<ReadReplyShape, Readonly<Record<string, FieldType>>>> = {
-  messages: { messages: list },
-  value: { value: anything },
-  number: { value: integer },
-  list: { value: list },
+  messages: { messages: LIST },
+  value: { value: ANY_VALUE },
+  number: { value: INTEGER },
+  list: { value: LIST },
 };
 
-/** Finds the first reply that the protocol of Maelstrom does not allow. */
+/** Returns a witness for the first reply that has the wrong type or lacks a required field. */
 export function findMalformedReply(
   calls: readonly CallRecord[],
   readShape: ReadReplyShape = 'value',
@@ -62,20 +62,20 @@ export function findMalformedReply(
   return undefined;
 }
 
-/** A reply must have the content of its request. */
+/** Checks the `echo` workload: each reply must repeat the payload of its request. */
 export function findWrongEcho(calls: readonly CallRecord[]): TraceWitness | undefined {
   const wrongCall = calls.find(
     ({ request, reply }) =>
       reply !== undefined && canonicalText(request['echo'] ?? null) !== canonicalText(reply['echo'] ?? null),
   );
   if (wrongCall === undefined) return undefined;
-  const sent = JSON.stringify(wrongCall.request['echo']);
-  const returned = JSON.stringify(wrongCall.reply?.['echo']);
-  const why = `${wrongCall.node} was sent ${sent} at ${formatTime(wrongCall)}, and replied ${returned}`;
+  const sentText = JSON.stringify(wrongCall.request['echo']);
+  const replyText = JSON.stringify(wrongCall.reply?.['echo']);
+  const why = `${wrongCall.node} was sent ${sentText} at ${formatTime(wrongCall)}, and replied ${replyText}`;
   return createCallWitness('wrong echo', why, [wrongCall]);
 }
 
-/** No two requests may get the same identifier. */
+/** Checks the `unique-ids` workload: no two requests may get the same ID. */
 export function findRepeatedId(calls: readonly CallRecord[]): TraceWitness | undefined {
   const callsById = new Map<string, CallRecord>();
   for (const call of calls) {

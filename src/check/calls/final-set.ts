@@ -5,33 +5,39 @@ import type { TraceWitness } from '../trace/witness.ts';
 import type { CallRecord } from './call-history.ts';
 import { createCallWitness, formatTime } from './call-history.ts';
 
-/** The names of the fields that contain elements; they depend on the workload. */
+/** The message fields that carry set elements, which differ between workloads. */
 export interface SetFields {
-  /** In a request that adds an element. */
-  readonly added: 'message' | 'element';
-  /** In the reply to a read. */
-  readonly listed: 'messages' | 'value';
+  /** The field of an add request that holds the element. */
+  readonly requestField: 'message' | 'element';
+  /** The field of a read reply that holds the list of elements. */
+  readonly replyField: 'messages' | 'value';
+}
+
+interface FinalRead {
+  readonly call: CallRecord;
+  readonly elements: ReadonlySet<string>;
 }
 
 /**
- * Every element that was acknowledged, or seen at any node, must be at every node in the end. Jepsen's
- * `set-full`, which Maelstrom uses, only requires it in the last read, from whichever node.
+ * Checks Maelstrom's `broadcast` and `g-set` workloads. Reads must not contain duplicates or elements that
+ * were never sent, and every element that was acknowledged or read must appear in every node's final read.
+ * This is stricter than Maelstrom's own checker, `set-full`, which looks only at the last read.
  */
 export function findSetAnomaly(
   calls: readonly CallRecord[],
-  { added, listed }: SetFields,
+  { requestField, replyField }: SetFields,
 ): TraceWitness | undefined {
   const adds = new Map<string, CallRecord>();
   for (const call of calls) {
-    const element = call.request[added];
+    const element = call.request[requestField];
     if (element !== undefined) adds.set(canonicalText(element), call);
   }
-  /** Elements that are certainly in the set, with the call that showed it. */
+  // Elements that are definitely in the set, each with the call that proves it.
   const provenBy = new Map<string, CallRecord>();
   for (const [element, add] of adds) if (add.outcome === 'ok') provenBy.set(element, add);
-  const finalReads: { readonly call: CallRecord; readonly elements: ReadonlySet<string> }[] = [];
+  const finalReads: FinalRead[] = [];
   for (const call of calls) {
-    const list = call.request['type'] === 'read' ? call.reply?.[listed] : undefined;
+    const list = call.request['type'] === 'read' ? call.reply?.[replyField] : undefined;
     if (list === undefined) continue;
     const elements = new Set<string>();
     for (const value of list as readonly Json[]) {
@@ -52,26 +58,30 @@ export function findSetAnomaly(
   return findLostElement(finalReads, provenBy, adds);
 }
 
-/** An element that was in the set, but is missing in the final read of a node. */
+/** Finds an element that was in the set but is missing from some node's final read. */
 function findLostElement(
-  finalReads: readonly { readonly call: CallRecord; readonly elements: ReadonlySet<string> }[],
+  finalReads: readonly FinalRead[],
   provenBy: ReadonlyMap<string, CallRecord>,
   adds: ReadonlyMap<string, CallRecord>,
 ): TraceWitness | undefined {
-  const lost = [...provenBy.keys()]
+  const lostElements = [...provenBy.keys()]
     .map((element) => ({
       element,
-      readsWithoutIt: finalReads.filter(({ elements }) => !elements.has(element)).map(({ call }) => call),
+      readsMissingElement: finalReads
+        .filter(({ elements }) => !elements.has(element))
+        .map(({ call }) => call),
     }))
-    .filter(({ readsWithoutIt }) => readsWithoutIt.length > 0);
-  const [example] = lost;
-  const [read] = example?.readsWithoutIt ?? [];
+    .filter(({ readsMissingElement }) => readsMissingElement.length > 0);
+  const [example] = lostElements;
+  const [read] = example?.readsMissingElement ?? [];
   if (example === undefined || read === undefined) return undefined;
-  const { element, readsWithoutIt } = example;
+  const { element, readsMissingElement } = example;
   const add = adds.get(element);
-  const nodes = [...new Set(readsWithoutIt.map(({ node }) => node))].join(', ');
+  const nodes = [...new Set(readsMissingElement.map(({ node }) => node))].join(', ');
   const otherElements =
-    lost.length === 1 ? '' : `; ${count(lost.length, 'element')} of ${provenBy.size} are lost so`;
+    lostElements.length === 1
+      ? ''
+      : `; ${count(lostElements.length, 'element')} of ${provenBy.size} are lost so`;
   const why = `${element}, sent to ${add?.node} at ${add === undefined ? '?' : formatTime(add)}, is missing at ${nodes} in the end${otherElements}`;
   const proof = provenBy.get(element);
   return createCallWitness('lost', why, proof === add ? [add, read] : [add, proof, read]);

@@ -2,45 +2,49 @@ import type { TraceWitness } from '../trace/witness.ts';
 import type { CallRecord } from './call-history.ts';
 import { createCallWitness, formatTime } from './call-history.ts';
 
-/** With more possible sums than these, any number between the smallest and the largest is accepted. */
+/** Limit on enumerated sums. Beyond it, the check accepts any value between the minimum and the maximum. */
 const MAX_SUMS = 100_000;
 
 /**
- * In the end every node must have the sum of all additions, whatever happened to requests with unknown results.
+ * Checks Maelstrom's counter workloads: each node's final read must equal the sum of all acknowledged adds,
+ * plus any subset of the adds with an unknown outcome.
  * Source: `checker` in maelstrom/workload/pn_counter.clj.
  */
 export function findWrongSum(calls: readonly CallRecord[]): TraceWitness | undefined {
   const adds = calls.filter(({ request }) => request['type'] === 'add');
-  const getDelta = ({ request }: CallRecord) => Number(request['delta']);
-  const certainSum = adds
+  const acknowledgedSum = adds
     .filter(({ outcome }) => outcome === 'ok')
     .reduce((sum, add) => sum + getDelta(add), 0);
   const unknownDeltas = adds.filter(({ outcome }) => outcome === 'unknown').map(getDelta);
-  const min = unknownDeltas.reduce((sum, delta) => sum + Math.min(delta, 0), certainSum);
-  const max = unknownDeltas.reduce((sum, delta) => sum + Math.max(delta, 0), certainSum);
-  const sums = listPossibleSums(certainSum, unknownDeltas);
+  const minSum = unknownDeltas.reduce((sum, delta) => sum + Math.min(delta, 0), acknowledgedSum);
+  const maxSum = unknownDeltas.reduce((sum, delta) => sum + Math.max(delta, 0), acknowledgedSum);
+  const sums = listPossibleSums(acknowledgedSum, unknownDeltas);
   const isPossible = (value: number): boolean =>
-    sums === undefined ? value >= min && value <= max : sums.has(value);
+    sums === undefined ? value >= minSum && value <= maxSum : sums.has(value);
   const wrongRead = calls.find(
     ({ isFinal, request, reply }) =>
       isFinal && request['type'] === 'read' && reply !== undefined && !isPossible(Number(reply['value'])),
   );
   if (wrongRead === undefined) return undefined;
   const value = Number(wrongRead.reply?.['value']);
-  const expected = min === max ? `${certainSum}` : `${min} to ${max}, by what may have been added`;
+  const expected =
+    minSum === maxSum ? `${acknowledgedSum}` : `${minSum} to ${maxSum}, by what may have been added`;
   const why = `${wrongRead.node} counts ${value} in the end (${formatTime(wrongRead)}); expected ${expected}`;
   return createCallWitness('wrong sum', why, [
-    ...findExplainingAdd(adds, value - certainSum, getDelta),
+    ...findExplainingAdd(adds, value - acknowledgedSum),
     wrongRead,
   ]);
 }
 
-/** All sums that are possible with any of the unknown additions; undefined if there are more than `MAX_SUMS`. */
+/**
+ * Returns `acknowledgedSum` plus each subset sum of `unknownDeltas`, or undefined if there are more than
+ * `MAX_SUMS`.
+ */
 function listPossibleSums(
-  certainSum: number,
+  acknowledgedSum: number,
   unknownDeltas: readonly number[],
 ): ReadonlySet<number> | undefined {
-  const sums = new Set([certainSum]);
+  const sums = new Set([acknowledgedSum]);
   for (const delta of unknownDeltas) {
     for (const sum of [...sums]) sums.add(sum + delta);
     if (sums.size > MAX_SUMS) return undefined;
@@ -48,13 +52,15 @@ function listPossibleSums(
   return sums;
 }
 
-/** An addition that explains the difference by itself, if there is one: it was lost (−delta) or applied twice (+delta). */
-function findExplainingAdd(
-  adds: readonly CallRecord[],
-  difference: number,
-  getDelta: (add: CallRecord) => number,
-): readonly CallRecord[] {
+/**
+ * Returns an add that would explain the difference if it was lost or applied twice, as a list of zero or one.
+ */
+function findExplainingAdd(adds: readonly CallRecord[], difference: number): readonly CallRecord[] {
   return adds
     .filter((add) => getDelta(add) !== 0 && Math.abs(getDelta(add)) === Math.abs(difference))
     .slice(0, 1);
+}
+
+function getDelta({ request }: CallRecord): number {
+  return Number(request['delta']);
 }

@@ -16,32 +16,36 @@ import { findSetAnomaly } from './final-set.ts';
 import { findWrongSum } from './final-sum.ts';
 import { findLogAnomaly } from './kafka.ts';
 
-/** Enough for about a second, and 64 MiB. Small, since a sweep checks thousands of runs. */
+/** About a second of search and 64 MiB. Kept small because a sweep checks thousands of runs. */
 const BUDGET: Budget = { steps: 20_000_000, words: 1 << 24 };
 
-/** Checks a workload of Maelstrom. */
+/** Checks the calls of one Maelstrom workload. */
 type WorkloadChecker = (calls: readonly CallRecord[], isolation: IsolationLevel) => Verdict<TraceWitness>;
 
 const WORKLOAD_CHECKERS = {
   echo: createChecker(findWrongEcho),
   'unique-ids': createChecker(findRepeatedId),
   broadcast: createFinalChecker(
-    (calls) => findSetAnomaly(calls, { added: 'message', listed: 'messages' }),
+    (calls) => findSetAnomaly(calls, { requestField: 'message', replyField: 'messages' }),
     'messages',
   ),
   'g-set': createFinalChecker(
-    (calls) => findSetAnomaly(calls, { added: 'element', listed: 'value' }),
+    (calls) => findSetAnomaly(calls, { requestField: 'element', replyField: 'value' }),
     'list',
   ),
   'g-counter': createFinalChecker(findWrongSum, 'number'),
   'pn-counter': createFinalChecker(findWrongSum, 'number'),
   kafka: createChecker(findLogAnomaly),
-  'lin-kv': (calls) => checkByModel(calls, 'cas-register', readRegister, {}),
-  'txn-list-append': (calls, isolation) => checkByModel(calls, 'list-append', readTransaction, { isolation }),
-  'txn-rw-register': (calls, isolation) => checkByModel(calls, 'rw-register', readTransaction, { isolation }),
+  'lin-kv': (calls) => checkByModel(calls, 'cas-register', toRegisterOperation, {}),
+  'txn-list-append': (calls, isolation) => checkByModel(calls, 'list-append', toTransaction, { isolation }),
+  'txn-rw-register': (calls, isolation) => checkByModel(calls, 'rw-register', toTransaction, { isolation }),
 } as const satisfies Readonly<Record<string, WorkloadChecker>>;
 
-/** Checks the replies of programs to clients. @param isolation claimed isolation level of transactions */
+/**
+ * Entry point for checking a program that speaks the Maelstrom protocol: runs the named workload's checker on
+ * the client requests and replies of one run.
+ * @param isolation the level to check transactional workloads against
+ */
 export function judgeWorkload(
   workload: keyof typeof WORKLOAD_CHECKERS,
   calls: readonly CallRecord[],
@@ -57,7 +61,7 @@ export function judgeWorkload(
 
 type FindAnomaly = (calls: readonly CallRecord[]) => TraceWitness | undefined;
 
-/** A checker that reports malformed replies, and then the anomaly that `findAnomaly` returns. */
+/** Creates a checker that first validates the format of replies and then calls `findAnomaly`. */
 function createChecker(findAnomaly: FindAnomaly, readShape?: ReadReplyShape): WorkloadChecker {
   return (calls) => {
     const witness = findMalformedReply(calls, readShape) ?? findAnomaly(calls);
@@ -65,7 +69,10 @@ function createChecker(findAnomaly: FindAnomaly, readShape?: ReadReplyShape): Wo
   };
 }
 
-/** For workloads whose data may reach nodes late: undecided without a reply to a final read. */
+/**
+ * Like `createChecker`, for eventually consistent workloads: without a successful final read, a pass becomes
+ * undecided.
+ */
 function createFinalChecker(findAnomaly: FindAnomaly, readShape: ReadReplyShape): WorkloadChecker {
   const judge = createChecker(findAnomaly, readShape);
   return (calls, isolation) => {
@@ -77,6 +84,7 @@ function createFinalChecker(findAnomaly: FindAnomaly, readShape: ReadReplyShape)
   };
 }
 
+/** Checks the calls with one of the history models in `models/`. */
 function checkByModel(
   calls: readonly CallRecord[],
   model: ModelName,
@@ -93,18 +101,18 @@ function checkByModel(
       createCallWitness(
         anomaly,
         why,
-        // `toOperations` stores the position of the call, counted from 1, as the line.
+        // `toOperations` sets `line` to the call's 1-based index.
         operations.map(({ line }) => calls[line - 1]),
       ),
     );
   } catch (error) {
-    // A value with a wrong shape can only come from a program.
+    // Our clients send well-formed requests, so a malformed value must come from the program.
     if (!(error instanceof HistoryError)) throw error;
     return broken(createCallWitness('malformed reply', error.problem, [calls[error.line - 1]]));
   }
 }
 
-function readRegister({ request, reply }: CallRecord): OperationFields | undefined {
+function toRegisterOperation({ request, reply }: CallRecord): OperationFields | undefined {
   const { type, from = null, to = null } = request;
   const key = JSON.stringify(request['key'] ?? null);
   if (type === 'read') return { f: 'read', key, ...toOutput(reply?.['value']) };
@@ -112,7 +120,7 @@ function readRegister({ request, reply }: CallRecord): OperationFields | undefin
   return type === 'cas' ? { f: 'cas', key, input: [from, to] } : undefined;
 }
 
-function readTransaction({ request, reply }: CallRecord): OperationFields | undefined {
+function toTransaction({ request, reply }: CallRecord): OperationFields | undefined {
   return { f: 'txn', input: request['txn'] ?? null, ...toOutput(reply?.['txn']) };
 }
 

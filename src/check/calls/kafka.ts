@@ -11,9 +11,9 @@ interface LoggedMessage {
 }
 
 /**
- * Checks a Kafka-style log. Offsets and messages must map one to one, since the workload sends each message only
- * once. A poll must return messages in order, starting at the requested offset, without skipping any known
- * message.
+ * Checks Maelstrom's `kafka` workload. Offsets and messages must map one to one, since each message is sent
+ * only once. A poll must return messages in order, starting at the requested offset, without skipping any
+ * known message.
  * Source: jepsen/tests/kafka.clj.
  */
 export function findLogAnomaly(calls: readonly CallRecord[]): TraceWitness | undefined {
@@ -61,6 +61,7 @@ export function findLogAnomaly(calls: readonly CallRecord[]): TraceWitness | und
   return findWrongPoll(calls, logs);
 }
 
+/** The part of a poll's reply that concerns one log. */
 interface Poll {
   readonly log: string;
   /** The first requested offset. */
@@ -115,7 +116,7 @@ function findDecreasingOffset(call: CallRecord, { log, from, messages }: Poll): 
   return undefined;
 }
 
-/** Finds a message that a poll left out. @param loggedMessages in order of their offsets */
+/** Finds a known message that a poll skipped over. `loggedMessages` must be sorted by offset. */
 function findSkippedMessage(
   call: CallRecord,
   { log, from, messages }: Poll,
@@ -123,12 +124,12 @@ function findSkippedMessage(
 ): TraceWitness | undefined {
   let nextOffset = from;
   for (const [offset] of messages) {
-    const skipped =
+    const skippedEntry =
       offset > nextOffset
         ? loggedMessages.find(([loggedOffset]) => loggedOffset >= nextOffset && loggedOffset < offset)
         : undefined;
-    if (skipped !== undefined) {
-      const [skippedOffset, { message, observedIn }] = skipped;
+    if (skippedEntry !== undefined) {
+      const [skippedOffset, { message, observedIn }] = skippedEntry;
       const explanation = `${formatPollContext(call, log)}: offset ${offset} came, and not ${skippedOffset}, which has ${message}`;
       return createCallWitness('lost write', explanation, [observedIn, call]);
     }

@@ -1,27 +1,34 @@
-/** Statistics of the requests to Maelstrom programs: outcomes, latencies, and how long data takes to spread. */
+/**
+ * Computes statistics over the client requests of a Maelstrom workload: outcomes, latency, and propagation
+ * delay.
+ */
 import type { Json } from '../../lib/json.ts';
 import { canonicalText } from '../../lib/json.ts';
 import { addToList } from '../collections.ts';
 import type { CallRecord } from './call-history.ts';
 
-/** Number, quantiles and maximum of some durations, in ticks. */
+/** The distribution of a set of durations, in ticks. */
 export interface Quantiles {
   readonly count: number;
   readonly median: number;
   readonly p95: number;
   readonly p99: number;
+  /** The maximum. */
   readonly most: number;
 }
 
-/** Latencies of clients, and the time until data is visible at all nodes. */
+/** Request counts by outcome, and timing statistics. */
 export interface CallMeasures {
   readonly requests: number;
   readonly ok: number;
   readonly failed: number;
   readonly unknown: number;
-  /** Time from a request to its reply, by type of request. */
+  /** Time from request to successful reply, by request type. */
   readonly latency: ReadonlyMap<string, Quantiles>;
-  /** Time from when an element was certainly added to the last read without it; for sets and broadcast. */
+  /**
+   * For set and broadcast workloads: the time from an add's acknowledgment to the last read that missed its
+   * element.
+   */
   readonly visible: Quantiles | undefined;
 }
 
@@ -46,7 +53,8 @@ export function measureCalls(calls: readonly CallRecord[]): CallMeasures {
 }
 
 /**
- * Measures the time until an element is visible at all nodes.
+ * Measures how long each added element takes to become visible on all nodes. Returns undefined for other
+ * workloads.
  * Source: the stable latencies of `set-full` in jepsen/checker.clj.
  */
 function measureVisibility(calls: readonly CallRecord[]): Quantiles | undefined {
@@ -58,25 +66,28 @@ function measureVisibility(calls: readonly CallRecord[]): Quantiles | undefined 
     const element = request['message'] ?? request['element'];
     const list = reply['messages'] ?? reply['value'];
     if (element !== undefined) {
-      const name = canonicalText(element);
-      const number = elementNumbers.get(name) ?? elementNumbers.size;
-      elementNumbers.set(name, number);
-      addedAt[number] = events.returned.event.tick;
+      const elementText = canonicalText(element);
+      const elementNumber = elementNumbers.get(elementText) ?? elementNumbers.size;
+      elementNumbers.set(elementText, elementNumber);
+      addedAt[elementNumber] = events.returned.event.tick;
     } else if (Array.isArray(list)) reads.push({ tick: events.called.event.tick, list });
   }
   if (elementNumbers.size === 0 || reads.length === 0) return undefined;
-  // By number of the element: the last read that has it, and the tick at which the last read without it was sent.
+  // By element number: the index of the last read that had the element, and the tick of the last read that
+  // lacked it.
   const lastSeenIn = new Int32Array(elementNumbers.size).fill(-1);
-  const absentAt = new Float64Array(elementNumbers.size).fill(Number.NEGATIVE_INFINITY);
+  const lastMissingAt = new Float64Array(elementNumbers.size).fill(Number.NEGATIVE_INFINITY);
   for (const [readIndex, { tick, list }] of reads.entries()) {
     for (const element of list) {
-      const number = elementNumbers.get(canonicalText(element));
-      if (number !== undefined) lastSeenIn[number] = readIndex;
+      const elementNumber = elementNumbers.get(canonicalText(element));
+      if (elementNumber !== undefined) lastSeenIn[elementNumber] = readIndex;
     }
-    for (let number = 0; number < lastSeenIn.length; number++)
-      if (lastSeenIn[number] !== readIndex) absentAt[number] = tick;
+    for (let elementNumber = 0; elementNumber < lastSeenIn.length; elementNumber++)
+      if (lastSeenIn[elementNumber] !== readIndex) lastMissingAt[elementNumber] = tick;
   }
-  return computeQuantiles(addedAt.map((tick, number) => Math.max(0, (absentAt[number] ?? 0) - tick)));
+  return computeQuantiles(
+    addedAt.map((tick, elementNumber) => Math.max(0, (lastMissingAt[elementNumber] ?? 0) - tick)),
+  );
 }
 
 function computeQuantiles(values: readonly number[]): Quantiles {

@@ -1,4 +1,6 @@
-/** The consistency models of registers, and the check of a history against one of them. */
+/**
+ * Lists the register consistency models that a scenario can claim, and checks a history against one of them.
+ */
 import type { Json } from '../../lib/json.ts';
 import type { History } from '../history/history.ts';
 import { partitionByKey } from '../history/partition.ts';
@@ -17,7 +19,8 @@ import { checkRegular } from './regular.ts';
 import { checkSession } from './session.ts';
 
 /**
- * The consistency models from strong to weak, spelt as in scenarios. `regular` and `k-atomic` do not imply each other.
+ * The consistency models from strongest to weakest, spelled as in scenarios. `regular` and `k-atomic` are
+ * incomparable.
  */
 export const CONSISTENCY_MODELS = [
   'linearizable',
@@ -31,7 +34,7 @@ export const CONSISTENCY_MODELS = [
 
 export type ConsistencyModel = (typeof CONSISTENCY_MODELS)[number];
 
-/** A model with a check of its own, which is all but the conjunction of two others. */
+/** A model that `checkModel` accepts: any except the combination of the two session guarantees. */
 export type SingleModel = Exclude<ConsistencyModel, 'monotonic reads and read your writes'>;
 
 export const SINGLE_MODELS = CONSISTENCY_MODELS.filter(
@@ -39,19 +42,22 @@ export const SINGLE_MODELS = CONSISTENCY_MODELS.filter(
 );
 
 export interface ModelCheckOptions {
-  /** Initial value of registers. Default `null`. */
+  /** Initial value of registers. Defaults to `null`. */
   readonly initial?: Json;
-  /** For `k-atomic`: how many of the latest values a read may return. Default 3. */
+  /** For `k-atomic`: how many of the latest values a read may return. Defaults to 3. */
   readonly k?: number;
   readonly budget?: Budget;
-  /** The same history with all operations of a client as one process. By default the history itself. */
+  /**
+   * The same history with exactly one process per client, for the session models. Defaults to the history
+   * itself.
+   */
   readonly sessions?: History;
 }
 
 /**
- * Checks a consistency model for every key. All except `linearizable` need registers whose values are all different; other
- * keys are `undecided`. Sessions allow a write to appear more than once before it is acknowledged, since its
- * coordinator may repeat it.
+ * Checks every key against a consistency model. All models except `linearizable` require registers with
+ * unique written values, and are `undecided` for other keys. The session models let a write appear more than
+ * once before it is acknowledged, because the coordinating node may retry it.
  */
 export function checkModel(
   history: History,
@@ -63,7 +69,7 @@ export function checkModel(
     case 'linearizable':
       return checkLinearizable(history, { initial, budget });
     case 'k-atomic':
-      return checkAtomic(history, k, initial, budget);
+      return checkKAtomic(history, k, initial, budget);
     case 'regular':
       return checkByKey(history, initial, checkRegular);
     case 'monotonic reads':
@@ -109,7 +115,7 @@ function checkByKey(
   );
 }
 
-/** A key without reads after its last write is undecided; it is ignored if other keys have such reads. */
+/** Checks convergence of every key. Undecided keys are ignored as long as at least one key passes. */
 function checkConvergentKeys(history: History, initial: Json): Verdict<HistoryWitness> {
   const partition = partitionByKey(history);
   const verdicts = history.keys.map((_, key) => {
@@ -122,8 +128,11 @@ function checkConvergentKeys(history: History, initial: Json): Verdict<HistoryWi
   return merged.kind === 'undecided' && verdicts.some(({ kind }) => kind === 'holds') ? holds : merged;
 }
 
-/** Tries zones before the search: they are fast, and a linearizable key is k-atomic for every k. */
-function checkAtomic(history: History, k: number, initial: Json, budget: Budget): Verdict<HistoryWitness> {
+/**
+ * Checks k-atomicity. Tries the fast linearizability check first, since a linearizable key is k-atomic for
+ * every k.
+ */
+function checkKAtomic(history: History, k: number, initial: Json, budget: Budget): Verdict<HistoryWitness> {
   const partition = partitionByKey(history);
   const initialOfRegister = history.family === 'store' ? undefined : initial;
   const zones = new ZoneChecker(history, partition, findInitialValue(history, initialOfRegister));

@@ -1,6 +1,6 @@
 /**
- * Finds the strongest consistency model that each key satisfies, which shows how far a history is from
- * linearizable.
+ * Finds the strongest consistency model that each key satisfies. Reports use this to show how far a failed
+ * history is from linearizable.
  */
 import type { Json } from '../../lib/json.ts';
 import type { History } from '../history/history.ts';
@@ -28,16 +28,16 @@ export interface KeyConsistency {
 }
 
 export interface ConsistencyOptions {
-  /** The value of a key before its first write. Default: null. */
+  /** The value of a key before its first write. Defaults to `null`. */
   readonly initial?: Json;
-  /** The largest k to try for k-atomicity. The default is 3, because the search time grows steeply with k. */
+  /** The largest k to try for k-atomicity. Defaults to 3, because search time grows steeply with k. */
   readonly maxK?: number;
   readonly budget?: Budget;
 }
 
 /**
- * The models that each key satisfies, in the order of `History.keys`; `undefined` for a key that `buildKeyHistory`
- * does not support.
+ * Returns one result per entry of `history.keys`. The result is undefined for a key that is not a register
+ * with unique written values.
  */
 export function findConsistencyByKey(
   history: History,
@@ -91,9 +91,9 @@ export type Atomicity =
   | { readonly kind: 'undecided'; readonly reason: string };
 
 /**
- * Finds the smallest k from `min` to `max` for which the key is k-atomic: in some order that respects real time,
- * every read returns one of the k latest values. Each k is a search that gets the full budget. A fast algorithm
- * exists for k = 2 (Golab, Li and Shah, 2011), but none is known for larger k.
+ * Finds the smallest k from `min` to `max` for which the key is k-atomic: in some order that respects real
+ * time, every read returns one of the k latest values. Each k is a search that gets the full budget. A fast
+ * algorithm exists for k = 2 (Golab, Li and Shah, 2011), but none is known for larger k.
  */
 export function findSmallestK(history: KeyHistory, min: number, max: number, budget: Budget): Atomicity {
   const subHistory = removeUnreadWrites(createSubHistory(history.operations, history.ids));

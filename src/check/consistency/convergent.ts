@@ -5,10 +5,10 @@ import type { KeyHistory } from './key-history.ts';
 import { getCall, getReturn, INITIAL } from './key-history.ts';
 
 /**
- * Checks whether all processes read the same value after the last write. Compares the last read of each process, among
- * reads that were called at event `quietFrom` or later. By default that is when all writes had been called, and those
- * with a result had returned. A write without a result may take effect at any time after its call: if a later read
- * returns its value and an earlier one does not, the verdict is undecided.
+ * Checks convergence of one key: once writes have stopped, every process's last read returns the same value.
+ * A write with an unknown outcome may take effect at any time, so the verdict is undecided if only such a
+ * write could explain a difference.
+ * @param quietFrom only reads called at or after this event index count
  */
 export function checkConvergent(
   history: KeyHistory,
@@ -20,21 +20,22 @@ export function checkConvergent(
   const reads = [...lastReads.values()].sort((a, b) => getCall(history, a) - getCall(history, b));
   if (reads.length < 2) return undecided('fewer than two processes read after the last write');
   const { observed } = history.operations;
-  const isPending = (read: number) => getReturn(history, history.writers.get(read) ?? INITIAL) === NO_RETURN;
-  const settledReads = reads.filter((read) => !isPending(read));
-  const pendingReads = reads.filter(isPending);
+  const sawPendingWrite = (read: number) =>
+    getReturn(history, history.writers.get(read) ?? INITIAL) === NO_RETURN;
+  const settledReads = reads.filter((read) => !sawPendingWrite(read));
+  const pendingReads = reads.filter(sawPendingWrite);
   const [firstSettled] = settledReads;
   const differentRead = settledReads.find((read) => observed[read] !== observed[firstSettled ?? read]);
   if (firstSettled !== undefined && differentRead !== undefined)
     return createDisagreement(history, [firstSettled, differentRead]);
-  // A value that was there is gone, though nothing was written meanwhile.
+  // A pending write may land late, but once it has been read, the older value must not come back.
   const latestRead = settledReads.at(-1);
-  const reverted =
+  const revertedRead =
     latestRead === undefined
       ? undefined
       : pendingReads.find((read) => getReturn(history, read) < getCall(history, latestRead));
-  if (latestRead !== undefined && reverted !== undefined)
-    return createDisagreement(history, [reverted, latestRead]);
+  if (latestRead !== undefined && revertedRead !== undefined)
+    return createDisagreement(history, [revertedRead, latestRead]);
   return reads.every((read) => observed[read] === observed[reads[0] ?? read])
     ? holds
     : undecided('a write without a result may have taken effect between the last reads');
@@ -46,7 +47,7 @@ function createDisagreement(history: KeyHistory, reads: readonly number[]): Verd
   );
 }
 
-/** The event at which all writes were called, and those with a result had returned. */
+/** Returns the index of the last call or return of any write. */
 function findEndOfWrites(history: KeyHistory): number {
   let endOfWrites = 0;
   for (const write of history.writes) {

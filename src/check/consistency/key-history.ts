@@ -9,28 +9,31 @@ import { findInitialValue } from '../specification/register.ts';
 import type { HistoryWitness } from '../verdict.ts';
 import { createHistoryWitness } from '../verdict.ts';
 
-/** Stands for the writer of the initial value. */
+/** Pseudo operation ID for the write of the initial value. */
 export const INITIAL = -1;
 
 /**
- * One key as a register whose values are all different: which write each read returned. Failed operations and
- * reads without a result are left out.
+ * The history of one key whose written values are unique, so that each read maps to one write. The input to
+ * the checkers for weak consistency models. All numbers are operation IDs unless noted.
  */
 export interface KeyHistory {
+  /** The full history, of all keys. */
   readonly operations: History;
-  /** Number of the initial value. */
+  /** The `ValueTable` number of the initial value. */
   readonly initial: number;
-  /** All operations of the key, ordered by their calls. */
+  /** All operations on the key, in call order. */
   readonly ids: Int32Array;
+  /** The writes that did not fail, in call order. */
   readonly writes: readonly number[];
+  /** The successful reads, in call order. */
   readonly reads: readonly number[];
-  /** For each read its write, or `INITIAL`, or `undefined` if no operation wrote the value. */
+  /** Maps each read to the write it saw: an ID, `INITIAL`, or undefined if the value was never written. */
   readonly writers: ReadonlyMap<number, number | undefined>;
 }
 
 /**
- * `undefined` if the key has operations other than reads and writes, or if a value is written twice or is also the initial
- * one.
+ * Builds the history of one key. Returns undefined if the key has operations other than reads and blind
+ * writes, or if a written value repeats another write or the initial value.
  */
 export function buildKeyHistory(
   operations: History,
@@ -61,24 +64,24 @@ export function buildKeyHistory(
   return { operations, initial: initialNumber, ids, writes, reads, writers };
 }
 
-/** Position of the call; -1 for the initial value. */
+/** Returns the event index of the call, or -1 for `INITIAL`. */
 export function getCall(history: KeyHistory, id: number): number {
   return id === INITIAL ? -1 : (history.operations.call[id] ?? 0);
 }
 
-/** Position of the return; `NO_RETURN` if the result is unknown, -1 for the initial value. */
+/** Returns the event index of the return, `NO_RETURN` if the outcome is unknown, or -1 for `INITIAL`. */
 export function getReturn(history: KeyHistory, id: number): number {
   return id === INITIAL ? -1 : (history.operations.return[id] ?? NO_RETURN);
 }
 
-/** The witness of a read of a value whose write had not been called, which violates every model. */
+/** Returns a witness if a read saw a value before any write of it was called. That violates every model. */
 export function findImpossibleRead(history: KeyHistory): HistoryWitness | undefined {
-  const impossible = history.reads.find((read) => {
+  const impossibleRead = history.reads.find((read) => {
     const writer = history.writers.get(read);
     return writer === undefined || getCall(history, writer) > getReturn(history, read);
   });
-  if (impossible === undefined) return undefined;
+  if (impossibleRead === undefined) return undefined;
   return createHistoryWitness(history.operations, 'a read of a value whose write had not been called', [
-    impossible,
+    impossibleRead,
   ]);
 }

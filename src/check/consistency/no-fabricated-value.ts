@@ -8,14 +8,15 @@ import type { HistoryWitness, Verdict } from '../verdict.ts';
 import { broken, createHistoryWitness, holds } from '../verdict.ts';
 
 /**
- * Every observed value must have been written to that key before, by an operation that did not fail, or be the
- * initial one. Texts of keys with appends are not checked, since they have many sources. `initial` is the
- * initial value of registers; keys of a store are missing at first.
+ * Checks that every observed value is either the initial value or was written to the same key by an operation
+ * that did not fail and was called before the observer returned. Skips strings on keys with appends, since
+ * they have no single writer.
+ * @param initial the initial value of registers; store keys start out missing
  */
 export function checkNoFabricatedValue(history: History, initial: Json = null): Verdict<HistoryWitness> {
   const { size, key, verb, observed, written, outcome, values, call } = history;
   const initialValueId = findInitialValue(history, history.family === 'store' ? undefined : initial);
-  // Maps a key and a value to one number, `key * valueIdLimit + value`, which is faster to look up than a text.
+  // Pack each (key, value) pair as `key * valueIdLimit + value`, which is a faster map key than a string.
   const valueIdLimit = values.size + 1;
   const firstWriteCalls = new Map<number, number>();
   const keysWithAppends = new Set<number>();

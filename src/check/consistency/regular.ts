@@ -5,9 +5,10 @@ import type { KeyHistory } from './key-history.ts';
 import { findImpossibleRead, getCall, getReturn, INITIAL } from './key-history.ts';
 
 /**
- * Checks a regular register: a read returns the value of a concurrent write, or of a write that no other completed write
- * followed before the read began. Reads need not agree with each other.
- * Source: Lamport 1986; for several writers, MWR1 of Shao, Welch, Pierce and Lee 2011.
+ * Checks that one key behaves as a regular register: each read returns either a concurrent write, or a write
+ * that had not definitely been overwritten when the read began. Unlike with linearizability, reads need not
+ * agree with each other.
+ * Source: Lamport 1986; for multiple writers, MWR1 in Shao, Welch, Pierce and Lee 2011.
  */
 export function checkRegular(history: KeyHistory): Verdict<HistoryWitness> {
   const impossibleRead = findImpossibleRead(history);
@@ -16,7 +17,7 @@ export function checkRegular(history: KeyHistory): Verdict<HistoryWitness> {
     .filter((write) => getReturn(history, write) !== NO_RETURN)
     .sort((a, b) => getReturn(history, a) - getReturn(history, b));
   let nextIndex = 0;
-  /** The latest called write among those that ended before the current read. */
+  // Among the writes that returned before the current read was called, the write with the latest call.
   let latestWrite = INITIAL;
   for (const read of history.reads) {
     for (

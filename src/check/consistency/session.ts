@@ -8,23 +8,23 @@ import { findImpossibleRead, getCall, getReturn } from './key-history.ts';
 import type { OrderEdge } from './version-order.ts';
 import { findCycle } from './version-order.ts';
 
-/** Guarantees to a process about the order of its own operations. */
+/** Which session guarantees to check. These constrain what a single client sees over time. */
 export interface SessionGuarantees {
-  /** A client never reads an older value after a newer one. */
+  /** A client never reads an older value after reading a newer value. */
   readonly monotonicReads: boolean;
-  /** A client never reads an older value than one that it has written. */
+  /** A client never reads a value older than its own last write. */
   readonly readYourWrites: boolean;
   /**
-   * `once`: a write has a single position among all others. `until-acknowledged`: a coordinator may repeat it
-   * above a concurrent write, so before it is acknowledged its value may appear, disappear and appear again;
-   * only later reads count.
+   * `once`: each write takes effect exactly once. `until-acknowledged`: a retried write may appear, be
+   * overwritten and reappear until it is acknowledged, so reads called before the acknowledgment are ignored.
    */
   readonly writesAppear: 'once' | 'until-acknowledged';
 }
 
 /**
- * Whether there is an order of all writes, consistent with real time, in which no process observes an older value after
- * a newer one. Terry et al., Session guarantees for weakly consistent replicated data, PDIS 1994, for one key.
+ * Checks session guarantees for one key: there must be an order of the writes, consistent with real time, in
+ * which no process goes back to an older value.
+ * Source: Terry et al., Session guarantees for weakly consistent replicated data, PDIS 1994.
  */
 export function checkSession(history: KeyHistory, guarantees: SessionGuarantees): Verdict<HistoryWitness> {
   const impossibleRead = findImpossibleRead(history);
@@ -40,16 +40,16 @@ export function checkSession(history: KeyHistory, guarantees: SessionGuarantees)
   );
 }
 
-/** A write that a process knows of. */
+/** A write that a process has made or read. */
 interface KnownWrite {
   readonly write: number;
-  /** The operation by which the process knows the value. */
-  readonly by: number;
+  /** The operation through which the process learned of the write. */
+  readonly learnedFrom: number;
 }
 
 /**
- * Edges from the last value that a process knows to the next one that it reads. Its reads do not restrict its
- * next write: that would be a third guarantee.
+ * Returns the ordering constraints that the guarantees imply: each read's write must not precede the write
+ * that the same process last read or made. Writes-follow-reads is not checked.
  */
 function findSessionEdges(history: KeyHistory, guarantees: SessionGuarantees): readonly OrderEdge[] {
   const { process, verb, outcome } = history.operations;
@@ -60,7 +60,7 @@ function findSessionEdges(history: KeyHistory, guarantees: SessionGuarantees): r
     const client = must(process[id], 'process');
     if (outcome[id] !== outcomeCode.ok) continue;
     if (!isReadOnly(verb[id] ?? 0)) {
-      lastWrite.set(client, { write: id, by: id });
+      lastWrite.set(client, { write: id, learnedFrom: id });
       continue;
     }
     const writer = must(history.writers.get(id), 'write of a possible read');
@@ -68,7 +68,7 @@ function findSessionEdges(history: KeyHistory, guarantees: SessionGuarantees): r
       continue;
     if (guarantees.monotonicReads) addEdge(edges, lastRead.get(client), writer, id);
     if (guarantees.readYourWrites) addEdge(edges, lastWrite.get(client), writer, id);
-    lastRead.set(client, { write: writer, by: id });
+    lastRead.set(client, { write: writer, learnedFrom: id });
   }
   return edges;
 }
@@ -80,5 +80,5 @@ function addEdge(
   reader: number,
 ): void {
   if (knownWrite === undefined || knownWrite.write === write) return;
-  edges.push({ from: knownWrite.write, to: write, because: [knownWrite.by, reader] });
+  edges.push({ from: knownWrite.write, to: write, because: [knownWrite.learnedFrom, reader] });
 }

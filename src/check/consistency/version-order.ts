@@ -4,34 +4,34 @@ import { NO_RETURN } from '../history/history.ts';
 import type { KeyHistory } from './key-history.ts';
 import { getCall, getReturn, INITIAL } from './key-history.ts';
 
-/** The write `from` precedes the write `to` in the order of versions, because of these operations. */
+/** A constraint that write `from` precedes write `to`. `because` lists the operations that imply it. */
 export interface OrderEdge {
   readonly from: number;
   readonly to: number;
   readonly because: readonly number[];
 }
 
-/** Number of edges whose cycles are compared, to return a short one. */
+/** How many edges `findCycle` tries when looking for a short cycle. */
 const MAX_EDGES_TRIED = 64;
 
 /**
- * Finds a cycle of `edges` and the real-time order of the writes. It proves that no order of versions satisfies all of
- * them.
- * @returns the operations on the cycle, or `undefined` if there is none
+ * Looks for a cycle in `edges` combined with the real-time order of the writes. A cycle proves that no order
+ * of the writes satisfies all constraints. Used by `checkSession`.
+ * @returns the sorted IDs of the operations on a short cycle, or undefined if there is no cycle
  */
 export function findCycle(history: KeyHistory, edges: readonly OrderEdge[]): readonly number[] | undefined {
   const graph = new VersionGraph(history, edges);
   const remaining = graph.withoutSources();
   if (remaining.size === 0) return undefined;
-  // Some of the remaining nodes are on no cycle, but can only be reached from one.
+  // Some remaining nodes are only downstream of a cycle, so pick one edge that is definitely on a cycle.
   const cycle = graph.findAnyCycle(remaining);
-  const certainEdge = must(edges.find(isWithin(cycle)), 'an edge that contradicts real time');
-  const shortest = [certainEdge, ...edges.filter(isWithin(remaining)).slice(0, MAX_EDGES_TRIED)]
+  const cycleEdge = must(edges.find(isWithin(cycle)), 'an edge that contradicts real time');
+  const shortest = [cycleEdge, ...edges.filter(isWithin(remaining)).slice(0, MAX_EDGES_TRIED)]
     .flatMap((edge) => {
       const path = graph.findShortestPath(edge.to, edge.from);
       return path === undefined ? [] : [new Set([...path, edge.from, edge.to, ...edge.because])];
     })
-    .reduce((min, ids) => (ids.size < min.size ? ids : min));
+    .reduce((smallest, ids) => (ids.size < smallest.size ? ids : smallest));
   shortest.delete(INITIAL);
   return [...shortest].sort((a, b) => a - b);
 }
@@ -41,12 +41,13 @@ function isWithin(nodes: ReadonlySet<number>): (edge: OrderEdge) => boolean {
 }
 
 /**
- * A graph of the writes, with a node for the return of each, which avoids a quadratic number of edges for real
- * time: a write leads to its return, a return to the next one, and the last return before a call to the write
- * called. Returns are numbered from -2 downwards.
+ * The precedence graph of writes. Real-time order would need O(n²) edges, so it is encoded with an extra node
+ * for each write's return. Each write points to its return, each return points to the next return, and the
+ * last return before a write's call points to that write.
  */
 class VersionGraph {
   readonly #successors = new Map<number, number[]>();
+  /** The operations behind each `OrderEdge`, keyed by `"from to"`. */
   readonly #because = new Map<string, readonly number[]>();
 
   constructor(history: KeyHistory, edges: readonly OrderEdge[]) {
@@ -75,27 +76,30 @@ class VersionGraph {
     }
   }
 
-  /** The nodes that remain after repeatedly removing those without predecessors. */
+  /**
+   * Repeatedly removes nodes without predecessors (Kahn's algorithm). The result is empty if the graph is
+   * acyclic.
+   */
   withoutSources(): ReadonlySet<number> {
     const remaining = new Set(this.#successors.keys());
-    const predecessors = new Map<number, number>();
+    const inDegrees = new Map<number, number>();
     for (const to of [...this.#successors.values()].flat()) {
       remaining.add(to);
-      predecessors.set(to, (predecessors.get(to) ?? 0) + 1);
+      inDegrees.set(to, (inDegrees.get(to) ?? 0) + 1);
     }
-    const sources = [...remaining].filter((node) => !predecessors.has(node));
+    const sources = [...remaining].filter((node) => !inDegrees.has(node));
     for (let node = sources.pop(); node !== undefined; node = sources.pop()) {
       remaining.delete(node);
       for (const to of this.#successors.get(node) ?? []) {
-        const count = must(predecessors.get(to), 'edges into a node') - 1;
-        predecessors.set(to, count);
+        const count = must(inDegrees.get(to), 'edges into a node') - 1;
+        inDegrees.set(to, count);
         if (count === 0) sources.push(to);
       }
     }
     return remaining;
   }
 
-  /** The nodes of one cycle. @param nodes as returned by `withoutSources` */
+  /** Returns the nodes of some cycle. `nodes` must be a non-empty result of `withoutSources`. */
   findAnyCycle(nodes: ReadonlySet<number>): ReadonlySet<number> {
     const predecessor = new Map<number, number>();
     for (const from of nodes) for (const to of this.#successors.get(from) ?? []) predecessor.set(to, from);
@@ -103,15 +107,18 @@ class VersionGraph {
       const visited = new Set<number>();
       let node = start;
       for (; !visited.has(node); node = must(predecessor.get(node), 'predecessor')) visited.add(node);
-      return { seen: visited, node };
+      return { visited, node };
     };
-    // Each of these nodes has a predecessor among them, so the way back reaches a cycle.
+    // Every node has a predecessor in the set, so walking backward always reaches a cycle.
     const [start = INITIAL] = nodes;
-    // The first walk ends at a node of the cycle. The second one starts there, so it visits the cycle alone.
-    return walkBackToRepeat(walkBackToRepeat(start).node).seen;
+    // The first walk ends on the cycle. The second starts there, so it visits only the cycle.
+    return walkBackToRepeat(walkBackToRepeat(start).node).visited;
   }
 
-  /** The operations on a shortest path, without returns, but with the operations that caused its edges. */
+  /**
+   * Breadth-first search. Returns the writes on a shortest path plus the operations behind its edges, or
+   * undefined.
+   */
   findShortestPath(from: number, to: number): readonly number[] | undefined {
     const predecessor = new Map<number, number>([[from, from]]);
     const queue = [from];
@@ -137,7 +144,9 @@ class VersionGraph {
   }
 }
 
-/** The node for the return of the completed write at index `i`. -1 is `INITIAL`, and numbers from 0 on are operations. */
+/**
+ * Returns the node for the i-th return. These count down from -2, because -1 is `INITIAL` and IDs start at 0.
+ */
 function returnNode(i: number): number {
   return -2 - i;
 }

@@ -6,34 +6,37 @@ import type { FormatReader } from './format-reader.ts';
 import { isTruncatedRecord, LineSplitter } from './format-reader.ts';
 import { addRecord } from './record.ts';
 
-const DURATIONS = ['duration', 'nanoseconds', 'microseconds', 'milliseconds', 'seconds'] as const;
+const DURATION_FIELDS = ['duration', 'nanoseconds', 'microseconds', 'milliseconds', 'seconds'] as const;
 const DELIMITERS = [',', ';', '\t', '|'] as const;
 
-/** The delimiter of a CSV header line for events or operations; undefined for any other line. */
+/**
+ * Returns the delimiter if `header` looks like the header row of a CSV history, and undefined otherwise. A
+ * header needs an operation column, plus either an event type or the operation's timing.
+ */
 export function findDelimiter(header: string): string | undefined {
   return DELIMITERS.find((delimiter) => {
     const canonicalNames = splitCells(header, delimiter).map(findCanonicalName);
     const isTimed =
       canonicalNames.includes('callTime') ||
-      (canonicalNames.includes('time') && DURATIONS.some((name) => canonicalNames.includes(name)));
+      (canonicalNames.includes('time') && DURATION_FIELDS.some((name) => canonicalNames.includes(name)));
     return canonicalNames.includes('operation') && (canonicalNames.includes('type') || isTimed);
   });
 }
 
-/** Parses the CSV (RFC 4180) records that follow the header line. */
+/** Reads a history in CSV (RFC 4180) into an `EventTable`. Lines before the header row are skipped. */
 export class CsvReader implements FormatReader {
   readonly #table: EventTable;
   readonly #lines: LineSplitter;
   #delimiter = '';
-  #names: readonly string[] = [];
-  /** The buffered lines of an unfinished record, in which a quoted cell spans several lines. */
+  #columnNames: readonly string[] = [];
+  /** The lines buffered so far of a record whose quoted cell spans several lines. */
   #record = '';
-  /** The number of its first line. */
+  /** The line number where the current record starts. */
   #recordLine = 0;
 
   constructor(table: EventTable, firstLine: number) {
     this.#table = table;
-    this.#lines = new LineSplitter((line, number) => this.#addLine(line, number), firstLine);
+    this.#lines = new LineSplitter((line, lineNumber) => this.#addLine(line, lineNumber), firstLine);
   }
 
   push(chunk: string): void {
@@ -50,48 +53,48 @@ export class CsvReader implements FormatReader {
     if (this.#record !== '') this.#addRecord(this.#record, this.#recordLine);
   }
 
+  /** Returns true if an unterminated last line reaches the last column, so it was probably not cut off. */
   #hasLastCell(record: string): boolean {
-    const lastCell = splitCells(record, this.#delimiter)[this.#names.length - 1];
-    // An operation that never returned has an empty cell there.
+    const lastCell = splitCells(record, this.#delimiter)[this.#columnNames.length - 1];
+    // In files with one row per operation, the last cell is empty if the operation never returned.
     return this.#table.isOrderedByTime ? lastCell !== undefined : (lastCell ?? '') !== '';
   }
 
-  #addLine(line: string, number: number): void {
+  #addLine(line: string, lineNumber: number): void {
     const record = this.#record === '' ? line : `${this.#record}\n${line}`;
-    if (this.#record === '') this.#recordLine = number;
-    // An even number of quotes, which splits the text into an odd number of parts, means that no quoted cell is
-    // open.
-    const isWhole = record.split('"').length % 2 === 1;
-    this.#record = isWhole ? '' : record;
-    if (isWhole && record.trim() !== '') this.#addRecord(record, this.#recordLine);
+    if (this.#record === '') this.#recordLine = lineNumber;
+    // An odd number of quotes means that a quoted cell continues on the next line.
+    const isComplete = record.split('"').length % 2 === 1;
+    this.#record = isComplete ? '' : record;
+    if (isComplete && record.trim() !== '') this.#addRecord(record, this.#recordLine);
   }
 
   #addRecord(record: string, line: number): void {
-    if (this.#names.length === 0) {
+    if (this.#columnNames.length === 0) {
       const delimiter = findDelimiter(record);
       if (delimiter === undefined) return;
       this.#delimiter = delimiter;
-      this.#names = splitCells(record, delimiter).map((name) =>
+      this.#columnNames = splitCells(record, delimiter).map((name) =>
         findCanonicalName(name) === 'type' ? 'type' : name,
       );
       return;
     }
-    const members: { [name: string]: Json } = {};
+    const fields: { [name: string]: Json } = {};
     for (const [i, cell] of splitCells(record, this.#delimiter).entries()) {
       const value = parseCell(cell);
-      if (value !== undefined) members[this.#names[i] ?? ''] = value;
+      if (value !== undefined) fields[this.#columnNames[i] ?? ''] = value;
     }
-    if (Object.keys(members).length > 0) addRecord(this.#table, members, line);
+    if (Object.keys(fields).length > 0) addRecord(this.#table, fields, line);
   }
 }
 
 function splitCells(record: string, delimiter: string): readonly string[] {
   const cells: string[] = [];
   for (let start = 0; start <= record.length; ) {
-    // In a quoted cell, "" stands for one quote: "say ""hi""".
+    // In a quoted cell, "" is an escaped quote.
     const quoted = record.charAt(start) === '"' ? /^"((?:[^"]|"")*)"/.exec(record.slice(start)) : null;
-    const [cell = '', content = ''] = quoted ?? [];
-    const delimiterIndex = record.indexOf(delimiter, start + cell.length);
+    const [quotedCell = '', content = ''] = quoted ?? [];
+    const delimiterIndex = record.indexOf(delimiter, start + quotedCell.length);
     const end = delimiterIndex < 0 ? record.length : delimiterIndex;
     cells.push(quoted === null ? record.slice(start, end).trim() : content.replaceAll('""', '"'));
     start = end + 1;
@@ -99,12 +102,14 @@ function splitCells(record: string, delimiter: string): readonly string[] {
   return cells;
 }
 
-/** CSV cells are untyped, so text that looks like a number or a JSON array is parsed as one. */
+/**
+ * CSV cells are untyped, so this parses any cell that looks like JSON. Returns undefined for an empty cell.
+ */
 function parseCell(cell: string): Json | undefined {
   if (cell === '') return undefined;
   if (cell === 'nil') return null;
   if (isRounded(cell)) return cell;
-  // Up to 15 digits are exact. `007` and other numbers with leading zeros remain text.
+  // Numbers with more than 15 integer digits or with leading zeros (`007`) stay strings.
   if (!/^(-?(0|[1-9]\d{0,14})(\.\d+)?|true|false|null|[[{].*)$/s.test(cell)) return cell;
   try {
     return JSON.parse(cell) as Json;

@@ -11,9 +11,9 @@ const EVENT_TYPES: readonly EventType[] = ['invoke', 'ok', 'fail', 'info'];
 const JEPSEN_TAG = '#jepsen.history.Op';
 
 /**
- * The fast path for Jepsen operations such as `{:type :invoke, :process 0, :f :read}`. It writes straight into the
- * event table, without allocating a map. If `:type`, `:process` or `:f` is missing or malformed, the caller falls
- * back to the general EDN parser.
+ * The fast path for Jepsen operations such as `{:type :invoke, :process 0, :f :read}`. It writes straight
+ * into the event table, without allocating a map. If `:type`, `:process` or `:f` is missing or malformed, the
+ * caller falls back to the general EDN parser.
  */
 export class EdnEventParser {
   readonly #table: EventTable;

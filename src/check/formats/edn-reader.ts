@@ -10,15 +10,18 @@ import { addRecord } from './record.ts';
 
 const LINE_FEED = 10;
 
-/** Parses the EDN maps that Jepsen writes to `history.edn`: one per line, or wrapped in a vector or list. */
+/**
+ * Streams a Jepsen `history.edn` file into an `EventTable`. The file is a sequence of EDN maps, one per
+ * event, optionally wrapped in a vector or list.
+ */
 export class EdnReader implements FormatReader {
   readonly #table: EventTable;
   readonly #eventParser: EdnEventParser;
   #line: number;
-  /** The beginning of an incomplete map. */
+  /** Unparsed text carried over to the next chunk. */
   #incomplete = '';
 
-  /** @param line the number of the first line */
+  /** @param line the line number of the first line */
   constructor(table: EventTable, line: number) {
     this.#table = table;
     this.#eventParser = new EdnEventParser(table);
@@ -31,7 +34,7 @@ export class EdnReader implements FormatReader {
   }
 
   finish(): void {
-    // The end of the text also ends a token.
+    // Append a delimiter, so that a token at the very end counts as complete.
     const rest = `${this.#incomplete}\n`;
     const end = this.#parse(rest);
     const unparsedText = rest.slice(end);
@@ -41,15 +44,16 @@ export class EdnReader implements FormatReader {
     this.#table.isTruncated = true;
   }
 
-  /** Parses all complete values. @returns the start of the incomplete rest */
+  /** Parses all complete values in `text`. Returns the offset where the unparsed remainder starts. */
   #parse(text: string): number {
     const cursor = new EdnCursor(text, 0);
     let parsedLength = 0;
     try {
+      // The loop ends when the cursor runs out of text and throws `UnfinishedError`.
       for (;;) {
         cursor.skipBlanks();
         parsedLength = this.#countLines(text, parsedLength, cursor.position);
-        // Skips the brackets around the whole history.
+        // Skip the brackets around the whole history.
         if ('[]()'.includes(text.charAt(parsedLength))) {
           cursor.position++;
           parsedLength = this.#countLines(text, parsedLength, cursor.position);
@@ -66,7 +70,7 @@ export class EdnReader implements FormatReader {
   }
 
   #addValue(value: Json): void {
-    // Skips stray output that the program printed between its events.
+    // Skip stray program output between events.
     if (this.#table.size > 0 && (value === null || typeof value !== 'object')) return;
     if (value === null || typeof value !== 'object' || isList(value))
       throw new HistoryError(
@@ -76,7 +80,7 @@ export class EdnReader implements FormatReader {
     addRecord(this.#table, value, this.#line);
   }
 
-  /** Adds the line feeds between two positions to the line number. @returns the position `to` */
+  /** Advances `#line` by the number of newlines in [from, to), and returns `to`. */
   #countLines(text: string, from: number, to: number): number {
     for (let index = from; index < to; index++) if (text.charCodeAt(index) === LINE_FEED) this.#line++;
     return to;

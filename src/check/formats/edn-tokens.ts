@@ -14,8 +14,8 @@ const SEMICOLON = 59;
 const OPEN_BRACE = 123;
 const CLOSE_BRACE = 125;
 
-/** Characters by their names after a backslash: `\newline`. */
-export const characters = new Map([
+/** Named character literals, such as `\newline`. */
+export const NAMED_CHARACTERS = new Map([
   ['newline', '\n'],
   ['space', ' '],
   ['tab', '\t'],
@@ -23,8 +23,8 @@ export const characters = new Map([
   ['formfeed', '\f'],
   ['backspace', '\b'],
 ]);
-/** Meaning of a letter after a backslash within a string. */
-export const escapes = new Map([
+/** Backslash escapes inside strings, by the letter after the backslash. */
+export const STRING_ESCAPES = new Map([
   ['n', '\n'],
   ['t', '\t'],
   ['r', '\r'],
@@ -32,32 +32,32 @@ export const escapes = new Map([
   ['f', '\f'],
 ]);
 
-/** Whether a token of EDN ends before this character: a blank, comma, quote, semicolon or bracket. */
-export function isDelimiter(c: number): boolean {
+/** Returns true if this character ends an EDN token: whitespace, a comma, quote, semicolon or bracket. */
+export function isDelimiter(code: number): boolean {
   return (
-    c <= SPACE ||
-    c === COMMA ||
-    c === QUOTE ||
-    c === SEMICOLON ||
-    // Also matches `[` and `]`, which differ from `{` and `}` only in the bit of value 32.
-    (c | 32) === OPEN_BRACE ||
-    (c | 32) === CLOSE_BRACE ||
-    c === OPEN_PARENTHESIS ||
-    c === CLOSE_PARENTHESIS
+    code <= SPACE ||
+    code === COMMA ||
+    code === QUOTE ||
+    code === SEMICOLON ||
+    // Setting bit 32 maps `[` to `{` and `]` to `}`.
+    (code | 32) === OPEN_BRACE ||
+    (code | 32) === CLOSE_BRACE ||
+    code === OPEN_PARENTHESIS ||
+    code === CLOSE_PARENTHESIS
   );
 }
 
-/** The value of a token that is neither string nor keyword. */
+/** Converts a bare token to nil, a boolean or a number. Symbols are returned as strings. */
 export function toScalar(token: string): Json {
   if (token === 'nil') return null;
   if (token === 'true') return true;
   if (token === 'false') return false;
-  const sign = token.charCodeAt(0);
-  const firstDigit = sign === MINUS || sign === PLUS ? token.charCodeAt(1) : sign;
+  const firstCode = token.charCodeAt(0);
+  const firstDigit = firstCode === MINUS || firstCode === PLUS ? token.charCodeAt(1) : firstCode;
   if (!(firstDigit >= DIGIT_0 && firstDigit <= DIGIT_9)) return token;
-  // `N` and `M` after a number ask for arbitrary precision: `42N`, `1.5M`.
+  // Strip Clojure's arbitrary-precision suffixes, as in `42N` and `1.5M`.
   const number = Number(token.endsWith('M') || token.endsWith('N') ? token.slice(0, -1) : token);
-  // Ratios remain text, and so do integers that would be rounded.
+  // Ratios, and integers that a double would round, stay strings.
   const isExact = Number.isSafeInteger(number) || !Number.isInteger(number) || String(number) === token;
   return Number.isNaN(number) || !isExact ? token : number;
 }

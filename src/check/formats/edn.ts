@@ -1,21 +1,21 @@
 import type { Json } from '../../lib/json.ts';
 import { canonicalText } from '../../lib/json.ts';
-import { characters, escapes, isDelimiter, toScalar } from './edn-tokens.ts';
+import { isDelimiter, NAMED_CHARACTERS, STRING_ESCAPES, toScalar } from './edn-tokens.ts';
 
-/** The text ends within a value. */
+/** Thrown when the text ends in the middle of a value. Streaming callers retry once they have more text. */
 export class UnfinishedError extends Error {
   override readonly name = 'UnfinishedError';
 }
 
-/** The text at the cursor is not valid EDN. */
+/** Thrown when the text at the cursor is not valid EDN. */
 export class EdnError extends Error {
   override readonly name = 'EdnError';
 }
 
-/** Codes of the characters that the syntax uses. */
+// Character codes.
 const TAB = 9;
 const CARRIAGE_RETURN = 13;
-const BLANK = 32;
+const SPACE = 32;
 const QUOTE = 34;
 const HASH = 35;
 const OPEN_PARENTHESIS = 40;
@@ -34,16 +34,19 @@ const UNDERSCORE = 95;
 const OPEN_BRACE = 123;
 const CLOSE_BRACE = 125;
 
-/** Maximum nesting depth, well below the point of a stack overflow. */
+/** Maximum nesting depth, to stay well clear of a stack overflow. */
 const MAX_DEPTH = 200;
+/** Integers with at most this many digits are exact in a double. */
+const MAX_DIGITS = 15;
 
 /**
- * Parses values of EDN (github.com/edn-format/edn) as JSON: keywords and symbols as strings without their
- * colon; vectors, lists and sets as lists; integers beyond 2^53 as strings; and a tagged value as the value.
+ * A recursive-descent parser for EDN (github.com/edn-format/edn), the Clojure notation in which Jepsen writes
+ * histories. Produces JSON values: keywords (without the colon) and symbols become strings, all collections
+ * except maps become arrays, integers too large for a double become strings, and tags are dropped.
  */
 export class EdnCursor {
   readonly #text: string;
-  /** The position of the next character. */
+  /** The offset of the next character to read. */
   position: number;
 
   constructor(text: string, position: number) {
@@ -51,7 +54,7 @@ export class EdnCursor {
     this.position = position;
   }
 
-  /** The code of the current character. */
+  /** Returns the character code at the cursor. */
   code(): number {
     return this.#text.charCodeAt(this.position);
   }
@@ -60,14 +63,14 @@ export class EdnCursor {
     return this.#text.startsWith(text, this.position);
   }
 
-  /** Skips a text if it is at the cursor. */
+  /** Advances past `text` if it is at the cursor. Returns whether it was. */
   skipText(text: string): boolean {
     if (!this.#text.startsWith(text, this.position)) return false;
     this.position += text.length;
     return true;
   }
 
-  /** Parses the value at the cursor, or after blanks. @throws UnfinishedError, EdnError */
+  /** Skips whitespace and parses the next value. Throws `UnfinishedError` or `EdnError`. */
   read(depth = 0): Json {
     this.skipBlanks();
     const text = this.#text;
@@ -75,7 +78,7 @@ export class EdnCursor {
     if (depth > MAX_DEPTH) throw new EdnError(`values are nested more than ${MAX_DEPTH} deep`);
     switch (firstCode) {
       case QUOTE:
-        return this.#readText();
+        return this.#readString();
       case OPEN_BRACKET:
         return this.#readList(CLOSE_BRACKET, depth);
       case OPEN_PARENTHESIS:
@@ -94,19 +97,21 @@ export class EdnCursor {
       case CLOSE_BRACE:
         throw new EdnError(`unexpected ${text[this.position]}`);
       default:
-        return this.#readWhole() ?? toScalar(this.#readToken());
+        return this.#tryReadSmallInteger() ?? toScalar(this.#readToken());
     }
   }
 
-  /** Skips blanks, commas, comments and discarded values. @throws UnfinishedError at the end of the text */
+  /**
+   * Skips whitespace, commas, comments and discarded values. Throws `UnfinishedError` at the end of the text.
+   */
   skipBlanks(): void {
     const text = this.#text;
     for (; ; this.position++) {
       const code = text.charCodeAt(this.position);
-      if (code === BLANK || code === COMMA || (code >= TAB && code <= CARRIAGE_RETURN)) continue;
+      if (code === SPACE || code === COMMA || (code >= TAB && code <= CARRIAGE_RETURN)) continue;
       if (code === SEMICOLON) {
         this.position = text.indexOf('\n', this.position);
-        if (this.position < 0) this.#fail();
+        if (this.position < 0) this.#throwUnfinished();
         continue;
       }
       // A discarded value: `#_ value`.
@@ -117,20 +122,20 @@ export class EdnCursor {
         this.position--;
         continue;
       }
-      if (this.position >= text.length) this.#fail();
+      if (this.position >= text.length) this.#throwUnfinished();
       return;
     }
   }
 
-  #fail(): never {
+  #throwUnfinished(): never {
     this.position = this.#text.length;
     throw new UnfinishedError('the text ends within a value');
   }
 
-  #readList(close: number, depth: number): readonly Json[] {
+  #readList(closingCode: number, depth: number): readonly Json[] {
     const list: Json[] = [];
     this.position++;
-    for (this.skipBlanks(); this.#text.charCodeAt(this.position) !== close; this.skipBlanks())
+    for (this.skipBlanks(); this.#text.charCodeAt(this.position) !== closingCode; this.skipBlanks())
       list.push(this.read(depth + 1));
     this.position++;
     return list;
@@ -143,7 +148,7 @@ export class EdnCursor {
       const name = this.read(depth + 1);
       const value = this.read(depth + 1);
       const member = typeof name === 'string' ? name : canonicalText(name);
-      // Assigning this name would set the prototype.
+      // A plain assignment to `__proto__` would set the prototype.
       if (member === '__proto__') Object.defineProperty(map, member, { value, enumerable: true });
       else map[member] = value;
     }
@@ -152,8 +157,9 @@ export class EdnCursor {
   }
 
   /**
-   * `#{…}` is a set, `##Inf` a number, `#tag value` the value; `#<…>` and `#'name` are how Clojure prints
-   * values that EDN does not have.
+   * Parses a form that starts with `#`: a set `#{...}`, a symbolic number such as `##Inf`, or a tagged value
+   * `#tag value`. Also accepts `#<...>` and `#'name`, which Clojure prints for values that EDN cannot
+   * express.
    */
   #readTagged(depth: number): Json {
     this.position++;
@@ -168,7 +174,9 @@ export class EdnCursor {
     return tag.startsWith("'") ? tag.slice(1) : this.read(depth + 1);
   }
 
-  /** Skips a value such as `#<Object@1f2>`, up to the bracket that matches the first one. @returns its text */
+  /**
+   * Reads an unprintable object such as `#<Object@1f2>`, up to the matching `>`, and returns it as a string.
+   */
   #readUnreadable(): string {
     const text = this.#text;
     const from = this.position;
@@ -177,24 +185,25 @@ export class EdnCursor {
       const code = text.charCodeAt(this.position++);
       if (code === LESS_THAN) depth++;
       else if (code === GREATER_THAN) depth--;
-      if (this.position > text.length) this.#fail();
+      if (this.position > text.length) this.#throwUnfinished();
     } while (depth > 0);
     return text.slice(from, this.position);
   }
 
-  #readText(): string {
+  #readString(): string {
     const text = this.#text;
     const from = this.position + 1;
     let end = from;
     for (let c = text.charCodeAt(end); c !== QUOTE; c = text.charCodeAt(++end)) {
-      if (c === BACKSLASH) return this.#readEscaped(from);
-      if (end >= text.length) this.#fail();
+      if (c === BACKSLASH) return this.#readEscapedString(from);
+      if (end >= text.length) this.#throwUnfinished();
     }
     this.position = end + 1;
     return text.slice(from, end);
   }
 
-  #readEscaped(from: number): string {
+  /** The slow path of `#readString`, for strings with backslash escapes. */
+  #readEscapedString(from: number): string {
     const text = this.#text;
     let unescaped = '';
     let copiedUntil = from;
@@ -211,14 +220,17 @@ export class EdnCursor {
         // Four hexadecimal digits follow.
         unescaped += String.fromCharCode(Number.parseInt(text.slice(end + 1, end + 5), 16));
         end += 4;
-      } else unescaped += escapes.get(letter) ?? letter;
+      } else unescaped += STRING_ESCAPES.get(letter) ?? letter;
       copiedUntil = end + 1;
     }
-    return this.#fail();
+    return this.#throwUnfinished();
   }
 
-  /** Parses an integer of up to 15 digits, the most frequent value. Undefined for any other value. */
-  #readWhole(): number | undefined {
+  /**
+   * Fast path for the most common value, a small unsigned integer. Returns undefined, without moving, for
+   * anything else.
+   */
+  #tryReadSmallInteger(): number | undefined {
     const text = this.#text;
     let number = 0;
     let end = this.position;
@@ -226,7 +238,7 @@ export class EdnCursor {
       number = number * 10 + c - DIGIT_0;
     if (
       end === this.position ||
-      end - this.position > 15 ||
+      end - this.position > MAX_DIGITS ||
       end === text.length ||
       !isDelimiter(text.charCodeAt(end))
     )
@@ -237,25 +249,25 @@ export class EdnCursor {
 
   #readCharacter(): string {
     this.position++;
-    const firstLetter = this.#text[this.position] ?? this.#fail();
+    const firstLetter = this.#text[this.position] ?? this.#throwUnfinished();
     this.position++;
     const rest = this.#readToken();
     if (rest === '') return firstLetter;
     const name = firstLetter + rest;
-    // `\newline`, or `\u0041`
-    return characters.get(name) ?? String.fromCharCode(Number.parseInt(rest, 16));
+    // A named character such as `\newline`, or a code point such as `\u0041`.
+    return NAMED_CHARACTERS.get(name) ?? String.fromCharCode(Number.parseInt(rest, 16));
   }
 
   /**
-   * Reads up to a delimiter. The delimiter is required, because otherwise the token might continue in the next
-   * chunk.
+   * Reads up to the next delimiter. Throws `UnfinishedError` if there is none, since the token may continue
+   * in the next chunk.
    */
   #readToken(): string {
     const text = this.#text;
     const from = this.position;
     let end = from;
     while (end < text.length && !isDelimiter(text.charCodeAt(end))) end++;
-    if (end === text.length) this.#fail();
+    if (end === text.length) this.#throwUnfinished();
     this.position = end;
     return text.slice(from, end);
   }

@@ -7,21 +7,25 @@ import type { FormatReader } from './format-reader.ts';
 import { JepsenLogReader } from './jepsen-log-reader.ts';
 import { JsonReader } from './json-reader.ts';
 
-/** Number of characters from which the format is detected, unless the first line is shorter. */
+/** Format detection buffers text until it has a complete line or this many characters. */
 const DETECTION_CHARACTERS = 4096;
-/** Maximum number of lines before the header row of a spreadsheet. */
+/** How many lines to search for a CSV header row. */
 const MAX_TITLE_LINES = 20;
 
-/** Parses the events of a history in any supported format, which is detected from its beginning. */
+/**
+ * Entry point for parsing a history file. Detects the format (JSON, EDN, CSV or a Jepsen log) from the first
+ * chunks, then delegates to that format's reader. After `finish`, the events are in `table`.
+ */
 export class EventReader implements FormatReader {
   readonly table: EventTable;
   #reader: FormatReader | undefined;
   readonly #line: number;
-  /** Whether lines end with a carriage return only, as on classic Mac OS. */
-  #hasOldLineEnds = false;
-  #beginning = '';
+  /** True if lines end with a bare carriage return, as on classic Mac OS. */
+  #hasCrLineEndings = false;
+  /** Text buffered until the format is known. */
+  #head = '';
 
-  /** @param line the number of the first line */
+  /** @param line the line number of the first line */
   constructor(table = new EventTable(), line = 1) {
     this.table = table;
     this.#line = line;
@@ -29,63 +33,66 @@ export class EventReader implements FormatReader {
 
   push(chunk: string): void {
     if (this.#reader !== undefined) {
-      this.#reader.push(this.#hasOldLineEnds ? chunk.replaceAll('\r', '\n') : chunk);
+      this.#reader.push(this.#hasCrLineEndings ? chunk.replaceAll('\r', '\n') : chunk);
       return;
     }
-    this.#beginning += chunk;
-    if (this.#beginning.length >= DETECTION_CHARACTERS || hasCompleteRecord(this.#beginning)) this.#begin();
+    this.#head += chunk;
+    if (this.#head.length >= DETECTION_CHARACTERS || hasCompleteRecord(this.#head)) this.#startReader();
   }
 
   finish(): void {
-    if (this.#reader === undefined) this.#begin();
+    if (this.#reader === undefined) this.#startReader();
     this.#reader?.finish();
   }
 
-  #begin(): void {
-    this.#hasOldLineEnds = this.#beginning.includes('\r') && !this.#beginning.includes('\n');
-    if (this.#hasOldLineEnds) this.#beginning = this.#beginning.replaceAll('\r', '\n');
-    this.#reader = createReader(this.#beginning, this.table, this.#line);
-    this.#reader.push(this.#beginning);
-    this.#beginning = '';
+  #startReader(): void {
+    this.#hasCrLineEndings = this.#head.includes('\r') && !this.#head.includes('\n');
+    if (this.#hasCrLineEndings) this.#head = this.#head.replaceAll('\r', '\n');
+    this.#reader = createReader(this.#head, this.table, this.#line);
+    this.#reader.push(this.#head);
+    this.#head = '';
   }
 }
 
-/** Whether there is a complete line with more than opening brackets. */
-function hasCompleteRecord(beginning: string): boolean {
-  return /\S[^\n]*\n\s*\S/.test(beginning) && !/^[\s[({]*$/.test(beginning);
+/**
+ * Returns true once `head` has a complete non-blank line, followed by more text, and is not just opening
+ * brackets.
+ */
+function hasCompleteRecord(head: string): boolean {
+  return /\S[^\n]*\n\s*\S/.test(head) && !/^[\s[({]*$/.test(head);
 }
 
-function createReader(beginning: string, table: EventTable, line: number): FormatReader {
-  // The bracket around the whole history may have a line of its own.
-  const inner = beginning.replace(/^[\s[(]+/, '');
+function createReader(head: string, table: EventTable, line: number): FormatReader {
+  // Skip the bracket around the whole history, which may be on its own line.
+  const inner = head.replace(/^[\s[(]+/, '');
   // JSON: `{"type": …`
   if (/^\{\s*"(?:[^"\\]|\\.)*"?\s*(:|$)/.test(inner)) return new JsonReader(table, line);
-  // A Python dict, `{'type': …`, which this reader rejects with an explanation.
+  // A Python dict, `{'type': ...`. The log reader rejects it with a helpful message.
   if (/^\{\s*'/.test(inner)) return new JepsenLogReader(table, line);
   // EDN: `{:type …`, `#jepsen.history.Op{…`, a discarded value `#_…`, or a comment `; …`
   if (/^(\{|#[\w.]*[{(]|#_|;)/.test(inner)) return new EdnReader(table, line);
   // Spreadsheets may have titles and settings above the header row.
-  if (beginning.split('\n', MAX_TITLE_LINES).some((line) => findDelimiter(line) !== undefined))
+  if (head.split('\n', MAX_TITLE_LINES).some((row) => findDelimiter(row) !== undefined))
     return new CsvReader(table, line);
-  // Anything else is either a Jepsen log, or is rejected by this reader.
+  // Anything else is either a Jepsen log or an error, which the log reader reports.
   return new JepsenLogReader(table, line);
 }
 
-/** A field name with its separator: `"op":`, `'op': `, `op=`, `:op `. */
-const NAMED = /["']?([\p{L}_][\p{L}\p{N}_-]*)["']?\s*[:=]|:([\p{L}_][\p{L}\p{N}_-]*)\s/gu;
-const CELLS = /[,;\t|]/;
+/** Matches a field name with its separator: `"op":`, `'op': `, `op=` or `:op `. */
+const FIELD_NAME = /["']?([\p{L}_][\p{L}\p{N}_-]*)["']?\s*[:=]|:([\p{L}_][\p{L}\p{N}_-]*)\s/gu;
+const CELL_DELIMITER = /[,;\t|]/;
 
 /**
- * Whether a text in an unknown format contains records of operations by clients. Other files, such as settings
- * or server logs, do not have all of these names in one record.
+ * Guesses whether text in an unsupported format is meant to be a history rather than, say, a config file or
+ * server log. True if some record has fields for a process, an operation, and a key or value.
  */
 export function looksLikeHistory(text: string): boolean {
   const isDocument = /^[\s[(]*\{/.test(text);
   return text.split(isDocument ? '}' : '\n').some((record) => {
-    const names = [...record.matchAll(NAMED)].map(([, name, keyword]) => name ?? keyword ?? '');
+    const names = [...record.matchAll(FIELD_NAME)].map(([, name, keyword]) => name ?? keyword ?? '');
     return (
       hasRequiredFields(names.map(findCanonicalName)) ||
-      hasRequiredFields(record.split(CELLS).map(findCanonicalName))
+      hasRequiredFields(record.split(CELL_DELIMITER).map(findCanonicalName))
     );
   });
 }

@@ -2,47 +2,53 @@ import type { EventType } from '../history/event.ts';
 import type { Verb } from '../history/verb.ts';
 import { verbNames } from '../history/verb.ts';
 
-const typeHeads: readonly { readonly type: EventType; readonly text: string }[] = (
+/** The text that starts a line, for each event type. */
+const typePrefixes: readonly { readonly type: EventType; readonly text: string }[] = (
   ['invoke', 'ok', 'fail', 'info'] as const
 ).map((type) => ({ type, text: `{"type":"${type}","process":` }));
 
-const verbHeads = verbNames.map((verb) => ({ verb, text: `,"operation":"${verb}"` }));
-/** Position of the first letter of the type in `{"type":"invoke"`, and of the verb in `,"operation":"read"`. */
+const verbPrefixes = verbNames.map((verb) => ({ verb, text: `,"operation":"${verb}"` }));
+/** Offsets of the first letter of the type in `{"type":"invoke"` and of the verb in `,"operation":"read"`. */
 const TYPE_INDEX = 9;
 const VERB_INDEX = 14;
-/** Character codes. The first two are the first letters of `key` and `value`. */
-const KEY_LETTER = 107;
-const VALUE_LETTER = 118;
+const KEY_PREFIX = ',"key":"';
+const VALUE_PREFIX = ',"value":';
+const TIME_PREFIX = ',"time":';
+/** Offset of the first letter of the field name in these prefixes. */
+const NAME_INDEX = 2;
 
+const LETTER_K = 107;
+const LETTER_V = 118;
 const QUOTE = 34;
 const BACKSLASH = 92;
-const CLOSE = 125;
+const CLOSE_BRACE = 125;
 const LINE_FEED = 10;
-const BLANK = 32;
+const SPACE = 32;
 const DIGIT_0 = 48;
 const DIGIT_9 = 57;
-/** Numbers with up to this many digits are exact, however they are computed. */
+/** Integers with at most this many digits are exact in a double. */
 const MAX_DIGITS = 15;
 
 /**
- * An allocation-free fast path for lines in exactly the format of `formatHistoryEvent`. Any other line, valid or
- * not, falls back to the JSON parser.
+ * The `JsonReader`'s fast path for lines exactly as `formatHistoryEvent` writes them. Any other line falls
+ * back to `JSON.parse`. To avoid allocating an object per line, results are left in this parser's public
+ * fields. Each `#scan` method returns the offset after the text it consumed, or -1 on a mismatch.
  */
 export class FastLineParser {
   type: EventType = 'invoke';
   verb: Verb = 'read';
   process = 0;
   key: string | undefined;
-  /** Only integers of up to fifteen digits, `null` and plain strings. */
+  /** The fast path handles only small non-negative integers, `null`, and strings without escapes. */
   value: string | number | null | undefined;
-  /** NaN if there is none. */
+  /** NaN if the line has no time. */
   time = Number.NaN;
-  /** The result of the last `#scanNumber`, which returns a position. */
+  /** The value parsed by the last `#scanNumber` call. */
   #number = 0;
 
   /**
-   * Parses the line at `start` into the fields.
-   * @returns the start of the next line, or -1 if the form is different
+   * Parses the line at `start` into the fields. Returns the start of the next line, or -1 if the format
+   * differs.
    */
   scan(text: string, start: number): number {
     let position = this.#scanType(text, start);
@@ -54,36 +60,39 @@ export class FastLineParser {
     if (position < 0) return -1;
     position = this.#scanKey(text, position);
     if (position < 0) return -1;
-    position = this.#scanValue(text, position);
-    if (position < 0 || text.charCodeAt(position) !== CLOSE || text.charCodeAt(position + 1) !== LINE_FEED)
+    position = this.#scanValueAndTime(text, position);
+    if (
+      position < 0 ||
+      text.charCodeAt(position) !== CLOSE_BRACE ||
+      text.charCodeAt(position + 1) !== LINE_FEED
+    )
       return -1;
     return position + 2;
   }
 
   #scanType(text: string, start: number): number {
-    // Comparing the first letter of the type before the whole text is faster.
-    for (const head of typeHeads) {
+    // Checking one character first is faster than calling `startsWith` for every candidate.
+    for (const prefix of typePrefixes) {
       if (
-        text.charCodeAt(start + TYPE_INDEX) !== head.text.charCodeAt(TYPE_INDEX) ||
-        !text.startsWith(head.text, start)
+        text.charCodeAt(start + TYPE_INDEX) !== prefix.text.charCodeAt(TYPE_INDEX) ||
+        !text.startsWith(prefix.text, start)
       )
         continue;
-      this.type = head.type;
-      return start + head.text.length;
+      this.type = prefix.type;
+      return start + prefix.text.length;
     }
     return -1;
   }
 
   #scanVerb(text: string, start: number): number {
-    // As above, check the first letter before comparing the whole text.
-    for (const head of verbHeads) {
+    for (const prefix of verbPrefixes) {
       if (
-        text.charCodeAt(start + VERB_INDEX) !== head.text.charCodeAt(VERB_INDEX) ||
-        !text.startsWith(head.text, start)
+        text.charCodeAt(start + VERB_INDEX) !== prefix.text.charCodeAt(VERB_INDEX) ||
+        !text.startsWith(prefix.text, start)
       )
         continue;
-      this.verb = head.verb;
-      return start + head.text.length;
+      this.verb = prefix.verb;
+      return start + prefix.text.length;
     }
     return -1;
   }
@@ -93,36 +102,33 @@ export class FastLineParser {
     let position = start;
     for (let c = text.charCodeAt(position); c >= DIGIT_0 && c <= DIGIT_9; c = text.charCodeAt(++position))
       number = number * 10 + c - DIGIT_0;
-    if (
-      position === start ||
-      position - start > MAX_DIGITS ||
-      (position - start > 1 && text.charCodeAt(start) === DIGIT_0)
-    )
-      return -1;
+    const digitCount = position - start;
+    const hasLeadingZero = digitCount > 1 && text.charCodeAt(start) === DIGIT_0;
+    if (digitCount === 0 || digitCount > MAX_DIGITS || hasLeadingZero) return -1;
     this.#number = number;
     return position;
   }
 
   #scanKey(text: string, start: number): number {
     this.key = undefined;
-    if (text.charCodeAt(start + 2) !== KEY_LETTER || !text.startsWith(',"key":"', start)) return start;
-    const end = findQuote(text, start + 8);
+    if (text.charCodeAt(start + NAME_INDEX) !== LETTER_K || !text.startsWith(KEY_PREFIX, start)) return start;
+    const keyStart = start + KEY_PREFIX.length;
+    const end = findQuote(text, keyStart);
     if (end < 0) return -1;
-    this.key = text.slice(start + 8, end);
+    this.key = text.slice(keyStart, end);
     return end + 1;
   }
 
-  /** Also parses the time after the value. */
-  #scanValue(text: string, start: number): number {
+  #scanValueAndTime(text: string, start: number): number {
     this.value = undefined;
     this.time = Number.NaN;
     let position = start;
-    if (text.charCodeAt(position + 2) === VALUE_LETTER && text.startsWith(',"value":', position)) {
-      position = this.#scanScalar(text, position + 9);
+    if (text.charCodeAt(position + NAME_INDEX) === LETTER_V && text.startsWith(VALUE_PREFIX, position)) {
+      position = this.#scanScalar(text, position + VALUE_PREFIX.length);
       if (position < 0) return -1;
     }
-    if (text.charCodeAt(position) === CLOSE || !text.startsWith(',"time":', position)) return position;
-    position = this.#scanNumber(text, position + 8);
+    if (text.charCodeAt(position) === CLOSE_BRACE || !text.startsWith(TIME_PREFIX, position)) return position;
+    position = this.#scanNumber(text, position + TIME_PREFIX.length);
     this.time = this.#number;
     return position;
   }
@@ -136,7 +142,7 @@ export class FastLineParser {
     }
     if (text.startsWith('null', start)) {
       this.value = null;
-      return start + 4;
+      return start + 'null'.length;
     }
     const end = this.#scanNumber(text, start);
     this.value = this.#number;
@@ -144,12 +150,12 @@ export class FastLineParser {
   }
 }
 
-/** The position of the next quote; -1 if an escape or a control character precedes it. */
+/** Returns the offset of the next quote, or -1 if there is none before an escape or a control character. */
 function findQuote(text: string, from: number): number {
-  for (let p = from; p < text.length; p++) {
-    const code = text.charCodeAt(p);
-    if (code === QUOTE) return p;
-    if (code === BACKSLASH || code < BLANK) return -1;
+  for (let position = from; position < text.length; position++) {
+    const code = text.charCodeAt(position);
+    if (code === QUOTE) return position;
+    if (code === BACKSLASH || code < SPACE) return -1;
   }
   return -1;
 }

@@ -1,17 +1,18 @@
 /**
- * Maps the field names in third-party histories to canonical ones: `op`, `f` and `method` all become `operation`.
+ * Maps the field names in third-party histories to canonical ones: `op`, `f` and `method` all become
+ * `operation`.
  */
 import type { Json } from '../../lib/json.ts';
 
 /**
- * A record with the field names used in its file: an event, an operation with its result, or the arguments of an
- * operation.
+ * A record as parsed from the file, with its original field names: an event, a whole operation, or an
+ * operation's arguments.
  */
 export type RawRecord = {
   readonly [name: string]: Json;
 } & { readonly [N in 'type' | 'process' | 'operation' | 'f' | 'key' | 'value' | 'time']?: Json };
 
-/** Names of a duration with a unit: `durationms`, `latencyms` … */
+/** Lists the aliases of a duration field with these unit suffixes, such as `durationms` and `latencyms`. */
 function listDurationNames(...units: readonly string[]): readonly string[] {
   return ['duration', 'latency', 'elapsed', 'took'].flatMap((name) => units.map((unit) => name + unit));
 }
@@ -90,12 +91,12 @@ const entriesByAlias = new Map<string, readonly [CanonicalName, number]>(
   ),
 );
 
-/** `ClientId`, `client_id` and `client id` are the same name. */
+/** Strips case and punctuation, so that `ClientId`, `client_id` and `client id` compare equal. */
 function normalizeName(name: string): string {
   return name.replace(/[^\p{L}\p{N}]/gu, '').toLowerCase();
 }
 
-/** The canonical name of a column or field; undefined if it is not recognized. */
+/** Returns the canonical name of a column or field, or undefined if the name is not recognized. */
 export function findCanonicalName(name: string): CanonicalName | undefined {
   return findNameEntry(name)?.[0];
 }
@@ -104,7 +105,10 @@ function findNameEntry(name: string): readonly [CanonicalName, number] | undefin
   return entriesByAlias.get(name) ?? entriesByAlias.get(normalizeName(name));
 }
 
-/** Renames the fields of a record to their canonical names. If several map to one name, the earliest alias wins. */
+/**
+ * Returns the recognized fields of a record under their canonical names. On a clash, the alias listed first
+ * wins.
+ */
 export function canonicalizeFields(record: RawRecord): CanonicalFields {
   const fields: { [P in CanonicalName]?: Json } = {};
   const ranks = new Map<CanonicalName, number>();

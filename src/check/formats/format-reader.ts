@@ -1,21 +1,25 @@
 /**
- * Shared by the readers of all history formats: the interface, line splitting, and detection of a truncated file.
+ * Code shared by the readers of all history formats: their interface, line splitting, and truncation
+ * detection.
  */
 import type { EventTable } from '../history/event-table.ts';
 
-/** Parses the events of one format from text in arbitrary chunks. Both functions throw `HistoryError`. */
+/**
+ * A streaming parser for one history format. Chunks may split anywhere. Both methods may throw
+ * `HistoryError`.
+ */
 export interface FormatReader {
   push(chunk: string): void;
   finish(): void;
 }
 
 /**
- * Whether the file is truncated within its last record, as when its writer was killed. It is not if another record
- * starts in `rest`, on a line of its own: `\n{"type": …` or `\n#jepsen.history.Op{…`. Then the record before it is
- * malformed.
+ * Returns true if `rest`, the unparsed end of the file, looks like one record that was cut off, as when the
+ * writer is killed. If a later line of `rest` starts another record (`{` or `#jepsen.history.Op{`), the file
+ * is malformed instead.
  *
- * The truncated event can be left out: without its end, an operation is open. But other clients may have read what a
- * missing call stored, which `judgeEvents` allows for.
+ * Readers drop a truncated record. A lost completion just leaves its operation in flight. A lost call could
+ * explain a value that others read, which `judgeEvents` takes into account.
  */
 export function isTruncatedRecord({ size }: EventTable, rest: string): boolean {
   return size > 0 && !/\n\s*(\{|#[\w.]+\{)/.test(rest);
@@ -23,19 +27,18 @@ export function isTruncatedRecord({ size }: EventTable, rest: string): boolean {
 
 const CARRIAGE_RETURN = 13;
 
-/** Splits text that arrives in chunks into lines, without their ends. */
+/** Splits streamed text into lines, stripping LF or CRLF line endings. */
 export class LineSplitter {
-  readonly #onLine: (line: string, number: number) => void;
-  #number: number;
+  readonly #onLine: (line: string, lineNumber: number) => void;
+  #lineNumber: number;
   #incomplete = '';
 
-  /** @param onLine called with each line and its number, counted from `first` */
-  constructor(onLine: (line: string, number: number) => void, first: number) {
+  constructor(onLine: (line: string, lineNumber: number) => void, firstLineNumber: number) {
     this.#onLine = onLine;
-    this.#number = first;
+    this.#lineNumber = firstLineNumber;
   }
 
-  /** The incomplete last line. */
+  /** The buffered text after the last newline. */
   get rest(): string {
     return this.#incomplete;
   }
@@ -46,7 +49,7 @@ export class LineSplitter {
     for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
       this.#onLine(
         text.slice(start, text.charCodeAt(end - 1) === CARRIAGE_RETURN ? end - 1 : end),
-        this.#number++,
+        this.#lineNumber++,
       );
       start = end + 1;
     }
@@ -55,11 +58,11 @@ export class LineSplitter {
 
   /** Emits the last line if it has no trailing newline. */
   finish(): void {
-    if (this.#incomplete !== '') this.#onLine(this.#incomplete, this.#number);
+    if (this.#incomplete !== '') this.#onLine(this.#incomplete, this.#lineNumber);
     this.drop();
   }
 
-  /** Drops the incomplete last line. */
+  /** Discards the buffered text after the last newline. */
   drop(): void {
     this.#incomplete = '';
   }

@@ -5,8 +5,8 @@ import type { CanonicalFields } from './field-names.ts';
 import { readTime, readTimeRemainder } from './time.ts';
 
 /**
- * A timestamp as `time + remainder`. Nanosecond timestamps exceed the precision of a double, so `remainder` holds
- * the part that rounding removed.
+ * A timestamp as `time + remainder`. Nanosecond timestamps exceed the precision of a double, so `remainder`
+ * holds the part that rounding removed.
  */
 export interface Instant {
   readonly time: number;
@@ -23,23 +23,24 @@ export interface Interval {
 const NANOS_PER_UNIT = { nanoseconds: 1, microseconds: 1e3, milliseconds: 1e6, seconds: 1e9 } as const;
 const NANOS_PER_SUFFIX = { ns: 1, us: 1e3, µs: 1e3, ms: 1e6, s: 1e9 } as const;
 
-/**
- * The unit of a Unix timestamp is inferred from its magnitude. Each entry has the smallest value for a date after
- * 1973, and the unit in nanoseconds.
- */
+/** The unit of a Unix timestamp is inferred from its magnitude. `minTime` is a date in 1973 in that unit. */
 const EPOCH_UNITS = [
-  [1e17, 1],
-  [1e14, 1e3],
-  [1e11, 1e6],
-  [1e8, 1e9],
+  { minTime: 1e17, unitNanos: NANOS_PER_UNIT.nanoseconds },
+  { minTime: 1e14, unitNanos: NANOS_PER_UNIT.microseconds },
+  { minTime: 1e11, unitNanos: NANOS_PER_UNIT.milliseconds },
+  { minTime: 1e8, unitNanos: NANOS_PER_UNIT.seconds },
 ] as const;
 
-/** Whether a record has the duration of its operation. */
+/** Returns true if the record has a valid duration field. */
 export function hasDuration(fields: CanonicalFields): boolean {
   return parseDuration(fields) !== undefined;
 }
 
-/** @throws HistoryError if the operation ends before it starts, or its duration has no plausible unit */
+/**
+ * Returns the start and end of an operation record.
+ * @throws HistoryError if the operation ends before it starts, or if its duration cannot be converted to the
+ * timestamp's unit
+ */
 export function parseInterval(record: CanonicalFields, line: number): Interval {
   const rawStart = record.callTime ?? record.time;
   const start = parseInstant(rawStart, line);
@@ -64,10 +65,13 @@ function parseInstant(time: Json | undefined, line: number): Instant {
 
 interface Duration {
   readonly amount: number;
-  /** The unit of `amount` in nanoseconds; undefined if it is the same as that of the timestamps. */
+  /** The unit of `amount` in nanoseconds. Undefined means the same unit as the timestamps. */
   readonly unitNanos?: number;
 }
 
+/**
+ * Reads a duration whose unit is in the field name (`latency_ms: 5`), in the value (`"5ms"`), or not given.
+ */
 function parseDuration(record: CanonicalFields): Duration | undefined {
   for (const name of ['nanoseconds', 'microseconds', 'milliseconds', 'seconds'] as const) {
     const amount = record[name];
@@ -91,9 +95,11 @@ function addDuration(
   { amount, unitNanos }: Duration,
   line: number,
 ): Instant {
-  // `readTime` converts dates to microseconds, so their unit is 1000 ns.
+  // `readTime` converts dates to microseconds.
   const isDate = typeof rawStart === 'string' && rawStart.includes('-');
-  const timestampUnitNanos = isDate ? 1e3 : EPOCH_UNITS.find(([min]) => start.time >= min)?.[1];
+  const timestampUnitNanos = isDate
+    ? NANOS_PER_UNIT.microseconds
+    : EPOCH_UNITS.find(({ minTime }) => start.time >= minTime)?.unitNanos;
   if ((unitNanos === undefined && isDate) || (unitNanos !== undefined && timestampUnitNanos === undefined))
     throw new HistoryError(
       line,

@@ -10,20 +10,22 @@ import { LineSplitter } from './format-reader.ts';
 import { JsonReader } from './json-reader.ts';
 
 /**
- * Process, type, operation and value as `jepsen.util/op->str` prints them, after any text of the logger; old
- * histories of Knossos have brackets around them.
+ * Matches an event as `jepsen.util/op->str` prints it, after any logger prefix. Captures process, type,
+ * operation and value. Old Knossos histories wrap the line in brackets.
  */
 const EVENT = /(?:^\[?|\s)(\d+)\s+:(invoke|ok|fail|info)\s+:?([^\s:"]+)(?:\s+(.*))?$/;
 
-/** A line that ends within the type of an event, or directly after it. */
+/** Matches a line that is cut off in or right after the event type. */
 const TRUNCATED_TYPE = /(?:^\[?|\s)\d+\s+:[a-z]*$/;
 
-/** The beginning of an EDN or JSON record: `{:` or `{"`. */
+/** Matches the start of an embedded EDN or JSON record: `{:` or `{"`. */
 const RECORD = /\{\s*([:"])/;
-/** The type of an event in such a record: `:type :invoke` or `"type": "invoke"`. */
+/** Matches the event type in such a record: `:type :invoke` or `"type": "invoke"`. */
 const RECORDED_TYPE = /\btype"?\s*:?\s*[":](invoke|ok|fail|info)\b/;
 
-/** Common formats that contain no history. */
+/**
+ * Patterns for the first line of files commonly passed by mistake, with a description for the error message.
+ */
 const OTHER_FORMATS: readonly (readonly [RegExp, string])[] = [
   [/^</, 'HTML or XML'],
   [/^[[(\s]*\{\s*'/, 'a dict of Python, which json.dumps writes as JSON'],
@@ -32,12 +34,13 @@ const OTHER_FORMATS: readonly (readonly [RegExp, string])[] = [
   [/^[\w.-]+:(\s|$)/, 'a testcase or YAML'],
 ];
 
-const READ_FORMATS =
+const SUPPORTED_FORMATS =
   'a JSON object a line or a list of them, maps of EDN, lines of Jepsen, or CSV with a header';
 
 /**
- * Parses `history.txt` and logs of Jepsen: lines such as `INFO  jepsen.util - 0 :invoke :write 1`, among any
- * others.
+ * Reads events from Jepsen's `history.txt` and log files, from lines such as `INFO jepsen.util - 0 :invoke
+ * :write 1`, and skips all other lines. This is also the fallback reader, so it reports the error for files
+ * in no known format.
  */
 export class JepsenLogReader implements FormatReader {
   readonly #table: EventTable;
@@ -45,16 +48,16 @@ export class JepsenLogReader implements FormatReader {
   readonly #firstLineNumber: number;
   #firstLine = '';
   /**
-   * The format of the first event. Lines in other formats are ignored, because Jepsen's warnings repeat some
-   * events in a different format.
+   * The style of the first event: plain text or an embedded EDN/JSON record. Events in the other style are
+   * ignored, because Jepsen's warnings repeat some events that way.
    */
-  #form: 'words' | 'record' | undefined;
+  #eventStyle: 'text' | 'record' | undefined;
 
   constructor(table: EventTable, firstLineNumber: number) {
     this.#table = table;
     this.#firstLineNumber = firstLineNumber;
     this.#lines = new LineSplitter(
-      (line, number) => this.#addLine(removeTerminalCodes(line), number),
+      (line, lineNumber) => this.#addLine(removeTerminalCodes(line), lineNumber),
       firstLineNumber,
     );
   }
@@ -69,36 +72,36 @@ export class JepsenLogReader implements FormatReader {
       this.#lines.drop();
     }
     this.#lines.finish();
-    if (this.#form === undefined && this.#firstLine !== '')
+    if (this.#eventStyle === undefined && this.#firstLine !== '')
       throw new HistoryError(
         this.#firstLineNumber,
-        `${nameFormat(this.#firstLine)}; expected ${READ_FORMATS}`,
+        `${describeFormat(this.#firstLine)}; expected ${SUPPORTED_FORMATS}`,
       );
   }
 
-  /** A JSON or EDN record after the text of a logger. */
-  #addEmbeddedRecord(line: string, number: number): void {
+  /** Adds the JSON or EDN record that follows a logger prefix, if the line has one. */
+  #addEmbeddedRecord(line: string, lineNumber: number): void {
     const match = RECORD.exec(line);
-    if (this.#form === 'words' || match === null || !RECORDED_TYPE.test(line)) return;
-    this.#form = 'record';
+    if (this.#eventStyle === 'text' || match === null || !RECORDED_TYPE.test(line)) return;
+    this.#eventStyle = 'record';
     const record = line.slice(match.index, line.lastIndexOf('}') + 1);
     const reader =
-      match[1] === ':' ? new EdnReader(this.#table, number) : new JsonReader(this.#table, number);
+      match[1] === ':' ? new EdnReader(this.#table, lineNumber) : new JsonReader(this.#table, lineNumber);
     reader.push(record);
     reader.finish();
-    // Loggers truncate long lines anywhere in the file.
+    // A cut-off record here means that the logger shortened the line, not that the file is truncated.
     this.#table.isTruncated = false;
   }
 
-  #addLine(line: string, number: number): void {
+  #addLine(line: string, lineNumber: number): void {
     this.#firstLine ||= line.trim();
     const fields = EVENT.exec(line);
     if (fields === null) {
-      this.#addEmbeddedRecord(line, number);
+      this.#addEmbeddedRecord(line, lineNumber);
       return;
     }
-    if (this.#form === 'record') return;
-    this.#form = 'words';
+    if (this.#eventStyle === 'record') return;
+    this.#eventStyle = 'text';
     const [, process = '', type = '', verb = '', value = ''] = fields;
     const table = this.#table;
     table.hasValuesInFailures = true;
@@ -107,31 +110,33 @@ export class JepsenLogReader implements FormatReader {
       table.findOrAddProcess(Number(process)),
       verb,
       undefined,
-      type === 'invoke' || type === 'ok' ? readValue(value, number) : readRepeatedCall(value),
+      type === 'invoke' || type === 'ok' ? readValue(value, lineNumber) : readEchoedArgument(value),
       Number.NaN,
-      number,
+      lineNumber,
     );
   }
 }
 
-/** Whether the file ends within this line: its operation is truncated, or its value is missing or incomplete. */
+/**
+ * Returns true if the file's unterminated last line is an event that was cut off in its type, verb or value.
+ */
 function isTruncatedEvent({ size, verbs }: EventTable, line: string): boolean {
   const [, , type, verb = '', value = ''] = EVENT.exec(line) ?? [];
   if (size === 0) return false;
   if (type === undefined) return TRUNCATED_TYPE.test(line);
-  if (verbs.some((otherVerb) => otherVerb !== verb && otherVerb.startsWith(verb)) && !verbs.includes(verb))
-    return true;
+  const isPartialVerb = !verbs.includes(verb) && verbs.some((knownVerb) => knownVerb.startsWith(verb));
+  if (isPartialVerb) return true;
   if (type !== 'invoke' && type !== 'ok') return false;
   return value === '' ? type === 'ok' : readEdn(value) === undefined;
 }
 
-/** The probable format of a file without events. */
-function nameFormat(line: string): string {
+/** Guesses from its first line what a file without events is, for the error message. */
+function describeFormat(line: string): string {
   const format = OTHER_FORMATS.find(([pattern]) => pattern.test(line));
   return `${format === undefined ? 'no known format' : format[1]} (${shortenText(line)})`;
 }
 
-/** Parses the first value of a text. What follows it is an error message of the client. */
+/** Parses the first EDN value in `text`. Anything after it is a client error message and is ignored. */
 function readValue(text: string, line: number): Json {
   const value = text === '' ? null : readEdn(text);
   if (value === undefined)
@@ -140,11 +145,11 @@ function readValue(text: string, line: number): Json {
 }
 
 /**
- * The value of a `fail` or `info` event, if it repeats the value of the call. Returns undefined in the usual case,
- * where an error such as :timed-out replaces or follows the value. Only a compare-and-set can fail without an
- * error.
+ * Returns the value of a `fail` or `info` event if it is just the echoed `[from to]` of a refused
+ * compare-and-set. Returns undefined in the usual case, where an error such as `:timed-out` replaces or
+ * follows the value.
  */
-function readRepeatedCall(text: string): Json | undefined {
+function readEchoedArgument(text: string): Json | undefined {
   return /^\[[^\]]+\]+$/.test(text) ? readEdn(text) : undefined;
 }
 

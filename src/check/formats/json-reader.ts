@@ -11,26 +11,34 @@ import { isTruncatedRecord } from './format-reader.ts';
 import { addRecord } from './record.ts';
 
 const LINE_FEED = 10;
+const SPACE = 32;
 const QUOTE = 34;
 const COMMA = 44;
 const BACKSLASH = 92;
 const OPEN_BRACE = 123;
 const CLOSE_BRACE = 125;
-/** Maximum nesting depth, well below the point of a stack overflow. */
+/** Setting this bit maps the codes of `[` and `]` to those of `{` and `}`. */
+const BRACKET_TO_BRACE = 32;
+/** Maximum nesting depth, to stay well clear of a stack overflow. */
 const MAX_DEPTH = 200;
 
-/** Parses JSON objects: one per line, spread over several lines, or in an array. */
+/**
+ * Streams a JSON history into an `EventTable`. Accepts one object per line, pretty-printed objects, an array
+ * of objects, or a document that contains such an array. Tries three parsers in order of speed:
+ * `FastLineParser`, `JSON.parse` of the whole line, and `JSON.parse` up to the matching brace.
+ */
 export class JsonReader implements FormatReader {
   readonly #table: EventTable;
   readonly #fastParser = new FastLineParser();
   #line: number;
+  /** True if the current chunk has numbers that `JSON.parse` would round. */
   #hasLongNumbers = false;
-  /** Whether each object so far had a line of its own. */
-  #isByLine = true;
-  /** The beginning of an incomplete object. */
+  /** True as long as every object has been on a line by itself. */
+  #isOneObjectPerLine = true;
+  /** Unparsed text carried over to the next chunk. */
   #incomplete = '';
 
-  /** @param line the number of the first line */
+  /** @param line the line number of the first line */
   constructor(table: EventTable, line: number) {
     this.#table = table;
     this.#line = line;
@@ -53,7 +61,7 @@ export class JsonReader implements FormatReader {
     else this.#addObject(this.#incomplete);
   }
 
-  /** Parses all complete objects. @returns the start of the incomplete rest */
+  /** Parses all complete objects in `text`. Returns the offset where the unparsed remainder starts. */
   #parseObjects(text: string): number {
     let position = 0;
     while (position < text.length) {
@@ -65,8 +73,8 @@ export class JsonReader implements FormatReader {
         position = end;
         continue;
       }
-      // All JSON whitespace has a character code of 32 (space) or less.
-      if (code > 32 && !',[]'.includes(text.charAt(position))) {
+      const isSeparator = code <= SPACE || ',[]'.includes(text.charAt(position));
+      if (!isSeparator) {
         const end = text.indexOf('\n', position);
         if (end < 0) return position;
         this.#skipOtherLine(text.slice(position, end));
@@ -79,28 +87,31 @@ export class JsonReader implements FormatReader {
     return position;
   }
 
-  /** Parses the line at `start` if it has the most frequent form. @returns the start of the next line, or -1 */
+  /**
+   * Tries the fast path on the line at `start`. Returns the start of the next line, or -1 if it does not
+   * apply.
+   */
   #tryFastLine(text: string, start: number): number {
-    const fast = this.#fastParser;
-    const nextLine = fast.scan(text, start);
+    const parser = this.#fastParser;
+    const nextLine = parser.scan(text, start);
     if (nextLine < 0) return nextLine;
     const table = this.#table;
     table.add(
-      fast.type,
-      table.findOrAddProcess(fast.process),
-      fast.verb,
-      fast.key,
-      fast.value,
-      fast.time,
+      parser.type,
+      table.findOrAddProcess(parser.process),
+      parser.verb,
+      parser.key,
+      parser.value,
+      parser.time,
       this.#line,
     );
     this.#line++;
     return nextLine;
   }
 
-  /** Parses the object at `start`. @returns its end, or -1 if it is incomplete */
+  /** Parses the object at `start`. Returns the offset after it, or -1 if it is incomplete. */
   #addNextObject(text: string, start: number): number {
-    const lineEnd = this.#isByLine ? text.indexOf('\n', start) : -1;
+    const lineEnd = this.#isOneObjectPerLine ? text.indexOf('\n', start) : -1;
     if (lineEnd > 0 && text.charCodeAt(lineEnd - 1) === CLOSE_BRACE) {
       const record = this.#parse(text.slice(start, lineEnd));
       if (record !== undefined) {
@@ -109,7 +120,7 @@ export class JsonReader implements FormatReader {
       }
     }
     const end = findObjectEnd(text, start);
-    if (lineEnd > 0 || text.charCodeAt(end) === COMMA) this.#isByLine = false;
+    if (lineEnd > 0 || text.charCodeAt(end) === COMMA) this.#isOneObjectPerLine = false;
     if (end > 0) this.#addObject(text.slice(start, end));
     return end;
   }
@@ -122,17 +133,20 @@ export class JsonReader implements FormatReader {
       this.#line++;
   }
 
-  /** @param text of the record, if it has several lines */
+  /**
+   * Adds a record, or each record of the list that it wraps.
+   * @param text the record's source text, used to compute line numbers within a wrapped list
+   */
   #addRecord(record: RawRecord, text = ''): void {
-    const history = findRecordList(record);
-    if (history === undefined) {
+    const records = findRecordList(record);
+    if (records === undefined) {
       addRecord(this.#table, record, this.#line);
       return;
     }
-    const listIndex = Object.values(record).filter(isListOfAny).indexOf(history);
-    const lines = text.includes('\n') ? findRecordLines(text)[listIndex] : undefined;
-    for (const [i, listedRecord] of history.entries())
-      addRecord(this.#table, listedRecord, this.#line + (lines?.[i] ?? 0));
+    const listIndex = Object.values(record).filter(isArray).indexOf(records);
+    const lineOffsets = text.includes('\n') ? findRecordLines(text)[listIndex] : undefined;
+    for (const [i, listedRecord] of records.entries())
+      addRecord(this.#table, listedRecord, this.#line + (lineOffsets?.[i] ?? 0));
   }
 
   #parse(text: string): RawRecord | undefined {
@@ -140,7 +154,7 @@ export class JsonReader implements FormatReader {
       const parsed = JSON.parse(this.#hasLongNumbers ? keepLongNumbers(text) : text) as Json;
       if (isObject(parsed)) return parsed;
     } catch {
-      // It is not a single object, which the caller handles.
+      // Not valid JSON. The caller decides whether that is an error.
     }
     return undefined;
   }
@@ -152,7 +166,10 @@ export class JsonReader implements FormatReader {
     );
   }
 
-  /** Other output of the program among its events is ignored, unless it may be a damaged event. */
+  /**
+   * Skips stray program output between events. Throws if no event has been read yet, or if the line looks
+   * like a corrupt event.
+   */
   #skipOtherLine(line: string): void {
     if (this.#table.size > 0 && !line.includes('"type"')) return;
     throw new HistoryError(this.#line, `${shortenText(line.trimEnd())}; expected a JSON object`);
@@ -160,8 +177,8 @@ export class JsonReader implements FormatReader {
 }
 
 /**
- * The only list of records in a document that is not itself an event, such as that of `{"seed": 1, "history":
- * […]}`.
+ * If `record` is a wrapper document such as `{"seed": 1, "history": [...]}`, returns its list of records.
+ * Returns undefined if it is an event itself, or if it does not have exactly one such list.
  */
 function findRecordList(record: RawRecord): readonly RawRecord[] | undefined {
   if (record.type !== undefined || record.process !== undefined) return undefined;
@@ -178,7 +195,7 @@ function findRecordList(record: RawRecord): readonly RawRecord[] | undefined {
   return histories.length === 1 ? histories[0] : undefined;
 }
 
-/** Whether it may be an event or an operation. */
+/** Returns true if these fields look like an event or an operation. */
 function isRecord({
   type,
   callTime,
@@ -189,7 +206,7 @@ function isRecord({
   return (type ?? callTime ?? time) !== undefined && (process ?? operation) !== undefined;
 }
 
-function isListOfAny(value: Json): value is readonly Json[] {
+function isArray(value: Json): value is readonly Json[] {
   return value !== null && typeof value === 'object' && isList(value);
 }
 
@@ -198,37 +215,44 @@ function isObject(value: Json): value is RawRecord {
 }
 
 /**
- * The position after the brace that closes the object at `start`; -1 if it is not in the text. Lists count too: `[` and `{`
- * differ only in bit 32, as `]` and `}` do.
+ * Returns the offset after the brace that closes the object at `start`, or -1 if the text ends first. Stops
+ * early at `MAX_DEPTH`, so that the caller reports bad JSON.
  */
 function findObjectEnd(text: string, start: number): number {
   let depth = 0;
-  for (let p = start; p < text.length; p++) {
-    const code = text.charCodeAt(p);
+  for (let position = start; position < text.length; position++) {
+    const code = text.charCodeAt(position);
     if (code === QUOTE) {
-      p = findTextEnd(text, p);
-      if (p < 0) return -1;
-    } else if ((code | 32) === OPEN_BRACE) {
-      if (++depth > MAX_DEPTH) return p;
-    } else if ((code | 32) === CLOSE_BRACE && --depth === 0) return p + 1;
+      position = findStringEnd(text, position);
+      if (position < 0) return -1;
+    } else if ((code | BRACKET_TO_BRACE) === OPEN_BRACE) {
+      if (++depth > MAX_DEPTH) return position;
+    } else if ((code | BRACKET_TO_BRACE) === CLOSE_BRACE && --depth === 0) return position + 1;
   }
   return -1;
 }
 
-/** The position of the closing quote, or of a line feed, which no JSON string may contain. */
-function findTextEnd(text: string, start: number): number {
-  for (let p = start + 1; p < text.length; p++) {
-    const code = text.charCodeAt(p);
-    if (code === QUOTE || code === LINE_FEED) return p;
-    if (code === BACKSLASH) p++;
+/**
+ * Returns the offset of the closing quote, or of a newline (illegal in a JSON string), or -1 if there is
+ * neither.
+ */
+function findStringEnd(text: string, start: number): number {
+  for (let position = start + 1; position < text.length; position++) {
+    const code = text.charCodeAt(position);
+    if (code === QUOTE || code === LINE_FEED) return position;
+    if (code === BACKSLASH) position++;
   }
   return -1;
 }
 
-/** A string, a bracket or a line feed of JSON. Strings match as a whole, so that brackets in them are skipped. */
+/**
+ * Matches a JSON string, bracket or newline. Strings match whole so that brackets inside them are skipped.
+ */
 const TOKEN = /"(?:[^"\\]|\\.)*"|[[\]{}\n]/g;
 
-/** For each list in a JSON document, the number of line feeds before each of its objects. */
+/**
+ * For each top-level array in a JSON document, returns the 0-based line on which each of its objects starts.
+ */
 function findRecordLines(document: string): readonly (readonly number[])[] {
   const lists: number[][] = [];
   let line = 0;

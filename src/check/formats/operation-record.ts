@@ -9,12 +9,13 @@ import { parseInterval } from './interval.ts';
 import type { Status } from './status.ts';
 import { isError, parseStatus } from './status.ts';
 
-/** The operation codes of Porcupine's key-value example, whose format many programs use. */
+/** Numeric operation codes from the key-value example of Porcupine, a Go linearizability checker. */
 const porcupineVerbs = ['get', 'put', 'append'];
 
 /**
- * Converts an operation with the times of its call and return to two events. If it never returned, or ended
- * with an ambiguous error, its result is unknown.
+ * Adds a record that describes a whole operation, with start and end times, to the table as a call event and
+ * a completion event. The outcome is unknown if the operation never returned or ended with an ambiguous
+ * error.
  */
 export function addOperation(table: EventTable, record: CanonicalFields, line: number): void {
   const interval = parseInterval(record, line);
@@ -22,9 +23,10 @@ export function addOperation(table: EventTable, record: CanonicalFields, line: n
   const key = parseKey(request.key ?? record.key, line);
   const verb = parseVerb(request.operation ?? record.operation, line);
   const response = toFields(record.output);
+  // Each operation gets a process of its own, because a client's operations may overlap in these formats.
   const process = table.newProcess(isProcess(record.process) ? record.process : line);
-  const input =
-    (isCas(verb) ? (toCasPair(request) ?? toCasPair(record)) : undefined) ?? request.value ?? record.value;
+  const casPair = isCas(verb) ? (toCasPair(request) ?? toCasPair(record)) : undefined;
+  const input = casPair ?? request.value ?? record.value;
   table.add(
     'invoke',
     process,
@@ -42,7 +44,7 @@ export function addOperation(table: EventTable, record: CanonicalFields, line: n
   const result = isReadVerb(verb) && record.output === undefined ? record.value : response.value;
   const outcome = parseOutcome(verb, record, response, line);
   const value = response.found === false || outcome === 'missing' ? undefined : result;
-  // A read of a missing key succeeded, while any other operation on it did not happen.
+  // Reading a missing key succeeds with no value. Any other operation on a missing key fails.
   const typeIfMissing = isReadVerb(verb) ? 'ok' : 'fail';
   table.add(
     outcome === 'missing' ? typeIfMissing : outcome,
@@ -60,7 +62,10 @@ function isReadVerb(verb: string): boolean {
   return verb === 'get' || verb === 'read';
 }
 
-/** A compare-and-set that returned false did not happen. */
+/**
+ * Determines how the operation ended from its status and error fields. A compare-and-set that returned false
+ * failed.
+ */
 function parseOutcome(
   verb: string,
   record: CanonicalFields,
@@ -70,14 +75,15 @@ function parseOutcome(
   if (response.unknown === true) return 'info';
   if (isCas(verb) && (response.value === false || response.outcome === false || record.outcome === false))
     return 'fail';
-  // Porcupine's results have a field `ok` that only a compare-and-set sets.
-  const { outcome = typeof response.outcome === 'boolean' ? undefined : response.outcome } = record;
+  // Ignore a boolean in the response: Porcupine's `ok` field is false for everything but a compare-and-set.
+  const responseStatus = typeof response.outcome === 'boolean' ? undefined : response.outcome;
+  const { outcome = responseStatus } = record;
   return outcome === undefined && (isError(record.error) || isError(response.error))
     ? 'info'
     : parseStatus(outcome, line);
 }
 
-/** Arguments or results may consist of the value alone. */
+/** Returns the fields of an input or output. A bare value is treated as `{ value }`. */
 function toFields(value: Json | undefined): CanonicalFields {
   if (value === undefined) return {};
   if (value === null || typeof value !== 'object' || isList(value)) return { value };

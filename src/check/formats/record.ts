@@ -20,31 +20,38 @@ const EVENT_TYPES_BY_NAME = new Map<Json | undefined, EventType>([
   ['response', 'ok'],
 ]);
 
-/** Converts one record of any format: an event, or an operation with the times of its call and return. */
-export function addRecord(table: EventTable, members: RawRecord, line: number): void {
-  const type = EVENT_TYPES_BY_NAME.get(members.type) ?? EVENT_TYPES_BY_NAME.get(normalizeWord(members.type));
+/**
+ * Adds one parsed record to the table. Called by the JSON, EDN and CSV readers. A record is either a single
+ * event with a `type`, or a whole operation with start and end times.
+ * @param line the record's line number, for error messages
+ * @throws HistoryError if the record is neither
+ */
+export function addRecord(table: EventTable, record: RawRecord, line: number): void {
+  const type = EVENT_TYPES_BY_NAME.get(record.type) ?? EVENT_TYPES_BY_NAME.get(normalizeWord(record.type));
   if (type === undefined) {
-    const fields = canonicalizeFields(members);
+    const fields = canonicalizeFields(record);
     const isOperation =
       (fields.callTime ?? null) !== null || ((fields.time ?? null) !== null && hasDuration(fields));
     if (isOperation) addOperation(table, fields, line);
-    else throw new HistoryError(line, describeUnknownRecord(members));
+    else throw new HistoryError(line, describeUnknownRecord(record));
     return;
   }
-  // Most files use these names. Resolving aliases is slow, so it is done only if one of them is missing.
-  let { process, key, value, time } = members;
-  let operation = members.operation ?? members.f;
+  // Most files use the standard field names, so resolve aliases (which is slow) only if a required field is
+  // missing.
+  let { process, key, value, time } = record;
+  let operation = record.operation ?? record.f;
   if (process === undefined || (operation === undefined && type === 'invoke')) {
-    const fields = canonicalizeFields(members);
+    const fields = canonicalizeFields(record);
     process ??= fields.process;
     operation ??= fields.operation;
     key ??= fields.key;
     value ??= fields.value;
     time ??= fields.time;
   }
+  // Jepsen's nemesis injects faults and is not a client.
   if (process === 'nemesis') return;
-  if (!isPair(value) && typeof operation === 'string' && isCas(operation))
-    value = toCasPair(canonicalizeFields(members)) ?? value;
+  if (!isArray(value) && typeof operation === 'string' && isCas(operation))
+    value = toCasPair(canonicalizeFields(record)) ?? value;
   if (process === undefined && isTransaction(value))
     throw new HistoryError(
       line,
@@ -56,10 +63,10 @@ export function addRecord(table: EventTable, members: RawRecord, line: number): 
       `process ${formatShortValue(process)}; expected a whole number from 0 or a text`,
     );
   const verb = parseVerb(operation, type, value, line);
-  const endType = type === 'ok' ? parseEndType(members, verb, line) : type;
+  const eventType = type === 'ok' ? parseEndType(record, verb, line) : type;
   const parsedTime = readTime(time, line);
   table.add(
-    endType,
+    eventType,
     table.findOrAddProcess(process),
     verb,
     parseKey(key, line),
@@ -68,14 +75,17 @@ export function addRecord(table: EventTable, members: RawRecord, line: number): 
     line,
     readTimeRemainder(time),
   );
-  if (members['final?'] === true) table.markFinal();
+  if (record['final?'] === true) table.markFinal();
 }
 
-/** How an operation with a response ended: the response may be an error, and so may a missing value. */
-function parseEndType(members: RawRecord, verb: string | undefined, line: number): EventType {
-  if (normalizeWord(members.type) === 'ok')
-    return isError(members['error']) && (members.value ?? null) === null ? 'info' : 'ok';
-  const { outcome, error } = canonicalizeFields(members);
+/**
+ * Returns the real outcome of an event typed `ok`, `return` or `response`, whose other fields may report an
+ * error.
+ */
+function parseEndType(record: RawRecord, verb: string | undefined, line: number): EventType {
+  if (normalizeWord(record.type) === 'ok')
+    return isError(record['error']) && (record.value ?? null) === null ? 'info' : 'ok';
+  const { outcome, error } = canonicalizeFields(record);
   if (outcome === undefined) return isError(error) ? 'info' : 'ok';
   const endType = parseStatus(outcome, line);
   if (endType !== 'missing') return endType;
@@ -86,10 +96,10 @@ function normalizeWord(word: Json | undefined): string | undefined {
   return typeof word === 'string' ? word.trim().toLowerCase() : undefined;
 }
 
-function describeUnknownRecord(members: RawRecord): string {
-  if (members.type !== undefined)
-    return `unknown type ${formatShortValue(members.type)}; expected one of ${eventTypes.join(', ')}`;
-  return `${formatShortValue(members)} has neither a type nor a time of its call; expected an event such as {"type":"invoke","process":0,"f":"read"}`;
+function describeUnknownRecord(record: RawRecord): string {
+  if (record.type !== undefined)
+    return `unknown type ${formatShortValue(record.type)}; expected one of ${eventTypes.join(', ')}`;
+  return `${formatShortValue(record)} has neither a type nor a time of its call; expected an event such as {"type":"invoke","process":0,"f":"read"}`;
 }
 
 function parseVerb(
@@ -107,11 +117,14 @@ function parseVerb(
   );
 }
 
-function isPair(value: Json | undefined): boolean {
+function isArray(value: Json | undefined): boolean {
   return value !== undefined && value !== null && isList(value);
 }
 
-/** Elle's test data does not label `[["append", 3, 1], ["r", 4, null]]` as a transaction. */
+/**
+ * Returns true for a list of lists such as `[["append", 3, 1], ["r", 4, null]]`. Elle's test data omits `f:
+ * txn`.
+ */
 function isTransaction(value: Json | undefined): boolean {
   return (
     value !== undefined &&

@@ -1,15 +1,16 @@
 /**
- * Interprets the status and error fields of third-party histories: did the operation happen, not happen, or is it
- * unknown?
+ * Interprets the status and error fields of third-party histories as success, failure or an unknown outcome.
  */
 import type { Json } from '../../lib/json.ts';
 import type { EventType } from '../history/event.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 
-/** How an operation ended. `missing`: the key does not exist. */
+/**
+ * How an operation ended: `ok`, `fail` (no effect), `info` (unknown outcome), or `missing` (key not found).
+ */
 export type Status = Exclude<EventType, 'invoke'> | 'missing';
 
-/** Words for the status of an operation, in lower case and without punctuation. */
+/** The recognized spellings of each status, in lowercase and without punctuation. */
 const statusWords: Readonly<Record<Status, readonly string[]>> = {
   ok: [
     'ok',
@@ -53,24 +54,26 @@ const outcomesByWord = new Map(
   ),
 );
 
-/** Words in an error message that mean that the outcome of the operation is unknown. */
+/**
+ * Matches a status that describes an error. The operation may still have taken effect, so it counts as
+ * `info`.
+ */
 const ERROR_WORDS =
   /err|fail|time|deadline|exce|reset|refus|clos|lost|unavail|cancel|abort|reject|crash|connect|interrupt|killed|conflict/;
 
-/** A status code of HTTP, with or without its reason. */
-const HTTP = /^([1-5]\d\d)(\s.*)?$/;
-/** Accepted: not done yet. Request Timeout, Too Early, Client Closed Request: perhaps done. */
-const UNCERTAIN = [202, 408, 425, 499];
+/** Matches an HTTP status code with an optional reason phrase. */
+const HTTP_STATUS = /^([1-5]\d\d)(\s.*)?$/;
+/** Codes that leave the outcome unknown: Accepted, Request Timeout, Too Early, and Client Closed Request. */
+const INDETERMINATE_HTTP_CODES = [202, 408, 425, 499];
 
 /**
- * The meaning of a status, in any case and spelling.
- * @throws HistoryError for an unknown word: if it counted as an unknown result, it would hide what the
- * operation proves
+ * Parses a status field, ignoring case and punctuation. A missing status means `ok`.
+ * @throws HistoryError if the status is not recognized, since treating it as `info` could hide a violation
  */
 export function parseStatus(status: Json | undefined, line: number): Status {
   if (status === undefined || status === null) return 'ok';
   const text = typeof status === 'object' ? '' : String(status).trim().toLowerCase();
-  const code = HTTP.exec(text)?.[1];
+  const code = HTTP_STATUS.exec(text)?.[1];
   if (code !== undefined) return parseHttpStatus(Number(code));
   const word = text.replace(/[^\p{L}\p{N}]/gu, '');
   const outcome = outcomesByWord.get(word) ?? (ERROR_WORDS.test(word) ? 'info' : undefined);
@@ -82,13 +85,13 @@ export function parseStatus(status: Json | undefined, line: number): Status {
 }
 
 function parseHttpStatus(code: number): Status {
-  if (UNCERTAIN.includes(code)) return 'info';
+  if (INDETERMINATE_HTTP_CODES.includes(code)) return 'info';
   if (code === 404 || code === 410) return 'missing';
   if (code >= 200 && code < 300) return 'ok';
   return code >= 400 && code < 500 ? 'fail' : 'info';
 }
 
-/** Values that programs write if there was no error. */
+/** Values of an error field that mean "no error". */
 const NO_ERROR: readonly (Json | undefined)[] = [
   undefined,
   null,
@@ -102,7 +105,7 @@ const NO_ERROR: readonly (Json | undefined)[] = [
   'null',
 ];
 
-/** Whether an operation reports an error. If so, its value is not a result, and its outcome is unknown. */
+/** Returns true if an error field reports an actual error. */
 export function isError(error: Json | undefined): boolean {
   return !NO_ERROR.includes(error);
 }

@@ -1,15 +1,23 @@
-/** Parses numeric and date timestamps. `Date` is not available here, since this code must be deterministic. */
+/**
+ * Parses the timestamps in history files: numbers and ISO 8601 dates. Avoids `Date`, which is banned in
+ * deterministic code.
+ */
 import type { Json } from '../../lib/json.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 
+/** Captures year, month, day, hour, minute, second, fraction of a second, and time zone. */
 const DATE =
   /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?)?\s*(Z|[+-]\d\d(?::?\d\d)?)?$/;
+const FRACTION_GROUP = 7;
 const NUMBER = /^-?\d+(\.\d+)?$/;
+const MICROSECOND_DIGITS = 6;
+const MICROSECONDS_PER_SECOND = 1e6;
+const MICROSECONDS_PER_MINUTE = 60e6;
 
 /**
- * The time of an event as a number, in the unit of the file; dates of ISO 8601 in microseconds. NaN if there is
- * none.
- * @throws HistoryError
+ * Returns a timestamp as a number: numbers keep the file's unit, and dates become microseconds since 1970.
+ * Returns NaN if there is no timestamp.
+ * @throws HistoryError if the value is neither a number nor a date
  */
 export function readTime(value: Json | undefined, line: number): number {
   if (value === undefined || value === null) return Number.NaN;
@@ -22,43 +30,59 @@ export function readTime(value: Json | undefined, line: number): number {
   );
 }
 
-/** Number of decimal places for comparing a time with its rounded number; a double of 10 digits has at most 23. */
+/**
+ * Decimal places used to compute rounding errors. A double with 10 integer digits has at most 23 decimals.
+ */
 const PLACES = 24;
 const SCALE = 1e24;
 
 /**
- * The rounding error of `readTime`, in the same unit. Nanosecond Unix timestamps exceed the precision of a double,
- * so this breaks ties between times that round to the same number.
+ * Returns the precision that `readTime` loses, in the same unit. Nanosecond Unix timestamps do not fit in a
+ * double, so this breaks ties between times that round to the same number.
  */
 export function readTimeRemainder(value: Json | undefined): number {
   if (typeof value === 'number') return Number.isSafeInteger(value) ? 0 : findRoundingError(String(value));
   if (typeof value !== 'string') return 0;
   if (NUMBER.test(value)) return findRoundingError(value);
-  const [, , , , , , , part = ''] = DATE.exec(value) ?? [];
-  return part.length > 6 ? Number(`0.${part.slice(6)}`) : 0;
+  const fraction = DATE.exec(value)?.[FRACTION_GROUP] ?? '';
+  return fraction.length > MICROSECOND_DIGITS ? Number(`0.${fraction.slice(MICROSECOND_DIGITS)}`) : 0;
 }
 
+/** Returns the exact value of a decimal string minus its nearest double. */
 function findRoundingError(text: string): number {
   const number = Number(text);
+  // Short numbers lose nothing that matters, and `toFixed` switches to exponent notation at 1e21.
   if (text.length < 16 || !NUMBER.test(text) || Math.abs(number) >= 1e21) return 0;
   return Number(toScaledInteger(text) - toScaledInteger(number.toFixed(PLACES))) / SCALE;
 }
 
 function toScaledInteger(text: string): bigint {
-  const [whole = '', part = ''] = text.split('.');
-  return BigInt(whole + part.padEnd(PLACES, '0').slice(0, PLACES));
+  const [whole = '', fraction = ''] = text.split('.');
+  return BigInt(whole + fraction.padEnd(PLACES, '0').slice(0, PLACES));
 }
 
 function parseTime(text: string): number | undefined {
   if (NUMBER.test(text)) return Number(text);
   const parts = DATE.exec(text);
   if (parts === null) return undefined;
-  const [, year = '', month = '', day = '', hour = '0', minute = '0', second = '0', part = '', zone = 'Z'] =
-    parts;
+  const [
+    ,
+    year = '',
+    month = '',
+    day = '',
+    hour = '0',
+    minute = '0',
+    second = '0',
+    fraction = '',
+    zone = 'Z',
+  ] = parts;
   const minutes =
     (countDays(Number(year), Number(month), Number(day)) * 24 + Number(hour)) * 60 + Number(minute);
+  const microseconds = Number(fraction.padEnd(MICROSECOND_DIGITS, '0').slice(0, MICROSECOND_DIGITS));
   return (
-    (minutes - parseZoneMinutes(zone)) * 60e6 + Number(second) * 1e6 + Number(part.padEnd(6, '0').slice(0, 6))
+    (minutes - parseZoneMinutes(zone)) * MICROSECONDS_PER_MINUTE +
+    Number(second) * MICROSECONDS_PER_SECOND +
+    microseconds
   );
 }
 
@@ -68,14 +92,17 @@ function parseZoneMinutes(zone: string): number {
   return zone.startsWith('-') ? -minutes : minutes;
 }
 
-/** Days from the first of March of the year 0 to 1970. */
+/** Days from March 1 of year 0 to January 1, 1970. */
 const EPOCH_DAYS = 719_468;
 
-/** Days since 1970 in the Gregorian calendar. Years begin in March, so that leap days are at their end. */
+/**
+ * Returns the days since 1970 in the Gregorian calendar. Counts years from March, so that the leap day comes
+ * last.
+ */
 function countDays(year: number, month: number, day: number): number {
   const yearFromMarch = month > 2 ? year : year - 1;
   const monthFromMarch = (month + 9) % 12;
-  // From March on, five months have 31, 30, 31, 30 and 31 days, together 153.
+  // Starting in March, month lengths repeat as 31, 30, 31, 30, 31: 153 days per 5 months.
   return (
     365 * yearFromMarch +
     Math.floor(yearFromMarch / 4) -

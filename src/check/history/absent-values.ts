@@ -1,4 +1,6 @@
-/** Some stores return `null` or the empty text for a missing key. This finds such results, and removes their values. */
+/**
+ * Some stores return `null` or `''` for a missing key. These functions detect that and substitute `ABSENT`.
+ */
 import type { Json } from '../../lib/json.ts';
 import type { History } from './history.ts';
 import { outcomeCode } from './history.ts';
@@ -9,36 +11,37 @@ import { verbCode } from './verb.ts';
 const commonAbsentValues: readonly Json[] = [null, ''];
 
 /**
- * The results of `get` that mean that the key was missing: results without a value, if there are any; otherwise
- * `null` and the empty text, unless they were also written to a store in which keys are deleted.
+ * Infers which `get` results mean "key not found". If any `get` returned no value at all, no other result
+ * does. Otherwise `null` and `''` qualify if they were read but never written. In a history without deletes,
+ * creates or updates, the first of the two that was read qualifies even if it was also written.
  */
 export function guessAbsentValues(history: History): readonly Json[] {
   const { size, verb, observed, outcome, written, values } = history;
   const readValues = new Set<number>();
   const writtenValues = new Set<number>();
-  let canBeAbsent = false;
+  let tracksPresence = false;
   for (let id = 0; id < size; id++) {
     const code = verb[id] ?? 0;
     if (code === verbCode.get && outcome[id] === outcomeCode.ok) readValues.add(observed[id] ?? ABSENT);
     if (written[id] !== ABSENT) writtenValues.add(written[id] ?? ABSENT);
-    if (code === verbCode.delete || code === verbCode.create || code === verbCode.update) canBeAbsent = true;
+    if (code === verbCode.delete || code === verbCode.create || code === verbCode.update)
+      tracksPresence = true;
   }
   if (readValues.has(ABSENT)) return [];
   const returnedValues = commonAbsentValues.filter((value) => readValues.has(values.find(value)));
-  // The first common value is `null`, which is rarely a value of its own.
   return returnedValues.filter(
-    (value, index) => !writtenValues.has(values.find(value)) || (index === 0 && !canBeAbsent),
+    (value, index) => !writtenValues.has(values.find(value)) || (index === 0 && !tracksPresence),
   );
 }
 
 /**
- * Replaces values in `absent` by no value. If such a value was written, a `get` cannot distinguish it from a
- * missing key.
+ * Returns a copy of the history with every value in `absent` replaced by `ABSENT`. Writes are replaced too,
+ * because a `get` cannot tell such a value from a missing key.
  */
 export function removeAbsentValues(history: History, absent: readonly Json[]): History {
-  const numbers = new Set(absent.map((value) => history.values.find(value)));
-  numbers.delete(ABSENT);
-  if (numbers.size === 0) return history;
-  const clear = (number: number): number => (numbers.has(number) ? ABSENT : number);
+  const absentNumbers = new Set(absent.map((value) => history.values.find(value)));
+  absentNumbers.delete(ABSENT);
+  if (absentNumbers.size === 0) return history;
+  const clear = (valueNumber: number): number => (absentNumbers.has(valueNumber) ? ABSENT : valueNumber);
   return { ...history, observed: history.observed.map(clear), written: history.written.map(clear) };
 }

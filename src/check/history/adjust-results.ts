@@ -1,4 +1,7 @@
-/** Undoes conventions of the tools that record histories, so that the models see plain results. */
+/**
+ * Normalizes tool-specific conventions in recorded results before a model checks them. Called by
+ * `judgeEvents`.
+ */
 import { isList } from '../../lib/json.ts';
 import type { EventTable } from './event-table.ts';
 import { eventCode } from './event-table.ts';
@@ -6,10 +9,12 @@ import type { PairedEvents } from './pair-events.ts';
 import { NO_END } from './pair-events.ts';
 import { ABSENT } from './value-table.ts';
 
-/** Operations whose result `false` means a refusal. For others, `false` is the value that was read or written. */
+/** Operations for which a result of `false` means "refused". For all others, `false` is an ordinary value. */
 const REFUSABLE_VERBS = ['cas', 'create', 'update', 'delete', 'acquire', 'release', 'enqueue', 'transfer'];
 
-/** Marks operations with the result `false` as failed, such as a `tryLock` that did not get the lock. */
+/**
+ * Marks refusable operations that returned `false` as failed, such as a `tryLock` that did not get the lock.
+ */
 export function markRefusedAsFailed(table: EventTable, { size, call, end }: PairedEvents): void {
   const { type, verb, verbs, value, pairFirst, values } = table;
   const falseValue = values.find(false);
@@ -20,8 +25,9 @@ export function markRefusedAsFailed(table: EventTable, { size, call, end }: Pair
     const endRow = end[id] ?? NO_END;
     if (endRow === NO_END || type[endRow] !== eventCode.ok || isRefusable[verb[callRow] ?? 0] !== true)
       continue;
-    const isRepeated = value[callRow] === falseValue && pairFirst[callRow] === ABSENT;
-    if (value[endRow] === falseValue && pairFirst[endRow] === ABSENT && !isRepeated)
+    // If the call's own argument was `false`, the completion is merely echoing it.
+    const echoesArgument = value[callRow] === falseValue && pairFirst[callRow] === ABSENT;
+    if (value[endRow] === falseValue && pairFirst[endRow] === ABSENT && !echoesArgument)
       type[endRow] = eventCode.fail;
   }
 }
@@ -29,7 +35,7 @@ export function markRefusedAsFailed(table: EventTable, { size, call, end }: Pair
 const FINAL_READS_NOTE =
   'only final reads count, as Maelstrom has it: earlier ones may lag (--model counter: all count)';
 
-/** If the history has final reads of a counter, ignores the results of earlier ones. */
+/** If the history marks some reads as final, as Maelstrom does, clears the results of all other reads. */
 export function ignoreEarlyReads(
   table: EventTable,
   { size, call, end }: PairedEvents,
@@ -49,21 +55,24 @@ export function ignoreEarlyReads(
 const VERSIONS_NOTE = 'values are taken for [version, value], as in tests of etcd; versions are not checked';
 
 /**
- * Removes the versions that Jepsen's tests of etcd store beside values: reads are called with `[null, null]`,
- * writes with `[null, value]`, and their ends add the version.
+ * Strips the version from `[version, value]` pairs, if the history uses them. In Jepsen's etcd tests, reads
+ * are called with `[null, null]`, writes with `[null, value]`, and the completion fills in the version.
  */
 export function dropVersions(table: EventTable, notes: string[]): void {
   if (!hasVersions(table)) return;
   for (let row = 0; row < table.size; row++) {
     const pair = table.valueAt(row);
     const isPair = pair !== undefined && pair !== null && isList(pair) && pair.length === 2;
-    // A value that is no pair is an error message.
+    // Anything other than a pair is an error message, so drop it.
     table.setValue(row, isPair ? pair[1] : undefined);
   }
   notes.push(VERSIONS_NOTE);
 }
 
-/** Whether all calls have a pair with null in place of the version, and all results a number or null. */
+/**
+ * Returns true if every call has `[null, value]`, every success has a numeric or null version, and there is a
+ * read.
+ */
 function hasVersions({ size, type, pairFirst, value, values }: EventTable): boolean {
   const nullValue = values.find(null);
   if (nullValue === ABSENT) return false;

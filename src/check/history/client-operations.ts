@@ -1,11 +1,11 @@
-/** Converts the columns of an `EventTable` to one object for each operation, for models and reports. */
+/** Converts rows of an `EventTable` to `ClientOperation` objects, for models and reports. */
 import type { ClientOperation } from '../operation.ts';
 import type { EventTable } from './event-table.ts';
 import { eventCode, UNNAMED } from './event-table.ts';
 import type { PairedEvents } from './pair-events.ts';
 import { NO_END, pairEvents } from './pair-events.ts';
 
-/** Converts one operation of a history. @param id its position in order of the calls, from 0 */
+/** Returns the operation with index `id` in call order. */
 export function clientOperationAt(table: EventTable, pairs: PairedEvents, id: number): ClientOperation {
   const call = pairs.call[id] ?? 0;
   const end = pairs.end[id] ?? NO_END;
@@ -28,29 +28,34 @@ export function clientOperationAt(table: EventTable, pairs: PairedEvents, id: nu
 }
 
 /**
- * Lists the context of a witness: operations on the same object, in order of their calls. These are the operations of the
- * witness, and at most `max` around the first of them. Without a witness, they are the first ones of the history.
- * @param witness operations of the witness; may be empty
+ * Returns the operations to show around a witness (the operations that prove a violation), in call order: the
+ * witness itself, plus a window of at most `maxCount` operations on the same key around its first operation.
+ * If `witness` is empty, returns the first `maxCount` operations of the history.
  */
 export function operationsNear(
   table: EventTable,
   witness: readonly ClientOperation[],
-  max: number,
+  maxCount: number,
 ): readonly ClientOperation[] {
   const pairs = pairEvents(table);
   const key = witness[0]?.key;
-  const sameObject: ClientOperation[] = [];
+  const keyOperations: ClientOperation[] = [];
   let witnessIndex = 0;
   for (let id = 0; id < pairs.size; id++) {
     const row = pairs.call[id] ?? 0;
     if (witness.length > 0 && table.keys[table.key[row] ?? 0] !== key) continue;
-    if (row === witness[0]?.call) witnessIndex = sameObject.length;
-    sameObject.push(clientOperationAt(table, pairs, id));
-    if (witness.length === 0 && sameObject.length === max) break;
+    if (row === witness[0]?.call) witnessIndex = keyOperations.length;
+    keyOperations.push(clientOperationAt(table, pairs, id));
+    if (witness.length === 0 && keyOperations.length === maxCount) break;
   }
-  // A quarter of the context comes before the witness, as far as there is any.
-  const from = Math.max(0, Math.min(witnessIndex - Math.floor(max / 4), sameObject.length - max));
-  const context = sameObject.slice(from, from + max);
-  const calls = new Set(context.map(({ call }) => call));
-  return [...context, ...witness.filter(({ call }) => !calls.has(call))].sort((a, b) => a.call - b.call);
+  // Start a quarter of the window before the witness, clamped to the available operations.
+  const windowStart = Math.max(
+    0,
+    Math.min(witnessIndex - Math.floor(maxCount / 4), keyOperations.length - maxCount),
+  );
+  const context = keyOperations.slice(windowStart, windowStart + maxCount);
+  const contextCalls = new Set(context.map(({ call }) => call));
+  return [...context, ...witness.filter(({ call }) => !contextCalls.has(call))].sort(
+    (a, b) => a.call - b.call,
+  );
 }

@@ -4,41 +4,44 @@ import { growBytes, growFloats, growInts } from '../collections.ts';
 import type { EventType, ProcessName } from './event.ts';
 import { ABSENT, ValueTable } from './value-table.ts';
 
-/** The types of events as numbers, for the column `type`. */
+/** Numeric codes for the `type` column. */
 export const eventCode = { invoke: 0, ok: 1, fail: 2, info: 3 } as const satisfies Record<EventType, number>;
 export const eventTypes: readonly EventType[] = ['invoke', 'ok', 'fail', 'info'];
 
-/** The number of the verb or key of an event that has none. */
+/** The verb or key number of an event that has no verb or no key. */
 export const UNNAMED = 0;
 
 /** Initial capacity; doubled as needed. */
 const INITIAL_ROWS = 16;
 
 /**
- * The events of clients as columns: row i of each is event i, in order. Operations, keys, processes and values
- * are numbers that refer to tables.
+ * The parsed events of a history, stored as typed-array columns with one row per event. The readers in
+ * `formats/` fill the table and `judgeEvents` consumes it. Verbs (operation names), keys, processes and
+ * values are interned: the columns hold indexes into `verbs`, `keys`, `processes` and `values`.
  */
 export class EventTable {
   readonly values = new ValueTable();
   readonly verbs: string[] = [''];
   readonly keys: (string | undefined)[] = [undefined];
-  /** Concurrent operations of one client are separate processes with the same name. */
+  /** Process names. Names may repeat: concurrent operations of one client get separate processes. */
   readonly processes: ProcessName[] = [];
   readonly #verbNumbers = new Map<string | undefined, number>([[undefined, UNNAMED]]);
   readonly #keyNumbers = new Map<string | undefined, number>([[undefined, UNNAMED]]);
   readonly #processNumbers = new Map<ProcessName, number>();
   size = 0;
-  /** The first and last time, once `freeTimes` has deleted the times; NaN if an event had none. */
+  /** The earliest and latest timestamp, set by `freeTimes`. NaN if any event has no timestamp. */
   timeSpan: readonly [number, number] = [Number.NaN, Number.NaN];
-  /** Whether the times determine the order of the events, not their rows. */
+  /** True if the format orders events by timestamp rather than by row. */
   isOrderedByTime = false;
-  /** Whether a `fail` repeats the value of its call if it was refused, and has none after an error, as in logs of Jepsen. */
+  /**
+   * True if a `fail` echoes its call's value when refused and has no value after an error, as in Jepsen logs.
+   */
   hasValuesInFailures = false;
-  /** Whether the file ends within a record, which is left out. */
+  /** True if the file ends mid-record. The partial record is dropped. */
   isTruncated = false;
-  /** Assumptions that were made while reading, one sentence each. */
+  /** Assumptions made while parsing, one sentence each. */
   readonly notes = new Set<string>();
-  /** Rows of Maelstrom's final reads, which must see everything. */
+  /** Rows of reads that Maelstrom marks as final. These must reflect all earlier updates. */
   finalReads = new Set<number>();
   /** Column of `eventCode`s. */
   type = new Uint8Array(INITIAL_ROWS);
@@ -47,18 +50,19 @@ export class EventTable {
   key = new Int32Array(INITIAL_ROWS);
   value = new Int32Array(INITIAL_ROWS);
   /**
-   * The first part of a value that is a pair, whose second part is in `value`; `ABSENT` for other values. Pairs are
-   * a key with its value, or the expected and new value of a compare-and-set. There are too many to number them whole.
+   * If the value is a pair, its first element; the second is then in `value`. `ABSENT` for other values.
+   * Pairs (`[key, value]`, or `[from, to]` of a compare-and-set) are split because there are too many
+   * distinct ones to intern.
    */
   pairFirst = new Int32Array(INITIAL_ROWS);
-  /** Times of the events, in any unit; NaN for an event without one. */
+  /** Timestamps in any unit, or NaN if missing. */
   time = new Float64Array(INITIAL_ROWS);
-  /** Rounding errors of the times, which order equal ones; empty if there are none. */
+  /** The part of each timestamp lost in rounding to a double, used to break ties. Empty if all are exact. */
   timeRemainder = new Float64Array(0);
-  /** Lines in the file, counted from 1. */
+  /** 1-based line numbers in the file. */
   line = new Int32Array(INITIAL_ROWS);
 
-  /** Adds an event. @param process a number from `findOrAddProcess` or `newProcess` */
+  /** Appends an event. `process` is a number returned by `findOrAddProcess` or `newProcess`. */
   add(
     type: EventType,
     process: number,
@@ -88,19 +92,23 @@ export class EventTable {
     this.timeRemainder[row] = remainder;
   }
 
-  /** Less than 0 if row a was before row b, 0 if both have the same time, NaN if one has none. */
+  /** Compares the timestamps of two rows, like a sort comparator. Returns NaN if either is missing. */
   compareTimes(a: number, b: number): number {
     const difference = (this.time[a] ?? Number.NaN) - (this.time[b] ?? Number.NaN);
     return difference === 0 ? (this.timeRemainder[a] ?? 0) - (this.timeRemainder[b] ?? 0) : difference;
   }
 
-  /** The value of an event; undefined if it has none. */
+  /** Returns the value of an event, reassembling pairs, or undefined if it has none. */
   valueAt(row: number): Json | undefined {
     const value = this.values.at(this.value[row] ?? ABSENT);
     const pairFirst = this.values.at(this.pairFirst[row] ?? ABSENT);
     return pairFirst === undefined || value === undefined ? value : [pairFirst, value];
   }
 
+  /**
+   * Sets the value of an event. A pair whose first element is a scalar is split across `pairFirst` and
+   * `value`.
+   */
   setValue(row: number, value: Json | undefined): void {
     let pairFirst: number = ABSENT;
     let pairSecond = value;
@@ -113,19 +121,19 @@ export class EventTable {
     }
     this.pairFirst[row] = pairFirst;
     if (pairSecond === undefined) this.value[row] = ABSENT;
-    // Transactions are never compared as a whole, and may be long.
+    // Transactions can be long and are never compared as a whole, so skip interning.
     else if (typeof pairSecond === 'object' && this.verbs[this.verb[row] ?? 0] === 'txn')
       this.value[row] = this.values.addUnindexed(pairSecond);
     else this.value[row] = this.values.intern(pairSecond);
   }
 
-  /** The number of an event's whole value, even if it is a pair. */
+  /** Returns the `values` number of an event's whole value, interning it first if it is a pair. */
   valueNumberAt(row: number): number {
     if (this.pairFirst[row] === ABSENT) return this.value[row] ?? ABSENT;
     return this.values.intern(this.valueAt(row) ?? null);
   }
 
-  /** The number of the process with this name. */
+  /** Returns the number of the process with this name, adding the process if it is new. */
   findOrAddProcess(name: ProcessName): number {
     const knownNumber = this.#processNumbers.get(name);
     if (knownNumber !== undefined) return knownNumber;
@@ -134,12 +142,12 @@ export class EventTable {
     return number;
   }
 
-  /** Events that are added from now on belong to new processes, even if their names are known. */
+  /** Forgets all process names, so that later events get new processes even if they reuse a name. */
   renewProcesses(): void {
     this.#processNumbers.clear();
   }
 
-  /** A new process, even if others have the same name. */
+  /** Adds a process without looking up its name, and returns its number. */
   newProcess(name: ProcessName): number {
     return this.processes.push(name) - 1;
   }
@@ -152,7 +160,7 @@ export class EventTable {
     return number;
   }
 
-  /** Frees the memory of the times, a quarter of the table, once the order is settled. */
+  /** Releases the timestamp columns, a quarter of the table's memory. Call once the row order is final. */
   freeTimes(): void {
     this.timeSpan = measureTimeSpan(this.time.subarray(0, this.size));
     this.time = new Float64Array(0);
@@ -164,7 +172,7 @@ export class EventTable {
     this.finalReads.add(this.size - 1);
   }
 
-  /** Changes the order of the rows. @param rows for each new row its old one */
+  /** Permutes the table: new row i is old row `rows[i]`. */
   reorder(rows: Int32Array): void {
     if (this.finalReads.size > 0)
       this.finalReads = new Set([...rows.keys()].filter((row) => this.finalReads.has(rows[row] ?? 0)));
@@ -186,7 +194,7 @@ export class EventTable {
     return number;
   }
 
-  /** Allocates memory for this many events at once. */
+  /** Grows the columns to hold at least `rows` events. */
   reserve(rows: number): void {
     if (rows <= this.type.length) return;
     this.type = growBytes(this.type, rows);
@@ -205,11 +213,11 @@ function pickInts(column: Int32Array, rows: Int32Array): Int32Array<ArrayBuffer>
 }
 
 function measureTimeSpan(times: Float64Array): readonly [number, number] {
-  let from = Number.POSITIVE_INFINITY;
-  let to = Number.NEGATIVE_INFINITY;
+  let earliest = Number.POSITIVE_INFINITY;
+  let latest = Number.NEGATIVE_INFINITY;
   for (const time of times) {
-    from = Math.min(from, time);
-    to = Math.max(to, time);
+    earliest = Math.min(earliest, time);
+    latest = Math.max(latest, time);
   }
-  return [from, to];
+  return [earliest, latest];
 }

@@ -1,31 +1,37 @@
 import type { Json } from '../../lib/json.ts';
 import type { Verb } from './verb.ts';
 
-/** `fail`: it did not happen and never will. `info`: the result is unknown. */
+/**
+ * `invoke` starts an operation. It ends with `ok` (succeeded), `fail` (had no effect) or `info` (outcome
+ * unknown).
+ */
 export type EventType = 'invoke' | 'ok' | 'fail' | 'info';
 
-/** A client: it waits for the result before its next operation, and sends none after an `info`. */
+/** Identifies a client. A process has at most one operation in flight, and stops after an `info`. */
 export type ProcessName = number | string;
 
-/** One line of a history, in Jepsen's terms. Only the order of lines matters, not their times. */
+/** One line of a Jepsen-style history. Checkers go by the order of the lines, not by their timestamps. */
 export interface HistoryEvent {
   readonly type: EventType;
   readonly process: ProcessName;
   readonly operation: Verb;
-  /** Missing in a history of a single register. */
+  /** Omitted if the history covers a single register. */
   readonly key?: string;
   /**
-   * `invoke`: the value to write; `[from, to]` for `cas`. `ok`: what `read` and `get` returned; a `get` that
-   * found nothing has no value, which differs from the value `null`. Otherwise without meaning.
+   * For `invoke`: the value to write, or `[from, to]` for `cas`. For `ok`: the result of a `read` or `get`. A
+   * `get` of a missing key has no value, which is different from `null`. Ignored otherwise.
    */
   readonly value?: Json;
-  /** For people only; in any unit. */
+  /** Informational timestamp, in any unit. */
   readonly time?: number;
-  /** For people only: the write was acknowledged without a guarantee, so it is an `info`. */
+  /** Informational: the write was acknowledged without a guarantee, and is therefore recorded as `info`. */
   readonly sloppy?: true;
 }
 
-/** The line, without its line feed, in the order of fields that is parsed fastest. */
+/**
+ * Serializes an event as one line of JSON, without a newline, in the field order that `fast-line.ts` parses
+ * fastest.
+ */
 export function formatHistoryEvent(event: HistoryEvent): string {
   let line = `{"type":"${event.type}","process":${JSON.stringify(event.process)},"operation":"${event.operation}"`;
   if (event.key !== undefined) line += `,"key":${JSON.stringify(event.key)}`;

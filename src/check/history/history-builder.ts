@@ -4,7 +4,10 @@ import type { History } from './history.ts';
 import { pairEvents } from './pair-events.ts';
 import { toHistory } from './to-history.ts';
 
-/** Builds a history from events in memory. Each event counts as a line. */
+/**
+ * Builds a `History` from in-memory events, such as those of a simulated run. Errors number the events from
+ * 1.
+ */
 export class HistoryBuilder {
   readonly #events = new EventTable();
 
@@ -14,7 +17,7 @@ export class HistoryBuilder {
     events.add(type, events.findOrAddProcess(process), operation, key, value, time ?? Number.NaN, line);
   }
 
-  /** @throws HistoryError if an event cannot follow the previous ones */
+  /** Pairs the events added so far. Throws a `HistoryError` if they are not a valid history. */
   build(): History {
     return toHistory(this.#events, pairEvents(this.#events));
   }

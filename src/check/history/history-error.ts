@@ -1,11 +1,11 @@
 import type { Json } from '../../lib/json.ts';
 
-/** An invalid history. The message says where, what was found and what is allowed. */
+/** Thrown for a malformed history. The message gives the line, what was found, and what was expected. */
 export class HistoryError extends Error {
   override readonly name = 'HistoryError';
-  /** Counted from 1. */
+  /** 1-based line number. */
   readonly line: number;
-  /** The message without the line. */
+  /** The message without the line prefix. */
   readonly problem: string;
 
   constructor(line: number, problem: string) {
@@ -17,7 +17,7 @@ export class HistoryError extends Error {
 
 const MAX_CHARACTERS = 60;
 
-/** Formats a value of a history as JSON for an error message, and truncates it. */
+/** Formats a value as truncated JSON, for error messages. */
 export function formatShortValue(value: Json | undefined): string {
   return value === undefined ? 'nothing' : shortenText(JSON.stringify(value));
 }

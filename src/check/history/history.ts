@@ -5,45 +5,52 @@ import type { ValueTable } from './value-table.ts';
 import type { Family, Verb } from './verb.ts';
 import { verbNames } from './verb.ts';
 
-/** `failed`: it never took effect. `unknown`: it may have at any time after its call, or may yet. */
+/**
+ * `failed`: definitely did not take effect. `unknown`: may take effect at any time after the call, or never.
+ */
 export type Outcome = 'ok' | 'failed' | 'unknown';
 
-/** The outcomes as numbers, for the column `outcome`. */
+/** Numeric codes for the `outcome` column. */
 export const outcomeCode = { ok: 0, failed: 1, unknown: 2 } as const satisfies Record<Outcome, number>;
 
-/** The return of an operation without a known end: later than every event. */
+/** The return time of an operation with an unknown outcome. Compares later than every event. */
 export const NO_RETURN = 0x7fffffff;
 
 /**
- * The operations of a run, in order of their calls, as columns: row i of each is operation i. Times are event
- * numbers, all different, counted from 0.
+ * A register or key-value history in columnar form, the input to the linearizability and consistency
+ * checkers. Each typed array has one entry per operation, in call order, and the index is the operation's ID.
+ * Times are logical: the 0-based index of the call or return among all events.
  */
 export interface History {
   readonly family: Family;
+  /** Number of operations. */
   readonly size: number;
   readonly eventCount: number;
-  /** Index in `processes`. */
+  /** Index into `processes`. */
   readonly process: Int32Array;
   /** A `verbCode`. */
   readonly verb: Uint8Array;
-  /** Index in `keys`. */
+  /** Index into `keys`. */
   readonly key: Int32Array;
-  /** The value that a `read` or `get` returned, or a `cas` expects, as its number in `values`; otherwise `ABSENT`. */
+  /**
+   * The number in `values` of the value that a `read` or `get` returned or a `cas` expects; otherwise
+   * `ABSENT`.
+   */
   readonly observed: Int32Array;
-  /** The value to store or append, as its number in `values`; otherwise `ABSENT`. */
+  /** The number in `values` of the value written or appended; otherwise `ABSENT`. */
   readonly written: Int32Array;
   readonly call: Int32Array;
-  /** `NO_RETURN` if and only if the result is unknown. */
+  /** `NO_RETURN` if and only if the outcome is unknown. */
   readonly return: Int32Array;
   /** An `outcomeCode`. */
   readonly outcome: Uint8Array;
-  /** `undefined` for the only key of a history without keys. */
+  /** Key names. A history without keys has the single key `undefined`. */
   readonly keys: readonly (string | undefined)[];
   readonly processes: readonly ProcessName[];
   readonly values: ValueTable;
 }
 
-/** One row of a `History` as an object. `observed` and `written` are missing if there are none. */
+/** One row of a `History`, decoded into an object for witnesses and reports. */
 export interface Operation {
   readonly id: number;
   readonly process: ProcessName;
@@ -53,21 +60,22 @@ export interface Operation {
   readonly written?: Json;
   readonly outcome: Outcome;
   readonly call: number;
-  /** Missing if it never returned. */
+  /** Omitted if the outcome is unknown. */
   readonly return?: number;
 }
 
-const outcomes: readonly Outcome[] = ['ok', 'failed', 'unknown'];
+const OUTCOMES_BY_CODE: readonly Outcome[] = ['ok', 'failed', 'unknown'];
 
+/** Decodes row `id` of the history. */
 export function operationAt(history: History, id: number): Operation {
   const process = history.processes[history.process[id] ?? -1];
   const verb = verbNames[history.verb[id] ?? -1];
-  const outcome = outcomes[history.outcome[id] ?? -1];
+  const outcome = OUTCOMES_BY_CODE[history.outcome[id] ?? -1];
   assert(process !== undefined && verb !== undefined && outcome !== undefined, `no operation ${id}`);
   const key = history.keys[history.key[id] ?? -1];
   const observed = history.values.at(history.observed[id] ?? 0);
   const written = history.values.at(history.written[id] ?? 0);
-  const returned = history.return[id] ?? NO_RETURN;
+  const returnTime = history.return[id] ?? NO_RETURN;
   return {
     id,
     process,
@@ -77,6 +85,6 @@ export function operationAt(history: History, id: number): Operation {
     ...(written === undefined ? {} : { written }),
     outcome,
     call: history.call[id] ?? 0,
-    ...(returned === NO_RETURN ? {} : { return: returned }),
+    ...(returnTime === NO_RETURN ? {} : { return: returnTime }),
   };
 }

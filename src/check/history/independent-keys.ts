@@ -5,27 +5,28 @@ import { createErrorAt } from './pair-events.ts';
 import { ABSENT } from './value-table.ts';
 
 /**
- * Converts tuples `[key value]`, which `jepsen.independent` uses as values, to keys.
- * @param areTuples undefined: detected from the calls, where a read of a tuple has one, too, `[key null]`
- * @throws HistoryError if values are pairs that may or may not be tuples
+ * Tests that use `jepsen.independent` encode the key in the value, as a `[key value]` tuple. This moves each
+ * tuple's key to the table's `key` column and leaves the plain value, in place.
+ * @param areTuples whether values are tuples; undefined to detect that from the calls
+ * @throws HistoryError if detection is ambiguous
  */
 export function splitTuples(table: EventTable, areTuples: boolean | undefined): void {
   if (!(areTuples ?? hasTupleValues(table))) return;
   const { size, value, pairFirst, key, type, process, values } = table;
-  const keys = new Map<number, number>();
-  /** For each process, the call whose key is unknown so far. */
+  const keyNumberByValue = new Map<number, number>();
+  // For each process, the row of a pending call that had no tuple. It gets the key of its completion.
   const callsWithoutKey = new Map<number, number>();
   for (let row = 0; row < size; row++) {
     const keyValue = pairFirst[row] ?? ABSENT;
     const client = process[row] ?? 0;
     if (!isTuple(table, row)) {
       if (type[row] === eventCode.invoke) callsWithoutKey.set(client, row);
-      // An error instead of a value, such as "timed-out".
+      // Not a tuple, so either no value or an error such as "timed-out".
       table.setValue(row, undefined);
       continue;
     }
-    const keyNumber = keys.get(keyValue) ?? table.findOrAddKey(String(values.at(keyValue)));
-    keys.set(keyValue, keyNumber);
+    const keyNumber = keyNumberByValue.get(keyValue) ?? table.findOrAddKey(String(values.at(keyValue)));
+    keyNumberByValue.set(keyValue, keyNumber);
     key[row] = keyNumber;
     table.setValue(row, values.at(value[row] ?? ABSENT));
     const call = callsWithoutKey.get(client);
@@ -35,25 +36,34 @@ export function splitTuples(table: EventTable, areTuples: boolean | undefined): 
   assignMissingKeys(table);
 }
 
-/** Assigns the first key to calls whose key is unknown. These are reads without a result, which no key contradicts. */
+/**
+ * Gives the first key to calls that still have none. These are reads without a result, so any key will do.
+ */
 function assignMissingKeys({ size, type, key, keys }: EventTable): void {
   for (let row = 0; row < size; row++)
     // Key 0 is `UNNAMED`, so the first key is 1, if there is any.
     if (type[row] === eventCode.invoke && key[row] === UNNAMED) key[row] = Math.min(1, keys.length - 1);
 }
 
-/** Whether all values are tuples `[key value]`. Undecidable if some operations are called without a value. */
+/**
+ * Detects whether values are `[key value]` tuples. With `jepsen.independent`, even reads are called with one:
+ * `[key null]`. Throws if some calls have pairs and others have no value but return pairs, since these could
+ * be plain values.
+ */
 function hasTupleValues(table: EventTable): boolean {
   const { size, type, verb, verbs, key } = table;
   let tupleCalls = 0;
-  /** Operations that were called without a value. */
+  // Verbs that were called without a value at least once.
   const verbsWithoutValue = new Set<number>();
   let ambiguousRow = -1;
   for (let row = 0; row < size; row++) {
     if (key[row] !== UNNAMED) return false;
     const isCall = type[row] === eventCode.invoke;
-    if (!isCall && !(type[row] === eventCode.ok && verbsWithoutValue.has(verb[row] ?? 0))) continue;
-    if (isTuple(table, row) && !(verbs[verb[row] ?? 0] === 'cas' && !hasPairAsValue(table, row))) {
+    const isResultOfBareCall = type[row] === eventCode.ok && verbsWithoutValue.has(verb[row] ?? 0);
+    if (!isCall && !isResultOfBareCall) continue;
+    // A plain `[from to]` of a compare-and-set is not a tuple.
+    const isPlainCas = verbs[verb[row] ?? 0] === 'cas' && !hasPairAsValue(table, row);
+    if (isTuple(table, row) && !isPlainCas) {
       if (isCall) tupleCalls++;
       else ambiguousRow = row;
     } else if ((table.valueAt(row) ?? null) !== null) return false;
@@ -68,12 +78,12 @@ function hasTupleValues(table: EventTable): boolean {
   );
 }
 
-/** Whether the value is a pair whose first part can be a key. */
+/** Returns true if the value is a pair whose first element is a non-null scalar, and so could be a key. */
 function isTuple({ pairFirst, values }: EventTable, row: number): boolean {
   return (values.at(pairFirst[row] ?? ABSENT) ?? null) !== null;
 }
 
-/** Whether the second part of the value is a pair, too, as in a compare-and-set with a key: `[key [from to]]`. */
+/** Returns true if the second element is itself a pair, as in a keyed compare-and-set: `[key [from to]]`. */
 function hasPairAsValue({ value, values }: EventTable, row: number): boolean {
   const secondPart = values.at(value[row] ?? ABSENT);
   return secondPart !== undefined && secondPart !== null && isList(secondPart) && secondPart.length === 2;

@@ -1,4 +1,6 @@
-/** Guesses what the registers held before the first write, for histories that do not say. */
+/**
+ * Infers the initial values of registers from their first reads, for when the user does not pass `--initial`.
+ */
 import type { Json } from '../../lib/json.ts';
 import { canonicalText } from '../../lib/json.ts';
 import type { History } from './history.ts';
@@ -7,38 +9,39 @@ import type { ValueTable } from './value-table.ts';
 import { ABSENT } from './value-table.ts';
 import { isReadOnly, verbCode } from './verb.ts';
 
-/** Stands for an initial value or a read that the history does not show. */
+/** Marks a key whose initial value or first read is unknown. */
 const UNKNOWN = -1;
 
-/** Common initial values of registers. */
-const commonValues: readonly Json[] = [0, false, '', [], {}];
+/** Values that registers commonly start with. */
+const COMMON_INITIAL_VALUES: readonly Json[] = [0, false, '', [], {}];
 
 /**
- * An uncommon initial value is only assumed if this many reads and this share of the keys show one. A single read
- * may just as well be an anomaly.
+ * An uncommon initial value is accepted only if at least this many reads, and this share of the keys, support
+ * it. A single read could just as well be an anomaly.
  */
 const MIN_READS = 2;
 const MIN_SHARE_OF_KEYS = 1 / 4;
 
 export interface InitialValues {
-  /** For each key, the number of its initial value; `UNKNOWN` if the history does not show it. */
+  /** For each key, the `ValueTable` number of its initial value, or `UNKNOWN`. */
   readonly byKey: Int32Array;
-  /** The first of these values, for messages. */
+  /** One of the initial values, for use in messages. */
   readonly example: Json;
-  /** Whether enough reads show these values. */
+  /** True if there is enough evidence to assume these values. */
   readonly isProven: boolean;
 }
 
 /**
- * Finds the initial value of each key, if only that explains its first result: the value was read before any
- * write of it was called, and before any write had ended. Undefined if no key has one, or if one began with
- * null or nothing, since then all did.
+ * Infers each key's initial value from its first read. The value counts as initial if no write of it was
+ * called before the read returned, and no write of any value completed before the read was called.
+ * @returns undefined if no initial value is found, or if any key started as null or missing (then all keys
+ * are assumed to)
  */
 export function guessInitialValues(history: History): InitialValues | undefined {
   const firstReads = findFirstReads(history);
   const { observed, values } = history;
-  const isExplained = new Uint8Array(firstReads.length);
-  // For each key, the end of the first write that returned.
+  const isExplainedByWrite = new Uint8Array(firstReads.length);
+  // For each key, the earliest return of a successful write.
   const firstWriteEnds = new Int32Array(firstReads.length).fill(NO_RETURN);
   for (let id = 0; id < history.size; id++) {
     const key = history.key[id] ?? 0;
@@ -50,43 +53,47 @@ export function guessInitialValues(history: History): InitialValues | undefined 
     const isSource =
       history.written[id] === observed[firstRead] &&
       (history.call[id] ?? 0) < (history.return[firstRead] ?? 0);
-    // The value of a failed write was probably not there before. Only a common initial value may have been.
+    // A failed write still counts as the source (so that the read is reported as an anomaly), unless the
+    // value is a common initial value.
     const isLikelySource =
       history.outcome[id] !== outcomeCode.failed ||
       !isCommonInitialValue(values.at(observed[firstRead] ?? 0));
-    if (isSource && isLikelySource) isExplained[key] = 1;
+    if (isSource && isLikelySource) isExplainedByWrite[key] = 1;
   }
-  const byKey = firstReads.map((firstRead, key) =>
-    firstRead === UNKNOWN ||
-    isExplained[key] === 1 ||
-    (firstWriteEnds[key] ?? NO_RETURN) < (history.call[firstRead] ?? 0)
-      ? UNKNOWN
-      : (observed[firstRead] ?? ABSENT),
+  const byKey = firstReads.map((firstRead, key) => {
+    if (firstRead === UNKNOWN || isExplainedByWrite[key] === 1) return UNKNOWN;
+    const followsWrite = (firstWriteEnds[key] ?? NO_RETURN) < (history.call[firstRead] ?? 0);
+    return followsWrite ? UNKNOWN : (observed[firstRead] ?? ABSENT);
+  });
+  const beganEmpty = byKey.some(
+    (valueNumber) => valueNumber !== UNKNOWN && (values.at(valueNumber) ?? null) === null,
   );
-  const beganEmpty = byKey.some((number) => number !== UNKNOWN && (values.at(number) ?? null) === null);
-  if (beganEmpty || byKey.every((number) => number === UNKNOWN)) return undefined;
+  if (beganEmpty || byKey.every((valueNumber) => valueNumber === UNKNOWN)) return undefined;
   if (isProven(history, { byKey, firstWriteEnds, firstReads }))
     return { byKey, example: findExample(byKey, values), isProven: true };
-  const common = byKey.map((number) => (isCommonInitialValue(values.at(number)) ? number : UNKNOWN));
-  const hasCommon = common.some((number) => number !== UNKNOWN);
+  const commonByKey = byKey.map((valueNumber) =>
+    isCommonInitialValue(values.at(valueNumber)) ? valueNumber : UNKNOWN,
+  );
+  const hasCommon = commonByKey.some((valueNumber) => valueNumber !== UNKNOWN);
   return hasCommon
-    ? { byKey: common, example: findExample(common, values), isProven: true }
+    ? { byKey: commonByKey, example: findExample(commonByKey, values), isProven: true }
     : { byKey, example: findExample(byKey, values), isProven: false };
 }
 
 function findExample(byKey: Int32Array, values: ValueTable): Json {
-  return values.at(byKey.find((number) => number !== UNKNOWN) ?? ABSENT) ?? null;
+  return values.at(byKey.find((valueNumber) => valueNumber !== UNKNOWN) ?? ABSENT) ?? null;
 }
 
-/** Whether this is a common initial value. */
 export function isCommonInitialValue(value: Json | undefined): boolean {
   return (
     value !== undefined &&
-    commonValues.some((commonValue) => canonicalText(commonValue) === canonicalText(value))
+    COMMON_INITIAL_VALUES.some((commonValue) => canonicalText(commonValue) === canonicalText(value))
   );
 }
 
-/** Whether these initial values are common, or shown by enough reads and keys. */
+/**
+ * Returns true if all the inferred values are common, or if enough reads and keys support the uncommon ones.
+ */
 function isProven(
   { size, verb, outcome, key, observed, call, values }: History,
   {
@@ -96,37 +103,40 @@ function isProven(
   }: { readonly byKey: Int32Array; readonly firstWriteEnds: Int32Array; readonly firstReads: Int32Array },
 ): boolean {
   const uncommonValues = byKey.filter(
-    (number) => number !== UNKNOWN && !isCommonInitialValue(values.at(number)),
+    (valueNumber) => valueNumber !== UNKNOWN && !isCommonInitialValue(values.at(valueNumber)),
   );
   if (uncommonValues.length === 0) return true;
   const keysWithReads = firstReads.filter((firstRead) => firstRead !== UNKNOWN).length;
   if (uncommonValues.length < MIN_SHARE_OF_KEYS * keysWithReads) return false;
-  let reads = 0;
-  for (let id = 0; id < size && reads < MIN_READS; id++) {
+  let supportingReads = 0;
+  for (let id = 0; id < size && supportingReads < MIN_READS; id++) {
     const keyNumber = key[id] ?? 0;
-    const isFirst =
+    const sawInitialValue =
       observed[id] === byKey[keyNumber] && (call[id] ?? 0) < (firstWriteEnds[keyNumber] ?? NO_RETURN);
-    if (isFirst && outcome[id] === outcomeCode.ok && isReadOnly(verb[id] ?? 0)) reads++;
+    if (sawInitialValue && outcome[id] === outcomeCode.ok && isReadOnly(verb[id] ?? 0)) supportingReads++;
   }
-  return reads >= MIN_READS;
+  return supportingReads >= MIN_READS;
 }
 
 /**
- * The same history for registers that all begin with the value numbered `common`: in each key that value and
- * its own initial value are swapped. This changes no verdict, since keys are checked separately.
+ * Returns an equivalent history in which every key starts with the value numbered `sharedValue`. Within each
+ * key, that value is swapped with the key's own initial value. Keys are checked independently, so verdicts do
+ * not change.
  */
-export function alignInitialValues(history: History, byKey: Int32Array, common: number): History {
-  if (byKey.every((value) => value === UNKNOWN || value === common)) return history;
-  const align = (number: number, id: number): number => {
+export function alignInitialValues(history: History, byKey: Int32Array, sharedValue: number): History {
+  if (byKey.every((value) => value === UNKNOWN || value === sharedValue)) return history;
+  const align = (value: number, id: number): number => {
     const initialValue = byKey[history.key[id] ?? 0] ?? UNKNOWN;
-    if (initialValue === UNKNOWN) return number;
-    if (number === initialValue) return common;
-    return number === common ? initialValue : number;
+    if (initialValue === UNKNOWN) return value;
+    if (value === initialValue) return sharedValue;
+    return value === sharedValue ? initialValue : value;
   };
   return { ...history, observed: history.observed.map(align), written: history.written.map(align) };
 }
 
-/** For each key, the read or compare-and-set that returned first; `UNKNOWN` if there is none. */
+/**
+ * Returns, for each key, the ID of the successful read or compare-and-set that returned first, or `UNKNOWN`.
+ */
 function findFirstReads(history: History): Int32Array {
   const { verb, key, outcome, return: returns } = history;
   const firstReads = new Int32Array(history.keys.length).fill(UNKNOWN);

@@ -1,9 +1,12 @@
-/** Orders the events of a history by their times, for files whose lines are in another order. */
+/** Sorts a history's events by timestamp, for files whose lines are not in chronological order. */
 import type { EventTable } from './event-table.ts';
 import { eventCode } from './event-table.ts';
 import { createErrorAt } from './pair-events.ts';
 
-/** The first row whose time is before that of the previous row; undefined if times never decrease. */
+/**
+ * Returns the first row whose timestamp is earlier than that of a previous row, or undefined if there is
+ * none.
+ */
 export function findDecreasingTime(table: EventTable): number | undefined {
   const { size, time } = table;
   let latestRow = 0;
@@ -17,9 +20,9 @@ export function findDecreasingTime(table: EventTable): number | undefined {
 }
 
 /**
- * Sorts events by time. Operations with events at the same time count as concurrent: calls come before returns, as far
- * as each process can have made them by then.
- * @throws HistoryError if an event has no time
+ * Sorts the table by timestamp, in place. Ties are broken so that operations overlap as much as possible,
+ * because equal timestamps say nothing about order.
+ * @throws HistoryError if an event has no timestamp
  */
 export function orderByTime(table: EventTable): void {
   const { size, time } = table;
@@ -28,32 +31,34 @@ export function orderByTime(table: EventTable): void {
       throw createErrorAt(table, row, 'no time; expected one on every line, to sort by');
   const rows = Int32Array.from({ length: size }, (_, row) => row);
   if (findDecreasingTime(table) !== undefined) rows.sort((a, b) => table.compareTimes(a, b) || a - b);
-  for (let from = 0; from < size; ) {
-    let to = from + 1;
-    while (to < size && table.compareTimes(rows[to] ?? 0, rows[from] ?? 0) === 0) to++;
-    if (to > from + 1) orderConcurrentEvents(table, rows.subarray(from, to));
-    from = to;
+  for (let tieStart = 0; tieStart < size; ) {
+    let tieEnd = tieStart + 1;
+    while (tieEnd < size && table.compareTimes(rows[tieEnd] ?? 0, rows[tieStart] ?? 0) === 0) tieEnd++;
+    if (tieEnd > tieStart + 1) orderConcurrentEvents(table, rows.subarray(tieStart, tieEnd));
+    tieStart = tieEnd;
   }
   table.reorder(rows);
 }
 
 /**
- * Orders rows with the same time in rounds: first every process that can calls, then those that call again
- * return, and so on; the last returns come at the end.
+ * Sorts rows that share a timestamp so that calls come as early and returns as late as possible, while
+ * keeping each process's own order. Rows are assigned to rounds: a process's first row is in round 0 if it is
+ * a call and in round 1 if it is a return, and each further row is one round later. A process's trailing
+ * return goes last.
  */
 function orderConcurrentEvents({ type, process }: EventTable, rows: Int32Array): void {
-  const rounds = new Map<number, number>();
-  const lastRows = new Map<number, number>();
+  const roundByRow = new Map<number, number>();
+  const lastRowByProcess = new Map<number, number>();
   for (const row of rows) {
     const caller = process[row] ?? 0;
     const isCall = type[row] === eventCode.invoke;
-    const previousRow = lastRows.get(caller);
+    const previousRow = lastRowByProcess.get(caller);
     const firstRound = isCall ? 0 : 1;
-    const round = previousRow === undefined ? firstRound : (rounds.get(previousRow) ?? 0) + 1;
-    rounds.set(row, round);
-    lastRows.set(caller, row);
+    const round = previousRow === undefined ? firstRound : (roundByRow.get(previousRow) ?? 0) + 1;
+    roundByRow.set(row, round);
+    lastRowByProcess.set(caller, row);
   }
-  for (const row of lastRows.values())
-    if (type[row] !== eventCode.invoke) rounds.set(row, Number.MAX_SAFE_INTEGER);
-  rows.sort((a, b) => (rounds.get(a) ?? 0) - (rounds.get(b) ?? 0) || a - b);
+  for (const row of lastRowByProcess.values())
+    if (type[row] !== eventCode.invoke) roundByRow.set(row, Number.MAX_SAFE_INTEGER);
+  rows.sort((a, b) => (roundByRow.get(a) ?? 0) - (roundByRow.get(b) ?? 0) || a - b);
 }

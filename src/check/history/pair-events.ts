@@ -2,30 +2,32 @@ import type { EventTable } from './event-table.ts';
 import { eventCode, eventTypes, UNNAMED } from './event-table.ts';
 import { HistoryError } from './history-error.ts';
 
-/** The end of an operation that has none. */
+/** Marks an operation that has no completion event. */
 export const NO_END = -1;
 
-/** Operations in order of their calls, as rows of an `EventTable`. */
+/**
+ * The operations of a history in call order, each as the `EventTable` rows of its call and its completion.
+ */
 export interface PairedEvents {
   readonly size: number;
   readonly call: Int32Array<ArrayBuffer>;
-  /** `NO_END` if the history ends before. */
+  /** `NO_END` if the operation was still in flight when the history ended. */
   readonly end: Int32Array<ArrayBuffer>;
 }
 
 /**
- * Finds the end of each call. A process waits for a result before its next call. After an `info` it may call
- * again, and the old operation remains open. An `info` may also mean something else than the end of an
- * operation: that the client crashed or connected.
- * @throws HistoryError at the first event that cannot follow those before it
+ * Matches each call with the next completion (`ok`, `fail` or `info`) of the same process. A process has at
+ * most one operation in flight. An `info` without a pending call is skipped, since tools also use it to log
+ * crashes and reconnects.
+ * @throws HistoryError at the first event that breaks these rules
  */
 export function pairEvents(table: EventTable): PairedEvents {
   const { size, type, process } = table;
   const call = new Int32Array(countCalls(table));
   const end = new Int32Array(call.length).fill(NO_END);
-  /** The open operation of each process, or `NO_END`. */
+  // For each process, the ID of its operation in flight, or `NO_END`.
   const openOperations = new Int32Array(table.processes.length).fill(NO_END);
-  let operations = 0;
+  let operationCount = 0;
   for (let row = 0; row < size; row++) {
     const processNumber = process[row] ?? 0;
     const id = openOperations[processNumber] ?? NO_END;
@@ -36,8 +38,8 @@ export function pairEvents(table: EventTable): PairedEvents {
           row,
           `${formatProcess(table, row)} has an open operation; expected its ok, fail or info first`,
         );
-      openOperations[processNumber] = operations;
-      call[operations++] = row;
+      openOperations[processNumber] = operationCount;
+      call[operationCount++] = row;
       continue;
     }
     const isInfo = type[row] === eventCode.info;
@@ -52,7 +54,7 @@ export function pairEvents(table: EventTable): PairedEvents {
     openOperations[processNumber] = NO_END;
     end[id] = row;
   }
-  return { size: operations, call, end };
+  return { size: operationCount, call, end };
 }
 
 function countCalls({ size, type }: EventTable): number {
@@ -61,7 +63,7 @@ function countCalls({ size, type }: EventTable): number {
   return calls;
 }
 
-/** The end of an operation may omit its verb and key, but must not name other ones than the call. */
+/** Throws if a completion names a different verb or key than its call. It may omit either. */
 function requireSameOperation(table: EventTable, call: number, end: number): void {
   const { verb, key, verbs, keys } = table;
   if (verb[end] !== verb[call] && verb[end] !== UNNAMED)
@@ -86,7 +88,7 @@ function formatProcess({ process, processes }: EventTable, row: number): string 
   return `process ${JSON.stringify(processes[process[row] ?? 0])}`;
 }
 
-/** An error that points to the line of an event. */
+/** Creates a `HistoryError` for the file line of the given row. */
 export function createErrorAt(table: EventTable, row: number, problem: string): HistoryError {
   return new HistoryError(table.line[row] ?? 0, problem);
 }

@@ -1,21 +1,26 @@
-/** Groups the operations of a history by key. Linearizability is local, so each key can be checked by itself. */
+/**
+ * Groups a history's operations by key. A history is linearizable exactly if each key is, so keys are checked
+ * separately.
+ */
 import type { History } from './history.ts';
 
-/** The operations of each key, in order of their calls: those of key k are `ids[starts[k] … starts[k + 1])`. */
+/** An index of operations by key. */
 export interface OperationsByKey {
+  /** Offsets into `ids`: key k owns the range from `starts[k]` up to, but excluding, `starts[k + 1]`. */
   readonly starts: Int32Array;
+  /** Operation IDs, sorted by key and then by call order. */
   readonly ids: Int32Array;
-  /** For each operation its position in `ids`. */
+  /** The inverse of `ids`: each operation's index in `ids`. */
   readonly rows: Int32Array;
 }
 
-/** Sorts the operations by key with a counting sort, which keeps their order within each key. */
+/** Builds the index with a stable counting sort. */
 export function partitionByKey(history: History): OperationsByKey {
   const { key, size, keys } = history;
   const starts = new Int32Array(keys.length + 1);
   for (let id = 0; id < size; id++) {
-    const next = (key[id] ?? 0) + 1;
-    starts[next] = (starts[next] ?? 0) + 1;
+    const nextKey = (key[id] ?? 0) + 1;
+    starts[nextKey] = (starts[nextKey] ?? 0) + 1;
   }
   for (let k = 1; k <= keys.length; k++) starts[k] = (starts[k] ?? 0) + (starts[k - 1] ?? 0);
   const nextPositions = starts.slice();
@@ -36,14 +41,15 @@ export function idsOfKey(partition: OperationsByKey, key: number): Int32Array {
 }
 
 /**
- * Copies the history with its operations grouped by key: row i is operation `ids[i]`. So checks that process one key after
- * the other read consecutive memory. Operations are only ordered within each key, and processes are left out.
+ * Returns a copy of the history in which each key's operations are contiguous, for cache locality: row i of
+ * the copy is operation `ids[i]`. The copy is in call order only within each key, and its `process` column is
+ * empty.
  */
 export function groupByKey(history: History, { starts, rows }: OperationsByKey): History {
   const { size } = history;
   const keys = new Int32Array(size);
   for (let k = 0; k + 1 < starts.length; k++) keys.fill(k, starts[k], starts[k + 1]);
-  // Reading in order and writing to several places is faster than the reverse.
+  // Sequential reads with scattered writes are faster than the reverse.
   const groupInts = (column: Int32Array): Int32Array => {
     const grouped = new Int32Array(size);
     for (let id = 0; id < size; id++) grouped[rows[id] ?? 0] = column[id] ?? 0;
@@ -67,7 +73,7 @@ export function groupByKey(history: History, { starts, rows }: OperationsByKey):
   };
 }
 
-/** The rows of a key in a grouped history. */
+/** Returns the row numbers of a key in the history returned by `groupByKey`. */
 export function rowsOfKey({ starts }: OperationsByKey, key: number): Int32Array {
   const from = starts[key] ?? 0;
   const rows = new Int32Array((starts[key + 1] ?? 0) - from);

@@ -14,12 +14,13 @@ import { isReadOnly, verbCode, verbNames } from './verb.ts';
 import { getFamily, parseVerb } from './verb-names.ts';
 
 /**
- * Converts operations to the columns of registers or of a store.
- * @throws HistoryError for an operation that belongs to neither, for a mixture of both, or without its value
+ * Converts paired events to the columnar `History` that the register and key-value checkers take.
+ * @throws HistoryError if an operation is unknown or lacks its value, or if register and store operations are
+ * mixed
  */
 export function toHistory(table: EventTable, pairs: PairedEvents): History {
   const { size, call, end } = pairs;
-  const codes = table.verbs.map((name) => verbCode[parseVerb(name) ?? 'read']);
+  const verbCodes = table.verbs.map((name) => verbCode[parseVerb(name) ?? 'read']);
   const isKeyed = size > 0 && table.key[call[0] ?? 0] !== UNNAMED;
   const verb = new Uint8Array(size);
   const process = new Int32Array(size);
@@ -32,12 +33,12 @@ export function toHistory(table: EventTable, pairs: PairedEvents): History {
   for (let id = 0; id < size; id++) {
     const callRow = call[id] ?? 0;
     const endRow = end[id] ?? NO_END;
-    const code = codes[table.verb[callRow] ?? 0] ?? 0;
+    const code = verbCodes[table.verb[callRow] ?? 0] ?? 0;
     const keyNumber = table.key[callRow] ?? UNNAMED;
     if ((keyNumber !== UNNAMED) !== isKeyed) throw createKeyError(table, callRow, isKeyed);
     verb[id] = code;
     process[id] = table.process[callRow] ?? 0;
-    // Key 0 of the table is `UNNAMED`, which the history does not have.
+    // The table reserves key 0 for `UNNAMED` and the history does not, so shift by one.
     key[id] = isKeyed ? keyNumber - 1 : 0;
     const endType = endRow === NO_END ? eventCode.info : table.type[endRow];
     returns[id] = endType === eventCode.info ? NO_RETURN : endRow;
@@ -45,11 +46,12 @@ export function toHistory(table: EventTable, pairs: PairedEvents): History {
     if (isReadOnly(code)) {
       if (endType === eventCode.ok) observed[id] = readObservedValue(table, endRow, code);
     } else if (code === verbCode.cas) {
-      const [expected, next] = readCasPair(table, callRow);
+      const [expected, newValue] = readCasPair(table, callRow);
       observed[id] = table.values.intern(expected);
-      written[id] = table.values.intern(next);
+      written[id] = table.values.intern(newValue);
     } else if (code !== verbCode.delete) written[id] = readWrittenValue(table, callRow, code);
   }
+  const implicitKeys = size === 0 ? [] : [undefined];
   return {
     family,
     size,
@@ -62,7 +64,7 @@ export function toHistory(table: EventTable, pairs: PairedEvents): History {
     call,
     return: returns,
     outcome,
-    keys: isKeyed ? table.keys.slice(1) : size === 0 ? [] : [undefined],
+    keys: isKeyed ? table.keys.slice(1) : implicitKeys,
     processes: table.processes,
     values: table.values,
   };
@@ -73,20 +75,20 @@ function toOutcomeCode(endType: number | undefined): number {
   return endType === eventCode.fail ? outcomeCode.failed : outcomeCode.unknown;
 }
 
-/** Determines whether the operations are those of registers or of a store. Both families have `cas`. */
+/** Returns whether this is a register or a store history, and throws if it mixes both. `cas` fits either. */
 function findCommonFamily(table: EventTable, { size, call }: PairedEvents): Family {
   const verbs = table.verbs.map(parseVerb);
   let family: Family | undefined;
   for (let id = 0; id < size; id++) {
     const row = call[id] ?? 0;
-    const number = table.verb[row] ?? 0;
-    const verb = verbs[number];
+    const verbNumber = table.verb[row] ?? 0;
+    const verb = verbs[verbNumber];
     if (verb === 'cas') continue;
     if (verb === undefined)
       throw createErrorAt(
         table,
         row,
-        `unknown operation ${JSON.stringify(table.verbs[number])}; expected one of ${verbNames.join(', ')}`,
+        `unknown operation ${JSON.stringify(table.verbs[verbNumber])}; expected one of ${verbNames.join(', ')}`,
       );
     family ??= getFamily(verb);
     if (getFamily(verb) !== family)
@@ -99,7 +101,7 @@ function findCommonFamily(table: EventTable, { size, call }: PairedEvents): Fami
   return family ?? 'register';
 }
 
-/** The result of a successful `read` or `get`. */
+/** Returns the value number of a successful read's result. Only a `get` may have no value. */
 function readObservedValue(table: EventTable, row: number, code: number): number {
   const value = table.valueNumberAt(row);
   if (value === ABSENT && code === verbCode.read)
@@ -111,6 +113,9 @@ function readObservedValue(table: EventTable, row: number, code: number): number
   return value;
 }
 
+/**
+ * Returns the value number of a write's argument. Throws if it is missing, or if an append's is not a string.
+ */
 function readWrittenValue(table: EventTable, row: number, code: number): number {
   const value = table.valueNumberAt(row);
   const name = verbNames[code] ?? '';

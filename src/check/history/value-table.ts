@@ -2,32 +2,35 @@ import type { Json } from '../../lib/json.ts';
 import { canonicalText } from '../../lib/json.ts';
 import { growInts } from '../collections.ts';
 
-/**
- * Stands for no value: the result of a `get` of a missing key, and the argument of operations without one.
- */
+/** The number that means "no value", such as the result of a `get` of a missing key. */
 export const ABSENT = 0;
 
-/** Integers below this are looked up by index, in a table of at most 16 MiB that grows as needed. */
-const MAX_INDEXED = 1 << 22;
+/** Non-negative integers below this limit are looked up in an array, which grows to at most 16 MiB. */
+const SMALL_INTEGER_LIMIT = 1 << 22;
 
-/** Gives each distinct JSON value a small number, so that checkers compare and index numbers. */
+/**
+ * Interns JSON values: gives each distinct value a small number, so that checkers can compare and index
+ * integers.
+ */
 export class ValueTable {
+  // Three indexes from value to number: small integers, other scalars, and arrays and objects by canonical
+  // JSON.
   #integers = new Int32Array(16);
   readonly #scalars = new Map<Json, number>();
   readonly #composites = new Map<string, number>();
   readonly #values: (Json | undefined)[] = [undefined];
 
-  /** One more than the largest number. */
+  /** The count of numbers in use, including `ABSENT`. */
   get size(): number {
     return this.#values.length;
   }
 
-  /** The number of a value; a new one if the value is unknown. */
+  /** Returns the number of `value`, assigning a new one on first use. */
   intern(value: Json): number {
     const knownId = this.find(value);
     if (knownId !== ABSENT) return knownId;
     const id = this.#values.push(value) - 1;
-    if (isIndexed(value)) {
+    if (isSmallInteger(value)) {
       while (value >= this.#integers.length) this.#integers = growInts(this.#integers);
       this.#integers[value] = id;
     } else if (isScalar(value)) {
@@ -38,27 +41,27 @@ export class ValueTable {
     return id;
   }
 
-  /** A new number for this value, even if there is an equal one. */
+  /** Stores `value` under a new number without deduplicating it. `find` will not return this number. */
   addUnindexed(value: Json): number {
     return this.#values.push(value) - 1;
   }
 
-  /** The number of a value; `ABSENT` if no operation has it. */
+  /** Returns the number of `value`, or `ABSENT` if it has not been interned. */
   find(value: Json): number {
-    if (isIndexed(value)) return this.#integers[value] ?? ABSENT;
+    if (isSmallInteger(value)) return this.#integers[value] ?? ABSENT;
     return (
       (isScalar(value) ? this.#scalars.get(value) : this.#composites.get(canonicalText(value))) ?? ABSENT
     );
   }
 
-  /** The value of a number; `undefined` for `ABSENT` and unknown numbers. */
+  /** Returns the value with this number, or undefined for `ABSENT` and unassigned numbers. */
   at(id: number): Json | undefined {
     return this.#values[id];
   }
 }
 
-function isIndexed(value: Json): value is number {
-  return typeof value === 'number' && value >= 0 && value < MAX_INDEXED && Number.isInteger(value);
+function isSmallInteger(value: Json): value is number {
+  return typeof value === 'number' && value >= 0 && value < SMALL_INTEGER_LIMIT && Number.isInteger(value);
 }
 
 function isScalar(value: Json): boolean {

@@ -1,9 +1,9 @@
-/** Maps the names that programs give their operations (verbs) to those of the checkers. */
+/** Normalizes verbs, the operation names in a history, to the names that the checkers expect. */
 import type { EventTable } from './event-table.ts';
 import type { Family, Verb } from './verb.ts';
 import { verbCode, verbNames } from './verb.ts';
 
-/** @returns undefined if the text is not an operation of a register or a store */
+/** Returns `text` as a `Verb`, or undefined if it is not a register or store operation. */
 export function parseVerb(text: unknown): Verb | undefined {
   return verbNames.find((name) => name === text);
 }
@@ -12,8 +12,8 @@ export function getFamily(verb: Verb): Family {
   return verbCode[verb] <= verbCode.cas ? 'register' : 'store';
 }
 
-/** Synonyms of the operations of registers and stores. */
-const synonyms = new Map<string, Verb>([
+/** Synonyms for register and store operations. */
+const registerSynonyms = new Map<string, Verb>([
   ['r', 'read'],
   ['w', 'write'],
   ['compare-and-set', 'cas'],
@@ -25,7 +25,8 @@ const synonyms = new Map<string, Verb>([
 ]);
 
 /**
- * Synonyms for the operations of locks, counters and sets. Maelstrom's `broadcast` adds to a set that all nodes have.
+ * Synonyms for lock, counter and set operations. Maelstrom's `broadcast` is modeled as adding to a shared
+ * set.
  */
 const objectSynonyms = new Map([
   ['lock', 'acquire'],
@@ -36,13 +37,13 @@ const objectSynonyms = new Map([
   ['broadcast', 'add'],
 ]);
 
-/** Synonyms for the operations of a queue. Those of a stack have the same names. */
+/** Synonyms that apply only if the model is a queue, because a stack uses the same names. */
 const queueSynonyms = new Map([
   ['push', 'enqueue'],
   ['pop', 'dequeue'],
 ]);
 
-/** Synonyms that only apply in a store, where `read` and `write` have a key. */
+/** Synonyms that apply only in a key-value store. */
 const storeSynonyms = new Map<string, Verb>([
   ['read', 'get'],
   ['write', 'put'],
@@ -50,28 +51,29 @@ const storeSynonyms = new Map<string, Verb>([
 ]);
 
 /**
- * Replaces synonyms by the names that the checkers use. `set` means `put` if others are `get`, and so do `read`
- * and `write` in a store.
+ * Replaces synonyms in `table.verbs` with their canonical names, in place. If any verb is specific to a
+ * key-value store, `read`, `write` and `set` are mapped to `get` and `put` as well.
  */
 export function normalizeVerbs({ verbs }: EventTable, isQueue = false): void {
   const normalized = verbs.map((verb) => {
     const lowerCase = verb.toLowerCase();
     return (
       parseVerb(lowerCase) ??
-      synonyms.get(lowerCase) ??
+      registerSynonyms.get(lowerCase) ??
       objectSynonyms.get(lowerCase) ??
       (isQueue ? queueSynonyms.get(lowerCase) : undefined) ??
       verb
     );
   });
-  const isStore =
-    normalized.includes('get') ||
-    normalized.some((verb) => ['put', 'create', 'update', 'delete'].includes(verb));
-  for (const [number, verb] of normalized.entries())
-    verbs[number] = (isStore ? storeSynonyms.get(verb.toLowerCase()) : undefined) ?? verb;
+  const isStore = normalized.some((verb) => ['get', 'put', 'create', 'update', 'delete'].includes(verb));
+  for (const [index, verb] of normalized.entries())
+    verbs[index] = (isStore ? storeSynonyms.get(verb.toLowerCase()) : undefined) ?? verb;
 }
 
-/** The family of all operations; undefined if they belong to none or to both. Both have `cas`. */
+/**
+ * Returns the family (register or store) that all verbs share, or undefined if there is none. `cas` fits
+ * either.
+ */
 export function commonFamily(verbs: readonly string[]): Family | undefined {
   const families = new Set(verbs.filter((name) => name !== 'cas').map(parseFamily));
   if (families.size === 0) return 'register';

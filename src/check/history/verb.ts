@@ -1,13 +1,16 @@
 /**
- * The operations of clients. `read write cas` are those of registers, the others those of a key-value store; a
- * history has only one of the two.
+ * The name of a client operation. Registers have `read`, `write` and `cas`. Key-value stores have `cas` and
+ * the rest. A history cannot mix the two families.
  */
 export type Verb = 'read' | 'write' | 'cas' | 'get' | 'put' | 'append' | 'delete' | 'create' | 'update';
 
-/** The two sets of operations: those of registers, and those of a key-value store. */
+/** The type of object that a history operates on. */
 export type Family = 'register' | 'store';
 
-/** Operations as numbers, for the columns of a history. */
+/**
+ * Numeric codes for `History.verb`. The order matters: the checkers compare against `cas` and `put` with `<=`
+ * and `>`.
+ */
 export const verbCode = {
   read: 0,
   write: 1,
@@ -21,12 +24,12 @@ export const verbCode = {
 } as const satisfies Record<Verb, number>;
 
 /**
- * A `cas` that failed because it found another value than the expected one: it changes nothing, but shows which
- * value was not there. See `withMismatches`.
+ * Pseudo-verb for a `cas` that was refused. It changes nothing, but proves that the key did not hold the
+ * expected value. See `withMismatches`.
  */
 export const MISMATCH = 9;
 
-/** By code; a mismatch is shown as `cas`. */
+/** Verb names indexed by code. The last entry displays `MISMATCH` as `cas`. */
 export const verbNames: readonly Verb[] = [
   'read',
   'write',
@@ -40,17 +43,20 @@ export const verbNames: readonly Verb[] = [
   'cas',
 ];
 
-/** Whether the operation observes the state without changing it. */
+/** Returns true if the operation observes the state without changing it. */
 export function isReadOnly(code: number): boolean {
   return code === verbCode.read || code === verbCode.get || code === MISMATCH;
 }
 
-/** Whether the operation is possible in any state, and the state after it does not depend on the state before. */
+/** Returns true if the operation is legal in any state and overwrites that state. */
 export function isBlindWrite(code: number): boolean {
   return code === verbCode.write || code === verbCode.put;
 }
 
-/** Whether the state after the operation does not depend on the state before, though the operation may need one. */
+/**
+ * Returns true if the operation overwrites the state. Unlike a blind write, it may require that the key
+ * exists.
+ */
 export function replacesState(code: number): boolean {
   return isBlindWrite(code) || code === verbCode.update || code === verbCode.delete;
 }

@@ -1,5 +1,6 @@
 /**
- * The entry of the linearizability checker: picks the algorithm for each key, and builds the witness of a violation.
+ * Entry point of the linearizability checker. Picks an algorithm for each key and, on a violation, builds a
+ * witness: a few operations that contradict each other.
  */
 import { must } from '../../lib/assert.ts';
 import type { Json } from '../../lib/json.ts';
@@ -24,14 +25,15 @@ import type { ZoneViolation } from './zones.ts';
 import { ZoneChecker } from './zones.ts';
 
 export interface LinearizableOptions {
-  /** Initial value of registers; keys of a store are missing at first. Default `null`. */
+  /** Initial value of registers. Defaults to `null`. Store keys always start out missing. */
   readonly initial?: Json | undefined;
   readonly budget?: Budget | undefined;
 }
 
 /**
- * Checks whether every key is linearizable (Herlihy and Wing 1990). Keys whose values are all different are decided by
- * zones, the others by search. The verdict depends only on the history and the budget.
+ * Checks that every key is linearizable (Herlihy and Wing 1990). Keys whose written values are unique go to
+ * the O(n log n) `ZoneChecker`; the rest go to the backtracking `Search`. The verdict depends only on the
+ * history and the budget.
  */
 export function checkLinearizable(
   history: History,
@@ -40,8 +42,8 @@ export function checkLinearizable(
   const initial = history.family === 'store' ? undefined : (options.initial ?? null);
   const initialNumber = findInitialValue(history, initial);
   const createSpecification = history.family === 'store' ? createStoreKey : createRegister(initial);
-  const keys = groupHistory(history);
-  const zones = new ZoneChecker(keys.grouped, keys.partition, initialNumber);
+  const keyedHistory = groupHistory(history);
+  const zones = new ZoneChecker(keyedHistory.grouped, keyedHistory.partition, initialNumber);
   const undecidedKeys: number[] = [];
   for (let key = 0; key < history.keys.length; key++) {
     const result = zones.check(key);
@@ -51,10 +53,10 @@ export function checkLinearizable(
         createZoneWitness(history, result, zones.contradiction, createRegister(initial)(history)),
       );
   }
-  return searchKeys(keys, undecidedKeys, createSpecification, options.budget ?? defaultBudget);
+  return searchKeys(keyedHistory, undecidedKeys, createSpecification, options.budget ?? defaultBudget);
 }
 
-/** Checks linearizability key by key, by search alone, for any specification. */
+/** Checks each key against an arbitrary specification, using only the search. */
 export function searchLinearizable(
   history: History,
   createSpecification: CreateSpecification,
@@ -64,24 +66,13 @@ export function searchLinearizable(
   return searchKeys(groupHistory(history), allKeys, createSpecification, budget);
 }
 
-/** Checks linearizability with all keys as one object, for a specification such as `createWholeStore`. */
-export function searchWhole(
-  history: History,
-  createSpecification: CreateSpecification,
-  budget: Budget,
-): Verdict<HistoryWitness> {
-  const allIds = Int32Array.from({ length: history.size }, (_, id) => id);
-  const part = removeUnreadWrites(createSubHistory(history, allIds));
-  const specification = createSpecification(history);
-  return toVerdict(searchRoundRobin([part], specification, budget), (result) =>
-    createSearchWitness(history, part, result, specification),
-  );
-}
-
 interface KeyedHistory {
   readonly history: History;
   readonly partition: OperationsByKey;
-  /** The history that is searched; results refer to `history`. */
+  /**
+   * `history` with each key's rows contiguous. The search runs on this copy, but witnesses refer to
+   * `history`.
+   */
   readonly grouped: History;
 }
 
@@ -97,30 +88,19 @@ function searchKeys(
   budget: Budget,
 ): Verdict<HistoryWitness> {
   const parts = keys.map((key) => removeUnreadWrites(createSubHistory(grouped, rowsOfKey(partition, key))));
-  return toVerdict(searchRoundRobin(parts, createSpecification(grouped), budget), (result) => {
-    const ids = idsOfKey(partition, must(keys[result.part], 'broken key'));
-    return createSearchWitness(
-      history,
-      removeUnreadWrites(createSubHistory(history, ids)),
-      result,
-      createSpecification(history),
-    );
-  });
-}
-
-function toVerdict(
-  result: SearchResult,
-  createWitness: (result: BrokenSearch) => HistoryWitness,
-): Verdict<HistoryWitness> {
-  if (result.kind === 'holds') return holds;
-  return result.kind === 'undecided' ? undecided(result.reason) : broken(createWitness(result));
+  const result = searchRoundRobin(parts, createSpecification(grouped), budget);
+  if (result.kind !== 'broken') return result.kind === 'holds' ? holds : undecided(result.reason);
+  const ids = idsOfKey(partition, must(keys[result.part], 'broken key'));
+  const part = removeUnreadWrites(createSubHistory(history, ids));
+  return broken(createSearchWitness(history, part, result, createSpecification(history)));
 }
 
 type BrokenSearch = Extract<SearchResult, { kind: 'broken' }>;
 
-/** Limit for making a witness smaller. Unit: steps of the search. */
+/** Step budget for shrinking a witness. */
 const SHRINK_BUDGET = 1_000_000;
 
+/** Shrinks a key that the search rejected to a witness, and names the anomaly. */
 function createSearchWitness(
   history: History,
   part: SubHistory,
@@ -130,6 +110,7 @@ function createSearchWitness(
   const shrunk = shrink(truncateAt(part, result.furthest), specification, SHRINK_BUDGET);
   const longest = Array.from(findLongestOrder(part, specification), (id) => operationAt(history, id));
   const [firstId = 0] = shrunk.ids;
+  // A lone read is a witness only if its value was written too late or never.
   if (shrunk.ids.length === 1 && isReadOnly(history.verb[firstId] ?? 0)) {
     const source = part.ids.find((id) => history.written[id] === history.observed[firstId]);
     const hasAppend = part.ids.some((id) => history.verb[id] === verbCode.append);
@@ -145,7 +126,7 @@ function createSearchWitness(
   return { ...witness, anomaly: nameAnomaly(witness.operations), longest };
 }
 
-/** The usual name of each violation. */
+/** The conventional name of each violation. */
 const zoneAnomalies: Readonly<Record<ZoneViolation, string>> = {
   fabricated: 'unexpected value',
   early: 'read from the future',
@@ -153,7 +134,7 @@ const zoneAnomalies: Readonly<Record<ZoneViolation, string>> = {
   stale: 'stale read',
 };
 
-/** Each violation in one sentence. */
+/** A one-sentence explanation of each violation. */
 const zoneReasons: Readonly<Record<ZoneViolation, string>> = {
   fabricated: 'a read returned a value that no write stored',
   early: 'a read returned before the write of its value was called',
@@ -179,6 +160,7 @@ function createZoneWitness(
   };
 }
 
+/** Returns the ID of a failed write of the value that `read` returned, if there is one. */
 function findFailedWrite(history: History, read: number): number | undefined {
   const { key, written, observed, outcome } = history;
   for (let id = 0; id < history.size; id++) {
@@ -189,25 +171,25 @@ function findFailedWrite(history: History, read: number): number | undefined {
 }
 
 /**
- * The usual name of an anomaly: a stale read if the last operation read a value that was replaced before,
- * otherwise another contradiction between results.
+ * Returns `stale read` if the last operation read a value that had definitely been overwritten, and a generic
+ * name otherwise.
  */
 function nameAnomaly(operations: readonly Operation[]): string {
   const lastOperation = operations.at(-1);
   if (lastOperation === undefined || (lastOperation.verb !== 'read' && lastOperation.verb !== 'get'))
     return 'not linearizable';
   const writes = operations.filter(({ written }) => written !== undefined);
-  const sources = writes.filter(({ written }) => isSame(written, lastOperation.observed));
-  const replaced = writes.some(
+  const sources = writes.filter(({ written }) => isSameValue(written, lastOperation.observed));
+  const wasOverwritten = writes.some(
     (write) =>
       !sources.includes(write) &&
       returnPosition(write) < lastOperation.call &&
       sources.every((source) => returnPosition(source) < write.call),
   );
-  return replaced ? 'stale read' : 'not linearizable';
+  return wasOverwritten ? 'stale read' : 'not linearizable';
 }
 
-function isSame(a: Operation['written'], b: Operation['observed']): boolean {
+function isSameValue(a: Operation['written'], b: Operation['observed']): boolean {
   return a !== undefined && b !== undefined && canonicalText(a) === canonicalText(b);
 }
 
@@ -216,8 +198,7 @@ function returnPosition({ return: end = Number.POSITIVE_INFINITY }: Operation): 
 }
 
 /**
- * Adds the longest legal order of the key's operations that a short search finds. Does nothing if the witness already has
- * one: it only lacks it if the key was decided by zones.
+ * Fills in `witness.longest` with a short search, if it is missing. Witnesses from the `ZoneChecker` lack it.
  */
 export function addLongestOrder(
   history: History,

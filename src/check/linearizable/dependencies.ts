@@ -3,21 +3,22 @@ import { isReadOnly, MISMATCH, verbCode } from '../history/verb.ts';
 import type { SubHistory } from './sub-history.ts';
 
 /**
- * The dependencies between operations. An operation may require conditions, such as that the key has a certain
- * value, and may provide some. An operation may only be left out together with all operations that require one of its
- * conditions. Then a linearization of the whole, without these operations, is one of the part: so if the part is not
- * linearizable, neither is the whole.
+ * Tells `shrink` which operations must be removed together. Each operation requires some conditions (such as
+ * "the key holds 5") and provides others. Removing an operation also removes every operation that requires a
+ * condition it provides. This keeps shrinking sound: removing a write cannot create a violation by orphaning
+ * a read.
  */
 export interface Dependencies {
-  /** By operation, the numbers of the conditions that it requires, and of those that it provides. */
+  /** Maps an operation ID to the numbers of the conditions it requires. */
   readonly requires: ReadonlyMap<number, readonly number[]>;
+  /** Maps an operation ID to the numbers of the conditions it provides. */
   readonly provides: ReadonlyMap<number, readonly number[]>;
 }
 
-/** Returns the names of the conditions that an operation requires, or provides. */
+/** Returns the names of the conditions that operation `id` requires or provides. */
 export type ListConditions = (id: number) => readonly string[];
 
-/** Finds the dependencies between the operations on a register or on one key of a store. */
+/** Computes the dependencies among operations on registers or store keys. */
 export function findDependencies(subHistory: SubHistory): Dependencies {
   const numberCondition = createConditionNumbers(subHistory);
   const dependencies = collectDependencies(
@@ -31,7 +32,7 @@ export function findDependencies(subHistory: SubHistory): Dependencies {
   return dependencies;
 }
 
-/** Numbers the conditions of operations of any model. */
+/** Builds `Dependencies` for any model from callbacks that name each operation's conditions. */
 export function collectDependencies(
   subHistory: SubHistory,
   listRequired: ListConditions,
@@ -53,7 +54,9 @@ export function collectDependencies(
   return { requires, provides };
 }
 
-/** Numbers conditions, separately for each key. */
+/**
+ * Returns a function that interns condition names. The same name gets different numbers on different keys.
+ */
 function createConditionNumbers(subHistory: SubHistory): NumberCondition {
   const numbers = new Map<string, number>();
   return (id, condition) => {
@@ -65,6 +68,10 @@ function createConditionNumbers(subHistory: SubHistory): NumberCondition {
   };
 }
 
+/**
+ * A condition is a value number (the key holds that value), `absent`, `present`, or `text` (an append is
+ * legal).
+ */
 function listRequired(subHistory: SubHistory, id: number): readonly string[] {
   const { verb, observed } = subHistory.history;
   switch (verb[id]) {
@@ -89,15 +96,15 @@ function listRequired(subHistory: SubHistory, id: number): readonly string[] {
 
 function listProvided(subHistory: SubHistory, id: number): readonly string[] {
   const { verb, written, values } = subHistory.history;
-  const text = typeof values.at(written[id] ?? ABSENT) === 'string' ? ['text'] : [];
+  const textConditions = typeof values.at(written[id] ?? ABSENT) === 'string' ? ['text'] : [];
   switch (verb[id]) {
     case verbCode.write:
     case verbCode.cas:
     case verbCode.update:
-      return [`${written[id]}`, ...text];
+      return [`${written[id]}`, ...textConditions];
     case verbCode.put:
     case verbCode.create:
-      return written[id] === ABSENT ? ['absent', 'text'] : [`${written[id]}`, 'present', ...text];
+      return written[id] === ABSENT ? ['absent', 'text'] : [`${written[id]}`, 'present', ...textConditions];
     case verbCode.append:
       return ['present'];
     case verbCode.delete:
@@ -108,8 +115,9 @@ function listProvided(subHistory: SubHistory, id: number): readonly string[] {
 }
 
 /**
- * A text that was read may be the result of appends to any of its prefixes, or to an absent key. So writes of prefixes,
- * deletions, and appends of texts that it contains all provide the condition of that read.
+ * Adds the dependencies of reads on keys with appends. A string that was read may have been built from a
+ * write of one of its prefixes, a delete, and appends of its substrings, so all of those provide the read's
+ * condition.
  */
 function provideTexts(
   subHistory: SubHistory,
@@ -139,17 +147,18 @@ function provideTexts(
   }
 }
 
-/** Returns the number of a condition of one operation. */
+/** Returns the number of a named condition on the key of operation `id`. */
 export type NumberCondition = (id: number, condition: string) => number;
 
-/** The condition of a mismatch: that the key had another value than the expected one. */
+/** Names the condition of a refused compare-and-set (`MISMATCH`): the key did not hold the expected value. */
 function formatMismatchCondition(id: number): string {
   return `other value than that of ${id}`;
 }
 
 /**
- * A mismatch depends on every write whose value it may have found: those that were called before it ended, and
- * not followed by another one that ended before it was called.
+ * Makes each refused compare-and-set depend on every write whose value it could have seen: any write that was
+ * called before the compare-and-set returned and was not definitely overwritten before the compare-and-set
+ * was called.
  */
 function provideMismatches(
   { history, ids, returns }: SubHistory,
@@ -161,16 +170,18 @@ function provideMismatches(
   if (mismatches.length === 0) return;
   const writes = Array.from(ids, (id, position) => ({
     id,
-    called: call[id] ?? 0,
-    ended: returns[position] ?? 0,
+    callTime: call[id] ?? 0,
+    returnTime: returns[position] ?? 0,
   })).filter(({ id }) => !isReadOnly(verb[id] ?? 0));
   for (const mismatch of mismatches) {
-    const called = call[mismatch] ?? 0;
-    const ended = history.return[mismatch] ?? 0;
+    const callTime = call[mismatch] ?? 0;
+    const returnTime = history.return[mismatch] ?? 0;
     const condition = numberCondition(mismatch, formatMismatchCondition(mismatch));
     let latestCall = -1;
-    for (const write of writes) if (write.ended < called) latestCall = Math.max(latestCall, write.called);
     for (const write of writes)
-      if (write.called < ended && write.ended >= latestCall) provides.get(write.id)?.push(condition);
+      if (write.returnTime < callTime) latestCall = Math.max(latestCall, write.callTime);
+    for (const write of writes)
+      if (write.callTime < returnTime && write.returnTime >= latestCall)
+        provides.get(write.id)?.push(condition);
   }
 }

@@ -3,16 +3,17 @@ import { sortPositions } from './nearly-sorted.ts';
 import type { SubHistory } from './sub-history.ts';
 
 /**
- * Calls and returns in the order of events, as a doubly linked list from which an operation can be removed and
- * restored in constant time (Knuth's dancing links). Of n operations, entry i is the call of the operation at
- * position i, and n + i its return. Entry 2n marks both ends of the list. An open operation has no return.
+ * The calls and returns that the `Search` has yet to linearize, in time order. A circular doubly linked list
+ * that can remove and restore an operation in O(1) (Knuth's dancing links). With n operations, entry i is the
+ * call of operation i, entry n + i is its return, and entry 2n is the sentinel. An operation that never
+ * returned has no return entry.
  */
 export class EntryList {
   readonly next: Int32Array;
   readonly #previous: Int32Array;
   readonly #size: number;
-  /** Indexed by position: 1 for an operation that never returned. */
-  readonly #open: Uint8Array;
+  /** By position: 1 if the operation never returned. */
+  readonly #isOpen: Uint8Array;
 
   constructor(subHistory: SubHistory) {
     const { history, ids, returns } = subHistory;
@@ -25,6 +26,8 @@ export class EntryList {
     const returnCount = sortPositions(returns, size, byReturn);
     let lastEntry = 2 * size;
     let returnIndex = 0;
+    // Merge the calls, which are already sorted, with the sorted returns. The last iteration links the
+    // sentinel.
     for (let i = 0; i <= size; i++) {
       const call = i < size ? (calls[ids[i] ?? 0] ?? 0) : NO_RETURN;
       for (
@@ -46,34 +49,35 @@ export class EntryList {
     this.#size = size;
     this.next = next;
     this.#previous = previous;
-    this.#open = isOpen;
+    this.#isOpen = isOpen;
   }
 
-  /** The first entry: `end` if the list is empty. */
+  /** The first entry, or `end` if the list is empty. */
   get first(): number {
     return this.next[this.end] ?? 0;
   }
 
+  /** The sentinel entry. */
   get end(): number {
     return 2 * this.#size;
   }
 
-  /** Removes the operation at `position`. @returns the entry after its call */
+  /** Unlinks the call and return of the operation at `position`. Returns the entry that followed its call. */
   remove(position: number): number {
     this.#unlink(position);
-    if (this.#open[position] === 0) this.#unlink(this.#size + position);
+    if (this.#isOpen[position] === 0) this.#unlink(this.#size + position);
     return this.after(position);
   }
 
-  /** The entry after the call of a removed operation, without its own return. */
+  /** Returns the entry after a removed operation's call, skipping that operation's own return. */
   after(position: number): number {
     const next = this.next[position] ?? 0;
     return next === this.#size + position ? (this.next[next] ?? 0) : next;
   }
 
-  /** Undoes the last `remove`, which must have been of this operation. */
+  /** Reverts the most recent `remove`, which must have been for the same position. */
   restore(position: number): void {
-    if (this.#open[position] === 0) this.#relink(this.#size + position);
+    if (this.#isOpen[position] === 0) this.#relink(this.#size + position);
     this.#relink(position);
   }
 

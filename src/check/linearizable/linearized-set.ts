@@ -1,25 +1,26 @@
 /**
- * The set of linearized operations in a search: a bitset with a running hash. Required operations come first,
- * in order of their calls, so all words below some index are full and all above another are empty: only those
- * in between are compared and stored. Optional operations, which may remain open forever, follow in words of
- * their own.
+ * The operations that the `Search` has linearized so far, as a bitset with an incremental hash.
+ *
+ * Required (completed) operations get the first bits, in call order. The search takes them roughly in that
+ * order, so their words look like `full... mixed... empty...` and only the mixed range [#low, #high) is
+ * stored or compared. Optional operations (unknown outcome) may never be taken, so they follow in separate
+ * words that are always stored.
  */
 export class LinearizedSet {
   readonly #words: Int32Array;
   readonly #requiredWords: number;
-  /** Every word with a smaller index is full. */
+  /** All words below this index are full. */
   #low = 0;
-  /** Every required word from this index on is empty. */
+  /** All required words at or above this index are empty. */
   #high = 0;
   hash = 0;
 
-  /** @param required number of required operations @param optional number of optional ones */
-  constructor(required: number, optional: number) {
-    this.#requiredWords = (required + 31) >>> 5;
-    this.#words = new Int32Array(this.#requiredWords + ((optional + 31) >>> 5));
+  constructor(requiredCount: number, optionalCount: number) {
+    this.#requiredWords = (requiredCount + 31) >>> 5;
+    this.#words = new Int32Array(this.#requiredWords + ((optionalCount + 31) >>> 5));
   }
 
-  /** Number of the first optional bit. */
+  /** Index of the first bit for optional operations. */
   get optionalStart(): number {
     return this.#requiredWords << 5;
   }
@@ -47,37 +48,39 @@ export class LinearizedSet {
     if (this.#low > this.#high) this.#low = this.#high;
   }
 
-  /** Maximum number of words that `write` copies, besides the two indexes in front of them. */
+  /** Upper bound on the words that `write` emits, not counting its two-word header. */
   get maxWords(): number {
     return this.#words.length;
   }
 
-  /** Copies the set into an array at position `start`. @returns the next free position */
-  write(to: Int32Array, start: number): number {
+  /**
+   * Serializes the set into `target` at `start`, as `[low, high, ...words]`. Returns the next free offset.
+   */
+  write(target: Int32Array, start: number): number {
     const words = this.#words;
-    to[start] = this.#low;
-    to[start + 1] = this.#high;
+    target[start] = this.#low;
+    target[start + 1] = this.#high;
     let position = start + 2;
-    for (let word = this.#low; word < this.#high; word++) to[position++] = words[word] ?? 0;
-    for (let word = this.#requiredWords; word < words.length; word++) to[position++] = words[word] ?? 0;
+    for (let word = this.#low; word < this.#high; word++) target[position++] = words[word] ?? 0;
+    for (let word = this.#requiredWords; word < words.length; word++) target[position++] = words[word] ?? 0;
     return position;
   }
 
-  /** Whether this set equals the one that `write` copied to position `start`. */
-  equals(written: Int32Array, start: number): boolean {
-    if (written[start] !== this.#low || written[start + 1] !== this.#high) return false;
+  /** Returns true if this set equals the set that `write` serialized into `serialized` at `start`. */
+  equals(serialized: Int32Array, start: number): boolean {
+    if (serialized[start] !== this.#low || serialized[start + 1] !== this.#high) return false;
     const words = this.#words;
     let position = start + 2;
     for (let word = this.#low; word < this.#high; word++)
-      if (written[position++] !== words[word]) return false;
+      if (serialized[position++] !== words[word]) return false;
     for (let word = this.#requiredWords; word < words.length; word++) {
-      if (written[position++] !== words[word]) return false;
+      if (serialized[position++] !== words[word]) return false;
     }
     return true;
   }
 }
 
-/** Hashes the number of a bit, by steps of MurmurHash3. The hash of a set combines these by XOR, in any order. */
+/** Hashes a bit index with MurmurHash3-style mixing. A set's hash is the XOR over its bits. */
 function mixBit(bit: number): number {
   let x = Math.imul(bit + 0x7f4a7c15, 0x9e3779b1);
   x = Math.imul(x ^ (x >>> 16), 0x85ebca6b);

@@ -1,41 +1,45 @@
 import { NO_RETURN } from '../history/history.ts';
 
-/** Number of moves for each element after which insertion sort is given up. */
-const MAX_MOVES = 16;
+/** Insertion sort falls back to a full sort after this many moves per element. */
+const MAX_MOVES_PER_ELEMENT = 16;
 
 /**
- * Writes the positions of numbers to `target`, in ascending order of the numbers, without those of `NO_RETURN`. Events
- * of one key are nearly sorted, which takes linear time; other orders take n log n.
- * @returns the number of written positions
+ * Argsort for nearly sorted input, such as the return times of one key: fills `target` with the indexes of
+ * the first `count` of `times` in ascending order, skipping `NO_RETURN` entries. O(n) if nearly sorted, O(n
+ * log n) otherwise.
+ * @returns the number of indexes written
  */
-export function sortPositions(numbers: Int32Array, count: number, target: Int32Array): number {
-  const max = MAX_MOVES * count;
-  let written = 0;
+export function sortPositions(times: Int32Array, count: number, target: Int32Array): number {
+  const maxMoves = MAX_MOVES_PER_ELEMENT * count;
+  let sortedCount = 0;
   let moves = 0;
   for (let i = 0; i < count; i++) {
-    const number = numbers[i] ?? NO_RETURN;
-    if (number === NO_RETURN) continue;
-    let slot = written++;
-    for (; slot > 0 && (numbers[target[slot - 1] ?? 0] ?? 0) > number; slot--, moves++)
+    const time = times[i] ?? NO_RETURN;
+    if (time === NO_RETURN) continue;
+    let slot = sortedCount++;
+    for (; slot > 0 && (times[target[slot - 1] ?? 0] ?? 0) > time; slot--, moves++)
       target[slot] = target[slot - 1] ?? 0;
     target[slot] = i;
-    if (moves > max) return sortAll(numbers, count, target);
+    if (moves > maxMoves) return sortAll(times, count, target);
   }
-  return written;
+  return sortedCount;
 }
 
-/** Sorts the products of numbers and `count`, each plus its position, so that one sort orders both. */
-function sortAll(numbers: Int32Array, count: number, target: Int32Array): number {
+/**
+ * The fallback. Packs each entry as `time * count + index`, so that the native numeric sort needs no
+ * comparator.
+ */
+function sortAll(times: Int32Array, count: number, target: Int32Array): number {
   const packed = new Float64Array(count);
-  let written = 0;
+  let sortedCount = 0;
   for (let i = 0; i < count; i++) {
-    const number = numbers[i] ?? NO_RETURN;
-    if (number !== NO_RETURN) packed[written++] = number * count + i;
+    const time = times[i] ?? NO_RETURN;
+    if (time !== NO_RETURN) packed[sortedCount++] = time * count + i;
   }
-  packed.subarray(0, written).sort();
-  for (let i = 0; i < written; i++) {
+  packed.subarray(0, sortedCount).sort();
+  for (let i = 0; i < sortedCount; i++) {
     const packedNumber = packed[i] ?? 0;
     target[i] = packedNumber - Math.floor(packedNumber / count) * count;
   }
-  return written;
+  return sortedCount;
 }

@@ -1,23 +1,26 @@
-/** Maps numbers to consecutive ones from 0 on. */
+/**
+ * Assigns dense numbers 0, 1, 2, ... to integer keys. A fixed-size hash table with linear probing, used by
+ * the linearizability search to renumber the few values of one key.
+ */
 export class Numbering {
   readonly #keys: Int32Array;
-  /** One more than the assigned number; 0 in a free slot. */
+  /** The assigned number plus one. 0 marks an empty slot. */
   readonly #numbers: Int32Array;
   size = 0;
 
-  /** @param max limit of different keys */
-  constructor(max: number) {
+  /** @param maxKeys an upper bound on the number of distinct keys; the table does not grow */
+  constructor(maxKeys: number) {
     let slots = 4;
-    while (slots < 2 * max) slots *= 2;
+    while (slots < 2 * maxKeys) slots *= 2;
     this.#keys = new Int32Array(slots);
     this.#numbers = new Int32Array(slots);
   }
 
-  /** The number of a key; the next free one if the key is new. */
+  /** Returns the number of `key`, assigning the next unused number if the key is new. */
   findOrAdd(key: number): number {
     const slot = this.#findSlot(key);
-    const number = this.#numbers[slot] ?? 0;
-    if (number !== 0) return number - 1;
+    const numberPlusOne = this.#numbers[slot] ?? 0;
+    if (numberPlusOne !== 0) return numberPlusOne - 1;
     this.#keys[slot] = key;
     this.#numbers[slot] = ++this.size;
     return this.size - 1;
@@ -27,11 +30,12 @@ export class Numbering {
     return this.#numbers[this.#findSlot(key)] !== 0;
   }
 
-  /** The slot of the key, or where it would be. */
+  /** Returns the slot that holds `key`, or the empty slot where it belongs. */
   #findSlot(key: number): number {
     const keys = this.#keys;
     const numbers = this.#numbers;
     const mask = keys.length - 1;
+    // Fibonacci hashing. The lowest bits of the product are the weakest, so drop them.
     let slot = (Math.imul(key, 0x9e3779b1) >>> 7) & mask;
     while (numbers[slot] !== 0 && keys[slot] !== key) slot = (slot + 1) & mask;
     return slot;

@@ -1,20 +1,20 @@
-/** Runs the searches of many keys round-robin, within one budget. */
+/** Interleaves the linearizability searches of many keys under one shared budget. */
 import { must } from '../../lib/assert.ts';
 import type { Specification } from '../specification/specification.ts';
 import { Search } from './search.ts';
 import type { SubHistory } from './sub-history.ts';
 
 /**
- * Limits of a check, for all keys together. Steps instead of time, so that the same history always gets the
- * same verdict.
+ * Limits for one check, shared by all keys. Counts steps rather than time, so that verdicts are
+ * deterministic.
  */
 export interface Budget {
   readonly steps: number;
-  /** Words of four bytes, for the visited pairs. */
+  /** Cache memory in 32-bit words. */
   readonly words: number;
 }
 
-/** Enough for a few seconds, and 256 MiB. */
+/** A few seconds of search and 256 MiB of cache. */
 export const defaultBudget: Budget = { steps: 100_000_000, words: 1 << 26 };
 
 /** The result of searching all parts of a history. */
@@ -24,14 +24,14 @@ export type SearchResult =
       readonly kind: 'broken';
       /** Index of the part that is not linearizable. */
       readonly part: number;
-      /** The event that no order got past. */
+      /** Index of the latest event that blocked the search. See `Search.furthest`. */
       readonly furthest: number;
     }
   | { readonly kind: 'undecided'; readonly reason: string };
 
-/** Steps that each part gets in the first round, and at most in any later one. */
-const FIRST_SLICE = 4096;
-const MAX_SLICE = 1 << 20;
+/** Steps per turn. Starts at `FIRST_TURN_STEPS` and doubles each round up to `MAX_TURN_STEPS`. */
+const FIRST_TURN_STEPS = 4096;
+const MAX_TURN_STEPS = 1 << 20;
 
 interface RunningSearch {
   readonly part: number;
@@ -39,21 +39,25 @@ interface RunningSearch {
 }
 
 /**
- * Searches the parts of a history in rounds. Each round gives every undecided part twice as many steps, so that a part
- * with an exponential search does not delay the refutation of another. Parts that are decided in the first round keep
- * no memory.
+ * Searches the parts of a history (usually one per key) round-robin, and stops at the first violation. Taking
+ * turns keeps a part with an exponential search from hiding a quick violation in another part.
  */
 export function searchRoundRobin(
   parts: readonly SubHistory[],
   specification: Specification,
   budget: Budget,
 ): SearchResult {
+  // A plain number is the index of a part whose search has not started. Starting lazily saves memory.
   let undecidedParts: readonly (RunningSearch | number)[] = parts.map((_, part) => part);
   let remainingSteps = budget.steps;
   let undecidedReason = '';
-  for (let slice = FIRST_SLICE; undecidedParts.length > 0; slice = Math.min(slice * 2, MAX_SLICE)) {
+  for (
+    let stepsPerTurn = FIRST_TURN_STEPS;
+    undecidedParts.length > 0;
+    stepsPerTurn = Math.min(stepsPerTurn * 2, MAX_TURN_STEPS)
+  ) {
     const unfinished: RunningSearch[] = [];
-    let words = 0;
+    let usedWords = 0;
     for (const undecidedPart of undecidedParts) {
       if (remainingSteps <= 0)
         return { kind: 'undecided', reason: `not decided within ${budget.steps} steps` };
@@ -61,14 +65,14 @@ export function searchRoundRobin(
         typeof undecidedPart === 'number'
           ? startSearch(parts, undecidedPart, specification, budget)
           : undecidedPart;
-      const turnSteps = Math.min(remainingSteps, slice);
+      const turnSteps = Math.min(remainingSteps, stepsPerTurn);
       const state = running.search.run(turnSteps);
       const { search, part } = running;
       if (state === 'broken') return { kind: state, part, furthest: search.furthest };
       if (state === 'holds') continue;
       remainingSteps -= turnSteps;
-      words += search.words;
-      if (state === 'running' && words <= budget.words) unfinished.push(running);
+      usedWords += search.words;
+      if (state === 'running' && usedWords <= budget.words) unfinished.push(running);
       else undecidedReason = `not decided within ${budget.words} words of memory`;
     }
     undecidedParts = unfinished;

@@ -9,43 +9,51 @@ import { findUnreadWrites } from './unread-writes.ts';
 import { ValueSupply } from './value-supply.ts';
 import { VisitedPairs } from './visited-pairs.ts';
 
-/** The result so far. `full`: the cache has reached `maxWords`, so the search ends without a verdict. */
+/**
+ * The status of a search. `holds`: linearizable. `broken`: not linearizable. `full`: gave up at the memory
+ * limit.
+ */
 export type SearchState = 'running' | 'holds' | 'broken' | 'full';
 
 export interface SearchLimits {
-  /** Maximum size of the cache, in words of four bytes. */
+  /** Maximum cache size in 32-bit words. */
   readonly maxWords: number;
   /**
-   * Whether to abandon an order as soon as it makes a later operation impossible. If false, it is abandoned only at that
-   * operation, so that `longest` is as long as possible. Default: true.
+   * Whether to prune an order as soon as it makes a later operation impossible. Turn this off to make
+   * `longest` as long as possible. Defaults to true.
    */
   readonly looksAhead?: boolean;
 }
 
-/** Flags of operations, one bit each: an operation that does not change the state. */
+// Bit flags for operations.
+
+/** Does not change the state. */
 const READ_ONLY = 1;
-/** A write with an unknown result, which may be left out. */
+/** A blind write with an unknown outcome, which may never have taken effect. */
 const DROPPABLE = 2;
-/** The operation succeeded, so it must be taken. */
+/** Succeeded, so every linearization must include it. */
 const REQUIRED = 4;
 /** A write whose value no operation observes. */
 const UNREAD = 8;
-/** Stands for no position, state or event. */
+/** Sentinel for "no position", "no state" or "no event". */
 const NONE = -1;
 
 /**
- * The search of Wing and Gong (1993) with Lowe's cache of visited pairs (2017), in slices of steps so that
- * searches of many keys can take turns. It tries the calls before the first open return, takes an operation if
- * the model allows it, and backtracks at the return of an operation that was not taken. It avoids some
- * attempts:
+ * Backtracking search for a linearization: Wing and Gong (1993), with Lowe's cache of visited states (2017).
+ * It is resumable, so that `searchRoundRobin` can interleave the searches of many keys.
  *
- * - A read that is possible now is taken at once and never undone by itself: reads change nothing, so any
- *   linearization from here remains one if the read is moved to its front.
- * - An open write that the next operation overwrites (`Specification.writesReplaceState`) can be left out.
- * - A write whose value is never read is harmless directly before another write, as early as possible. So
- *   before a value is overwritten, all possible writes of this kind are taken, and count as one choice.
- * - Choices that make a later operation impossible: see `ValueSupply` and `Specification.unreadableState`.
- * - Of two equal open operations, the one that was called first is taken first.
+ * The search walks the list of remaining calls and returns in time order. At a call, it "takes" the operation
+ * (appends it to the linearization) if the specification allows it. On reaching the return of an operation
+ * that it has not taken, it backtracks. A "position" is an index into the sub-history, and an "open"
+ * operation is one that never returned. These rules prune the search:
+ *
+ * - A read that is legal now is taken greedily and is not a choice point, since reads do not change the
+ *   state.
+ * - An open write is never directly followed by a blind write, since it could simply be omitted.
+ * - Writes that are never read are taken together, as one choice, just before the next overwrite.
+ * - Choices that make a later operation impossible are skipped: see `ValueSupply` and
+ *   `Specification.unreadableState`.
+ * - Identical open operations are taken in call order.
  */
 export class Search {
   readonly #subHistory: SubHistory;
@@ -57,35 +65,35 @@ export class Search {
   readonly #linearized: LinearizedSet;
   readonly #visited: VisitedPairs;
   readonly #flags: Uint8Array;
-  /** Indexed by position: the bit of the operation in the set of linearized ones. */
+  /** By position: the operation's bit index in `#linearized`. */
   readonly #bit: Int32Array;
-  /** The state after unread writes, whichever was last; `NONE` if there are none or the model cannot tell. */
+  /** One state that stands for the result of any unread write. `NONE` if there are no unread writes. */
   #stateAfterUnread = NONE;
-  /** The first unread write that is possible now and must come before any other write, or `NONE`. */
+  /** The first unread write that can be taken now, or `NONE`. It must precede every other blind write. */
   #nextUnreadWrite = NONE;
   /**
-   * For each open operation, the position of an equal one that was called before, or `NONE`; undefined if all
-   * have returned.
+   * By position: for an open operation, the previous identical open operation, or `NONE`. Undefined if no
+   * operation is open.
    */
-  readonly #equalOpen: Int32Array | undefined;
-  /** Positions of the taken operations, and the states before them. */
+  readonly #previousIdenticalOpen: Int32Array | undefined;
+  /** The current linearization: positions of the taken operations. */
   readonly #stack: Int32Array;
-  readonly #stackState: Int32Array;
-  /** Created when it is first needed, which is rare. */
+  /** The state before each entry of `#stack`. */
+  readonly #stateStack: Int32Array;
+  /** A copy of the deepest `#stack` so far. Allocated lazily. */
   #longestStack = new Int32Array(0);
   #longestDepth = 0;
-  /** Below this depth `#longestStack` and `#stack` are equal. */
+  /** Length of the common prefix of `#longestStack` and `#stack`, which need not be copied again. */
   #sharedDepth = 0;
-  /** The latest event that no linearization got past. */
   #furthest = NONE;
   #depth = 0;
   #state: number;
-  /** Number of required operations that are not taken. */
-  #remaining = 0;
-  /** The entry that is examined next. */
+  /** Number of required operations not yet taken. */
+  #remainingRequired = 0;
+  /** The `#list` entry to examine next. */
   #entry: number;
-  /** Whether the search takes operations that are certainly right, before it tries choices. */
-  #isTakingCertain = true;
+  /** The current phase: true while taking operations greedily, false while trying choices. */
+  #isGreedyPhase = true;
 
   constructor(subHistory: SubHistory, specification: Specification, limits: SearchLimits) {
     const operationCount = subHistory.ids.length;
@@ -97,40 +105,42 @@ export class Search {
       this.#looksAhead && specification.stateIsValue
         ? ValueSupply.create(subHistory, specification.initial)
         : undefined;
-    // An estimate, since the table grows as needed.
+    // Only a size hint.
     this.#visited = new VisitedPairs(operationCount >>> 1);
     this.#list = new EntryList(subHistory);
     this.#flags = new Uint8Array(operationCount);
     this.#bit = new Int32Array(operationCount);
     this.#stack = new Int32Array(operationCount);
-    this.#stackState = new Int32Array(operationCount);
+    this.#stateStack = new Int32Array(operationCount);
     this.#linearized = this.#classifyOperations();
-    this.#equalOpen = this.#remaining < operationCount ? findEqualOpenOperations(subHistory) : undefined;
+    this.#previousIdenticalOpen =
+      this.#remainingRequired < operationCount ? findIdenticalOpenOperations(subHistory) : undefined;
     this.#state = specification.initial;
     this.#entry = this.#list.first;
   }
 
-  /** Continues for about this many steps. The result is final unless it is `running`. */
+  /** Runs for at most `steps` more steps. Any result other than `running` is final. */
   run(steps: number): SearchState {
-    if (this.#remaining === 0) return 'holds';
+    if (this.#remainingRequired === 0) return 'holds';
     if (this.#depth === 0 && this.#hasValueWithoutSource()) return 'broken';
     for (let step = 0; step < steps; step++) {
       const position = this.#entry;
+      // Entries past the operation count are returns, so there are no more calls to try.
       if (position >= this.#stack.length) {
-        if (this.#isTakingCertain) this.#startChoices();
+        if (this.#isGreedyPhase) this.#startChoices();
         else if (!this.#backtrack(position)) return 'broken';
-      } else if (this.#isTakingCertain) {
-        if (!this.#takeIfCertain(position)) continue;
-        if (this.#remaining === 0) return 'holds';
+      } else if (this.#isGreedyPhase) {
+        if (!this.#takeGreedily(position)) continue;
+        if (this.#remainingRequired === 0) return 'holds';
       } else if (this.#tryChoice(position)) {
-        if (this.#remaining === 0) return 'holds';
+        if (this.#remainingRequired === 0) return 'holds';
         if (this.#visited.words > this.#maxWords) return 'full';
       }
     }
     return 'running';
   }
 
-  /** Operations in the order of the longest linearization found so far. */
+  /** The operation IDs of the longest partial linearization found so far. */
   get longest(): Int32Array {
     this.#saveLongest();
     return this.#longestStack
@@ -139,27 +149,27 @@ export class Search {
   }
 
   /**
-   * The latest event that no linearization got past. If the history is not linearizable, neither is its part up
-   * to here.
+   * The index of the latest event that blocked the search. If the result is `broken`, the history truncated
+   * at this event is already non-linearizable.
    */
   get furthest(): number {
     return this.#furthest;
   }
 
-  /** Memory of the visited pairs. Unit: words of four bytes. */
+  /** Cache size in 32-bit words. */
   get words(): number {
     return this.#visited.words;
   }
 
-  /** Assigns bits to operations, and determines the properties of each. */
+  /** Fills in `#flags` and `#bit` for every operation, and returns an empty set of the right size. */
   #classifyOperations(): LinearizedSet {
     const { history, ids, returns } = this.#subHistory;
     const { verb, written } = history;
     const flags = this.#flags;
     const bits = this.#bit;
-    let required = 0;
-    for (let i = 0; i < returns.length; i++) if (returns[i] !== NO_RETURN) required++;
-    const linearized = new LinearizedSet(required, ids.length - required);
+    let requiredCount = 0;
+    for (let i = 0; i < returns.length; i++) if (returns[i] !== NO_RETURN) requiredCount++;
+    const linearized = new LinearizedSet(requiredCount, ids.length - requiredCount);
     const supply = this.#valueSupply;
     const unread =
       this.#specification.stateIsValue && supply === undefined
@@ -181,20 +191,21 @@ export class Search {
       flags[i] = REQUIRED | UNREAD;
       this.#stateAfterUnread = written[id] ?? NONE;
     }
-    this.#remaining = required;
+    this.#remainingRequired = requiredCount;
     return linearized;
   }
 
   /**
-   * Takes the operation if that is always right: a read that is possible now, or an unread write after another.
+   * Takes the operation if doing so cannot be wrong: a read that is legal now, or an unread write that
+   * follows another unread write. Returns whether it was taken.
    */
-  #takeIfCertain(position: number): boolean {
+  #takeGreedily(position: number): boolean {
     const flags = this.#flags[position] ?? 0;
-    const isCertain =
+    const isSafe =
       (flags & READ_ONLY) !== 0
         ? this.#specification.step(this.#state, this.#subHistory.ids[position] ?? 0) !== IMPOSSIBLE
         : (flags & UNREAD) !== 0 && (this.#flagsOfLast() & UNREAD) !== 0;
-    if (isCertain) {
+    if (isSafe) {
       this.#linearized.add(this.#bit[position] ?? 0);
       this.#entry = this.#push(position, this.#state);
       return true;
@@ -203,14 +214,14 @@ export class Search {
     return false;
   }
 
-  /** Flags of the last operation. */
+  /** Returns the flags of the most recently taken operation, or 0 if there is none. */
   #flagsOfLast(): number {
     return this.#depth === 0 ? 0 : (this.#flags[this.#stack[this.#depth - 1] ?? 0] ?? 0);
   }
 
-  /** All reads are taken: now tries the operations that change the state. */
+  /** Ends the greedy phase and rewinds the list to try the operations that change the state. */
   #startChoices(): void {
-    this.#isTakingCertain = false;
+    this.#isGreedyPhase = false;
     this.#entry = this.#list.first;
     this.#nextUnreadWrite = this.#findUnreadWrite();
   }
@@ -228,17 +239,18 @@ export class Search {
     return NONE;
   }
 
-  /** Takes the operation if it is possible, and the search has not yet visited the operations and state that result. */
+  /** Takes the operation if it is legal and leads to an unvisited state. Returns whether it was taken. */
   #tryChoice(position: number): boolean {
     const nextState = this.#mayTake(position) ? this.#stateAfter(position) : IMPOSSIBLE;
     if (nextState !== IMPOSSIBLE && !this.#preventsLaterOperation(position, nextState)) {
       const bit = this.#bit[position] ?? 0;
-      // 0 or 1, since DROPPABLE is the second bit. It is stored with the state, as it restricts the next operation.
+      // The cache key includes DROPPABLE (as 0 or 1), because that flag restricts which operation may come
+      // next.
       const isDroppable = ((this.#flags[position] ?? 0) & DROPPABLE) >>> 1;
       this.#linearized.add(bit);
       if (this.#visited.add(this.#linearized, nextState * 2 + isDroppable)) {
         this.#push(position, nextState);
-        this.#isTakingCertain = true;
+        this.#isGreedyPhase = true;
         this.#entry = this.#list.first;
         return true;
       }
@@ -253,11 +265,15 @@ export class Search {
     return this.#specification.step(this.#state, this.#subHistory.ids[position] ?? 0);
   }
 
+  /**
+   * Applies the ordering rules from the class comment. Returns false if the operation is not worth trying
+   * now.
+   */
   #mayTake(position: number): boolean {
     const flags = this.#flags[position] ?? 0;
     if ((flags & READ_ONLY) !== 0) return false;
-    const equal = this.#equalOpen?.[position] ?? NONE;
-    if (equal !== NONE && !this.#linearized.has(this.#bit[equal] ?? 0)) return false;
+    const identical = this.#previousIdenticalOpen?.[position] ?? NONE;
+    if (identical !== NONE && !this.#linearized.has(this.#bit[identical] ?? 0)) return false;
     if (this.#nextUnreadWrite === NONE && (this.#flagsOfLast() & DROPPABLE) === 0) return true;
     return (
       position === this.#nextUnreadWrite ||
@@ -265,14 +281,14 @@ export class Search {
     );
   }
 
-  /** Whether a required value was never stored, so that no order is possible. */
+  /** Returns true if some observed value is never written, which rules out every order. */
   #hasValueWithoutSource(): boolean {
     const eventPosition = this.#valueSupply?.findValueWithoutSource() ?? NONE;
     if (eventPosition > this.#furthest) this.#furthest = eventPosition;
     return eventPosition !== NONE;
   }
 
-  /** Whether taking the operation would make a later one impossible. */
+  /** Returns true if taking the operation would make a later operation impossible. */
   #preventsLaterOperation(position: number, nextState: number): boolean {
     const eventPosition = this.#valueSupply?.findLostValue(position) ?? NONE;
     if (eventPosition > this.#furthest) this.#furthest = eventPosition;
@@ -284,12 +300,15 @@ export class Search {
     );
   }
 
-  /** Whether an operation can end the unreadable state before a completed read has returned. */
+  /**
+   * Returns false if a read must return before any operation that could replace the unreadable state is
+   * called.
+   */
   #canLeaveUnreadableState(): boolean {
     const operationCount = this.#stack.length;
     let entry = this.#list.first;
     for (; entry < this.#list.end; entry = this.#list.next[entry] ?? 0) {
-      // The list holds calls and returns: the return of the operation at position p is entry `operationCount + p`.
+      // The return of the operation at position p is entry `operationCount + p`.
       const position = entry < operationCount ? entry : entry - operationCount;
       const verb = this.#subHistory.history.verb[this.#subHistory.ids[position] ?? 0] ?? 0;
       if (entry < operationCount && replacesState(verb)) return true;
@@ -300,30 +319,32 @@ export class Search {
     return true;
   }
 
+  /** Takes the operation and moves to `state`. Returns the list entry after its call. */
   #push(position: number, state: number): number {
     this.#stack[this.#depth] = position;
-    this.#stackState[this.#depth] = this.#state;
+    this.#stateStack[this.#depth] = this.#state;
     this.#depth++;
     this.#valueSupply?.take(position);
     this.#state = state;
-    if ((this.#flags[position] ?? 0) & REQUIRED) this.#remaining--;
+    if ((this.#flags[position] ?? 0) & REQUIRED) this.#remainingRequired--;
     return this.#list.remove(position);
   }
 
-  /** Undoes the last choice, and the reads after it. False if there was none. */
+  /** Undoes the last choice and the greedy steps after it. Returns false if no choice is left to undo. */
   #backtrack(entry: number): boolean {
-    const blocking = this.#subHistory.returns[entry - this.#stack.length] ?? NONE;
-    if (blocking > this.#furthest) this.#furthest = blocking;
+    const blockingReturn = this.#subHistory.returns[entry - this.#stack.length] ?? NONE;
+    if (blockingReturn > this.#furthest) this.#furthest = blockingReturn;
     this.#saveLongest();
     while (this.#depth > 0) {
       const position = this.#stack[--this.#depth] ?? 0;
       const flags = this.#flags[position] ?? 0;
-      this.#state = this.#stackState[this.#depth] ?? 0;
+      this.#state = this.#stateStack[this.#depth] ?? 0;
       this.#linearized.delete(this.#bit[position] ?? 0);
       this.#valueSupply?.undo(position);
       this.#list.restore(position);
-      if (flags & REQUIRED) this.#remaining++;
+      if (flags & REQUIRED) this.#remainingRequired++;
       if (this.#depth < this.#sharedDepth) this.#sharedDepth = this.#depth;
+      // Greedy steps are not choice points, so keep unwinding.
       if (flags & READ_ONLY || (flags & UNREAD && this.#flagsOfLast() & UNREAD)) continue;
       this.#entry = this.#list.next[position] ?? 0;
       this.#nextUnreadWrite = this.#findUnreadWrite();
@@ -341,16 +362,16 @@ export class Search {
   }
 }
 
-/** For each open operation, an equal one that was called before. */
-function findEqualOpenOperations({ history, ids, returns }: SubHistory): Int32Array {
+/** Returns, by position, each open operation's previous identical open operation, or `NONE`. */
+function findIdenticalOpenOperations({ history, ids, returns }: SubHistory): Int32Array {
   const { key, verb, observed, written } = history;
-  const equalBefore = new Int32Array(ids.length).fill(NONE);
+  const previousIdentical = new Int32Array(ids.length).fill(NONE);
   const latestByOperation = new Map<string, number>();
   for (const [i, id] of ids.entries()) {
     if (returns[i] !== NO_RETURN) continue;
-    const name = `${key[id]} ${verb[id]} ${observed[id]} ${written[id]}`;
-    equalBefore[i] = latestByOperation.get(name) ?? NONE;
-    latestByOperation.set(name, i);
+    const signature = `${key[id]} ${verb[id]} ${observed[id]} ${written[id]}`;
+    previousIdentical[i] = latestByOperation.get(signature) ?? NONE;
+    latestByOperation.set(signature, i);
   }
-  return equalBefore;
+  return previousIdentical;
 }

@@ -6,19 +6,20 @@ import { Search } from './search.ts';
 import type { SubHistory } from './sub-history.ts';
 import { selectOperations, truncateAt } from './sub-history.ts';
 
-/** The steps of a search are limited by the number of operations: this many for each, and some for any search. */
+/** Each trial search may take `STEPS_PER_OPERATION` steps per operation, plus `BASE_STEPS`. */
 const STEPS_PER_OPERATION = 64;
 const BASE_STEPS = 4096;
-/** Maximum size of the cache of a search: 16 MiB. */
+/** Cache limit of a trial search, in 32-bit words (16 MiB). */
 const MAX_WORDS = 1 << 22;
-/** Counted for each trial besides its operations, so that many small trials end, too. */
+/** Fixed cost charged to the budget per trial, so that a long series of tiny trials also terminates. */
 const TRIAL_COST = 64;
 
 /**
- * Finds a small part of a sub-history that is not linearizable either, by delta debugging. Leaves out runs of operations,
- * from halves down to single ones, as long as the rest still fails. Unless the steps ran out, no single operation can be
- * left out of the result.
- * @param subHistory must be known not to be linearizable
+ * Shrinks a non-linearizable sub-history to a small counterexample by delta debugging. Tries removing chunks
+ * of operations, from half of them down to one, and keeps each removal after which the rest is still not
+ * linearizable. Unless the budget runs out, no single operation can be removed from the result.
+ * @param subHistory must be known to be non-linearizable
+ * @param steps the budget; each trial costs its number of operations plus `TRIAL_COST`
  */
 export function shrink(
   subHistory: SubHistory,
@@ -28,21 +29,21 @@ export function shrink(
 ): SubHistory {
   let current = subHistory;
   let remainingSteps = steps;
-  for (let size = Math.max(1, subHistory.ids.length >>> 1); ; ) {
+  for (let chunkSize = Math.max(1, subHistory.ids.length >>> 1); ; ) {
     const previousLength = current.ids.length;
     for (let start = 0; start < current.ids.length && remainingSteps > 0; ) {
-      const trial = removeOperations(current, dependencies, start, start + size);
+      const trial = removeOperations(current, dependencies, start, start + chunkSize);
       remainingSteps -= trial.ids.length + TRIAL_COST;
       const failingPart = findFailingPart(trial, specification);
-      if (failingPart === undefined) start += size;
+      if (failingPart === undefined) start += chunkSize;
       else current = failingPart;
     }
-    if (remainingSteps <= 0 || (size === 1 && current.ids.length === previousLength)) return current;
-    size = Math.max(1, Math.min(size >>> 1, current.ids.length >>> 1));
+    if (remainingSteps <= 0 || (chunkSize === 1 && current.ids.length === previousLength)) return current;
+    chunkSize = Math.max(1, Math.min(chunkSize >>> 1, current.ids.length >>> 1));
   }
 }
 
-/** The part of a trial that is not linearizable; `undefined` if the search found none. */
+/** Returns the non-linearizable prefix of `trial`, or undefined if a bounded search finds no violation. */
 function findFailingPart(trial: SubHistory, specification: Specification): SubHistory | undefined {
   if (trial.ids.length === 0) return undefined;
   const search = new Search(trial, specification, { maxWords: MAX_WORDS });
@@ -50,7 +51,7 @@ function findFailingPart(trial: SubHistory, specification: Specification): SubHi
   return result === 'broken' ? truncateAt(trial, search.furthest) : undefined;
 }
 
-/** Leaves out the operations at positions `from` ≤ i < `to`, and all that depend on one of them. */
+/** Removes the operations at positions [from, to) and, transitively, all operations that depend on them. */
 function removeOperations(
   subHistory: SubHistory,
   dependencies: Dependencies,
@@ -58,10 +59,10 @@ function removeOperations(
   to: number,
 ): SubHistory {
   const { ids } = subHistory;
-  const removed = new Uint8Array(ids.length);
+  const isRemoved = new Uint8Array(ids.length);
   const missingConditions = new Set<number>();
   const remove = (position: number): void => {
-    removed[position] = 1;
+    isRemoved[position] = 1;
     for (const condition of must(dependencies.provides.get(ids[position] ?? -1), 'provided conditions'))
       missingConditions.add(condition);
   };
@@ -70,16 +71,18 @@ function removeOperations(
     previousSize = missingConditions.size;
     for (let i = 0; i < ids.length; i++) {
       if (
-        removed[i] === 0 &&
+        isRemoved[i] === 0 &&
         dependencies.requires.get(ids[i] ?? -1)?.some((condition) => missingConditions.has(condition))
       )
         remove(i);
     }
   }
-  return selectOperations(subHistory, (i) => removed[i] === 0);
+  return selectOperations(subHistory, (i) => isRemoved[i] === 0);
 }
 
-/** The longest order of the operations that a short search without looking ahead finds. */
+/**
+ * Returns the operation IDs of the longest legal order that a short search finds, for display with a witness.
+ */
 export function findLongestOrder(subHistory: SubHistory, specification: Specification): Int32Array {
   const search = new Search(subHistory, specification, { maxWords: MAX_WORDS, looksAhead: false });
   search.run(STEPS_PER_OPERATION * subHistory.ids.length + BASE_STEPS);

@@ -3,16 +3,18 @@ import { NO_RETURN, outcomeCode } from '../history/history.ts';
 import { isReadOnly } from '../history/verb.ts';
 
 /**
- * Some operations of a history, in order of their calls, without those that assert nothing: failed ones, and
- * reads without a result. `returns` is `NO_RETURN` for an operation that may not have happened.
+ * The input to the linearizability search: a subset of a history's operations, usually those of one key. It
+ * excludes operations that constrain nothing, namely failed operations and reads without a result.
  */
 export interface SubHistory {
   readonly history: History;
+  /** Operation IDs in call order. An index into this array is called a position. */
   readonly ids: Int32Array;
+  /** By position: the return time, or `NO_RETURN` if the operation may not have taken effect. */
   readonly returns: Int32Array;
 }
 
-/** Selects some operations of a history. @param ids in order of their calls */
+/** Creates a sub-history from `ids`, which must be in call order. */
 export function createSubHistory(history: History, ids: Int32Array): SubHistory {
   const keptIds = new Int32Array(ids.length);
   const returns = new Int32Array(ids.length);
@@ -29,8 +31,8 @@ export function createSubHistory(history: History, ids: Int32Array): SubHistory 
 }
 
 /**
- * The sub-history as it was known at event `lastEvent`: later calls are missing, and operations with later returns are
- * open. If this part is not linearizable, neither is the whole.
+ * Returns the sub-history as of event `lastEvent`: later calls are dropped, and operations that return later
+ * get an unknown outcome. If the result is not linearizable, neither is the original.
  */
 export function truncateAt(subHistory: SubHistory, lastEvent: number): SubHistory {
   const { history, ids, returns } = subHistory;
@@ -42,10 +44,10 @@ export function truncateAt(subHistory: SubHistory, lastEvent: number): SubHistor
   );
 }
 
-/** The operations whose position and return satisfy `keep`. */
+/** Returns the operations for which `keep(position, returnTime)` is true. */
 export function selectOperations(
   subHistory: SubHistory,
-  keep: (position: number, end: number) => boolean,
+  keep: (position: number, returnTime: number) => boolean,
 ): SubHistory {
   const { history, ids, returns } = subHistory;
   return {

@@ -4,37 +4,43 @@ import { isReadOnly, MISMATCH, verbCode } from '../history/verb.ts';
 import { Numbering } from './numbering.ts';
 import type { SubHistory } from './sub-history.ts';
 
-/** Stands for no value or event. */
+/** Sentinel for "no value" or "no event". */
 const NONE = -1;
 
 /**
- * Predicts whether an order of operations must fail: a value that a completed operation still has to observe must not
- * be overwritten if no remaining operation can store it again. For specifications whose state is the number of a stored
- * value (`Specification.stateIsValue`). Values have consecutive numbers of their own here.
+ * Look-ahead pruning for the linearizability `Search`. For each value, counts the remaining operations that
+ * need to observe it and those that can still write it. Overwriting a value that is still needed and can
+ * never be written again is a dead end. Valid only if `Specification.stateIsValue`.
+ *
+ * Values are renumbered densely, and a "position" is an index into the sub-history.
  */
 export class ValueSupply {
-  /** Indexed by position: the value that the operation stores, and the one that it requires; otherwise `NONE`. */
+  /** By position: the value that the operation writes, or `NONE`. */
   readonly #stores: Int32Array;
+  /** By position: the value that a completed operation must observe, or `NONE`. */
   readonly #requires: Int32Array;
-  /** Indexed by value: the number of remaining operations that require it, and of those that store it. */
+  /** By value: how many remaining operations must observe it. */
   readonly #requiredCounts: Int32Array;
+  /** By value: how many remaining operations write it. */
   readonly #storingCounts: Int32Array;
-  /** Indexed by value: the last return of an operation that requires it. */
+  /** By value: the latest return time of an operation that must observe it. */
   readonly #lastRequiredUntil: Int32Array;
-  /** Indexed by value: 1 if any operation observes it, including open ones. */
+  /** By value: 1 if any operation observes it, even an operation with an unknown outcome. */
   readonly #observed: Uint8Array;
-  /** Whether an operation depends on whether the key is present. */
+  /** True if any operation depends on whether the key exists. */
   readonly #checksPresence: boolean;
-  /** The values before each operation that was taken. */
+  /** Undo stack: the current value before each `take`. */
   readonly #stack: Int32Array;
   #depth = 0;
-  /** The value that is stored now. */
-  #current: number;
+  /** The value that the key holds at this point of the search. */
+  #currentValue: number;
 
-  /** `undefined` if a value can also arise in another way than by being stored. */
+  /**
+   * Returns undefined if the sub-history has appends, which produce values that no single operation writes.
+   */
   static create(subHistory: SubHistory, initial: number): ValueSupply | undefined {
     const { verb } = subHistory.history;
-    // Each operation has one or two values.
+    // Each operation mentions one value, or two for `cas` and `create`. The initial value adds one more.
     let valueLimit = subHistory.ids.length + 1;
     for (let i = 0; i < subHistory.ids.length; i++) {
       const code = verb[subHistory.ids[i] ?? 0];
@@ -44,12 +50,12 @@ export class ValueSupply {
     return new ValueSupply(subHistory, initial, valueLimit);
   }
 
-  /** @param valueLimit limit of the number of values */
+  /** @param valueLimit an upper bound on the number of distinct values */
   private constructor(subHistory: SubHistory, initial: number, valueLimit: number) {
     const operationCount = subHistory.ids.length;
     const { verb: verbs, observed, written } = subHistory.history;
     const numbers = new Numbering(valueLimit);
-    this.#current = numbers.findOrAdd(initial);
+    this.#currentValue = numbers.findOrAdd(initial);
     this.#stores = new Int32Array(operationCount).fill(NONE);
     this.#requires = new Int32Array(operationCount).fill(NONE);
     this.#requiredCounts = new Int32Array(valueLimit);
@@ -62,7 +68,7 @@ export class ValueSupply {
       const id = subHistory.ids[i] ?? 0;
       const verb = verbs[id] ?? 0;
       const end = subHistory.returns[i] ?? NO_RETURN;
-      // The codes above `put` are those of operations that depend on the key's presence.
+      // The verbs after `put` are delete, create, update and `MISMATCH`.
       if (verb > verbCode.put) checksPresence = true;
       if (verb === MISMATCH) continue;
       if (!isReadOnly(verb)) this.#addStored(i, numbers.findOrAdd(written[id] ?? ABSENT));
@@ -74,7 +80,7 @@ export class ValueSupply {
     this.#checksPresence = checksPresence;
   }
 
-  /** Whether the operation writes a value that no other observes; the same as in `findUnreadWrites`. */
+  /** Returns true if the operation writes a value that nothing observes. Equivalent to `findUnreadWrites`. */
   isUnreadWrite(position: number): boolean {
     const stored = this.#stores[position] ?? NONE;
     return (
@@ -97,13 +103,13 @@ export class ValueSupply {
   }
 
   /**
-   * Looks for a required value that no operation stores.
-   * @returns the event up to which the history already shows this; -1 if there is no such value
+   * Looks for a value that must be observed but is neither current nor written by any operation.
+   * @returns the event index by which the contradiction is certain, or `NONE`
    */
   findValueWithoutSource(): number {
     for (let value = 0; value < this.#requiredCounts.length; value++) {
       if (
-        value === this.#current ||
+        value === this.#currentValue ||
         (this.#requiredCounts[value] ?? 0) === 0 ||
         (this.#storingCounts[value] ?? 0) > 0
       )
@@ -114,32 +120,35 @@ export class ValueSupply {
   }
 
   /**
-   * Whether the operation overwrites a value that is still required and never stored again.
-   * @returns the event up to which the history already shows this; -1 if the operation may be taken
+   * Checks whether taking this operation would overwrite a value that is still needed and never written
+   * again.
+   * @returns the event index by which the contradiction is certain, or `NONE` if the operation is safe to
+   * take
    */
   findLostValue(position: number): number {
-    const current = this.#current;
-    if (this.#stores[position] === current || (this.#storingCounts[current] ?? 0) > 0) return NONE;
-    const remaining = (this.#requiredCounts[current] ?? 0) - (this.#requires[position] === current ? 1 : 0);
-    return remaining > 0 ? (this.#lastRequiredUntil[current] ?? NONE) : NONE;
+    const currentValue = this.#currentValue;
+    if (this.#stores[position] === currentValue || (this.#storingCounts[currentValue] ?? 0) > 0) return NONE;
+    const remaining =
+      (this.#requiredCounts[currentValue] ?? 0) - (this.#requires[position] === currentValue ? 1 : 0);
+    return remaining > 0 ? (this.#lastRequiredUntil[currentValue] ?? NONE) : NONE;
   }
 
-  /** Updates the counts when the search takes an operation. */
+  /** Updates the counts when the search linearizes the operation. */
   take(position: number): void {
     const stored = this.#stores[position] ?? NONE;
     const required = this.#requires[position] ?? NONE;
-    this.#stack[this.#depth++] = this.#current;
+    this.#stack[this.#depth++] = this.#currentValue;
     if (required !== NONE) this.#requiredCounts[required] = (this.#requiredCounts[required] ?? 0) - 1;
     if (stored === NONE) return;
     this.#storingCounts[stored] = (this.#storingCounts[stored] ?? 0) - 1;
-    this.#current = stored;
+    this.#currentValue = stored;
   }
 
-  /** Undoes the last `take`, which must have been of this operation. */
+  /** Reverts the most recent `take`, which must have been for the same position. */
   undo(position: number): void {
     const stored = this.#stores[position] ?? NONE;
     const required = this.#requires[position] ?? NONE;
-    this.#current = this.#stack[--this.#depth] ?? 0;
+    this.#currentValue = this.#stack[--this.#depth] ?? 0;
     if (required !== NONE) this.#requiredCounts[required] = (this.#requiredCounts[required] ?? 0) + 1;
     if (stored !== NONE) this.#storingCounts[stored] = (this.#storingCounts[stored] ?? 0) + 1;
   }

@@ -2,31 +2,32 @@ import { growInts } from '../collections.ts';
 import type { LinearizedSet } from './linearized-set.ts';
 
 /**
- * The pairs of linearized operations and state that the search has visited. All are in one array, the arena: each as its
- * hash, its state, and what `LinearizedSet.write` copies. An open-addressing hash table finds them.
+ * The linearizability search's memo of visited (set of linearized operations, state) pairs. To avoid
+ * allocating objects, entries are packed into one array, the arena, as `[hash, state, ...serialized set]`. A
+ * hash table with linear probing holds their offsets.
  */
 export class VisitedPairs {
-  /** Positions in the arena; 0 in a free slot. */
+  /** Arena offsets. 0 marks an empty slot. */
   #table: Int32Array<ArrayBuffer>;
   #arena: Int32Array<ArrayBuffer>;
-  /** The next free position of the arena. It begins at 1, since 0 marks a free slot. */
+  /** The next free arena offset. Starts at 1 so that no entry has offset 0. */
   #end = 1;
   #count = 0;
 
-  /** @param pairs expected minimum; it grows as needed */
-  constructor(pairs: number) {
+  /** @param expectedPairs a size hint; the table grows as needed */
+  constructor(expectedPairs: number) {
     let slots = 16;
-    while (slots < 2 * pairs) slots *= 2;
+    while (slots < 2 * expectedPairs) slots *= 2;
     this.#table = new Int32Array(slots);
     this.#arena = new Int32Array(4 * slots);
   }
 
-  /** Used memory. Unit: words of four bytes. */
+  /** Allocated memory in 32-bit words. */
   get words(): number {
     return this.#arena.length + this.#table.length;
   }
 
-  /** @returns false if the pair was there already */
+  /** Adds the pair. Returns false if it was already present. */
   add(linearized: LinearizedSet, state: number): boolean {
     const hash = (linearized.hash ^ Math.imul(state + 1, 0x9e3779b1)) | 0;
     const slot = this.#find(linearized, state, hash);
@@ -36,43 +37,45 @@ export class VisitedPairs {
     return true;
   }
 
+  /** Returns the slot that holds the pair, or the empty slot where it belongs. */
   #find(linearized: LinearizedSet, state: number, hash: number): number {
     const mask = this.#table.length - 1;
     let slot = mixHash(hash) & mask;
-    for (let position = this.#table[slot] ?? 0; position !== 0; position = this.#table[slot] ?? 0) {
+    for (let offset = this.#table[slot] ?? 0; offset !== 0; offset = this.#table[slot] ?? 0) {
       const arena = this.#arena;
-      if (arena[position] === hash && arena[position + 1] === state && linearized.equals(arena, position + 2))
+      if (arena[offset] === hash && arena[offset + 1] === state && linearized.equals(arena, offset + 2))
         return slot;
       slot = (slot + 1) & mask;
     }
     return slot;
   }
 
+  /** Writes an entry to the arena and returns its offset. */
   #append(linearized: LinearizedSet, state: number, hash: number): number {
-    const position = this.#end;
-    // Hash, state, and the two indexes in front of the words.
-    while (position + 4 + linearized.maxWords > this.#arena.length) this.#arena = growInts(this.#arena);
-    this.#arena[position] = hash;
-    this.#arena[position + 1] = state;
-    this.#end = linearized.write(this.#arena, position + 2);
-    return position;
+    const offset = this.#end;
+    // The 4 header words are the hash, the state, and the set's two bounds.
+    while (offset + 4 + linearized.maxWords > this.#arena.length) this.#arena = growInts(this.#arena);
+    this.#arena[offset] = hash;
+    this.#arena[offset + 1] = state;
+    this.#end = linearized.write(this.#arena, offset + 2);
+    return offset;
   }
 
   #rehash(): void {
     const previousTable = this.#table;
     const table = new Int32Array(previousTable.length * 2);
     const mask = table.length - 1;
-    for (const position of previousTable) {
-      if (position === 0) continue;
-      let slot = mixHash(this.#arena[position] ?? 0) & mask;
+    for (const offset of previousTable) {
+      if (offset === 0) continue;
+      let slot = mixHash(this.#arena[offset] ?? 0) & mask;
       while (table[slot] !== 0) slot = (slot + 1) & mask;
-      table[slot] = position;
+      table[slot] = offset;
     }
     this.#table = table;
   }
 }
 
-/** Spreads a hash over all bits, since a slot only depends on the lowest ones. */
+/** Mixes the high bits into the low bits, which select the slot. */
 function mixHash(hash: number): number {
   const mixed = Math.imul(hash ^ (hash >>> 15), 0x85ebca6b);
   return mixed ^ (mixed >>> 13);

@@ -4,10 +4,10 @@ import type { OperationsByKey } from '../history/partition.ts';
 import { isBlindWrite, isReadOnly, MISMATCH } from '../history/verb.ts';
 import { sortPositions } from './nearly-sorted.ts';
 
-/** The ways in which a key can violate linearizability, defined at `ZoneChecker`. */
+/** The ways a key can violate linearizability. See `ZoneChecker` for definitions. */
 export type ZoneViolation = 'fabricated' | 'early' | 'torn' | 'stale';
 
-/** `unsupported`: the key is no register whose values are all different, so zones cannot decide. */
+/** `unsupported`: the key is not a plain register with unique written values, so it needs the search. */
 export type ZoneResult = 'holds' | 'unsupported' | ZoneViolation;
 
 const NO_ROW = -1;
@@ -15,45 +15,49 @@ const NO_ROW = -1;
 const INITIAL = 0;
 
 /**
- * Decides in n log n whether the reads and writes of one register are linearizable, if no value is written
- * twice, so that every read identifies its write (Gibbons and Korach 1997, theorem 4.1; zones as in Golab, Li,
- * Shah 2011).
- * A write and its reads are a cluster. Its zone lies between the first return and the last call in it. If the
- * return comes first, the zone is forward: the register must hold the value during all of it. Otherwise it is
- * backward: the value is held at some moment of it. The history is linearizable unless
+ * Checks a register for linearizability in O(n log n). Requires that no value is written twice, so that each
+ * read identifies its write (Gibbons and Korach 1997, theorem 4.1; zones as in Golab, Li and Shah 2011).
  *
- * - `fabricated`: a read returned a value that was never written, or
- * - `early`: a read returned before its write was called, or
- * - `torn`: two forward zones overlap, or
- * - `stale`: a backward zone lies within a forward one.
+ * A cluster is a write together with the reads of its value. Its zone is the interval between the cluster's
+ * earliest return and its latest call. If the return comes first, the zone is "forward": the register must
+ * hold the value throughout. Otherwise the zone is "backward": the register holds the value at some point in
+ * it. The history is linearizable unless one of these occurs:
  *
- * The initial value counts as a write before all others. Failed writes are ignored. A write with an unknown
- * result that was never read may be left out. One that was read did happen, and ends after everything else: an
- * earlier end would only add constraints.
+ * - `fabricated`: a read returned a value that was never written.
+ * - `early`: a read returned before its write was called.
+ * - `torn`: two forward zones overlap.
+ * - `stale`: a backward zone lies inside a forward zone.
+ *
+ * The initial value counts as a write before all events. Failed writes are ignored. A write with an unknown
+ * outcome is ignored if it is never read, and otherwise treated as returning after all events.
  */
 export class ZoneChecker {
   readonly #partition: OperationsByKey;
   readonly #history: History;
   readonly #initial: number;
-  /** Indexed by value number: the cluster of the value in the current register, if the value has the current stamp. */
+  /** By value number: the value's cluster. Valid only where `#stamps` equals `#stamp`. */
   readonly #clusterOf: Int32Array;
   readonly #stamps: Int32Array;
-  /** Increased for each register, so that the table of clusters need not be cleared. */
+  /** Generation counter, incremented for each key so that `#clusterOf` never has to be cleared. */
   #stamp = 0;
   /** Number of clusters in the current register. */
   #clusterCount = 0;
-  /** The next five are by cluster: the row of its write; its first return and last call, and their rows. */
+  // By cluster: the row of the write, the earliest return and latest call, and the rows of those two
+  // operations.
   #writer = new Int32Array(0);
   #firstReturn = new Int32Array(0);
   #lastCall = new Int32Array(0);
   #firstReturnRow = new Int32Array(0);
   #lastCallRow = new Int32Array(0);
-  /** Buffers of `#sortZones`. */
+  /** Scratch buffers for `#sortZones`. */
   #zoneStarts = new Int32Array(0);
   #sorted = new Int32Array(0);
   #contradiction: readonly number[] = [];
 
-  /** @param grouped the history, key by key @param initial the number of the initial value */
+  /**
+   * @param grouped a history whose rows are grouped by key, as returned by `groupByKey`
+   * @param initial the `ValueTable` number of the initial value
+   */
   constructor(grouped: History, partition: OperationsByKey, initial: number) {
     this.#partition = partition;
     this.#history = grouped;
@@ -62,6 +66,7 @@ export class ZoneChecker {
     this.#stamps = new Int32Array(grouped.values.size + 1);
   }
 
+  /** Checks one key. After a violation, `contradiction` holds the evidence. */
   check(key: number): ZoneResult {
     const from = this.#partition.starts[key] ?? 0;
     const to = this.#partition.starts[key + 1] ?? 0;
@@ -72,11 +77,12 @@ export class ZoneChecker {
     return result === 'holds' ? this.#compareZones() : result;
   }
 
-  /** Up to six operations that contradict each other, after a violation. */
+  /** The IDs of up to six operations that prove the last violation. */
   get contradiction(): readonly number[] {
     return this.#contradiction;
   }
 
+  /** Resets the checker for a new key and makes room for this many clusters. */
   #reserve(clusters: number): void {
     this.#stamp++;
     this.#clusterCount = 0;
@@ -91,17 +97,18 @@ export class ZoneChecker {
     this.#sorted = new Int32Array(capacity);
   }
 
-  #addCluster(value: number, writer: number, returned: number, call: number): void {
+  #addCluster(value: number, writer: number, returnTime: number, callTime: number): void {
     const cluster = this.#clusterCount++;
     this.#clusterOf[value] = cluster;
     this.#stamps[value] = this.#stamp;
     this.#writer[cluster] = writer;
-    this.#firstReturn[cluster] = returned;
-    this.#lastCall[cluster] = call;
+    this.#firstReturn[cluster] = returnTime;
+    this.#lastCall[cluster] = callTime;
     this.#firstReturnRow[cluster] = writer;
     this.#lastCallRow[cluster] = writer;
   }
 
+  /** Creates a cluster for each write. Returns false if the key is unsupported. */
   #addWrites(from: number, to: number): boolean {
     const { verb, outcome, written, call, return: ends } = this.#history;
     this.#addCluster(this.#initial, NO_ROW, -1, -1);
@@ -118,6 +125,7 @@ export class ZoneChecker {
     return true;
   }
 
+  /** Extends each cluster's zone by its reads. */
   #addReads(from: number, to: number): ZoneResult {
     const { verb, outcome, observed, call, return: ends } = this.#history;
     for (let row = from; row < to; row++) {
@@ -141,34 +149,33 @@ export class ZoneChecker {
     return 'holds';
   }
 
-  /** Compares each zone, in order of their starts, with the forward zone that ends last so far. */
+  /** Sweeps the zones in start order, comparing each with the most recent forward zone. */
   #compareZones(): ZoneResult {
-    const zones = this.#sortZones();
+    const zoneCount = this.#sortZones();
     let coveredUntil = NO_ROW;
     let coveringCluster = NO_ROW;
-    for (let i = 0; i < zones; i++) {
+    for (let i = 0; i < zoneCount; i++) {
       const cluster = this.#sorted[i] ?? 0;
       const firstReturn = this.#firstReturn[cluster] ?? 0;
       const lastCall = this.#lastCall[cluster] ?? 0;
-      if (firstReturn < lastCall) {
-        if (firstReturn < coveredUntil)
-          return this.#report('torn', [
-            ...this.#listEdgeRows(coveringCluster),
-            ...this.#listEdgeRows(cluster),
-          ]);
-        coveredUntil = lastCall;
-        coveringCluster = cluster;
-      } else if (firstReturn < coveredUntil) {
-        return this.#report('stale', [
+      const isForward = firstReturn < lastCall;
+      if (firstReturn < coveredUntil)
+        return this.#report(isForward ? 'torn' : 'stale', [
           ...this.#listEdgeRows(coveringCluster),
           ...this.#listEdgeRows(cluster),
         ]);
+      if (isForward) {
+        coveredUntil = lastCall;
+        coveringCluster = cluster;
       }
     }
     return 'holds';
   }
 
-  /** Sorts the clusters with zones by the beginnings of these into `#sorted`. @returns their number */
+  /**
+   * Fills `#sorted` with the clusters in order of zone start, skipping those that never returned. Returns the
+   * count.
+   */
   #sortZones(): number {
     const zoneStarts = this.#zoneStarts;
     const count = this.#clusterCount;
@@ -180,7 +187,7 @@ export class ZoneChecker {
     return sortPositions(zoneStarts, count, this.#sorted);
   }
 
-  /** The rows of the write, the first return and the last call of a cluster. */
+  /** Returns the rows that define a cluster's zone: its write, its earliest return and its latest call. */
   #listEdgeRows(cluster: number): readonly number[] {
     return [
       this.#writer[cluster] ?? NO_ROW,

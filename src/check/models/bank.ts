@@ -8,9 +8,10 @@ import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './o
 import { createBrokenVerdict, createUnreadVerdict, judgeEach } from './verdicts.ts';
 
 /**
- * Jepsen's `bank` checker: transfers neither create nor destroy money. Each read is checked by itself. It must have a
- * balance for every account, none of them negative, and their sum must be the total. The total or the first balances can
- * be given as the initial value. By default the total is the sum that most reads have.
+ * The `bank` model, after Jepsen's checker: transfers must neither create nor destroy money. Each read is
+ * checked on its own: it must list only known accounts, have no null or negative balance, and add up to the
+ * expected total. The initial value gives that total or the starting balances. Without it, the most common
+ * total among the reads is used.
  */
 export const bank = {
   name: 'bank',
@@ -22,7 +23,7 @@ export const bank = {
     judgeEach(objects, (operations) => judgeReads(operations, options, 'positive')),
 } as const satisfies ObjectModel;
 
-/** The same checker for accounts that may be overdrawn (`:negative-balances? true` in Jepsen). */
+/** Like `bank`, but balances may be negative (`:negative-balances? true` in Jepsen). */
 export const overdraftBank = {
   ...bank,
   name: 'overdraft-bank',
@@ -40,7 +41,7 @@ interface BankRead {
 function judgeReads(
   operations: ObjectHistory,
   { initial }: ModelOptions,
-  balances: 'positive' | 'any',
+  allowedBalances: 'positive' | 'any',
 ): ModelVerdict {
   const reads = operations.flatMap(toBankRead);
   const [firstRead] = reads;
@@ -50,9 +51,9 @@ function judgeReads(
   const total = typeof givenTotal === 'number' ? givenTotal : findMostFrequentTotal(reads);
   const accounts = Object.keys(isObject(initial) ? initial : firstRead.balances);
   for (const read of reads) {
-    const violation = findViolation(read, accounts, total, balances);
+    const violation = findViolation(read, accounts, total, allowedBalances);
     if (violation === undefined) continue;
-    const [anomaly, why] = violation;
+    const { anomaly, why } = violation;
     const readWithTotal = reads.find((otherRead) => otherRead !== read && otherRead.total === total);
     return createBrokenVerdict(
       anomaly,
@@ -63,10 +64,11 @@ function judgeReads(
   return holds;
 }
 
+/** Parses a successful read. Returns an empty array for any other operation, for use with `flatMap`. */
 function toBankRead(operation: ClientOperation): readonly BankRead[] {
   const { f, outcome, output } = operation;
   if (f !== 'read' || outcome !== 'ok' || output === undefined || output === null) return [];
-  // Older Jepsen tests list the balances of accounts 0, 1, 2 …
+  // Older Jepsen tests return an array, indexed by account number.
   const balances = isList(output) ? Object.fromEntries(output.entries()) : expectObject(operation, output);
   const invalid = Object.values(balances).find((balance) => balance !== null && typeof balance !== 'number');
   if (invalid !== undefined) throw badValue(operation, output, 'a number for each account');
@@ -81,7 +83,7 @@ function toNumber(balance: Json | undefined): number {
   return typeof balance === 'number' ? balance : 0;
 }
 
-/** The sum that most reads have; if several are equally frequent, the one that was read first. */
+/** Returns the most common total. Ties go to the total that was read first. */
 function findMostFrequentTotal(reads: readonly BankRead[]): number {
   const readCounts = new Map<number, number>();
   for (const { total } of reads) readCounts.set(total, (readCounts.get(total) ?? 0) + 1);
@@ -89,21 +91,31 @@ function findMostFrequentTotal(reads: readonly BankRead[]): number {
   return total;
 }
 
-/** Checks in the same order as Jepsen's checker, so that both report the same fault. */
+/**
+ * Returns the first problem with a read. Checks in the same order as Jepsen, so that both report the same
+ * anomaly.
+ */
 function findViolation(
   { balances, total }: BankRead,
   accounts: readonly string[],
-  expected: number,
-  allowed: 'positive' | 'any',
-): readonly [string, string] | undefined {
+  expectedTotal: number,
+  allowedBalances: 'positive' | 'any',
+): { readonly anomaly: string; readonly why: string } | undefined {
   const unknownAccount = Object.keys(balances).find((account) => !accounts.includes(account));
   if (unknownAccount !== undefined)
-    return ['unexpected account', `a read has account ${unknownAccount}, which there was not`];
+    return {
+      anomaly: 'unexpected account',
+      why: `a read has account ${unknownAccount}, which there was not`,
+    };
   const accountWithoutBalance = accounts.find((account) => balances[account] === null);
   if (accountWithoutBalance !== undefined)
-    return ['missing balance', `account ${accountWithoutBalance} has no balance`];
-  if (total !== expected) return ['wrong total', `a read adds up to ${total}, others to ${expected}`];
+    return { anomaly: 'missing balance', why: `account ${accountWithoutBalance} has no balance` };
+  if (total !== expectedTotal)
+    return { anomaly: 'wrong total', why: `a read adds up to ${total}, others to ${expectedTotal}` };
   const overdrawnAccount = accounts.find((account) => toNumber(balances[account]) < 0);
-  if (overdrawnAccount === undefined || allowed === 'any') return undefined;
-  return ['negative balance', `account ${overdrawnAccount} has ${toNumber(balances[overdrawnAccount])}`];
+  if (overdrawnAccount === undefined || allowedBalances === 'any') return undefined;
+  return {
+    anomaly: 'negative balance',
+    why: `account ${overdrawnAccount} has ${toNumber(balances[overdrawnAccount])}`,
+  };
 }

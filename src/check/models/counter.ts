@@ -7,9 +7,9 @@ import { createTimeline, returnPosition } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 
 /**
- * Jepsen's `counter` checker: a read is at least the sum of the adds that had ended when it was called, and at
- * most the sum of those that were called before it ended. Unlike Jepsen's, it also accepts subtractions; for
- * them the bounds are swapped.
+ * The `counter` model, after Jepsen's checker. A read must be at least the sum of the adds that returned
+ * before it was called, and at most the sum of the adds called before it returned. Unlike Jepsen's checker,
+ * this one also supports negative amounts, which affect the bounds the opposite way.
  */
 export const counter = {
   name: 'counter',
@@ -23,10 +23,7 @@ export const counter = {
   judge: (objects, options) => judgeEach(objects, (operations) => judgeReads(operations, options)),
 } as const satisfies ObjectModel;
 
-/**
- * The amount that the operation adds to the counter: the value of `add`; 1 or the value for `increment`, the same
- * subtracted for `decrement`.
- */
+/** Returns the signed amount that the operation adds. `increment` and `decrement` default to a step of 1. */
 export function getAmount(operation: ClientOperation): number {
   const { f, input } = operation;
   if (f === 'add') return expectNumber(operation, input);
@@ -34,7 +31,7 @@ export function getAmount(operation: ClientOperation): number {
   return f === 'increment' ? amount : -amount;
 }
 
-/** The value that was read; `undefined` if the result of the read is unknown. */
+/** Returns the value of a successful read, or undefined for any other operation. */
 export function getReadValue(operation: ClientOperation): number | undefined {
   const { f, outcome, output } = operation;
   return f === 'read' && outcome === 'ok' && output !== undefined
@@ -42,12 +39,12 @@ export function getReadValue(operation: ClientOperation): number | undefined {
     : undefined;
 }
 
-/** The initial value of the counter. */
+/** Returns the counter's initial value, which defaults to 0. */
 export function getInitialValue({ initial = 0 }: ModelOptions): number {
   return typeof initial === 'number' ? initial : 0;
 }
 
-/** The sum of some additions, and that of some subtractions, which is negative. */
+/** Running totals of positive and negative amounts. `subtracted` is zero or negative. */
 interface Sums {
   readonly added: number;
   readonly subtracted: number;
@@ -55,25 +52,25 @@ interface Sums {
 
 const zeroSums: Sums = { added: 0, subtracted: 0 };
 
-/** Checks that each read lies within the bounds that the adds before and during it allow. */
+/** Checks that each read lies within the bounds set by earlier and concurrent adds. */
 export function judgeReads(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
   const initialValue = getInitialValue(options);
-  /** For each read, the sums of the operations that had ended when it was called. */
-  const endedAtCall = new Map<ClientOperation, Sums>();
-  let ended = zeroSums;
-  let called = zeroSums;
+  // For each read, the totals of the operations that had returned when it was called.
+  const completedSumsAtCall = new Map<ClientOperation, Sums>();
+  let completedSums = zeroSums;
+  let calledSums = zeroSums;
   for (const { operation, isCall } of createTimeline(operations)) {
     if (operation.f !== 'read') {
-      if (isCall) called = addAmount(called, getAmount(operation));
-      else ended = addAmount(ended, getAmount(operation));
+      if (isCall) calledSums = addAmount(calledSums, getAmount(operation));
+      else completedSums = addAmount(completedSums, getAmount(operation));
       continue;
     }
-    if (isCall) endedAtCall.set(operation, ended);
+    if (isCall) completedSumsAtCall.set(operation, completedSums);
     const value = isCall ? undefined : getReadValue(operation);
     if (value === undefined) continue;
-    const certain = endedAtCall.get(operation) ?? zeroSums;
-    const min = initialValue + certain.added + called.subtracted;
-    const max = initialValue + called.added + certain.subtracted;
+    const definiteSums = completedSumsAtCall.get(operation) ?? zeroSums;
+    const min = initialValue + definiteSums.added + calledSums.subtracted;
+    const max = initialValue + calledSums.added + definiteSums.subtracted;
     if (value < min) return createTooLowVerdict(operations, operation, { value, initialValue, min });
     if (value > max)
       return createBrokenVerdict('read too high', `a read returned ${value}, and there was ${max} at most`, [
@@ -87,9 +84,13 @@ function addAmount({ added, subtracted }: Sums, amount: number): Sums {
   return amount > 0 ? { added: added + amount, subtracted } : { added, subtracted: subtracted + amount };
 }
 
-/** Maximum number of adds in a witness. */
-const MAX_SHOWN = 6;
+/** Maximum number of adds to show as evidence. */
+const MAX_WITNESS_ADDS = 6;
 
+/**
+ * Reports a read below its lower bound. If a few completed adds are enough to prove that, includes the fewest
+ * that do.
+ */
 function createTooLowVerdict(
   operations: ObjectHistory,
   read: ClientOperation,
@@ -103,12 +104,12 @@ function createTooLowVerdict(
   const adds = operations.filter(
     (operation) => operation.f !== 'read' && returnPosition(operation) < read.call,
   );
-  const largestAdds = adds.sort((a, b) => getAmount(b) - getAmount(a)).slice(0, MAX_SHOWN);
-  const isShown =
+  const largestAdds = adds.sort((a, b) => getAmount(b) - getAmount(a)).slice(0, MAX_WITNESS_ADDS);
+  const addsAreProof =
     sumAmounts(largestAdds) + initialValue > value &&
     operations.every((operation) => operation.f === 'read' || getAmount(operation) >= 0);
-  while (isShown && sumAmounts(largestAdds.slice(0, -1)) + initialValue > value) largestAdds.pop();
-  return createBrokenVerdict('read too low', why, isShown ? [...largestAdds, read] : [read]);
+  while (addsAreProof && sumAmounts(largestAdds.slice(0, -1)) + initialValue > value) largestAdds.pop();
+  return createBrokenVerdict('read too low', why, addsAreProof ? [...largestAdds, read] : [read]);
 }
 
 function sumAmounts(operations: ObjectHistory): number {

@@ -1,4 +1,7 @@
-/** Checks that the values in a history have the types that a model needs. */
+/**
+ * Type checks for the values in a history. Each `expect` function returns the value with a narrowed type, or
+ * throws a `HistoryError` that names the operation and its line.
+ */
 import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
 import { HistoryError } from '../history/history-error.ts';
@@ -10,10 +13,6 @@ export function isObject(value: Json | undefined): value is JsonObject {
   return value !== null && typeof value === 'object' && !isList(value);
 }
 
-/**
- * Returns the value as a number.
- * @throws HistoryError with the operation, its line and the type that its verb requires
- */
 export function expectNumber(operation: ClientOperation, value: Json | undefined): number {
   if (typeof value === 'number') return value;
   throw badValue(operation, value, 'a number');
@@ -29,13 +28,13 @@ export function expectObject(operation: ClientOperation, value: Json | undefined
   throw badValue(operation, value, 'an object');
 }
 
-/** Returns the value of the call. @throws HistoryError if it has none */
+/** Returns the argument of the call, which must be present. */
 export function expectInput(operation: ClientOperation): Json {
   if (operation.input !== undefined) return operation.input;
   throw badValue(operation, undefined, 'any JSON value, null included');
 }
 
-/** @param expected with its article */
+/** Creates the error for a value of the wrong type. `expected` is a phrase such as "a number". */
 export function badValue(
   operation: ClientOperation,
   value: Json | undefined,

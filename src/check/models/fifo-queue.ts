@@ -7,7 +7,7 @@ import { hasUniqueValues, isMatchPossible, matchElements } from './queue/queued-
 import { findUnmatchedDequeue } from './unordered-queue.ts';
 import { judgeEach } from './verdicts.ts';
 
-/** Knossos's `fifo-queue`: elements are dequeued in the order in which they were enqueued, each once. */
+/** The `fifo-queue` model, as in Knossos: each element is dequeued at most once, in enqueue order. */
 export const fifoQueue = {
   name: 'fifo-queue',
   claim: 'enqueues and dequeues are linearizable, and elements come out in their order',
@@ -17,14 +17,15 @@ export const fifoQueue = {
   judge: (objects, options) => judgeEach(objects, (operations) => judgeQueue(operations, options)),
 } as const satisfies ObjectModel;
 
+/** Checks one queue directly if possible. Duplicate values make that ambiguous, and may require a search. */
 function judgeQueue(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
   const queue = classifyQueueOperations(operations, options);
-  const unmatched = findUnmatchedDequeue(queue.dequeued, queue.enqueues);
-  if (unmatched !== undefined) return unmatched;
+  const unmatchedVerdict = findUnmatchedDequeue(queue.dequeued, queue.enqueues);
+  if (unmatchedVerdict !== undefined) return unmatchedVerdict;
   const elements = matchElements(queue);
-  const disorder = findDisorder(elements, queue.emptyDequeues);
-  if (hasUniqueValues(queue)) return disorder ?? holds;
-  return disorder === undefined && isMatchPossible(elements)
+  const orderViolation = findDisorder(elements, queue.emptyDequeues);
+  if (hasUniqueValues(queue)) return orderViolation ?? holds;
+  return orderViolation === undefined && isMatchPossible(elements)
     ? holds
     : searchQueue(operations, queue, options.budget);
 }

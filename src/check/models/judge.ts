@@ -1,4 +1,7 @@
-/** The list of all models: guesses which one a history belongs to, and checks the history against one. */
+/**
+ * The registry of models, the object types (register, lock, queue, ...) that `--model` can name. Infers the
+ * model of a history and dispatches to its checker.
+ */
 import { must } from '../../lib/assert.ts';
 import { addToList } from '../collections.ts';
 import { HistoryError } from '../history/history-error.ts';
@@ -24,7 +27,7 @@ import { unorderedQueue } from './unordered-queue.ts';
 
 export type { ModelVerdict } from './object-model.ts';
 
-/** Models are guessed in this order: the first that fits is taken. */
+/** All models. The order matters: `guessModel` picks the first that fits. */
 const models = [
   multiRegister,
   register,
@@ -52,18 +55,20 @@ export type ModelName = (typeof models)[number]['name'];
 
 export const modelNames: readonly ModelName[] = models.map(({ name }) => name);
 
-/** What a history that passes shows, as a clause: "no element that was added is lost". */
+/** Returns the guarantee that the model checks, as a clause such as "no element that was added is lost". */
 export function getModelClaim(model: ModelName): string {
   return findModel(model).claim;
 }
 
-/** `undefined` if no model knows all verbs or fits the values; `createNoModelError` gives the reason. */
+/**
+ * Infers the model from the operations. Returns undefined if none fits; `createNoModelError` explains why.
+ */
 export function guessModel(operations: readonly ClientOperation[]): ModelName | undefined {
   const verbs = new Set(operations.map(({ f }) => f));
   return models.find((model) => isLikely(model, verbs, operations))?.name;
 }
 
-/** The reason why no model was guessed, with the first operation that does not fit. */
+/** Creates the error for a history that fits no model, pointing to the first offending operation. */
 export function createNoModelError(operations: readonly ClientOperation[]): HistoryError {
   const transaction = operations.find(({ f }) => /^txn|^list-append|^rw-register/.test(f));
   if (transaction !== undefined)
@@ -76,7 +81,7 @@ export function createNoModelError(operations: readonly ClientOperation[]): Hist
   const verbs = [...new Set(operations.map(({ f }) => f))].join(', ');
   return new HistoryError(
     (unknownOperation ?? operations[0])?.line ?? 1,
-    // Each verb is known, but no model has all of them.
+    // If every verb is known, the problem is that no single model has all of them.
     unknownOperation === undefined
       ? `no model has ${verbs} together; name one of ${modelNames.join(', ')}`
       : `${JSON.stringify(unknownOperation.f)} is no operation of any model; expected one of ${[...knownVerbs].join(', ')}`,
@@ -84,10 +89,9 @@ export function createNoModelError(operations: readonly ClientOperation[]): Hist
 }
 
 /**
- * Checks each key separately; a history without keys is about one object. The same history always gets the same
- * verdict: budgets count steps and memory, not time, and a search that exceeds them returns `undecided`.
- *
- * Throws `HistoryError` for a verb that the model does not know, and for a value of the wrong type.
+ * Checks each key of a history against the model. A history without keys covers a single object. The verdict
+ * is `undecided` if the options do not apply to the model or a search runs out of budget.
+ * @throws HistoryError if a verb is not part of the model, or a value has the wrong type
  */
 export function judgeModel(
   model: ModelName,
@@ -95,8 +99,8 @@ export function judgeModel(
   options: ModelOptions = {},
 ): ModelVerdict {
   const objectModel: ObjectModel = findModel(model);
-  const violation = findOptionProblem(objectModel, options);
-  if (violation !== undefined) return undecided(`${model} ${violation}`);
+  const optionProblem = findOptionProblem(objectModel, options);
+  if (optionProblem !== undefined) return undecided(`${model} ${optionProblem}`);
   requireKnownVerbs(objectModel, operations);
   return objectModel.judge(groupByKey(operations), options);
 }
@@ -117,6 +121,7 @@ function isLikely(
   return [...verbs].every((verb) => model.verbs.includes(verb)) && model.isLikely(operations);
 }
 
+/** Returns why an option does not apply to the model, as the end of a sentence, or undefined if all apply. */
 function findOptionProblem(
   { initial, takesAbsent, takesIsolation }: ObjectModel,
   options: ModelOptions,
@@ -134,11 +139,11 @@ function findOptionProblem(
 }
 
 function requireKnownVerbs({ name, verbs }: ObjectModel, operations: readonly ClientOperation[]): void {
-  const unknown = operations.find(({ f }) => !verbs.includes(f));
-  if (unknown === undefined) return;
+  const unknownOperation = operations.find(({ f }) => !verbs.includes(f));
+  if (unknownOperation === undefined) return;
   throw new HistoryError(
-    unknown.line,
-    `${JSON.stringify(unknown.f)} is no operation of ${name}; expected one of ${verbs.join(', ')}`,
+    unknownOperation.line,
+    `${JSON.stringify(unknownOperation.f)} is no operation of ${name}; expected one of ${verbs.join(', ')}`,
   );
 }
 

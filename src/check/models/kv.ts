@@ -7,8 +7,8 @@ import type { OperationRow } from './search/columns.ts';
 import { collectVerbs, isPair, judgeLinearizable } from './search/judge-linearizable.ts';
 
 /**
- * A key-value store in which each key is linearizable. With `absent: ""` it is the store of Porcupine's tests,
- * where a key without a value reads as the empty text.
+ * The `kv` model: a key-value store in which each key is linearizable. With `absent: ""` it matches the store
+ * in Porcupine's tests, where a missing key reads as the empty string.
  */
 export const kv = {
   name: 'kv',
@@ -32,6 +32,11 @@ export const kv = {
   },
 } as const satisfies ObjectModel;
 
+/**
+ * Translates an operation for the linearizability checker.
+ * @param isAbsent tells whether a value stands for a missing key
+ * @param checksPresence true if the history has operations that depend on whether a key exists
+ */
 function toRow(
   operation: ClientOperation,
   isAbsent: (value: Json | undefined) => boolean,
@@ -48,7 +53,7 @@ function toRow(
   const written = expectInput(operation);
   if (f === 'append') {
     if (typeof written !== 'string') throw badValue(operation, written, 'a text');
-    // Appending an empty text to an absent key leaves it absent.
+    // Appending the value that means "missing" is treated as a no-op.
     return { verb: 'append', written, ...(isAbsent(written) ? { outcome: 'failed' } : {}) };
   }
   if (checksPresence && isAbsent(written))

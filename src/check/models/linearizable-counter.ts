@@ -7,7 +7,10 @@ import { searchObjects } from './search/search-objects.ts';
 import { createTimeline, findFirstToReturn, returnPosition } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 
-/** A linearizable counter: each read returns the exact value at one moment between its call and its end. */
+/**
+ * The `linearizable-counter` model: each read returns the exact value at some instant between its call and
+ * return.
+ */
 export const linearizableCounter = {
   name: 'linearizable-counter',
   claim: 'adds to the counter and its reads are linearizable',
@@ -15,13 +18,13 @@ export const linearizableCounter = {
   initial: 'a number',
   isLikely: () => false,
   judge(objects, options) {
-    // Checking the bounds of each read is fast, and explains a fault better than the search does.
-    const bounded = judgeEach(objects, (operations) => judgeReads(operations, options));
-    if (bounded.kind === 'broken') return bounded;
-    const counted = judgeEach(objects.filter(hasSingleAmount), (operations) =>
+    // Run the cheap checks first. They also explain a violation better than the search does.
+    const boundsVerdict = judgeEach(objects, (operations) => judgeReads(operations, options));
+    if (boundsVerdict.kind === 'broken') return boundsVerdict;
+    const singleAmountVerdict = judgeEach(objects.filter(hasSingleAmount), (operations) =>
       judgeSingleAmount(operations, options),
     );
-    if (counted.kind === 'broken') return counted;
+    if (singleAmountVerdict.kind === 'broken') return singleAmountVerdict;
     const remainingObjects = objects.filter((operations) => !hasSingleAmount(operations));
     return searchObjects(remainingObjects, createCounter(options), options.budget);
   },
@@ -44,7 +47,7 @@ function createCounter(options: ModelOptions): SearchedObject<number> {
   };
 }
 
-/** Whether all adds have the same amount, so that only their number matters. Such histories need no search. */
+/** Returns true if all adds have the same amount. Only their count matters then, so no search is needed. */
 function hasSingleAmount(operations: ObjectHistory): boolean {
   return new Set(listAdds(operations).map(getAmount)).size <= 1;
 }
@@ -56,56 +59,58 @@ function listAdds(operations: ObjectHistory): ObjectHistory {
 }
 
 /**
- * Checks a counter whose reads are known to be within their bounds. Simulates a counter in which each add takes effect as
- * late as possible: when it ends, or when a read that ends requires one more. In that case the add with the earliest end
- * is chosen. So this counter is always as low as possible. A read is stale if its value is lower than the counter was at
- * its call.
+ * Checks a counter whose adds all have the same amount and whose reads have passed the bounds check. Applies
+ * each add as late as possible: at its return, or earlier if a read needs it (picking the pending add that
+ * returns first). A read is stale if it reflects fewer adds than had been applied when it was called.
  */
 function judgeSingleAmount(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
-  const [step] = listAdds(operations);
-  const amount = step === undefined ? 1 : getAmount(step);
-  const pending = new Set<ClientOperation>();
-  /** For each read, the number of adds that had taken effect when it was called. */
-  const stepsAtCall = new Map<ClientOperation, number>();
-  let steps = 0;
+  const [firstAdd] = listAdds(operations);
+  const amount = firstAdd === undefined ? 1 : getAmount(firstAdd);
+  const pendingAdds = new Set<ClientOperation>();
+  // For each read, the number of adds applied when it was called.
+  const appliedCountAtCall = new Map<ClientOperation, number>();
+  let appliedCount = 0;
   for (const { operation, isCall } of createTimeline(operations)) {
     if (operation.f !== 'read') {
-      if (isCall && getAmount(operation) !== 0) pending.add(operation);
-      else if (!isCall && pending.delete(operation)) steps++;
+      if (isCall && getAmount(operation) !== 0) pendingAdds.add(operation);
+      else if (!isCall && pendingAdds.delete(operation)) appliedCount++;
       continue;
     }
-    if (isCall) stepsAtCall.set(operation, steps);
+    if (isCall) appliedCountAtCall.set(operation, appliedCount);
     const value = isCall ? undefined : getReadValue(operation);
     if (value === undefined) continue;
-    const requiredSteps = (value - getInitialValue(options)) / amount;
-    if (!Number.isInteger(requiredSteps))
+    const requiredCount = (value - getInitialValue(options)) / amount;
+    if (!Number.isInteger(requiredCount))
       return createBrokenVerdict(
         'unexpected value',
         `a read returned ${value}, and all adds are of ${amount}`,
         [operation],
       );
-    if (requiredSteps < (stepsAtCall.get(operation) ?? 0))
+    if (requiredCount < (appliedCountAtCall.get(operation) ?? 0))
       return createStaleReadVerdict(operations, operation, amount);
-    for (; steps < requiredSteps; steps++) {
-      const nextAdd = findFirstToReturn(pending);
-      if (nextAdd !== undefined) pending.delete(nextAdd);
+    for (; appliedCount < requiredCount; appliedCount++) {
+      const nextAdd = findFirstToReturn(pendingAdds);
+      if (nextAdd !== undefined) pendingAdds.delete(nextAdd);
     }
   }
   return holds;
 }
 
-/** The witness: the stale read, and the earlier read and adds that prove the highest value. */
+/**
+ * Reports a stale read, along with the earlier read and later adds that prove the counter had moved past its
+ * value.
+ */
 function createStaleReadVerdict(
   operations: ObjectHistory,
   read: ClientOperation,
   amount: number,
 ): ModelVerdict {
-  const endedOperations = operations.filter((operation) => returnPosition(operation) < read.call);
+  const completedOperations = operations.filter((operation) => returnPosition(operation) < read.call);
   const listAddsAfter = (earlierRead: ClientOperation): ObjectHistory =>
-    listAdds(endedOperations).filter(({ call }) => call > returnPosition(earlierRead));
+    listAdds(completedOperations).filter(({ call }) => call > returnPosition(earlierRead));
   const countStepsAfter = (earlierRead: ClientOperation): number =>
     (getReadValue(earlierRead) ?? 0) / amount + listAddsAfter(earlierRead).length;
-  const reads = endedOperations.filter((operation) => getReadValue(operation) !== undefined);
+  const reads = completedOperations.filter((operation) => getReadValue(operation) !== undefined);
   const highestRead = reads.reduce((a, b) => (countStepsAfter(b) > countStepsAfter(a) ? b : a));
   const why = `a read returned ${getReadValue(read)}, and the counter had already passed that value`;
   return createBrokenVerdict('stale read', why, [highestRead, ...listAddsAfter(highestRead), read]);

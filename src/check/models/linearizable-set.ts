@@ -6,7 +6,10 @@ import { findFirstProofs, SetHistory } from './set-history.ts';
 import { returnPosition } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 
-/** Knossos's `set`, and Jepsen's `set-full` with `:linearizable? true`. */
+/**
+ * The `linearizable-set` model: a grow-only set. Matches Knossos's `set` and Jepsen's `set-full` with
+ * `:linearizable? true`.
+ */
 export const linearizableSet = {
   name: 'linearizable-set',
   claim: 'adds to the set and reads of all of it are linearizable',
@@ -15,16 +18,16 @@ export const linearizableSet = {
   judge: (objects) => judgeEach(objects, judgeSet),
 } as const satisfies ObjectModel;
 
-/** An element that was certainly in the set, and the operation that first proves it. */
+/** An element that was definitely added, and the first operation to prove it. */
 interface KnownElement {
   readonly element: number;
   readonly provenBy: ClientOperation;
 }
 
 /**
- * Reads and adds can be put in order if and only if two conditions hold. Of any two reads, one contains all
- * elements of the other. And each read has a moment after the calls of all adds whose elements it contains, and
- * before any missing element was known to be in the set.
+ * Checks one set without a search. The history is linearizable exactly if (1) the reads form a chain under
+ * inclusion, and (2) each read has an instant after the adds of all its elements were called, but before any
+ * element it lacks was known to be in the set.
  */
 function judgeSet(operations: ObjectHistory): ModelVerdict {
   const history = new SetHistory(operations.filter(({ outcome }) => outcome !== 'failed'));
@@ -38,6 +41,7 @@ function judgeSet(operations: ObjectHistory): ModelVerdict {
       provenBy === undefined ? [] : [{ element, provenBy }],
     )
     .sort((a, b) => returnPosition(a.provenBy) - returnPosition(b.provenBy));
+  // For each read, the missing element that was known to be in the set earliest.
   const firstMissing = reads.map(({ elements }) =>
     provenElements.find(({ element }) => !elements.has(element)),
   );
@@ -59,7 +63,10 @@ function judgeSet(operations: ObjectHistory): ModelVerdict {
   return findDisagreement(history, reads) ?? holds;
 }
 
-/** Names the anomaly of a read that lacks a known element: lost, stale or resurrected, depending on other reads. */
+/**
+ * Reports a read that lacks an element known to be in the set: lost, stale or resurrected, depending on other
+ * reads.
+ */
 function createMissingVerdict(
   history: SetHistory,
   { operation }: SetRead,
@@ -89,30 +96,31 @@ function createMissingVerdict(
   return createBrokenVerdict('resurrected', why, [add, earlierRead, operation, laterRead]);
 }
 
+/** Reports a read that contains `presentElement` but lacks an element that was in the set before it. */
 function createOrderVerdict(
   history: SetHistory,
   { operation }: SetRead,
   { element, provenBy }: KnownElement,
-  latest: number,
+  presentElement: number,
 ): ModelVerdict {
   const missingName = history.formatElement(element);
-  const presentName = history.formatElement(latest);
+  const presentName = history.formatElement(presentElement);
   const why = `a read has ${presentName} and lacks ${missingName}, which was in the set before the add of ${presentName} was called`;
-  const adds = [history.firstAdd(element), history.firstAdd(latest)];
+  const adds = [history.firstAdd(element), history.firstAdd(presentElement)];
   return createBrokenVerdict('not linearizable', why, [...adds, provenBy, operation]);
 }
 
-/** Finds two reads, each of which has an element that the other lacks. */
+/** Finds two reads where neither is a subset of the other. */
 function findDisagreement(history: SetHistory, reads: readonly SetRead[]): ModelVerdict | undefined {
   const bySize = [...reads].sort((a, b) => a.elements.size - b.elements.size);
   for (const [index, read] of bySize.entries()) {
-    const smaller = bySize[index - 1];
-    const extraElement = smaller?.elements.findExtra(read.elements) ?? -1;
-    if (smaller === undefined || extraElement < 0) continue;
-    const missingElement = read.elements.findExtra(smaller.elements);
+    const smallerRead = bySize[index - 1];
+    const extraElement = smallerRead?.elements.findExtra(read.elements) ?? -1;
+    if (smallerRead === undefined || extraElement < 0) continue;
+    const missingElement = read.elements.findExtra(smallerRead.elements);
     const why = `one read has ${history.formatElement(extraElement)} and not ${history.formatElement(missingElement)}, another the other way round`;
     const adds = [history.firstAdd(extraElement), history.firstAdd(missingElement)];
-    return createBrokenVerdict('not linearizable', why, [...adds, smaller.operation, read.operation]);
+    return createBrokenVerdict('not linearizable', why, [...adds, smallerRead.operation, read.operation]);
   }
   return undefined;
 }

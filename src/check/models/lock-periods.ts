@@ -1,4 +1,4 @@
-/** Derives from acquires and releases when each client certainly held a lock. All models of locks use it. */
+/** Derives from acquires and releases when each client definitely held a lock. Shared by all mutex models. */
 import { canonicalText } from '../../lib/json.ts';
 import { addToList } from '../collections.ts';
 import type { ClientOperation } from '../operation.ts';
@@ -7,25 +7,30 @@ import type { ModelVerdict, ObjectHistory } from './object-model.ts';
 import { createBrokenVerdict } from './verdicts.ts';
 
 /**
- * The period in which a client certainly held the lock: from the end of its acquire to the call of its release.
+ * A period in which a client definitely held the lock: from the return of its acquire to the call of its
+ * release.
  */
 export interface LockPeriod {
   readonly acquire: ClientOperation;
+  /** Omitted if the lock was never released. */
   readonly release?: ClientOperation;
 }
 
-/** The lock periods of one owner, or a violation that its own operations prove. */
+/** The lock periods of one owner, or a violation found in that owner's operations alone. */
 export type OwnerPeriods =
   | { readonly kind: 'valid'; readonly periods: readonly LockPeriod[] }
   | { readonly kind: 'broken'; readonly verdict: ModelVerdict };
 
-/** The client in `{"client": …}`, as in Hazelcast's histories; by default the process. */
+/**
+ * Returns who an operation acts for: its argument's `client` or `owner` field if present, otherwise its
+ * process.
+ */
 export function getOwner({ input, process }: ClientOperation): string {
-  const named = isObject(input) ? (input['client'] ?? input['owner']) : undefined;
-  return canonicalText(named ?? process);
+  const explicitOwner = isObject(input) ? (input['client'] ?? input['owner']) : undefined;
+  return canonicalText(explicitOwner ?? process);
 }
 
-/** The operations of each owner, without those that failed. */
+/** Groups operations by owner, dropping failed operations. */
 export function groupByOwner(operations: ObjectHistory): readonly ObjectHistory[] {
   const owners = new Map<string, ClientOperation[]>();
   for (const operation of operations) {
@@ -36,7 +41,7 @@ export function groupByOwner(operations: ObjectHistory): readonly ObjectHistory[
   return [...owners.values()];
 }
 
-/** Whether each operation ended before the next was called, so that their order is known. */
+/** Returns true if each operation returned before the next was called. */
 export function isSequential(operations: ObjectHistory): boolean {
   return operations.every(({ call }, index) => {
     const previousOperation = operations[index - 1];
@@ -48,19 +53,19 @@ export function isSequential(operations: ObjectHistory): boolean {
 }
 
 /**
- * Follows the operations of one owner in order.
- * @param depth how often it can acquire the lock before it releases it
+ * Replays one owner's sequential operations to find its lock periods.
+ * @param maxDepth how many times the owner may hold the lock at once; 1 for a non-reentrant lock
  */
-export function findLockPeriods(operations: ObjectHistory, depth: number): OwnerPeriods {
+export function findLockPeriods(operations: ObjectHistory, maxDepth: number): OwnerPeriods {
   const periods: LockPeriod[] = [];
   const openAcquires: ClientOperation[] = [];
   for (const operation of operations) {
     const { f, outcome } = operation;
     const [firstAcquire] = openAcquires;
     if (f === 'acquire') {
-      // An acquire with an unknown result is no proof that the lock is held.
+      // An acquire with an unknown outcome does not prove that the lock is held.
       if (outcome === 'unknown') continue;
-      if (openAcquires.length >= depth)
+      if (openAcquires.length >= maxDepth)
         return { kind: 'broken', verdict: createDoubleLockVerdict(firstAcquire, operation) };
       openAcquires.push(operation);
     } else if (firstAcquire !== undefined) {
@@ -93,7 +98,7 @@ function createReleaseVerdict(release: ClientOperation): ModelVerdict {
   ]);
 }
 
-/** Finds two periods that overlap, in O(n log n). */
+/** Returns a `double lock` verdict if any two periods overlap. O(n log n). */
 export function findOverlap(periods: readonly LockPeriod[]): ModelVerdict | undefined {
   let previous: LockPeriod | undefined;
   for (const period of [...periods].sort((a, b) => acquireTime(a) - acquireTime(b))) {

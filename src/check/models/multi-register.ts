@@ -11,11 +11,11 @@ import { searchObjects } from './search/search-objects.ts';
 import { judgeEach } from './verdicts.ts';
 
 /**
- * Knossos's `multi-register`: operations that read and write several registers at once. The value is an object
- * (`{"x": 1, "y": 2}`) or, for `txn`, a list of accesses (`[["read", "x", 1], ["write", "y", 2]]`).
+ * The `multi-register` model, as in Knossos: each operation atomically reads or writes several registers. Its
+ * value is an object (`{"x": 1, "y": 2}`) or a list of accesses (`[["read", "x", 1], ["write", "y", 2]]`).
  *
- * A register starts with its value in the initial object. Without one, it starts with the value that the first reads
- * returned, or with `null`.
+ * A register's initial value comes from the `initial` option, or else is inferred from the first reads, or
+ * else is `null`.
  */
 export const multiRegister = {
   name: 'multi-register',
@@ -28,6 +28,7 @@ export const multiRegister = {
     for (const operation of objects.flat()) accesses.set(operation, parseAccesses(operation));
     const getAccesses: GetAccesses = (operation) => accesses.get(operation) ?? [];
     const givenRegisters = isObject(options.initial) ? Object.entries(options.initial) : [];
+    // One search has one initial state, so group the objects by their initial registers.
     const groupsByInitial = new Map<
       string,
       { readonly initialRegisters: Registers; readonly parts: ObjectHistory[] }
@@ -37,12 +38,12 @@ export const multiRegister = {
         ...guessInitialRegisters(operations, getAccesses),
         ...givenRegisters,
       ]);
-      const single = judgeEachRegister(operations, getAccesses, initialRegisters, options);
-      if (single.kind === 'broken') return single;
+      const perRegisterVerdict = judgeEachRegister(operations, getAccesses, initialRegisters, options);
+      if (perRegisterVerdict.kind === 'broken') return perRegisterVerdict;
       const part = removeUnreadWrites(operations, getAccesses);
-      const name = formatRegisters(initialRegisters);
-      const group = groupsByInitial.get(name);
-      if (group === undefined) groupsByInitial.set(name, { initialRegisters, parts: [part] });
+      const groupKey = formatRegisters(initialRegisters);
+      const group = groupsByInitial.get(groupKey);
+      if (group === undefined) groupsByInitial.set(groupKey, { initialRegisters, parts: [part] });
       else group.parts.push(part);
     }
     const verdict = judgeEach(groupsByInitial.values(), ({ initialRegisters, parts }) =>
@@ -55,7 +56,7 @@ export const multiRegister = {
   },
 } as const satisfies ObjectModel;
 
-/** Tells the user that the verdict rests on guessed initial values. */
+/** The note for a verdict that depends on inferred initial values. */
 export const GUESSED_NOTE =
   'registers are taken to begin with what the first reads found (--initial \'{"x": 0}\' names it)';
 
@@ -63,6 +64,7 @@ function formatRegisters(registers: Registers): string {
   return canonicalText(Object.fromEntries(registers));
 }
 
+/** Creates the sequential specification for the search. */
 function createRegisters(getAccesses: GetAccesses, initial: Registers): SearchedObject<Registers> {
   const listValues = (operation: ClientOperation, kind: Access['kind']): readonly string[] =>
     getAccesses(operation).flatMap(({ kind: accessKind, register, value }) =>
@@ -88,13 +90,9 @@ function createRegisters(getAccesses: GetAccesses, initial: Registers): Searched
   };
 }
 
-/**
- * Leaves out writes with an unknown result whose values nobody read: the history is linearizable with them if
- * and only if it is without them.
- */
+/** Drops operations with an unknown outcome whose writes were never read. This cannot change the verdict. */
 function removeUnreadWrites(operations: ObjectHistory, getAccesses: GetAccesses): ObjectHistory {
   const readValues = new Set<string>();
-
   for (const operation of operations) {
     for (const access of getAccesses(operation))
       if (access.kind === 'read') readValues.add(formatAccess(access));
@@ -108,10 +106,10 @@ function removeUnreadWrites(operations: ObjectHistory, getAccesses: GetAccesses)
   );
 }
 
-/** Whether the value of an operation has the format of several registers. */
+/** Returns true if the operation's value has a multi-register format. */
 function usesSeveralRegisters({ f, input, output }: ClientOperation): boolean {
   if (f === 'txn') {
-    // `r` and `w` are used by tests of weaker isolation levels than this model checks.
+    // The abbreviations `r` and `w` indicate an Elle test, which belongs to the `rw-register` model.
     const accesses = output ?? input;
     return isAccessList(accesses) && accesses.every(([verb]) => verb.length > 1);
   }
@@ -122,15 +120,15 @@ function usesSeveralRegisters({ f, input, output }: ClientOperation): boolean {
 }
 
 /**
- * If all operations name the same registers, one register that holds an object is equivalent, and faster to
- * check.
+ * Returns false if all values are objects with the same keys. The plain `register` model is then equivalent
+ * and faster.
  */
 function haveDifferentRegisters(operations: readonly ClientOperation[]): boolean {
-  const names = new Set<string>();
+  const keySets = new Set<string>();
   for (const { f, input, output } of operations) {
     const value = f === 'write' ? input : output;
     if (f === 'txn' || isAccessList(value)) return true;
-    if (isObject(value)) names.add(canonicalText(Object.keys(value).sort()));
+    if (isObject(value)) keySets.add(canonicalText(Object.keys(value).sort()));
   }
-  return names.size > 1;
+  return keySets.size > 1;
 }

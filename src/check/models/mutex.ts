@@ -5,7 +5,9 @@ import type { ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts
 import { createTimeline, findFirstToReturn } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 
-/** Knossos's `mutex`: acquires and releases alternate, no matter which process calls them. */
+/**
+ * The `mutex` model, as in Knossos: acquires and releases must alternate. Any process may release the lock.
+ */
 export const mutex = {
   name: 'mutex',
   claim: 'the lock is held by one client at a time',
@@ -20,12 +22,15 @@ function judgeMutex(operations: ObjectHistory): ModelVerdict {
   return findOwnerOverlap(operations) ?? verdict;
 }
 
-/** A witness with the lock periods of each process, if every process released only the lock that it held. */
+/**
+ * Tries to explain a violation more clearly, as two processes holding the lock at once. Returns undefined
+ * unless every process is sequential and releases only its own lock.
+ */
 function findOwnerOverlap(operations: ObjectHistory): ModelVerdict | undefined {
   const owners = groupByOwner(operations);
   if (!owners.every(isSequential)) return undefined;
-  const judged = owners.map((owner) => findLockPeriods(owner, 1));
-  const violations = judged.flatMap((result) => (result.kind === 'broken' ? [result.verdict] : []));
+  const ownerResults = owners.map((owner) => findLockPeriods(owner, 1));
+  const violations = ownerResults.flatMap((result) => (result.kind === 'broken' ? [result.verdict] : []));
   if (
     violations.some(
       (violation) => violation.kind === 'broken' && violation.anomaly === 'release without lock',
@@ -33,14 +38,15 @@ function findOwnerOverlap(operations: ObjectHistory): ModelVerdict | undefined {
   )
     return undefined;
   return (
-    violations[0] ?? findOverlap(judged.flatMap((result) => (result.kind === 'valid' ? result.periods : [])))
+    violations[0] ??
+    findOverlap(ownerResults.flatMap((result) => (result.kind === 'valid' ? result.periods : [])))
   );
 }
 
 /**
- * Puts acquires and releases in an alternating order, each as late as possible: an operation takes effect when
- * it ends, and if the lock needs an opposite operation before it, the one with the earliest end takes effect
- * just before. Operations of a kind are interchangeable, so no other choice leaves more possibilities.
+ * Greedily builds an alternating order, with each operation taking effect as late as possible: at its return.
+ * If the lock is in the wrong state at that point, the pending opposite operation that returns first takes
+ * effect just before. Operations of the same kind are interchangeable, so this choice is optimal.
  */
 function judgeAlternation(operations: ObjectHistory): ModelVerdict {
   const pending = { acquire: new Set<ClientOperation>(), release: new Set<ClientOperation>() };
@@ -51,12 +57,14 @@ function judgeAlternation(operations: ObjectHistory): ModelVerdict {
       pending[kind].add(operation);
       continue;
     }
+    // Skip an operation that already took effect early.
     if (!pending[kind].delete(operation)) continue;
     const isLocked = effectiveOperations.at(-1)?.f === 'acquire';
     if (isLocked === (kind === 'acquire')) {
-      const opposite = findFirstToReturn(pending[isLocked ? 'release' : 'acquire']);
-      if (opposite === undefined) return createTurnVerdict(effectiveOperations, operation);
-      pending[isLocked ? 'release' : 'acquire'].delete(opposite);
+      const pendingOpposites = isLocked ? pending.release : pending.acquire;
+      const opposite = findFirstToReturn(pendingOpposites);
+      if (opposite === undefined) return createOutOfTurnVerdict(effectiveOperations, operation);
+      pendingOpposites.delete(opposite);
       effectiveOperations.push(opposite);
     }
     effectiveOperations.push(operation);
@@ -64,8 +72,11 @@ function judgeAlternation(operations: ObjectHistory): ModelVerdict {
   return holds;
 }
 
-/** @param effectiveOperations the operations that have taken effect so far */
-function createTurnVerdict(
+/**
+ * Reports an operation that cannot follow `effectiveOperations`, the operations that have taken effect so
+ * far.
+ */
+function createOutOfTurnVerdict(
   effectiveOperations: readonly ClientOperation[],
   operation: ClientOperation,
 ): ModelVerdict {

@@ -1,70 +1,74 @@
-/** The interface of a model: a type of object, such as a lock or a queue, and the checker of its histories. */
+/**
+ * The interface that every model implements. A model is an object type, such as a lock or a queue, plus its
+ * checker.
+ */
 import type { Json } from '../../lib/json.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
 import type { ClientOperation } from '../operation.ts';
 import type { DependencyStep } from '../transactions/anomaly.ts';
 import type { IsolationLevel } from '../transactions/isolation.ts';
 
-/** The operations on one object, in order of their calls. */
+/** The operations on one object (one key), in call order. */
 export type ObjectHistory = readonly ClientOperation[];
 
-/** What a user knows about the tested objects, besides their history. */
+/** User-supplied facts about the objects under test. */
 export interface ObjectOptions {
-  /** The value before the first write. Each model has a default of its own. */
+  /** The value before the first write. The default depends on the model. */
   readonly initial?: Json | undefined;
-  /** The value that a read of a missing key returns, such as `""`; by default a result without a value. */
+  /** The value that a read of a missing key returns, such as `""`. By default such a read has no value. */
   readonly absent?: Json | undefined;
-  /** Claimed isolation level of transactions; by default `strict-serializable`. */
+  /** The isolation level to check transactions against. Defaults to `strict-serializable`. */
   readonly isolation?: IsolationLevel | undefined;
 }
 
 export interface ModelOptions extends ObjectOptions {
-  /** Limit for all objects together. */
+  /** Search budget, shared by all objects. */
   readonly budget?: Budget | undefined;
 }
 
 export type ModelVerdict =
   | {
       readonly kind: 'holds';
-      /** One sentence: an assumption of the check, or that no read could have contradicted the model. */
+      /** A one-sentence caveat, such as an assumption made or that no read could have exposed a violation. */
       readonly note?: string;
     }
   | { readonly kind: 'undecided'; readonly reason: string }
   | Violation;
 
-/** The verdict on a history that its model does not allow, with the proof. */
+/** The verdict for a history that violates its model, with the evidence. */
 export interface Violation {
   readonly kind: 'broken';
-  /** The usual name in one or two words: lost, duplicated, stale read … */
+  /** The conventional name of the anomaly, such as `lost`, `duplicated` or `stale read`. */
   readonly anomaly: string;
-  /** One sentence. */
+  /** A one-sentence explanation. */
   readonly why: string;
-  /** The operations that prove it, in order of their calls; as few as could be found. */
+  /** A small set of operations that prove the violation, in call order. */
   readonly operations: readonly ClientOperation[];
-  /** For transactions: the cycle of dependencies between them. */
+  /** For transactions: the dependency cycle. */
   readonly cycle?: readonly DependencyStep[];
 }
 
+/** The types of initial value that a model accepts, worded for error messages. */
 export type InitialValue = 'any value' | 'a number' | 'an object' | 'a number or an object';
 
-/** A type of object, and how to check its histories. */
+/** An object type and the checker for its histories. All models are listed in `judge.ts`. */
 export interface ObjectModel {
   readonly name: string;
-  /** The guarantee that a history satisfies if it passes, as a clause: "no element that was added is lost". */
+  /** The guarantee that the model checks, as a clause such as "no element that was added is lost". */
   readonly claim: string;
-  /** The verbs that the model knows. A history with any other verb is rejected. */
+  /** The operation names that the model accepts. A history with any other name is rejected. */
   readonly verbs: readonly string[];
-  /** Type of the initial value that can be given. Without one, objects start as described with the model. */
+  /** The type that the `initial` option must have. Omitted if the model does not support the option. */
   readonly initial?: InitialValue;
-  /** Whether the option `absent` is supported. */
+  /** Set if the model supports the `absent` option. */
   readonly takesAbsent?: true;
-  /** Whether the option `isolation` is supported. */
+  /** Set if the model supports the `isolation` option. */
   readonly takesIsolation?: true;
   /**
-   * Whether a history with only known verbs is probably about this type of object. The first model in the list
-   * that returns true is guessed.
+   * Returns true if this model is a good guess for a history whose verbs it accepts. Return false to make the
+   * model available by name only.
    */
   isLikely(operations: readonly ClientOperation[]): boolean;
-  /** Throws `HistoryError` if a value does not have the type that its verb requires. */
+  /** Checks one history per object. Throws a `HistoryError` if a value has the wrong type. */
   judge(objects: readonly ObjectHistory[], options: ModelOptions): ModelVerdict;
 }

@@ -7,8 +7,8 @@ import { searchObjects } from './search/search-objects.ts';
 import { judgeEach } from './verdicts.ts';
 
 /**
- * A lock that only its owner can release: `OwnerAwareMutex` of Hazelcast's Jepsen tests. `getOwner` defines the
- * owner.
+ * The `owner-mutex` model: a lock that only its holder may release, like `OwnerAwareMutex` in Jepsen's
+ * Hazelcast tests. See `getOwner` for how holders are identified.
  */
 export const ownerMutex = {
   name: 'owner-mutex',
@@ -19,53 +19,57 @@ export const ownerMutex = {
 } as const satisfies ObjectModel;
 
 /**
- * The operations of each owner show when it certainly held the lock. If no two of these times overlap, the
- * history is linearizable: each acquire can take effect when it ends, and each release when it is called.
- *
- * @param depth how often the owner can acquire the lock before it releases it
+ * Checks one lock. If each owner's operations are sequential, they give the periods in which it definitely
+ * held the lock, and the history is linearizable exactly if no two periods overlap. Otherwise falls back to a
+ * search.
+ * @param maxDepth how many times an owner may hold the lock at once; 1 for a non-reentrant lock
  */
-function judgeOwnerMutex(operations: ObjectHistory, depth: number, { budget }: ModelOptions): ModelVerdict {
+function judgeOwnerMutex(
+  operations: ObjectHistory,
+  maxDepth: number,
+  { budget }: ModelOptions,
+): ModelVerdict {
   const owners = groupByOwner(operations);
-  if (!owners.every(isSequential)) return searchObjects([operations], createOwnedLock(depth), budget);
-  const results = owners.map((owner) => findLockPeriods(owner, depth));
+  if (!owners.every(isSequential)) return searchObjects([operations], createOwnedLock(maxDepth), budget);
+  const results = owners.map((owner) => findLockPeriods(owner, maxDepth));
   for (const result of results) if (result.kind === 'broken') return result.verdict;
   return findOverlap(results.flatMap((result) => (result.kind === 'valid' ? result.periods : []))) ?? holds;
 }
 
-/** State of the lock in the search. */
+/** The lock's state during the search. */
 interface LockState {
   readonly owner: string;
-  /** Acquires that are not yet released; 0 if the lock is free. */
+  /** The hold count; 0 if the lock is free. */
   readonly count: number;
 }
 
 const freeLock: LockState = { owner: '', count: 0 };
 
-function createOwnedLock(depth: number): SearchedObject<LockState> {
-  // When the witness is reduced, all operations of an owner are kept or removed together: without some of them,
-  // the others could be valid.
-  const owners = (operation: ClientOperation): readonly string[] => [getOwner(operation)];
+function createOwnedLock(maxDepth: number): SearchedObject<LockState> {
+  // Shrinking must keep or remove all of an owner's operations together, or it could create a false
+  // violation.
+  const listOwnerCondition = (operation: ClientOperation): readonly string[] => [getOwner(operation)];
   return {
     initial: freeLock,
     step({ owner, count }, operation) {
       const requester = getOwner(operation);
       if (count > 0 && requester !== owner) return undefined;
       if (operation.f === 'acquire')
-        return count < depth ? { owner: requester, count: count + 1 } : undefined;
+        return count < maxDepth ? { owner: requester, count: count + 1 } : undefined;
       if (count === 0) return undefined;
       return count === 1 ? freeLock : { owner, count: count - 1 };
     },
     formatState: ({ owner, count }) => `${count} ${owner}`,
     isRead: () => false,
     describeEffect: (operation) => [operation.f, getOwner(operation)],
-    listRequired: owners,
-    listProvided: owners,
+    listRequired: listOwnerCondition,
+    listProvided: listOwnerCondition,
   };
 }
 
 /**
- * A lock that its owner can acquire several times, and that is free after the same number of releases:
- * Hazelcast's `ReentrantMutex`.
+ * The `reentrant-mutex` model: the holder may acquire the lock again, and must release it as many times. Like
+ * `ReentrantMutex` in Jepsen's Hazelcast tests.
  */
 export const reentrantMutex = {
   name: 'reentrant-mutex',

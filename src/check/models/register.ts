@@ -5,8 +5,9 @@ import type { OperationRow } from './search/columns.ts';
 import { isPair, judgeLinearizable, toReadRow } from './search/judge-linearizable.ts';
 
 /**
- * Knossos's `register`. It starts with `null`, which is a normal value: a read that returns it after a write
- * has ended is stale. Knossos treats such a read as one with an unknown result.
+ * The `register` model, as in Knossos. The register starts as `null`, which is an ordinary value here:
+ * reading `null` after a write has completed is a stale read. (Knossos treats such a read as having an
+ * unknown result.)
  */
 export const register = {
   name: 'register',
@@ -14,17 +15,17 @@ export const register = {
   verbs: ['read', 'write'],
   initial: 'any value',
   isLikely: () => true,
-  judge: (objects, options) => judgeLinearizable(objects, 'register', registerRow, options),
+  judge: (objects, options) => judgeLinearizable(objects, 'register', toRegisterRow, options),
 } as const satisfies ObjectModel;
 
-function registerRow(operation: ClientOperation): OperationRow {
+function toRegisterRow(operation: ClientOperation): OperationRow {
   if (operation.f === 'read') return toReadRow(operation);
   return { verb: 'write', written: expectInput(operation) };
 }
 
 /**
- * Knossos's `cas-register`: the value of `cas` is `[from, to]`, and it succeeds only if the register holds
- * `from`.
+ * The `cas-register` model, as in Knossos: a register with a `cas` of `[from, to]` that succeeds only if it
+ * holds `from`.
  */
 export const casRegister = {
   name: 'cas-register',
@@ -32,11 +33,11 @@ export const casRegister = {
   verbs: ['read', 'write', 'cas'],
   initial: 'any value',
   isLikely: () => true,
-  judge: (objects, options) => judgeLinearizable(objects, 'register', casRow, options),
+  judge: (objects, options) => judgeLinearizable(objects, 'register', toCasRegisterRow, options),
 } as const satisfies ObjectModel;
 
-function casRow(operation: ClientOperation): OperationRow {
-  if (operation.f !== 'cas') return registerRow(operation);
+function toCasRegisterRow(operation: ClientOperation): OperationRow {
+  if (operation.f !== 'cas') return toRegisterRow(operation);
   if (!isPair(operation.input)) throw badValue(operation, operation.input, '[from, to]');
   const [observed, written] = operation.input;
   return { verb: 'cas', observed, written };

@@ -1,4 +1,4 @@
-/** The history of a grow-only set with its elements as numbers, for all models of sets. */
+/** Indexes the history of a grow-only set, with elements interned as integers. Shared by all set models. */
 import { must } from '../../lib/assert.ts';
 import type { Json } from '../../lib/json.ts';
 import { ABSENT, ValueTable } from '../history/value-table.ts';
@@ -8,20 +8,21 @@ import type { ModelVerdict, ObjectHistory } from './object-model.ts';
 import { returnPosition } from './timeline.ts';
 import { createBrokenVerdict } from './verdicts.ts';
 
-/** A successful read of a set, with its elements as numbers. */
+/** A successful read, with its result as a bitset of element numbers. */
 export interface SetRead {
   readonly operation: ClientOperation;
   readonly elements: ElementSet;
-  /** The first value that was never added, and the first that the read contains twice. */
+  /** The first value in the result that was never added. */
   readonly unexpected?: Json;
+  /** The first value that the result contains twice. */
   readonly duplicate?: Json;
 }
 
-/** The adds and reads of a set. Elements are numbered in the order of their first adds. */
+/** The adds and reads of one set. Elements are numbered from 0 in the order of their first add. */
 export class SetHistory {
-  /** For each element, all its adds in order of their calls. */
+  /** For each element, its adds in call order. */
   readonly adds: readonly (readonly ClientOperation[])[];
-  /** In order of their calls. */
+  /** The successful reads in call order. */
   readonly reads: readonly ClientOperation[];
   readonly #values = new ValueTable();
 
@@ -29,7 +30,7 @@ export class SetHistory {
     const adds: ClientOperation[][] = [];
     for (const operation of operations) {
       if (operation.f !== 'add') continue;
-      // Numbers of values begin at 1, those of elements at 0.
+      // `ValueTable` numbers start at 1, and element numbers at 0.
       const element = this.#values.intern(expectInput(operation)) - 1;
       const elementAdds = adds[element];
       if (elementAdds === undefined) adds[element] = [operation];
@@ -41,15 +42,15 @@ export class SetHistory {
     );
   }
 
-  /** Converts the result of a read to element numbers. */
+  /** Parses the result of a read. */
   read(operation: ClientOperation): SetRead {
     const elements = new ElementSet(this.adds.length);
     let unexpected: Json | undefined;
     let duplicate: Json | undefined;
     for (const value of expectList(operation, operation.output)) {
-      const number = this.#values.find(value);
-      if (number === ABSENT) unexpected ??= value;
-      else if (!elements.add(number - 1)) duplicate ??= value;
+      const valueNumber = this.#values.find(value);
+      if (valueNumber === ABSENT) unexpected ??= value;
+      else if (!elements.add(valueNumber - 1)) duplicate ??= value;
     }
     return {
       operation,
@@ -59,28 +60,29 @@ export class SetHistory {
     };
   }
 
-  /** The element as it is written in the history. */
+  /** Returns the element's value as JSON, for messages. */
   formatElement(element: number): string {
     return JSON.stringify(must(this.#values.at(element + 1), 'element', element));
   }
 
-  /** The add of the element that was called first. */
+  /** Returns the earliest-called add of the element. */
   firstAdd(element: number): ClientOperation {
     return must(this.adds[element]?.[0], 'add of an element');
   }
 
   /**
-   * Finds a read that is wrong by itself: it lists an element twice, or one whose add had not been called yet.
+   * Checks a read on its own. Returns a violation if it lists an element twice, or an element whose add had
+   * not been called.
    */
   findViolation({ operation, elements, unexpected, duplicate }: SetRead): ModelVerdict | undefined {
     if (duplicate !== undefined)
       return createBrokenVerdict('duplicated', `a read has ${JSON.stringify(duplicate)} twice`, [operation]);
-    const why = (name: string): string => `a read has ${name}, which nobody had asked to be added`;
+    const explain = (name: string): string => `a read has ${name}, which nobody had asked to be added`;
     if (unexpected !== undefined)
-      return createBrokenVerdict('unexpected', why(JSON.stringify(unexpected)), [operation]);
+      return createBrokenVerdict('unexpected', explain(JSON.stringify(unexpected)), [operation]);
     const latestElement = elements.largest;
     if (latestElement < 0 || this.firstAdd(latestElement).call < returnPosition(operation)) return undefined;
-    return createBrokenVerdict('unexpected', why(this.formatElement(latestElement)), [
+    return createBrokenVerdict('unexpected', explain(this.formatElement(latestElement)), [
       operation,
       this.firstAdd(latestElement),
     ]);
@@ -88,18 +90,17 @@ export class SetHistory {
 }
 
 /**
- * For each element, the operation with the earliest end that proves that the set contained it: an add, or a read that
- * returned it.
+ * Returns, for each element, the earliest-returning operation that proves it was in the set: a successful
+ * add, or a read that contains it. The entry is undefined if there is no such operation.
  */
 export function findFirstProofs(
   { adds }: SetHistory,
   reads: readonly SetRead[],
 ): readonly (ClientOperation | undefined)[] {
-  const proofs: (ClientOperation | undefined)[] = adds.map(findFirstEnded);
+  const proofs: (ClientOperation | undefined)[] = adds.map(findFirstSuccessful);
   const readElements = new ElementSet(adds.length);
-  for (const { operation, elements } of [...reads].sort(
-    (a, b) => returnPosition(a.operation) - returnPosition(b.operation),
-  )) {
+  const readsByReturn = [...reads].sort((a, b) => returnPosition(a.operation) - returnPosition(b.operation));
+  for (const { operation, elements } of readsByReturn) {
     for (
       let element = elements.findExtra(readElements);
       element >= 0;
@@ -114,22 +115,21 @@ export function findFirstProofs(
   return proofs;
 }
 
-function findFirstEnded(operations: readonly ClientOperation[]): ClientOperation | undefined {
-  const ended = operations.filter(({ outcome }) => outcome === 'ok');
-  return ended.sort((a, b) => returnPosition(a) - returnPosition(b))[0];
+function findFirstSuccessful(operations: readonly ClientOperation[]): ClientOperation | undefined {
+  const successfulOperations = operations.filter(({ outcome }) => outcome === 'ok');
+  return successfulOperations.sort((a, b) => returnPosition(a) - returnPosition(b))[0];
 }
 
-/** A bitset of the elements of a history, which are numbers from 0. */
+/** A fixed-capacity bitset of element numbers. */
 class ElementSet {
   readonly #words: Int32Array;
   size = 0;
 
-  /** @param elements number of elements in the history */
-  constructor(elements: number) {
-    this.#words = new Int32Array((elements + 31) >>> 5);
+  constructor(capacity: number) {
+    this.#words = new Int32Array((capacity + 31) >>> 5);
   }
 
-  /** Returns false if the element was already there. */
+  /** Adds the element. Returns false if it was already present. */
   add(element: number): boolean {
     if (this.has(element)) return false;
     const word = element >>> 5;
@@ -142,7 +142,7 @@ class ElementSet {
     return (((this.#words[element >>> 5] ?? 0) >>> (element & 31)) & 1) === 1;
   }
 
-  /** The element with the highest number; -1 if the set is empty. */
+  /** The highest element number (the element added last), or -1 if the set is empty. */
   get largest(): number {
     for (let word = this.#words.length - 1; word >= 0; word--) {
       const bits = this.#words[word] ?? 0;
@@ -151,7 +151,7 @@ class ElementSet {
     return -1;
   }
 
-  /** An element that the other set lacks; -1 if it has all. */
+  /** Returns some element of this set that is not in `other`, or -1 if this set is a subset of `other`. */
   findExtra(other: ElementSet): number {
     for (let word = 0; word < this.#words.length; word++) {
       const bits = (this.#words[word] ?? 0) & ~(other.#words[word] ?? 0);

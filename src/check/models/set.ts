@@ -1,4 +1,4 @@
-/** The models of grow-only sets that only forbid losing an element: `set`, `set-full` and `g-set`. */
+/** The grow-only set models that allow stale reads but no lost elements: `set`, `set-full` and `g-set`. */
 import { holds } from '../verdict.ts';
 import type { ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import type { SetRead } from './set-history.ts';
@@ -7,8 +7,8 @@ import { returnPosition } from './timeline.ts';
 import { createBrokenVerdict, createUnreadVerdict, judgeEach } from './verdicts.ts';
 
 /**
- * Jepsen's `set` checker: the last read has all elements whose add succeeded, and none that was never added.
- * Other reads are ignored.
+ * After Jepsen's `set` checker: the last read must contain every successfully added element, and no element
+ * that was never added. Earlier reads are ignored.
  */
 export const set = {
   name: 'set',
@@ -42,9 +42,9 @@ function judgeLastRead(operations: ObjectHistory): ModelVerdict {
 }
 
 /**
- * Jepsen's `set-full` checker: once an add has ended or a read has returned an element, the element must not be
- * lost. Reads may return it late; use `linearizable-set` for sets that promise more. A read with an element
- * that was never added is an error here, whereas Jepsen checks that only in `set`.
+ * After Jepsen's `set-full` checker: once an element has been added or read, it must not be lost. Stale reads
+ * are allowed; `linearizable-set` forbids them. Unlike in Jepsen, reading an element that was never added is
+ * a violation.
  */
 export const setFull = {
   name: 'set-full',
@@ -54,7 +54,7 @@ export const setFull = {
   judge: (objects) => judgeEach(objects, judgeElements),
 } as const satisfies ObjectModel;
 
-/** Maelstrom's workload `g-set`, which has the same checker. */
+/** The same checker under the name of Maelstrom's `g-set` workload. */
 export const gSet = { ...setFull, name: 'g-set', isLikely: () => false } as const satisfies ObjectModel;
 
 function judgeElements(operations: ObjectHistory): ModelVerdict {
@@ -64,11 +64,11 @@ function judgeElements(operations: ObjectHistory): ModelVerdict {
     const violation = history.findViolation(read);
     if (violation !== undefined) return violation;
   }
-  let readElements = 0;
+  let survivingCount = 0;
   for (const [element, provenBy] of findFirstProofs(history, reads).entries()) {
     const add = history.firstAdd(element);
     const lastRead = findLastRead(reads, add.call);
-    if (lastRead?.elements.has(element) === true) readElements++;
+    if (lastRead?.elements.has(element) === true) survivingCount++;
     else if (
       lastRead !== undefined &&
       provenBy !== undefined &&
@@ -78,12 +78,12 @@ function judgeElements(operations: ObjectHistory): ModelVerdict {
       return createBrokenVerdict('lost', why, [add, provenBy, lastRead.operation]);
     }
   }
-  return readElements > 0
+  return survivingCount > 0
     ? holds
     : createUnreadVerdict('no read found an element that was added, and none had to');
 }
 
-/** The last read by call, of those that ended after the first add of the element was called. */
+/** Returns the latest-called read among the reads that returned after event `addCall`. */
 function findLastRead(reads: readonly SetRead[], addCall: number): SetRead | undefined {
   return reads.findLast(({ operation }) => returnPosition(operation) > addCall);
 }

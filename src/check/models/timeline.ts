@@ -1,4 +1,4 @@
-/** Orders the calls and returns of operations by time. */
+/** Helpers for model checkers that walk through calls and returns in time order. */
 import type { ClientOperation } from '../operation.ts';
 import type { ObjectHistory } from './object-model.ts';
 
@@ -6,13 +6,13 @@ export interface TimelineEvent {
   readonly operation: ClientOperation;
   /** True for the call of the operation, false for its return. */
   readonly isCall: boolean;
-  /** The position of the event in the history. */
+  /** The event's index in the history. */
   readonly position: number;
 }
 
 /**
- * Lists all calls and returns in time order. Failed operations are omitted, and an operation with an unknown
- * result has a call but no return.
+ * Returns all calls and returns in time order. Failed operations are omitted, and an operation with an
+ * unknown outcome has a call but no return.
  */
 export function createTimeline(operations: ObjectHistory): readonly TimelineEvent[] {
   const events = operations.flatMap((operation): readonly TimelineEvent[] => {
@@ -27,13 +27,14 @@ export function createTimeline(operations: ObjectHistory): readonly TimelineEven
 }
 
 /**
- * The latest position in the history at which the operation can have taken effect; infinity unless it succeeded.
+ * Returns the event index by which the operation definitely took effect: its return, or Infinity if it did
+ * not succeed.
  */
 export function returnPosition({ outcome, return: returnedAt }: ClientOperation): number {
   return outcome === 'ok' && returnedAt !== undefined ? returnedAt : Number.POSITIVE_INFINITY;
 }
 
-/** The operation with the earliest return. */
+/** Returns the operation with the earliest return, or undefined if there are no operations. */
 export function findFirstToReturn(operations: Iterable<ClientOperation>): ClientOperation | undefined {
   let firstToReturn: ClientOperation | undefined;
   for (const operation of operations) {

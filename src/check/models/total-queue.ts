@@ -4,10 +4,10 @@ import { classifyQueueOperations, queueVerbs } from './queue/queue-operations.ts
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 
 /**
- * Jepsen's `total-queue` checker: every element that was enqueued is dequeued, in any order, and no other is.
- * For queues that are drained at the end. An element may be dequeued more than once, as in queues that deliver
- * again until they get an acknowledgement. An element whose enqueue failed or has an unknown result may be
- * dequeued. Only dequeues with a known result count.
+ * The `total-queue` model, after Jepsen's checker, for tests that drain the queue at the end. Every
+ * successfully enqueued element must be dequeued, in any order, and nothing may be dequeued without an
+ * attempted enqueue. Duplicates are allowed, as with at-least-once delivery. Dequeues with an unknown outcome
+ * do not count.
  */
 export const totalQueue = {
   name: 'total-queue',
@@ -28,24 +28,26 @@ function judgeTotals(operations: ObjectHistory, options: ModelOptions): ModelVer
   }
   for (const [value, valueEnqueues] of enqueues) {
     const successfulEnqueues = valueEnqueues.filter(({ outcome }) => outcome === 'ok');
-    const times = dequeueCounts.get(value) ?? 0;
-    // Each dequeue accounts for one enqueue, so the next one is the first without a dequeue.
-    const lost = successfulEnqueues[times];
-    if (lost === undefined) continue;
-    const doubt = indeterminateDequeues.length === 0 ? '' : ', unless a dequeue without an answer took it';
+    const dequeueCount = dequeueCounts.get(value) ?? 0;
+    // Each dequeue accounts for one enqueue, so any enqueue beyond the count was lost.
+    const lostEnqueue = successfulEnqueues[dequeueCount];
+    if (lostEnqueue === undefined) continue;
+    const caveat = indeterminateDequeues.length === 0 ? '' : ', unless a dequeue without an answer took it';
     const why =
-      times === 0
-        ? `${value} was enqueued and never came out${doubt}`
-        : `${value} was enqueued ${successfulEnqueues.length} times and came out ${times} times${doubt}`;
-    return createBrokenVerdict('lost', why, [lost]);
+      dequeueCount === 0
+        ? `${value} was enqueued and never came out${caveat}`
+        : `${value} was enqueued ${successfulEnqueues.length} times and came out ${dequeueCount} times${caveat}`;
+    return createBrokenVerdict('lost', why, [lostEnqueue]);
   }
-  const repeated = [...dequeueCounts].filter(([value, times]) => times > (enqueues.get(value)?.length ?? 0));
-  const [example] = repeated;
+  const duplicates = [...dequeueCounts].filter(
+    ([value, dequeueCount]) => dequeueCount > (enqueues.get(value)?.length ?? 0),
+  );
+  const [example] = duplicates;
   if (example === undefined) return holds;
-  const [value, times] = example;
-  const otherElements = repeated.length === 1 ? '' : `, and ${repeated.length - 1} more did so`;
+  const [value, dequeueCount] = example;
+  const otherElements = duplicates.length === 1 ? '' : `, and ${duplicates.length - 1} more did so`;
   return {
     kind: 'holds',
-    note: `${value} came out ${times} times, more often than it went in${otherElements} (--model unordered-queue forbids that)`,
+    note: `${value} came out ${dequeueCount} times, more often than it went in${otherElements} (--model unordered-queue forbids that)`,
   };
 }

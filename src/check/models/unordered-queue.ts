@@ -10,8 +10,8 @@ import { returnPosition } from './timeline.ts';
 import { createBrokenVerdict, judgeEach } from './verdicts.ts';
 
 /**
- * Knossos's `unordered-queue`, the usual model of Jepsen's `queue` checker: elements are dequeued in any order,
- * each as often as it was enqueued, and a dequeue finds the queue empty only if it can have been empty.
+ * The `unordered-queue` model, as in Knossos. Elements may be dequeued in any order, but at most as often as
+ * they were enqueued. A dequeue may report an empty queue only if the queue could have been empty.
  */
 export const unorderedQueue = {
   name: 'unordered-queue',
@@ -19,13 +19,13 @@ export const unorderedQueue = {
   verbs: queueVerbs,
   takesAbsent: true,
   isLikely: () => false,
-  judge: (objects, options) => judgeEach(objects, (operations) => judgeOrigins(operations, options)),
+  judge: (objects, options) => judgeEach(objects, (operations) => judgeQueue(operations, options)),
 } as const satisfies ObjectModel;
 
-function judgeOrigins(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
+function judgeQueue(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
   const queue = classifyQueueOperations(operations, options);
-  const unmatched = findUnmatchedDequeue(queue.dequeued, queue.enqueues);
-  if (unmatched !== undefined || queue.emptyDequeues.length === 0) return unmatched ?? holds;
+  const unmatchedVerdict = findUnmatchedDequeue(queue.dequeued, queue.enqueues);
+  if (unmatchedVerdict !== undefined || queue.emptyDequeues.length === 0) return unmatchedVerdict ?? holds;
   const elements = matchElements(queue);
   const wronglyEmpty = findNeverEmpty(elements, queue.emptyDequeues);
   if (hasUniqueValues(queue)) return wronglyEmpty ?? holds;
@@ -35,16 +35,16 @@ function judgeOrigins(operations: ObjectHistory, options: ModelOptions): ModelVe
 }
 
 /**
- * Finds an element that was dequeued more often than it was enqueued by then. Each enqueue can take effect when
- * it is called, and each dequeue when it ends. So it is sufficient that, whenever a dequeue ends, at least as
- * many enqueues of its value were called as dequeues have ended.
+ * Finds a dequeue with no enqueue to match. In the most lenient order, enqueues take effect at their call and
+ * dequeues at their return. So the n-th dequeue of a value to return needs n enqueues of that value called
+ * before it.
  */
 export function findUnmatchedDequeue(
   dequeued: readonly DequeuedElement[],
   enqueues: ReadonlyMap<string, readonly ClientOperation[]>,
 ): ModelVerdict | undefined {
   const dequeuesByValue = new Map<string, ClientOperation[]>();
-  const sources = new Map(
+  const possibleEnqueues = new Map(
     [...enqueues].map(([value, valueEnqueues]) => [
       value,
       valueEnqueues.filter(({ outcome }) => outcome !== 'failed'),
@@ -54,9 +54,9 @@ export function findUnmatchedDequeue(
     (a, b) => returnPosition(a.operation) - returnPosition(b.operation),
   )) {
     const valueDequeues = dequeuesByValue.get(value) ?? [];
-    const source = sources.get(value)?.[valueDequeues.length];
+    const matchingEnqueue = possibleEnqueues.get(value)?.[valueDequeues.length];
     valueDequeues.push(operation);
-    if (source === undefined || source.call > returnPosition(operation))
+    if (matchingEnqueue === undefined || matchingEnqueue.call > returnPosition(operation))
       return createUnmatchedVerdict(value, enqueues.get(value) ?? [], valueDequeues);
     dequeuesByValue.set(value, valueDequeues);
   }
@@ -78,7 +78,8 @@ function createUnmatchedVerdict(
     const enqueueCount = enqueues.filter(
       ({ call, outcome }) => outcome !== 'failed' && call < returnPosition(lastDequeue),
     ).length;
-    const why = `${value} came out ${dequeues.length} times, and had been enqueued ${enqueueCount === 1 ? 'once' : `${enqueueCount} times`}`;
+    const enqueueTimes = enqueueCount === 1 ? 'once' : `${enqueueCount} times`;
+    const why = `${value} came out ${dequeues.length} times, and had been enqueued ${enqueueTimes}`;
     return createBrokenVerdict('duplicated', why, [...enqueues.slice(-2), ...dequeues.slice(-3)]);
   }
   return createBrokenVerdict('unexpected', `${value} came out before it was enqueued`, operations);

@@ -1,4 +1,4 @@
-/** Creates and combines the verdicts of models. */
+/** Constructors and combinators for `ModelVerdict`. */
 import type { ClientOperation } from '../operation.ts';
 import type { DependencyStep } from '../transactions/anomaly.ts';
 import { holds } from '../verdict.ts';
@@ -6,8 +6,8 @@ import type { ModelVerdict } from './object-model.ts';
 
 /**
  * Creates the verdict for a violation.
- * @param operations that prove it, in any order; duplicates and missing ones are removed
- * @param cycle of transactions that depend on each other
+ * @param operations the evidence, in any order; duplicates and undefined entries are dropped
+ * @param cycle for transactions, the dependency cycle
  */
 export function createBrokenVerdict(
   anomaly: string,
@@ -21,16 +21,16 @@ export function createBrokenVerdict(
 }
 
 /**
- * The history passes because no read could have contradicted the model.
- * @param note says so, in one sentence
+ * Creates a passing verdict for a history in which no read could have exposed a violation. `note` tells the
+ * user so.
  */
 export function createUnreadVerdict(note: string): ModelVerdict {
   return { kind: 'holds', note };
 }
 
 /**
- * Combines the verdicts of parts that are checked separately: the first `broken` wins, then the first
- * `undecided`, then the first that holds with a note.
+ * Checks each part and combines the verdicts. Returns the first `broken`, otherwise the first `undecided`,
+ * otherwise `holds` with the first note.
  */
 export function judgeEach<Part>(parts: Iterable<Part>, judge: (part: Part) => ModelVerdict): ModelVerdict {
   let verdict: ModelVerdict = holds;

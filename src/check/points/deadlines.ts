@@ -1,23 +1,30 @@
-/** The time limits by which classic testcases are graded. They grow with the number of nodes. */
+/** Time limits for grading the classic (`*.conf`) testcases. Some grow with the number of nodes. */
+
+const NODES_STARTED_PER_TICK = 4;
+/** The standard schedule assumes that every node has started by this tick, which allows for 200 nodes. */
+const LAST_START_TICK = 49;
+/** The time to remove a failed node in a cluster of up to `SMALL_CLUSTER_NODES`. */
+const BASE_REMOVAL_TICKS = 25;
+const SMALL_CLUSTER_NODES = 25;
 
 /**
- * Number of ticks by which all times of a testcase are later in a large group: four nodes start in each tick, and up to
- * 200 nodes have started by tick 50.
+ * Returns how many ticks a testcase's whole schedule is postponed so that a large cluster can finish
+ * starting.
  */
 export function getStartDelay(nodes: number): number {
-  // Node n starts at tick ⌊(n − 1) / 4⌋. The delay is 0 as long as the last one starts by tick 49.
-  return Math.max(0, Math.floor((nodes - 1) / 4) - 49);
+  const lastStartTick = Math.floor((nodes - 1) / NODES_STARTED_PER_TICK);
+  return Math.max(0, lastStartTick - LAST_START_TICK);
 }
 
-/** Number of ticks after a failure within which every survivor must have removed the failed node. */
+/** Returns how many ticks survivors have to remove a failed node. */
 export function removalTicks(nodes: number): number {
-  return nodes > 25 ? 25 + ceilLog2(nodes) : 25;
+  return nodes > SMALL_CLUSTER_NODES ? BASE_REMOVAL_TICKS + ceilLog2(nodes) : BASE_REMOVAL_TICKS;
 }
 
-/** Number of ticks after an operation within which all nodes must have logged its result. */
+/** How many ticks nodes have to log the result of an operation. */
 export const RESULT_TICKS = 30;
 
-/** ⌈log₂ n⌉ for n ≥ 1, without rounding errors. */
+/** Returns ⌈log₂ n⌉ for n ≥ 1, using exact integer arithmetic. */
 function ceilLog2(n: number): number {
   return 32 - Math.clz32(n - 1);
 }

@@ -1,8 +1,9 @@
 /**
- * Grades the membership testcases by the strict rules: joins, and completeness and accuracy of the failure detector.
+ * Grades the classic membership testcases by the strict rules. Points are awarded for joins, for completeness
+ * (every failed node is removed in time), and for accuracy (no live node is removed).
  */
 import { count } from '../../lib/words.ts';
-import type { MAX_DETAILED_GROUP as Detailed } from '../../trace/classic/log-line.ts';
+import type { MAX_DETAILED_GROUP as LOG_WRITER_LIMIT } from '../../trace/classic/log-line.ts';
 import { removalTicks } from './deadlines.ts';
 import type { Group } from './group.ts';
 import { formatAddress } from './group.ts';
@@ -10,12 +11,12 @@ import type { MembershipLog } from './membership-log.ts';
 import type { Finding, PointsRow } from './points-table.ts';
 import { createGradedRow, createUngradableRow } from './points-table.ts';
 
-/** The tick at which nodes fail, in a small group. */
+/** The tick at which nodes fail, before adding `getStartDelay`. */
 export const FAILURE_TICK = 100;
-/** The tick at which packet loss begins in a testcase with loss, in a small group. */
+/** The tick at which packet loss begins in lossy testcases, before adding `getStartDelay`. */
 export const LOSS_TICK = 50;
-/** Above this number of nodes only the introducer logs joins. */
-export const MAX_DETAILED_GROUP: typeof Detailed = 1000;
+/** In larger clusters only the introducer logs joins. The type keeps this equal to the log writer's limit. */
+export const MAX_DETAILED_GROUP: typeof LOG_WRITER_LIMIT = 1000;
 /** The node through which all others join. */
 const INTRODUCER = 1;
 
@@ -25,25 +26,26 @@ export interface MembershipPoints {
   readonly accuracy: number;
 }
 
-/** The points of a testcase without packet loss. */
+/** The points available in a testcase without packet loss. */
 export const LOSSLESS_POINTS: MembershipPoints = { join: 10, completeness: 10, accuracy: 10 };
-/** With packet loss, a slow node cannot be distinguished from a failed one. */
+/** Accuracy is not graded under packet loss, since a live node can then look like a failed node. */
 export const LOSSY_POINTS: MembershipPoints = { join: 15, completeness: 15, accuracy: 0 };
 
+/** What a membership testcase does, and what it is worth. */
 export interface MembershipPlan {
-  /** Possible numbers of failed nodes, by the size of the group. */
+  /** Returns the acceptable numbers of failed nodes for a cluster size. */
   readonly failures: (nodes: number) => readonly number[];
-  /** The tick at which they fail. */
+  /** The tick at which the nodes fail. */
   readonly failTick: number;
   /**
-   * The tick at which packet loss begins, in a testcase with loss. From then on running nodes may be removed,
-   * and a node that was removed before it failed needs no second removal.
+   * Lossy testcases only: the tick at which packet loss begins. From then on live nodes may be removed, and a
+   * node that was removed before it failed need not be removed again.
    */
   readonly lossTick?: number;
   readonly points: MembershipPoints;
 }
 
-/** Grades the logged joins and removals. A single node has no others, so nothing is gradable. */
+/** Returns one row of points per requirement. A one-node cluster cannot be graded. */
 export function gradeMembership(
   group: Group,
   members: MembershipLog,
@@ -84,34 +86,34 @@ export function gradeMembership(
 function judgeJoins(group: Group, members: MembershipLog): Finding {
   const observers = group.size > MAX_DETAILED_GROUP ? [INTRODUCER] : group.nodes;
   const missingJoins = new ViolationCounter();
-  let pairs = 0;
+  let pairCount = 0;
   for (const observer of observers) {
     for (const member of group.nodes) {
       if (member === observer) continue;
-      pairs += 1;
+      pairCount += 1;
       if (!members.find(observer, member).hasJoined)
         missingJoins.add(() => `${formatAddress(observer)} never saw ${formatAddress(member)} join`);
     }
   }
-  return missingJoins.finding(`${pairs} joins`);
+  return missingJoins.finding(`${pairCount} joins`);
 }
 
-/** @returns undefined if exactly the nodes that should fail did */
+/** Returns a violation unless the planned number of nodes failed, all at the planned tick. */
 function findWrongFailures(group: Group, plan: MembershipPlan): Finding | undefined {
   const { failures, size } = group;
-  const unplanned = failures.find(({ tick }) => tick !== plan.failTick);
-  if (unplanned !== undefined)
+  const unplannedFailure = failures.find(({ tick }) => tick !== plan.failTick);
+  if (unplannedFailure !== undefined)
     return {
-      violation: `${formatAddress(unplanned.node)} failed at ${unplanned.tick}, not at ${plan.failTick}`,
+      violation: `${formatAddress(unplannedFailure.node)} failed at ${unplannedFailure.tick}, not at ${plan.failTick}`,
     };
-  const expected = plan.failures(size);
-  if (expected.includes(failures.length)) return undefined;
+  const expectedCounts = plan.failures(size);
+  if (expectedCounts.includes(failures.length)) return undefined;
   return {
-    violation: `${count(failures.length, 'node')} failed at ${plan.failTick} instead of ${expected.join(' or ')}`,
+    violation: `${count(failures.length, 'node')} failed at ${plan.failTick} instead of ${expectedCounts.join(' or ')}`,
   };
 }
 
-/** A removal of a running node before packet loss begins. Later ones are allowed in a testcase with loss. */
+/** Returns a violation if a live node was removed before packet loss began. */
 function findRemovalBeforeLoss(
   members: MembershipLog,
   { lossTick = 0 }: MembershipPlan,
@@ -127,12 +129,12 @@ function findRemovalBeforeLoss(
 function judgeRemovals(group: Group, members: MembershipLog, plan: MembershipPlan): Finding {
   const violations = new ViolationCounter();
   const { survivors, failures } = group;
-  for (const { node: failed, tick } of failures) {
+  for (const { node: failedNode, tick } of failures) {
     const lastRemovalTick = tick + removalTicks(group.size);
     for (const survivor of survivors) {
-      const { removals, isRemoved, isLate } = members.find(survivor, failed);
+      const { removals, isRemoved, isLate } = members.find(survivor, failedNode);
       const describePair = (verb: string) => () =>
-        `${formatAddress(survivor)} ${verb} ${formatAddress(failed)}`;
+        `${formatAddress(survivor)} ${verb} ${formatAddress(failedNode)}`;
       if (removals > 1) violations.add(describePair('removed more than once'));
       else if (!isRemoved) violations.add(describePair(removals === 0 ? 'never removed' : 'took back'));
       else if (isLate) violations.add(describePair(`took until after tick ${lastRemovalTick} to remove`));
@@ -155,18 +157,21 @@ function judgeFalseRemovals(members: MembershipLog): Finding {
   };
 }
 
-/** Counts errors, and describes only the first one. */
+/** Counts violations but builds a message only for the first, since a large cluster can have millions. */
 class ViolationCounter {
   #count = 0;
-  #first = '';
+  #firstMessage = '';
 
   add(describe: () => string): void {
-    if (this.#count === 0) this.#first = describe();
+    if (this.#count === 0) this.#firstMessage = describe();
     this.#count += 1;
   }
 
   finding(seen: string): Finding {
     if (this.#count === 0) return { seen };
-    return { violation: this.#count === 1 ? this.#first : `${this.#first} (and ${this.#count - 1} more)` };
+    return {
+      violation:
+        this.#count === 1 ? this.#firstMessage : `${this.#firstMessage} (and ${this.#count - 1} more)`,
+    };
   }
 }

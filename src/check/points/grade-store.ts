@@ -1,4 +1,7 @@
-/** Grades the store's testcases CREATE, DELETE, READ and UPDATE by the strict rules, from the records of their log. */
+/**
+ * Grades the classic key-value testcases (CREATE, DELETE, READ and UPDATE) by the strict rules. Called by
+ * `Grader`.
+ */
 import type { AnswerRecord, OperationRecord } from '../../trace/classic/log-record.ts';
 import { getStartDelay } from './deadlines.ts';
 import type { Group } from './group.ts';
@@ -23,13 +26,13 @@ import {
   WHOLE_GROUP,
 } from './store-plan.ts';
 
-/** The ticks at which clients create and delete their keys, in a small group. */
+/** The ticks at which clients create and delete their keys, before adding `getStartDelay`. */
 export const CREATE_TICK = 100;
 export const DELETE_TICK = 150;
-/** Stands for the tick after an operation whose results may come until the end of the log. */
+/** An end tick that means "until the end of the log". */
 const NO_END = Number.POSITIVE_INFINITY;
 
-/** The parts of the log that show how client operations ended. */
+/** The parsed contents of a `dbg.log` that these testcases need. */
 interface StoreLog {
   readonly group: Group;
   readonly operations: OperationLog;
@@ -45,12 +48,12 @@ export function gradeDelete(log: StoreLog): readonly PointsRow[] {
     createRow(INVALID_DELETE_CLAIM, log, () => {
       const tick = DELETE_TICK + getStartDelay(log.group.size);
       const expected = WHOLE_GROUP.fail(log.group.size);
-      return judgeSingle(log, { verb: 'delete', tick, until: NO_END, invalid: true }, expected);
+      return judgeSingle(log, { verb: 'delete', tick, until: NO_END, isInvalidKey: true }, expected);
     }),
   ];
 }
 
-/** Grades READ or UPDATE, during which nodes fail: 40 points. */
+/** Grades READ or UPDATE, in which nodes fail between the operations. */
 export function gradeReadsOrUpdates(verb: 'read' | 'update', log: StoreLog): readonly PointsRow[] {
   return listGradedParts(verb).map((part) =>
     createRow(part, log, () => findWrongFailures(part, log) ?? judgePart(part, verb, log)),
@@ -62,22 +65,25 @@ function createRow(claim: StoreClaim, { group }: StoreLog, judge: () => Finding)
   return createGradedRow(claim.claim, claim.points, { violation: 'no APP line: no group' });
 }
 
-/** All creates or all deletes: at one tick, with distinct keys, and the same requirements for each. */
+/**
+ * Grades the batch of creates or deletes. All must be issued in one tick, on distinct keys, and succeed on
+ * every replica.
+ */
 function judgeBatch(
   log: StoreLog,
   verb: 'create' | 'delete',
   baseTick: number,
-  expectedKeys: number,
+  expectedKeyCount: number,
 ): Finding {
   const { group, operations } = log;
   const tick = baseTick + getStartDelay(group.size);
   const batch = operations.at(tick, verb).filter(({ request }) => request.key !== INVALID_KEY);
   const keys = new Set(batch.map(({ request }) => request.key));
-  if (keys.size !== expectedKeys || batch.length !== expectedKeys)
+  if (keys.size !== expectedKeyCount || batch.length !== expectedKeyCount)
     return {
-      violation: `${batch.length} operations on ${keys.size} keys at ${tick} instead of ${expectedKeys}`,
+      violation: `${batch.length} operations on ${keys.size} keys at ${tick} instead of ${expectedKeyCount}`,
     };
-  const unmatched = findUnmatchedResult(operations, tick, NO_END, false);
+  const unmatched = findUnmatchedResult(operations, { tick, until: NO_END, isInvalidKey: false });
   if (unmatched !== undefined) return unmatched;
   const expected = WHOLE_GROUP.success(group.size);
   const violations: string[] = [];
@@ -89,14 +95,14 @@ function judgeBatch(
     else seen = finding.seen;
   }
   const [firstViolation] = violations;
-  if (firstViolation === undefined) return { seen: `${expectedKeys} × ${seen}` };
+  if (firstViolation === undefined) return { seen: `${expectedKeyCount} × ${seen}` };
   return {
     violation:
       violations.length === 1 ? firstViolation : `${firstViolation} (and ${violations.length - 1} more keys)`,
   };
 }
 
-/** @returns undefined if exactly the nodes that should have failed by then did */
+/** Returns a violation unless nodes failed at exactly the planned ticks, up to the start of this part. */
 function findWrongFailures({ at }: GradedPart, { group }: StoreLog): Finding | undefined {
   const startDelay = getStartDelay(group.size);
   const expectedTicks = failTicks(group.size, at).map((tick) => tick + startDelay);
@@ -114,49 +120,48 @@ function formatTicks(ticks: readonly number[]): string {
 function judgePart(part: GradedPart, verb: 'read' | 'update', log: StoreLog): Finding {
   const { group } = log;
   const startDelay = getStartDelay(group.size);
-  const invalid = part.key === 'invalid';
-  const query = { verb, tick: part.at + startDelay, until: part.until + startDelay, invalid };
+  const isInvalidKey = part.key === 'invalid';
+  const query = { verb, tick: part.at + startDelay, until: part.until + startDelay, isInvalidKey };
   return judgeSingle(log, query, part.expect(group.size));
 }
 
-/** Selects operations of the log. */
+/** Identifies one scripted operation in the log. */
 interface OperationQuery {
   readonly verb: OperationRecord['verb'];
   readonly tick: number;
-  /** Results without an operation count against this one if they are before this tick. */
+  /** Stray results that are logged before this tick count against the operation. */
   readonly until: number;
-  readonly invalid: boolean;
+  /** Whether the operation targets `INVALID_KEY`, which was never created. */
+  readonly isInvalidKey: boolean;
 }
 
-/** Judges the operation at a tick that must be the only one of its kind. */
+/** Grades the operation that matches the query. There must be exactly one. */
 function judgeSingle(
   log: StoreLog,
-  { verb, tick, until, invalid }: OperationQuery,
+  { verb, tick, until, isInvalidKey }: OperationQuery,
   expected: ExpectedResults,
 ): Finding {
   const { group, operations } = log;
   const candidates = operations
     .at(tick, verb)
-    .filter(({ request }) => (request.key === INVALID_KEY) === invalid);
+    .filter(({ request }) => (request.key === INVALID_KEY) === isInvalidKey);
   const [operation] = candidates;
   if (operation === undefined || candidates.length > 1)
     return { violation: `${candidates.length} such operations at ${tick} instead of 1` };
   const violation =
-    findUnmatchedResult(operations, tick, until, invalid) ??
-    (invalid ? undefined : findWrongCreation(operation, log));
+    findUnmatchedResult(operations, { tick, until, isInvalidKey }) ??
+    (isInvalidKey ? undefined : findWrongCreation(operation, log));
   return violation ?? judgeOperation(operation, expected, group);
 }
 
-/** A result without an operation; those about invalidKey count against its own row. */
+/** Returns a violation if a result in the time range belongs to no operation. `INVALID_KEY` is graded separately. */
 function findUnmatchedResult(
   operations: OperationLog,
-  from: number,
-  before: number,
-  invalid: boolean,
+  query: Omit<OperationQuery, 'verb'>,
 ): Finding | undefined {
   const unmatched = operations
-    .findUnmatched(from, before)
-    .find(({ key }) => (key === INVALID_KEY) === invalid);
+    .findUnmatched(query.tick, query.until)
+    .find(({ key }) => (key === INVALID_KEY) === query.isInvalidKey);
   if (unmatched === undefined) return undefined;
   const { kind, verb, tick, transId, key } = unmatched;
   const rule = kind === 'server' ? ', and repairs log no server line' : '';
@@ -166,8 +171,8 @@ function findUnmatchedResult(
 }
 
 /**
- * A key that is read, updated or deleted must have been stored by a quorum, and a read must expect the created
- * value.
+ * Checks an operation against the earlier create of its key: a quorum must have stored the key, a read must
+ * expect the created value, and until a node fails only the nodes that stored the key may report success.
  */
 function findWrongCreation(
   { request, serverResults }: LoggedOperation,
@@ -183,7 +188,7 @@ function findWrongCreation(
   const holders = findSuccessfulNodes(creation.serverResults);
   if (holders.size < QUORUM)
     return { violation: `key ${request.key} was created at ${holders.size} servers; a quorum is ${QUORUM}` };
-  // After a failure, other nodes have copies of the failed node's keys.
+  // After a failure, the key may have been re-replicated to other nodes.
   if (group.failures.some(({ tick }) => tick <= request.tick)) return undefined;
   const otherNode = [...findSuccessfulNodes(serverResults)].find((node) => !holders.has(node));
   return otherNode === undefined
@@ -191,7 +196,7 @@ function findWrongCreation(
     : { violation: `${formatAddress(otherNode)} had key ${request.key}, but it was not created there` };
 }
 
-/** The nodes that logged a success. */
+/** Returns the nodes that logged a success. */
 function findSuccessfulNodes(results: readonly AnswerRecord[]): ReadonlySet<number> {
   return new Set(results.filter(({ success }) => success).map(({ node }) => node));
 }

@@ -17,8 +17,9 @@ import { listGradedParts } from './store-plan.ts';
 import type { ClassicSubject } from './subject.ts';
 
 /**
- * Grades the run of a classic testcase by its `dbg.log` alone, from any program. Pass it every record ordered
- * by time, with the `APP` records first; then get the table.
+ * Grades a run of a classic (`*.conf`) testcase from its `dbg.log` alone, using the strict rules. Call `add`
+ * with the `APP` records, which announce the nodes, and then with all other records in time order. Then call
+ * `table`. `CourseGrader` is the lenient alternative.
  */
 export class Grader {
   readonly #subject: ClassicSubject;
@@ -30,7 +31,7 @@ export class Grader {
     this.#subject = subject;
   }
 
-  /** Reads a whole log, whose lines may be in any order. */
+  /** Creates a grader from a complete log, whose records may be in any order. */
   static fromRecords(subject: ClassicSubject, records: Iterable<LogRecord>): Grader {
     const grader = new Grader(subject);
     for (const record of sortByTime(records)) grader.add(record);
@@ -56,12 +57,12 @@ export class Grader {
     }
   }
 
-  /** The size of the group. */
+  /** The number of nodes in the log. */
   get nodes(): number {
     return this.#group.size;
   }
 
-  /** The tick at which the last part of the testcase begins. */
+  /** The tick of the testcase's last scripted action. */
   get lastAct(): number {
     return findLastActTick(this.#subject) + getStartDelay(this.#group.size);
   }
@@ -85,10 +86,9 @@ export class Grader {
       case 'single-failure':
         return gradeMembership(this.#group, this.#members, { ...plan, failures: () => [1] });
       case 'multi-failure':
-        return gradeMembership(this.#group, this.#members, { ...plan, failures: (n) => [halve(n)] });
+        return gradeMembership(this.#group, this.#members, { ...plan, failures: (nodes) => [halve(nodes)] });
       case 'lossy-single-failure': {
-        // A testcase may have packet loss and let half of the nodes fail, but its log does not tell which one
-        // it is.
+        // Lossy testcases fail either one node or half of them. The log does not say which, so accept both.
         const failures = (nodes: number): readonly number[] => [...new Set([1, halve(nodes)])];
         return gradeMembership(this.#group, this.#members, {
           failTick,
@@ -101,31 +101,26 @@ export class Grader {
   }
 }
 
-/** Grades a whole log at once. */
-export function gradePoints(subject: ClassicSubject, records: Iterable<LogRecord>): PointsTable {
-  return Grader.fromRecords(subject, records).table();
-}
-
 function halve(nodes: number): number {
   return Math.floor(nodes / 2);
 }
 
 /**
- * Orders the records of a log whose lines may be in any order, such as grouped by node. `APP` records come
- * first, and within each tick operations come before results; otherwise the order is kept.
+ * Sorts log records for `add`: `APP` records first, then by tick, with operations before their results. The
+ * sort is stable.
  */
 function sortByTime(records: Iterable<LogRecord>): readonly LogRecord[] {
-  return [...records].sort((one, other) => getSortPosition(one) - getSortPosition(other));
+  return [...records].sort((a, b) => getSortPosition(a) - getSortPosition(b));
 }
 
 function getSortPosition({ kind, tick }: LogRecord): number {
-  // Ticks begin at 0, so this comes before everything else.
+  // Ticks start at 0, so -1 sorts first.
   if (kind === 'app') return -1;
-  // Half a tick puts results after all operations of their tick, and before the next tick.
+  // Adding half a tick sorts other records after the operations of the same tick.
   return kind === 'operation' ? tick : tick + 0.5;
 }
 
-/** The tick at which the last part of a testcase begins, in a small group. */
+/** Returns the tick of a testcase's last scripted action, before adding `getStartDelay`. */
 export function findLastActTick(subject: ClassicSubject): number {
   switch (subject) {
     case 'create':

@@ -1,12 +1,15 @@
 import type { LogRecord } from '../../trace/classic/log-record.ts';
 
-/** The record that a node has failed. */
+/** A logged node failure. */
 export interface NodeFailure {
   readonly node: number;
   readonly tick: number;
 }
 
-/** The nodes of a group, and those that failed, according to the log. */
+/**
+ * The cluster as a `dbg.log` describes it: which nodes exist and which of them failed. Used by the strict
+ * `Grader`.
+ */
 export class Group {
   readonly #nodes = new Set<number>();
   readonly #failures = new Map<number, NodeFailure>();
@@ -16,7 +19,7 @@ export class Group {
     if (record.kind === 'failed' && !this.#failures.has(record.node)) this.#failures.set(record.node, record);
   }
 
-  /** N: the number of nodes with a record `APP`. */
+  /** The number of nodes that announced themselves with an `APP` record. */
   get size(): number {
     return this.#nodes.size;
   }
@@ -25,12 +28,12 @@ export class Group {
     return this.#nodes;
   }
 
-  /** The failed nodes in order of their records. Only the first failure of a node counts. */
+  /** The failures in log order. Only a node's first failure counts. */
   get failures(): readonly NodeFailure[] {
     return [...this.#failures.values()];
   }
 
-  /** The tick at which the node failed; undefined if it did not. */
+  /** Returns the tick at which the node failed, or undefined if it never did. */
   failedAt(node: number): number | undefined {
     return this.#failures.get(node)?.tick;
   }
@@ -40,7 +43,7 @@ export class Group {
   }
 }
 
-/** The address of a node in the log. */
+/** Formats a node ID as the address used in the log. */
 export function formatAddress(node: number): string {
   return `${node}.0.0.0:0`;
 }

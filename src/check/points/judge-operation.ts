@@ -5,19 +5,19 @@ import { formatAddress } from './group.ts';
 import type { LoggedOperation } from './operation-log.ts';
 import type { Finding } from './points-table.ts';
 
-/** The results that the log of one operation must contain. */
+/** The result lines that a `dbg.log` must contain for one operation. */
 export interface ExpectedResults {
-  /** The result at each running replica. */
+  /** The result that each replica must log. */
   readonly replicas: 'success' | 'fail';
-  /** Allowed numbers of replicas with a result. */
+  /** The acceptable numbers of replicas that log a result. */
   readonly counts: readonly number[];
-  /** The single result of the coordinator. */
+  /** The result that the coordinator must log, exactly once. */
   readonly coordinator: 'success' | 'fail';
 }
 
 /**
- * Checks one operation: exactly the expected results, from distinct running nodes, in time, with the right
- * value.
+ * Grades one operation by the strict rules. It must have exactly the expected results, logged by distinct
+ * live nodes, within the deadline, and with the right value.
  */
 export function judgeOperation(operation: LoggedOperation, expected: ExpectedResults, group: Group): Finding {
   const { serverResults, coordinatorResults, request } = operation;
@@ -33,26 +33,29 @@ export function judgeOperation(operation: LoggedOperation, expected: ExpectedRes
     coordinatorResults.length === 1 &&
     coordinatorResults.every(({ success }) => success === (expected.coordinator === 'success'));
   if (!isAsExpected) return { violation: `${seen} instead of ${expectedText}` };
-  const repeated = serverResults.find(
-    ({ node }, i) => serverResults.findIndex((other) => other.node === node) !== i,
+  const duplicateResult = serverResults.find(
+    ({ node }, i) => serverResults.findIndex((result) => result.node === node) !== i,
   );
-  if (repeated !== undefined) return { violation: `${formatAddress(repeated.node)} answered twice` };
-  const otherNode = coordinatorResults.find(({ node }) => node !== request.node);
-  if (otherNode !== undefined)
-    return { violation: `${formatAddress(otherNode.node)} answered as coordinator` };
+  if (duplicateResult !== undefined)
+    return { violation: `${formatAddress(duplicateResult.node)} answered twice` };
+  const wrongCoordinator = coordinatorResults.find(({ node }) => node !== request.node);
+  if (wrongCoordinator !== undefined)
+    return { violation: `${formatAddress(wrongCoordinator.node)} answered as coordinator` };
   return { seen };
 }
 
-/** `3 server success + 1 coordinator fail` */
+/** Summarizes results as, for example, `3 server success + 1 coordinator fail`. */
 function formatResults(servers: readonly AnswerRecord[], coordinators: readonly AnswerRecord[]): string {
   return `${formatCounts(servers, 'server')} + ${formatCounts(coordinators, 'coordinator')}`;
 }
 
 function formatCounts(results: readonly AnswerRecord[], role: string): string {
-  const succeeded = results.filter(({ success }) => success).length;
-  const failed = results.length - succeeded;
-  if (failed === 0) return succeeded === 0 ? `no ${role}` : `${succeeded} ${role} success`;
-  return succeeded === 0 ? `${failed} ${role} fail` : `${succeeded} ${role} success + ${failed} ${role} fail`;
+  const successCount = results.filter(({ success }) => success).length;
+  const failureCount = results.length - successCount;
+  if (failureCount === 0) return successCount === 0 ? `no ${role}` : `${successCount} ${role} success`;
+  return successCount === 0
+    ? `${failureCount} ${role} fail`
+    : `${successCount} ${role} success + ${failureCount} ${role} fail`;
 }
 
 function findResultViolation(
@@ -61,20 +64,20 @@ function findResultViolation(
   group: Group,
 ): string | undefined {
   const { node, tick, kind } = result;
-  const name = `${kind} ${formatAddress(node)}`;
-  if (!group.nodes.has(node)) return `${name} is not of the group`;
+  const author = `${kind} ${formatAddress(node)}`;
+  if (!group.nodes.has(node)) return `${author} is not of the group`;
   const failedAt = group.failedAt(node);
   if (failedAt !== undefined && tick > failedAt)
-    return `${name} answered at ${tick}, having failed at ${failedAt}`;
+    return `${author} answered at ${tick}, having failed at ${failedAt}`;
   if (tick < request.tick || tick > request.tick + RESULT_TICKS)
-    return `${name} answered at ${tick} what was asked at ${request.tick}`;
-  const value = findExpectedValue(result, request.value);
-  if (result.value !== value)
-    return `${name} said ${formatValue(result.value)} instead of ${formatValue(value)}`;
+    return `${author} answered at ${tick} what was asked at ${request.tick}`;
+  const expectedValue = findExpectedValue(result, request.value);
+  if (result.value !== expectedValue)
+    return `${author} said ${formatValue(result.value)} instead of ${formatValue(expectedValue)}`;
   return undefined;
 }
 
-/** The lines of deletes and of failed reads have no value. */
+/** Returns the value that a result line must show. Deletes and failed reads show none. */
 function findExpectedValue({ verb, success }: AnswerRecord, value: string | null): string | null {
   return verb === 'delete' || (verb === 'read' && !success) ? null : value;
 }

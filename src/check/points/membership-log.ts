@@ -1,28 +1,30 @@
 import type { MemberRecord } from '../../trace/classic/log-record.ts';
 import type { Group } from './group.ts';
 
-/** Flag of a pair of nodes: the observer logged a join of the member. */
+// Each (observer, member) pair has one byte of state, made of these bits.
+
+/** The observer logged that the member joined. */
 const JOINED = 1;
-/** Flag: the last record is a removal. */
+/** The observer's latest record about the member is a removal. */
 const REMOVED = 2;
-/** Two bits count the removals after the member's failure, up to two: their mask, and the value of one removal. */
+/** A two-bit count of the removals after the member failed. It saturates at 2. */
 const REMOVALS_MASK = 0b1100;
 const ONE_REMOVAL = 0b0100;
-/** Flag: one of these removals was after the deadline. */
+/** A removal after the failure missed the deadline. */
 const LATE = 16;
 
-/** The records of one node about another. */
+/** What one node, the observer, logged about another node. */
 export interface MemberView {
   readonly hasJoined: boolean;
-  /** Whether the last record is a removal. */
+  /** True if the latest record is a removal. */
   readonly isRemoved: boolean;
-  /** Number of removals after the failure: 0, 1, or 2 for more. */
+  /** The number of removals after the member failed, capped at 2. */
   readonly removals: number;
-  /** Whether one of these was after the deadline. */
+  /** True if any of those removals missed the deadline. */
   readonly isLate: boolean;
 }
 
-/** A removal without a failure. */
+/** A removal that should not have been logged, typically of a node that had not failed. */
 export interface FalseRemoval {
   readonly observer: number;
   readonly member: number;
@@ -30,25 +32,28 @@ export interface FalseRemoval {
 }
 
 /**
- * Joins and removals of a whole run: one byte for each pair of an active observer and a member, so that a
- * group of 10 000 can be graded. Records must be ordered by time, with `APP` records first.
+ * Summarizes the joins and removals in a `dbg.log` for the strict `Grader`. Stores one byte per (observer,
+ * member) pair, so that a cluster of 10,000 nodes fits in memory. Add records in time order, after the
+ * `Group` knows all nodes.
  */
 export class MembershipLog {
   readonly #group: Group;
   readonly #deadlineTicks: (nodes: number) => number;
+  /** By observer: one byte per member. */
   readonly #rows = new Map<number, Uint8Array>();
+  /** By member: its index within a row. */
   readonly #columns = new Map<number, number>();
-  /** The first removal without a failure, and the number of all. */
-  #falseRemoval: FalseRemoval | undefined;
-  #falseRemovals = 0;
+  #firstFalseRemoval: FalseRemoval | undefined;
+  #falseRemovalCount = 0;
 
+  /** @param deadlineTicks returns the time allowed for a removal, given the cluster size */
   constructor(group: Group, deadlineTicks: (nodes: number) => number) {
     this.#group = group;
     this.#deadlineTicks = deadlineTicks;
   }
 
   get falseRemovals(): { readonly count: number; readonly first: FalseRemoval | undefined } {
-    return { count: this.#falseRemovals, first: this.#falseRemoval };
+    return { count: this.#falseRemovalCount, first: this.#firstFalseRemoval };
   }
 
   add(record: MemberRecord): void {
@@ -61,10 +66,10 @@ export class MembershipLog {
       observerFailedAt === undefined &&
       this.#group.nodes.has(observer);
     if (record.kind === 'removed' && !isExpected) {
-      this.#falseRemoval ??= { observer, member, tick };
-      this.#falseRemovals += 1;
+      this.#firstFalseRemoval ??= { observer, member, tick };
+      this.#falseRemovalCount += 1;
     }
-    const row = this.#row(observer);
+    const row = this.#findOrAddRow(observer);
     const column = this.#columns.get(member);
     if (row === undefined || column === undefined || observerFailedAt !== undefined) return;
     const previousBits = row[column] as number;
@@ -92,8 +97,8 @@ export class MembershipLog {
     };
   }
 
-  /** @returns undefined for an observer that is not in the group */
-  #row(observer: number): Uint8Array | undefined {
+  /** Returns the observer's row, or undefined if the observer is not in the cluster. */
+  #findOrAddRow(observer: number): Uint8Array | undefined {
     const knownRow = this.#rows.get(observer);
     if (knownRow !== undefined) return knownRow;
     if (!this.#group.nodes.has(observer)) return undefined;

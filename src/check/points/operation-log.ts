@@ -1,7 +1,7 @@
 import type { AnswerRecord, LogRecord, OperationRecord } from '../../trace/classic/log-record.ts';
 import { RESULT_TICKS } from './deadlines.ts';
 
-/** A client's operation with all log records of its result. */
+/** A client operation with the results that nodes logged for it. */
 export interface LoggedOperation {
   readonly request: OperationRecord;
   readonly serverResults: readonly AnswerRecord[];
@@ -9,9 +9,10 @@ export interface LoggedOperation {
 }
 
 /**
- * The operations of a log with their results. A result belongs to an earlier operation with the same verb and key. Of
- * several, the transID decides, since all results of one operation have the same. Programs count transIDs from 0 or
- * from 1, for all nodes or for each, or choose them randomly.
+ * Matches the result lines of a `dbg.log` to their operations, for the strict `Grader`. A result belongs to
+ * an earlier operation with the same verb and key. If there are several, the transaction ID (`transID`)
+ * decides. Programs assign these IDs in different ways, so an operation simply adopts the ID of its first
+ * result.
  */
 export class OperationLog {
   readonly #operations: OperationResults[] = [];
@@ -22,7 +23,7 @@ export class OperationLog {
     if (record.kind === 'operation') {
       const operation = new OperationResults(record);
       this.#operations.push(operation);
-      this.#findOrAddSimilar(record).unshift(operation);
+      this.#findOrAddOperationList(record).unshift(operation);
       return;
     }
     if (record.kind !== 'server' && record.kind !== 'coordinator') return;
@@ -31,34 +32,32 @@ export class OperationLog {
     else operation.add(record);
   }
 
-  /** The operations of one verb at one tick, in order. */
+  /** Returns the operations with this verb that were issued at `tick`, in log order. */
   at(tick: number, verb: OperationRecord['verb']): readonly LoggedOperation[] {
     return this.#operations.filter(({ request }) => request.tick === tick && request.verb === verb);
   }
 
-  /** Results without an operation, from tick `from` to before tick `before`. */
+  /** Returns the results in the ticks [from, before) that match no operation. */
   findUnmatched(from: number, before: number): readonly AnswerRecord[] {
     return this.#unmatched.filter(({ tick }) => tick >= from && tick < before);
   }
 
-  /** The operations of one verb and key, the latest first. */
-  #findOrAddSimilar({ verb, key }: OperationRecord | AnswerRecord): OperationResults[] {
-    const name = `${verb} ${key}`;
-    const similar = this.#byVerbAndKey.get(name);
-    if (similar !== undefined) return similar;
-    const created: OperationResults[] = [];
-    this.#byVerbAndKey.set(name, created);
-    return created;
+  /** Returns the mutable list of operations with this verb and key, newest first. */
+  #findOrAddOperationList({ verb, key }: OperationRecord | AnswerRecord): OperationResults[] {
+    const verbAndKey = `${verb} ${key}`;
+    const operations = this.#byVerbAndKey.get(verbAndKey) ?? [];
+    this.#byVerbAndKey.set(verbAndKey, operations);
+    return operations;
   }
 
   /**
-   * The operation to which a result belongs. Nodes that count transIDs separately use the same ones: then it is the latest
-   * operation that still lacks this result.
+   * Returns the operation that a result belongs to. IDs can collide if each node counts its own, so this
+   * prefers the newest operation that is still waiting for such a result.
    */
   #findOperation(result: AnswerRecord): OperationResults | undefined {
-    const similar = this.#findOrAddSimilar(result);
-    const withTransId = similar.filter(({ transId }) => transId === result.transId);
-    const candidates = [...withTransId, ...similar.filter(({ transId }) => transId === undefined)];
+    const sameKeyOperations = this.#findOrAddOperationList(result);
+    const withTransId = sameKeyOperations.filter(({ transId }) => transId === result.transId);
+    const candidates = [...withTransId, ...sameKeyOperations.filter(({ transId }) => transId === undefined)];
     return candidates.find((operation) => operation.expects(result)) ?? candidates[0];
   }
 }
@@ -67,7 +66,7 @@ class OperationResults implements LoggedOperation {
   readonly request: OperationRecord;
   readonly serverResults: AnswerRecord[] = [];
   readonly coordinatorResults: AnswerRecord[] = [];
-  /** The transID of the first result; undefined until then. */
+  /** The ID of the first result. Undefined until there is one. */
   transId: number | undefined;
 
   constructor(request: OperationRecord) {
@@ -79,7 +78,7 @@ class OperationResults implements LoggedOperation {
     (result.kind === 'server' ? this.serverResults : this.coordinatorResults).push(result);
   }
 
-  /** Whether this result of the node is still missing, and in time. */
+  /** Returns true if the result is within the deadline and this node has not logged such a result yet. */
   expects({ kind, node, tick }: AnswerRecord): boolean {
     if (tick > this.request.tick + RESULT_TICKS) return false;
     if (kind === 'coordinator') return node === this.request.node && this.coordinatorResults.length === 0;

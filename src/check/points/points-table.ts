@@ -1,57 +1,61 @@
-/** The result of grading a classic testcase: a row for each requirement, with the points that it earned. */
+/** The result of grading a classic (`*.conf`) testcase: one row per requirement, with the points earned. */
 
-/** One requirement with its points. A requirement earns all or none, unless it is graded for each node. */
+/** One requirement and its points. Most requirements are all or nothing. */
 export interface PointsRow {
   readonly claim: string;
   readonly points: number;
   readonly earned: number;
-  /** False if the group is too small for the requirement. Its points then count neither as earned nor as missed. */
+  /**
+   * False if the cluster is too small to test the requirement. Its points then count as neither earned nor
+   * missed.
+   */
   readonly gradable: boolean;
-  /** Summary of the records that show it, such as `90 joins`. */
+  /** What the log showed, such as `90 joins`, or why points were not earned. */
   readonly seen: string;
 }
 
 export interface PointsTable {
   readonly rows: readonly PointsRow[];
-  /** Points of all rows. */
+  /** The points of all rows. */
   readonly total: number;
   readonly earned: number;
-  /** Points of the gradable rows: the maximum that could be earned. */
+  /** The points of the gradable rows, which is the most that could be earned. */
   readonly gradable: number;
 }
 
 /**
- * The result of one requirement: `violation` is the violation, and `share` the part that was right nevertheless.
+ * The result of checking one requirement: a summary if it was met, or a violation with optional partial
+ * credit.
  */
 export type Finding =
   | { readonly seen: string }
   | { readonly violation: string; readonly share?: CorrectShare };
 
-/** `right` of `of` nodes met the requirement. */
+/** Partial credit: `correct` out of `total` nodes met the requirement. */
 export interface CorrectShare {
-  readonly right: number;
-  readonly of: number;
+  readonly correct: number;
+  readonly total: number;
 }
 
-/** The row of a requirement that was checked: all points, or the share that was right. */
+/** Creates the row for a requirement that was checked. Partial credit is rounded down. */
 export function createGradedRow(claim: string, points: number, finding: Finding): PointsRow {
   if ('seen' in finding) return { claim, points, earned: points, gradable: true, seen: finding.seen };
-  const { violation, share = { right: 0, of: 1 } } = finding;
+  const { violation, share = { correct: 0, total: 1 } } = finding;
   return {
     claim,
     points,
-    earned: Math.floor((points * share.right) / share.of),
+    earned: Math.floor((points * share.correct) / share.total),
     gradable: true,
     seen: violation,
   };
 }
 
-/** The row of a requirement for which the group is too small. @param seen the reason */
-export function createUngradableRow(claim: string, points: number, seen: string): PointsRow {
-  return { claim, points, earned: 0, gradable: false, seen };
+/** Creates the row for a requirement that the cluster is too small to test. */
+export function createUngradableRow(claim: string, points: number, reason: string): PointsRow {
+  return { claim, points, earned: 0, gradable: false, seen: reason };
 }
 
-/** Whether points could be earned but were not. */
+/** Returns true if the row lost points that could have been earned. */
 export function isMissed({ gradable, earned, points }: PointsRow): boolean {
   return gradable && earned < points;
 }

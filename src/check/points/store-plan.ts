@@ -1,25 +1,29 @@
-/** What the store's testcases demand, and for how many points. Both graders, strict and of the course, follow it. */
+/**
+ * The grading rubric for the classic key-value testcases. Shared by the strict `Grader` and the
+ * `CourseGrader`.
+ */
 import type { ExpectedResults } from './judge-operation.ts';
 import type { Finding, PointsRow } from './points-table.ts';
 import { createGradedRow, createUngradableRow } from './points-table.ts';
 
-/** A requirement for client operations, and the smallest group to which it applies. */
+/** One graded requirement. */
 export interface StoreClaim {
+  /** The requirement as it is shown in the points table. */
   readonly claim: string;
   readonly points: number;
-  /** Whether a group of this size can show the requirement. */
+  /** Returns true if a cluster of this size is large enough to test the requirement. */
   readonly gradable: (nodes: number) => boolean;
-  /** The group that it needs, in words, such as `3 nodes`. */
+  /** The required cluster size as text, such as `3 nodes`. */
   readonly needs: string;
 }
 
-/** One graded part of READ and UPDATE. */
+/** One graded step of the READ or UPDATE testcase: a single operation and its expected results. */
 export interface GradedPart extends StoreClaim {
-  /** The tick, in a small group. */
+  /** The tick of the operation, before adding `getStartDelay`. */
   readonly at: number;
-  /** The tick of the next part: results without an operation count against the part before it. */
+  /** The tick at which the next part starts. Stray results before then count against this part. */
   readonly until: number;
-  /** Whether the operation is on a key that was created before, or on `INVALID_KEY`. */
+  /** Whether the operation targets a key that was created earlier, or `INVALID_KEY`. */
   readonly key: 'created' | 'invalid';
   readonly expect: (nodes: number) => ExpectedResults;
 }
@@ -37,45 +41,47 @@ function requireNodes(nodes: number): Pick<GradedPart, 'gradable' | 'needs'> {
   return { gradable: (size) => size >= nodes, needs: `${nodes} nodes` };
 }
 
-/** An operation with all nodes up: each replica has a result. */
+/** Expectations for an operation while all nodes are up: every replica logs a result. */
 export const WHOLE_GROUP = {
   ...requireNodes(2),
   success: (nodes: number): ExpectedResults => expectAll([Math.min(REPLICAS, nodes)], 'success'),
   fail: (nodes: number): ExpectedResults => expectAll([Math.min(REPLICAS, nodes)], 'fail'),
 } as const;
 
-/** The ticks at which nodes fail in a small group, how many fail, and the smallest group in which they do. */
+const LAST_FAILURE_TICK = 285;
+const LAST_FAILURE_MIN_NODES = 7;
+
+/** The failure schedule of READ and UPDATE. A step is skipped in clusters smaller than `minNodes`. */
 const FAILURES = [
-  { at: 175, nodes: 1, needs: 3 },
-  { at: 225, nodes: 2, needs: 4 },
-  { at: 285, nodes: 1, needs: 7 },
+  { at: 175, count: 1, minNodes: 3 },
+  { at: 225, count: 2, minNodes: 4 },
+  { at: LAST_FAILURE_TICK, count: 1, minNodes: LAST_FAILURE_MIN_NODES },
 ] as const;
 
-/**
- * The ticks at which nodes fail, up to and including `at`, in a group of `nodes`; one tick for each failed
- * node.
- */
+/** Returns the scheduled failure tick of each node that has failed by `tick`, in a cluster of `nodes`. */
 export function failTicks(nodes: number, tick: number): readonly number[] {
-  return FAILURES.filter((failure) => failure.at <= tick && nodes >= failure.needs).flatMap((failure) =>
-    Array.from({ length: failure.nodes }, () => failure.at),
+  return FAILURES.filter((failure) => failure.at <= tick && nodes >= failure.minNodes).flatMap((failure) =>
+    Array.from({ length: failure.count }, () => failure.at),
   );
 }
 
-/** Number of running nodes when `invalidKey` is read. */
+/** Returns the number of nodes that are still up after all failures. */
 function countLiveAtEnd(nodes: number): number {
-  return nodes - failTicks(nodes, 285).length;
+  return nodes - failTicks(nodes, LAST_FAILURE_TICK).length;
 }
 
 /**
- * The node that fails at 285 may be a replica of invalidKey, which then has two running ones. The log does not
- * tell, so both counts are accepted from 7 nodes on.
+ * Returns the expected results for the operation on `INVALID_KEY`. The last node to fail may be one of its
+ * replicas. The log does not say, so either two or three replicas may answer.
  */
 function expectInvalid(nodes: number): ExpectedResults {
-  return expectAll(nodes >= 7 ? [2, REPLICAS] : [Math.min(REPLICAS, countLiveAtEnd(nodes))], 'fail');
+  const replicaCounts =
+    nodes >= LAST_FAILURE_MIN_NODES ? [2, REPLICAS] : [Math.min(REPLICAS, countLiveAtEnd(nodes))];
+  return expectAll(replicaCounts, 'fail');
 }
 
 /**
- * The six graded parts of READ and UPDATE; 40 points. The table in docs/grading.md shows which nodes are up.
+ * Returns the six graded parts of READ or UPDATE, worth 40 points in total. See the table in docs/grading.md.
  */
 export function listGradedParts(verb: 'read' | 'update'): readonly GradedPart[] {
   const operationName = verb === 'read' ? 'a read' : 'an update';
@@ -163,7 +169,7 @@ export const INVALID_DELETE_CLAIM: StoreClaim = {
   points: 4,
 };
 
-/** The row of a requirement, if the group is large enough for it. */
+/** Returns the row for a requirement. Calls `judge` only if the cluster is large enough. */
 export function gradeClaim(
   { claim, points, gradable, needs }: StoreClaim,
   nodes: number,

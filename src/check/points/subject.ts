@@ -1,4 +1,7 @@
-/** The subjects for which classic testcases are graded. */
+/**
+ * Identifies one of the seven classic testcases: the course assignment's `*.conf` runs, which are graded in
+ * points.
+ */
 export type ClassicSubject =
   | 'create'
   | 'read'
@@ -8,7 +11,7 @@ export type ClassicSubject =
   | 'multi-failure'
   | 'lossy-single-failure';
 
-/** The subjects by the names of their classic testcases, as users write them. */
+/** Maps each classic testcase's file name, without the extension, to its subject. */
 export const SUBJECTS: Readonly<Record<string, ClassicSubject>> = {
   create: 'create',
   read: 'read',
@@ -19,7 +22,7 @@ export const SUBJECTS: Readonly<Record<string, ClassicSubject>> = {
   msgdropsinglefailure: 'lossy-single-failure',
 };
 
-/** @returns undefined if no classic testcase has this name */
+/** Returns the subject with this testcase name, or undefined if there is none. */
 export function findSubject(name: string): ClassicSubject | undefined {
   return Object.hasOwn(SUBJECTS, name) ? SUBJECTS[name] : undefined;
 }

@@ -7,26 +7,27 @@ import type { CreateSpecification, Specification } from './specification.ts';
 import { IMPOSSIBLE } from './specification.ts';
 
 /**
- * A register whose reads may return any of the k latest values. With k = 1 it is linearizable. It supports only reads and
- * writes. The state is the number of a tuple of values, latest first.
+ * Returns the sequential specification of a k-atomic register, whose reads may return any of the last k
+ * values written. With k = 1 this is an ordinary register. Supports only reads and writes. Each state stands
+ * for a tuple of the last k values, newest first.
  * Source: Aiyer, Alvisi, Bazzi, On the availability of non-strict quorum systems, DISC 2005.
  */
 export function createKAtomicRegister(k: number, initial: Json | undefined): CreateSpecification {
   return (history) => createKAtomicFrom(history, k, findInitialValue(history, initial));
 }
 
-/** @param initial number of the initial value in `history.values` */
+/** Like `createKAtomicRegister`, but for a given history, and `initial` is a number in `history.values`. */
 export function createKAtomicFrom(history: History, k: number, initial: number): Specification {
   assert(Number.isInteger(k) && k > 0, 'k counts values');
   const tuples: (readonly number[])[] = [];
-  const numbers = new Map<string, number>();
+  const stateByTuple = new Map<string, number>();
   const findOrAddState = (tuple: readonly number[]): number => {
-    const name = tuple.join(' ');
-    const knownNumber = numbers.get(name);
-    if (knownNumber !== undefined) return knownNumber;
-    const number = tuples.push(tuple) - 1;
-    numbers.set(name, number);
-    return number;
+    const tupleKey = tuple.join(' ');
+    const knownState = stateByTuple.get(tupleKey);
+    if (knownState !== undefined) return knownState;
+    const state = tuples.push(tuple) - 1;
+    stateByTuple.set(tupleKey, state);
+    return state;
   };
   return {
     initial: findOrAddState([initial]),

@@ -6,14 +6,19 @@ import type { CreateSpecification, Specification } from './specification.ts';
 import { IMPOSSIBLE } from './specification.ts';
 
 /**
- * A register with `read`, `write` and `cas`; its state is the number of its value. `get` and `put` are also
- * possible: a key of a store without deletions, appends and creations is a register without an initial value.
+ * Returns the sequential specification of a register with `read`, `write` and `cas`, for the linearizability
+ * search. The state is the `ValueTable` number of the current value. `get` and `put` work as `read` and
+ * `write`, so this also covers a store key that uses nothing else.
+ * @param initial the initial value; undefined if the key starts out missing
  */
 export function createRegister(initial: Json | undefined): CreateSpecification {
   return (history) => createRegisterFrom(history, findInitialValue(history, initial));
 }
 
-/** The number of the initial value; an unused number if no operation has that value. */
+/**
+ * Returns the `ValueTable` number of `initial`, or an unused number if that value never occurs in the
+ * history.
+ */
 export function findInitialValue(history: History, initial: Json | undefined): number {
   if (initial === undefined) return ABSENT;
   const knownNumber = history.values.find(initial);

@@ -1,31 +1,34 @@
 import type { History } from '../history/history.ts';
 
-/** The result of `step` if the operation cannot happen in that state with that result. */
+/** Returned by `step` if the operation, with its recorded result, is illegal in the given state. */
 export const IMPOSSIBLE = -1;
 
 /**
- * The sequential specification of an object: a pure step function over numbered states.
- * `step(state, id)` is the state after operation `id` of the history, or `IMPOSSIBLE`. A successful operation
- * must have happened with that result. One with an unknown result may happen at any time after its call, or
- * never. A failed one never happened, so `step` is never called for it, and its reason to fail is not checked.
+ * How an object behaves when operations run one at a time: a state machine whose states are non-negative
+ * integers. The linearizability search looks for an order of a history's operations that this machine
+ * accepts.
  */
 export interface Specification {
-  /** The state before the first operation. All states are numbers from 0 on. */
+  /** The state before the first operation. */
   readonly initial: number;
+  /**
+   * Returns the state after applying operation `id` of the history, or `IMPOSSIBLE`. Must be pure. Never
+   * called for failed operations, since they had no effect.
+   */
   step(state: number, id: number): number;
   /**
-   * Whether the state after a `write` or `put` does not depend on the state before. Then a write with an unknown
-   * result matters only if the next operation depends on it, and the search tries it only there.
+   * True if a `write` or `put` fully overwrites the state. The search then tries a write with an unknown
+   * outcome only right before an operation that depends on it.
    */
   readonly writesReplaceState: boolean;
   /**
-   * Whether the state is the number of the last stored value, or `ABSENT`, so that an operation that observes a
-   * value must come after one that stores it. Appends are an exception: they may produce a value that none stored.
+   * True if the state is the number of the last value written, or `ABSENT`. The search can then assume that
+   * every observed value needs an earlier write of it, except on keys with appends.
    */
   readonly stateIsValue: boolean;
   /**
-   * A state in which every `read` and `get` is impossible until a `write`, `put`, `update` or `delete`. The
-   * search avoids it if a completed one must come first.
+   * A state in which no read can succeed until a `write`, `put`, `update` or `delete` replaces it. The search
+   * prunes this state if a successful read has to come first.
    */
   readonly unreadableState?: number;
 }

@@ -7,15 +7,17 @@ import { IMPOSSIBLE } from './specification.ts';
 import { TextStates } from './text-states.ts';
 
 /**
- * The specification of one key of a store. Its state is the number of its value; `ABSENT` is the initial state.
+ * Creates the sequential specification of one key of a key-value store, for the linearizability search. The
+ * state is the `ValueTable` number of the key's value, and starts as `ABSENT`.
  *
- * | operation that succeeded | state before | state after |
+ * | successful operation | required state | next state |
  * | --- | --- | --- |
  * | get | the returned value, or absent | unchanged |
  * | put | any | the value |
- * | append | a text, or absent | the text with the value at its end |
+ * | append | a string, or absent | the string with the value appended |
  * | create | absent | the value |
  * | update | any value | the value |
+ * | cas | the expected value | the new value |
  * | delete | any value | absent |
  */
 export function createStoreKey(history: History): Specification {

@@ -5,42 +5,47 @@ import { verbCode } from '../history/verb.ts';
 import { IMPOSSIBLE } from './specification.ts';
 
 /**
- * States of texts that appends extend. A text that is not a prefix of any observed text of its key can never be read,
- * whatever is appended. All such texts share the one state `unreadableState`, so that the search need not try
- * orders of appends which no read distinguishes.
+ * Numbers the strings that appends produce, as states for `createStoreKey`. A string that is not a prefix of
+ * any string read from its key can never be read, whatever is appended later. All such strings collapse into
+ * `unreadableState`, which saves the search from trying append orders that no read can tell apart.
  */
 export class TextStates {
   readonly #history: History;
-  /** Number of values in the history. Smaller states are values of the history; from this number on, texts of `#texts`. */
+  /** States below this are `ValueTable` numbers. State `#valueCount + i` is `#texts[i]`. */
   readonly #valueCount: number;
-  readonly #numbers = new Map<string, number>();
+  readonly #stateByText = new Map<string, number>();
   readonly #texts: string[] = [];
-  readonly #steps = new Map<number, Map<number, number>>();
-  readonly #observed = new Map<number, readonly string[]>();
+  /** Cache for `append`: by key, then by the packed pair of state and suffix. */
+  readonly #transitions = new Map<number, Map<number, number>>();
+  /** Cache of the strings read from each key, sorted. */
+  readonly #observedTextsByKey = new Map<number, readonly string[]>();
   readonly unreadableState: number;
 
   constructor(history: History) {
     this.#history = history;
     this.#valueCount = history.values.size;
     this.unreadableState = this.#valueCount;
-    // Takes the place of the unreadable state, which has no text.
+    // Placeholder for `unreadableState`, which has no string.
     this.#texts.push('');
   }
 
-  /** The state of `key` after the text numbered `suffix` is appended. Results are cached. */
+  /**
+   * Returns the state of `key` after appending the value numbered `suffix`, or `IMPOSSIBLE` if either is not
+   * a string.
+   */
   append(key: number, state: number, suffix: number): number {
     if (state === this.unreadableState) return state;
-    let steps = this.#steps.get(key);
-    if (steps === undefined) {
-      steps = new Map();
-      this.#steps.set(key, steps);
+    let transitions = this.#transitions.get(key);
+    if (transitions === undefined) {
+      transitions = new Map();
+      this.#transitions.set(key, transitions);
     }
-    const pair = state * this.#valueCount + suffix;
-    const knownNext = steps.get(pair);
-    if (knownNext !== undefined) return knownNext;
-    const next = this.#computeAppend(key, state, suffix);
-    steps.set(pair, next);
-    return next;
+    const cacheKey = state * this.#valueCount + suffix;
+    const cachedState = transitions.get(cacheKey);
+    if (cachedState !== undefined) return cachedState;
+    const nextState = this.#computeAppend(key, state, suffix);
+    transitions.set(cacheKey, nextState);
+    return nextState;
   }
 
   #computeAppend(key: number, state: number, suffix: number): number {
@@ -61,16 +66,16 @@ export class TextStates {
   #findOrAddState(text: string): number {
     const historyValue = this.#history.values.find(text);
     if (historyValue !== ABSENT) return historyValue;
-    const knownNumber = this.#numbers.get(text);
-    if (knownNumber !== undefined) return knownNumber;
-    const number = this.#valueCount + this.#texts.push(text) - 1;
-    this.#numbers.set(text, number);
-    return number;
+    const knownState = this.#stateByText.get(text);
+    if (knownState !== undefined) return knownState;
+    const state = this.#valueCount + this.#texts.push(text) - 1;
+    this.#stateByText.set(text, state);
+    return state;
   }
 
   /**
-   * Whether the text is a prefix of an observed text of the key. In sorted order, all texts with this prefix follow
-   * it directly, so it is sufficient to compare the first one that is not smaller.
+   * Returns true if `text` is a prefix of some string read from the key. Binary search: if any string has
+   * this prefix, then the first string >= `text` does.
    */
   #isObservedPrefix(key: number, text: string): boolean {
     const observed = this.#listObservedTexts(key);
@@ -85,7 +90,7 @@ export class TextStates {
   }
 
   #listObservedTexts(key: number): readonly string[] {
-    const knownTexts = this.#observed.get(key);
+    const knownTexts = this.#observedTextsByKey.get(key);
     if (knownTexts !== undefined) return knownTexts;
     const { size, verb, observed, values } = this.#history;
     const texts = new Set<string>();
@@ -95,7 +100,7 @@ export class TextStates {
       if (typeof text === 'string') texts.add(text);
     }
     const sorted = [...texts].sort(compareText);
-    this.#observed.set(key, sorted);
+    this.#observedTextsByKey.set(key, sorted);
     return sorted;
   }
 }

@@ -18,14 +18,15 @@ import {
 } from './writes.ts';
 
 /**
- * No acknowledged write is lost. Three rules apply to the newest version of each key among the running replicas at the
- * end. It is that of the newest acknowledged write, or a higher one. If it is the same version, it has the same value. And
- * it does not belong to a write that was acknowledged before another acknowledged write of the key was requested: a write
- * may be overwritten by a later or concurrent one, or by one with an unknown result, but never by an earlier one.
+ * Checks that no acknowledged write is lost. For each key, the newest record among the live replicas at the
+ * end of the run must satisfy three rules:
  *
- * Requires that the notes of coordinators contain the chosen versions, and a survey of running nodes at the
- * end. A copy at a node that knows that it is not a replica of the key does not count, since no read would find
- * it.
+ * - Its version is at least that of the newest acknowledged write.
+ * - If the versions are equal, so are the values.
+ * - It does not come from a write that was acknowledged before another acknowledged write was even requested.
+ *
+ * Needs the versions in the coordinators' notes, and the final survey of each live node's records. Records on
+ * nodes that are not replicas of the key do not count, since no read would find them.
  */
 export function checkAcknowledgedWrites(trace: TraceIndex): Judgement {
   const { writes, withoutVersion } = findAcknowledgedWrites(trace);
@@ -43,12 +44,12 @@ function judge(
   const copies = findCopiesByKey(trace);
   const tombstones = new Tombstones(trace);
   const requestsByVersion = new RequestsByVersion(trace);
-  const lastRequested = lastRequestedByKey(writes);
+  const lastRequestedWrites = lastRequestedByKey(writes);
   for (const [key, write] of newestWriteByKey(writes)) {
     const finalCopy = findNewestCopy((copies.get(key) ?? []).filter(({ isReplica }) => isReplica));
     const witness =
       findLoss(write, finalCopy, tombstones.newest(key)) ??
-      findOverwrite(lastRequested.get(key), finalCopy, requestsByVersion);
+      findOverwrite(lastRequestedWrites.get(key), finalCopy, requestsByVersion);
     if (witness !== undefined) return broken(witness);
   }
   return withoutVersion === 0
@@ -56,18 +57,21 @@ function judge(
     : undecided(`the trace lacks the versions of ${count(withoutVersion, 'acknowledged write')}`);
 }
 
-/** For each key, the acknowledged write that was requested last. */
+/** Returns, for each key, the acknowledged write that was requested last. */
 function lastRequestedByKey(writes: readonly AcknowledgedWrite[]): ReadonlyMap<Key, AcknowledgedWrite> {
-  const lastRequested = new Map<Key, AcknowledgedWrite>();
+  const lastRequestedWrites = new Map<Key, AcknowledgedWrite>();
   for (const write of writes) {
-    const latestWrite = lastRequested.get(write.key);
+    const latestWrite = lastRequestedWrites.get(write.key);
     if (latestWrite === undefined || write.requested.position > latestWrite.requested.position)
-      lastRequested.set(write.key, write);
+      lastRequestedWrites.set(write.key, write);
   }
-  return lastRequested;
+  return lastRequestedWrites;
 }
 
-/** The witness of an acknowledged write whose value no replica has at the end. */
+/**
+ * Returns a witness if the key's final record is missing, older than `write`, or has its version with another
+ * value.
+ */
 function findLoss(
   write: AcknowledgedWrite,
   finalCopy: Copy | undefined,
@@ -76,7 +80,7 @@ function findLoss(
   const events = [write.requested.event, write.decided.event, write.replied.event];
   const writeText = formatWrite(write);
   if (finalCopy === undefined) {
-    // Replicas purge a tombstone when it is no longer needed.
+    // A missing key is fine after a delete, because replicas eventually purge tombstones.
     if (write.isDeletion) return undefined;
     if (purgedTombstone !== undefined && compareVersions(purgedTombstone, write.version) > 0)
       return undefined;
@@ -99,7 +103,10 @@ function findLoss(
   };
 }
 
-/** The witness of a key whose final version was acknowledged before its last acknowledged write was requested. */
+/**
+ * Returns a witness if the final record comes from a write that was acknowledged before `lastRequested` was
+ * requested.
+ */
 function findOverwrite(
   lastRequested: AcknowledgedWrite | undefined,
   finalCopy: Copy | undefined,

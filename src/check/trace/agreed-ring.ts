@@ -11,50 +11,55 @@ import type { Judgement, TraceWitness } from './witness.ts';
 type AdoptedEpoch = IndexedNote<'epoch-adopted'>;
 
 /**
- * The epochs of the agreed ring form one sequence. An epoch has the same current and future owners at every node. The
- * epochs of each node increase. The owners of an epoch are the current or the future owners of the previous one. At the
- * end, all running owners are in the same epoch, and no change is pending.
- * A node whose disk had corrupt entries may have returned to an earlier epoch. Source: Lamport, Malkhi, Zhou,
- * Reconfiguring a state machine, SIGACT News 2010.
+ * Checks that nodes agree on one sequence of epochs. An epoch is a numbered ring configuration: its owners,
+ * plus the target owners while a change is pending.
+ *
+ * - An epoch number means the same configuration on every node.
+ * - Each node's epoch only increases, unless its disk was corrupted.
+ * - An epoch's owners are the owners or the target of the previous epoch.
+ * - At the end of the run, all live owners are in the same epoch and no change is pending.
+ *
+ * Source: Lamport, Malkhi, Zhou, Reconfiguring a state machine, SIGACT News 2010.
  */
 export function checkAgreedRing(
   trace: TraceIndex,
   { clusterOf = () => '' }: AgreementOptions = {},
 ): Judgement {
-  const rings = new Map<string, AdoptedEpoch[]>();
+  const adoptionsByCluster = new Map<string, AdoptedEpoch[]>();
   for (const epoch of trace.adoptedEpochs) {
     const cluster = clusterOf(epoch.event.node);
-    addToList(rings, cluster, epoch);
+    addToList(adoptionsByCluster, cluster, epoch);
   }
-  let verdict: Verdict<TraceWitness> = rings.size === 0 ? vacuous('no ring was agreed on') : holds;
-  let epochs = 0;
-  for (const adopted of rings.values()) {
-    const firstAdoptions = firstByEpoch(adopted);
-    epochs += firstAdoptions.size;
+  let verdict: Verdict<TraceWitness> =
+    adoptionsByCluster.size === 0 ? vacuous('no ring was agreed on') : holds;
+  let epochCount = 0;
+  for (const adoptions of adoptionsByCluster.values()) {
+    const firstAdoptions = firstByEpoch(adoptions);
+    epochCount += firstAdoptions.size;
     if (verdict.kind !== 'holds') continue;
     const witness =
-      findConflict(adopted, firstAdoptions) ??
-      findRegression(adopted, trace) ??
+      findConflict(adoptions, firstAdoptions) ??
+      findRegression(adoptions, trace) ??
       findUnannouncedOwners(firstAdoptions) ??
-      findUnsettledEnd(adopted, trace);
+      findUnsettledEnd(adoptions, trace);
     if (witness !== undefined) verdict = broken(witness);
   }
-  return { verdict, seen: count(epochs, 'epoch') };
+  return { verdict, seen: count(epochCount, 'epoch') };
 }
 
-/** For each epoch number, the first adoption of that epoch by any node. */
-function firstByEpoch(adopted: readonly AdoptedEpoch[]): ReadonlyMap<number, AdoptedEpoch> {
+/** Returns the first adoption of each epoch number by any node. */
+function firstByEpoch(adoptions: readonly AdoptedEpoch[]): ReadonlyMap<number, AdoptedEpoch> {
   const firstAdoptions = new Map<number, AdoptedEpoch>();
-  for (const epoch of adopted)
+  for (const epoch of adoptions)
     if (!firstAdoptions.has(epoch.note.epoch)) firstAdoptions.set(epoch.note.epoch, epoch);
   return firstAdoptions;
 }
 
 function findConflict(
-  adopted: readonly AdoptedEpoch[],
+  adoptions: readonly AdoptedEpoch[],
   firstAdoptions: ReadonlyMap<number, AdoptedEpoch>,
 ): TraceWitness | undefined {
-  for (const epoch of adopted) {
+  for (const epoch of adoptions) {
     const firstAdoption = firstAdoptions.get(epoch.note.epoch);
     if (firstAdoption !== undefined && formatRing(firstAdoption) !== formatRing(epoch))
       return createWitness('two epochs of one number', firstAdoption, epoch);
@@ -63,11 +68,11 @@ function findConflict(
 }
 
 function findRegression(
-  adopted: readonly AdoptedEpoch[],
+  adoptions: readonly AdoptedEpoch[],
   { corruptDisks }: TraceIndex,
 ): TraceWitness | undefined {
   const latestEpochs = new Map<NodeId, AdoptedEpoch>();
-  for (const epoch of adopted) {
+  for (const epoch of adoptions) {
     const { node } = epoch.event;
     const previousEpoch = latestEpochs.get(node);
     latestEpochs.set(node, epoch);
@@ -82,32 +87,34 @@ function findRegression(
 }
 
 function findUnannouncedOwners(firstAdoptions: ReadonlyMap<number, AdoptedEpoch>): TraceWitness | undefined {
-  for (const [number, epoch] of firstAdoptions) {
-    const previousEpoch = firstAdoptions.get(number - 1);
+  for (const [epochNumber, epoch] of firstAdoptions) {
+    const previousEpoch = firstAdoptions.get(epochNumber - 1);
     if (previousEpoch === undefined) continue;
     const { owners, target = owners } = previousEpoch.note;
-    const allowed = [owners.join(), target.join()];
-    if (!allowed.includes(epoch.note.owners.join()))
+    const allowedOwners = [owners.join(), target.join()];
+    if (!allowedOwners.includes(epoch.note.owners.join()))
       return createWitness('owners that the epoch before did not name', previousEpoch, epoch);
   }
   return undefined;
 }
 
-/** A change that is still pending at the end, or running owners in different epochs. */
+/** Returns a witness if the run ends with a pending change, or with live owners in different epochs. */
 function findUnsettledEnd(
-  adopted: readonly AdoptedEpoch[],
+  adoptions: readonly AdoptedEpoch[],
   { surveys }: TraceIndex,
 ): TraceWitness | undefined {
   const latestEpochs = new Map<number, AdoptedEpoch>();
-  for (const epoch of adopted) latestEpochs.set(epoch.event.node, epoch);
+  for (const epoch of adoptions) latestEpochs.set(epoch.event.node, epoch);
   const finalEpochs = surveys.flatMap(({ node }) => latestEpochs.get(node) ?? []);
-  const [highest] = [...finalEpochs].sort((a, b) => b.note.epoch - a.note.epoch);
-  if (highest === undefined) return undefined;
-  if (highest.note.target !== undefined) return createWitness('a change that is pending at the end', highest);
+  const [highestEpoch] = [...finalEpochs].sort((a, b) => b.note.epoch - a.note.epoch);
+  if (highestEpoch === undefined) return undefined;
+  if (highestEpoch.note.target !== undefined)
+    return createWitness('a change that is pending at the end', highestEpoch);
   const outdatedEpoch = finalEpochs.find(
-    ({ event, note }) => note.epoch !== highest.note.epoch && highest.note.owners.includes(event.node),
+    ({ event, note }) =>
+      note.epoch !== highestEpoch.note.epoch && highestEpoch.note.owners.includes(event.node),
   );
-  return outdatedEpoch && createWitness('live owners in different epochs', outdatedEpoch, highest);
+  return outdatedEpoch && createWitness('live owners in different epochs', outdatedEpoch, highestEpoch);
 }
 
 function formatRing({ note: { owners, target } }: AdoptedEpoch): string {

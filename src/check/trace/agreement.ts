@@ -5,9 +5,10 @@ import type { IndexedNote, TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 
 /**
- * All decisions about the same matter are equal, at every node and in every incarnation: for example one leader
- * for each term, or one entry at each position of a log. This is the safety of consensus (agreement, in
- * Lamport, "The part-time parliament", 1998).
+ * Checks consensus safety for custom protocols: all nodes, across restarts, decide the same outcome for the
+ * same matter. A matter is whatever the protocol decides on, such as the leader of a term or the entry at a
+ * log index.
+ * Source: Lamport, "The part-time parliament", 1998.
  */
 export function checkAgreement({ decisions }: TraceIndex): Judgement {
   const firstDecisions = new Map<string, IndexedNote<'decided'>>();

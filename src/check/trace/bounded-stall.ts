@@ -8,23 +8,24 @@ import type { RequestEvents, TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 
 export interface StallOptions {
-  /** Time limit of an operation. Unit: ticks. */
+  /** The time limit for one operation, in ticks. */
   readonly maxTicks: number;
 }
 
-/** States in which a coordinator itself cannot reply. */
+/** Faults that keep the coordinator itself from replying. */
 const UNAVAILABLE_STATES: readonly FaultInterval['kind'][] = ['down', 'paused', 'slow'];
 
 /**
- * Every operation at a coordinator that stays up is completed in bounded time, and its result is never unknown or
- * `unavailable`, whichever other nodes fail. Reports the slowest operation. Two kinds of operations do not count: those
- * that are pending at the end within their time limit, and those at a new node that does not know the ring yet.
+ * Checks that failures of other nodes never stall a healthy coordinator (the node that received the request).
+ * Each of its operations must get a definite answer within `maxTicks`, not `unknown` or `unavailable`. Skips
+ * operations still within their limit when the run ends, and those sent to a new node that does not know the
+ * ring yet.
  */
 export function checkBoundedStall(trace: TraceIndex, { maxTicks }: StallOptions): Judgement {
   const timeline = new FaultTimeline(trace);
   const newcomers = new RingNewcomers(trace);
-  let judged = 0;
-  let slowest = 0;
+  let checkedCount = 0;
+  let slowestTicks = 0;
   let verdict: Verdict<TraceWitness> = holds;
   for (const request of trace.requests.values()) {
     const requested = request.requested[0]?.event;
@@ -36,22 +37,25 @@ export function checkBoundedStall(trace: TraceIndex, { maxTicks }: StallOptions)
     if (isPending || newcomers.has(coordinator, requestTick)) continue;
     const fault = timeline.findFault(coordinator, requestTick, replyTick ?? deadline, UNAVAILABLE_STATES);
     if (fault !== undefined) continue;
-    judged += 1;
-    if (replyTick !== undefined) slowest = Math.max(slowest, replyTick - requestTick);
+    checkedCount += 1;
+    if (replyTick !== undefined) slowestTicks = Math.max(slowestTicks, replyTick - requestTick);
     if (verdict.kind === 'holds') verdict = judge(request, maxTicks);
   }
-  if (judged === 0)
+  if (checkedCount === 0)
     return {
       verdict: undecided('no coordinator that stayed up got a request'),
       seen: '0 operations at survivors',
     };
   return {
     verdict,
-    seen: `${count(judged, 'operation')} at survivors, the slowest took ${count(slowest, 'tick')}`,
+    seen: `${count(checkedCount, 'operation')} at survivors, the slowest took ${count(slowestTicks, 'tick')}`,
   };
 }
 
-/** Nodes that do not know the agreed ring yet. */
+/**
+ * Tells whether a node had yet to adopt its first ring configuration at a given tick. Always false if no node
+ * ever does.
+ */
 class RingNewcomers {
   readonly #firstEpochTicks = new Map<NodeId, number>();
 

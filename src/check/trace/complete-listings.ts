@@ -14,16 +14,16 @@ type ListReplyEvent = Extract<RareEvent, { readonly kind: 'keys-replied' }>;
 
 export interface ListingOptions {
   /**
-   * Number of ticks after the end of all faults from which pages must be complete; without faults, from the
-   * first tick on.
+   * Pages must be complete starting this many ticks after all faults heal. In a run that never heals, they
+   * always must.
    */
   readonly settleTicks: number;
 }
 
 /**
- * A page of keys is ordered, stays within its range and limit, and has only keys that were written. After the settling
- * time it is complete: it has each key of its range whose write was acknowledged before the request. Keys do not count
- * if a deletion or a time to live was ever requested for them.
+ * Checks paginated key listings. Every page must be sorted, respect its range and limit, and contain only
+ * keys that a client wrote. After the settling time, a page must also contain every key in its range whose
+ * write was acknowledged before the request. Keys that were ever deleted or given a TTL are exempt from that.
  */
 export function checkCompleteListings(trace: TraceIndex, { settleTicks }: ListingOptions): Judgement {
   const pages = collectPages(trace);
@@ -38,16 +38,16 @@ export function checkCompleteListings(trace: TraceIndex, { settleTicks }: Listin
       verdict: vacuous(`no page was requested from tick ${settledAt} on, when pages must be complete`),
       seen,
     };
-  const { verdict, keys } = judgeComplete(settledPages, findLastingWrites(trace));
-  return { verdict, seen: `${seen}, ${settledPages.length} of them checked for ${count(keys, 'key')}` };
+  const { verdict, keyCount } = checkCompleteness(settledPages, findPermanentWrites(trace));
+  return { verdict, seen: `${seen}, ${settledPages.length} of them checked for ${count(keyCount, 'key')}` };
 }
 
-/** A successful reply to a request to list keys. */
+/** A successful reply to a listing request. */
 interface Page {
   readonly requested: IndexedEvent<ListRequestEvent>;
   readonly reply: IndexedEvent<ListReplyEvent>;
   readonly keys: readonly Key[];
-  /** The last key of its range; undefined: the page has all remaining keys. */
+  /** The inclusive end of the page's range. Undefined for the last page. */
   readonly next: Key | undefined;
 }
 
@@ -70,16 +70,16 @@ function findMalformedPage(pages: readonly Page[], trace: TraceIndex): TraceWitn
   for (const { operation } of requestedEvents(trace))
     if (operation.kind !== 'read') writtenKeys.add(operation.key);
   for (const page of pages) {
-    const malformed = checkForm(page);
+    const malformed = checkPageStructure(page);
     if (malformed !== undefined) return malformed;
-    const unwritten = page.keys.find((key) => !writtenKeys.has(key));
-    if (unwritten !== undefined) return createWitness(page, 'a key that nobody wrote', unwritten);
+    const unwrittenKey = page.keys.find((key) => !writtenKeys.has(key));
+    if (unwrittenKey !== undefined) return createWitness(page, 'a key that nobody wrote', unwrittenKey);
   }
   return undefined;
 }
 
-/** Acknowledged writes of keys that are never deleted and never expire. */
-function findLastingWrites(trace: TraceIndex): readonly AcknowledgedWrite[] {
+/** Returns the acknowledged writes to keys that are never deleted and never given a TTL. */
+function findPermanentWrites(trace: TraceIndex): readonly AcknowledgedWrite[] {
   const temporaryKeys = new Set<Key>();
   for (const { operation } of requestedEvents(trace)) {
     const deletes = operation.kind === 'delete' || (operation.kind === 'cas' && operation.value === null);
@@ -89,16 +89,16 @@ function findLastingWrites(trace: TraceIndex): readonly AcknowledgedWrite[] {
   return findAcknowledgedWrites(trace).writes.filter(({ key }) => !temporaryKeys.has(key));
 }
 
-/** The requests of all operations on single keys. */
+/** Returns the `requested` event of each single-key operation. */
 function requestedEvents({ requests }: TraceIndex) {
   return [...requests.values()].flatMap(({ requested }) => requested.slice(0, 1).map(({ event }) => event));
 }
 
-/** @returns the number of keys that had to be on one of the pages */
-function judgeComplete(
+/** Checks that no page misses a key. Also returns how many distinct keys were expected. */
+function checkCompleteness(
   pages: readonly Page[],
   writes: readonly AcknowledgedWrite[],
-): { readonly verdict: Verdict<TraceWitness>; readonly keys: number } {
+): { readonly verdict: Verdict<TraceWitness>; readonly keyCount: number } {
   const expectedKeys = new Set<Key>();
   for (const page of pages) {
     for (const { key, requested, replied } of writes) {
@@ -106,18 +106,18 @@ function judgeComplete(
       expectedKeys.add(key);
       if (page.keys.includes(key)) continue;
       const { kind, why, events } = createWitness(page, 'a key is missing', key);
-      const proof = { kind, why, events: [requested.event, replied.event, ...events] };
-      return { verdict: broken(proof), keys: expectedKeys.size };
+      const witness = { kind, why, events: [requested.event, replied.event, ...events] };
+      return { verdict: broken(witness), keyCount: expectedKeys.size };
     }
   }
   const verdict =
     expectedKeys.size > 0
       ? holds
       : vacuous('no key had to be on a page: all were written too late, or may be deleted');
-  return { verdict, keys: expectedKeys.size };
+  return { verdict, keyCount: expectedKeys.size };
 }
 
-function checkForm(page: Page): TraceWitness | undefined {
+function checkPageStructure(page: Page): TraceWitness | undefined {
   const { keys, requested } = page;
   if (keys.length > requested.event.listing.limit)
     return createWitness(page, 'more keys than wanted', `${keys.length}`);

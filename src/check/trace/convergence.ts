@@ -11,15 +11,15 @@ import type { Judgement, TraceWitness } from './witness.ts';
 import { compareVersions, formatVersion } from './writes.ts';
 
 /**
- * At the end, all running replicas of each key have the same version and value, no other node has the key, and
- * all running nodes see the same ring. A tombstone may be missing if it was purged already. The number of
- * replicas is not checked: see `exact-replicas.ts`.
+ * Checks that the store has converged at the end of the run: all live nodes see the same ring, the live
+ * replicas of each key have the same version and value, and no other node has the key. A replica may lack a
+ * tombstone that it has already purged. `checkExactReplicas` also checks the number of replicas.
  */
 export function checkConvergence(trace: TraceIndex): Judgement {
   const copies = findCopiesByKey(trace);
   const seen = count(copies.size, 'key');
-  const agreed = checkRingAgreement(trace).verdict;
-  if (agreed.kind !== 'holds') return { verdict: agreed, seen };
+  const ringVerdict = checkRingAgreement(trace).verdict;
+  if (ringVerdict.kind !== 'holds') return { verdict: ringVerdict, seen };
   if (copies.size === 0) return { verdict: vacuous('no live node holds any key'), seen };
   const runningNodes = new Set(trace.surveys.map(({ node }) => node));
   return { verdict: judge(copies, runningNodes, new Tombstones(trace)), seen };
@@ -42,16 +42,20 @@ function judge(
   return holds;
 }
 
-/** The witness of a copy at a node that is not a replica of its key. */
+/** Returns a witness if a node stores the key without being one of its replicas. */
 export function findSurplusCopy(key: Key, copies: readonly Copy[]): TraceWitness | undefined {
-  const surplus = copies.find(({ isReplica }) => !isReplica);
+  const surplusCopy = copies.find(({ isReplica }) => !isReplica);
   return (
-    surplus &&
-    createCopyWitness('a surplus copy', `node ${surplus.node} is no replica of ${key} and holds it`, copies)
+    surplusCopy &&
+    createCopyWitness(
+      'a surplus copy',
+      `node ${surplusCopy.node} is no replica of ${key} and holds it`,
+      copies,
+    )
   );
 }
 
-/** The witness of one of these replicas that has no copy, and did not purge it as a tombstone. */
+/** Returns a witness if one of `replicas` lacks the key, and a purged tombstone does not explain that. */
 export function findMissingCopy(
   key: Key,
   copies: readonly Copy[],
@@ -69,7 +73,7 @@ export function findMissingCopy(
   );
 }
 
-/** The witness of copies that differ in version or value. */
+/** Returns a witness if two copies differ in version or value. */
 export function findDifferingCopies(key: Key, copies: readonly Copy[]): TraceWitness | undefined {
   const [firstCopy] = copies;
   const otherCopy = copies.find(

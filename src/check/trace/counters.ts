@@ -7,29 +7,33 @@ import { findCopiesByKey, findNewestCopy, toSurveyEvent } from './survey.ts';
 import type { RequestEvents, TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 
-/** The increments of one key, without those that failed. */
+/** The increments of one key that succeeded, and those with an unknown outcome. */
 interface Increments {
   readonly ok: RequestEvents[];
   readonly unknown: RequestEvents[];
 }
 
 /**
- * Every acknowledged increment counts exactly once. No two of them stored the same number. The final value of a key is at
- * least the number of acknowledged increments, and at most that of all increments that may have happened. An increment is
- * a compare-and-set from a number to the next one. A missing key counts as 0.
+ * Checks that every acknowledged increment counts exactly once. An increment is a compare-and-set from n to n
+ * + 1, where a missing key counts as 0. No two successful increments may store the same number, and a key's
+ * final value must lie between the number of successful increments and the number that may have succeeded.
  */
 export function checkCounters(trace: TraceIndex): Judgement {
-  const keys = incrementsByKey(trace);
-  const ok = [...keys.values()].reduce((sum, increments) => sum + increments.ok.length, 0);
-  const unknown = [...keys.values()].reduce((sum, increments) => sum + increments.unknown.length, 0);
-  return { verdict: judge(trace, keys), seen: `${count(ok, 'increment')}, ${unknown} unknown` };
+  const incrementsByKey = collectIncrements(trace);
+  const allIncrements = [...incrementsByKey.values()];
+  const okCount = allIncrements.reduce((sum, { ok }) => sum + ok.length, 0);
+  const unknownCount = allIncrements.reduce((sum, { unknown }) => sum + unknown.length, 0);
+  return {
+    verdict: judge(trace, incrementsByKey),
+    seen: `${count(okCount, 'increment')}, ${unknownCount} unknown`,
+  };
 }
 
-function judge(trace: TraceIndex, keys: ReadonlyMap<Key, Increments>): Verdict<TraceWitness> {
-  if (keys.size === 0) return vacuous('no client incremented a counter');
+function judge(trace: TraceIndex, incrementsByKey: ReadonlyMap<Key, Increments>): Verdict<TraceWitness> {
+  if (incrementsByKey.size === 0) return vacuous('no client incremented a counter');
   if (trace.surveys.length === 0) return undecided('no live node was surveyed at the end');
   const copies = findCopiesByKey(trace);
-  for (const [key, increments] of keys) {
+  for (const [key, increments] of incrementsByKey) {
     const finalCopy = findNewestCopy((copies.get(key) ?? []).filter(({ isReplica }) => isReplica));
     const witness = findDuplicate(increments) ?? findMiscount(key, increments, finalCopy);
     if (witness !== undefined) return broken(witness);
@@ -37,25 +41,25 @@ function judge(trace: TraceIndex, keys: ReadonlyMap<Key, Increments>): Verdict<T
   return holds;
 }
 
-function incrementsByKey(trace: TraceIndex): ReadonlyMap<Key, Increments> {
-  const keys = new Map<Key, Increments>();
+function collectIncrements(trace: TraceIndex): ReadonlyMap<Key, Increments> {
+  const incrementsByKey = new Map<Key, Increments>();
   for (const request of trace.requests.values()) {
     const operation = request.requested[0]?.event.operation;
     if (operation?.kind !== 'cas' || Number(operation.value) !== Number(operation.expected ?? '0') + 1)
       continue;
-    const increments = keys.get(operation.key) ?? { ok: [], unknown: [] };
-    keys.set(operation.key, increments);
+    const increments = incrementsByKey.get(operation.key) ?? { ok: [], unknown: [] };
+    incrementsByKey.set(operation.key, increments);
     const outcome = request.replied[0]?.event.outcome.kind;
     if (outcome === 'ok') increments.ok.push(request);
     else if (outcome !== 'failed') increments.unknown.push(request);
   }
-  return keys;
+  return incrementsByKey;
 }
 
 function findDuplicate({ ok }: Increments): TraceWitness | undefined {
   const requestsByNumber = new Map<string | null, RequestEvents>();
   for (const request of ok) {
-    const value = newNumber(request);
+    const value = getNewValue(request);
     const previousRequest = requestsByNumber.get(value);
     requestsByNumber.set(value, request);
     if (previousRequest === undefined) continue;
@@ -71,21 +75,21 @@ function findMiscount(
   finalCopy: Copy | undefined,
 ): TraceWitness | undefined {
   const total = Number(finalCopy?.record.value ?? '0');
-  const max = ok.length + unknown.length;
-  if (total >= ok.length && total <= max) return undefined;
+  const maxTotal = ok.length + unknown.length;
+  if (total >= ok.length && total <= maxTotal) return undefined;
   const isLost = total < ok.length;
   const kind = isLost
     ? 'an increment that was answered with ok is lost'
     : 'more increments than were asked for';
-  const why = `${key} was incremented ${ok.length} times for certain and at most ${max}, and holds ${total}`;
-  const highestNumber = ok.reduce((max, request) => Math.max(max, Number(newNumber(request))), 0);
-  const lastIncrement = ok.find((request) => Number(newNumber(request)) === highestNumber);
+  const why = `${key} was incremented ${ok.length} times for certain and at most ${maxTotal}, and holds ${total}`;
+  const highestNumber = ok.reduce((highest, request) => Math.max(highest, Number(getNewValue(request))), 0);
+  const lastIncrement = ok.find((request) => Number(getNewValue(request)) === highestNumber);
   const events = lastIncrement === undefined ? [] : eventsOf(lastIncrement);
   return { kind, why, events: finalCopy === undefined ? events : [...events, toSurveyEvent(finalCopy)] };
 }
 
-/** The number that the increment should store. */
-function newNumber({ requested }: RequestEvents): string | null {
+/** Returns the value that the increment tries to store. */
+function getNewValue({ requested }: RequestEvents): string | null {
   const operation = requested[0]?.event.operation;
   return operation?.kind === 'cas' ? operation.value : null;
 }

@@ -3,72 +3,70 @@ import { count } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { Verdict } from '../verdict.ts';
 import { broken, holds } from '../verdict.ts';
-import type { LinkFaultInterval } from './fault-timeline.ts';
+import type { FaultInterval, LinkFaultInterval } from './fault-timeline.ts';
 import { FaultTimeline } from './fault-timeline.ts';
 import type { TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 
 export interface AccuracyOptions {
   /**
-   * Whether a pause of the observer excuses its removals. False if its detector takes pauses into account.
-   * Default: true.
+   * Whether a pause of the observing node excuses its removals. Set to false for detectors that compensate
+   * for their own pauses. Defaults to true.
    */
   readonly isObserverPauseExcused?: boolean;
-  /** How long before a removal a fault may have ended and still be its cause. */
+  /** A fault that ended up to this many ticks before a removal still excuses it. */
   readonly lookBackTicks: number;
   /**
-   * Whether a network fault may hold back the heartbeats of `member` from `observer`. The trace has only the
-   * kind of a fault, so a caller that knows its links can be more precise. Default: every kind except
-   * duplicates may.
+   * Returns true if a network fault could block heartbeats from `member` to `observer`. The trace does not
+   * record which links a fault affects, so by default every fault except packet duplication counts.
    */
   readonly isExcusedBy?: (fault: LinkFaultInterval, observer: NodeId, member: NodeId) => boolean;
 }
 
 /**
- * No node is removed that was up, running and reachable. Three kinds of faults during the last `lookBackTicks` excuse a
- * removal: the member was down, paused, slow or had a clock fault; the observer was paused, slow or had a clock fault; or
- * there was a network fault between them. A restart of the observer is no excuse.
+ * Checks the failure detector for false positives: no healthy, reachable node is removed from a member list.
+ * A removal is excused if, in the last `lookBackTicks`, the member had any fault, the observer was paused or
+ * slow or had a clock fault, or the network between them was faulty. A restart of the observer is not an
+ * excuse.
  */
 export function checkDetectorAccuracy(trace: TraceIndex, options: AccuracyOptions): Judgement {
   const timeline = new FaultTimeline(trace);
   const isExcusedBy = options.isExcusedBy ?? (({ name }) => name !== 'duplicate');
-  const observerFaults = [
-    ...(options.isObserverPauseExcused === false ? [] : ['paused' as const]),
-    'clock',
-    'slow',
-  ] as const;
-  let removals = 0;
-  let excused = 0;
+  const observerFaults: readonly FaultInterval['kind'][] =
+    options.isObserverPauseExcused === false ? ['clock', 'slow'] : ['paused', 'clock', 'slow'];
+  let removalCount = 0;
+  let excusedCount = 0;
   let verdict: Verdict<TraceWitness> = holds;
   for (const { event } of trace.faultAndMemberEvents) {
     if (event.kind !== 'noted' || event.note.kind !== 'member-removed') continue;
-    removals += 1;
+    removalCount += 1;
     const { node, tick } = event;
     const { member } = event.note;
-    const from = tick - options.lookBackTicks;
+    const fromTick = tick - options.lookBackTicks;
     const isExcused =
-      timeline.findFault(member, from, tick) !== undefined ||
-      timeline.findFault(node, from, tick, observerFaults) !== undefined ||
-      timeline.findLinkFaults(from, tick).some((fault) => isExcusedBy(fault, node, member));
-    if (isExcused) excused += 1;
+      timeline.findFault(member, fromTick, tick) !== undefined ||
+      timeline.findFault(node, fromTick, tick, observerFaults) !== undefined ||
+      timeline.findLinkFaults(fromTick, tick).some((fault) => isExcusedBy(fault, node, member));
+    if (isExcused) excusedCount += 1;
     else if (verdict.kind === 'holds')
       verdict = broken(createWitness(event, member, findStart(trace, member, tick)));
   }
-  return { verdict, seen: `${count(removals, 'removal')}, ${excused} excused by faults` };
+  return { verdict, seen: `${count(removalCount, 'removal')}, ${excusedCount} excused by faults` };
 }
 
 function createWitness(
   event: RareEvent & { readonly node: NodeId },
   member: NodeId,
-  started: RareEvent | undefined,
+  startEvent: RareEvent | undefined,
 ): TraceWitness {
   return {
     kind: 'a live and reachable node was removed',
     why: `node ${event.node} removed node ${member} at tick ${event.tick}, which was up and reachable all the while`,
-    events: started === undefined ? [event] : [started, event],
+    events: startEvent === undefined ? [event] : [startEvent, event],
   };
 }
 
+/** Returns the event of the node's latest start at or before `maxTick`. */
 function findStart(trace: TraceIndex, node: NodeId, maxTick: number): RareEvent | undefined {
   return trace.faultAndMemberEvents.findLast(
     ({ event }) => event.kind === 'host-started' && event.node === node && event.tick <= maxTick,

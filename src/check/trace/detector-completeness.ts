@@ -9,47 +9,47 @@ import type { TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 
 export interface CompletenessOptions {
-  /** A node that is down for this long must be removed; shorter absences need not be detected. */
+  /** A node that is down for at least this many ticks must be removed. Shorter outages may go unnoticed. */
   readonly withinTicks: number;
 }
 
-/** Whether one node has another as a member, by its last note about it. */
+/** An observer's latest `member-joined` or `member-removed` note about another node. */
 interface MembershipNote {
   readonly isMember: boolean;
   readonly event: RareEvent;
 }
 
 /**
- * A node that crashed and stayed down for at least `withinTicks` is no longer a member, when it restarts or the
- * run ends, according to each node that had it as a member and was up during the whole absence, neither paused
- * nor slow, with a correct clock. A node that lost its disk restarts as a new node, so its old number stays
- * down. Reports the time of each removal, from the crash to the last `member-removed`.
+ * Checks that the failure detector detects crashes. If a node stays down for at least `withinTicks`, then by
+ * the time it restarts or the run ends, every observer that was fault-free throughout must have removed it. A
+ * node that loses its disk comes back under a new ID, so its old ID stays down. The summary reports how long
+ * removals took.
  */
 export function checkDetectorCompleteness(trace: TraceIndex, options: CompletenessOptions): Judgement {
   const timeline = new FaultTimeline(trace);
-  const absences = timeline.nodes.flatMap((node) =>
+  const outages = timeline.nodes.flatMap((node) =>
     timeline
       .faultsOf(node)
       .filter(({ kind, cause }) => kind === 'down' && cause !== undefined)
       .map((fault) => ({ node, fault, until: Math.min(fault.to, trace.lastTick) }))
       .filter(({ fault, until }) => until - fault.from >= options.withinTicks),
   );
-  const ends = absences.map(({ until }) => until);
-  const memberships = new MembershipHistory(trace, ends);
-  const removalTicks: number[] = [];
+  const outageEnds = outages.map(({ until }) => until);
+  const memberships = new MembershipHistory(trace, outageEnds);
+  const removalDelays: number[] = [];
   let verdict: Verdict<TraceWitness> =
-    absences.length === 0 ? vacuous('no node stayed down long enough') : holds;
-  for (const { node, fault, until } of absences) {
+    outages.length === 0 ? vacuous('no node stayed down long enough') : holds;
+  for (const { node, fault, until } of outages) {
     for (const observer of timeline.nodes) {
       if (observer === node || timeline.findFault(observer, fault.from, until) !== undefined) continue;
       const membership = memberships.find(observer, node, until);
       if (membership === undefined) continue;
-      if (!membership.isMember) removalTicks.push(Math.max(0, membership.event.tick - fault.from));
+      if (!membership.isMember) removalDelays.push(Math.max(0, membership.event.tick - fault.from));
       else if (verdict.kind !== 'broken')
         verdict = broken(createWitness(node, observer, fault, membership, until));
     }
   }
-  return { verdict, seen: formatRemovalTicks(removalTicks) };
+  return { verdict, seen: formatRemovalDelays(removalDelays) };
 }
 
 function createWitness(
@@ -66,25 +66,25 @@ function createWitness(
   };
 }
 
-function formatRemovalTicks(removalTicks: readonly number[]): string {
-  const sorted = [...removalTicks].sort((a, b) => a - b);
+function formatRemovalDelays(removalDelays: readonly number[]): string {
+  const sorted = [...removalDelays].sort((a, b) => a - b);
   const max = sorted[sorted.length - 1];
   if (max === undefined) return 'no removals';
   const median = sorted[Math.floor((sorted.length - 1) / 2)] ?? max;
   return `${count(sorted.length, 'removal')}, at most ${max} ticks, median ${median}`;
 }
 
-/** The members of each node, at the end of certain ticks. */
+/** Snapshots of every node's member list, taken at the end of selected ticks. */
 class MembershipHistory {
-  /** The last notes by tick, observer and member. */
-  readonly #atTick = new Map<number, ReadonlyMap<NodeId, ReadonlyMap<NodeId, MembershipNote>>>();
+  /** The latest note, by tick, observer and member. */
+  readonly #snapshots = new Map<number, ReadonlyMap<NodeId, ReadonlyMap<NodeId, MembershipNote>>>();
 
   constructor(trace: TraceIndex, ticks: readonly number[]) {
     const remainingTicks = [...new Set(ticks)].sort((a, b) => a - b);
     const currentMembers = new Map<NodeId, Map<NodeId, MembershipNote>>();
-    const saveUntil = (endTick: number): void => {
+    const takeSnapshotsBefore = (endTick: number): void => {
       for (let tick = remainingTicks[0]; tick !== undefined && tick < endTick; tick = remainingTicks[0]) {
-        this.#atTick.set(
+        this.#snapshots.set(
           tick,
           new Map([...currentMembers].map(([observer, members]) => [observer, new Map(members)])),
         );
@@ -92,18 +92,20 @@ class MembershipHistory {
       }
     };
     for (const { event } of trace.faultAndMemberEvents) {
-      saveUntil(event.tick);
+      takeSnapshotsBefore(event.tick);
       if (event.kind === 'host-started') currentMembers.set(event.node, new Map());
       if (event.kind !== 'noted') continue;
       const { note, node } = event;
       if (note.kind !== 'member-joined' && note.kind !== 'member-removed') continue;
       currentMembers.get(node)?.set(note.member, { isMember: note.kind === 'member-joined', event });
     }
-    saveUntil(Infinity);
+    takeSnapshotsBefore(Infinity);
   }
 
-  /** The last note of `observer` about `node` at the end of this tick; undefined if it had none. */
+  /**
+   * Returns the observer's latest note about `node` as of `tick`, which must be one of the selected ticks.
+   */
   find(observer: NodeId, node: NodeId, tick: number): MembershipNote | undefined {
-    return this.#atTick.get(tick)?.get(observer)?.get(node);
+    return this.#snapshots.get(tick)?.get(observer)?.get(node);
   }
 }

@@ -16,16 +16,16 @@ export interface ReplicaOptions {
 }
 
 /**
- * At the end, each key is on exactly the min(N, members) nodes of its preference list, and on no other, in one
- * version with one value. Tombstones count as records until they are purged. Replicas that are down do not
- * count.
- * Requires enough time after the last fault. `convergence.ts` checks the same without the number.
+ * Checks that at the end of the run, each key is stored on exactly min(N, members) nodes, all with the same
+ * version and value. Tombstones count as records until they are purged. Assumes that the cluster had time to
+ * settle after the last fault. `checkConvergence` is the weaker form that does not check the number of
+ * replicas.
  */
 export function checkExactReplicas(trace: TraceIndex, { replicas }: ReplicaOptions): Judgement {
   const copies = findCopiesByKey(trace);
-  const agreed = checkRingAgreement(trace).verdict;
+  const ringVerdict = checkRingAgreement(trace).verdict;
   const seen = count(copies.size, 'key');
-  if (agreed.kind !== 'holds') return { verdict: agreed, seen };
+  if (ringVerdict.kind !== 'holds') return { verdict: ringVerdict, seen };
   if (copies.size === 0) return { verdict: vacuous('no live node holds any key'), seen };
   const expectedCount = Math.min(replicas, trace.surveys[0]?.members.length ?? 0);
   return { verdict: judge(copies, expectedCount, new Tombstones(trace)), seen };
@@ -47,7 +47,10 @@ function judge(
   return holds;
 }
 
-/** The witness of copies that disagree on the replicas of their key, or name a wrong number of them. */
+/**
+ * Returns a witness if the nodes that store a key disagree on its replicas, or list the wrong number of
+ * replicas.
+ */
 function findWrongPreferenceList(
   key: Key,
   copies: readonly Copy[],

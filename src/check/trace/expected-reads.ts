@@ -5,22 +5,26 @@ import type { TraceIndex } from './trace-index.ts';
 import { getReadValue } from './trace-index.ts';
 import type { Judgement } from './witness.ts';
 
-/** Each read returns the value that the scenario expects. @param expected by request number; null: nothing */
+/**
+ * Checks that reads return the values that the scenario expects.
+ * @param expected the expected value by request ID; null means that the key must be missing
+ */
 export function checkExpectedReads(
   trace: TraceIndex,
   expected: ReadonlyMap<RequestId, string | null>,
 ): Judgement {
   if (expected.size === 0) return { verdict: vacuous('the scenario expects no value of any read'), seen: '' };
   const seen = count(expected.size, 'read');
-  for (const [request, value] of expected) {
+  for (const [request, expectedValue] of expected) {
     const { requested = [], replied = [] } = trace.requests.get(request) ?? {};
     const outcome = replied[0]?.event.outcome;
-    const actual = outcome === undefined ? undefined : getReadValue(outcome);
-    if (actual === value) continue;
+    const actualValue = outcome === undefined ? undefined : getReadValue(outcome);
+    if (actualValue === expectedValue) continue;
     const key = requested[0]?.event.operation.key;
-    const why = `a read${key === undefined ? '' : ` of ${key}`} should find ${value ?? 'nothing'}, and found ${formatValue(actual)}`;
-    const wrongValue = isWritten(trace, value) ? 'another value' : 'not written';
-    const kind = actual === undefined ? 'no answer' : wrongValue;
+    const subject = key === undefined ? 'a read' : `a read of ${key}`;
+    const why = `${subject} should find ${expectedValue ?? 'nothing'}, and found ${formatValue(actualValue)}`;
+    const wrongValueKind = isWritten(trace, expectedValue) ? 'another value' : 'not written';
+    const kind = actualValue === undefined ? 'no answer' : wrongValueKind;
     const events = [...requested, ...replied].map(({ event }) => event);
     return { verdict: broken({ kind, why, events }), seen };
   }
@@ -31,7 +35,7 @@ function formatValue(value: string | null | undefined): string {
   return value === undefined ? 'no answer' : (value ?? 'nothing');
 }
 
-/** Whether the value was ever written; null needs no write. */
+/** Returns true if any client tried to write the value. Always true for null, which needs no write. */
 function isWritten(trace: TraceIndex, value: string | null): boolean {
   if (value === null) return true;
   return [...trace.requests.values()].some(({ requested: [request] }) => {

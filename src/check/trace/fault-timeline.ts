@@ -2,39 +2,42 @@ import type { NodeId } from '../../core/ids.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { TraceIndex } from './trace-index.ts';
 
-/** A state in which a node does not work normally, from one tick to another, both included. */
+/** An inclusive range of ticks in which a node is faulty. */
 export interface FaultInterval {
   readonly kind: 'down' | 'paused' | 'clock' | 'slow';
   readonly from: number;
-  /** Infinity while it lasts. */
+  /** Infinity if the fault never ends. */
   readonly to: number;
-  /** The event that began it; undefined for a node that has not started yet. */
+  /** The event that started the fault. Undefined for the downtime before a node's first start. */
   readonly cause?: RareEvent;
 }
 
-/** A network fault, from one tick to another, both included. */
+/** An inclusive range of ticks in which a network fault is active. */
 export interface LinkFaultInterval {
-  /** The number of the installation; -1 for packet loss on all links. */
+  /** The ID under which the fault was installed, or -1 for packet loss on all links. */
   readonly fault: number;
   readonly name: string;
   /** For a partition: the groups of hosts that are cut off from each other. */
   readonly groups?: readonly (readonly number[])[];
   readonly from: number;
-  /** Infinity while it lasts. */
+  /** Infinity if the fault never ends. */
   readonly to: number;
 }
 
-/** Sentinel for the number of a fault: packet loss on all links, which is set rather than installed. */
+/** Pseudo fault ID for packet loss on all links, which is a setting rather than an installed fault. */
 const GLOBAL_LOSS = -1;
-/** Clock faults that happen in an instant: afterwards the clock runs at normal speed. */
+/** Clock faults that are instantaneous: the clock jumps, then runs at normal speed. */
 const INSTANT_CLOCK_FAULTS = ['offset', 'step'];
 
-/** The faults of each node and of the network over a whole run. */
+/**
+ * Reconstructs from a trace when each node and the network were faulty. Checkers use it to decide whether a
+ * fault excuses a slow reply or the removal of a member.
+ */
 export class FaultTimeline {
   readonly linkFaults: readonly LinkFaultInterval[];
-  /** Faults of nodes. During the constructor only those that have ended, afterwards all. */
+  /** Faults by node. Open faults are added at the end of the constructor. */
   readonly #faults = new Map<NodeId, FaultInterval[]>();
-  /** Faults that have not ended, by node and kind: `3 paused`. */
+  /** Faults that have not ended yet, keyed by node and kind, as in `3 paused`. */
   readonly #openFaults = new Map<string, FaultInterval>();
   readonly #openLinkFaults = new Map<number, LinkFaultInterval>();
   readonly #closedLinkFaults: LinkFaultInterval[] = [];
@@ -42,9 +45,9 @@ export class FaultTimeline {
 
   constructor(trace: TraceIndex) {
     for (const { event } of trace.faultAndMemberEvents) this.#apply(event);
-    // The name of an open fault begins with the number of its node.
+    // Each key starts with the node ID.
     for (const [nodeAndKind, fault] of this.#openFaults)
-      this.#listFaults(Number.parseInt(nodeAndKind, 10)).push(fault);
+      this.#findOrAddFaultList(Number.parseInt(nodeAndKind, 10)).push(fault);
     this.linkFaults = [...this.#closedLinkFaults, ...this.#openLinkFaults.values()];
   }
 
@@ -57,7 +60,11 @@ export class FaultTimeline {
     return this.#faults.get(node) ?? [];
   }
 
-  /** The first fault that a node had at any time during these ticks; a node that never started is down. */
+  /**
+   * Returns a fault of the node that overlaps the ticks [from, to], if any. A node that never started counts
+   * as down.
+   * @param kinds restricts the search to these kinds
+   */
   findFault(
     node: NodeId,
     from: number,
@@ -70,6 +77,7 @@ export class FaultTimeline {
     );
   }
 
+  /** Returns the network faults that overlap the ticks [from, to]. */
   findLinkFaults(from: number, to: number): readonly LinkFaultInterval[] {
     return this.linkFaults.filter((fault) => fault.from <= to && fault.to >= from);
   }
@@ -79,7 +87,7 @@ export class FaultTimeline {
     switch (event.kind) {
       case 'host-started':
         if (!this.#faults.has(event.node))
-          this.#listFaults(event.node).push({ kind: 'down', from: 0, to: tick });
+          this.#findOrAddFaultList(event.node).push({ kind: 'down', from: 0, to: tick });
         return this.#close(event.node, 'down', tick);
       case 'host-crashed':
         this.#close(event.node, 'paused', tick);
@@ -114,7 +122,10 @@ export class FaultTimeline {
     }
   }
 
-  /** The fault `sound` repairs the clock: it jumps back to the right time, which counts as a fault of one tick. */
+  /**
+   * Records a clock change. The pseudo fault `sound` repairs the clock, and that jump counts as a one-tick
+   * fault.
+   */
   #changeClock(node: NodeId, fault: string, event: RareEvent): void {
     this.#close(node, 'clock', event.tick);
     const wasFaulty = this.#faultyClocks.delete(node);
@@ -135,7 +146,7 @@ export class FaultTimeline {
     const fault = this.#openFaults.get(nodeAndKind);
     if (fault === undefined) return;
     this.#openFaults.delete(nodeAndKind);
-    this.#listFaults(node).push({ ...fault, to: tick });
+    this.#findOrAddFaultList(node).push({ ...fault, to: tick });
   }
 
   #closeLinkFault(faultNumber: number, tick: number): void {
@@ -145,11 +156,9 @@ export class FaultTimeline {
     this.#closedLinkFaults.push({ ...fault, to: tick });
   }
 
-  #listFaults(node: number): FaultInterval[] {
-    const nodeFaults = this.#faults.get(node as NodeId);
-    if (nodeFaults !== undefined) return nodeFaults;
-    const created: FaultInterval[] = [];
-    this.#faults.set(node as NodeId, created);
-    return created;
+  #findOrAddFaultList(node: number): FaultInterval[] {
+    const nodeFaults = this.#faults.get(node as NodeId) ?? [];
+    this.#faults.set(node as NodeId, nodeFaults);
+    return nodeFaults;
   }
 }

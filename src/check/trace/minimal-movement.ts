@@ -7,45 +7,44 @@ import type { IndexedEvent, TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 
 export interface MovementOptions {
-  /** Returns the preference lists of the ring with these members, ascending. */
+  /** Given a ring's sorted members, returns the function that maps each key to its replicas. */
   readonly createPreferenceLists: (members: readonly number[]) => PreferenceLists;
 }
 
-/** Maximum of sent records, in percent of the necessary ones. Above 100, since two replicas may offer the same one. */
+/**
+ * Allowed transfers as a percentage of the minimum. The slack covers two replicas sending the same record.
+ */
 const MAX_PERCENT = 105;
 
 /**
- * Stabilization sends hardly more records than necessary: one to each node that becomes a replica of a key
- * according to any running node, and one for each write that a replica missed. Up to five percent more are
- * allowed.
- * Requires notes about all sent records (`records-sent`) and writes, and that nodes with the same members see
- * the same ring. The records that a restarted node still has on its disk are not subtracted.
+ * Checks that rebalancing sends little more than the minimum number of records. The minimum is one record
+ * each time a node becomes a replica of a key in any node's view, plus one for each write that a replica
+ * missed.
+ *
+ * Needs the `records-sent` notes and the notes about writes, and assumes that the same members imply the same
+ * ring. Records that a restarted node still has on disk are not deducted from the minimum.
  */
 export function checkMinimalMovement(trace: TraceIndex, options: MovementOptions): Judgement {
-  const necessary = new MovementNeeds(trace, options.createPreferenceLists).count();
-  const necessaryRecords = necessary.newReplicas + necessary.missedWrites;
+  const minimum = new MovementNeeds(trace, options.createPreferenceLists).count();
+  const necessaryRecords = minimum.newReplicas + minimum.missedWrites;
   const sends = trace.faultAndMemberEvents.filter(({ event }) => countSentRecords(event) > 0);
-  const sent = sends.reduce((total, { event }) => total + countSentRecords(event), 0);
-  const seen = `${count(sent, 'record')} sent, ${necessary.newReplicas} for new replicas and ${necessary.missedWrites} for missed writes`;
-  return { verdict: judge(sent, necessaryRecords, sends), seen };
+  const sentRecords = sends.reduce((total, { event }) => total + countSentRecords(event), 0);
+  const seen = `${count(sentRecords, 'record')} sent, ${minimum.newReplicas} for new replicas and ${minimum.missedWrites} for missed writes`;
+  return { verdict: judge(sentRecords, necessaryRecords, sends), seen };
 }
 
 function judge(
-  sent: number,
+  sentRecords: number,
   necessaryRecords: number,
   sends: readonly IndexedEvent[],
 ): Verdict<TraceWitness> {
-  if (sent === 0 && necessaryRecords === 0) return vacuous('no record had to move');
-  if (sent * 100 <= necessaryRecords * MAX_PERCENT) return holds;
-  const largest = sends.reduce<IndexedEvent | undefined>(
-    (best, send) =>
-      best === undefined || countSentRecords(send.event) > countSentRecords(best.event) ? send : best,
-    undefined,
-  );
+  if (sentRecords === 0 && necessaryRecords === 0) return vacuous('no record had to move');
+  if (sentRecords * 100 <= necessaryRecords * MAX_PERCENT) return holds;
+  const [largestSend] = [...sends].sort((a, b) => countSentRecords(b.event) - countSentRecords(a.event));
   return broken({
     kind: 'more records sent than needed',
-    why: `stabilization sent ${count(sent, 'record')} where ${necessaryRecords} were needed`,
-    events: largest === undefined ? [] : [largest.event],
+    why: `stabilization sent ${count(sentRecords, 'record')} where ${necessaryRecords} were needed`,
+    events: largestSend === undefined ? [] : [largestSend.event],
   });
 }
 

@@ -2,41 +2,41 @@ import type { Key, NodeId } from '../../core/ids.ts';
 import { addToList } from '../collections.ts';
 import type { IndexedEvent, TraceIndex } from './trace-index.ts';
 
-/** Returns the preference list of a key in one ring. */
+/** Returns a key's preference list: the nodes that replicate the key in one particular ring. */
 export type PreferenceLists = (key: Key) => readonly number[];
 
-/** Records that must be sent between nodes, by reason. */
+/** The number of records that rebalancing has to send, by reason. */
 interface NecessaryRecords {
-  /** How often a node became a replica of an existing key according to any node. */
+  /** How many times a node became a replica of an existing key, in any node's view. */
   readonly newReplicas: number;
   /**
-   * Writes that a replica did not apply when their coordinator sent them, counted for each write and replica.
-   * Includes those that it had not applied yet when another replica sent it records, since that one could not
-   * know of the write in progress.
+   * The number of (write, replica) pairs where the replica missed the write. Includes writes that were still
+   * in flight to a replica when it was sent records, since the sender could not know about them.
    */
   readonly missedWrites: number;
 }
 
-/** The ring as one node sees it. */
+/** One node's view of the ring. */
 interface RingView {
   readonly members: Set<number>;
-  /** The preference list of each key at the last update. */
+  /** Each key's preference list as of the last update. */
   lists: Map<Key, readonly number[]>;
 }
 
 /**
- * Follows each running node's view of the replicas of each key, tick by tick, and counts how often a node gets
- * onto a list on which no node had it before.
+ * Computes the minimum number of records that rebalancing must send, for `checkMinimalMovement`. Replays each
+ * live node's membership view tick by tick, and counts each time a node enters a key's preference list
+ * without already being on it in another node's view.
  */
 export class MovementNeeds {
   readonly #trace: TraceIndex;
   readonly #createPreferenceLists: (members: readonly number[]) => PreferenceLists;
-  /** Preference lists by the members of their ring: `1,2,5`. */
+  /** Cache, keyed by the ring's members, as in `1,2,5`. */
   readonly #rings = new Map<string, PreferenceLists>();
   readonly #views = new Map<NodeId, RingView>();
-  /** Nodes whose members changed in the current tick. */
+  /** Nodes whose member list changed in the current tick. */
   readonly #changedNodes = new Set<NodeId>();
-  /** Number of running nodes that have this node on this key's list. */
+  /** For each `"node key"` pair, the number of views that have the node on the key's preference list. */
   readonly #viewCounts = new Map<string, number>();
   readonly #keys = new Set<Key>();
   #newReplicas = 0;
@@ -46,6 +46,7 @@ export class MovementNeeds {
     this.#createPreferenceLists = createPreferenceLists;
   }
 
+  /** Replays the trace and returns the totals. Call only once. */
   count(): NecessaryRecords {
     let tick = 0;
     for (const { event } of this.#eventsInOrder()) {
@@ -70,7 +71,9 @@ export class MovementNeeds {
     return [...this.#trace.faultAndMemberEvents, ...writes].sort((a, b) => a.position - b.position);
   }
 
-  /** The current replicas of a new key get it from its coordinator, so no record has to move. */
+  /**
+   * Starts tracking a key. Its first replicas get it from the coordinator, which does not count as movement.
+   */
   #addKey(key: Key): void {
     if (this.#keys.has(key)) return;
     this.#updateChangedViews();
@@ -79,11 +82,11 @@ export class MovementNeeds {
       this.#updateList(view, key, this.#findPreferenceLists(view)(key), 'coordinator');
   }
 
-  /** Updates all views that changed during the last tick. */
+  /** Recomputes the preference lists of the nodes whose member list changed. */
   #updateChangedViews(): void {
     for (const node of this.#changedNodes) {
       const view = this.#views.get(node);
-      // A node that knows only itself has not joined yet, and owns nothing.
+      // A node that knows only itself has not joined the cluster yet.
       if (view === undefined || view.members.size < 2) continue;
       const ring = this.#findPreferenceLists(view);
       for (const key of this.#keys) this.#updateList(view, key, ring(key), 'replica');
@@ -91,16 +94,18 @@ export class MovementNeeds {
     this.#changedNodes.clear();
   }
 
-  /** @param source from which new nodes of the list get the key: its coordinator, or a replica that has it */
+  /**
+   * Replaces a key's preference list in one view. `source` is where newly listed nodes get the record from.
+   */
   #updateList(view: RingView, key: Key, list: readonly number[], source: 'coordinator' | 'replica'): void {
-    const previous = view.lists.get(key) ?? [];
+    const previousList = view.lists.get(key) ?? [];
     view.lists.set(key, list);
     for (const node of list) {
-      if (previous.includes(node)) continue;
-      const views = this.#changeViewCount(key, node, 1);
-      if (views === 1 && source === 'replica') this.#newReplicas += 1;
+      if (previousList.includes(node)) continue;
+      const viewCount = this.#changeViewCount(key, node, 1);
+      if (viewCount === 1 && source === 'replica') this.#newReplicas += 1;
     }
-    for (const node of previous) if (!list.includes(node)) this.#changeViewCount(key, node, -1);
+    for (const node of previousList) if (!list.includes(node)) this.#changeViewCount(key, node, -1);
   }
 
   #removeView(node: NodeId): void {
@@ -110,12 +115,12 @@ export class MovementNeeds {
       for (const member of list) this.#changeViewCount(key, member, -1);
   }
 
-  /** @returns the new number of running nodes that have this node on this key's list */
+  /** Adjusts the number of views that list `node` for `key`, and returns the new number. */
   #changeViewCount(key: Key, node: number, difference: number): number {
     const nodeAndKey = `${node} ${key}`;
-    const views = (this.#viewCounts.get(nodeAndKey) ?? 0) + difference;
-    this.#viewCounts.set(nodeAndKey, views);
-    return views;
+    const viewCount = (this.#viewCounts.get(nodeAndKey) ?? 0) + difference;
+    this.#viewCounts.set(nodeAndKey, viewCount);
+    return viewCount;
   }
 
   #findPreferenceLists({ members }: RingView): PreferenceLists {
@@ -130,23 +135,26 @@ export class MovementNeeds {
 
   #countMissedWrites(): number {
     const sends = this.#sendsByTarget();
-    let missed = 0;
+    let missedCount = 0;
     for (const { requested, judged, decided } of this.#trace.requests.values()) {
       const note = decided[0]?.note;
-      const applied = judged.filter((judgement) => judgement.note.success && judgement.note.verb !== 'read');
-      if (applied.length === 0 || note?.verb === 'read') continue;
+      const appliedResults = judged.filter(
+        (judgement) => judgement.note.success && judgement.note.verb !== 'read',
+      );
+      if (appliedResults.length === 0 || note?.verb === 'read') continue;
       const requestedAt = requested[0]?.position ?? 0;
-      for (const node of note?.replicas ?? applied.map(({ event }) => event.node)) {
-        const appliedAt = applied.find(({ event }) => event.node === node)?.position ?? Infinity;
+      for (const node of note?.replicas ?? appliedResults.map(({ event }) => event.node)) {
+        const appliedAt = appliedResults.find(({ event }) => event.node === node)?.position ?? Infinity;
         const wasSentMeanwhile = (sends.get(node) ?? []).some(
           (sentAt) => requestedAt < sentAt && sentAt < appliedAt,
         );
-        if (appliedAt === Infinity || wasSentMeanwhile) missed += 1;
+        if (appliedAt === Infinity || wasSentMeanwhile) missedCount += 1;
       }
     }
-    return missed;
+    return missedCount;
   }
 
+  /** Returns, for each node, the trace positions at which records were sent to it. */
   #sendsByTarget(): ReadonlyMap<number, readonly number[]> {
     const sends = new Map<number, number[]>();
     for (const { position, event } of this.#trace.faultAndMemberEvents) {

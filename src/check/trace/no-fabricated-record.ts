@@ -8,7 +8,9 @@ import type { Judgement, TraceWitness } from './witness.ts';
 import { formatVersion } from './writes.ts';
 import { WrittenValues } from './written-values.ts';
 
-/** All records of running nodes at the end were written to their key by an operation that did not fail. */
+/**
+ * Checks that every record on a live node at the end of the run comes from a client write that did not fail.
+ */
 export function checkNoFabricatedRecord(trace: TraceIndex): Judgement {
   const copies = [...findCopiesByKey(trace).values()].flat();
   return { verdict: judge(copies, new WrittenValues(trace)), seen: count(copies.length, 'copy', 'copies') };
@@ -17,18 +19,21 @@ export function checkNoFabricatedRecord(trace: TraceIndex): Judgement {
 function judge(copies: readonly Copy[], writtenValues: WrittenValues): Verdict<TraceWitness> {
   for (const copy of copies) {
     const { key, version, value } = copy.record;
-    const violation = writtenValues.findFabrication(key, version, value);
-    if (violation === undefined) continue;
+    const fabrication = writtenValues.findFabrication(key, version, value);
+    if (fabrication === undefined) continue;
     const copyText = `node ${copy.node} holds ${value === null ? 'a deletion' : `'${value}'`} of ${key} as ${formatVersion(version)}`;
-    if (violation.kind === 'never-written') {
-      const events = [...(violation.writer?.requested ?? []).map(({ event }) => event), toSurveyEvent(copy)];
+    if (fabrication.kind === 'never-written') {
+      const events = [
+        ...(fabrication.writer?.requested ?? []).map(({ event }) => event),
+        toSurveyEvent(copy),
+      ];
       return broken({
         kind: 'a record that nobody wrote',
         why: `${copyText}, which no client wrote`,
         events,
       });
     }
-    const { requested, replied } = violation.request;
+    const { requested, replied } = fabrication.request;
     const writeEvents = [requested[0]?.event, replied[0]?.event].filter((event) => event !== undefined);
     return broken({
       kind: 'a record of a write that failed',

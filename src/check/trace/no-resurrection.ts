@@ -12,31 +12,28 @@ import type { AcknowledgedWrite } from './writes.ts';
 import { compareVersions, findAcknowledgedWrites, formatVersion, newestWriteByKey } from './writes.ts';
 
 /**
- * Deleted values stay deleted. A key counts as deleted if its newest write, by version, is an acknowledged deletion or the
- * end of an expired value. At the end no running node has a value of such a key. No read returned one either, if it was
- * requested after the end of all faults and after the deletion was acknowledged.
+ * Checks that deleted values stay deleted. A key counts as deleted if its newest version is an acknowledged
+ * delete or a TTL expiry. No live node may have a value for such a key at the end of the run, and no read may
+ * return one once all faults have healed and the delete is acknowledged.
  *
- * A newer write that reached at least one replica, acknowledged or not, restores the key legitimately. So does a copy with
- * a newer version, unless all writes of its value had ended before the deletion was requested. Without an end of faults
- * only the final state is checked.
+ * A newer write that reached any replica, acknowledged or not, legitimately recreates the key. So does a
+ * final record with a newer version, unless every write of its value finished before the delete was
+ * requested.
  */
 export function checkNoResurrection(trace: TraceIndex): Judgement {
   const deletions = findDeletedKeys(trace);
   return { verdict: judge(trace, deletions), seen: count(deletions.size, 'deleted key') };
 }
 
-/** A deletion or expiry, after which no older version of the key may remain. */
+/** A delete or expiry, after which no older version of the key may survive. */
 interface Deletion {
   readonly version: Version;
-  /** How the trace shows it, as the beginning of a sentence. */
+  /** Describes the deletion, as the first half of an error message. */
   readonly description: string;
   readonly events: readonly RareEvent[];
-  /**
-   * Position of its request: writes that had ended before are deleted. Undefined if no client requested the
-   * deletion.
-   */
+  /** Trace position of the delete request. Undefined for an expiry. */
   readonly requestedPosition: number | undefined;
-  /** Reads that were requested after this position must not return a value. */
+  /** Reads requested after this trace position must not return a value. */
   readonly readableUntilPosition: number;
 }
 
@@ -55,7 +52,7 @@ function judge(trace: TraceIndex, deletions: ReadonlyMap<Key, Deletion>): Verdic
   return holds;
 }
 
-/** Keys whose newest applied version is an acknowledged deletion, or the end of an expired value. */
+/** Returns the keys that must stay deleted, each with its deletion. */
 function findDeletedKeys(trace: TraceIndex): ReadonlyMap<Key, Deletion> {
   const newestWrites = newestWriteByKey(findAcknowledgedWrites(trace).writes);
   const deletions = new Map<Key, Deletion>();
@@ -65,6 +62,7 @@ function findDeletedKeys(trace: TraceIndex): ReadonlyMap<Key, Deletion> {
     if (latestWrite === undefined || compareVersions(expiry.version, latestWrite.version) > 0)
       deletions.set(key, expiry);
   }
+  // Drop keys that a replica overwrote with a newer version.
   for (const { judged } of trace.requests.values()) {
     for (const { note } of judged) {
       const deletion = deletions.get(note.key);
@@ -73,19 +71,20 @@ function findDeletedKeys(trace: TraceIndex): ReadonlyMap<Key, Deletion> {
       if (compareVersions(note.version, deletion.version) > 0) deletions.delete(note.key);
     }
   }
+  // Drop keys that have a newer final record, unless that record is an old value under a new version.
   for (const [key, copies] of findCopiesByKey(trace)) {
     const deletion = deletions.get(key);
     const isNewer = ({ record }: Copy) =>
       deletion !== undefined &&
       compareVersions(record.version, deletion.version) > 0 &&
-      !wasDeleted(trace, record, deletion);
+      !predatesDeletion(trace, record, deletion);
     if (copies.some(isNewer)) deletions.delete(key);
   }
   return deletions;
 }
 
-/** Whether the value was only written by operations that had ended when the deletion was requested. */
-function wasDeleted(
+/** Returns true if every write of this value finished before the delete was requested. */
+function predatesDeletion(
   { requests }: TraceIndex,
   { key, value }: SurveyedRecord,
   { requestedPosition }: Deletion,
@@ -115,7 +114,7 @@ function toDeletion(write: AcknowledgedWrite): Deletion {
   };
 }
 
-/** Expired values whose tombstone the primary replica noted. */
+/** Returns the expiries that primary replicas recorded in their notes. */
 function findNotedExpiries({ expiredRecords }: TraceIndex): readonly (readonly [Key, Deletion])[] {
   return expiredRecords.map(({ event, note: { key, version } }) => [
     key,
@@ -124,13 +123,13 @@ function findNotedExpiries({ expiredRecords }: TraceIndex): readonly (readonly [
       description: `${key} expired at tick ${event.tick} as ${formatVersion(version)}`,
       events: [event],
       requestedPosition: undefined,
-      // The other replicas learn of it later, without a guaranteed time.
+      // There is no bound on when the other replicas learn of the expiry, so reads are not checked.
       readableUntilPosition: Number.MAX_SAFE_INTEGER,
     },
   ]);
 }
 
-/** Values whose expiry was reported to a client: before that, a quorum had the tombstone. */
+/** Returns the expiries that a read reported to a client. By then a quorum had stored the tombstone. */
 function findReadExpiries({ requests }: TraceIndex): readonly (readonly [Key, Deletion])[] {
   const expiries: [Key, Deletion][] = [];
   for (const { decided, replied } of requests.values()) {
@@ -161,6 +160,7 @@ function createCopyWitness(deletion: Deletion, copy: Copy): TraceWitness {
   };
 }
 
+/** Returns a witness if this request is a read that returned a value for a deleted key. */
 function findReadWitness(
   { healed }: TraceIndex,
   deletions: ReadonlyMap<Key, Deletion>,

@@ -6,9 +6,9 @@ import type { Judgement, TraceWitness } from './witness.ts';
 import { compareVersions } from './writes.ts';
 
 /**
- * Each operation has one result: one decision and at most one consistent reply, from the node that got the
- * request. A reply `failed` is definite: no replica applied the write, before or after. No client gives up on
- * an operation that was completed. An operation without a reply is allowed: its result is unknown.
+ * Checks that each client operation has a single, consistent outcome. There is at most one decision and one
+ * reply, they agree, and the reply comes from the node that got the request. A write reported as `failed` was
+ * not applied by any replica. A client never times out after its reply. Having no reply at all is allowed.
  */
 export function checkOneOutcome(trace: TraceIndex): Judgement {
   return { verdict: judge(trace), seen: count(trace.requests.size, 'operation') };
@@ -54,16 +54,17 @@ function findContradiction({ requested, replied, decided, judged }: RequestEvent
   if (decision !== undefined && decision.note.success !== (outcome.kind === 'ok'))
     return { kind: 'decided one way and answered another', events: [decision, reply] };
   const isWrite = requested[0]?.event.operation.kind !== 'read';
-  const applied = judged.find(
+  const appliedWrite = judged.find(
     (result) => result.note.success && result.note.verb !== 'read' && !isSuperseded(result, judged),
   );
-  if (isWrite && outcome.kind === 'failed' && applied !== undefined)
-    return { kind: 'answered as failed, yet a replica took it', events: [applied, reply] };
+  if (isWrite && outcome.kind === 'failed' && appliedWrite !== undefined)
+    return { kind: 'answered as failed, yet a replica took it', events: [appliedWrite, reply] };
   return undefined;
 }
 
 /**
- * Whether the version that a replica applied was not chosen in the end, since another replica reported a newer one.
+ * Returns true if another replica reported a newer version, so that the version applied here never became the
+ * value.
  */
 function isSuperseded({ note }: ReplicaResult, judged: readonly ReplicaResult[]): boolean {
   const { version } = note;
@@ -80,10 +81,12 @@ function isSuperseded({ note }: ReplicaResult, judged: readonly ReplicaResult[])
 function createWitness(
   { id, requested }: RequestEvents,
   kind: string,
-  proof: Violation['events'],
+  evidence: Violation['events'],
 ): TraceWitness {
   const byPosition = new Map(
-    [requested[0], ...proof].flatMap((event) => (event === undefined ? [] : [[event.position, event.event]])),
+    [requested[0], ...evidence].flatMap((event) =>
+      event === undefined ? [] : [[event.position, event.event]],
+    ),
   );
   const events = [...byPosition].sort(([a], [b]) => a - b).map(([, event]) => event);
   const operation = requested[0]?.event.operation;

@@ -10,25 +10,24 @@ import type { Judgement, TraceWitness } from './witness.ts';
 import { compareVersions, formatVersion } from './writes.ts';
 
 export interface QuorumOptions {
-  /** Number of distinct replicas that must have replied before a coordinator may report success. */
+  /** Returns how many distinct replicas must reply before the coordinator may report success. */
   readonly requiredReplies: (operation: Operation | undefined) => number;
-  /** Whether a single replica decides, in any ring: level `one`. Default: never. */
+  /** Returns true if one replica suffices even during a ring change, as at level `one`. Defaults to false. */
   readonly usesSingleReplica?: (operation: Operation | undefined) => boolean;
-  /** Returns the preference lists of the ring with these members, ascending. */
+  /** Given a ring's sorted members, returns the function that maps each key to its replicas. */
   readonly createPreferenceLists: (members: readonly number[]) => PreferenceLists;
 }
 
 /**
- * An operation succeeds only after a quorum of distinct nodes has replied.
+ * Checks that every successful operation was backed by a quorum of distinct replicas, called voters here.
  *
- * - For a write, they noted that they applied the decided version, or that they have a version which includes it.
- * - For a read, they looked up the key, and one of them found the returned value.
- * - All of them are on the preference list that the coordinator used, if the trace has it.
- * - While a change of an agreed ring is pending, they include a quorum of the current ring and one of the future ring.
- * - If the ring changed during the operation, all of them are replicas in one of the rings involved.
+ * - For a write, each voter applied the decided version or already had a newer version that includes it.
+ * - For a read, each voter looked up the key, and at least one of them had the returned value.
+ * - Every voter is a replica of the key in a ring that the coordinator used during the operation.
+ * - While a ring change is pending, the voters form a quorum in both the current and the target ring.
  *
- * Sloppy writes and reads from a cache have no guarantee, and are ignored. Requires that the note of a replica precedes
- * its reply, and so the decision.
+ * Sloppy writes and cached reads promise no quorum and are skipped. Relies on each replica writing its note
+ * to the trace before it replies.
  */
 export function checkQuorumArithmetic(trace: TraceIndex, options: QuorumOptions): Judgement {
   const { requiredReplies, usesSingleReplica = () => false, createPreferenceLists } = options;
@@ -37,15 +36,15 @@ export function checkQuorumArithmetic(trace: TraceIndex, options: QuorumOptions)
     usesSingleReplica(operation)
       ? [{ replicas: decision.note.replicas, needed: 1 }]
       : rings.findQuorums(decision, requiredReplies(operation));
-  let successes = 0;
+  let successCount = 0;
   let verdict: Verdict<TraceWitness> = holds;
   for (const request of trace.requests.values()) {
     const decision = request.decided.find(({ note }) => note.success);
     if (decision === undefined && request.replied[0]?.event.outcome.kind !== 'ok') continue;
     const operation = request.requested[0]?.event.operation;
-    // A cached copy counts for the quorum from which it came; its age is checked by staleness.
+    // A cached read relies on an earlier quorum. `checkStaleness` checks its age.
     if (operation?.sloppy === true || decision?.note.cached === true) continue;
-    successes += 1;
+    successCount += 1;
     if (verdict.kind !== 'holds') continue;
     const witness =
       decision === undefined
@@ -53,7 +52,7 @@ export function checkQuorumArithmetic(trace: TraceIndex, options: QuorumOptions)
         : findViolation(request, decision, findQuorums(decision, operation), rings);
     if (witness !== undefined) verdict = broken(witness);
   }
-  return { verdict, seen: count(successes, 'success', 'successes') };
+  return { verdict, seen: count(successCount, 'success', 'successes') };
 }
 
 type Decision = IndexedNote<'operation-decided'>;
@@ -80,29 +79,29 @@ function findViolation(
     why: `operation ${request.id} (${note.verb} of ${note.key}) ${why}`,
     events: [...request.requested, ...votes, decision].map(({ event }) => event),
   });
-  const contacted = rings.findContactedReplicas(decision, request.requested[0]?.position ?? 0);
-  const outsider = voters.find((node) => contacted?.includes(node) === false);
+  const contactedReplicas = rings.findContactedReplicas(decision, request.requested[0]?.position ?? 0);
+  const outsider = voters.find((node) => contactedReplicas?.includes(node) === false);
   if (outsider !== undefined) {
-    const why = `counted node ${outsider}, which is none of the replicas ${contacted?.join(', ')}`;
+    const why = `counted node ${outsider}, which is none of the replicas ${contactedReplicas?.join(', ')}`;
     return createWitness('a vote of a node that is no replica', why);
   }
   for (const { replicas, needed } of quorums) {
-    const size = voters.filter((node) => replicas?.includes(node) !== false).length;
-    if (size >= needed) continue;
+    const voteCount = voters.filter((node) => replicas?.includes(node) !== false).length;
+    if (voteCount >= needed) continue;
     const kind = `a ${note.verb === 'read' ? 'read' : 'write'} without a quorum`;
-    return createWitness(kind, `succeeded with ${count(size, 'replica')} of ${needed}`);
+    return createWitness(kind, `succeeded with ${count(voteCount, 'replica')} of ${needed}`);
   }
   if (note.verb !== 'read' || votes.some((judged) => judged.note.value === note.value)) return undefined;
   return createWitness('a read value that no replica had', `returned '${note.value}', which no replica had`);
 }
 
-/** Whether the result of a replica counts for the quorum of a decision. */
+/** Returns true if a replica's result counts toward the quorum of the decision. */
 function isVote(judged: IndexedNote<'operation-judged'>, { note }: Decision): boolean {
   if (note.verb === 'read') return true;
   if (!judged.note.success) return false;
   const { version } = judged.note;
-  // The write was already complete: nodes with a newer version that includes it confirm it. A node that only
-  // replied whether the key exists has not applied it.
+  // A replica that only read the key confirms a write only if it has a newer version, which includes that
+  // write.
   if (judged.note.verb === 'read')
     return version !== undefined && note.version !== undefined && compareVersions(version, note.version) > 0;
   return (

@@ -2,37 +2,44 @@ import type { Key } from '../../core/ids.ts';
 import type { PreferenceLists } from './movement-needs.ts';
 import type { IndexedNote, TraceIndex } from './trace-index.ts';
 
-/** Some replicas, and how many of them must have replied. */
+/** A set of replicas and how many of them must reply. */
 export interface Quorum {
-  /** Undefined if the trace does not name them. */
+  /** Undefined if the trace does not record them. */
   readonly replicas: readonly number[] | undefined;
   readonly needed: number;
 }
 
 type Decision = IndexedNote<'operation-decided'>;
 
-/** The rings in which a coordinator sent its requests, if rings are agreed on: those of its epochs. */
+/**
+ * Works out which replicas a coordinator had to contact for a request, from the epochs (numbered ring
+ * configurations) that the coordinator had adopted at the time. Used by `checkQuorumArithmetic`.
+ */
 export class RequestRings {
-  readonly #adopted: TraceIndex['adoptedEpochs'];
+  readonly #adoptedEpochs: TraceIndex['adoptedEpochs'];
   readonly #createPreferenceLists: (members: readonly number[]) => PreferenceLists;
-  readonly #lists = new Map<string, PreferenceLists>();
+  /** Cache, keyed by the comma-separated members of a ring. */
+  readonly #preferenceListsByRing = new Map<string, PreferenceLists>();
 
-  /** @param createPreferenceLists returns the preference lists of the ring with these members, ascending */
+  /**
+   * @param createPreferenceLists given a ring's sorted members, returns the function that maps a key to its
+   * replicas
+   */
   constructor(
-    adopted: TraceIndex['adoptedEpochs'],
+    adoptedEpochs: TraceIndex['adoptedEpochs'],
     createPreferenceLists: (members: readonly number[]) => PreferenceLists,
   ) {
-    this.#adopted = adopted;
+    this.#adoptedEpochs = adoptedEpochs;
     this.#createPreferenceLists = createPreferenceLists;
   }
 
   /**
-   * The replicas that had to agree on a decision: a quorum of the current ring, and while a change is pending
-   * also one of the future ring. With few owners a quorum is at most their majority.
+   * Returns the quorums that a decision needed: one in the current ring and, while a ring change is pending,
+   * one in the target ring. In a small ring, `quorum` is capped at a majority of its members.
    */
   findQuorums({ position, event, note }: Decision, quorum: number): readonly Quorum[] {
-    const epoch = this.#adopted.findLast(
-      (epoch) => epoch.position < position && epoch.event.node === event.node,
+    const epoch = this.#adoptedEpochs.findLast(
+      (adoption) => adoption.position < position && adoption.event.node === event.node,
     );
     if (epoch === undefined) return [{ replicas: note.replicas, needed: quorum }];
     const { owners, target } = epoch.note;
@@ -44,12 +51,14 @@ export class RequestRings {
     }));
   }
 
-  /** All replicas of the key in the rings between the request and the decision. */
+  /**
+   * Returns the key's replicas in every ring that the coordinator used between the request and the decision.
+   */
   findContactedReplicas(
     { position, event, note }: Decision,
     requestPosition: number,
   ): readonly number[] | undefined {
-    const epochsOfNode = this.#adopted.filter(
+    const epochsOfNode = this.#adoptedEpochs.filter(
       (epoch) => epoch.position < position && epoch.event.node === event.node,
     );
     const adoptedMeanwhile = epochsOfNode.filter((epoch) => epoch.position > requestPosition);
@@ -65,9 +74,9 @@ export class RequestRings {
   }
 
   #findReplicas(key: Key, members: readonly number[]): readonly number[] {
-    const name = members.join();
-    const lists = this.#lists.get(name) ?? this.#createPreferenceLists(members);
-    this.#lists.set(name, lists);
-    return lists(key);
+    const ringKey = members.join();
+    const preferenceLists = this.#preferenceListsByRing.get(ringKey) ?? this.#createPreferenceLists(members);
+    this.#preferenceListsByRing.set(ringKey, preferenceLists);
+    return preferenceLists(key);
   }
 }

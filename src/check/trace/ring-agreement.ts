@@ -6,16 +6,18 @@ import type { TraceIndex } from './trace-index.ts';
 import type { Judgement, TraceWitness } from './witness.ts';
 
 export interface AgreementOptions {
-  /** The cluster of a node. Default: there is only one. */
+  /** Returns the name of a node's cluster. By default all nodes are in one cluster. */
   readonly clusterOf?: (node: number) => string;
 }
 
+/** A live node's report of its member list and records at the end of the run. */
 type Survey = TraceIndex['surveys'][number];
 
 /**
- * At the end, all running nodes of a cluster see the same members: all running nodes of the cluster, and none of another
- * one. The ring is a pure function of its members, so equal members have equal preference lists.
- * Whether failed nodes were removed is checked by detector completeness.
+ * Checks that at the end of the run, all live nodes of a cluster have the same member list. That list must
+ * include every live node of the cluster and no node of another cluster. The ring is a pure function of the
+ * members, so the nodes then agree on the ring too. `checkDetectorCompleteness` checks that dead nodes are
+ * removed.
  */
 export function checkRingAgreement(
   { surveys }: TraceIndex,
@@ -26,13 +28,13 @@ export function checkRingAgreement(
   let verdict: Verdict<TraceWitness> =
     surveys.length === 0 ? undecided('no live node was surveyed at the end') : holds;
   for (const [cluster, clusterSurveys] of clusters) {
-    const judged = judge(clusterSurveys, (node) => clusterOf(node) === cluster);
-    if (verdict.kind === 'holds') verdict = judged;
+    const clusterVerdict = judge(clusterSurveys, (node) => clusterOf(node) === cluster);
+    if (verdict.kind === 'holds') verdict = clusterVerdict;
   }
   return { verdict, seen: count(surveys.length, 'ring view') };
 }
 
-function judge(surveys: readonly Survey[], isOwn: (node: number) => boolean): Verdict<TraceWitness> {
+function judge(surveys: readonly Survey[], isInCluster: (node: number) => boolean): Verdict<TraceWitness> {
   const [firstSurvey, ...otherSurveys] = surveys;
   if (firstSurvey === undefined) return holds;
   const withoutRecords = (survey: Survey) => ({ ...survey, records: [] });
@@ -44,18 +46,18 @@ function judge(surveys: readonly Survey[], isOwn: (node: number) => boolean): Ve
       events: [withoutRecords(firstSurvey), withoutRecords(otherSurvey)],
     });
   }
-  const foreignNode = firstSurvey.members.find((member) => !isOwn(member));
+  const foreignNode = firstSurvey.members.find((member) => !isInCluster(member));
   if (foreignNode !== undefined)
     return broken({
       kind: 'a node of another cluster is in the ring',
       why: `node ${foreignNode} is of another cluster, and the members are ${firstSurvey.members.join(', ')}`,
       events: [withoutRecords(firstSurvey)],
     });
-  const outsider = surveys.find(({ node }) => !firstSurvey.members.includes(node));
-  if (outsider === undefined) return holds;
+  const unlistedSurvey = surveys.find(({ node }) => !firstSurvey.members.includes(node));
+  if (unlistedSurvey === undefined) return holds;
   return broken({
     kind: 'a live node is in no ring',
-    why: `node ${outsider.node} is up, and the members are ${firstSurvey.members.join(', ')}`,
-    events: [withoutRecords(firstSurvey), withoutRecords(outsider)],
+    why: `node ${unlistedSurvey.node} is up, and the members are ${firstSurvey.members.join(', ')}`,
+    events: [withoutRecords(firstSurvey), withoutRecords(unlistedSurvey)],
   });
 }

@@ -10,36 +10,36 @@ import { compareVersions } from './writes.ts';
 
 export interface StalenessOptions {
   /**
-   * Number of ticks for which the returned value may have been outdated when the read was requested. 0: no read
-   * may be stale.
+   * How many ticks out of date a returned value may be when the read is requested. 0 forbids all stale reads.
    */
   readonly maxAgeTicks: number;
 }
 
-/** An acknowledged write. Unlike `AcknowledgedWrite`, it may be sloppy: counted with hints for absent replicas. */
+/** An acknowledged write. Unlike `AcknowledgedWrite`, this includes sloppy-quorum writes. */
 interface CompletedWrite {
   readonly request: RequestEvents;
   readonly version: Version;
   readonly value: string | null;
   readonly replyPosition: number;
   readonly replyTick: number;
+  /** True if the write has a TTL. */
   readonly expires: boolean;
 }
 
-/** A read that returned a value which was outdated when it was requested. */
+/** A read that returned a value that was already out of date when the read was requested. */
 interface StaleRead {
   readonly read: RequestEvents;
-  /** The first write that outdated the returned value. */
+  /** The first acknowledged write that superseded the returned value. */
   readonly write: CompletedWrite;
   readonly ageTicks: number;
 }
 
 /**
- * Limits the age of stale reads: a read is stale if it returns an older value than a write that was
- * acknowledged before the read was requested. Its age is the time since the first such write. An expired value
- * counts as written until a read reports that it is gone. A deletion whose client got no reply is identified by
- * its tombstone, or by the purge of that.
- * Requires that coordinators note the decided versions.
+ * Checks bounded staleness. A read is stale if it returns an older version than a write that was acknowledged
+ * before the read was requested. Its age is the time from the first such acknowledgment to the request.
+ * Finding no value is not stale if the key may have been deleted or may have expired.
+ *
+ * Needs the versions in the coordinators' notes.
  */
 export function checkStaleness(trace: TraceIndex, { maxAgeTicks }: StalenessOptions): Judgement {
   const { reads, stale: staleReads } = measureStaleness(trace);
@@ -49,12 +49,13 @@ export function checkStaleness(trace: TraceIndex, { maxAgeTicks }: StalenessOpti
       oldest === undefined || staleRead.ageTicks > oldest.ageTicks ? staleRead : oldest,
     undefined,
   );
-  const seen = `${count(reads, 'read')}, ${staleReads.length} stale${oldestRead === undefined ? '' : `, the oldest by ${count(oldestRead.ageTicks, 'tick')}`}`;
+  const oldestText = oldestRead === undefined ? '' : `, the oldest by ${count(oldestRead.ageTicks, 'tick')}`;
+  const seen = `${count(reads, 'read')}, ${staleReads.length} stale${oldestText}`;
   const isTooOld = oldestRead !== undefined && (maxAgeTicks === 0 || oldestRead.ageTicks > maxAgeTicks);
   return { verdict: isTooOld ? broken(createWitness(oldestRead)) : holds, seen };
 }
 
-/** The number of completed reads, and those that returned outdated values. */
+/** Returns the number of answered reads, and the stale reads among them. */
 export function measureStaleness(trace: TraceIndex): {
   readonly reads: number;
   readonly stale: readonly StaleRead[];
@@ -96,6 +97,7 @@ function collectWrites(trace: TraceIndex): ReadonlyMap<Key, readonly CompletedWr
   return writes;
 }
 
+/** Returns the details if `read` is stale, and undefined if it is fresh or the trace cannot tell. */
 function findStaleRead(
   read: RequestEvents,
   writes: ReadonlyMap<Key, readonly CompletedWrite[]>,
@@ -104,11 +106,11 @@ function findStaleRead(
   const [requested] = read.requested;
   const decision = read.decided.at(-1);
   if (requested === undefined || decision === undefined) return undefined;
-  const decided = decision.note;
-  const keyWrites = writes.get(decided.key) ?? [];
-  const version = decided.version ?? keyWrites.find(({ value }) => value === decided.value)?.version;
-  // Without a version, the trace does not show which write the read returned.
-  if (version === undefined && decided.value !== null) return undefined;
+  const result = decision.note;
+  const keyWrites = writes.get(result.key) ?? [];
+  const version = result.version ?? keyWrites.find(({ value }) => value === result.value)?.version;
+  // Without a version, there is no telling which write the read saw.
+  if (version === undefined && result.value !== null) return undefined;
   const newerWrites = keyWrites.filter(
     (write) =>
       write.replyPosition < requested.position &&
@@ -120,11 +122,12 @@ function findStaleRead(
     undefined,
   );
   if (newestWrite === undefined) return undefined;
-  if (decided.value === null) {
+  // The read found nothing. That is correct after a delete, an expiry, or the purge of a newer tombstone.
+  if (result.value === null) {
     const wasPurged = purgedTombstones.some(
       ({ position, note }) =>
         position < decision.position &&
-        note.key === decided.key &&
+        note.key === result.key &&
         compareVersions(note.version, newestWrite.version) > 0,
     );
     if (newestWrite.value === null || newestWrite.expires || wasPurged) return undefined;

@@ -1,4 +1,7 @@
-/** The final state of a run. A survey is the event in which a running node lists its members and records at the end. */
+/**
+ * Gives checkers the final state of a run, from its surveys. A survey is an event at the end of the run in
+ * which a live node reports its member list and all of its records.
+ */
 import type { Key, NodeId } from '../../core/ids.ts';
 import { compareText } from '../../lib/order.ts';
 import type { RareEvent, SurveyedRecord } from '../../trace/event.ts';
@@ -8,16 +11,16 @@ import { compareVersions } from './writes.ts';
 
 type SurveyEvent = Extract<RareEvent, { readonly kind: 'surveyed' }>;
 
-/** The record of a key at one running node at the end of the run. */
+/** One live node's record for a key at the end of the run. */
 export interface Copy {
   readonly node: NodeId;
   readonly record: SurveyedRecord;
-  /** Whether the node considers itself a replica of the key. */
+  /** True if the node considers itself a replica of the key. */
   readonly isReplica: boolean;
   readonly survey: SurveyEvent;
 }
 
-/** All copies by key: keys in code-unit order, copies in the order of the survey. */
+/** Groups all surveyed records by key, with the keys sorted. */
 export function findCopiesByKey(trace: TraceIndex): ReadonlyMap<Key, readonly Copy[]> {
   const copies = new Map<Key, Copy[]>();
   for (const survey of trace.surveys) {
@@ -30,7 +33,7 @@ export function findCopiesByKey(trace: TraceIndex): ReadonlyMap<Key, readonly Co
   return new Map([...copies].sort(([a], [b]) => compareText(a, b)));
 }
 
-/** The copy with the newest version. */
+/** Returns the copy with the highest version, or undefined if there are no copies. */
 export function findNewestCopy(copies: readonly Copy[]): Copy | undefined {
   let newest: Copy | undefined;
   for (const copy of copies) {
@@ -40,7 +43,7 @@ export function findNewestCopy(copies: readonly Copy[]): Copy | undefined {
   return newest;
 }
 
-/** The survey of a copy's node with only this record, since a witness need not show the others. */
+/** Returns the copy's survey event reduced to just this record, for use as evidence in a witness. */
 export function toSurveyEvent({ survey, record }: Copy): SurveyEvent {
   return { ...survey, records: [record] };
 }

@@ -4,23 +4,27 @@ import type { Copy } from './survey.ts';
 import type { TraceIndex } from './trace-index.ts';
 import { compareVersions } from './writes.ts';
 
-/** The tombstones that nodes have purged, according to their notes. */
+/**
+ * Records which tombstones (delete markers) each node purged during a run. Checkers of the final state use it
+ * to tell a purged key from a lost key.
+ */
 export class Tombstones {
-  readonly #purged = new Map<Key, Map<NodeId, Version>>();
+  /** The highest purged version, by key and node. */
+  readonly #purgedVersions = new Map<Key, Map<NodeId, Version>>();
 
   constructor(trace: TraceIndex) {
     for (const { event, note } of trace.purgedTombstones) {
-      const byNode = this.#purged.get(note.key) ?? new Map<NodeId, Version>();
+      const byNode = this.#purgedVersions.get(note.key) ?? new Map<NodeId, Version>();
       const knownVersion = byNode.get(event.node);
       if (knownVersion === undefined || compareVersions(note.version, knownVersion) > 0)
         byNode.set(event.node, note.version);
-      this.#purged.set(note.key, byNode);
+      this.#purgedVersions.set(note.key, byNode);
     }
   }
 
-  /** The newest purged tombstone of a key. */
+  /** Returns the highest tombstone version that any node purged for the key. */
   newest(key: Key): Version | undefined {
-    const [firstVersion, ...otherVersions] = this.#purged.get(key)?.values() ?? [];
+    const [firstVersion, ...otherVersions] = this.#purgedVersions.get(key)?.values() ?? [];
     return otherVersions.reduce(
       (a, b) => (a !== undefined && compareVersions(a, b) > 0 ? a : b),
       firstVersion,
@@ -28,14 +32,16 @@ export class Tombstones {
   }
 
   /**
-   * Whether all of these copies are tombstones that the node has purged: then it may lack the key, since the
-   * other nodes will purge theirs, too.
+   * Returns true if all `copies` are tombstones no newer than a tombstone that `node` purged. The node may
+   * then lack the key, since the other nodes will purge theirs too.
    */
   werePurged(key: Key, node: NodeId, copies: readonly Copy[]): boolean {
-    const purged = this.#purged.get(key)?.get(node);
+    const purgedVersion = this.#purgedVersions.get(key)?.get(node);
     return (
-      purged !== undefined &&
-      copies.every(({ record }) => record.value === null && compareVersions(record.version, purged) <= 0)
+      purgedVersion !== undefined &&
+      copies.every(
+        ({ record }) => record.value === null && compareVersions(record.version, purgedVersion) <= 0,
+      )
     );
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Sorts the events of a run by subject for the checkers. It takes only rare events: all but packets, timers and disk
- * writes.
+ * The input to all checkers of simulated runs: a run's events, indexed by subject. It holds only "rare"
+ * events, meaning everything except the high-volume packet, timer and disk-write events.
  */
 import type { NodeId, RequestId } from '../../core/ids.ts';
 import type { OperationResult } from '../../core/operation.ts';
@@ -10,15 +10,13 @@ import type { RareEvent } from '../../trace/event.ts';
 
 type EventOf<Kind extends RareEvent['kind']> = Extract<RareEvent, { readonly kind: Kind }>;
 
-/**
- * An event with its position among all rare events, counted from 0, which also orders events of the same tick.
- */
+/** An event with its 0-based position among all rare events. Positions also order events within a tick. */
 export interface IndexedEvent<Event extends RareEvent = RareEvent> {
   readonly position: number;
   readonly event: Event;
 }
 
-/** A note, by which a node records a step of its own in the trace, with its event. */
+/** An indexed `noted` event. A note is something a node reports about itself, for the trace only. */
 export interface IndexedNote<Kind extends AnyNote['kind']> {
   readonly position: number;
   readonly event: EventOf<'noted'>;
@@ -26,30 +24,29 @@ export interface IndexedNote<Kind extends AnyNote['kind']> {
 }
 
 /**
- * All events of one client request, each list in order. A correct run has at most one of each, except for the
- * results of replicas.
+ * All events of one client request, in order. In a correct run, every list except `judged` has at most one
+ * entry.
  */
 export interface RequestEvents {
   readonly id: RequestId;
   readonly requested: IndexedEvent<EventOf<'requested'>>[];
-  /** What each replica did with the operation. */
+  /** Each replica's result for the operation. */
   readonly judged: IndexedNote<'operation-judged'>[];
-  /** The result that the coordinator decided on. */
+  /** The coordinator's decision on the result. */
   readonly decided: IndexedNote<'operation-decided'>[];
   readonly replied: IndexedEvent<EventOf<'replied'>>[];
+  /** The client stopped waiting for a reply. */
   readonly gaveUp: IndexedEvent<EventOf<'gave-up'>>[];
 }
 
-/** A call to a program, with its reply. */
+/** A client's request to an external (Maelstrom) program, and its reply. */
 export interface Call {
   readonly called: IndexedEvent<EventOf<'called'>>;
-  /** Undefined until the reply or the timeout. */
+  /** Undefined until the call returns or times out. */
   returned: IndexedEvent<EventOf<'returned'>> | undefined;
 }
 
-/**
- * An event of a host or a link, or a note about members: what the checks of failure detectors and data movement need.
- */
+/** A host event, a network event, or a note about membership or rebalancing. */
 export type FaultOrMemberEvent = Exclude<
   RareEvent,
   EventOf<
@@ -71,42 +68,44 @@ export type FaultOrMemberEvent = Exclude<
   >
 >;
 
-/** The rare events of one run by subject. Filled in order, and read by checkers after the run. */
+/** Collects the rare events of one run through `add`. Checkers read the fields after the run. */
 export class TraceIndex {
-  /** By request number. */
+  /** Key-value requests by ID. */
   readonly requests = new Map<RequestId, RequestEvents>();
-  /** The members and records of each running node at the end of the run. */
+  /** Each live node's member list and records at the end of the run. */
   readonly surveys: EventOf<'surveyed'>[] = [];
-  /** Including the notes `member-joined`, `member-removed` and `records-sent`. */
+  /** Host and network events, plus the `member-joined`, `member-removed` and `records-sent` notes. */
   readonly faultAndMemberEvents: IndexedEvent<FaultOrMemberEvent>[] = [];
   readonly expiredRecords: IndexedNote<'record-expired'>[] = [];
   readonly purgedTombstones: IndexedNote<'tombstone-purged'>[] = [];
-  /** Epochs of the agreed ring, as they took effect at each node. */
+  /** Each node's adoption of each epoch, a numbered configuration of the ring. */
   readonly adoptedEpochs: IndexedNote<'epoch-adopted'>[] = [];
-  /** Final decisions of custom protocols. */
+  /** Final decisions reported by custom protocols. */
   readonly decisions: IndexedNote<'decided'>[] = [];
-  /** Names of assertions by `always` that a node reached and that were true. */
+  /** Names of the `always` assertions that were reached and passed. */
   readonly passedAssertions = new Set<string>();
-  /** Assertions of services that were false. */
+  /** The `always` assertions that failed. */
   readonly failedAssertions: IndexedNote<'claim-failed'>[] = [];
-  /** Disks with corrupt entries, found at a restart. */
+  /** Restarts that found corrupt entries on disk. */
   readonly corruptDisks: IndexedEvent<EventOf<'disk-damaged'>>[] = [];
-  /** Requests to list keys, and their replies. */
+  /** Key listing requests and their replies. */
   readonly listings: IndexedEvent<EventOf<'keys-requested' | 'keys-replied'>>[] = [];
-  /** The changes that watching clients received, and the beginnings and ends of watches. */
+  /** Watches being opened and closed, and the changes they delivered. */
   readonly watches: IndexedEvent<EventOf<'watch-opened' | 'watch-told' | 'watch-closed'>>[] = [];
-  /** Calls to programs by their number, in order. */
+  /** Calls to external programs by call number, in order. */
   readonly calls = new Map<number, Call>();
-  /** The end of all faults. */
+  /** The first `healed` event, which marks the end of all faults. */
   healed: IndexedEvent<EventOf<'healed'>> | undefined;
   /** The tick of the latest event. */
   lastTick = 0 as Tick;
   #nextPosition = 0;
   /**
-   * By host that runs a second process of another node: that other node. Notes of the process count as those of the node.
+   * Maps a host that runs a duplicate of another node to that original node, to which its notes are
+   * attributed.
    */
-  readonly #originals = new Map<NodeId, NodeId>();
+  readonly #originalNodes = new Map<NodeId, NodeId>();
 
+  /** Adds the next event of the run. */
   add(event: RareEvent): void {
     const position = this.#nextPosition;
     this.#nextPosition += 1;
@@ -125,7 +124,7 @@ export class TraceIndex {
         this.#addNote(position, this.#attributeToOriginal(event));
         return;
       case 'node-copied':
-        this.#originals.set(event.node, event.of);
+        this.#originalNodes.set(event.node, event.of);
         return;
       case 'surveyed':
         this.surveys.push(event);
@@ -157,7 +156,7 @@ export class TraceIndex {
         this.healed ??= { position, event };
         break;
       case 'host-crashed':
-        this.#originals.delete(event.node);
+        this.#originalNodes.delete(event.node);
         break;
       default:
         break;
@@ -166,7 +165,7 @@ export class TraceIndex {
   }
 
   #attributeToOriginal(event: EventOf<'noted'>): EventOf<'noted'> {
-    const node = this.#originals.get(event.node);
+    const node = this.#originalNodes.get(event.node);
     return node === undefined ? event : { ...event, node };
   }
 
@@ -210,13 +209,15 @@ export class TraceIndex {
   #findOrAddRequest(id: RequestId): RequestEvents {
     const knownRequest = this.requests.get(id);
     if (knownRequest !== undefined) return knownRequest;
-    const created: RequestEvents = { id, requested: [], judged: [], decided: [], replied: [], gaveUp: [] };
-    this.requests.set(id, created);
-    return created;
+    const request: RequestEvents = { id, requested: [], judged: [], decided: [], replied: [], gaveUp: [] };
+    this.requests.set(id, request);
+    return request;
   }
 }
 
-/** The value that a read returned: null if the key was missing, undefined if the result is unknown. */
+/**
+ * Returns the value from a read's result: null if the key was missing, undefined if the read gave no answer.
+ */
 export function getReadValue(outcome: OperationResult): string | null | undefined {
   if (outcome.kind === 'ok') return outcome.value;
   return outcome.kind === 'failed' && outcome.reason === 'not-found' ? null : undefined;

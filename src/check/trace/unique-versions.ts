@@ -11,56 +11,62 @@ import type { Judgement, TraceWitness } from './witness.ts';
 import { compareVersions, formatVersion } from './writes.ts';
 
 /**
- * No two writes of a key share a version, and no version has two values. A version names the coordinator that chose it.
- * The versions that an incarnation of a coordinator chooses for a key increase: a write that was requested after the
- * decision on another one gets a newer version.
- * Requires that the notes of writes contain their versions; others are ignored.
+ * Checks how the store assigns versions:
+ *
+ * - No two writes to a key share a version, and no version has two values.
+ * - A version names the coordinator that chose it.
+ * - Between restarts, a coordinator's versions for a key increase: a write requested after another write was
+ *   decided gets a higher version.
+ *
+ * Writes whose notes carry no version are ignored.
  */
 export function checkUniqueVersions(trace: TraceIndex): Judgement {
-  const uses = new Map<string, VersionUse>();
-  return { verdict: judge(trace, uses), seen: count(uses.size, 'version') };
+  const firstUses = new Map<string, VersionUse>();
+  return { verdict: judge(trace, firstUses), seen: count(firstUses.size, 'version') };
 }
 
-/** The first event of the trace that shows a version of a key. */
+/** The first appearance in the trace of one version of one key. */
 interface VersionUse {
-  /** Undefined if only a survey shows it. */
+  /** Undefined if the version appears only in the final survey of a node's records. */
   readonly request: RequestEvents | undefined;
   readonly value: string | null;
   readonly event: RareEvent;
 }
 
-function judge(trace: TraceIndex, uses: Map<string, VersionUse>): Verdict<TraceWitness> {
+/** Applies all rules. Fills `firstUses`, keyed by version and key, as a side effect. */
+function judge(trace: TraceIndex, firstUses: Map<string, VersionUse>): Verdict<TraceWitness> {
   for (const request of trace.requests.values()) {
     for (const { note, event } of [...request.judged, ...request.decided]) {
       if (note.verb === 'read' || note.version === undefined) continue;
       const { key, version, value } = note;
-      const name = `${formatVersion(version)} ${key}`;
-      const firstUse = uses.get(name);
-      if (firstUse === undefined) uses.set(name, { request, value, event });
+      const versionAndKey = `${formatVersion(version)} ${key}`;
+      const firstUse = firstUses.get(versionAndKey);
+      if (firstUse === undefined) firstUses.set(versionAndKey, { request, value, event });
       else if (firstUse.request !== request)
-        return broken(createReuseWitness('two writes under one version', name, firstUse, event));
+        return broken(createReuseWitness('two writes under one version', versionAndKey, firstUse, event));
       else if (firstUse.value !== value)
-        return broken(createReuseWitness('two values under one version', name, firstUse, event));
+        return broken(createReuseWitness('two values under one version', versionAndKey, firstUse, event));
     }
   }
   return (
-    findReuseInSurveys(trace, uses) ?? findForeignVersion(trace) ?? findDecreasingVersion(trace) ?? holds
+    findReuseInSurveys(trace, firstUses) ?? findForeignVersion(trace) ?? findDecreasingVersion(trace) ?? holds
   );
 }
 
 function findReuseInSurveys(
   trace: TraceIndex,
-  uses: Map<string, VersionUse>,
+  firstUses: Map<string, VersionUse>,
 ): Verdict<TraceWitness> | undefined {
   for (const [key, copies] of findCopiesByKey(trace)) {
     for (const copy of copies) {
       const { version, value } = copy.record;
-      const name = `${formatVersion(version)} ${key}`;
-      const firstUse = uses.get(name);
-      if (firstUse === undefined) uses.set(name, { request: undefined, value, event: toSurveyEvent(copy) });
+      const versionAndKey = `${formatVersion(version)} ${key}`;
+      const firstUse = firstUses.get(versionAndKey);
+      if (firstUse === undefined)
+        firstUses.set(versionAndKey, { request: undefined, value, event: toSurveyEvent(copy) });
       else if (firstUse.value !== value)
         return broken(
-          createReuseWitness('two values under one version', name, firstUse, toSurveyEvent(copy)),
+          createReuseWitness('two values under one version', versionAndKey, firstUse, toSurveyEvent(copy)),
         );
     }
   }
@@ -69,14 +75,14 @@ function findReuseInSurveys(
 
 function createReuseWitness(
   kind: string,
-  name: string,
+  versionAndKey: string,
   firstUse: VersionUse,
   event: RareEvent,
 ): TraceWitness {
-  return { kind, why: `${kind}: ${name}`, events: [firstUse.event, event] };
+  return { kind, why: `${kind}: ${versionAndKey}`, events: [firstUse.event, event] };
 }
 
-/** A version whose writer is not the coordinator that decided on it. */
+/** Finds a version whose `writer` is not the coordinator that chose it. */
 function findForeignVersion(trace: TraceIndex): Verdict<TraceWitness> | undefined {
   for (const { event, note } of findDecidedWrites(trace)) {
     if (note.version.writer === event.node) continue;
@@ -88,11 +94,11 @@ function findForeignVersion(trace: TraceIndex): Verdict<TraceWitness> | undefine
 
 type Decision = IndexedNote<'operation-decided'> & {
   readonly note: { readonly version: Version };
-  /** Position of its request. */
+  /** Trace position of the write's request. */
   readonly requestedAt: number;
 };
 
-/** All decisions on writes, in order. */
+/** Returns the coordinators' decisions on writes, in trace order. */
 function findDecidedWrites(trace: TraceIndex): readonly Decision[] {
   const decisions: Decision[] = [];
   for (const { requested, decided } of trace.requests.values()) {
@@ -108,29 +114,29 @@ function findDecidedWrites(trace: TraceIndex): readonly Decision[] {
 }
 
 /**
- * A write whose version is not newer than that of a write which the same coordinator had decided on before the
- * request.
+ * Finds a write whose version is no higher than a version that its coordinator had already decided for the
+ * same key.
  */
 function findDecreasingVersion(trace: TraceIndex): Verdict<TraceWitness> | undefined {
   const groups = new Map<string, Decision[]>();
   for (const decision of findDecidedWrites(trace)) {
-    const name = groupId(decision.event.node, decision.note.version.incarnation, decision.note.key);
-    addToList(groups, name, decision);
+    const { event, note } = decision;
+    addToList(groups, groupId(event.node, note.version.incarnation, note.key), decision);
   }
   for (const decisions of groups.values()) {
     const byRequest = [...decisions].sort((a, b) => a.requestedAt - b.requestedAt);
-    // Number of decisions that precede the request, and the newest version among them.
-    let precedingDecisions = 0;
+    // Sweep the writes in request order, tracking the highest version decided before each request.
+    let precedingCount = 0;
     let newestBefore: Decision | undefined;
     for (const decision of byRequest) {
       for (
-        let next = decisions[precedingDecisions];
+        let next = decisions[precedingCount];
         next !== undefined && next.position < decision.requestedAt;
-        next = decisions[precedingDecisions]
+        next = decisions[precedingCount]
       ) {
         if (newestBefore === undefined || compareVersions(next.note.version, newestBefore.note.version) > 0)
           newestBefore = next;
-        precedingDecisions += 1;
+        precedingCount += 1;
       }
       if (newestBefore === undefined || compareVersions(decision.note.version, newestBefore.note.version) > 0)
         continue;

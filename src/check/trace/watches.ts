@@ -21,19 +21,21 @@ interface ReceivedChange {
   readonly change: Change;
 }
 
-/** A watching client. It may have had several watches, at one node after the other. */
+/** A watching client. It may open several watches in turn, on different nodes. */
 interface Watcher {
   readonly opened: WatchOpened;
-  /** All changes that it received, by key, in order. */
+  /** The changes that the client received, by key, in order. */
   readonly received: Map<Key, ReceivedChange[]>;
 }
 
 /**
- * Four rules apply to the changes of a key that a watcher receives. The watcher selected the key. The first change is no
- * deletion. The versions increase and come from writes that did not fail. And no change is lost: at the end a node has its
- * version or a newer one.
+ * Checks the change notifications that watching clients receive. For each watcher and key:
  *
- * After the end of all faults, the last change that each watcher received for a key is the newest version of any node.
+ * - The key matches the watcher's selection.
+ * - A delete without a version follows a value.
+ * - Versions never decrease, and come from writes that did not fail.
+ * - No received change is lost: at the end of the run, some node has that version or a newer version.
+ * - If the run healed all faults, the last change received is the newest version on any node.
  */
 export function checkWatches(trace: TraceIndex): Judgement {
   const watchers = collectWatchers(trace);
@@ -68,15 +70,15 @@ function judge(trace: TraceIndex, watchers: readonly Watcher[]): Verdict<TraceWi
       const violation =
         findUnselectedKey(watcher, key, received) ??
         findPhantomDeletion(key, received) ??
-        findDisorder(key, received) ??
+        findDecreasingVersion(key, received) ??
         findFabrication(writtenValues, key, received) ??
-        findVanished(key, received, copies.get(key) ?? []);
+        findLostChange(key, received, copies.get(key) ?? []);
       if (violation !== undefined) return broken(violation);
     }
     if (trace.healed === undefined) continue;
     for (const [key, keyCopies] of copies) {
-      const missed = findMissed(watcher, key, findNewestCopy(keyCopies));
-      if (missed !== undefined) return broken(missed);
+      const missedChange = findMissedChange(watcher, key, findNewestCopy(keyCopies));
+      if (missedChange !== undefined) return broken(missedChange);
     }
   }
   return holds;
@@ -94,7 +96,10 @@ function findUnselectedKey(
   ]);
 }
 
-/** If no node has a trace of a key, only a watcher that knew its value can be notified of the deletion. */
+/**
+ * A node reports a delete without a version if it has no record of the key. That is legal only right after a
+ * value.
+ */
 function findPhantomDeletion(key: Key, received: readonly ReceivedChange[]): TraceWitness | undefined {
   let previousChange: ReceivedChange | undefined;
   for (const receivedChange of received) {
@@ -112,7 +117,7 @@ function findPhantomDeletion(key: Key, received: readonly ReceivedChange[]): Tra
   return undefined;
 }
 
-function findDisorder(key: Key, received: readonly ReceivedChange[]): TraceWitness | undefined {
+function findDecreasingVersion(key: Key, received: readonly ReceivedChange[]): TraceWitness | undefined {
   let previousChange: ReceivedChange | undefined;
   for (const receivedChange of received) {
     const { version } = receivedChange.change;
@@ -154,10 +159,10 @@ function findFabrication(
 }
 
 /**
- * A received version that is newer than that of any node at the end. If no node has a record of the key, it was
- * deleted, and its tombstone purged.
+ * Finds a received change that is newer than every node's final record. Keys without any record are skipped,
+ * since they may have been deleted and purged.
  */
-function findVanished(
+function findLostChange(
   key: Key,
   received: readonly ReceivedChange[],
   copies: readonly Copy[],
@@ -174,7 +179,8 @@ function findVanished(
   return createWitness('a received change was lost', why, [lostChange.event, toSurveyEvent(newestCopy)]);
 }
 
-function findMissed(
+/** Returns a witness if the watcher never received the final version of a key that it watches. */
+function findMissedChange(
   { opened, received }: Watcher,
   key: Key,
   newestCopy: Copy | undefined,
@@ -183,7 +189,7 @@ function findMissed(
   const lastChange = received.get(key)?.at(-1);
   const version = lastChange?.change.version;
   if (version !== undefined && compareVersions(version, newestCopy.record.version) === 0) return undefined;
-  // No change is reported for a tombstone that the watched node had purged.
+  // Any delete will do, because the watched node may have purged the tombstone and lost its version.
   if (newestCopy.record.value === null && lastChange !== undefined && lastChange.change.value === null)
     return undefined;
   const why = `watcher ${opened.client} never received ${key} as ${formatVersion(newestCopy.record.version)}`;
@@ -195,8 +201,8 @@ function findMissed(
 }
 
 /**
- * Whether a watch selects a key. Nodes have a function like this, but checkers must not depend on the code that they
- * check.
+ * Returns true if the watch covers the key. Duplicates the store's logic on purpose, to keep the checker
+ * independent.
  */
 function isSelected(key: Key, { prefix, isSingleKey }: WatchOpened['selection']): boolean {
   return isSingleKey === true ? key === prefix : key.startsWith(prefix);

@@ -1,22 +1,22 @@
 import type { RareEvent } from '../../trace/event.ts';
 import type { Verdict } from '../verdict.ts';
 
-/** The proof that a run violates what a checker demands. */
+/** The evidence that a simulated run failed a check. */
 export interface TraceWitness {
   /**
-   * The kind of violation in a few words, without ticks, keys and nodes: the same for runs that fail in the same
-   * way.
+   * A short label for the violation. Has no ticks, keys or nodes, so that runs that fail the same way share
+   * it.
    */
   readonly kind: string;
-  /** One sentence. */
+  /** A one-sentence explanation. */
   readonly why: string;
-  /** The few events that prove it, in order. */
+  /** A few events that prove the violation, in order. */
   readonly events: readonly RareEvent[];
 }
 
-/** The verdict of one checker on one run. */
+/** The result of one checker on one run. */
 export interface Judgement {
   readonly verdict: Verdict<TraceWitness>;
-  /** Summary of the checked events, such as `3 acknowledged writes`. */
+  /** A summary of what was checked, such as `3 acknowledged writes`. */
   readonly seen: string;
 }

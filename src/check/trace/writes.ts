@@ -1,9 +1,11 @@
-/** The writes of clients in a trace, and their versions. */
+/** Helpers for trace checkers: extract client writes from a trace, and compare and format their versions. */
 import type { Key } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 import type { IndexedEvent, IndexedNote, RequestEvents, TraceIndex } from './trace-index.ts';
 
-/** An acknowledged write that is not sloppy: sloppy ones have no guarantee. */
+/**
+ * A write that was acknowledged to its client. Excludes sloppy-quorum writes, which promise no durability.
+ */
 export interface AcknowledgedWrite {
   readonly key: Key;
   readonly version: Version;
@@ -16,7 +18,10 @@ export interface AcknowledgedWrite {
   readonly replied: IndexedEvent;
 }
 
-/** All acknowledged writes, ordered by their replies, and the number of others whose version is unknown. */
+/**
+ * Returns the acknowledged writes in reply order, and the count of those left out because the trace lacks
+ * their version.
+ */
 export function findAcknowledgedWrites(trace: TraceIndex): {
   readonly writes: readonly AcknowledgedWrite[];
   readonly withoutVersion: number;
@@ -42,7 +47,7 @@ export function findAcknowledgedWrites(trace: TraceIndex): {
   return { writes, withoutVersion };
 }
 
-/** For each key, the acknowledged write with the newest version. */
+/** Returns, for each key, the write with the highest version. */
 export function newestWriteByKey(writes: readonly AcknowledgedWrite[]): ReadonlyMap<Key, AcknowledgedWrite> {
   const newest = new Map<Key, AcknowledgedWrite>();
   for (const write of writes) {
@@ -53,7 +58,10 @@ export function newestWriteByKey(writes: readonly AcknowledgedWrite[]): Readonly
   return newest;
 }
 
-/** The operation that chose each version of a key, as noted by its coordinator or a replica. */
+/**
+ * Maps each version of a key to the request that wrote it, according to the notes of coordinators and
+ * replicas.
+ */
 export class RequestsByVersion {
   readonly #requests = new Map<string, RequestEvents>();
 
@@ -77,8 +85,8 @@ function writeId(key: Key, version: Version): string {
 }
 
 /**
- * Compares two versions: the result is negative if `a` is older, positive if it is newer, and 0 only for the same write.
- * The store has a function like this, but checkers must not depend on the code that they check.
+ * Sort comparator for versions, oldest first. Duplicates the store's logic on purpose, to keep the checkers
+ * independent.
  */
 export function compareVersions(a: Version, b: Version): number {
   return (
@@ -90,8 +98,9 @@ export function compareVersions(a: Version, b: Version): number {
 }
 
 /**
- * Formats a version as `12@n3.1`: counter, writer and the writer's incarnation. A plus marks the end of an expired value.
- * Equal texts mean equal versions.
+ * Formats a version as `12@n3.1`: counter, writer and the writer's incarnation (boot number). A trailing `+`
+ * marks the tombstone of an expired value. Distinct versions give distinct strings, so the result can serve
+ * as a map key.
  */
 export function formatVersion({ counter, writer, incarnation, expired }: Version): string {
   return `${counter}@n${writer}.${incarnation}${expired === true ? '+' : ''}`;

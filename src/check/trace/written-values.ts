@@ -4,22 +4,22 @@ import { addToList } from '../collections.ts';
 import type { RequestEvents, TraceIndex } from './trace-index.ts';
 import { RequestsByVersion } from './writes.ts';
 
-/** The reason why a record is impossible: its value was never written, or only by operations that failed. */
+/** Why a record should not exist: no client wrote its value, or every write of that value failed. */
 export type FabricatedRecord =
   | {
       readonly kind: 'never-written';
-      /** The operation that chose the version of the record, if the trace names it. */
+      /** The request that produced the record's version, if the trace shows it. */
       readonly writer: RequestEvents | undefined;
     }
   | { readonly kind: 'failed'; readonly request: RequestEvents };
 
 /**
- * All written values with their operations. A value may come from an operation that did not fail, or be the end
- * of an expired value. If the trace names the operation that chose the version, only its value is possible.
+ * An index of all values that clients tried to write, used to check that a stored or reported record has a
+ * legitimate source: a write that did not fail, or the expiry of a write with a TTL.
  */
 export class WrittenValues {
   readonly #requestsByVersion: RequestsByVersion;
-  /** By `valueId`, and by `expiryId` if the value may expire. */
+  /** Write requests by `valueId`. Writes with a TTL are also listed under `expiryId`. */
   readonly #requests = new Map<string, RequestEvents[]>();
 
   constructor(trace: TraceIndex) {
@@ -34,18 +34,22 @@ export class WrittenValues {
     }
   }
 
-  /** @returns undefined if the record is possible */
+  /**
+   * Returns why the record is illegitimate, or undefined if it is fine. If the trace shows which request
+   * produced the version, only that request counts as a source.
+   */
   findFabrication(key: Key, version: Version, value: string | null): FabricatedRecord | undefined {
-    // An expired value ends under the version of its writer.
-    const { expired, ...origin } = version;
+    // The tombstone of an expired value has the version of the original write, plus the `expired` flag.
+    const { expired, ...originalVersion } = version;
     const expiringWrites = value === null ? (this.#requests.get(expiryId(key)) ?? []) : [];
-    // A ballot that finds the tombstone of an expired value proposes it again, with its own version.
-    const sameValue =
+    // A compare-and-set round that finds such a tombstone proposes it again under a new version, without the
+    // flag.
+    const candidates =
       expired === true
         ? expiringWrites
         : [...(this.#requests.get(valueId(key, value)) ?? []), ...expiringWrites];
-    const writer = this.#requestsByVersion.find(key, origin);
-    const sources = writer === undefined ? sameValue : sameValue.filter((request) => request === writer);
+    const writer = this.#requestsByVersion.find(key, originalVersion);
+    const sources = writer === undefined ? candidates : candidates.filter((request) => request === writer);
     const [firstSource] = sources;
     if (firstSource === undefined) return { kind: 'never-written', writer };
     return sources.every(hasFailed) ? { kind: 'failed', request: firstSource } : undefined;
@@ -56,12 +60,12 @@ function hasFailed({ replied }: RequestEvents): boolean {
   return replied[0]?.event.outcome.kind === 'failed';
 }
 
-/** Differs from each `valueId`, which begins with `-` or `+`. */
+/** Map key for the expiry of `key`. The prefix keeps it distinct from every `valueId`. */
 function expiryId(key: string): string {
   return `~ ${key}`;
 }
 
-/** The length of the key keeps texts unique, since keys and values may contain blanks. */
+/** Map key for a key and value. Includes the key's length, because both may contain spaces. */
 function valueId(key: string, value: string | null): string {
   return value === null ? `- ${key}` : `+ ${key.length} ${key} ${value}`;
 }

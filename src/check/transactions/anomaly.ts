@@ -2,63 +2,61 @@ import type { ClientOperation } from '../operation.ts';
 import type { IsolationLevel } from './isolation.ts';
 import type { Transaction } from './transaction.ts';
 
-/**
- * A dependency between two transactions, with its reason. Both are indexes in the list of transactions that prove an
- * anomaly.
- */
+/** One edge of a dependency cycle. `from` and `to` are indexes into `Anomaly.operations`. */
 export interface DependencyStep {
   readonly from: number;
   readonly to: number;
   readonly why: string;
 }
 
-/** Something that cannot happen at the promised isolation level, and the transactions that prove it. */
+/** A violation of some isolation level, with the transactions that prove it. */
 export interface Anomaly {
-  /** The usual name, such as `G1a aborted read`. */
+  /** The conventional name, such as `G1a aborted read`. */
   readonly name: string;
-  /** The weakest level that forbids it. */
+  /** The weakest isolation level that forbids this anomaly. */
   readonly forbiddenBy: IsolationLevel;
-  /** One sentence that calls the transactions T1, T2 … by their positions. */
+  /** A one-sentence explanation that refers to the transactions as T1, T2, and so on. */
   readonly why: string;
-  /** The transactions T1, T2 … in order of their calls. */
+  /** The transactions T1, T2, and so on, in call order. */
   readonly operations: readonly ClientOperation[];
-  /** Each dependency of the cycle, if the anomaly is one. */
+  /** The edges of the dependency cycle, if the anomaly is a cycle. */
   readonly cycle?: readonly DependencyStep[];
 }
 
-/** Collects anomalies: only the first of each name. */
+/** Collects anomalies that involve one or two transactions, keeping only the first example of each name. */
 export class AnomalyList {
   readonly #transactions: readonly Transaction[];
-  readonly #found = new Map<string, Anomaly>();
+  readonly #anomaliesByName = new Map<string, Anomaly>();
 
   constructor(transactions: readonly Transaction[]) {
     this.#transactions = transactions;
   }
 
   /**
-   * @param explain returns one sentence, given the names of both transactions: T1 or T2, by their order
-   * @param firstTransaction its number
-   * @param secondTransaction its number, if there are two
+   * Records an anomaly, unless one with this name is already recorded.
+   * @param explain builds the explanation from the labels (T1 or T2) of the first and second transaction
+   * @param firstTransaction an index into the transactions
+   * @param secondTransaction another index, if two transactions are involved
    */
   add(
     name: string,
     forbiddenBy: IsolationLevel,
-    explain: (firstTransaction: string, secondTransaction: string) => string,
+    explain: (firstName: string, secondName: string) => string,
     firstTransaction: number,
     secondTransaction = firstTransaction,
   ): void {
-    if (this.#found.has(name)) return;
+    if (this.#anomaliesByName.has(name)) return;
     const [firstName, secondName] = firstTransaction <= secondTransaction ? ['T1', 'T2'] : ['T2', 'T1'];
-    const numbers = [...new Set([firstTransaction, secondTransaction])].sort((a, b) => a - b);
-    this.#found.set(name, {
+    const transactionIds = [...new Set([firstTransaction, secondTransaction])].sort((a, b) => a - b);
+    this.#anomaliesByName.set(name, {
       name,
       forbiddenBy,
       why: explain(firstName, secondName),
-      operations: numbers.flatMap((number) => this.#transactions[number]?.operation ?? []),
+      operations: transactionIds.flatMap((id) => this.#transactions[id]?.operation ?? []),
     });
   }
 
   all(): readonly Anomaly[] {
-    return [...this.#found.values()];
+    return [...this.#anomaliesByName.values()];
   }
 }

@@ -4,30 +4,29 @@ import { getReadList } from './list-reads.ts';
 import type { Transaction } from './transaction.ts';
 import { hasKnownReads, isRead, valueId } from './transaction.ts';
 
-/** An append of an element to a list. */
+/** One append step in a `list-append` history. */
 export interface Append {
-  /** Number of the transaction. */
+  /** The index of the appending transaction. */
   readonly transaction: number;
   readonly key: Json;
   readonly element: Json;
-  /** Whether it is the last append of its transaction to this list. */
+  /** False if the same transaction appended to this list again. */
   isFinal: boolean;
-  /** Whether any transaction read the element. */
+  /** True if the element appears in the longest read of the list. */
   isRead: boolean;
 }
 
 /**
- * The appends to the list of one key, and the reads of it. Lists only grow, so the longest one that was read contains the
- * order of all others.
+ * Everything known about one key in a `list-append` history. Lists only grow, so every valid read is a prefix
+ * of the longest read, which therefore gives the order of the appends.
  */
 export class AppendedList {
   readonly key: Json;
-  /**
-   * For each length, the transactions that read the list at this length before they appended to it themselves.
-   */
+  /** By list length: the transactions that read the list at that length before appending to it themselves. */
   readonly readers = new Map<number, number[]>();
-  /** The longest list that was read, and the number of the transaction that read it. */
+  /** The longest value that was read. */
   longest: readonly Json[] = [];
+  /** The index of the transaction that read `longest`. */
   longestReader = 0;
   readonly #appends = new Map<string | number, Append>();
 
@@ -42,11 +41,11 @@ export class AppendedList {
   readonly findAppend = (element: Json | undefined): Append | undefined =>
     element === undefined ? undefined : this.#appends.get(valueId(element));
 
-  /** @returns false if the element was appended before */
+  /** Records an append. Returns false if the element was already appended. */
   append(transaction: number, element: Json): boolean {
-    const name = valueId(element);
-    if (this.#appends.has(name)) return false;
-    this.#appends.set(name, { transaction, key: this.key, element, isFinal: true, isRead: false });
+    const elementId = valueId(element);
+    if (this.#appends.has(elementId)) return false;
+    this.#appends.set(elementId, { transaction, key: this.key, element, isFinal: true, isRead: false });
     return true;
   }
 
@@ -60,27 +59,27 @@ export class AppendedList {
 export type Lists = ReadonlyMap<string | number, AppendedList>;
 
 /**
- * Collects for each list its appends and the longest value that was read.
- * @throws HistoryError if an element is appended twice, since it would be unknown which one was read
+ * Indexes the appends and the longest read of every list, keyed by `valueId`.
+ * @throws HistoryError if an element is appended twice, which would make reads ambiguous
  */
 export function collectLists(transactions: readonly Transaction[]): Lists {
   const lists = new Map<string | number, AppendedList>();
-  for (const [number, transaction] of transactions.entries()) {
+  for (const [transactionId, transaction] of transactions.entries()) {
     const latestAppends = new Map<AppendedList, Append>();
     for (const step of transaction.steps) {
       const [, key, value] = step;
-      const name = valueId(key);
-      const list = lists.get(name) ?? new AppendedList(key);
-      lists.set(name, list);
+      const keyId = valueId(key);
+      const list = lists.get(keyId) ?? new AppendedList(key);
+      lists.set(keyId, list);
       if (isRead(step)) {
         if (!hasKnownReads(transaction)) continue;
         const readList = getReadList(transaction, step);
         if (readList.length <= list.longest.length) continue;
         list.longest = readList;
-        list.longestReader = number;
+        list.longestReader = transactionId;
         continue;
       }
-      if (!list.append(number, value))
+      if (!list.append(transactionId, value))
         throw new HistoryError(
           transaction.operation.line,
           `${JSON.stringify(value)} is appended to ${JSON.stringify(key)} a second time; expected each element once`,

@@ -1,31 +1,34 @@
 import { NO_EDGE } from './dependency-graph.ts';
 import type { Walk } from './walk.ts';
 
-/** In state of the visit order of a state that was not visited yet. */
+/** The `visitOrder` of a state that has not been visited. */
 const UNVISITED = 0;
 
 /**
- * Finds strongly connected components, by Tarjan's algorithm (1972) without recursion.
- * @returns their number, and for each state that of its component, from 1; 0 if the state is in no cycle
+ * Finds the strongly connected components of a dependency graph with an iterative form of Tarjan's algorithm
+ * (1972). Cycle searches use them to skip everything that is not on a cycle.
+ * @returns the number of components with more than one state, and each state's component: 1-based, or 0 if on
+ * no cycle
  */
 export function findComponents(walk: Walk): { readonly count: number; readonly componentOf: Int32Array } {
   const { stateCount, graph } = walk;
-  const component = new Int32Array(stateCount);
-  /** The order in which states were first visited, from 1. */
+  const componentOf = new Int32Array(stateCount);
+  // Tarjan's "index": the 1-based order in which states are first visited.
   const visitOrder = new Int32Array(stateCount);
-  /** The earliest state on the stack that can be reached from each state. */
+  // Tarjan's "lowlink": the lowest visit order reachable from the state that is still on the stack.
   const earliestReachable = new Int32Array(stateCount);
   const isOnStack = new Uint8Array(stateCount);
   const nextEdge = new Int32Array(stateCount);
   const stack: number[] = [];
+  // The current depth-first path, in place of the call stack.
   const path: number[] = [];
-  let clock = 0;
+  let visitedCount = 0;
   let count = 0;
 
   const enter = (state: number): void => {
-    clock++;
-    visitOrder[state] = clock;
-    earliestReachable[state] = clock;
+    visitedCount++;
+    visitOrder[state] = visitedCount;
+    earliestReachable[state] = visitedCount;
     isOnStack[state] = 1;
     nextEdge[state] = graph.firstEdge(walk.getNode(state));
     stack.push(state);
@@ -41,7 +44,7 @@ export function findComponents(walk: Walk): { readonly count: number; readonly c
     if (isCycle) count++;
     for (let member = stack.pop(); member !== undefined; member = stack.pop()) {
       isOnStack[member] = 0;
-      component[member] = isCycle ? count : 0;
+      componentOf[member] = isCycle ? count : 0;
       if (member === state) break;
     }
   };
@@ -63,5 +66,5 @@ export function findComponents(walk: Walk): { readonly count: number; readonly c
         earliestReachable[state] = Math.min(earliestReachable[state] ?? 0, visitOrder[to] ?? 0);
     }
   }
-  return { count, componentOf: component };
+  return { count, componentOf };
 }

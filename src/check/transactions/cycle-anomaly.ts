@@ -11,21 +11,19 @@ import { Walk } from './walk.ts';
 const { writeWrite, writeRead, readWrite, realTime, readUpdate } = DEPENDENCY;
 const ANY_DEPENDENCY = writeWrite | writeRead | readWrite | readUpdate;
 
-/** Describes the edges of a dependency graph. Each edge has the index of the write that it is about. */
+/**
+ * Model-specific callbacks for describing a cycle. `writeIndex` identifies the write that an edge concerns.
+ */
 export interface DependencyExplainer {
-  /**
-   * Describes one dependency in a sentence.
-   * @param from name of the transaction that comes first
-   * @param to name of the other one
-   */
+  /** Describes an edge in one sentence. `from` and `to` are the labels of its transactions, such as T1. */
   explain(kind: number, writeIndex: number, from: string, to: string): string;
-  /** The write of this transaction to the same key after this write; `undefined` if there is none. */
+  /** Returns the index of a later write by `transaction` to the same key, or undefined if there is none. */
   findLaterWrite(writeIndex: number, transaction: number): number | undefined;
 }
 
 /**
- * Finds cycles of dependencies: transactions that no serial order allows. Returns one cycle for each level that
- * forbids it, weakest first.
+ * Finds the isolation anomalies that show up as cycles in the dependency graph. Each isolation level forbids
+ * cycles made of certain kinds of edges. Returns at most one anomaly per level, weakest level first.
  */
 export function findCycles(
   graph: DependencyGraph,
@@ -35,7 +33,7 @@ export function findCycles(
   graph.indexEdges();
   const anyCycle = findCycle(new Walk(graph, ANY_DEPENDENCY | realTime));
   if (anyCycle === undefined) return [];
-  const kinds: readonly (readonly [IsolationLevel, () => Cycle | undefined])[] = [
+  const searchesByLevel: readonly (readonly [IsolationLevel, () => Cycle | undefined])[] = [
     ['read-uncommitted', () => findCycle(new Walk(graph, writeWrite))],
     ['read-committed', () => findCycle(new Walk(graph, writeWrite | writeRead))],
     [
@@ -51,12 +49,13 @@ export function findCycles(
       () => findSingleReadWriteCycle(graph, writeWrite | writeRead | realTime) ?? anyCycle,
     ],
   ];
-  return kinds.flatMap(([forbiddenBy, find]) => {
+  return searchesByLevel.flatMap(([forbiddenBy, find]) => {
     const cycle = find();
     return cycle === undefined ? [] : [createAnomaly(graph, transactions, cycle, forbiddenBy, explainer)];
   });
 }
 
+/** Names and explains a cycle, labeling its transactions T1, T2, and so on, in call order. */
 function createAnomaly(
   graph: DependencyGraph,
   transactions: readonly Transaction[],
@@ -66,25 +65,25 @@ function createAnomaly(
 ): Anomaly {
   const links = skipIntermediateWrites(toLinks(graph, cycle, transactions.length), explainer);
   const members = [...new Set(links.map(({ from }) => from))].sort((a, b) => a - b);
-  const name = (number: number): string => `T${members.indexOf(number) + 1}`;
+  const label = (id: number): string => `T${members.indexOf(id) + 1}`;
   const steps = links.map(({ from, to, kind, writeIndex }) => ({
     from: members.indexOf(from),
     to: members.indexOf(to),
     why:
       kind === realTime
-        ? `${name(from)} had ended before ${name(to)} began`
-        : explainer.explain(kind, writeIndex, name(from), name(to)),
+        ? `${label(from)} had ended before ${label(to)} began`
+        : explainer.explain(kind, writeIndex, label(from), label(to)),
   }));
   return {
     name: nameAnomaly(links.map(({ kind }) => kind)),
     forbiddenBy,
     why: steps.map(({ why }) => why).join('; '),
-    operations: members.map((number) => must(transactions[number], 'transaction', number).operation),
+    operations: members.map((id) => must(transactions[id], 'transaction', id).operation),
     cycle: steps,
   };
 }
 
-/** A dependency between two transactions of a cycle. */
+/** A direct dependency between two transactions of a cycle, with helper nodes removed. */
 interface Link {
   readonly from: number;
   readonly to: number;
@@ -93,11 +92,11 @@ interface Link {
 }
 
 /**
- * Converts a cycle of edges to links between transactions. An edge from a helper node belongs to the link that
- * led there.
+ * Converts a cycle's edges to links. A path through helper nodes collapses into one link with the kind of its
+ * first edge.
  */
-function toLinks(graph: DependencyGraph, cycle: Cycle, transactions: number): readonly Link[] {
-  const start = cycle.findIndex((edge) => graph.from(edge) < transactions);
+function toLinks(graph: DependencyGraph, cycle: Cycle, transactionCount: number): readonly Link[] {
+  const start = cycle.findIndex((edge) => graph.from(edge) < transactionCount);
   const links: Link[] = [];
   let currentLink: Link | undefined;
   for (const edge of [...cycle.slice(start), ...cycle.slice(0, start)]) {
@@ -107,7 +106,7 @@ function toLinks(graph: DependencyGraph, cycle: Cycle, transactions: number): re
       currentLink === undefined
         ? { from: graph.from(edge), to, kind: graph.kind(edge), writeIndex }
         : { ...currentLink, to, writeIndex };
-    if (to >= transactions) continue;
+    if (to >= transactionCount) continue;
     links.push(currentLink);
     currentLink = undefined;
   }
@@ -115,8 +114,8 @@ function toLinks(graph: DependencyGraph, cycle: Cycle, transactions: number): re
 }
 
 /**
- * Leaves out transactions that are not needed: a write of a key comes before all later writes of it, so the
- * steps in between can be skipped.
+ * Shortens a cycle. A write precedes all later writes to its key, so a link can jump straight to the last
+ * transaction on the cycle that wrote the key later.
  */
 function skipIntermediateWrites(
   links: readonly Link[],
@@ -128,13 +127,13 @@ function skipIntermediateWrites(
     if (link === undefined) break;
     if (link.kind !== writeRead && link.kind !== realTime) {
       const { writeIndex } = link;
-      const lastLink = links.findLastIndex(
+      const targetIndex = links.findLastIndex(
         ({ from }, linkIndex) => linkIndex > index + 1 && findLaterWrite(writeIndex, from) !== undefined,
       );
-      const to = links[lastLink]?.from;
+      const to = links[targetIndex]?.from;
       if (to !== undefined) {
         link = { ...link, to, writeIndex: findLaterWrite(writeIndex, to) ?? writeIndex };
-        index = lastLink - 1;
+        index = targetIndex - 1;
       }
     }
     shortened.push(link);
@@ -142,15 +141,15 @@ function skipIntermediateWrites(
   return shortened;
 }
 
-/** Names as in Adya's thesis and in Elle. */
+/** Classifies a cycle by its kinds of edges, using the names from Adya's thesis and Elle. */
 function nameAnomaly(kinds: readonly number[]): string {
   const readWriteCount = kinds.filter((kind) => kind === readWrite).length;
-  const isApart = kinds.every(
+  const hasNoAdjacentReadWrites = kinds.every(
     (kind, index) => kind !== readWrite || kinds[(index + 1) % kinds.length] !== readWrite,
   );
   const suffix = kinds.includes(realTime) ? ', in real time' : '';
   if (readWriteCount === 0)
     return `${kinds.includes(writeRead) ? 'G1c circular information flow' : 'G0 dirty write'}${suffix}`;
   if (readWriteCount === 1) return `G-single read skew${suffix}`;
-  return `${isApart ? 'G-nonadjacent' : 'G2 write skew'}${suffix}`;
+  return `${hasNoAdjacentReadWrites ? 'G-nonadjacent' : 'G2 write skew'}${suffix}`;
 }

@@ -1,16 +1,19 @@
-/** Finds short cycles in the dependency graph of transactions. Each one proves an anomaly. */
+/**
+ * Finds short cycles in the transaction dependency graph. A shorter cycle makes an anomaly easier to
+ * understand.
+ */
 import { findComponents } from './components.ts';
 import type { DependencyGraph } from './dependency-graph.ts';
 import { DEPENDENCY, NO_EDGE } from './dependency-graph.ts';
 import { Walk } from './walk.ts';
 
-/** Edges, each of which starts where the previous one ends; the first starts where the last ends. */
+/** The edges of a cycle, in order. */
 export type Cycle = readonly number[];
 
-/** Maximum number of edges that are examined to find a shorter cycle. */
+/** Limit on the edges examined while looking for a shorter cycle. */
 const MAX_EXAMINED_EDGES = 2_000_000;
 
-/** Returns a cycle of these dependencies, as short as could be found, or `undefined` if there is none. */
+/** Returns the shortest cycle found within the limit, or undefined if the walk has no cycle. */
 export function findCycle(walk: Walk): Cycle | undefined {
   const { count, componentOf } = findComponents(walk);
   if (count === 0) return undefined;
@@ -25,12 +28,12 @@ export function findCycle(walk: Walk): Cycle | undefined {
   return shortest;
 }
 
-/** Finds a cycle with exactly one dependency `readWrite`. */
+/** Finds a cycle with exactly one `readWrite` edge, whose other edges are of the given `kinds`. */
 export function findSingleReadWriteCycle(graph: DependencyGraph, kinds: number): Cycle | undefined {
   const components = findComponents(new Walk(graph, kinds | DEPENDENCY.readWrite));
   const finder = new PathFinder(new Walk(graph, kinds), components.componentOf);
   let shortest: Cycle | undefined;
-  for (let from = 0; from < graph.nodes; from++) {
+  for (let from = 0; from < graph.nodeCount; from++) {
     if (components.componentOf[from] === 0) continue;
     for (let edge = graph.firstEdge(from); edge !== NO_EDGE; edge = graph.nextEdge(edge)) {
       if (
@@ -38,25 +41,25 @@ export function findSingleReadWriteCycle(graph: DependencyGraph, kinds: number):
         components.componentOf[graph.to(edge)] !== components.componentOf[from]
       )
         continue;
-      const wayBack = finder.find(graph.to(edge), from, shortest && shortest.length - 1);
-      if (wayBack !== undefined) shortest = [edge, ...wayBack];
+      const returnPath = finder.find(graph.to(edge), from, shortest && shortest.length - 1);
+      if (returnPath !== undefined) shortest = [edge, ...returnPath];
       if (finder.examinedEdges > MAX_EXAMINED_EDGES) return shortest;
     }
   }
   return shortest;
 }
 
-/** Finds shortest paths within a component by breadth-first search. */
+/** Finds shortest paths within a strongly connected component, by breadth-first search. */
 class PathFinder {
-  /** Edges examined by all searches. */
+  /** Total over all calls of `find`. */
   examinedEdges = 0;
   readonly #walk: Walk;
   readonly #components: Int32Array;
-  /**
-   * Indexed by state: the edge and the previous state that led to it, and the number of the search for which these are valid.
-   */
+  /** By state: the edge through which the search reached it. */
   readonly #edge: Int32Array;
+  /** By state: the state that this edge came from. */
   readonly #previous: Int32Array;
+  /** By state: the last search that reached it. Saves clearing the arrays between searches. */
   readonly #foundBySearch: Int32Array;
   #currentSearch = 0;
 
@@ -68,7 +71,10 @@ class PathFinder {
     this.#foundBySearch = new Int32Array(walk.stateCount);
   }
 
-  /** @param maxLength find only paths with fewer edges than this */
+  /**
+   * Returns the edges of a shortest non-empty path with fewer than `maxLength` edges, or undefined if there
+   * is none.
+   */
   find(from: number, to: number, maxLength = Number.POSITIVE_INFINITY): Cycle | undefined {
     const { graph } = this.#walk;
     this.#currentSearch++;
@@ -82,14 +88,14 @@ class PathFinder {
           edge = graph.nextEdge(edge)
         ) {
           this.examinedEdges++;
-          const reached = this.#walk.follow(state, edge);
-          if (reached === NO_EDGE || this.#components[reached] !== this.#components[from]) continue;
-          if (this.#foundBySearch[reached] === this.#currentSearch) continue;
-          this.#foundBySearch[reached] = this.#currentSearch;
-          this.#edge[reached] = edge;
-          this.#previous[reached] = state;
-          if (reached === to) return this.#buildPath(to, from);
-          nextFrontier.push(reached);
+          const nextState = this.#walk.follow(state, edge);
+          if (nextState === NO_EDGE || this.#components[nextState] !== this.#components[from]) continue;
+          if (this.#foundBySearch[nextState] === this.#currentSearch) continue;
+          this.#foundBySearch[nextState] = this.#currentSearch;
+          this.#edge[nextState] = edge;
+          this.#previous[nextState] = state;
+          if (nextState === to) return this.#buildPath(to, from);
+          nextFrontier.push(nextState);
         }
       }
       frontier = nextFrontier;

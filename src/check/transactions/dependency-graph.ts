@@ -1,59 +1,66 @@
 import { growInts } from '../collections.ts';
 
-/** How one transaction depends on another (ww, wr, rw in Elle). Each kind is a bit, so that a search can exclude some. */
+/**
+ * The kinds of edge from a first transaction to a second (Elle's ww, wr, rw, ...), as bits so that they can
+ * be masked.
+ */
 export const DEPENDENCY = {
   /** Both wrote the same key, in this order. */
   writeWrite: 1,
   /** The second read what the first wrote. */
   writeRead: 2,
-  /** The first read a value that the second replaced: an anti-dependency. */
+  /** The first read a value that the second overwrote (an anti-dependency). */
   readWrite: 4,
-  /** The first had ended before the second began. */
+  /** The first returned before the second was called. */
   realTime: 8,
   /**
-   * The first read a value that the second replaced, and wrote the key itself. If no update is lost, it wrote before the
-   * second one did.
+   * Like `readWrite`, but the first also wrote the key. Unless an update was lost, its write came before the
+   * second's.
    */
   readUpdate: 16,
 } as const;
 
-/** Kind of an edge from a helper node, which continues the dependency that led there. */
+/** The kind of an edge that leaves a helper node. It continues whatever dependency entered that node. */
 const CONTINUATION = 32;
 
 export const NO_EDGE = -1;
 
+const INITIAL_EDGE_CAPACITY = 1024;
+
 /**
- * The dependencies between transactions. Nodes are the transactions by number, followed by helper nodes, which reduce the
- * number of edges between large groups.
+ * A directed graph of dependencies between transactions, in which a cycle is an isolation anomaly. Nodes 0 to
+ * n - 1 are the transactions. Higher nodes are helpers that connect two groups of transactions without an
+ * edge for every pair. Edges are numbers that index parallel typed arrays.
  */
 export class DependencyGraph {
-  #nodes: number;
-  #size = 0;
-  #from = new Int32Array(1024);
-  #to = new Int32Array(1024);
-  #kind = new Int32Array(1024);
-  #writeIndex = new Int32Array(1024);
-  /** Indexed by node: its first edge. By edge: the next one from the same node. Filled by `indexEdges`. */
+  #nodeCount: number;
+  #edgeCount = 0;
+  #from = new Int32Array(INITIAL_EDGE_CAPACITY);
+  #to = new Int32Array(INITIAL_EDGE_CAPACITY);
+  #kind = new Int32Array(INITIAL_EDGE_CAPACITY);
+  #writeIndex = new Int32Array(INITIAL_EDGE_CAPACITY);
+  /** Adjacency lists, built by `indexEdges`: each node's first outgoing edge, and each edge's next sibling. */
   #first = new Int32Array(0);
   #next = new Int32Array(0);
 
-  constructor(transactions: number) {
-    this.#nodes = transactions;
+  constructor(transactionCount: number) {
+    this.#nodeCount = transactionCount;
   }
 
-  get nodes(): number {
-    return this.#nodes;
+  get nodeCount(): number {
+    return this.#nodeCount;
   }
 
+  /** Adds a helper node and returns its number. */
   addNode(): number {
-    this.#nodes++;
-    return this.#nodes - 1;
+    this.#nodeCount++;
+    return this.#nodeCount - 1;
   }
 
-  /** @param writeIndex index of the write that the dependency is about, for its explanation */
+  /** Adds an edge, unless it is a self-loop. `writeIndex` identifies the write involved, for explanations. */
   add(from: number, to: number, kind: number, writeIndex = 0): void {
     if (from === to) return;
-    const edge = this.#size++;
+    const edge = this.#edgeCount++;
     if (edge === this.#from.length) {
       this.#from = growInts(this.#from);
       this.#to = growInts(this.#to);
@@ -66,16 +73,16 @@ export class DependencyGraph {
     this.#writeIndex[edge] = writeIndex;
   }
 
-  /** Adds an edge from a helper node. The edge that led to the node defines the kind. */
+  /** Adds an edge that leaves a helper node. Every search follows such edges, whatever its mask. */
   addContinuation(from: number, to: number, writeIndex = 0): void {
     this.add(from, to, CONTINUATION, writeIndex);
   }
 
-  /** Prepares edges for searches. None can be added afterwards. */
+  /** Builds the adjacency lists for `firstEdge` and `nextEdge`. Call after adding all edges. */
   indexEdges(): void {
-    this.#first = new Int32Array(this.#nodes).fill(NO_EDGE);
-    this.#next = new Int32Array(this.#size);
-    for (let edge = this.#size - 1; edge >= 0; edge--) {
+    this.#first = new Int32Array(this.#nodeCount).fill(NO_EDGE);
+    this.#next = new Int32Array(this.#edgeCount);
+    for (let edge = this.#edgeCount - 1; edge >= 0; edge--) {
       const from = this.#from[edge] ?? 0;
       this.#next[edge] = this.#first[from] ?? NO_EDGE;
       this.#first[from] = edge;
@@ -110,7 +117,7 @@ export class DependencyGraph {
     return this.#kind[edge] === CONTINUATION;
   }
 
-  /** Whether the edge belongs to one of these kinds. */
+  /** Returns true if the edge's kind is in the mask `kinds`, or the edge is a continuation. */
   hasKind(edge: number, kinds: number): boolean {
     return (this.kind(edge) & (kinds | CONTINUATION)) !== 0;
   }

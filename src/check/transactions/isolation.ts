@@ -1,6 +1,6 @@
 /**
- * Isolation levels, weakest first: each forbids everything that the previous ones forbid. They follow Adya,
- * "Weak consistency", 1999, for transactions that read and write by key.
+ * The transaction isolation levels, weakest first. Each forbids everything that the previous levels forbid.
+ * Definitions follow Adya, "Weak consistency", 1999, without predicate reads.
  */
 export const ISOLATION_LEVELS = [
   'read-uncommitted',
@@ -16,7 +16,7 @@ export function isWeaker(level: IsolationLevel, than: IsolationLevel): boolean {
   return ISOLATION_LEVELS.indexOf(level) < ISOLATION_LEVELS.indexOf(than);
 }
 
-/** The next weaker level; `undefined` for the weakest. */
+/** Returns the next weaker level, or undefined for the weakest. */
 export function levelBelow(level: IsolationLevel): IsolationLevel | undefined {
   return ISOLATION_LEVELS[ISOLATION_LEVELS.indexOf(level) - 1];
 }

@@ -7,24 +7,29 @@ import type { Transaction } from './transaction.ts';
 import { hasKnownReads, isRead, valueId } from './transaction.ts';
 
 /**
- * Finds anomalies that a single read of a list proves. Reads that are consistent are added to the readers of
- * their list.
+ * Finds the `list-append` anomalies that need no dependency graph. As a side effect, registers each
+ * consistent read in `AppendedList.readers`, which `buildListGraph` relies on.
  */
 export function findListAnomalies(lists: Lists, transactions: readonly Transaction[]): readonly Anomaly[] {
   const anomalies = new AnomalyList(transactions);
-  for (const [number, transaction] of transactions.entries()) {
+  for (const [transactionId, transaction] of transactions.entries()) {
     if (!hasKnownReads(transaction)) continue;
-    const internal = findInternalContradiction(transaction);
-    if (internal === 'own append missing')
-      anomalies.add('internal', 'read-uncommitted', () => 'T1 does not read what it appended itself', number);
-    if (internal === 'changed')
+    const contradiction = findInternalContradiction(transaction);
+    if (contradiction === 'own append missing')
+      anomalies.add(
+        'internal',
+        'read-uncommitted',
+        () => 'T1 does not read what it appended itself',
+        transactionId,
+      );
+    if (contradiction === 'changed')
       anomalies.add(
         'non-repeatable read',
         'snapshot-isolation',
         () => 'T1 reads a list that others changed meanwhile',
-        number,
+        transactionId,
       );
-    findOrderAnomalies(lists, transaction, number, anomalies);
+    findOrderAnomalies(lists, transaction, transactionId, anomalies);
   }
   for (const list of lists.values()) {
     findElementAnomalies(list, transactions, anomalies);
@@ -34,35 +39,38 @@ export function findListAnomalies(lists: Lists, transactions: readonly Transacti
   return anomalies.all();
 }
 
-/** Compares each read of a transaction with the longest read of the same list, which must begin with it. */
+/** Checks that each list that the transaction read is a prefix of the longest read of that key. */
 function findOrderAnomalies(
   lists: Lists,
   transaction: Transaction,
-  number: number,
+  transactionId: number,
   anomalies: AnomalyList,
 ): void {
   const appendedKeys = new Set<string | number>();
   for (const step of transaction.steps) {
-    const name = valueId(step[1]);
-    const list = lists.get(name);
-    if (!isRead(step)) appendedKeys.add(name);
+    const keyId = valueId(step[1]);
+    const list = lists.get(keyId);
+    if (!isRead(step)) appendedKeys.add(keyId);
     if (list === undefined || !isRead(step)) continue;
     const readList = getReadList(transaction, step);
     const firstDifference = readList.findIndex((element, index) => !isSame(element, list.longest[index]));
-    if (firstDifference < 0 && !appendedKeys.has(name)) list.addReader(readList.length, number);
+    if (firstDifference < 0 && !appendedKeys.has(keyId)) list.addReader(readList.length, transactionId);
     if (firstDifference >= 0)
       anomalies.add(
         'incompatible order',
         'read-committed',
-        (one, other) =>
-          `${one} reads ${formatValue(readList[firstDifference])} at place ${firstDifference + 1} of ${formatValue(list.key)}, and ${other} ${formatValue(list.longest[firstDifference])}`,
-        number,
+        (readerName, longestReaderName) =>
+          `${readerName} reads ${formatValue(readList[firstDifference])} at place ${firstDifference + 1} of ${formatValue(list.key)}, and ${longestReaderName} ${formatValue(list.longest[firstDifference])}`,
+        transactionId,
         list.longestReader,
       );
   }
 }
 
-/** Elements of the longest read that are duplicated, were never appended, or belong to a failed transaction. */
+/**
+ * Reports elements of the longest read that are duplicates, were never appended, or come from a failed
+ * transaction.
+ */
 function findElementAnomalies(
   { key, longest, longestReader, findAppend }: AppendedList,
   transactions: readonly Transaction[],
@@ -96,7 +104,7 @@ function findElementAnomalies(
   }
 }
 
-/** Reads of a list at one length that show an intermediate state or a lost update. */
+/** Reports intermediate reads and lost updates among the transactions that read the list at this length. */
 function findReaderAnomalies(
   { key, longest, findAppend }: AppendedList,
   length: number,
@@ -115,7 +123,7 @@ function findReaderAnomalies(
       lastAppend.transaction,
       otherReader,
     );
-  const [firstAppender, secondAppender] = readers.filter((number) => appendsTo(key, transactions[number]));
+  const [firstAppender, secondAppender] = readers.filter((reader) => appendsTo(key, transactions[reader]));
   if (firstAppender !== undefined && secondAppender !== undefined)
     anomalies.add(
       'lost update',

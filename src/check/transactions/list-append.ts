@@ -15,8 +15,9 @@ const VERBS = ['append', 'r', 'read'];
 const EXAMPLE = '[["append", "x", 1], ["r", "y", [2, 3]]]';
 
 /**
- * Transactions that append to lists and read them, as in Jepsen's `list-append`. The order of a list shows the
- * order of its writers, so no search is needed. Source: Kingsbury, Alvaro, "Elle", VLDB 2020.
+ * The `list-append` model, as in Jepsen: transactions append unique elements to lists and read whole lists. A
+ * list's contents reveal the order of its writers, so no search is needed.
+ * Source: Kingsbury, Alvaro, "Elle", VLDB 2020.
  */
 export const listAppend = {
   name: 'list-append',
@@ -25,7 +26,7 @@ export const listAppend = {
   takesIsolation: true,
   isLikely: (operations) =>
     operations.every(({ output, input }) => isStepList(output ?? input, VERBS)) &&
-    operations.some(({ input }) => appends(input)),
+    operations.some(({ input }) => hasAppend(input)),
   judge: (objects, { isolation }) =>
     judgeEach(objects, (operations) =>
       createIsolationVerdict(
@@ -35,7 +36,7 @@ export const listAppend = {
     ),
 } as const satisfies ObjectModel;
 
-function appends(input: Json | undefined): boolean {
+function hasAppend(input: Json | undefined): boolean {
   return input !== undefined && isList(input) && input.some((step) => isList(step) && step[0] === 'append');
 }
 

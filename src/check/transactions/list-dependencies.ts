@@ -1,4 +1,4 @@
-/** Builds the dependency graph of transactions that append to lists, and explains its edges. */
+/** Builds the dependency graph for the `list-append` model, and explains its edges. */
 import type { Append, AppendedList, Lists } from './appended-list.ts';
 import type { DependencyExplainer } from './cycle-anomaly.ts';
 import { DEPENDENCY, DependencyGraph } from './dependency-graph.ts';
@@ -8,25 +8,23 @@ import { isRead, valueId } from './transaction.ts';
 
 const { writeWrite, writeRead, readWrite, readUpdate } = DEPENDENCY;
 
-/**
- * Adds the dependencies between transactions that read and appended to lists. Each edge has the index of an append in
- * `writes`.
- */
+/** Builds the graph. Each edge's `writeIndex` refers to an entry of the returned `writes`. */
 export function buildListGraph(
   lists: Lists,
   transactions: readonly Transaction[],
 ): { readonly graph: DependencyGraph; readonly writes: readonly Append[] } {
   const graph = new DependencyGraph(transactions.length);
   const writes: Append[] = [];
-  const committed = transactions.map(({ operation }) => operation.outcome === 'ok');
+  // A transaction with an unknown outcome counts as committed if any of its appends was read.
+  const isCommitted = transactions.map(({ operation }) => operation.outcome === 'ok');
   for (const list of lists.values())
-    for (const { transaction, isRead } of list.appends) if (isRead) committed[transaction] = true;
+    for (const { transaction, isRead } of list.appends) if (isRead) isCommitted[transaction] = true;
   for (const list of lists.values()) {
     linkReadAppends(graph, list, writes);
     linkUnreadAppends(
       graph,
       list,
-      [...list.appends].filter(({ transaction, isRead }) => !isRead && committed[transaction] === true),
+      [...list.appends].filter(({ transaction, isRead }) => !isRead && isCommitted[transaction] === true),
       writes,
     );
   }
@@ -34,7 +32,7 @@ export function buildListGraph(
   return { graph, writes };
 }
 
-/** Adds the dependencies that the order of the longest read shows. */
+/** Adds the edges implied by the element order in the longest read of the list. */
 function linkReadAppends(graph: DependencyGraph, list: AppendedList, writes: Append[]): void {
   let previousAppend: Append | undefined;
   for (let length = 0; length <= list.longest.length; length++) {
@@ -52,34 +50,39 @@ function linkReadAppends(graph: DependencyGraph, list: AppendedList, writes: App
   }
 }
 
-/** Committed appends that nobody read come after all that were read, in an unknown order. */
+/**
+ * Adds the edges for committed appends that nobody read. They follow all appends that were read, in an
+ * unknown order.
+ */
 function linkUnreadAppends(
   graph: DependencyGraph,
   list: AppendedList,
-  unread: readonly Append[],
+  unreadAppends: readonly Append[],
   writes: Append[],
 ): void {
-  if (unread.length === 0) return;
+  if (unreadAppends.length === 0) return;
   const lastReadAppend = list.findAppend(list.longest.at(-1));
   const firstWriteIndex = writes.length;
-  writes.push(...unread);
-  const writers = new Set(unread.map(({ transaction }) => transaction));
+  writes.push(...unreadAppends);
+  const writers = new Set(unreadAppends.map(({ transaction }) => transaction));
   const readers = list.readers.get(list.longest.length) ?? [];
+  // Readers of the full list precede every unread append. Going through a helper node avoids an edge per
+  // pair.
   const hub = graph.addNode();
   for (const reader of readers) {
     if (!writers.has(reader)) graph.add(reader, hub, readWrite);
     else
-      for (const [index, { transaction }] of unread.entries())
+      for (const [index, { transaction }] of unreadAppends.entries())
         graph.add(reader, transaction, readUpdate, firstWriteIndex + index);
   }
-  for (const [index, { transaction }] of unread.entries()) {
+  for (const [index, { transaction }] of unreadAppends.entries()) {
     graph.addContinuation(hub, transaction, firstWriteIndex + index);
     if (lastReadAppend !== undefined)
       graph.add(lastReadAppend.transaction, transaction, writeWrite, firstWriteIndex + index);
   }
 }
 
-/** @param appends by the indexes that edges have: the appends to a list are in its order, as far as it was read */
+/** Creates the explainer for the graph. `appends` is the `writes` array from `buildListGraph`. */
 export function createExplainer(
   appends: readonly Append[],
   lists: Lists,
@@ -88,20 +91,24 @@ export function createExplainer(
   return {
     explain(kind, writeIndex, from, to) {
       const { key, element } = appends[writeIndex] ?? { key: null, element: null };
-      const [name, value] = [JSON.stringify(key), JSON.stringify(element)];
-      if (kind === writeWrite) return `${to} appended ${value} to ${name} after ${from} had appended to it`;
-      if (kind === writeRead) return `${to} read ${value} from ${name}, which ${from} appended`;
-      return `${from} read ${name} without ${value}, which ${to} appended`;
+      const keyText = JSON.stringify(key);
+      const elementText = JSON.stringify(element);
+      if (kind === writeWrite)
+        return `${to} appended ${elementText} to ${keyText} after ${from} had appended to it`;
+      if (kind === writeRead) return `${to} read ${elementText} from ${keyText}, which ${from} appended`;
+      return `${from} read ${keyText} without ${elementText}, which ${to} appended`;
     },
     findLaterWrite(writeIndex, transaction) {
-      const earlier = appends[writeIndex];
-      if (earlier?.isRead !== true) return undefined;
-      const list = lists.get(valueId(earlier.key));
-      const ownAppends = transactions[transaction]?.steps.flatMap((step) =>
-        isRead(step) || valueId(step[1]) !== valueId(earlier.key) ? [] : (list?.findAppend(step[2]) ?? []),
-      );
+      const earlierAppend = appends[writeIndex];
+      if (earlierAppend?.isRead !== true) return undefined;
+      const list = lists.get(valueId(earlierAppend.key));
+      const transactionAppends = transactions[transaction]?.steps.flatMap((step) => {
+        const [, key, element] = step;
+        if (isRead(step) || valueId(key) !== valueId(earlierAppend.key)) return [];
+        return list?.findAppend(element) ?? [];
+      });
       const laterIndex = appends.findIndex(
-        (append, index) => index > writeIndex && ownAppends?.includes(append) === true,
+        (append, index) => index > writeIndex && transactionAppends?.includes(append) === true,
       );
       return laterIndex < 0 ? undefined : laterIndex;
     },

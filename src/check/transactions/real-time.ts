@@ -1,33 +1,34 @@
+import { must } from '../../lib/assert.ts';
 import { returnPosition } from '../models/timeline.ts';
 import type { DependencyGraph } from './dependency-graph.ts';
 import { DEPENDENCY } from './dependency-graph.ts';
 import type { Transaction } from './transaction.ts';
 
 /**
- * Adds the dependencies of real time: a transaction that had ended comes before all that began later. A chain
- * with a helper node for each end avoids an edge for each pair.
+ * Adds real-time edges to the graph: a transaction precedes every transaction that was called after it
+ * returned. To avoid O(n²) edges, each return gets a helper node. These form a chain in time order, and each
+ * transaction is linked from the last return before its call.
+ * @param transactions in call order
  */
 export function addRealTime(graph: DependencyGraph, transactions: readonly Transaction[]): void {
-  const byEnd = [...transactions.keys()]
-    .filter((number) => endAt(transactions, number) < Number.POSITIVE_INFINITY)
-    .sort((a, b) => endAt(transactions, a) - endAt(transactions, b));
-  let endedCount = 0;
-  let latestEndNode: number | undefined;
-  // Transactions are in order of their calls.
-  for (const [number, { operation }] of transactions.entries()) {
-    for (let other = byEnd[endedCount]; other !== undefined; other = byEnd[endedCount]) {
-      if (endAt(transactions, other) > operation.call) break;
-      const node = graph.addNode();
-      graph.add(other, node, DEPENDENCY.realTime);
-      if (latestEndNode !== undefined) graph.addContinuation(latestEndNode, node);
-      latestEndNode = node;
-      endedCount++;
+  const getReturn = (id: number): number => returnPosition(must(transactions[id], 'transaction').operation);
+  const idsByReturn = [...transactions.keys()]
+    .filter((id) => getReturn(id) < Number.POSITIVE_INFINITY)
+    .sort((a, b) => getReturn(a) - getReturn(b));
+  let returnedCount = 0;
+  let latestReturnNode: number | undefined;
+  for (const [id, { operation }] of transactions.entries()) {
+    for (
+      let earlierId = idsByReturn[returnedCount];
+      earlierId !== undefined;
+      earlierId = idsByReturn[++returnedCount]
+    ) {
+      if (getReturn(earlierId) > operation.call) break;
+      const returnNode = graph.addNode();
+      graph.add(earlierId, returnNode, DEPENDENCY.realTime);
+      if (latestReturnNode !== undefined) graph.addContinuation(latestReturnNode, returnNode);
+      latestReturnNode = returnNode;
     }
-    if (latestEndNode !== undefined) graph.addContinuation(latestEndNode, number);
+    if (latestReturnNode !== undefined) graph.addContinuation(latestReturnNode, id);
   }
-}
-
-function endAt(transactions: readonly Transaction[], number: number): number {
-  const transaction = transactions[number];
-  return transaction === undefined ? Number.POSITIVE_INFINITY : returnPosition(transaction.operation);
 }

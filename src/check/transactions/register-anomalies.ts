@@ -6,37 +6,44 @@ import { findVersion } from './register-history.ts';
 import type { Transaction } from './transaction.ts';
 import { hasKnownReads, isRead, valueId } from './transaction.ts';
 
-/** The name of the anomaly that a read returned a value which nobody wrote. */
+/** The anomaly name for a read of a value that was never written. */
 export const FABRICATED = 'fabricated value';
 
-/** Finds anomalies that a single read of a register proves. */
+/**
+ * Finds the `rw-register` anomalies that need no dependency graph: internal inconsistencies, non-repeatable,
+ * aborted and intermediate reads, fabricated values, and lost updates.
+ */
 export function findRegisterAnomalies(
   registers: Registers,
   transactions: readonly Transaction[],
 ): readonly Anomaly[] {
   const anomalies = new AnomalyList(transactions);
-  for (const [number, transaction] of transactions.entries()) {
+  for (const [transactionId, transaction] of transactions.entries()) {
     if (!hasKnownReads(transaction)) continue;
-    const knownValues = new Map<string | number, { readonly value: Json; readonly isOwn: boolean }>();
+    // By key, the last value that this transaction read or wrote, and whether it has written the key.
+    const lastAccesses = new Map<string | number, { readonly value: Json; readonly hasWritten: boolean }>();
     for (const step of transaction.steps) {
       const [, key, value] = step;
-      const previousValue = knownValues.get(valueId(key));
-      knownValues.set(valueId(key), { value, isOwn: !isRead(step) || previousValue?.isOwn === true });
+      const previousAccess = lastAccesses.get(valueId(key));
+      lastAccesses.set(valueId(key), {
+        value,
+        hasWritten: !isRead(step) || previousAccess?.hasWritten === true,
+      });
       if (!isRead(step)) continue;
-      if (previousValue !== undefined && valueId(previousValue.value) !== valueId(value)) {
-        if (previousValue.isOwn)
+      if (previousAccess !== undefined && valueId(previousAccess.value) !== valueId(value)) {
+        if (previousAccess.hasWritten)
           anomalies.add(
             'internal',
             'read-uncommitted',
             () => 'T1 does not read what it wrote itself',
-            number,
+            transactionId,
           );
         else
           anomalies.add(
             'non-repeatable read',
             'snapshot-isolation',
             () => `T1 reads ${JSON.stringify(key)} twice, and others changed it meanwhile`,
-            number,
+            transactionId,
           );
       }
       const version = findVersion(registers, key, value);
@@ -45,9 +52,9 @@ export function findRegisterAnomalies(
           FABRICATED,
           'read-uncommitted',
           () => `T1 reads ${JSON.stringify(value)} from ${JSON.stringify(key)}, which nobody wrote`,
-          number,
+          transactionId,
         );
-      else findReadAnomalies(version, number, transactions, anomalies);
+      else findReadAnomalies(version, transactionId, transactions, anomalies);
     }
   }
   for (const { initial, versions } of registers.values())
@@ -55,6 +62,7 @@ export function findRegisterAnomalies(
   return anomalies.all();
 }
 
+/** Reports a read of a version that was aborted (G1a) or that its own transaction overwrote (G1b). */
 function findReadAnomalies(
   { key, value, writer, isFinal }: Version,
   reader: number,
@@ -66,8 +74,8 @@ function findReadAnomalies(
     anomalies.add(
       'G1a aborted read',
       'read-committed',
-      (first, second) =>
-        `${second} reads ${JSON.stringify(value)} from ${JSON.stringify(key)}, and ${first}, which wrote it, failed`,
+      (writerName, readerName) =>
+        `${readerName} reads ${JSON.stringify(value)} from ${JSON.stringify(key)}, and ${writerName}, which wrote it, failed`,
       writer,
       reader,
     );
@@ -75,13 +83,14 @@ function findReadAnomalies(
     anomalies.add(
       'G1b intermediate read',
       'read-committed',
-      (first, second) =>
-        `${second} reads ${JSON.stringify(value)} from ${JSON.stringify(key)}, which ${first} replaced itself`,
+      (writerName, readerName) =>
+        `${readerName} reads ${JSON.stringify(value)} from ${JSON.stringify(key)}, which ${writerName} replaced itself`,
       writer,
       reader,
     );
 }
 
+/** Reports two committed transactions that both read this version and then overwrote it. */
 function findLostUpdates(
   { key, value, readers, next }: Version,
   transactions: readonly Transaction[],

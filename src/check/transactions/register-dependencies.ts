@@ -1,4 +1,4 @@
-/** Builds the dependency graph of transactions on registers, and explains its edges. */
+/** Builds the dependency graph for the `rw-register` model, and explains its edges. */
 import type { DependencyExplainer } from './cycle-anomaly.ts';
 import { DEPENDENCY, DependencyGraph } from './dependency-graph.ts';
 import { addRealTime } from './real-time.ts';
@@ -7,12 +7,13 @@ import type { Transaction } from './transaction.ts';
 
 const { writeWrite, writeRead, readWrite } = DEPENDENCY;
 
-/** Maximum number of transactions that are recorded as replacing the same version. Two already prove a lost update. */
-const MAX_REPLACING = 4;
+/** Caps the edges added for transactions that overwrite the same version. Two already prove a lost update. */
+const MAX_OVERWRITERS = 4;
 
 /**
- * Adds the dependencies that are certain: a write comes after the versions that its transaction read, and after
- * the initial value.
+ * Builds a graph of the dependencies that are certain. Registers do not reveal their full write order: a
+ * write is only known to follow the initial value and the version that its transaction read. Each edge's
+ * `writeIndex` refers to an entry of the returned `writes`.
  */
 export function buildRegisterGraph(
   registers: Registers,
@@ -28,11 +29,12 @@ export function buildRegisterGraph(
       const writeIndex = addWrite(version);
       if (version.writer !== undefined)
         for (const reader of version.readers) graph.add(version.writer, reader, writeRead, writeIndex);
-      for (const next of version.next.filter(hasCommitted).slice(0, MAX_REPLACING)) {
-        if (next.writer === undefined) continue;
-        const nextIndex = addWrite(next);
-        if (version.writer !== undefined) graph.add(version.writer, next.writer, writeWrite, nextIndex);
-        for (const reader of version.readers) graph.add(reader, next.writer, readWrite, nextIndex);
+      for (const nextVersion of version.next.filter(hasCommitted).slice(0, MAX_OVERWRITERS)) {
+        if (nextVersion.writer === undefined) continue;
+        const nextIndex = addWrite(nextVersion);
+        if (version.writer !== undefined)
+          graph.add(version.writer, nextVersion.writer, writeWrite, nextIndex);
+        for (const reader of version.readers) graph.add(reader, nextVersion.writer, readWrite, nextIndex);
       }
     }
     linkInitial(graph, register, [...register.versions.values()].filter(hasCommitted), addWrite);
@@ -41,19 +43,20 @@ export function buildRegisterGraph(
   return { graph, writes };
 }
 
-/** All writes come after the initial value. */
+/** Adds edges from the readers of a register's initial value to all of its writers. */
 function linkInitial(
   graph: DependencyGraph,
   { initial: { readers } }: Register,
-  written: readonly Version[],
+  committedVersions: readonly Version[],
   addWrite: (version: Version) => number,
 ): void {
   if (readers.length === 0) return;
-  const writers = new Set(written.map(({ writer }) => writer));
+  const writers = new Set(committedVersions.map(({ writer }) => writer));
+  // Going through a helper node avoids an edge for every pair of reader and writer.
   const hub = graph.addNode();
-  const updaters = readers.filter((reader) => writers.has(reader)).slice(0, MAX_REPLACING);
+  const updaters = readers.filter((reader) => writers.has(reader)).slice(0, MAX_OVERWRITERS);
   for (const reader of readers) if (!writers.has(reader)) graph.add(reader, hub, readWrite);
-  for (const version of written) {
+  for (const version of committedVersions) {
     if (version.writer === undefined) continue;
     const writeIndex = addWrite(version);
     graph.addContinuation(hub, version.writer, writeIndex);
@@ -61,14 +64,15 @@ function linkInitial(
   }
 }
 
+/** Creates the explainer for the graph. `versions` is the `writes` array from `buildRegisterGraph`. */
 export function createExplainer(versions: readonly Version[]): DependencyExplainer {
   return {
     explain(kind, writeIndex, from, to) {
       const { key, value } = versions[writeIndex] ?? { key: null, value: null };
-      const written = `${JSON.stringify(key)} = ${JSON.stringify(value)}`;
-      if (kind === writeWrite) return `${to} wrote ${written} after ${from} had written it`;
-      if (kind === writeRead) return `${to} read ${written}, which ${from} wrote`;
-      return `${from} read ${JSON.stringify(key)} before ${to} wrote ${written}`;
+      const assignment = `${JSON.stringify(key)} = ${JSON.stringify(value)}`;
+      if (kind === writeWrite) return `${to} wrote ${assignment} after ${from} had written it`;
+      if (kind === writeRead) return `${to} read ${assignment}, which ${from} wrote`;
+      return `${from} read ${JSON.stringify(key)} before ${to} wrote ${assignment}`;
     },
     findLaterWrite: () => undefined,
   };

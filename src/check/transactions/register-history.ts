@@ -1,26 +1,23 @@
 /**
- * Collects the versions of each register from transactions: who wrote each, who read it, and which certainly follow
- * it.
+ * Indexes an `rw-register` history by version: which transaction wrote each value, which read it, and which
+ * versions are known to follow it. Transactions are identified by their index in call order.
  */
 import type { Json } from '../../lib/json.ts';
 import { HistoryError } from '../history/history-error.ts';
 import type { Transaction } from './transaction.ts';
 import { hasKnownReads, isRead, valueId } from './transaction.ts';
 
-/** A value of a register. No two writes of a register may have the same value. */
+/** One value of a register. Each value may be written to a register only once. */
 export interface Version {
   readonly key: Json;
   readonly value: Json;
-  /** The transaction that wrote it; `undefined` for the initial value. */
+  /** The transaction that wrote the value. Undefined for the initial value. */
   readonly writer: number | undefined;
-  /** Whether it is the last write of its transaction to this register. */
+  /** False if the writing transaction overwrote this value itself. */
   isFinal: boolean;
-  /** Committed transactions that read it before they wrote the register themselves. */
+  /** The committed transactions whose first access to the register read this value. */
   readonly readers: number[];
-  /**
-   * Versions that are certainly later: written by transactions that had read this one, or by the same
-   * transaction afterwards.
-   */
+  /** Versions known to come later, because their transaction read or wrote this version first. */
   readonly next: Version[];
 }
 
@@ -34,32 +31,34 @@ export interface Register {
 export type Registers = ReadonlyMap<string | number, Register>;
 
 /**
- * @param getInitial the initial value of a register
- * @throws HistoryError if a value is written twice, since it would be unknown which write was read
+ * Builds the index of all registers, keyed by `valueId`.
+ * @param getInitial returns the initial value of a register
+ * @throws HistoryError if a value is written twice, which would make reads ambiguous
  */
 export function collectRegisters(
   transactions: readonly Transaction[],
   getInitial: (key: Json) => Json,
 ): Registers {
   const registers = new Map<string | number, Register>();
-  for (const [number, { operation, steps }] of transactions.entries())
+  for (const [transactionId, { operation, steps }] of transactions.entries())
     for (const [verb, key, value] of steps) {
-      const name = valueId(key);
-      const register = registers.get(name) ?? newRegister(key, getInitial(key));
-      registers.set(name, register);
+      const keyId = valueId(key);
+      const register = registers.get(keyId) ?? newRegister(key, getInitial(key));
+      registers.set(keyId, register);
       if (isRead([verb, key, value])) continue;
       if (register.versions.has(valueId(value)) || isInitialValue(register, value))
         throw new HistoryError(
           operation.line,
           `${JSON.stringify(value)} is written to ${JSON.stringify(key)} a second time; expected each value once, or --model multi-register`,
         );
-      register.versions.set(valueId(value), newVersion(key, value, number));
+      register.versions.set(valueId(value), newVersion(key, value, transactionId));
     }
-  for (const [number, transaction] of transactions.entries()) orderVersions(registers, transaction, number);
+  for (const [transactionId, transaction] of transactions.entries())
+    orderVersions(registers, transaction, transactionId);
   return registers;
 }
 
-/** `null` stands for an empty register, so it cannot be written. */
+/** Returns true if `value` equals the register's initial value, unless that is `null` (empty). */
 function isInitialValue({ initial }: Register, value: Json): boolean {
   return initial.value !== null && valueId(initial.value) === valueId(value);
 }
@@ -72,7 +71,7 @@ function newVersion(key: Json, value: Json, writer: number | undefined): Version
   return { key, value, writer, isFinal: true, readers: [], next: [] };
 }
 
-/** The version with this value; `undefined` if nobody wrote it. */
+/** Returns the version with this value, or undefined if it was never written and is not the initial value. */
 export function findVersion(registers: Registers, key: Json, value: Json): Version | undefined {
   const register = registers.get(valueId(key));
   const idOfValue = valueId(value);
@@ -83,8 +82,8 @@ export function findVersion(registers: Registers, key: Json, value: Json): Versi
   );
 }
 
-/** Links versions that certainly follow each other: a transaction writes after its reads, and in its own order. */
-function orderVersions(registers: Registers, transaction: Transaction, number: number): void {
+/** Fills in `readers`, `next` and `isFinal` from the steps of one transaction. */
+function orderVersions(registers: Registers, transaction: Transaction, transactionId: number): void {
   const latestVersions = new Map<string | number, Version>();
   for (const step of transaction.steps) {
     const [, key, value] = step;
@@ -95,11 +94,11 @@ function orderVersions(registers: Registers, transaction: Transaction, number: n
     if (version === undefined) continue;
     latestVersions.set(valueId(key), version);
     if (isReading) {
-      if (previousVersion === undefined) version.readers.push(number);
+      if (previousVersion === undefined) version.readers.push(transactionId);
       continue;
     }
     if (previousVersion === undefined) continue;
     previousVersion.next.push(version);
-    if (previousVersion.writer === number) previousVersion.isFinal = false;
+    if (previousVersion.writer === transactionId) previousVersion.isFinal = false;
   }
 }

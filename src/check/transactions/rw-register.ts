@@ -17,14 +17,17 @@ import { isStepList, toTransaction } from './transaction.ts';
 import { createIsolationVerdict } from './verdict.ts';
 
 const VERBS = ['w', 'write', 'r', 'read'];
-/** Maximum number of steps of a search on up to `FEW_REGISTERS` registers. */
+/** Step budget of the generic search for up to `FEW_REGISTERS` registers. It shrinks with more registers. */
 const SEARCH_STEPS = 5_000_000;
 const FEW_REGISTERS = 50;
+/** Cache limit of the generic search, in 32-bit words (64 MiB). */
+const SEARCH_WORDS = 1 << 24;
 const EXAMPLE = '[["w", "x", 1], ["r", "y", 2]]';
 
 /**
- * Transactions that write and read registers, as in Jepsen's `rw-register`. Values do not show the whole order
- * of writes. If a serial order is promised, a search decides what the dependencies leave open.
+ * The `rw-register` model, as in Jepsen: transactions read and write registers. Values reveal only part of
+ * the write order, so the dependency graph can miss anomalies. For serializable levels, a search for a serial
+ * order closes that gap.
  */
 export const rwRegister = {
   name: 'rw-register',
@@ -36,7 +39,10 @@ export const rwRegister = {
   judge: (objects, options) => judgeEach(objects, (operations) => judgeTransactions(operations, options)),
 } as const satisfies ObjectModel;
 
-/** If the initial value is an object, it contains the values of registers by name; all others start empty. */
+/**
+ * Determines the initial values and checks the transactions. The `initial` option is either one value for all
+ * registers or an object of values by name, in which case unlisted registers start as `null`.
+ */
 function judgeTransactions(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
   const { initial } = options;
   const transactions = operations.map((operation) => toTransaction(operation, VERBS, EXAMPLE));
@@ -49,7 +55,7 @@ function judgeTransactions(operations: ObjectHistory, options: ModelOptions): Mo
     );
   }
   const verdict = judgeWithInitial(transactions, () => null, options);
-  // Initial values are guessed only if a read returned a value that nobody wrote, since this takes time.
+  // Inferring initial values is slow, so do it only if a read returned a value that was never written.
   if (verdict.kind !== 'broken' || verdict.anomaly !== FABRICATED) return verdict;
   const guessedValues = guessInitialRegisters(operations, parseAccesses);
   if (guessedValues.size === 0) return verdict;
@@ -80,16 +86,18 @@ function judgeWithInitial(
     formatRegisterName(key),
     initial.value,
   ]);
-  // Each step names all registers, and there are more states. So twice as many registers allow a quarter of the steps.
-  const share = Math.min(1, FEW_REGISTERS / Math.max(1, registers.size));
-  const steps = Math.ceil(SEARCH_STEPS * share * share);
+  // Both the cost per step and the number of states grow with the registers, so scale the budget
+  // quadratically.
+  const scale = Math.min(1, FEW_REGISTERS / Math.max(1, registers.size));
+  const steps = Math.ceil(SEARCH_STEPS * scale * scale);
   return searchSerialOrder(
     transactions.map(({ operation }) => operation),
     isolation,
-    { budget: options.budget ?? { steps, words: 1 << 24 }, initial: Object.fromEntries(initialValues) },
+    { budget: options.budget ?? { steps, words: SEARCH_WORDS }, initial: Object.fromEntries(initialValues) },
   );
 }
 
+/** Decides serializability with the generic linearizability search of the `multi-register` model. */
 function searchSerialOrder(
   operations: ObjectHistory,
   isolation: IsolationLevel,
@@ -98,12 +106,12 @@ function searchSerialOrder(
   const options = { initial, budget };
   const strictVerdict = multiRegister.judge([operations], options);
   if (strictVerdict.kind === 'holds' || isolation === 'strict-serializable') return strictVerdict;
-  // Without real time, all transactions may have been concurrent.
-  const end = operations.length + 1;
+  // Plain serializability ignores real time, so retry with all transactions made concurrent.
+  const firstReturn = operations.length + 1;
   const concurrentOperations = operations.map((operation, call) => ({
     ...operation,
     call,
-    return: end + call,
+    return: firstReturn + call,
   }));
   return multiRegister.judge([concurrentOperations], options);
 }

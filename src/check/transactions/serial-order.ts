@@ -3,16 +3,17 @@ import { returnPosition } from '../models/timeline.ts';
 import type { Register, Registers, Version } from './register-history.ts';
 import type { Transaction } from './transaction.ts';
 
-/** The attempts to take a transaction are limited: to a fixed number, and some more for each transaction. */
+/** The search gives up after `MIN_ATTEMPTS` steps, plus `ATTEMPTS_PER_TRANSACTION` for each transaction. */
 const MIN_ATTEMPTS = 100_000;
 const ATTEMPTS_PER_TRANSACTION = 10;
 
 /**
- * Searches for a serial order that explains all reads and respects real time. It takes one transaction after the other,
- * by the method of Wing and Gong. Since each value is written once, a version must not be replaced before all of its
- * readers were taken.
- * @param registers without reads of values that nobody wrote
- * @returns false if none was found within the limit, which proves nothing
+ * A fast, bounded backtracking search (after Wing and Gong) for a serial order of the transactions that
+ * explains all reads and respects real time. The `rw-register` model tries it before the slower generic
+ * search. Each value is written once, so the main constraint is that a version cannot be overwritten until
+ * all its readers have been placed.
+ * @param registers must have no reads of unwritten values
+ * @returns true if an order was found; false is inconclusive
  */
 export function findSerialOrder(registers: Registers, transactions: readonly Transaction[]): boolean {
   const candidates = transactions.map(({ operation }): Candidate => {
@@ -29,54 +30,60 @@ export function findSerialOrder(registers: Registers, transactions: readonly Tra
   return new OrderSearch(candidates.filter(({ isNeeded }) => isNeeded)).run();
 }
 
-/** A transaction that the search has to put into the order. */
+/** A transaction to be placed in the order. `call` and `end` are the event indexes of its call and return. */
 interface Candidate {
   readonly call: number;
   readonly end: number;
-  /** False for a transaction with an unknown result whose writes nobody read: it is left out. */
+  /**
+   * False if the transaction can be omitted: it failed, or its outcome is unknown and nobody read its writes.
+   */
   isNeeded: boolean;
   readonly reads: Period[];
   readonly writes: Period[];
 }
 
-/** The period in which a register has one version: from one write to the next. */
+/** The lifetime of one version of a register, from its write to the next write. */
 interface Period {
   readonly register: RegisterPeriods;
-  /** Transactions that still have to read it. */
+  /** The number of readers that have not been placed yet. */
   readers: number;
-  /** The end of the first transaction that wrote or read the version, and the call of the last one. */
+  /** The earliest return among the version's writer and readers. */
   readonly firstEnd: number;
+  /** The latest call among the version's writer and readers. */
   readonly lastCall: number;
+  /** True once the writer has been placed. */
   hasBegun: boolean;
+  /** Index in `register.periods`. */
   position: number;
 }
 
-/** The periods of one register. */
+/** The search state of one register. */
 interface RegisterPeriods {
   current: Period | undefined;
-  /** In order of `firstEnd`. */
+  /** Sorted by `firstEnd`. */
   periods: readonly Period[];
-  /** All periods before this position have begun. */
+  /** All periods before this index have begun. Lets `findNextPeriodEnd` skip them. */
   begunBefore: number;
 }
 
+/** Creates a period for each visible version of the register, and links it to its writer and readers. */
 function addPeriods(
   { initial, versions }: Register,
   transactions: readonly Transaction[],
   candidates: readonly Candidate[],
 ): void {
   const register: RegisterPeriods = { current: undefined, periods: [], begunBefore: 0 };
-  const isWritten = ({ writer = 0, isFinal, readers }: Version): boolean => {
+  const periods: Period[] = [];
+  for (const version of versions.values()) {
+    const { writer = 0, isFinal, readers } = version;
     const outcome = transactions[writer]?.operation.outcome;
+    // A write that somebody read did take effect.
     if (outcome === 'unknown' && readers.length > 0) must(candidates[writer], 'transaction').isNeeded = true;
-    return isFinal && outcome !== 'failed';
-  };
-  const written = [...versions.values()].filter(isWritten);
-  const periods = written.map((version) => {
+    if (!isFinal || outcome === 'failed') continue;
     const period = createPeriod(register, version, candidates);
-    candidates[version.writer ?? 0]?.writes.push(period);
-    return period;
-  });
+    candidates[writer]?.writes.push(period);
+    periods.push(period);
+  }
   register.current = createPeriod(register, initial, candidates);
   register.periods = periods.sort((a, b) => a.firstEnd - b.firstEnd);
   for (const [position, period] of register.periods.entries()) period.position = position;
@@ -87,14 +94,13 @@ function createPeriod(
   { writer, readers }: Version,
   candidates: readonly Candidate[],
 ): Period {
-  const users = (writer === undefined ? readers : [writer, ...readers]).map((number) =>
-    must(candidates[number], 'candidate'),
-  );
+  const accessorIds = writer === undefined ? readers : [writer, ...readers];
+  const accessors = accessorIds.map((id) => must(candidates[id], 'candidate'));
   const period: Period = {
     register,
     readers: readers.length,
-    firstEnd: users.reduce((firstEnd, { end }) => Math.min(firstEnd, end), Number.POSITIVE_INFINITY),
-    lastCall: users.reduce((lastCall, { call }) => Math.max(lastCall, call), 0),
+    firstEnd: accessors.reduce((firstEnd, { end }) => Math.min(firstEnd, end), Number.POSITIVE_INFINITY),
+    lastCall: accessors.reduce((lastCall, { call }) => Math.max(lastCall, call), 0),
     hasBegun: false,
     position: 0,
   };
@@ -102,24 +108,29 @@ function createPeriod(
   return period;
 }
 
+/** An entry of the search's undo stack. */
 interface TakenCandidate {
   readonly position: number;
-  /** For each of its writes, the period that it ended. */
+  /** For each of the candidate's writes, the period that it replaced. */
   readonly replaced: readonly (Period | undefined)[];
-  /** Whether the search must try other candidates in its position when it backtracks. */
+  /** True if backtracking must try alternatives to this candidate. */
   readonly isChoice: boolean;
 }
 
+/**
+ * The backtracking search. To "take" a candidate is to append it to the order. A position is an index into
+ * `candidates`.
+ */
 class OrderSearch {
   readonly #candidates: readonly Candidate[];
-  /** Indexed by position: which choice is tried first. */
+  /** By position: the candidate's priority. Lower ranks are tried first. */
   readonly #rank: Int32Array;
   readonly #taken: TakenCandidate[] = [];
-  /** The positions that are not taken, as a circular list; the last position is not a candidate, but marks its end. */
+  /** A circular doubly linked list of the candidates not yet taken. The extra last entry is the sentinel. */
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
 
-  /** @param candidates in order of their calls */
+  /** @param candidates in call order */
   constructor(candidates: readonly Candidate[]) {
     this.#candidates = candidates;
     this.#rank = rankCandidates(candidates);
@@ -139,9 +150,9 @@ class OrderSearch {
       if (this.#taken.length === length) return true;
       const position = this.#findNext(triedRank);
       if (position === undefined) {
-        const undone = this.#backtrack();
-        if (undone === undefined) return false;
-        triedRank = this.#rank[undone] ?? 0;
+        const undonePosition = this.#backtrack();
+        if (undonePosition === undefined) return false;
+        triedRank = this.#rank[undonePosition] ?? 0;
       } else {
         this.#take(position);
         triedRank = -1;
@@ -150,23 +161,30 @@ class OrderSearch {
     return false;
   }
 
-  /** A candidate that is possible now: one that needs no choice, or else the one with the next rank after `triedRank`. */
+  /**
+   * Picks a candidate that is legal now: one that is always safe if possible, otherwise the lowest rank above
+   * `triedRank`.
+   */
   #findNext(triedRank: number): number | undefined {
-    const end = this.#candidates.length;
+    const sentinel = this.#candidates.length;
     let firstEnd = Number.POSITIVE_INFINITY;
-    let best: number | undefined;
+    let bestPosition: number | undefined;
     let bestRank = Number.POSITIVE_INFINITY;
-    for (let position = this.#next[end] ?? end; position !== end; position = this.#next[position] ?? end) {
+    for (
+      let position = this.#next[sentinel] ?? sentinel;
+      position !== sentinel;
+      position = this.#next[position] ?? sentinel
+    ) {
       const candidate = must(this.#candidates[position], 'candidate');
       if (candidate.call > firstEnd) break;
       firstEnd = Math.min(firstEnd, candidate.end);
       const rank = this.#rank[position] ?? 0;
       if (rank <= triedRank || rank >= bestRank || !isPossible(candidate)) continue;
       if (!isChoice(candidate)) return position;
-      best = position;
+      bestPosition = position;
       bestRank = rank;
     }
-    return best;
+    return bestPosition;
   }
 
   #take(position: number): void {
@@ -187,7 +205,10 @@ class OrderSearch {
     });
   }
 
-  /** Undoes the last choice, and what came after it. @returns its position; undefined if there was none */
+  /**
+   * Undoes the last choice and everything after it. Returns the choice's position, or undefined if there is
+   * none.
+   */
   #backtrack(): number | undefined {
     for (let candidate = this.#taken.pop(); candidate !== undefined; candidate = this.#taken.pop()) {
       const { position, replaced, isChoice } = candidate;
@@ -207,8 +228,7 @@ class OrderSearch {
 }
 
 /**
- * The order in which the search tries candidates: by the first end of a transaction that writes or reads one of the versions
- * that the candidate writes.
+ * Ranks candidates by urgency: the earliest return among the candidate itself and the readers of its writes.
  */
 function rankCandidates(candidates: readonly Candidate[]): Int32Array {
   const deadlines = Float64Array.from(candidates, ({ end, writes }) =>
@@ -223,24 +243,29 @@ function rankCandidates(candidates: readonly Candidate[]): Int32Array {
 }
 
 /**
- * Whether the candidate may be taken too early, so that the search must also try others: if somebody reads what it writes.
- * Otherwise taking it at once prevents nothing.
+ * Returns true if taking the candidate now could be premature, because other transactions read its writes.
+ * Otherwise taking it as soon as it is legal is always safe.
  */
 function isChoice({ writes }: Candidate): boolean {
   return writes.some(({ readers }) => readers > 0);
 }
 
+/**
+ * Returns true if the candidate can come next: it reads only current versions, overwrites no version that
+ * still has other readers, and starts no period that real time puts after another pending period.
+ */
 function isPossible({ reads, writes }: Candidate): boolean {
   if (reads.some((period) => period.register.current !== period)) return false;
   return writes.every((period) => {
     const { register, lastCall } = period;
-    const readers = register.current?.readers ?? 0;
-    if (readers > (reads.some((readPeriod) => readPeriod === register.current) ? 1 : 0)) return false;
+    const pendingReaders = register.current?.readers ?? 0;
+    const ownReads = reads.some((readPeriod) => readPeriod === register.current) ? 1 : 0;
+    if (pendingReaders > ownReads) return false;
     return findNextPeriodEnd(register, period) >= lastCall;
   });
 }
 
-/** The earliest `firstEnd` of the other periods that have not begun. They precede everything that is called later. */
+/** Returns the earliest `firstEnd` among the register's periods that have not begun, other than `except`. */
 function findNextPeriodEnd(register: RegisterPeriods, except: Period): number {
   while (register.periods[register.begunBefore]?.hasBegun === true) register.begunBefore++;
   for (let position = register.begunBefore; position < register.periods.length; position++) {

@@ -1,28 +1,25 @@
-/** A transaction of a history as a list of reads and writes. */
+/** Parses a `txn` operation into a list of read and write steps. Shared by the transaction models. */
 import type { Json } from '../../lib/json.ts';
 import { canonicalText, isList } from '../../lib/json.ts';
 import { badValue } from '../models/expect-value.ts';
 import type { ClientOperation } from '../operation.ts';
 
-/**
- * A read or write within a transaction, in the format of Elle and Maelstrom: `["append", "x", 1]`, `["r", "x",
- * null]`.
- */
+/** One read or write in a transaction, in the format of Elle and Maelstrom, such as `["append", "x", 1]`. */
 export type Step = readonly [verb: string, key: Json, value: Json];
 
 export interface Transaction {
   readonly operation: ClientOperation;
   /**
-   * The result of a committed transaction, with the values that it read; otherwise the steps that it was called
-   * with.
+   * The steps from the result, including the values read, if the transaction committed. Otherwise the
+   * requested steps.
    */
   readonly steps: readonly Step[];
 }
 
 /**
  * Parses the steps of a transaction.
- * @param verbs allowed verbs
- * @param example valid value, for the error message
+ * @param verbs the step verbs that the model allows
+ * @param example a valid value to show in the error message
  * @throws HistoryError if the value is not a list of steps
  */
 export function toTransaction(
@@ -50,14 +47,14 @@ export function isRead([verb]: Step): boolean {
   return verb === 'r' || verb === 'read';
 }
 
-/** Whether the values that it read are known: it committed, and returned a result. */
+/** Returns true if the transaction committed and returned a result, so that the values it read are known. */
 export function hasKnownReads({ operation: { outcome, output } }: Transaction): boolean {
   return outcome === 'ok' && output !== undefined && output !== null;
 }
 
 /**
- * A key of maps for any value. Equal values have equal keys, and different values different ones. So the text `null` and
- * the value null differ: all values but numbers and texts begin with a null character.
+ * Returns a `Map` key that is equal exactly for equal JSON values. Numbers and ordinary strings are their own
+ * keys. Everything else is serialized behind a NUL prefix, so that `null` and `"null"` differ.
  */
 export function valueId(value: Json): string | number {
   if (typeof value === 'number') return value;

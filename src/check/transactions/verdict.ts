@@ -7,7 +7,9 @@ import { ISOLATION_LEVELS, isWeaker, levelBelow } from './isolation.ts';
 const STRONGEST: IsolationLevel = 'strict-serializable';
 
 /**
- * The verdict for the promised isolation level, with the level that the history does satisfy if it is weaker.
+ * Turns a history's anomalies into a verdict. The history passes if the `promised` isolation level allows all
+ * of them. Where it differs from the promised level, the verdict also names the strongest level that the
+ * history satisfies.
  */
 export function createIsolationVerdict(
   anomalies: readonly Anomaly[],

@@ -2,10 +2,12 @@ import type { DependencyGraph } from './dependency-graph.ts';
 import { DEPENDENCY, NO_EDGE } from './dependency-graph.ts';
 
 /**
- * Paths through a graph along some kinds of dependency. Snapshot isolation forbids exactly the cycles that never have
- * two `readWrite` edges in a row. To find these, a search visits states instead of nodes: each node has two, one for
- * being reached by such an edge, and one for any other edge. Otherwise a state is a node. Source: Cerone, Gotsman,
- * "Analysing Snapshot Isolation", JACM 2018.
+ * A filtered view of a `DependencyGraph` for cycle searches, which follows only certain kinds of edges.
+ * Searches move between "states", and normally a state is just a node.
+ *
+ * Snapshot isolation forbids exactly the cycles without two consecutive `readWrite` edges (Cerone and
+ * Gotsman, "Analysing Snapshot Isolation", JACM 2018). To find those, node n is split in two: state 2n + 1 if
+ * it was entered by a `readWrite` edge, and state 2n otherwise.
  */
 export class Walk {
   readonly graph: DependencyGraph;
@@ -13,20 +15,23 @@ export class Walk {
   readonly #kinds: number;
   readonly #separatesReadWrite: boolean;
 
-  /** @param readWriteEdges whether a path may contain two of them in a row (`any`) or not (`apart`) */
+  /**
+   * @param kinds a bit mask of the `DEPENDENCY` kinds to follow
+   * @param readWriteEdges `apart` forbids two consecutive `readWrite` edges
+   */
   constructor(graph: DependencyGraph, kinds: number, readWriteEdges: 'any' | 'apart' = 'any') {
     this.graph = graph;
     this.#kinds = kinds;
     this.#separatesReadWrite = readWriteEdges === 'apart';
-    this.stateCount = this.#separatesReadWrite ? 2 * graph.nodes : graph.nodes;
+    this.stateCount = this.#separatesReadWrite ? 2 * graph.nodeCount : graph.nodeCount;
   }
 
-  /** If `readWrite` edges are kept apart, node n has the states 2n and 2n + 1, the latter for being reached by one. */
+  /** Returns the graph node of a state. */
   getNode(state: number): number {
     return this.#separatesReadWrite ? state >> 1 : state;
   }
 
-  /** The state that the edge leads to, or -1 if the edge cannot be followed. */
+  /** Returns the state that the edge leads to, or `NO_EDGE` if this walk may not follow it. */
   follow(state: number, edge: number): number {
     const { graph } = this;
     if (!graph.hasKind(edge, this.#kinds)) return NO_EDGE;

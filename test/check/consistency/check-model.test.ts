@@ -1,7 +1,7 @@
 import test from 'ava';
 import type { SingleModel } from '../../../src/check/consistency/check-model.ts';
 import { checkModel, SINGLE_MODELS } from '../../../src/check/consistency/check-model.ts';
-import { readHistory } from '../../../src/check/history/history-reader.ts';
+import { readHistory } from '../history/history-reader.ts';
 import { formatRegisterHistory } from '../register-history.ts';
 
 const cases: readonly { claim: string; lines: readonly string[]; keeps: readonly SingleModel[] }[] = [

@@ -6,9 +6,9 @@ import type { KeyHistory } from '../../../src/check/consistency/key-history.ts';
 import { buildKeyHistory } from '../../../src/check/consistency/key-history.ts';
 import { checkSession } from '../../../src/check/consistency/session.ts';
 import type { History } from '../../../src/check/history/history.ts';
-import { readHistory } from '../../../src/check/history/history-reader.ts';
 import { partitionByKey } from '../../../src/check/history/partition.ts';
 import { defaultBudget } from '../../../src/check/linearizable/round-robin.ts';
+import { readHistory } from '../history/history-reader.ts';
 import { formatRegisterHistory } from '../register-history.ts';
 import { createRandom, createRandomHistory } from '../small-history.ts';
 

@@ -1,6 +1,6 @@
 import test from 'ava';
 import { checkNoFabricatedValue } from '../../../src/check/consistency/no-fabricated-value.ts';
-import { readHistory } from '../../../src/check/history/history-reader.ts';
+import { readHistory } from '../history/history-reader.ts';
 import { formatRegisterHistory } from '../register-history.ts';
 
 const values: readonly { title: string; lines: readonly string[]; kind: 'holds' | 'broken' }[] = [

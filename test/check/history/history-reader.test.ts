@@ -5,8 +5,8 @@ import { formatHistoryEvent } from '../../../src/check/history/event.ts';
 import type { History } from '../../../src/check/history/history.ts';
 import { operationAt } from '../../../src/check/history/history.ts';
 import { HistoryError } from '../../../src/check/history/history-error.ts';
-import { HistoryReader, readHistory } from '../../../src/check/history/history-reader.ts';
 import { drawEvents } from '../../bench/check-load.ts';
+import { HistoryReader, readHistory } from './history-reader.ts';
 
 test('calls and returns of overlapping processes are paired, in the order of lines', (t) => {
   const history = readHistory(`{"type":"invoke","process":0,"operation":"write","key":"x","value":1,"time":10}

@@ -1,16 +1,16 @@
 import test from 'ava';
 import { partitionByKey } from '../../../src/check/history/partition.ts';
-import { checkLinearizable, searchWhole } from '../../../src/check/linearizable/check.ts';
+import { checkLinearizable } from '../../../src/check/linearizable/check.ts';
 import { defaultBudget, searchRoundRobin } from '../../../src/check/linearizable/round-robin.ts';
 import { createSubHistory } from '../../../src/check/linearizable/sub-history.ts';
 import { ZoneChecker } from '../../../src/check/linearizable/zones.ts';
 import { createKAtomicRegister } from '../../../src/check/specification/k-atomic.ts';
 import { createRegister, findInitialValue } from '../../../src/check/specification/register.ts';
 import { createStoreKey } from '../../../src/check/specification/store-key.ts';
-import { createWholeStore } from '../../../src/check/specification/whole-store.ts';
 import { bruteForce } from '../brute-force.ts';
 import type { Kind } from '../small-history.ts';
 import { createRandom, createRandomHistory } from '../small-history.ts';
+import { searchWholeStore } from '../specification/whole-store.ts';
 
 test('zones and search agree on 100 000 small random histories of unique values', (t) => {
   let brokenOnes = 0;
@@ -36,11 +36,7 @@ for (const kind of kinds) {
       const history = createRandomHistory(createRandom(seed), kind);
       const expected = bruteForce(history, kind === 'store' ? undefined : 0);
       const verdict = checkLinearizable(history, { initial: 0 });
-      const whole = searchWhole(
-        history,
-        createWholeStore(kind === 'store' ? createStoreKey : createRegister(0)),
-        defaultBudget,
-      );
+      const whole = searchWholeStore(history, kind === 'store' ? createStoreKey : createRegister(0));
       if (expected !== (verdict.kind === 'holds') || verdict.kind !== whole.kind) {
         return t.fail(`seed ${seed}: ${expected}, ${verdict.kind}, ${whole.kind}`);
       }

@@ -1,12 +1,12 @@
 import test from 'ava';
 import type { HistoryEvent } from '../../../src/check/history/event.ts';
 import type { History, Operation } from '../../../src/check/history/history.ts';
-import { readHistory } from '../../../src/check/history/history-reader.ts';
 import { checkLinearizable, searchLinearizable } from '../../../src/check/linearizable/check.ts';
 import { defaultBudget } from '../../../src/check/linearizable/round-robin.ts';
 import { createRegister } from '../../../src/check/specification/register.ts';
 import { historyOfLoad } from '../../bench/check-load.ts';
 import { bruteForce } from '../brute-force.ts';
+import { readHistory } from '../history/history-reader.ts';
 import { formatOperations, formatRegisterHistory } from '../register-history.ts';
 import type { Kind } from '../small-history.ts';
 import { buildHistory, createRandom, createRandomHistory } from '../small-history.ts';

@@ -1,5 +1,5 @@
 import type { ExecutionContext } from 'ava';
-import { gradePoints } from '../../../src/check/points/grader.ts';
+import { Grader } from '../../../src/check/points/grader.ts';
 import type { PointsTable } from '../../../src/check/points/points-table.ts';
 import type { ClassicSubject } from '../../../src/check/points/subject.ts';
 import { readLog } from '../../../src/trace/classic/read-log.ts';
@@ -9,7 +9,7 @@ import type { ExampleLog } from './example-logs.ts';
 export type Fault = (log: ExampleLog) => ExampleLog;
 
 export function grade(subject: ClassicSubject, log: ExampleLog): PointsTable {
-  return gradePoints(subject, readLog(log.join('\n')).records);
+  return Grader.fromRecords(subject, readLog(log.join('\n')).records).table();
 }
 
 /** Selects lines that contain a text, or that a function accepts. */

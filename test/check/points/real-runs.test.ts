@@ -1,5 +1,5 @@
 import test from 'ava';
-import { gradePoints } from '../../../src/check/points/grader.ts';
+import { Grader } from '../../../src/check/points/grader.ts';
 import type { PointsTable } from '../../../src/check/points/points-table.ts';
 import type { ClassicSubject } from '../../../src/check/points/subject.ts';
 import { findSubject, SUBJECTS } from '../../../src/check/points/subject.ts';
@@ -50,7 +50,7 @@ function grade(name: string, scenario: Scenario): Graded {
   const { records, unknown } = readLog(text);
   const subject = must(findSubject(name), name);
   const course = countLines(subject, text, scenario.hosts.length);
-  return { table: gradePoints(subject, records), course, unknown };
+  return { table: Grader.fromRecords(subject, records).table(), course, unknown };
 }
 
 /** What is gradable in the four store testcases, of 3, 7, 40 and 40 points; membership has 30 each from two nodes on. */
@@ -94,7 +94,9 @@ for (const name of ['create', 'read', 'update', 'delete', 'singlefailure', 'mult
 }
 
 test('the seven testcases make 90 points for the store and 90 for membership', (t) => {
-  const totals = Object.keys(TESTCASES).map((name) => gradePoints(must(SUBJECTS[name], name), []).total);
+  const totals = Object.keys(TESTCASES).map(
+    (name) => Grader.fromRecords(must(SUBJECTS[name], name), []).table().total,
+  );
   t.deepEqual(totals, [3, 40, 40, 7, 30, 30, 30]);
 });
 

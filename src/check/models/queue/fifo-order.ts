@@ -8,10 +8,9 @@ import type { QueuedElement } from './queued-elements.ts';
 import { findEarliestDequeue, findLatestDequeue } from './queued-elements.ts';
 
 /**
- * Finds a violation of FIFO order, in a history in which the enqueue of each element is known. The queue is linearizable
- * if and only if no two elements were reordered, and every dequeue that found it empty has a moment at which no element
- * was certainly in the queue. Comparing pairs is sufficient: enqueues and dequeues are interval orders, in which every
- * longer cycle contains a cycle of two elements. O(n log n).
+ * Finds a FIFO violation in O(n log n), given each element's enqueue and dequeue. The queue is linearizable
+ * exactly if no two elements are reordered and no dequeue wrongly found it empty. Checking pairs suffices
+ * because real time is an interval order, in which every longer cycle contains a cycle of two.
  *
  * Source: Henzinger, Sezgin, Vafeiadis, "Aspect-oriented linearizability proofs", CONCUR 2013.
  */
@@ -22,14 +21,15 @@ export function findDisorder(
   return findOvertaken(elements) ?? findDisorderedDrain(elements) ?? findNeverEmpty(elements, emptyDequeues);
 }
 
-/** Finds an element that was dequeued after one that had been enqueued later, or never. */
+/** Finds an element that was still in the queue when an element enqueued after it was dequeued. */
 function findOvertaken(elements: readonly QueuedElement[]): ModelVerdict | undefined {
   const byCall = [...elements].sort((a, b) => a.enqueue.call - b.enqueue.call);
-  const byEnd = [...elements].sort((a, b) => returnPosition(a.enqueue) - returnPosition(b.enqueue));
+  const byReturn = [...elements].sort((a, b) => returnPosition(a.enqueue) - returnPosition(b.enqueue));
   let nextIndex = 0;
+  // Among the elements enqueued strictly before the current element, the last to leave the queue.
   let lastDequeued: QueuedElement | undefined;
   for (const element of byCall) {
-    for (let candidate = byEnd[nextIndex]; candidate !== undefined; candidate = byEnd[++nextIndex]) {
+    for (let candidate = byReturn[nextIndex]; candidate !== undefined; candidate = byReturn[++nextIndex]) {
       if (returnPosition(candidate.enqueue) > element.enqueue.call) break;
       if (lastDequeued === undefined || findEarliestDequeue(candidate) > findEarliestDequeue(lastDequeued))
         lastDequeued = candidate;
@@ -48,19 +48,17 @@ function createOvertakenVerdict(overtaken: QueuedElement, overtaking: QueuedElem
     : createBrokenVerdict('lost', `${order}, which came out, and never came out itself`, operations);
 }
 
-/**
- * A drain dequeues elements one after the other: none of them may have been enqueued before one that it took
- * earlier.
- */
+/** Finds a drain whose result lists two elements in the opposite order of their enqueues. */
 function findDisorderedDrain(elements: readonly QueuedElement[]): ModelVerdict | undefined {
   const drains = new Map<ClientOperation, QueuedElement[]>();
   for (const element of elements) {
     if (element.dequeue?.f !== 'drain' || element.dequeue.outcome !== 'ok') continue;
     addToList(drains, element.dequeue, element);
   }
-  for (const elements of drains.values()) {
+  for (const drainedElements of drains.values()) {
     let earliestEnqueued: QueuedElement | undefined;
-    for (const element of elements.sort((a, b) => b.positionInDrain - a.positionInDrain)) {
+    // Walk the result backward, tracking the earliest enqueue among the elements listed later.
+    for (const element of drainedElements.sort((a, b) => b.positionInDrain - a.positionInDrain)) {
       if (earliestEnqueued !== undefined && returnPosition(earliestEnqueued.enqueue) < element.enqueue.call)
         return createOvertakenVerdict(earliestEnqueued, element);
       if (

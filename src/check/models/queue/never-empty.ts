@@ -6,17 +6,19 @@ import type { QueuedElement } from './queued-elements.ts';
 import { findEarliestDequeue } from './queued-elements.ts';
 
 /**
- * Finds a dequeue that reported an empty queue, although at every moment of the operation some element was certainly in
- * the queue.
+ * Finds a dequeue that reported an empty queue even though, at every instant between its call and return,
+ * some element was definitely in the queue. Used by the FIFO and unordered queue models.
+ * @param emptyDequeues in call order
  */
 export function findNeverEmpty(
   elements: readonly QueuedElement[],
   emptyDequeues: readonly ClientOperation[],
 ): ModelVerdict | undefined {
-  const residents = elements
+  // An element is definitely in the queue from the return of its enqueue to the call of its dequeue.
+  const residentElements = elements
     .filter((element) => returnPosition(element.enqueue) < findEarliestDequeue(element))
     .sort((a, b) => returnPosition(a.enqueue) - returnPosition(b.enqueue));
-  const nonEmptyPeriods = findNonEmptyPeriods(residents);
+  const nonEmptyPeriods = findNonEmptyPeriods(residentElements);
   let periodIndex = 0;
   for (const emptyDequeue of emptyDequeues) {
     while ((nonEmptyPeriods[periodIndex]?.until ?? Number.POSITIVE_INFINITY) < emptyDequeue.call)
@@ -28,25 +30,27 @@ export function findNeverEmpty(
       period.until < returnPosition(emptyDequeue)
     )
       continue;
-    const covering = findCoveringElements(residents, emptyDequeue);
+    const coveringElements = findCoveringElements(residentElements, emptyDequeue);
     const why = 'a dequeue found the queue empty, and there was always an element inside';
-    const operations = covering.flatMap(({ enqueue, dequeue }) => [enqueue, dequeue]);
-    const isLost = covering.length === 1 && covering[0]?.dequeue === undefined;
+    const operations = coveringElements.flatMap(({ enqueue, dequeue }) => [enqueue, dequeue]);
+    const isLost = coveringElements.length === 1 && coveringElements[0]?.dequeue === undefined;
     return createBrokenVerdict(isLost ? 'lost' : 'wrongly empty', why, [...operations, emptyDequeue]);
   }
   return undefined;
 }
 
-/** A period in which at least one element was certainly in the queue. */
+/** A range of event indexes in which the queue was definitely not empty. */
 interface NonEmptyPeriod {
   readonly from: number;
   until: number;
 }
 
-/** @param residents elements that were certainly in the queue for some time, sorted by the ends of their enqueues */
-function findNonEmptyPeriods(residents: readonly QueuedElement[]): readonly NonEmptyPeriod[] {
+/**
+ * Merges the elements' stays in the queue into disjoint periods. The input must be sorted by enqueue return.
+ */
+function findNonEmptyPeriods(residentElements: readonly QueuedElement[]): readonly NonEmptyPeriod[] {
   const periods: NonEmptyPeriod[] = [];
-  for (const element of residents) {
+  for (const element of residentElements) {
     const from = returnPosition(element.enqueue);
     const previousPeriod = periods.at(-1);
     if (previousPeriod === undefined || previousPeriod.until < from)
@@ -56,19 +60,22 @@ function findNonEmptyPeriods(residents: readonly QueuedElement[]): readonly NonE
   return periods;
 }
 
-/** As few elements as possible, of which at every moment of the operation at least one was in the queue. */
+/**
+ * Greedily picks the fewest elements whose stays in the queue cover the whole operation, to report as
+ * evidence.
+ */
 function findCoveringElements(
-  residents: readonly QueuedElement[],
+  residentElements: readonly QueuedElement[],
   operation: ClientOperation,
 ): readonly QueuedElement[] {
-  const covering: QueuedElement[] = [];
+  const coveringElements: QueuedElement[] = [];
   for (let coveredUntil = operation.call; coveredUntil < returnPosition(operation); ) {
-    const presentElements = residents.filter(({ enqueue }) => returnPosition(enqueue) < coveredUntil);
+    const presentElements = residentElements.filter(({ enqueue }) => returnPosition(enqueue) < coveredUntil);
     const lastToLeave = presentElements.reduce((a, b) =>
       findEarliestDequeue(b) > findEarliestDequeue(a) ? b : a,
     );
-    covering.push(lastToLeave);
+    coveringElements.push(lastToLeave);
     coveredUntil = findEarliestDequeue(lastToLeave);
   }
-  return covering;
+  return coveringElements;
 }

@@ -1,4 +1,4 @@
-/** Classifies the operations in the history of a queue by their effect. Shared by all queue models. */
+/** Classifies the operations in a queue history by their effect. Shared by all queue models. */
 import type { Json } from '../../../lib/json.ts';
 import { canonicalText } from '../../../lib/json.ts';
 import { addToList } from '../../collections.ts';
@@ -6,30 +6,32 @@ import type { ClientOperation } from '../../operation.ts';
 import { expectInput, expectList } from '../expect-value.ts';
 import type { ModelOptions, ObjectHistory } from '../object-model.ts';
 
+/** A drain dequeues all remaining elements and returns them as a list. */
 export const queueVerbs = ['enqueue', 'dequeue', 'drain'] as const;
 
 /** An element that a dequeue or a drain returned. */
 export interface DequeuedElement {
   readonly value: string;
   readonly operation: ClientOperation;
-  /** The position of the element in the result of a drain; 0 for a dequeue. */
+  /** The element's index in a drain's result; 0 for a dequeue. */
   readonly positionInDrain: number;
 }
 
-/** The operations on a queue by their effect, in order of their calls. Values are canonical JSON texts. */
+/** A queue's operations grouped by effect, each group in call order. Values are canonical JSON strings. */
 export interface QueueOperations {
   /** All enqueues by value, including failed ones. */
   readonly enqueues: ReadonlyMap<string, readonly ClientOperation[]>;
   readonly dequeued: readonly DequeuedElement[];
   /** Dequeues that found the queue empty. */
   readonly emptyDequeues: readonly ClientOperation[];
-  /** Dequeues and drains with an unknown result: they may have removed any elements. */
+  /** Dequeues and drains with an unknown outcome, which may have removed any elements. */
   readonly indeterminateDequeues: readonly ClientOperation[];
 }
 
 /**
- * Groups operations into enqueues and the different kinds of dequeue. A dequeue counts as empty if it returned
- * nothing, or the `absent` value. If `absent` is not set, `null` means empty unless `null` was enqueued.
+ * Groups operations into enqueues and the different kinds of dequeue. A dequeue counts as empty if it
+ * returned nothing, or the `absent` value. If `absent` is not set, `null` means empty unless `null` was
+ * enqueued.
  */
 export function classifyQueueOperations(
   operations: ObjectHistory,

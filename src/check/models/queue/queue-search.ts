@@ -8,43 +8,47 @@ import { searchObjects } from '../search/search-objects.ts';
 import { createBrokenVerdict } from '../verdicts.ts';
 import type { QueueOperations } from './queue-operations.ts';
 
-/** The effect of an operation on the queue. A drain consists of one step for each element that it returned. */
+/**
+ * One atomic effect on the queue. A drain is split into one step per element. `dequeue something` is a
+ * dequeue with an unknown outcome, which removes whatever is at the head.
+ */
 type Step =
   | { readonly kind: 'enqueue'; readonly value: string }
   | {
       readonly kind: 'dequeue';
       readonly value: string;
+      /** Index of the drain that this step belongs to, or -1 for a plain dequeue. */
       readonly drain: number;
       readonly positionInDrain: number;
     }
   | { readonly kind: 'find empty' }
   | { readonly kind: 'dequeue something' };
 
-/** State of the queue in the search. */
+/** The queue's state during the search. */
 interface QueueState {
-  /** The elements in the queue, oldest first. Each is followed by a line feed, which no JSON text contains. */
+  /** The elements, oldest first, as newline-terminated JSON. A string is cheap to compare and cache. */
   readonly elements: string;
-  /** For each drain, the position of the element that it takes next. */
+  /** For each drain, the index of the next element in its result. Keeps a drain's steps in order. */
   readonly drained: readonly number[];
 }
 
-/** A step with the operation that it belongs to. */
-interface SingleStep {
+/** A step and the operation it came from. */
+interface StepWithOrigin {
   readonly step: Step;
   readonly origin: ClientOperation;
 }
 
 /**
- * Checks any history of a FIFO queue by search. This is needed if a value is enqueued more than once, or if dequeues have
- * unknown results.
+ * Checks a FIFO queue history by exhaustive search. This is the fallback for histories that enqueue a value
+ * more than once, where dequeues cannot be matched to enqueues directly.
  */
 export function searchQueue(
   operations: ObjectHistory,
   queue: QueueOperations,
   budget: Budget | undefined,
 ): ModelVerdict {
-  const steps = new Map<ClientOperation, SingleStep>();
-  // Several steps may have the same operation, so each gets a copy of it as its key.
+  const steps = new Map<ClientOperation, StepWithOrigin>();
+  // The search needs one distinct operation per step, so each step gets its own copy.
   const add = (origin: ClientOperation, step: Step): void => {
     steps.set({ ...origin }, { origin, step });
   };
@@ -60,8 +64,8 @@ export function searchQueue(
   for (const operation of queue.emptyDequeues) add(operation, { kind: 'find empty' });
   const enqueueCount = steps.size - queue.dequeued.length - queue.emptyDequeues.length;
   for (const operation of queue.indeterminateDequeues) {
-    const max = operation.f === 'drain' ? enqueueCount - queue.dequeued.length : 1;
-    for (let count = 0; count < max; count++) add(operation, { kind: 'dequeue something' });
+    const maxRemoved = operation.f === 'drain' ? enqueueCount - queue.dequeued.length : 1;
+    for (let count = 0; count < maxRemoved; count++) add(operation, { kind: 'dequeue something' });
   }
   const stepOperations = [...steps.keys()].sort((a, b) => a.call - b.call);
   const verdict = searchObjects([stepOperations], createQueue(steps, drains.length), budget);
@@ -71,21 +75,19 @@ export function searchQueue(
 }
 
 function createQueue(
-  steps: ReadonlyMap<ClientOperation, SingleStep>,
-  drains: number,
+  steps: ReadonlyMap<ClientOperation, StepWithOrigin>,
+  drainCount: number,
 ): SearchedObject<QueueState> {
   const findStep = (operation: ClientOperation): Step => must(steps.get(operation), 'step of a queue').step;
-  /**
-   * When the witness is reduced, all operations on a value are kept or removed together, since otherwise
-   * another element would be dequeued in its place. Dequeues with an unknown result belong to every value.
-   */
+  // Shrinking must keep or remove all operations on a value together, or a different element would end up at
+  // the head. Every step depends on the dequeues with an unknown outcome, through the condition `any`.
   const listConditions = (operation: ClientOperation): readonly string[] => {
     const step = findStep(operation);
     if (step.kind === 'find empty') return [];
     return step.kind === 'dequeue something' ? ['any'] : [step.value];
   };
   return {
-    initial: { elements: '', drained: Array.from({ length: drains }, () => 0) },
+    initial: { elements: '', drained: Array.from({ length: drainCount }, () => 0) },
     step: (state, operation) => applyStep(state, findStep(operation)),
     formatState: ({ elements, drained }) => `${drained.join()}\n${elements}`,
     isRead: (operation) => findStep(operation).kind === 'find empty',
@@ -98,6 +100,7 @@ function createQueue(
   };
 }
 
+/** Returns the next state, or undefined if the step is impossible in this state. */
 function applyStep({ elements, drained }: QueueState, step: Step): QueueState | undefined {
   if (step.kind === 'enqueue') return { elements: `${elements}${step.value}\n`, drained };
   if (step.kind === 'find empty') return elements === '' ? { elements, drained } : undefined;

@@ -1,4 +1,7 @@
-/** Pairs each enqueue with the dequeue that returned its element, to know when the element was in the queue. */
+/**
+ * Pairs each enqueue with the dequeue that returned its element, which bounds when the element was in the
+ * queue.
+ */
 import { addToList } from '../../collections.ts';
 import type { ClientOperation } from '../../operation.ts';
 import { returnPosition } from '../timeline.ts';
@@ -8,13 +11,13 @@ import type { DequeuedElement, QueueOperations } from './queue-operations.ts';
 export interface QueuedElement {
   readonly value: string;
   readonly enqueue: ClientOperation;
-  /** The dequeue or drain that returned the element; absent if none did. */
+  /** The dequeue or drain that removed the element, if any. */
   readonly dequeue?: ClientOperation;
-  /** The position of the element in the result of a drain. */
+  /** The element's index in a drain's result. */
   readonly positionInDrain: number;
 }
 
-/** Whether no value is enqueued twice, so that the enqueue of each dequeued element is known. */
+/** Returns true if no value is enqueued twice, so that `matchElements` is unambiguous. */
 export function hasUniqueValues({ enqueues }: QueueOperations): boolean {
   return [...enqueues.values()].every(
     (valueEnqueues) => valueEnqueues.filter(({ outcome }) => outcome !== 'failed').length <= 1,
@@ -22,8 +25,8 @@ export function hasUniqueValues({ enqueues }: QueueOperations): boolean {
 }
 
 /**
- * Matches elements with their enqueues. Equal values are matched in order of their enqueues. This is one of
- * several possible matches, so it can prove that a history is valid, but not that it is invalid.
+ * Matches dequeues to enqueues. Equal values are matched in order of return. With duplicates this is only one
+ * of several possible matchings, so it can prove a history valid but not invalid.
  */
 export function matchElements({
   enqueues,
@@ -39,14 +42,14 @@ export function matchElements({
   const elements: QueuedElement[] = [];
   const remainingElements: QueuedElement[] = [];
   for (const [value, valueEnqueues] of enqueues) {
-    const successfulEnqueues = valueEnqueues
+    const possibleEnqueues = valueEnqueues
       .filter(({ outcome }) => outcome !== 'failed')
       .sort((a, b) => returnPosition(a) - returnPosition(b));
-    for (const [rank, enqueue] of successfulEnqueues.entries()) {
+    for (const [rank, enqueue] of possibleEnqueues.entries()) {
       const match = dequeuedByValue.get(value)?.[rank];
       if (match !== undefined)
         elements.push({ value, enqueue, dequeue: match.operation, positionInDrain: match.positionInDrain });
-      // An enqueue with an unknown result whose element nobody dequeued can be ignored.
+      // An enqueue with an unknown outcome whose element never came out is assumed not to have happened.
       else if (enqueue.outcome === 'ok') remainingElements.push({ value, enqueue, positionInDrain: 0 });
     }
   }
@@ -54,8 +57,8 @@ export function matchElements({
 }
 
 /**
- * Matches elements that no dequeue returned with dequeues that have unknown results. Matching the oldest elements with
- * the earliest dequeues leaves the most possibilities; a drain can take all remaining elements.
+ * Assigns elements that were never seen again to dequeues with an unknown outcome. Gives the oldest element
+ * to the earliest dequeue, which is the most lenient choice. A drain takes all remaining elements.
  */
 function matchIndeterminateDequeues(
   remainingElements: QueuedElement[],
@@ -69,17 +72,22 @@ function matchIndeterminateDequeues(
   });
 }
 
-/** Whether the match is possible: no element was dequeued before its enqueue was called. */
+/** Returns true unless the matching has an element dequeued before its enqueue was called. */
 export function isMatchPossible(elements: readonly QueuedElement[]): boolean {
   return elements.every((element) => element.enqueue.call < findLatestDequeue(element));
 }
 
-/** The position of the earliest event at which the element can have left the queue. */
+/**
+ * Returns the earliest event index at which the element could have left the queue, or Infinity if it never
+ * did.
+ */
 export function findEarliestDequeue({ dequeue }: QueuedElement): number {
   return dequeue?.call ?? Number.POSITIVE_INFINITY;
 }
 
-/** The position of the event by which the element had certainly left the queue. */
+/**
+ * Returns the event index by which the element had definitely left the queue, or Infinity if there is none.
+ */
 export function findLatestDequeue({ dequeue }: QueuedElement): number {
   return dequeue === undefined ? Number.POSITIVE_INFINITY : returnPosition(dequeue);
 }

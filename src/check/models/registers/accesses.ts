@@ -1,10 +1,10 @@
-/** Parses the reads and writes within an operation on several registers. */
+/** Parses a multi-register operation into its individual reads and writes, called accesses. */
 import type { Json } from '../../../lib/json.ts';
 import { canonicalText, isList } from '../../../lib/json.ts';
 import type { ClientOperation } from '../../operation.ts';
 import { badValue, expectObject } from '../expect-value.ts';
 
-/** A read or write of one register within an operation. `undefined` stands for an unknown value. */
+/** A read or write of one register. `value` is undefined for a read whose result is unknown. */
 export interface Access {
   readonly kind: 'read' | 'write';
   readonly register: string;
@@ -13,10 +13,13 @@ export interface Access {
 
 export type GetAccesses = (operation: ClientOperation) => readonly Access[];
 
-/** Values of registers by name. A register without an entry holds `null`. */
+/** Register values by name. A register without an entry holds `null`. */
 export type Registers = ReadonlyMap<string, Json>;
 
-/** The result of an operation contains the values that it wrote and read. */
+/**
+ * Returns the accesses of an operation, whose value is either an object (`{"x": 1}`) or an access list.
+ * @throws HistoryError if the value has neither form
+ */
 export function parseAccesses(operation: ClientOperation): readonly Access[] {
   const { f, input, output } = operation;
   const value = f === 'write' ? input : output;
@@ -28,9 +31,10 @@ export function parseAccesses(operation: ClientOperation): readonly Access[] {
       value: accessValue,
     }));
   }
-  const listed = value ?? input;
-  if (!isAccessList(listed)) throw badValue(operation, listed, '[["read", "x", 1], ["write", "y", 2]]');
-  return listed.map(([verb, register, accessValue]) => {
+  const accessList = value ?? input;
+  if (!isAccessList(accessList))
+    throw badValue(operation, accessList, '[["read", "x", 1], ["write", "y", 2]]');
+  return accessList.map(([verb, register, accessValue]) => {
     const kind = verb === 'read' || verb === 'r' ? 'read' : 'write';
     const isKnown = kind === 'write' || operation.outcome === 'ok';
     return { kind, register: formatRegisterName(register), value: isKnown ? accessValue : undefined };
@@ -39,7 +43,7 @@ export function parseAccesses(operation: ClientOperation): readonly Access[] {
 
 type AccessList = readonly (readonly [string, Json, Json])[];
 
-/** Whether a value has the form `[["read", "x", 1], ["write", "y", 2]]`. */
+/** Returns true if the value has the form `[["read", "x", 1], ["write", "y", 2]]`. */
 export function isAccessList(value: Json | undefined): value is AccessList {
   return (
     value !== undefined &&
@@ -52,12 +56,12 @@ function isAccessVerb(verb: Json | undefined): boolean {
   return verb === 'read' || verb === 'write' || verb === 'r' || verb === 'w';
 }
 
-/** The name of a register; for a number, its digits. */
+/** Returns a register name as a string. Names of other types are serialized as JSON. */
 export function formatRegisterName(register: Json): string {
   return typeof register === 'string' ? register : canonicalText(register);
 }
 
-/** A register with a value as one text, for sets and maps. */
+/** Formats an access's register and value as one string, for use as a map key. */
 export function formatAccess({ register, value = null }: Access): string {
   return `${register} ${canonicalText(value)}`;
 }

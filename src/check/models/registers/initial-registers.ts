@@ -6,24 +6,24 @@ import type { GetAccesses, Registers } from './accesses.ts';
 import { formatAccess } from './accesses.ts';
 
 /**
- * Finds what registers held before the first write. A read shows it if it was called before any write of the
- * register had ended, and returned a value before any write of that value was called. Only values such as 0 are
- * accepted; any other must be given as the initial value.
+ * Infers the initial register values for the `multi-register` model. A read shows an initial value if it was
+ * called before any write to that register returned, and returned before any write of that value was called.
+ * Only common values such as 0 are inferred; others must be passed with `--initial`.
  */
 export function guessInitialRegisters(operations: ObjectHistory, getAccesses: GetAccesses): Registers {
-  // By register and value, the call of the first write; by register, the end of the first write.
+  // The earliest call of a write, by register and value.
   const firstWriteCalls = new Map<string, number>();
-  const firstWriteEnds = new Map<string, number>();
+  // The earliest return of a write, by register.
+  const firstWriteReturns = new Map<string, number>();
   for (const operation of operations) {
     if (operation.outcome === 'failed') continue;
     for (const access of getAccesses(operation)) {
       if (access.kind === 'read') continue;
-      const name = formatAccess(access);
-      firstWriteCalls.set(name, Math.min(firstWriteCalls.get(name) ?? operation.call, operation.call));
-      firstWriteEnds.set(
-        access.register,
-        Math.min(firstWriteEnds.get(access.register) ?? returnPosition(operation), returnPosition(operation)),
-      );
+      const accessKey = formatAccess(access);
+      const earliestCall = firstWriteCalls.get(accessKey) ?? Number.POSITIVE_INFINITY;
+      firstWriteCalls.set(accessKey, Math.min(earliestCall, operation.call));
+      const earliestReturn = firstWriteReturns.get(access.register) ?? Number.POSITIVE_INFINITY;
+      firstWriteReturns.set(access.register, Math.min(earliestReturn, returnPosition(operation)));
     }
   }
   const initialValues = new Map<string, Json>();
@@ -34,7 +34,7 @@ export function guessInitialRegisters(operations: ObjectHistory, getAccesses: Ge
       if (kind === 'write' || !isCommonInitialValue(value) || initialValues.has(register)) continue;
       const isWritten =
         (firstWriteCalls.get(formatAccess(access)) ?? Number.POSITIVE_INFINITY) < returnPosition(operation);
-      if (!isWritten && operation.call < (firstWriteEnds.get(register) ?? Number.POSITIVE_INFINITY))
+      if (!isWritten && operation.call < (firstWriteReturns.get(register) ?? Number.POSITIVE_INFINITY))
         initialValues.set(register, value ?? null);
     }
   }

@@ -8,8 +8,8 @@ import { createBrokenVerdict } from '../verdicts.ts';
 import type { Access, GetAccesses, Registers } from './accesses.ts';
 
 /**
- * Checks each register separately. If one of them is not linearizable, the whole history is not; this is faster
- * to find, and has a shorter witness.
+ * A quick first pass for the `multi-register` model: projects the history onto each register and checks those
+ * separately. A violation here is a violation of the whole history, and is faster to find and easier to read.
  */
 export function judgeEachRegister(
   operations: ObjectHistory,
@@ -18,12 +18,12 @@ export function judgeEachRegister(
   { budget }: ModelOptions,
 ): ModelVerdict {
   const rows = new Map<ClientOperation, { readonly row: OperationRow; readonly origin?: ClientOperation }>();
-  // Initial values are represented by writes before all operations. Each takes two positions, for its call and end.
+  // Model initial values as writes before everything else. Each needs two event indexes, so shift the rest.
   const positionOffset = 2 * initialValues.size;
-  for (const [register, written] of initialValues) {
+  for (const [register, initialValue] of initialValues) {
     const call = 2 * rows.size;
     const write = { process: '', f: 'write', key: register, call, return: call + 1, line: 0 } as const;
-    rows.set({ ...write, outcome: 'ok' }, { row: { verb: 'write', written } });
+    rows.set({ ...write, outcome: 'ok' }, { row: { verb: 'write', written: initialValue } });
   }
   for (const origin of operations) {
     for (const [key, accesses] of groupByRegister(getAccesses(origin))) {
@@ -53,7 +53,10 @@ function groupByRegister(accesses: readonly Access[]): ReadonlyMap<string, reado
   return registers;
 }
 
-/** Joins the accesses of one operation to one register: the value that it found, and the one that it left. */
+/**
+ * Collapses one operation's accesses to a register into a read, a write, or (for a read then a write) a
+ * `cas`.
+ */
 function toRow(accesses: readonly Access[]): OperationRow | undefined {
   const written = accesses.findLast(({ kind }) => kind === 'write')?.value;
   const [firstAccess] = accesses;

@@ -7,18 +7,19 @@ import { verbCode } from '../../history/verb.ts';
 import type { ClientOperation } from '../../operation.ts';
 import type { ObjectHistory } from '../object-model.ts';
 
-/** How an operation is represented in the columns that the search reads. */
+/** A model's translation of one operation into the fields of a `History` row. */
 export interface OperationRow {
   readonly verb: Verb;
   readonly observed?: Json | undefined;
   readonly written?: Json | undefined;
-  /** Replaces the outcome of the operation. For example, a read with an unknown value proves nothing. */
+  /** Overrides the operation's own outcome. */
   readonly outcome?: Outcome;
 }
 
 /**
- * Converts operations to columns, in which row i is operation i.
- * @param operations of any keys, in order of their calls
+ * Converts operation objects to the columnar `History` that the linearizability search takes. Row i is
+ * operation i.
+ * @param operations in call order within each key
  */
 export function toColumns(
   operations: ObjectHistory,

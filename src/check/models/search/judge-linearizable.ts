@@ -8,7 +8,9 @@ import type { OperationRow } from './columns.ts';
 import { toColumns } from './columns.ts';
 
 /**
- * Judges registers and key-value stores with `checkLinearizable`, which is faster than the general search.
+ * Checks register and key-value models with `checkLinearizable`, which is faster than the generic
+ * `searchObjects`.
+ * @param toRow translates each operation to a register or store operation
  */
 export function judgeLinearizable(
   objects: readonly ObjectHistory[],
@@ -27,19 +29,19 @@ export function judgeLinearizable(
   );
 }
 
-/** The row of a read. If its value is unknown, it counts as one with an unknown result, since it proves nothing. */
+/** Translates a read. A successful read without a value proves nothing, so its outcome becomes unknown. */
 export function toReadRow({ outcome, output }: ClientOperation): OperationRow {
   return output === undefined && outcome === 'ok'
     ? { verb: 'read', outcome: 'unknown' }
     : { verb: 'read', observed: output };
 }
 
-/** `[from, to]`: the expected and the new value of a compare-and-set. */
+/** Returns true for a two-element array, such as the `[from, to]` of a compare-and-set. */
 export function isPair(value: Json | undefined): value is readonly [Json, Json] {
   return Array.isArray(value) && value.length === 2;
 }
 
-/** The different verbs of the operations. */
+/** Returns the distinct operation names. */
 export function collectVerbs(operations: readonly ClientOperation[]): ReadonlySet<string> {
   return new Set(operations.map(({ f }) => f));
 }

@@ -4,36 +4,39 @@ import type { Specification } from '../../specification/specification.ts';
 import { IMPOSSIBLE } from '../../specification/specification.ts';
 import type { ObjectHistory } from '../object-model.ts';
 
-/** An object as it behaves with a single client, with states of any type. */
+/**
+ * How an object behaves when operations run one at a time. Unlike `Specification`, states may have any type.
+ */
 export interface SequentialObject<State> {
   readonly initial: State;
-  /** The state after the operation; `undefined` if the operation cannot have this result in the given state. */
+  /** Returns the next state, or undefined if the operation's result is impossible in this state. */
   step(state: State, operation: ClientOperation): State | undefined;
-  /** A text for the state: equal states have equal texts, and different states have different ones. */
+  /** Serializes a state. Two states must give the same string exactly if they are equal. */
   formatState(state: State): string;
 }
 
-/**
- * Maximum number of characters in the texts of all states together. They take one or two bytes each, and the states
- * themselves about as much.
- */
+/** Memory limit, as the total length of all serialized states. */
 const MAX_CHARACTERS = 1 << 26;
 
-/** Gives each state of an object a number, for the search. */
+/**
+ * Adapts a `SequentialObject` to the `Specification` that the linearizability search takes, by interning
+ * states as integers and caching transitions.
+ */
 export class NumberedStates<State> implements Specification {
   readonly initial: number;
   readonly writesReplaceState = false;
   readonly stateIsValue = false;
-  /** Set if there were too many states to store. A search that found nothing is then inconclusive. */
+  /** Set once the memory limit is hit. New states are then rejected, so a failed search is inconclusive. */
   isFull = false;
   readonly #object: SequentialObject<State>;
   readonly #operations: ObjectHistory;
   readonly #states: State[] = [];
-  readonly #numbers = new Map<string, number>();
-  readonly #steps = new Map<number, number>();
-  #characters = 0;
+  readonly #numberBySerializedState = new Map<string, number>();
+  /** Cache for `step`, keyed by the packed pair of state and operation ID. */
+  readonly #transitions = new Map<number, number>();
+  #characterCount = 0;
 
-  /** @param operations by their ids */
+  /** @param operations indexed by operation ID */
   constructor(object: SequentialObject<State>, operations: ObjectHistory) {
     this.#object = object;
     this.#operations = operations;
@@ -41,27 +44,27 @@ export class NumberedStates<State> implements Specification {
   }
 
   step(state: number, id: number): number {
-    const pair = state * this.#operations.length + id;
-    const knownNext = this.#steps.get(pair);
-    if (knownNext !== undefined) return knownNext;
+    const cacheKey = state * this.#operations.length + id;
+    const cachedState = this.#transitions.get(cacheKey);
+    if (cachedState !== undefined) return cachedState;
     const stateBefore = must(this.#states[state], 'state of an object');
     const stateAfter = this.#object.step(stateBefore, must(this.#operations[id], 'operation'));
-    const next = stateAfter === undefined ? IMPOSSIBLE : this.#findOrAddState(stateAfter);
-    this.#steps.set(pair, next);
-    return next;
+    const nextState = stateAfter === undefined ? IMPOSSIBLE : this.#findOrAddState(stateAfter);
+    this.#transitions.set(cacheKey, nextState);
+    return nextState;
   }
 
   #findOrAddState(state: State): number {
-    const name = this.#object.formatState(state);
-    const knownNumber = this.#numbers.get(name);
+    const serialized = this.#object.formatState(state);
+    const knownNumber = this.#numberBySerializedState.get(serialized);
     if (knownNumber !== undefined) return knownNumber;
-    this.#characters += name.length;
-    if (this.#characters > MAX_CHARACTERS) {
+    this.#characterCount += serialized.length;
+    if (this.#characterCount > MAX_CHARACTERS) {
       this.isFull = true;
       return IMPOSSIBLE;
     }
-    const number = this.#states.push(state) - 1;
-    this.#numbers.set(name, number);
-    return number;
+    const stateNumber = this.#states.push(state) - 1;
+    this.#numberBySerializedState.set(serialized, stateNumber);
+    return stateNumber;
   }
 }

@@ -13,32 +13,43 @@ import { toColumns } from './columns.ts';
 import type { SequentialObject } from './numbered-states.ts';
 import { NumberedStates } from './numbered-states.ts';
 
-/** The properties of an object that the search and the shrinking of its witness need besides its steps. */
+/** A sequential specification, plus the hints that `searchObjects` needs for pruning and shrinking. */
 export interface SearchedObject<State> extends SequentialObject<State> {
-  /** Whether the operation never changes the object. If its result is unknown, it can be ignored. */
+  /**
+   * Returns true if the operation never changes the state. Such an operation is ignored if its outcome is
+   * unknown.
+   */
   isRead(operation: ClientOperation): boolean;
-  /** Operations with the same effect return the same value, whichever process called them. */
+  /** Returns a value that is equal for interchangeable operations, whichever process called them. */
   describeEffect(operation: ClientOperation): Json;
-  /** The conditions that the operation requires, and those that it may provide: see `Dependencies`. */
+  /** Names the conditions that the operation depends on. See `Dependencies`. */
   listRequired(operation: ClientOperation): readonly string[];
+  /** Names the conditions that the operation may establish. */
   listProvided(operation: ClientOperation): readonly string[];
 }
 
-/** Enough for a few seconds. Each step may create a new state, which is slower than a step between numbered states. */
+/** A few seconds of search. Smaller than the default budget, because each step may allocate a new state. */
 const SEARCH_BUDGET: Budget = { steps: 5_000_000, words: 1 << 24 };
 
-/** Maximum number of operations that are examined while a witness is reduced. */
+/** Budget for shrinking a counterexample, in operations examined. */
 const SHRINK_BUDGET = 200_000;
 
-/** Checks whether every object is linearizable. They are searched in turns, within one budget. */
+/**
+ * Checks linearizability for models with arbitrary state, by adapting them to the search in `linearizable/`.
+ * @param objects one history per object; all of them share the budget
+ * @param specification how each object behaves
+ */
 export function searchObjects<State>(
   objects: readonly ObjectHistory[],
-  object: SearchedObject<State>,
+  specification: SearchedObject<State>,
   budget: Budget = SEARCH_BUDGET,
 ): ModelVerdict {
   const operations = objects.flat();
+  // The search needs only to tell reads from other operations, so encode all others as `cas`.
   const history = toColumns(operations, 'register', (operation) =>
-    object.isRead(operation) ? { verb: 'read' } : { verb: 'cas', written: object.describeEffect(operation) },
+    specification.isRead(operation)
+      ? { verb: 'read' }
+      : { verb: 'cas', written: specification.describeEffect(operation) },
   );
   let firstId = 0;
   const parts = objects.map(({ length }) => {
@@ -46,7 +57,7 @@ export function searchObjects<State>(
     firstId += length;
     return createSubHistory(history, ids);
   });
-  const states = new NumberedStates(object, operations);
+  const states = new NumberedStates(specification, operations);
   const result = searchRoundRobin(parts, states, budget);
   if (result.kind !== 'broken') return result;
   if (states.isFull) return undecided('not decided: the object has too many states to keep');
@@ -54,8 +65,8 @@ export function searchObjects<State>(
   const getOperation = (id: number): ClientOperation => must(operations[id], 'operation');
   const dependencies = collectDependencies(
     part,
-    (id) => object.listRequired(getOperation(id)),
-    (id) => object.listProvided(getOperation(id)),
+    (id) => specification.listRequired(getOperation(id)),
+    (id) => specification.listProvided(getOperation(id)),
   );
   const shrunk = shrink(part, states, SHRINK_BUDGET, dependencies);
   const why = 'no order of these operations explains their results';

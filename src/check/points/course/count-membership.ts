@@ -5,17 +5,21 @@ import type { Finding, PointsRow } from '../points-table.ts';
 import { createGradedRow, createUngradableRow } from '../points-table.ts';
 import type { MemberLines } from './member-lines.ts';
 
+/** The parameters of a membership testcase. */
 export interface MembershipCounts {
-  /** Number of nodes in the log. */
-  readonly group: number;
-  /** Number of nodes that the assignment requires. */
-  readonly nodes: number;
+  /** The number of nodes that appear in the log. */
+  readonly loggedNodes: number;
+  /** The number of nodes that the assignment requires. */
+  readonly requiredNodes: number;
   /** Number of nodes that fail in the testcase. */
   readonly failures: number;
   readonly points: MembershipPoints;
 }
 
-/** Grades join, completeness and accuracy by numbers of lines alone, whatever their times. */
+/**
+ * Grades the classic membership testcases for the `CourseGrader`, by counting join and removal lines and
+ * ignoring their times.
+ */
 export function countMembership(lines: MemberLines, counts: MembershipCounts): readonly PointsRow[] {
   const { join, completeness, accuracy } = counts.points;
   const claims = [
@@ -28,30 +32,33 @@ export function countMembership(lines: MemberLines, counts: MembershipCounts): r
     { claim: 'accuracy: nobody else was removed', points: accuracy, judge: judgeOtherRemovals },
   ].filter(({ points }) => points > 0);
   return claims.map(({ claim, points, judge }) =>
-    counts.group === 1
+    counts.loggedNodes === 1
       ? createUngradableRow(claim, points, 'needs 2 nodes, the group has 1')
       : createGradedRow(claim, points, judge(lines, counts)),
   );
 }
 
-function judgeJoins(lines: MemberLines, { nodes }: MembershipCounts): Finding {
-  // Above that size only the introducer logs joins.
-  const observers = nodes > MAX_DETAILED_GROUP ? 1 : nodes;
+function judgeJoins(lines: MemberLines, { requiredNodes }: MembershipCounts): Finding {
+  // In very large clusters, only the introducer logs joins.
+  const observers = requiredNodes > MAX_DETAILED_GROUP ? 1 : requiredNodes;
   const joins = lines.joins();
-  const joinCount = joins.reduce((sum, { all }) => sum + all, 0);
-  const completeObservers = joins.filter(({ others }) => others === nodes - 1).length;
-  // N × N is right for programs in which each node also logs its own join.
-  if (completeObservers === observers || joinCount === nodes * nodes) return { seen: `${joinCount} joins` };
-  const incompleteObserver = joins.find(({ others }) => others !== nodes - 1);
+  const joinCount = joins.reduce((sum, { total }) => sum + total, 0);
+  const completeObservers = joins.filter(({ ofOthers }) => ofOthers === requiredNodes - 1).length;
+  // Programs in which each node also logs its own join produce N × N lines.
+  if (completeObservers === observers || joinCount === requiredNodes * requiredNodes)
+    return { seen: `${joinCount} joins` };
+  const incompleteObserver = joins.find(({ ofOthers }) => ofOthers !== requiredNodes - 1);
   const example =
     incompleteObserver === undefined
       ? ''
-      : `; ${incompleteObserver.observer} saw ${incompleteObserver.others}`;
-  return { violation: `${completeObservers} of ${observers} nodes saw ${nodes - 1} others join${example}` };
+      : `; ${incompleteObserver.observer} saw ${incompleteObserver.ofOthers}`;
+  return {
+    violation: `${completeObservers} of ${observers} nodes saw ${requiredNodes - 1} others join${example}`,
+  };
 }
 
-function judgeRemovals(lines: MemberLines, { nodes, failures }: MembershipCounts): Finding {
-  const survivors = nodes - failures;
+function judgeRemovals(lines: MemberLines, { requiredNodes, failures }: MembershipCounts): Finding {
+  const survivors = requiredNodes - failures;
   const seen = `${count(survivors, 'survivor')} removed ${count(failures, 'node')}`;
   return judgeEachFailure(lines, failures, seen, (node) => {
     const removals = lines.countRemovalsWith(node);
@@ -61,24 +68,27 @@ function judgeRemovals(lines: MemberLines, { nodes, failures }: MembershipCounts
   });
 }
 
-/** For each failed node: the number of removals that do not name it must be that of the other ones. */
-function judgeOtherRemovals(lines: MemberLines, { nodes, failures }: MembershipCounts): Finding {
-  const expected = (failures - 1) * (nodes - failures);
+/**
+ * Checks accuracy: for each failed node, the removals that do not mention it must be just enough for the
+ * other failed nodes.
+ */
+function judgeOtherRemovals(lines: MemberLines, { requiredNodes, failures }: MembershipCounts): Finding {
+  const expectedCount = (failures - 1) * (requiredNodes - failures);
   return judgeEachFailure(lines, failures, 'no other removal', (node) => {
     const removalCount = lines.removals.size;
     const otherRemovals = removalCount - lines.countRemovalsWith(node);
-    if (removalCount > 0 && otherRemovals === expected) return undefined;
+    if (removalCount > 0 && otherRemovals === expectedCount) return undefined;
     return (
       lines.findOtherRemoval() ??
       lines.findRepeatedRemoval() ??
-      `${removalCount} removals instead of ${expected + nodes - failures}`
+      `${removalCount} removals instead of ${expectedCount + requiredNodes - failures}`
     );
   });
 }
 
 /**
- * Judges the removals for each failed node, which earns its share of the points. If one node should fail but the log names
- * several, nothing is earned, since it is unknown which one is right.
+ * Runs `findViolation` for each failed node and awards partial credit for those that pass. If exactly one
+ * node should fail but the log shows a different number, there is no credit.
  */
 function judgeEachFailure(
   { failed }: MemberLines,
@@ -86,10 +96,13 @@ function judgeEachFailure(
   seen: string,
   findViolation: (node: string) => string | undefined,
 ): Finding {
-  const wrongNumber = { violation: `${failed.length} nodes failed instead of ${failures}` };
-  if (failures === 1 && failed.length !== 1) return wrongNumber;
+  const wrongFailureCount = { violation: `${failed.length} nodes failed instead of ${failures}` };
+  if (failures === 1 && failed.length !== 1) return wrongFailureCount;
   const violations = failed.flatMap((node) => findViolation(node) ?? []);
   const correctNodes = failed.length - violations.length;
   if (correctNodes >= failures) return { seen };
-  return { violation: violations[0] ?? wrongNumber.violation, share: { right: correctNodes, of: failures } };
+  return {
+    violation: violations[0] ?? wrongFailureCount.violation,
+    share: { correct: correctNodes, total: failures },
+  };
 }

@@ -1,5 +1,6 @@
 /**
- * Grades the store's testcases as the scripts of the course do: by counting lines of success and failure in the log.
+ * Grades the classic key-value testcases for the `CourseGrader`, by counting success and failure lines in the
+ * log.
  */
 import type { OperationKind } from '../../../core/operation.ts';
 import { must } from '../../../lib/assert.ts';
@@ -15,38 +16,48 @@ import {
 } from '../store-plan.ts';
 import type { LoggedResult, ResultQuery, StoreLines } from './store-lines.ts';
 
-/** Stands for the tick after a part that lasts until the end of the log. */
+/** An end tick that means "until the end of the log". */
 const NO_END = Number.POSITIVE_INFINITY;
 
 export function countCreates(lines: StoreLines, nodes: number): readonly PointsRow[] {
-  const keys = lines.operations('create').length;
+  const keyCount = lines.operations('create').length;
   return [
-    gradeClaim(CREATE_CLAIM, nodes, () => judgeBatch(lines, 'create', keys, countLinesOfOperation(nodes))),
+    gradeClaim(CREATE_CLAIM, nodes, () =>
+      judgeBatch(lines, 'create', keyCount, countLinesOfOperation(nodes)),
+    ),
   ];
 }
 
 export function countDeletes(lines: StoreLines, nodes: number): readonly PointsRow[] {
   const linesPerKey = countLinesOfOperation(nodes);
-  // One of the deletes is that of a key which was never created.
-  const keys = lines.operations('delete').length - 1;
-  const invalid = { verb: 'delete', result: 'fail', from: 0, before: NO_END, words: [INVALID_KEY] } as const;
+  // One of the deletes targets a key that was never created.
+  const keyCount = lines.operations('delete').length - 1;
+  const invalidKeyQuery = {
+    verb: 'delete',
+    result: 'fail',
+    from: 0,
+    before: NO_END,
+    substrings: [INVALID_KEY],
+  } as const;
   return [
-    gradeClaim(DELETE_CLAIM, nodes, () => judgeBatch(lines, 'delete', keys, linesPerKey)),
-    gradeClaim(INVALID_DELETE_CLAIM, nodes, () => judgeCount(lines, invalid, [linesPerKey])),
+    gradeClaim(DELETE_CLAIM, nodes, () => judgeBatch(lines, 'delete', keyCount, linesPerKey)),
+    gradeClaim(INVALID_DELETE_CLAIM, nodes, () => judgeCount(lines, invalidKeyQuery, [linesPerKey])),
   ];
 }
 
 /**
- * Number of lines about the result of an operation with all nodes up: one for each replica, and one for the
- * coordinator.
+ * Returns the number of result lines per operation while all nodes are up: one per replica, plus the
+ * coordinator's.
  */
 function countLinesOfOperation(nodes: number): number {
   return Math.min(REPLICAS, nodes) + 1;
 }
 
-/** Every key must have its lines of success, and there must be no others. */
-function judgeBatch(lines: StoreLines, verb: OperationKind, keys: number, linesPerKey: number): Finding {
-  if (keys < 1) return { violation: `no ${verb} in the log` };
+/**
+ * Checks that every key has exactly `linesPerKey` success lines, and that there are no other success lines.
+ */
+function judgeBatch(lines: StoreLines, verb: OperationKind, keyCount: number, linesPerKey: number): Finding {
+  if (keyCount < 1) return { violation: `no ${verb} in the log` };
   const counts = lines.successes(verb);
   const wrongKeys = lines
     .operations(verb)
@@ -59,14 +70,14 @@ function judgeBatch(lines: StoreLines, verb: OperationKind, keys: number, linesP
     };
   }
   const successLines = [...counts.values()].reduce((sum, count) => sum + count, 0);
-  if (successLines !== keys * linesPerKey)
-    return { violation: `${successLines} lines say success instead of ${keys * linesPerKey}` };
-  return { seen: `${linesPerKey} lines say success of each of ${keys} keys` };
+  if (successLines !== keyCount * linesPerKey)
+    return { violation: `${successLines} lines say success instead of ${keyCount * linesPerKey}` };
+  return { seen: `${linesPerKey} lines say success of each of ${keyCount} keys` };
 }
 
 /**
- * For each part of READ and UPDATE, the expected result, and how many lines may have it: one for each of two or three
- * replicas, and one for the coordinator.
+ * For each entry of `listGradedParts`: the expected result, and the acceptable numbers of lines that report
+ * it.
  */
 const EXPECTED_LINES: readonly { readonly result: LoggedResult; readonly counts: readonly number[] }[] = [
   { result: 'success', counts: [3, 4] },
@@ -76,10 +87,13 @@ const EXPECTED_LINES: readonly { readonly result: LoggedResult; readonly counts:
   { result: 'success', counts: [3, 4] },
   { result: 'fail', counts: [3, 4] },
 ];
-/** The last two parts begin at the same tick, and last until the end of the log. */
-const FIRST_LASTING_PART = EXPECTED_LINES.length - 2;
+/** The last two parts start at the same tick and both run to the end of the log. */
+const FIRST_OPEN_ENDED_PART = EXPECTED_LINES.length - 2;
 
-/** Parts are identified by the order of their operations; each lasts until the next. */
+/**
+ * Grades READ or UPDATE. The i-th logged operation is part i, and its results are the lines up to the next
+ * operation.
+ */
 export function countParts(verb: 'read' | 'update', lines: StoreLines, nodes: number): readonly PointsRow[] {
   const operations = lines.operations(verb);
   return listGradedParts(verb).map((part, i) =>
@@ -87,14 +101,14 @@ export function countParts(verb: 'read' | 'update', lines: StoreLines, nodes: nu
       const { result, counts } = must(EXPECTED_LINES[i], 'how an act ends', i);
       const [firstOperation] = operations;
       const from = operations[i]?.tick;
-      const before = i < FIRST_LASTING_PART ? operations[i + 1]?.tick : NO_END;
+      const before = i < FIRST_OPEN_ENDED_PART ? operations[i + 1]?.tick : NO_END;
       if (firstOperation === undefined || from === undefined || before === undefined)
         return {
           violation: `the log has ${operations.length} of ${EXPECTED_LINES.length} ${verb} operations`,
         };
       const value = result === 'success' ? [firstOperation.value ?? ''] : [];
-      const words = part.key === 'invalid' ? [INVALID_KEY] : [firstOperation.key, ...value];
-      return judgeCount(lines, { verb, result, from, before, words }, counts);
+      const substrings = part.key === 'invalid' ? [INVALID_KEY] : [firstOperation.key, ...value];
+      return judgeCount(lines, { verb, result, from, before, substrings }, counts);
     }),
   );
 }

@@ -11,27 +11,29 @@ import { MemberLines } from './member-lines.ts';
 import { StoreLines } from './store-lines.ts';
 
 /**
- * Grades a log like the scripts of the course: by counting the lines with certain words. Pass it every line, in
- * any order, and every record, which determine the size of the group; then get the table.
+ * Grades a `dbg.log` the way the original course's shell scripts do, by counting lines that contain certain
+ * words. More lenient than `Grader`, and used for logs of other programs. Call `addLine` for every line and
+ * `add` for every parsed record, in any order, then call `table`.
  */
 export class CourseGrader {
   readonly #subject: ClassicSubject;
-  readonly #assigned: number;
-  /** Nodes with a record `APP`, and nodes with any record. They differ if the beginning of the log is missing. */
-  readonly #started = new Set<number>();
-  readonly #group = new Set<number>();
+  readonly #assignedNodeCount: number;
+  /** Nodes that announced themselves with an `APP` record. */
+  readonly #startedNodes = new Set<number>();
+  /** Nodes with any record. Differs from `#startedNodes` if the start of the log is missing. */
+  readonly #loggedNodes = new Set<number>();
   readonly #members = new MemberLines();
   readonly #store = new StoreLines();
 
-  /** @param assigned number of nodes in the assignment */
-  constructor(subject: ClassicSubject, assigned: number) {
+  /** @param assignedNodeCount the cluster size that the assignment requires */
+  constructor(subject: ClassicSubject, assignedNodeCount: number) {
     this.#subject = subject;
-    this.#assigned = assigned;
+    this.#assignedNodeCount = assignedNodeCount;
   }
 
   add(record: LogRecord): void {
-    this.#group.add(record.node);
-    if (record.kind === 'app') this.#started.add(record.node);
+    this.#loggedNodes.add(record.node);
+    if (record.kind === 'app') this.#startedNodes.add(record.node);
   }
 
   addLine(line: string): void {
@@ -39,14 +41,14 @@ export class CourseGrader {
     this.#store.addLine(line);
   }
 
-  /** Number of nodes in the log. */
+  /** The number of nodes in the log. */
   get nodes(): number {
-    return this.#group.size;
+    return this.#loggedNodes.size;
   }
 
-  /** The tick at which the last part of the testcase begins. */
+  /** The tick of the testcase's last scripted action. */
   get lastAct(): number {
-    return findLastActTick(this.#subject) + getStartDelay(this.#group.size);
+    return findLastActTick(this.#subject) + getStartDelay(this.#loggedNodes.size);
   }
 
   table(): PointsTable {
@@ -55,26 +57,26 @@ export class CourseGrader {
 
   #rows(): readonly PointsRow[] {
     // Starting fewer nodes than assigned does not reduce what must be logged.
-    const nodes = Math.max(this.#assigned, this.#started.size);
-    const group = this.nodes;
-    const half = Math.floor(nodes / 2);
+    const requiredNodes = Math.max(this.#assignedNodeCount, this.#startedNodes.size);
+    const loggedNodes = this.nodes;
+    const half = Math.floor(requiredNodes / 2);
+    const sizes = { loggedNodes, requiredNodes };
     switch (this.#subject) {
       case 'create':
-        return countCreates(this.#store, group);
+        return countCreates(this.#store, loggedNodes);
       case 'delete':
-        return countDeletes(this.#store, group);
+        return countDeletes(this.#store, loggedNodes);
       case 'read':
       case 'update':
-        return countParts(this.#subject, this.#store, group);
+        return countParts(this.#subject, this.#store, loggedNodes);
       case 'single-failure':
-        return countMembership(this.#members, { group, nodes, failures: 1, points: LOSSLESS_POINTS });
+        return countMembership(this.#members, { ...sizes, failures: 1, points: LOSSLESS_POINTS });
       case 'multi-failure':
-        return countMembership(this.#members, { group, nodes, failures: half, points: LOSSLESS_POINTS });
+        return countMembership(this.#members, { ...sizes, failures: half, points: LOSSLESS_POINTS });
       case 'lossy-single-failure': {
-        // A testcase may lose messages and let half of the nodes fail, but its log does not tell which one it
-        // is.
+        // Lossy testcases fail either one node or half of them. The log does not say which, so accept both.
         const failures = this.#members.failed.length === half ? half : 1;
-        return countMembership(this.#members, { group, nodes, failures, points: LOSSY_POINTS });
+        return countMembership(this.#members, { ...sizes, failures, points: LOSSY_POINTS });
       }
     }
   }

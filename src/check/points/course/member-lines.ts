@@ -1,12 +1,15 @@
-/** The address of a node. Repetitions are bounded, so that a long line of digits takes no quadratic time. */
+/** Matches a node address. The bounded repetitions keep a long run of digits from taking quadratic time. */
 const ADDRESS = /(?<!\d)\d{1,5}\.\d{1,3}\.\d{1,3}\.\d{1,3}:\d{1,5}/g;
 
-/** The lines of a log about members, as text of any program. Equal lines count once. */
+/**
+ * Collects the join, removal and failure lines of a `dbg.log` for the `CourseGrader`. Duplicate lines count
+ * once.
+ */
 export class MemberLines {
-  /** By observer, its lines about each node that joined. */
+  /** By observer: the distinct joins that it logged. */
   readonly #joins = new Map<string, Set<string>>();
   readonly #removals = new Set<string>();
-  /** By address, the number of removals with it. */
+  /** By address: the number of removal lines that mention it. */
   readonly #removalCounts = new Map<string, number>();
   readonly #failed = new Set<string>();
 
@@ -16,11 +19,11 @@ export class MemberLines {
     if (line.includes('Node failed at time')) this.#failed.add(line.slice(0, line.indexOf(' ')));
   }
 
-  /** The number of joins that each observer logged, with and without its own. */
-  joins(): readonly { readonly observer: string; readonly all: number; readonly others: number }[] {
+  /** Returns each observer's number of joins, in total and excluding its own. */
+  joins(): readonly { readonly observer: string; readonly total: number; readonly ofOthers: number }[] {
     return [...this.#joins].map(([observer, joined]) => {
       const otherJoins = [...joined].filter((joinText) => !joinText.includes(` ${observer} `));
-      return { observer, all: joined.size, others: otherJoins.length };
+      return { observer, total: joined.size, ofOthers: otherJoins.length };
     });
   }
 
@@ -33,14 +36,14 @@ export class MemberLines {
     return this.#removals;
   }
 
-  /** A removal whose line has no address of a failed node. */
+  /** Returns a removal line that mentions no failed node, if there is one. */
   findOtherRemoval(): string | undefined {
     return [...this.#removals].find(
       (line) => !line.match(ADDRESS)?.some((address) => this.#failed.has(address)),
     );
   }
 
-  /** Describes a node that was removed by another at several ticks: `1.0.0.0:0 removed 5.0.0.0:0 twice`. */
+  /** Describes a repeated removal, if there is one, as in `1.0.0.0:0 removed 5.0.0.0:0 twice`. */
   findRepeatedRemoval(): string | undefined {
     const removalCounts = new Map<string, number>();
     for (const line of this.#removals) {
@@ -54,13 +57,16 @@ export class MemberLines {
     return `${removal} ${count === 2 ? 'twice' : `${count} times`}`;
   }
 
-  /** Number of removals with this address in their line, as observer or removed node. */
+  /**
+   * Returns the number of removal lines that mention this address, as either the observer or the removed
+   * node.
+   */
   countRemovalsWith(address: string): number {
     return this.#removalCounts.get(address) ?? 0;
   }
 
   /**
-   * Adds a line such as `2.0.0.0:0 [3] Node 1.0.0.0:0 joined at time 3`, without its ticks. So a node that joins twice
+   * Adds a line such as `2.0.0.0:0 [3] Node 1.0.0.0:0 joined at time 3`. Drops the ticks, so that a rejoin
    * counts once.
    */
   #addJoin(line: string): void {

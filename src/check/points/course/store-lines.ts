@@ -3,16 +3,18 @@ import { addToList } from '../../collections.ts';
 
 export type LoggedResult = 'success' | 'fail';
 
-/** Selects lines such as `read success` from tick `from` to before tick `before`, which contain all these words. */
+/**
+ * Selects result lines, such as `read success`, in the ticks [from, before) that contain all of `substrings`.
+ */
 export interface ResultQuery {
   readonly verb: OperationKind;
   readonly result: LoggedResult;
   readonly from: number;
   readonly before: number;
-  readonly words: readonly string[];
+  readonly substrings: readonly string[];
 }
 
-/** An operation of a client; `value` is the written or expected one. */
+/** A client operation. `value` is the value written, or the value that a read expects. */
 interface OperationLine {
   readonly tick: number;
   readonly key: string;
@@ -29,10 +31,13 @@ const RESULT = /(create|read|update|delete) (success|fail)/i;
 const TICK = /\[(\d+)\]/;
 const KEY = /key=(.*?)(?:, value=|$)/;
 
-/** The operations of clients, and the lines about their results, as text of any program. */
+/**
+ * Collects the operation and result lines of a `dbg.log` for the `CourseGrader`. Matches loosely, like the
+ * course's scripts.
+ */
 export class StoreLines {
   readonly #operations = new Map<string, OperationLine[]>();
-  /** By words in lower case, such as `read success`. */
+  /** Keyed by the lowercase verb and result, such as `read success`. */
   readonly #results = new Map<string, ResultLine[]>();
 
   addLine(line: string): void {
@@ -44,19 +49,20 @@ export class StoreLines {
       addToList(this.#results, result.toLowerCase(), { tick: parseTick(line), text: line });
   }
 
-  /** The operations with this verb, in order of time. */
+  /** Returns the operations with this verb, in time order. */
   operations(verb: OperationKind): readonly OperationLine[] {
-    return (this.#operations.get(verb) ?? []).toSorted((one, other) => one.tick - other.tick);
+    return (this.#operations.get(verb) ?? []).toSorted((a, b) => a.tick - b.tick);
   }
 
-  count({ verb, result, from, before, words }: ResultQuery): number {
+  count({ verb, result, from, before, substrings }: ResultQuery): number {
     const resultLines = this.#results.get(`${verb} ${result}`) ?? [];
     return resultLines.filter(
-      ({ tick, text }) => tick >= from && tick < before && words.every((word) => text.includes(word)),
+      ({ tick, text }) =>
+        tick >= from && tick < before && substrings.every((substring) => text.includes(substring)),
     ).length;
   }
 
-  /** The number of lines of success for each key. */
+  /** Returns the number of success lines for each key. */
   successes(verb: OperationKind): ReadonlyMap<string, number> {
     const counts = new Map<string, number>();
     for (const { text } of this.#results.get(`${verb} success`) ?? []) {
@@ -67,9 +73,9 @@ export class StoreLines {
   }
 }
 
-/** Parses the text after the words of an operation: `k VALUE: v at time: 100`, or the same without a value. */
-function parseOperation(line: string, { 0: words, index }: RegExpExecArray): OperationLine {
-  const [keyAndValue = ''] = line.slice(index + words.length).split(' at time', 1);
+/** Parses the text after a match of `OPERATION`: `k VALUE: v at time: 100`, where the value is optional. */
+function parseOperation(line: string, match: RegExpExecArray): OperationLine {
+  const [keyAndValue = ''] = line.slice(match.index + match[0].length).split(' at time', 1);
   const [key = '', value] = keyAndValue.split(' VALUE: ', 2);
   return { tick: parseTick(line), key, value };
 }

@@ -1,7 +1,7 @@
-import { EventReader } from '../formats/event-reader.ts';
-import type { History } from './history.ts';
-import { pairEvents } from './pair-events.ts';
-import { toHistory } from './to-history.ts';
+import { EventReader } from '../../../src/check/formats/event-reader.ts';
+import type { History } from '../../../src/check/history/history.ts';
+import { pairEvents } from '../../../src/check/history/pair-events.ts';
+import { toHistory } from '../../../src/check/history/to-history.ts';
 
 /** Parses a history of registers or of a store. @throws HistoryError if it is invalid */
 export function readHistory(text: string): History {
