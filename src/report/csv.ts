@@ -1,10 +1,13 @@
-/** Characters that start a formula in spreadsheets, also in their full-width forms. */
+/**
+ * Matches text that a spreadsheet would treat as a formula, including the full-width forms of `=`, `+`, `-`
+ * and `@`.
+ */
 const FORMULA_START = /^[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/;
 const BYTE_ORDER_MARK = '\uFEFF';
 
 /**
- * Formats rows as comma-separated values (RFC 4180). A text that a spreadsheet would run as a formula gets an apostrophe in
- * front. Text beyond ASCII starts with a byte order mark, which Excel needs.
+ * Formats rows as CSV (RFC 4180). Cells that a spreadsheet would run as formulas are prefixed with an
+ * apostrophe. Non-ASCII output starts with a byte order mark, which Excel needs to detect UTF-8.
  */
 export function formatCsv(rows: readonly (readonly (string | number)[])[]): string {
   const text = rows.map((row) => `${row.map(formatCell).join(',')}\r\n`).join('');

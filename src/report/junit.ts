@@ -2,19 +2,22 @@ import { count } from '../lib/words.ts';
 import type { FailureGroup } from '../sweep/summary.ts';
 import type { SweepReport, SweptTestcaseReport } from './sweep-result.ts';
 
-/** Build servers identify a test by its name, so that it must not contain the number of seeds. */
-const PASSED_SEEDS = 'seeds that hold';
+/**
+ * The name of the test that stands for all passing seeds. It omits the seed count because CI servers track
+ * tests by name.
+ */
+const PASSED_TEST_NAME = 'seeds that hold';
 
 /**
- * Formats a sweep as JUnit XML. Each testcase is a suite, with one test for all seeds that passed and one for each kind of
- * failure, since a test for each seed would be unreadable.
- * @param spentMs duration of the sweep
+ * Formats a sweep (many runs of testcases under different seeds) as JUnit XML for CI servers. Each testcase
+ * becomes a suite with one test for all passing seeds and one test per distinct failure, since a test per
+ * seed would be unreadable.
  */
-export function formatJUnit({ version, testcases }: SweepReport, spentMs: number): string {
-  const time = (spentMs / 1_000).toFixed(3);
+export function formatJUnit({ version, testcases }: SweepReport, durationMs: number): string {
+  const time = (durationMs / 1_000).toFixed(3);
   const suites = testcases.map((testcase) => formatSuite(testcase, { version, time }));
-  const sum = (count: (suite: Suite) => number): number =>
-    suites.reduce((total, suite) => total + count(suite), 0);
+  const sum = (getCount: (suite: Suite) => number): number =>
+    suites.reduce((total, suite) => total + getCount(suite), 0);
   const totals = formatCounts({
     tests: sum(({ tests }) => tests),
     failures: sum(({ failures }) => failures),
@@ -30,22 +33,25 @@ export function formatJUnit({ version, testcases }: SweepReport, spentMs: number
   ].join('\n');
 }
 
-/** The tests of a suite, as JUnit counts them. */
-interface Counts {
+/** The count attributes of a `<testsuite>` element. */
+interface TestCounts {
   readonly tests: number;
   readonly failures: number;
   readonly errors: number;
   readonly skipped: number;
 }
 
-interface Suite extends Counts {
+interface Suite extends TestCounts {
   readonly lines: readonly string[];
 }
 
 /** The JUnit element for each kind of failure. */
-const ELEMENTS = { broken: 'failure', crashed: 'error', undecided: 'skipped' } as const;
+const ELEMENT_BY_FAILURE_KIND = { broken: 'failure', crashed: 'error', undecided: 'skipped' } as const;
 
-/** @param sweep properties that are the same for all suites */
+/**
+ * Formats one testcase as a suite. Claims that no seed exercised (`unjudged`) become skipped tests.
+ * @param sweep properties shared by all suites
+ */
 function formatSuite(
   report: SweptTestcaseReport,
   sweep: { readonly version: string; readonly time: string },
@@ -54,7 +60,7 @@ function formatSuite(
   const countGroups = (kind: FailureGroup['kind']): number =>
     groups.filter((group) => group.kind === kind).length;
   const hasPassedTest = held > 0 || groups.length === 0;
-  const counts: Counts = {
+  const counts: TestCounts = {
     tests: groups.length + unjudged.length + (hasPassedTest ? 1 : 0),
     failures: countGroups('broken'),
     errors: countGroups('crashed'),
@@ -72,7 +78,7 @@ function formatSuite(
         ([name, value]) => `      <property name="${name}" value="${escapeXml(`${value}`)}"/>`,
       ),
       '    </properties>',
-      ...(hasPassedTest ? [`    <testcase ${className} name="${PASSED_SEEDS}"${passedTestEnd}`] : []),
+      ...(hasPassedTest ? [`    <testcase ${className} name="${PASSED_TEST_NAME}"${passedTestEnd}`] : []),
       ...groups.flatMap((group) => [
         `    <testcase ${className} name="${escapeXml(group.failure)}">`,
         ...formatGroup(group, report),
@@ -87,12 +93,13 @@ function formatSuite(
   };
 }
 
+/** Formats the seeds that failed in the same way, with the commands that reproduce them. */
 function formatGroup(
-  { kind, count: number, seeds }: FailureGroup,
+  { kind, count: seedCount, seeds }: FailureGroup,
   report: SweptTestcaseReport,
 ): readonly string[] {
-  const message = `${number} of ${count(report.runs, 'seed')}, first ${seeds.join(', ')}`;
-  const element = ELEMENTS[kind];
+  const message = `${seedCount} of ${count(report.runs, 'seed')}, first ${seeds.join(', ')}`;
+  const element = ELEMENT_BY_FAILURE_KIND[kind];
   const commands = escapeXml(seeds.map(report.again).join('\n'));
   if (kind === 'undecided')
     return [`      <${element} message="${escapeXml(message)}"/>`, formatSystemOut(commands)];
@@ -103,18 +110,18 @@ function formatSystemOut(text: string): string {
   return `      <system-out>${text}</system-out>`;
 }
 
-function formatCounts({ tests, failures, errors, skipped }: Counts): string {
+function formatCounts({ tests, failures, errors, skipped }: TestCounts): string {
   return `tests="${tests}" failures="${failures}" errors="${errors}" skipped="${skipped}"`;
 }
 
 const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
-/** Escapes text and attributes. Most control characters are replaced, since XML 1.0 cannot contain them. */
+/** Escapes text for XML content and attributes. Characters that XML 1.0 forbids become U+FFFD. */
 function escapeXml(text: string): string {
   return (
     text
       // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what must not pass
       .replaceAll(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '\ufffd')
-      .replaceAll(/[&<>"]/g, (sign) => ENTITIES[sign] ?? sign)
+      .replaceAll(/[&<>"]/g, (character) => ENTITIES[character] ?? character)
   );
 }

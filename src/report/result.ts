@@ -5,12 +5,12 @@ import type { Verdict } from '../explore/verdict.ts';
 import type { Digest } from '../trace/digest.ts';
 import type { RareEvent } from '../trace/event.ts';
 
-/** Increases with each incompatible change of `result.json`. */
-const SCHEMA = 1;
+/** Incremented on each incompatible change to `result.json`. */
+const SCHEMA_VERSION = 1;
 
-type Skipped = Extract<RareEvent, { kind: 'act-skipped' }>;
+type SkippedAction = Extract<RareEvent, { kind: 'act-skipped' }>;
 
-/** The messages between nodes in a run. */
+/** Counts of the messages sent between nodes during a run. */
 export interface MessageCounts {
   readonly sent: number;
   readonly received: number;
@@ -18,10 +18,13 @@ export interface MessageCounts {
   readonly undelivered: number;
 }
 
-/** The part of a result that classic testcases and scenarios have in common. */
+/**
+ * The result fields shared by both kinds of testcase: YAML scenarios, and classic `*.conf` files that are
+ * graded by points.
+ */
 export interface CommonResult {
   readonly testcase: string;
-  /** Path of its file from the folder of the run; undefined for a bundled testcase. */
+  /** The testcase's path relative to the run's output folder; undefined for a bundled testcase. */
   readonly file: string | undefined;
   readonly title: string;
   readonly seed: number;
@@ -29,7 +32,8 @@ export interface CommonResult {
   readonly verdict: Verdict;
   readonly digest: Digest;
   readonly messages: MessageCounts;
-  readonly skipped: readonly Skipped[];
+  /** Scenario actions that could not be carried out. */
+  readonly skipped: readonly SkippedAction[];
   readonly remarks: readonly string[];
 }
 
@@ -38,35 +42,38 @@ export interface ClassicResult extends CommonResult {
   readonly points: PointsTable;
 }
 
-/** The requests of clients by outcome. Each retry counts. */
+/** Counts of client requests by outcome. Each retry counts as a request. */
 export interface RequestCounts {
+  /** The total number of requests. */
   readonly asked: number;
   readonly ok: number;
   readonly failed: number;
-  /** Requests without a reply, or with one that leaves open whether they took effect. */
+  /** Requests with no reply, or with a reply that does not say whether they took effect. */
   readonly unknown: number;
 }
 
 /** The result of a scenario. */
 export interface ScenarioResult extends CommonResult {
+  /** The scenario's own description and the reference that it is based on. */
   readonly why: string;
   readonly source: string;
+  /** One row per checker. */
   readonly rows: readonly JudgedRow[];
   readonly answers: RequestCounts;
-  /** The calls of clients to programs under test; undefined without programs. */
+  /** Statistics of client calls to external programs under test; undefined if the scenario runs none. */
   readonly calls?: CallMeasures | undefined;
-  /** For a graded scenario. */
+  /** Undefined unless the scenario is graded. */
   readonly points: PointsTable | undefined;
 }
 
 /**
- * Formats `result.json` of a classic testcase. The same testcase, seed and version give the same bytes everywhere, so it
- * contains neither times nor paths of the machine.
+ * Formats `result.json` for a classic testcase. It contains no timestamps or machine-specific paths, so the
+ * same testcase, seed and version produce identical bytes everywhere.
  */
 export function formatClassicJson(result: ClassicResult): string {
   const { testcase, file, title, digest, messages } = result;
   return toJsonText({
-    schema: SCHEMA,
+    schema: SCHEMA_VERSION,
     testcase,
     file,
     title,
@@ -77,14 +84,17 @@ export function formatClassicJson(result: ClassicResult): string {
   });
 }
 
-/** Formats `result.json` of a scenario. @param formatEvent converts an event of a witness to JSON */
+/**
+ * Formats `result.json` for a scenario.
+ * @param formatEvent converts an event of a witness (the evidence for a failure) to JSON
+ */
 export function formatScenarioJson(
   result: ScenarioResult,
   formatEvent: (event: RareEvent) => unknown,
 ): string {
   const { testcase, file, title, why, source, digest, messages, answers, points, calls } = result;
   return toJsonText({
-    schema: SCHEMA,
+    schema: SCHEMA_VERSION,
     testcase,
     file,
     title,
@@ -98,7 +108,8 @@ export function formatScenarioJson(
     points: points && pointsFields(points),
     counts: {
       events: digest.events,
-      // Without `undelivered`: packets may be duplicated, so the difference is not the number of lost ones.
+      // `undelivered` is omitted: scenarios can duplicate packets, so sent minus received is not the number
+      // lost.
       messages: { sent: messages.sent, received: messages.received },
       operations: answers,
       ...(calls === undefined ? {} : { calls: { ...calls, latency: Object.fromEntries(calls.latency) } }),

@@ -1,41 +1,50 @@
 import type { SeedRange } from '../sweep/seed-range.ts';
-import type { FailureGroup, TestcaseSummary } from '../sweep/summary.ts';
+import type { TestcaseSummary } from '../sweep/summary.ts';
 
-/** Increases with each incompatible change of `summary.json`. */
-const SCHEMA = 2;
+/** Incremented on each incompatible change to `summary.json`. */
+const SCHEMA_VERSION = 2;
 
-/** The results of one testcase, with its name and file. */
+/** The sweep results of one testcase, with its name and file. */
 export interface SweptTestcaseReport extends TestcaseSummary {
   readonly testcase: string;
   readonly file: string;
-  /** Formats the command that reproduces the run of a seed. */
+  /** Returns the command that reproduces the run with a given seed. */
   readonly again: (seed: number) => string;
 }
 
-/** The results of a sweep over all its testcases. */
+/**
+ * The results of a sweep, which runs each testcase under a range of seeds. It is the input of the terminal,
+ * JSON and JUnit reports.
+ */
 export interface SweepReport {
   readonly version: string;
   readonly seeds: SeedRange;
+  /** Why the sweep ended: it ran all seeds, reached its time limit, or was stopped. */
   readonly ended: 'finished' | 'time' | 'stopped';
-  /** The number of runs that are left; undefined for a sweep that only its time limit ends. */
+  /** The number of remaining runs; undefined for an open-ended sweep. */
   readonly left: number | undefined;
   readonly verdict: 'holds' | 'broken' | 'undecided' | 'crashed';
-  /** The digest over all runs. */
+  /** A hash over all runs. */
   readonly digest: string;
   readonly testcases: readonly SweptTestcaseReport[];
 }
 
-/** Formats `summary.json`. It depends neither on the machine nor on the time or the number of workers. */
+/** Formats `summary.json`. The output does not depend on the machine, the timing or the number of workers. */
 export function formatSweepJson(sweep: SweepReport): string {
   const { version, seeds, ended, left, verdict, digest } = sweep;
   const testcases = sweep.testcases.map(({ again, groups, ...summary }) => ({
     ...summary,
-    groups: groups.map((group) => ({ ...group, commands: formatCommands(group, again) })),
+    groups: groups.map((group) => ({ ...group, commands: group.seeds.map(again) })),
   }));
-  const content = { schema: SCHEMA, version, seeds, ended, left: left ?? null, verdict, digest, testcases };
+  const content = {
+    schema: SCHEMA_VERSION,
+    version,
+    seeds,
+    ended,
+    left: left ?? null,
+    verdict,
+    digest,
+    testcases,
+  };
   return `${JSON.stringify(content, undefined, 2)}\n`;
-}
-
-function formatCommands({ seeds }: FailureGroup, again: (seed: number) => string): readonly string[] {
-  return seeds.map(again);
 }

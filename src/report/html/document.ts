@@ -1,30 +1,33 @@
 import { escapeText } from './escape.ts';
 import { STYLE } from './style.ts';
 
-/** The script of a page, and the hash function for its Content-Security-Policy. */
+/**
+ * The parts of a page that the caller must supply, because this module cannot read files or use Node's
+ * crypto.
+ */
 export interface PageParts {
-  /** The player, which shows the data of the page. */
+  /** The bundled JavaScript of the player, which renders the page's data. */
   readonly script: string;
-  /** SHA-256 of a text, in base64. */
+  /** Returns the base64 SHA-256 hash of a text, for the Content Security Policy. */
   readonly hashOf: (text: string) => string;
 }
 
-/** A page without external resources. */
+/** The content of an HTML report. The arrays hold lines of already escaped HTML. */
 export interface PageDocument {
   readonly title: string;
-  /** Further elements of the head. */
+  /** Extra elements for `<head>`. */
   readonly head: readonly string[];
-  /** Styles in addition to the common ones. */
+  /** CSS appended to the shared style sheet. */
   readonly style?: string;
-  /** The content for browsers without scripts, and for printing. */
+  /** Static content, shown when scripts are disabled and in print. */
   readonly summary: readonly string[];
-  /** Elements with data for the script. Without any, the page has no script. */
+  /** Data elements for the script to read. If there are none, the script is omitted. */
   readonly data: readonly string[];
 }
 
 /**
- * Formats a page without external resources, which can be opened from a disk. Its policy allows only its own script and style. The
- * same content gives the same bytes.
+ * Formats a self-contained HTML document that can be opened from disk. Its Content Security Policy allows
+ * only its own inline script and style. The output is deterministic.
  */
 export function formatDocument(
   { title, head, style = '', summary, data }: PageDocument,
@@ -32,11 +35,11 @@ export function formatDocument(
 ): string {
   // A script element ends at the first `</script`, even within a string.
   const escapedScript = script.replaceAll('</', '<\\/');
-  const sheet = STYLE + style;
+  const styleSheet = STYLE + style;
   const policy = [
     "default-src 'none'",
     ...(data.length === 0 ? [] : [`script-src 'sha256-${hashOf(escapedScript)}'`]),
-    `style-src 'sha256-${hashOf(sheet)}'`,
+    `style-src 'sha256-${hashOf(styleSheet)}'`,
     "base-uri 'none'",
     "form-action 'none'",
   ].join('; ');
@@ -50,7 +53,7 @@ export function formatDocument(
     '<meta name="color-scheme" content="light dark">',
     ...head,
     `<title>${escapeText(title)}</title>`,
-    `<style>${sheet}</style>`,
+    `<style>${styleSheet}</style>`,
     '</head>',
     '<body>',
     '<div id="app"></div>',

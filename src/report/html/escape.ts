@@ -1,4 +1,4 @@
-/** Escapes text for an element or a quoted attribute of HTML or SVG. */
+/** Escapes text for use in the content or a quoted attribute of an HTML or SVG element. */
 export function escapeText(text: string): string {
   return text
     .replaceAll('&', '&amp;')
@@ -8,7 +8,10 @@ export function escapeText(text: string): string {
     .replaceAll("'", '&#39;');
 }
 
-/** Formats JSON for a script element, so that nothing in it ends the element or starts a comment. */
+/**
+ * Serializes a value as JSON that is safe inside a `<script>` element: it cannot close the element or open a
+ * comment.
+ */
 export function escapeJson(value: unknown): string {
   return JSON.stringify(value)
     .replaceAll('<', '\\u003c')

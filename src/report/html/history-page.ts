@@ -19,10 +19,13 @@ const STYLE = `
 .bars a{outline-offset:4px}
 `;
 
-/** Formats the page of a history: a summary, and the operations as the player shows them. */
+/**
+ * Formats the HTML report that `orrery check` writes for an operation history. It contains a static summary
+ * with a timeline, and the data for the interactive view.
+ */
 export function formatHistoryPage(report: HistoryReport, version: string, parts: PageParts): string {
   const { name, verdict, notes, model, operations, keys } = report;
-  const proof = report.bars
+  const proofBars = report.bars
     .filter((bar) => bar.proof !== undefined)
     .sort((a, b) => (a.proof ?? 0) - (b.proof ?? 0));
   const summary = [
@@ -32,20 +35,21 @@ export function formatHistoryPage(report: HistoryReport, version: string, parts:
     `<p><code>${escapeText(name)}</code>: ${count(operations, 'operation')} on ${count(keys, 'key')}, model ${model}</p>`,
     ...notes.map((note) => `<p class="faint">note: ${escapeText(note)}</p>`),
     '</header>',
-    ...formatProof(proof),
-    ...formatTimeline(report, proof),
+    ...formatProof(proofBars),
+    ...formatTimeline(report, proofBars),
     `<footer><p class="faint">Orrery ${escapeText(version)}</p></footer>`,
   ];
   const data = [`<script type="application/json" id="history">${escapeJson(report)}</script>`];
   return formatDocument({ title: `${name}: ${verdict}`, head: [], style: STYLE, summary, data }, parts);
 }
 
-function formatProof(proof: readonly HistoryBar[]): readonly string[] {
-  if (proof.length === 0) return [];
+/** Formats the table of the operations that prove a violation, each linked to its bar in the timeline. */
+function formatProof(proofBars: readonly HistoryBar[]): readonly string[] {
+  if (proofBars.length === 0) return [];
   return [
     '<section aria-labelledby="proof"><h2 id="proof">Operations that contradict each other</h2>',
     '<div class="wide"><table><thead><tr><th>line</th><th>process</th><th>operation</th><th>outcome</th></tr></thead><tbody>',
-    ...proof.map(
+    ...proofBars.map(
       ({ from, place, process, text, outcome }) =>
         `<tr><td><a href="#operation-${from}">${escapeText(place)}</a></td><td>${escapeText(process)}</td><td><code>${escapeText(text)}</code></td><td>${outcome}</td></tr>`,
     ),
@@ -55,15 +59,16 @@ function formatProof(proof: readonly HistoryBar[]): readonly string[] {
 
 function formatTimeline(
   { bars, operations }: HistoryReport,
-  proof: readonly HistoryBar[],
+  proofBars: readonly HistoryBar[],
 ): readonly string[] {
   // The last operation of the proof is the one that contradicts the others.
-  const last = proof.at(-1);
-  const jump = last === undefined ? '' : ` <a href="#operation-${last.from}">Jump to the error</a>.`;
+  const lastBar = proofBars.at(-1);
+  const jumpLink =
+    lastBar === undefined ? '' : ` <a href="#operation-${lastBar.from}">Jump to the error</a>.`;
   return [
     '<section aria-labelledby="picture"><h2 id="picture">Operations over time</h2>',
     '<p class="legend"><span class="key request ok"></span>ok <span class="key request failed"></span>failed <span class="key request unknown"></span>unknown</p>',
-    `<p>${bars.length} of ${count(operations, 'operation')}, each from its call to its end; events are in order, and not to scale.${jump}</p>`,
+    `<p>${bars.length} of ${count(operations, 'operation')}, each from its call to its end; events are in order, and not to scale.${jumpLink}</p>`,
     `<div class="bars" tabindex="0">${drawOperations(bars)}</div>`,
     '</section>',
   ];

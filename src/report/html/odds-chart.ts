@@ -2,7 +2,7 @@ import type { FailureOdds, Rise } from '../../explore/explain/futures.ts';
 import { formatPercent } from '../terminal/odds.ts';
 import { escapeText } from './escape.ts';
 
-/** Units: pixels of the SVG. The plot lies between LEFT and WIDTH - RIGHT_MARGIN, and between TOP and BOTTOM. */
+/** Dimensions in SVG units. The plot area spans LEFT to WIDTH - RIGHT_MARGIN, and TOP to BOTTOM. */
 const WIDTH = 1000;
 const HEIGHT = 190;
 const LEFT = 48;
@@ -10,41 +10,46 @@ const RIGHT_MARGIN = 12;
 const TOP = 10;
 const BOTTOM = 160;
 
-/** Draws the share of failing futures over the ticks of the run, as SVG. A future is the same run up to a tick, then with other random numbers. */
+/**
+ * Draws an SVG line chart of how likely a failure was at each tick of a run. The likelihood is the fraction
+ * of failing futures: reruns that are identical up to that tick and use different random numbers afterward.
+ * @param rise the interval in which the likelihood increases most, which is shaded
+ */
 export function drawOddsChart(odds: readonly FailureOdds[], rise: Rise | undefined): string {
-  const end = Math.max(1, odds[odds.length - 1]?.tick ?? 1);
-  const x = (tick: number): string => (LEFT + ((WIDTH - LEFT - RIGHT_MARGIN) * tick) / end).toFixed(1);
-  const y = ({ failed, futures }: FailureOdds): string =>
+  const lastTick = Math.max(1, odds[odds.length - 1]?.tick ?? 1);
+  const xOf = (tick: number): string => (LEFT + ((WIDTH - LEFT - RIGHT_MARGIN) * tick) / lastTick).toFixed(1);
+  const yOf = ({ failed, futures }: FailureOdds): string =>
     (BOTTOM - ((BOTTOM - TOP) * failed) / Math.max(1, futures)).toFixed(1);
-  const line = odds.map((moment) => `${x(moment.tick)},${y(moment)}`).join(' ');
-  const shade =
-    rise === undefined
-      ? ''
-      : `<rect class="rise" x="${x(rise.from)}" y="${TOP}" width="${Math.max(2, Number(x(rise.to)) - Number(x(rise.from))).toFixed(1)}" height="${BOTTOM - TOP}"/>`;
+  const points = odds.map((sample) => `${xOf(sample.tick)},${yOf(sample)}`).join(' ');
+  let shade = '';
+  if (rise !== undefined) {
+    const width = Math.max(2, Number(xOf(rise.to)) - Number(xOf(rise.from))).toFixed(1);
+    shade = `<rect class="rise" x="${xOf(rise.from)}" y="${TOP}" width="${width}" height="${BOTTOM - TOP}"/>`;
+  }
   return [
     `<svg class="odds" viewBox="0 0 ${WIDTH} ${HEIGHT}" role="img" aria-label="Share of failing futures by tick">`,
     ...[0, 50, 100].map((percent) => {
       const gridY = (BOTTOM - ((BOTTOM - TOP) * percent) / 100).toFixed(1);
       return `<path class="grid" d="M${LEFT} ${gridY}H${WIDTH - RIGHT_MARGIN}"/><text class="name" x="${LEFT - 6}" y="${Number(gridY) + 4}">${percent}%</text>`;
     }),
-    ...listAxisTicks(end).map(
-      (tick) => `<text class="tick" x="${x(tick)}" y="${HEIGHT - 12}">${tick}</text>`,
+    ...listAxisTicks(lastTick).map(
+      (tick) => `<text class="tick" x="${xOf(tick)}" y="${HEIGHT - 12}">${tick}</text>`,
     ),
     shade,
-    `<polyline class="share" points="${line}"/>`,
+    `<polyline class="share" points="${points}"/>`,
     ...odds.map(
-      (moment) =>
-        `<circle class="share" cx="${x(moment.tick)}" cy="${y(moment)}" r="4"><title>${escapeText(`tick ${moment.tick}: ${formatPercent(moment)}, ${moment.failed} of ${moment.futures} futures`)}</title></circle>`,
+      (sample) =>
+        `<circle class="share" cx="${xOf(sample.tick)}" cy="${yOf(sample)}" r="4"><title>${escapeText(`tick ${sample.tick}: ${formatPercent(sample)}, ${sample.failed} of ${sample.futures} futures`)}</title></circle>`,
     ),
     '</svg>',
   ].join('\n');
 }
 
-/** Lists at most eleven round ticks for the labels of the axis, in steps of 1, 2, 5, 10, 20 … */
-function listAxisTicks(end: number): readonly number[] {
+/** Returns at most 11 round tick values for the axis labels, in steps of 1, 2, 5, 10, 20, and so on. */
+function listAxisTicks(lastTick: number): readonly number[] {
   let step = 1;
-  for (let nth = 0; end / step > 10; nth += 1) step *= nth % 3 === 1 ? 2.5 : 2;
+  for (let index = 0; lastTick / step > 10; index += 1) step *= index % 3 === 1 ? 2.5 : 2;
   const ticks: number[] = [];
-  for (let tick = 0; tick <= end; tick += step) ticks.push(tick);
+  for (let tick = 0; tick <= lastTick; tick += step) ticks.push(tick);
   return ticks;
 }

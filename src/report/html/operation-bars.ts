@@ -1,35 +1,44 @@
 import type { HistoryBar } from '../terminal/history-report.ts';
 import { escapeText } from './escape.ts';
 
-/** Units: pixels. */
+/** Dimensions in pixels. */
 const LABELS_WIDTH = 120;
 const ROW_HEIGHT = 30;
 const EVENT_WIDTH = 26;
-/** The approximate width of a character, to shorten labels to the width of their bars. */
+/** The approximate width of a character, used to truncate labels to the width of their bars. */
 const CHARACTER_WIDTH = 6.2;
 const MAX_NAME_LENGTH = 16;
 
-/** Draws operations as bars, with a row for each process. */
+/**
+ * Draws the operations of a history as an SVG timeline, with one row per process. The x axis counts call and
+ * return events. An operation that never returned extends to the right edge.
+ */
 export function drawOperations(bars: readonly HistoryBar[]): string {
-  const x = (event: number): number => LABELS_WIDTH + event * EVENT_WIDTH;
-  const rows = new Map<string, number>();
-  for (const { process } of bars) if (!rows.has(process)) rows.set(process, rows.size);
-  const width = x(Math.max(0, ...bars.map(({ from, to = from }) => to)) + 2);
-  const height = rows.size * ROW_HEIGHT + 12;
+  const xOf = (event: number): number => LABELS_WIDTH + event * EVENT_WIDTH;
+  const rowByProcess = new Map<string, number>();
+  for (const { process } of bars)
+    if (!rowByProcess.has(process)) rowByProcess.set(process, rowByProcess.size);
+  const width = xOf(Math.max(0, ...bars.map(({ from, to = from }) => to)) + 2);
+  const height = rowByProcess.size * ROW_HEIGHT + 12;
   return [
     `<svg width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-label="Operations of each process">`,
-    ...[...rows].map(
+    ...[...rowByProcess].map(
       ([name, row]) =>
-        `<text class="name" x="${LABELS_WIDTH - 8}" y="${row * ROW_HEIGHT + 24}">${escapeText(shorten(`process ${name}`, MAX_NAME_LENGTH))}</text>`,
+        `<text class="name" x="${LABELS_WIDTH - 8}" y="${row * ROW_HEIGHT + 24}">${escapeText(truncate(`process ${name}`, MAX_NAME_LENGTH))}</text>`,
     ),
     ...bars.map((bar) => {
-      const to = bar.to === undefined ? width - 4 : x(bar.to);
-      return drawBar(bar, { from: x(bar.from), to, y: (rows.get(bar.process) ?? 0) * ROW_HEIGHT + 8 });
+      const to = bar.to === undefined ? width - 4 : xOf(bar.to);
+      return drawBar(bar, {
+        from: xOf(bar.from),
+        to,
+        y: (rowByProcess.get(bar.process) ?? 0) * ROW_HEIGHT + 8,
+      });
     }),
     '</svg>',
   ].join('\n');
 }
 
+/** The left, right and top edges of a bar, in pixels. */
 interface BarPosition {
   readonly from: number;
   readonly to: number;
@@ -40,7 +49,7 @@ function drawBar(bar: HistoryBar, { from, to, y }: BarPosition): string {
   const { text, outcome, place, proof } = bar;
   const title = `${text}: ${outcome}, ${place}`;
   const width = Math.max(EVENT_WIDTH - 6, to - from);
-  const label = shorten(text, Math.floor((width - 6) / CHARACTER_WIDTH));
+  const label = truncate(text, Math.floor((width - 6) / CHARACTER_WIDTH));
   return [
     `<g id="operation-${bar.from}"><title>${escapeText(title)}</title>`,
     `<rect class="request ${outcome}${proof === undefined ? '' : ' proof'}" x="${from}" y="${y}" width="${width}" height="${ROW_HEIGHT - 10}" rx="3" fill-opacity="0.35"/>`,
@@ -48,7 +57,7 @@ function drawBar(bar: HistoryBar, { from, to, y }: BarPosition): string {
   ].join('');
 }
 
-function shorten(text: string, max: number): string {
-  if (text.length <= max) return text;
-  return max < 2 ? '' : `${text.slice(0, max - 1)}…`;
+function truncate(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text;
+  return maxLength < 2 ? '' : `${text.slice(0, maxLength - 1)}…`;
 }

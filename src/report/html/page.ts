@@ -8,10 +8,10 @@ import { formatDocument } from './document.ts';
 import { escapeJson, escapeText } from './escape.ts';
 import { drawOddsChart } from './odds-chart.ts';
 
-/** The content of the report of one run. */
+/** The content of a run's HTML report. */
 export interface ReportContent {
   readonly testcase: string;
-  /** Path of its file from the folder of the page; undefined for a bundled testcase. */
+  /** The testcase's path relative to the report's folder; undefined for a bundled testcase. */
   readonly file: string | undefined;
   readonly title: string;
   readonly why: string;
@@ -20,13 +20,15 @@ export interface ReportContent {
   readonly version: string;
   readonly digest: string;
   readonly verdict: 'holds' | 'broken' | 'undecided';
-  /** The points as text; '' for a run that is not graded. */
+  /** The formatted score; '' if the run is not graded. */
   readonly points: string;
   readonly rows: readonly ReportRow[];
   readonly remarks: readonly string[];
-  /** What went wrong first, or what the run went through, in a sentence. */
+  /** One sentence on the first failure, or on the faults that the run survived. */
   readonly headline: string;
+  /** The step-by-step explanation of the failure, if there is one. */
   readonly story: Story | undefined;
+  /** How likely the failure was at each tick, if that was measured. */
   readonly odds:
     | {
         readonly odds: readonly FailureOdds[];
@@ -36,23 +38,23 @@ export interface ReportContent {
     | undefined;
   /** The command that reproduces the run. */
   readonly command: string;
-  /** The command that opens it in the player, where changes can be added; '' if nothing can simulate it. */
+  /** The command that opens the run in the player; '' if it cannot be simulated again. */
   readonly play: string;
-  /** The recorded run, deflated, in base64; '' for one that is too long for a page. */
+  /** The recorded run, deflated and base64-encoded; '' if it is too large to embed. */
   readonly run: string;
 }
 
-/** The verdict of a checker, or on a claim that earns points. */
+/** A row of the verdict table: the result of a checker, or of a graded claim. */
 export type ReportRow = Pick<JudgedRow, 'wanted' | 'verdict' | 'met' | 'seen'> & {
   readonly claim: string;
-  /** The verdict, or the earned points. */
+  /** The verdict or the points earned, as text. */
   readonly found: string;
   readonly why: string;
 };
 
 /**
- * Formats the page of a run: a summary, and the player with the recorded run. Browsers without scripts show the summary,
- * and so do printed pages.
+ * Formats `report.html` for a run: a static summary, and the interactive player with the recorded run
+ * embedded. The summary is shown when scripts are disabled and in print.
  */
 export function formatPage(content: ReportContent, parts: PageParts): string {
   const { testcase, seed, play, run } = content;
@@ -77,7 +79,7 @@ export function formatPage(content: ReportContent, parts: PageParts): string {
   );
 }
 
-/** Encodes the fields of `result.json` that identify the run, for other commands to read from the page. */
+/** Encodes the fields that identify the run for a `<meta>` tag, from which other commands read them. */
 function encodeIdentity({ testcase, file, seed, version, digest }: ReportContent): string {
   return encodeURIComponent(JSON.stringify({ testcase, file, seed, version, digest }));
 }
@@ -103,8 +105,8 @@ function formatVerdicts({ rows }: ReportContent): readonly string[] {
     '<section aria-labelledby="verdicts"><h2 id="verdicts">Verdicts</h2>',
     '<div class="wide"><table><thead><tr><th></th><th>claim</th><th>wanted</th><th>found</th><th>seen</th></tr></thead><tbody>',
     ...rows.map(({ claim, wanted, found, verdict, met, seen, why }) => {
-      const mark = met ? '✓' : verdict === 'undecided' ? '–' : '✗';
-      const style = met ? 'good' : verdict === 'undecided' ? 'doubt' : 'bad';
+      const unmet = verdict === 'undecided' ? { mark: '–', style: 'doubt' } : { mark: '✗', style: 'bad' };
+      const { mark, style } = met ? { mark: '✓', style: 'good' } : unmet;
       const reason = why === '' ? '' : `<br><span class="why">${escapeText(why)}</span>`;
       return `<tr><td class="mark ${style}">${mark}</td><td>${escapeText(claim)}</td><td>${escapeText(wanted)}</td><td class="${style}">${found}</td><td>${escapeText(seen)}${reason}</td></tr>`;
     }),
@@ -114,7 +116,7 @@ function formatVerdicts({ rows }: ReportContent): readonly string[] {
 
 function formatStorySection({ story, rows }: ReportContent): readonly string[] {
   if (story === undefined) return [];
-  // The story may be about a failed operation, which no checker has to forbid.
+  // The story may explain a failed operation instead of a checker's claim.
   const isAboutClaim = rows.some(({ claim }) => claim === story.checker);
   return [
     '<section aria-labelledby="story"><h2 id="story">What happened</h2>',

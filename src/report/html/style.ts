@@ -1,6 +1,6 @@
 /**
- * The style of elements within `.summary`. The player has its own. The colours are those of Okabe and Ito, which colour-blind
- * readers can distinguish. Shapes and text repeat their meaning.
+ * CSS for the static `.summary` part of HTML reports; the player brings its own. The colors are based on the
+ * colorblind-safe Okabe-Ito palette, and shapes or text always repeat what a color means.
  */
 export const STYLE = `
 .summary{--paper:#fff;--ink:#1a1a1a;--faint:#5c5f66;--line:#d9dbe0;--card:#f6f7f9;--blue:#0072b2;--green:#00795a;--red:#b8480a;--gold:#8a5c00;--focus:#e69f0022}

@@ -8,9 +8,9 @@ import type { ScenarioRequest } from './requests.ts';
 import { formatRequests } from './requests.ts';
 import { RingChanges } from './ring-changes.ts';
 
-/** Details of faults that are in the scenario but not in the trace. */
+/** Lookups for information that the scenario has but the trace events lack. */
 export interface ActDetails {
-  /** Such as `TERTIARY of k`, `50 ticks ahead` or `cut node 1 off from nodes 2 and 3`. */
+  /** Returns a description of the event's fault, such as `TERTIARY of k` or `50 ticks ahead`. */
   readonly detailOf: (event: RareEvent) => string | undefined;
   /** Maps a node to its host. They differ after a disk loss, when the host restarts with a new node ID. */
   readonly hostOf: (node: number) => number;
@@ -35,9 +35,9 @@ type PendingLine =
   | { readonly kind: 'remark'; readonly firstTick: number; readonly lastTick: number; readonly text: string };
 
 /**
- * Formats the faults and requests of a scenario while it runs, in their order. Consecutive events of the same kind
- * share a line, as do a request and its reply, so lines are buffered until complete. Requests of workload clients
- * are left out.
+ * Formats a scenario's acts (its scripted faults and requests) as the progress lines printed during a run.
+ * Consecutive events of the same kind share a line, as do a request and its reply, so lines are buffered
+ * until they are complete. Requests from workload clients are omitted.
  */
 export class ActFormatter {
   readonly #details: ActDetails;
@@ -46,8 +46,8 @@ export class ActFormatter {
   /** Requests of the scenario, by request number. */
   readonly #requests = new Map<number, ScenarioRequest>();
   readonly #startedHosts = new Set<number>();
-  readonly #ring = new RingChanges();
-  /** The tick of the latest `healed`; -1: there was none. */
+  readonly #ringChanges = new RingChanges();
+  /** The tick of the most recent `healed` event, or -1. */
   #healedAt = -1;
 
   constructor(details: ActDetails, paint: Paint) {
@@ -55,7 +55,7 @@ export class ActFormatter {
     this.#paint = paint;
   }
 
-  /** @returns the lines that this event completes */
+  /** Consumes the next event and returns the lines that are now complete. */
   add(event: RareEvent): readonly string[] {
     this.#addEvent(event);
     const lines: string[] = [];
@@ -63,7 +63,7 @@ export class ActFormatter {
     return lines;
   }
 
-  /** Call it at the end of the run. @returns the remaining lines */
+  /** Flushes the remaining lines. Call it when the run has ended. */
   end(): readonly string[] {
     const lines: string[] = [];
     while (this.#pendingLines.length > 0) lines.push(...this.#flushOldestLine());
@@ -73,8 +73,8 @@ export class ActFormatter {
   #addEvent(event: RareEvent): void {
     const { tick } = event;
     switch (event.kind) {
+      // These events are not printed. `host-created` is covered by the restart that follows it.
       case 'host-created':
-      // Already covered by the restart event.
       case 'node-copied':
       case 'gave-up':
       case 'called':
@@ -89,7 +89,7 @@ export class ActFormatter {
       case 'noted': {
         if (event.note.kind === 'said' && /^gets SIG[A-Z\d]+$/.test(event.note.text))
           return this.#addRemark(tick, `node ${event.node} ${event.note.text}`);
-        const change = event.note.kind === 'epoch-adopted' ? this.#ring.add(event.note) : undefined;
+        const change = event.note.kind === 'epoch-adopted' ? this.#ringChanges.add(event.note) : undefined;
         return change === undefined ? undefined : this.#addRemark(tick, change);
       }
       case 'requested':
@@ -124,6 +124,7 @@ export class ActFormatter {
     const previousLine = this.#pendingLines.at(-1);
     const host = this.#details.hostOf(node);
     if (event.kind === 'host-started' && !this.#startedHosts.has(host)) {
+      // A host's first start joins the line that counts the starting nodes. Later starts are restarts.
       this.#startedHosts.add(host);
       if (previousLine?.kind === 'starts' && tick - previousLine.lastTick <= 1) {
         previousLine.nodes.push(node);
@@ -133,7 +134,7 @@ export class ActFormatter {
     }
     const action = describeNodeEvent(event, host, this.#details.detailOf(event));
     // Healing resets every clock and disk, even those without a fault, so do not report each reset.
-    if (action === undefined || (action.ends && this.#healedAt === tick)) return;
+    if (action === undefined || (action.endsFault && this.#healedAt === tick)) return;
     const target = event.kind === 'host-started' ? host : node;
     const isSameTick = previousLine?.kind === 'action' && previousLine.firstTick === tick;
     if (
@@ -173,17 +174,17 @@ export class ActFormatter {
     this.#pendingLines.push({ kind: 'remark', firstTick: tick, lastTick: tick, text });
   }
 
-  /** Whether no further event can join the first pending line. */
-  #isOldestLineComplete(now: number): boolean {
+  /** Returns whether the oldest pending line can no longer change. */
+  #isOldestLineComplete(currentTick: number): boolean {
     const line = this.#pendingLines[0];
     if (line === undefined) return false;
     switch (line.kind) {
       case 'starts':
-        return this.#pendingLines.length > 1 || now > line.lastTick + 1;
+        return this.#pendingLines.length > 1 || currentTick > line.lastTick + 1;
       case 'action':
-        return this.#pendingLines.length > 1 || now > line.lastTick;
+        return this.#pendingLines.length > 1 || currentTick > line.lastTick;
       case 'requests':
-        return now > line.lastTick && line.requests.every(({ outcome }) => outcome !== undefined);
+        return currentTick > line.lastTick && line.requests.every(({ outcome }) => outcome !== undefined);
       case 'remark':
         return true;
     }
@@ -194,8 +195,8 @@ export class ActFormatter {
     if (line === undefined) return [];
     const ticks =
       line.firstTick === line.lastTick ? `${line.firstTick}` : `${line.firstTick}–${line.lastTick}`;
-    const stamp = this.#paint.faint(`tick ${ticks.padEnd(5)}`);
-    return this.#format(line).map((text) => `  ${stamp} ${text}`);
+    const tickLabel = this.#paint.faint(`tick ${ticks.padEnd(5)}`);
+    return this.#format(line).map((text) => `  ${tickLabel} ${text}`);
   }
 
   #format(line: PendingLine): readonly string[] {

@@ -3,16 +3,19 @@ import type { Paint } from './paint.ts';
 import type { Cell } from './table.ts';
 import { formatTable } from './table.ts';
 
-/** Formats the figures that Maelstrom reports: messages for each operation, and latencies. A tick is a millisecond. */
+/**
+ * Formats the statistics of client calls to programs under test, modeled on Maelstrom's: outcomes, messages
+ * per request, and latency percentiles by request type. One tick is reported as one millisecond.
+ */
 export function formatCalls(
   { requests, ok, failed, unknown, latency, visible }: CallMeasures,
-  messages: number,
+  messageCount: number,
   paint: Paint,
 ): readonly string[] {
-  const messagesPerRequest = requests === 0 ? 0 : messages / requests;
+  const messagesPerRequest = requests === 0 ? 0 : messageCount / requests;
   const rows: readonly (readonly [string, string])[] = [
     ['requests', `${requests}: ${ok} ok, ${failed} failed, ${unknown} unknown`],
-    ['messages', `${messages} between nodes, ${messagesPerRequest.toFixed(2)} for each request`],
+    ['messages', `${messageCount} between nodes, ${messagesPerRequest.toFixed(2)} for each request`],
     ...[...latency].map(([type, ticks]) => [type, formatQuantiles(ticks)] as const),
     ...(visible === undefined ? [] : [['everywhere', formatQuantiles(visible)] as const]),
   ];

@@ -8,18 +8,24 @@ import type { Paint } from './paint.ts';
 import type { Cell } from './table.ts';
 import { formatTable } from './table.ts';
 
-/** A history with its verdict. */
+/** An operation history and the checker's verdict on it. */
 export interface CheckedHistory {
   readonly name: string;
   readonly judged: JudgedEvents;
-  /** Formats the position of a line: `line 7`, with its file if there are several. */
+  /**
+   * Formats a line number as a location, such as `line 7`. It includes the file name if there are several
+   * files.
+   */
   readonly placeOf: (line: number) => string;
 }
 
 /** The number of operations to print from the end of the longest linearization. */
 const MAX_ORDER_OPERATIONS = 12;
 
-/** Formats the verdict with the operations that contradict each other, and the longest order that was found. */
+/**
+ * Formats the output of `orrery check` for one history: the verdict and, for a violation, the conflicting
+ * operations and the longest valid order found.
+ */
 export function formatCheck({ name, judged, placeOf }: CheckedHistory, paint: Paint): readonly string[] {
   const { model, operations, keys, verdict, notes } = judged;
   return [
@@ -36,7 +42,7 @@ function formatVerdict({ model, verdict }: JudgedEvents, paint: Paint): string {
   return `${paint.bad('broken')}: ${printable(verdict.why)}`;
 }
 
-/** Says in a sentence what a valid history of a model proves. */
+/** Returns the property that a passing history of this model satisfies. */
 export function formatClaim(model: JudgedEvents['model']): string {
   return ['register', 'cas-register', 'kv'].includes(model)
     ? 'every key is linearizable'
@@ -48,33 +54,35 @@ type BrokenVerdict = Extract<JudgedVerdict, { kind: 'broken' }>;
 /** Models whose verdicts refer to transactions by their index: T1, T2 … */
 const TRANSACTION_MODELS: readonly JudgedEvents['model'][] = ['list-append', 'rw-register'];
 
+/** Formats the evidence for a violation. */
 function formatWitness(
   model: JudgedEvents['model'],
   { operations, longest }: BrokenVerdict,
   placeOf: CheckedHistory['placeOf'],
   paint: Paint,
 ): readonly string[] {
-  const names = TRANSACTION_MODELS.includes(model)
+  const transactionNames = TRANSACTION_MODELS.includes(model)
     ? operations.map((_, index) => `T${index + 1}`)
     : undefined;
-  const table = formatOperations(operations, placeOf, paint, names);
+  const table = formatOperations(operations, placeOf, paint, transactionNames);
   if (longest === undefined) return table;
-  const omitted = longest.length - MAX_ORDER_OPERATIONS;
-  const title = `  the longest order found has ${count(longest.length, 'operation')}${omitted > 0 ? `; its last ${MAX_ORDER_OPERATIONS}` : ''}:`;
+  const omittedCount = longest.length - MAX_ORDER_OPERATIONS;
+  const suffix = omittedCount > 0 ? `; its last ${MAX_ORDER_OPERATIONS}` : '';
+  const title = `  the longest order found has ${count(longest.length, 'operation')}${suffix}:`;
   return [...table, title, ...formatOperations(longest.slice(-MAX_ORDER_OPERATIONS), placeOf, paint)];
 }
 
-/** Times are indexes of events, from 0. */
+/** Formats operations as a table. Call and return times are 0-based event indexes. */
 function formatOperations(
   operations: readonly ClientOperation[],
   placeOf: CheckedHistory['placeOf'],
   paint: Paint,
-  names?: readonly string[],
+  transactionNames?: readonly string[],
 ): readonly string[] {
   return formatTable(
     operations.map((operation, index): readonly Cell[] => [
       { text: '  ' },
-      ...(names === undefined ? [] : [{ text: names[index] ?? '' }]),
+      ...(transactionNames === undefined ? [] : [{ text: transactionNames[index] ?? '' }]),
       { text: placeOf(operation.line) },
       { text: `process ${operation.process}`, paint: paint.faint },
       { text: formatClientOperation(operation) },
@@ -90,17 +98,17 @@ export interface UnreadFile {
   readonly problem: string;
 }
 
-/** The verdicts on several files. */
+/** The results of checking several files. */
 export interface CheckedFiles {
   readonly checked: readonly CheckedHistory[];
   readonly unread: readonly UnreadFile[];
-  /** Files without any event. */
+  /** Files that contain no events. */
   readonly others: readonly string[];
 }
 
-/** Formats a line for each history, and a line with totals. */
+/** Formats the output of `orrery check` for several files: one line per history, then the totals. */
 export function formatChecks({ checked, unread, others }: CheckedFiles, paint: Paint): readonly string[] {
-  const paints = { holds: paint.good, broken: paint.bad, undecided: paint.strong } as const;
+  const paintByVerdict = { holds: paint.good, broken: paint.bad, undecided: paint.strong } as const;
   const counts = (['holds', 'broken', 'undecided'] as const).map(
     (kind) => `${checked.filter(({ judged }) => judged.verdict.kind === kind).length} ${kind}`,
   );
@@ -111,7 +119,7 @@ export function formatChecks({ checked, unread, others }: CheckedFiles, paint: P
   return [
     ...formatTable(
       checked.map(({ name, judged: { model, operations, verdict }, placeOf }): readonly Cell[] => [
-        { text: verdict.kind, paint: paints[verdict.kind] },
+        { text: verdict.kind, paint: paintByVerdict[verdict.kind] },
         { text: name },
         { text: count(operations, 'operation'), right: true },
         { text: model, paint: paint.faint },

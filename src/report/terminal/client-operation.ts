@@ -3,19 +3,26 @@ import type { Json } from '../../lib/json.ts';
 import { canonicalText, isList } from '../../lib/json.ts';
 import { printable } from '../../trace/format/name.ts';
 
-/** Formats an operation: `write x 1`, `cas x 1 2`, `read x → 1`, `get x → nothing`. */
+/**
+ * Formats an operation of a history, such as `write x 1`, `cas x 1 2`, `read x → 1` or `get x → nothing`. `f`
+ * is the function name, as in Jepsen histories.
+ */
 export function formatClientOperation({ f, key, input, output, outcome }: ClientOperation): string {
   const hasNoInput = input === undefined || input === null;
   const parts = [f, ...(key === undefined ? [] : [key])];
-  if (!hasNoInput)
-    parts.push(...(f === 'cas' && isList(input) ? input : [input]).map((value) => JSON.stringify(value)));
+  if (!hasNoInput) {
+    const args = f === 'cas' && isList(input) ? input : [input];
+    parts.push(...args.map((value) => JSON.stringify(value)));
+  }
   if (f === 'get' && outcome === 'ok' && output === undefined) parts.push('→ nothing');
   else if (output !== undefined && (hasNoInput || !isEcho(output, input)))
     parts.push(`→ ${JSON.stringify(output)}`);
   return printable(parts.join(' '));
 }
 
-/** Whether the output of a write only repeats its input, so that it need not be printed. */
+/**
+ * Returns whether an output is a bare acknowledgment or repeats the input, so that it need not be printed.
+ */
 function isEcho(output: Json, input: Json): boolean {
   return [null, '', true].some((value) => value === output) || canonicalText(output) === canonicalText(input);
 }

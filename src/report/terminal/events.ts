@@ -10,7 +10,10 @@ type Outcome = Extract<RareEvent, { kind: 'replied' }>['outcome'];
 type Version = Extract<RareEvent, { kind: 'surveyed' }>['records'][number]['version'];
 type Note = Extract<RareEvent, { kind: 'noted' }>['note'];
 
-/** Formats an event of a run as one line. @param context a sentence that names the keys of interest */
+/**
+ * Formats an event of a witness (the evidence for a failed check) as one line of terminal output.
+ * @param context the failure's description; a node's final state lists only the keys mentioned in it
+ */
 export function formatEvent(event: RareEvent, context: string, paint: Paint): string {
   const tick = paint.faint(`tick ${`${event.tick}`.padEnd(5)}`);
   return `${tick} ${describeEvent(event, context)}`;
@@ -69,27 +72,33 @@ function describeEvent(event: RareEvent, context: string): string {
   }
 }
 
-/** Lists the records of the keys in `context`, or else only counts the keys. */
+/**
+ * Describes a node's final state: its records of the keys mentioned in `context`, or just its key count if
+ * there are none.
+ */
 function describeSurvey(
   { records, members }: Extract<RareEvent, { kind: 'surveyed' }>,
   context: string,
 ): string {
-  const words = new Set(context.split(/[^\w-]+/));
+  const contextWords = new Set(context.split(/[^\w-]+/));
   const matches = records
-    .filter(({ key }) => words.has(key))
+    .filter(({ key }) => contextWords.has(key))
     .map(({ key, value, version }) => `${key} = ${value ?? 'deleted'} (${formatVersion(version)})`);
   const stored = matches.length > 0 ? list(matches) : count(records.length, 'key');
   return `holds ${stored}, sees nodes ${ranges(members)}`;
 }
 
-/** `7@n2.1`: counter, writer and its incarnation. A `+` marks the end of an expired value. */
+/**
+ * Formats a version such as `7@n2.1`: counter, writer and the writer's incarnation. A trailing `+` marks an
+ * expired value.
+ */
 function formatVersion({ counter, writer, incarnation, expired }: Version): string {
   return `${counter}@n${writer}.${incarnation}${expired === true ? '+' : ''}`;
 }
 
 function formatOperation(operation: Operation): string {
-  const written = 'value' in operation ? ` = ${operation.value}` : '';
-  return `${operation.kind} ${operation.key}${written}`;
+  const valueSuffix = 'value' in operation ? ` = ${operation.value}` : '';
+  return `${operation.kind} ${operation.key}${valueSuffix}`;
 }
 
 function formatOutcome(outcome: Outcome): string {
@@ -97,7 +106,8 @@ function formatOutcome(outcome: Outcome): string {
   return `${outcome.kind}, ${outcome.reason}`;
 }
 
-function describeClaim(
+/** Describes the outcome of a starting process's request to run as the node named on its disk. */
+function describeIdentityClaim(
   note: Extract<Note, { kind: 'claim-granted' | 'claim-refused' | 'superseded' }>,
 ): string {
   if (note.kind === 'claim-granted') return `begins as incarnation ${note.incarnation}`;
@@ -107,6 +117,7 @@ function describeClaim(
     : `has an older disk than node ${note.by} remembers, and learns anew what it should hold`;
 }
 
+/** Describes a note, which is an event that a node reports about its own state. */
 function describeNote(note: Note): string {
   switch (note.kind) {
     case 'group-started':
@@ -118,7 +129,7 @@ function describeNote(note: Note): string {
     case 'claim-granted':
     case 'claim-refused':
     case 'superseded':
-      return describeClaim(note);
+      return describeIdentityClaim(note);
     case 'member-joined':
     case 'member-suspected':
     case 'member-cleared':
@@ -128,10 +139,10 @@ function describeNote(note: Note): string {
     case 'operation-decided': {
       const { verb, key, value, success, version, replicas } = note;
       const operation = `${verb} ${key}${value === null ? '' : ` = ${value}`}`;
-      const as = version === undefined ? '' : ` as ${formatVersion(version)}`;
-      const holders = replicas === undefined ? '' : `, replicas ${list(replicas.map(String))}`;
+      const versionSuffix = version === undefined ? '' : ` as ${formatVersion(version)}`;
+      const replicasSuffix = replicas === undefined ? '' : `, replicas ${list(replicas.map(String))}`;
       const action = note.kind === 'operation-judged' ? 'judges' : 'decides';
-      return `${action} request ${note.request}, ${operation}${as}: ${success ? 'success' : 'failure'}${holders}`;
+      return `${action} request ${note.request}, ${operation}${versionSuffix}: ${success ? 'success' : 'failure'}${replicasSuffix}`;
     }
     case 'records-sent':
       return `sends ${count(note.records, 'record')} to node ${note.target}`;
@@ -139,12 +150,12 @@ function describeNote(note: Note): string {
       return `drops its copy of ${note.key}`;
     case 'epoch-adopted': {
       const { epoch, owners, target } = note;
-      const to = target === undefined ? '' : `, soon ${list(target.map(String))}`;
-      return `is in epoch ${epoch} of the ring: ${list(owners.map(String))}${to}`;
+      const targetSuffix = target === undefined ? '' : `, soon ${list(target.map(String))}`;
+      return `is in epoch ${epoch} of the ring: ${list(owners.map(String))}${targetSuffix}`;
     }
     case 'owners-given-up': {
-      const ranges = `${note.arcs} of ${count(note.of, 'range')}`;
-      return `gives up ${list(note.owners.map(String))}, and what only they knew of ${ranges}`;
+      const lostRanges = `${note.arcs} of ${count(note.of, 'range')}`;
+      return `gives up ${list(note.owners.map(String))}, and what only they knew of ${lostRanges}`;
     }
     case 'losses-relearned':
       return `holds again what its disk had lost, by what ${count(note.members, 'member')} told`;

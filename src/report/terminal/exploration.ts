@@ -3,21 +3,24 @@ import { count } from '../../lib/words.ts';
 import type { Paint } from './paint.ts';
 import { formatTable } from './table.ts';
 
-/** Formats the number of explored schedules by deviations from the usual one, and whether all hold. */
+/**
+ * Formats the result of `orrery explore`: how many schedules were tried for each number of deviations from
+ * the default schedule, and whether all of them passed.
+ */
 export function formatExploration(exploration: Exploration, paint: Paint): readonly string[] {
-  const { counts, kind } = exploration;
+  const { counts } = exploration;
   const rows = counts.map((schedules, deviations) => [
     { text: '' },
     { text: count(deviations, 'deviation') },
     { text: count(schedules, 'schedule'), right: true },
   ]);
-  const total = counts.reduce((sum, schedules) => sum + schedules, 0);
-  return [...formatTable(rows), '', `  ${describeEnd()}`];
+  return [...formatTable(rows), '', `  ${formatConclusion(exploration, paint)}`];
+}
 
-  function describeEnd(): string {
-    if (kind === 'failed') return paint.bad(`schedule ${total} fails`);
-    if (kind === 'explored' && exploration.met === 'yes')
-      return paint.good(total === 1 ? 'the only schedule holds' : `all ${total} schedules hold`);
-    return `${total} schedules, and none fails; some are undecided`;
-  }
+function formatConclusion(exploration: Exploration, paint: Paint): string {
+  const total = exploration.counts.reduce((sum, schedules) => sum + schedules, 0);
+  if (exploration.kind === 'failed') return paint.bad(`schedule ${total} fails`);
+  if (exploration.kind === 'explored' && exploration.met === 'yes')
+    return paint.good(total === 1 ? 'the only schedule holds' : `all ${total} schedules hold`);
+  return `${total} schedules, and none fails; some are undecided`;
 }

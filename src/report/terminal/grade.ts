@@ -5,19 +5,22 @@ import { formatShare } from './points.ts';
 import type { Cell } from './table.ts';
 import { formatTable } from './table.ts';
 
-/** The results of one testcase under many seeds. */
+/** The graded results of one testcase across many seeds. */
 export interface Grade {
   readonly testcase: string;
   readonly runs: number;
-  /** The number of seeds under which it passed. */
+  /** The number of seeds that passed. */
   readonly held: number;
   /** The run with the fewest points. */
   readonly worst: { readonly seed: number; readonly points: PointsTable; readonly command: string };
-  /** For each claim, the number of seeds under which it was missed. */
+  /** The claims (graded requirements) that lost points, each with the number of seeds affected. */
   readonly missed: readonly { readonly claim: string; readonly seeds: number }[];
 }
 
-/** Formats the table of grades, with the worst run of each testcase. */
+/**
+ * Formats the output of `orrery grade`: a row per testcase with its worst run, the missed claims, and the
+ * total score.
+ */
 export function formatGrades(grades: readonly Grade[], paint: Paint): readonly string[] {
   const rows = grades.map((grade): readonly Cell[] => [
     { text: '' },
@@ -27,7 +30,7 @@ export function formatGrades(grades: readonly Grade[], paint: Paint): readonly s
     { text: `${grade.held} of ${count(grade.runs, 'seed')}`, right: true },
     { text: `worst: ${grade.worst.command}`, paint: paint.faint },
   ]);
-  const missed = grades.flatMap((grade) =>
+  const missedLines = grades.flatMap((grade) =>
     grade.missed.map(
       ({ claim, seeds }) =>
         `  ${paint.bad('✗')}  ${grade.testcase}: ${claim}; missed under ${count(seeds, 'seed')}`,
@@ -35,7 +38,7 @@ export function formatGrades(grades: readonly Grade[], paint: Paint): readonly s
   );
   return [
     ...formatTable(rows),
-    ...(missed.length === 0 ? [] : ['', ...missed]),
+    ...(missedLines.length === 0 ? [] : ['', ...missedLines]),
     '',
     `  ${formatTotal(grades, paint)}`,
   ];

@@ -6,21 +6,23 @@ import type { CheckedHistory } from './check.ts';
 import { formatClaim } from './check.ts';
 import { formatClientOperation } from './client-operation.ts';
 
-/** An operation in the drawing of a history. `from` and `to` are indexes in the order of all drawn events. */
+/**
+ * An operation drawn as a bar. `from` and `to` are the ranks of its call and return among all drawn events.
+ */
 export interface HistoryBar {
   readonly process: string;
   readonly from: number;
-  /** undefined: it has no end in the history. */
+  /** Undefined if the operation never returned. */
   readonly to?: number;
   readonly text: string;
   readonly outcome: ClientOperation['outcome'];
-  /** Its line in the file: `line 7`. */
+  /** The operation's location in the file, such as `line 7`. */
   readonly place: string;
-  /** Its index among the operations that contradict each other; undefined for all others. */
+  /** The operation's index among those that prove the violation; undefined if it is not one of them. */
   readonly proof?: number;
 }
 
-/** A checked history with its verdict, as plain JSON for a page. */
+/** A checked operation history as plain JSON, rendered by the HTML report and the dashboard. */
 export interface HistoryReport {
   readonly name: string;
   readonly verdict: 'holds' | 'broken' | 'undecided';
@@ -30,7 +32,7 @@ export interface HistoryReport {
   readonly operations: number;
   readonly keys: number;
   readonly notes: readonly string[];
-  /** Operations on the object that the verdict concerns, at most MAX_BARS. */
+  /** Up to `MAX_BARS` operations on the object that the verdict concerns. */
   readonly bars: readonly HistoryBar[];
   /** The dependency cycle of transactions that proves the verdict; empty if there is none. */
   readonly cycle: readonly DependencyStep[];
@@ -39,13 +41,19 @@ export interface HistoryReport {
 /** More bars than this would be unreadable. */
 const MAX_BARS = 500;
 
-/** Describes a checked history for a page. @param table the events of the history */
+/**
+ * Builds the displayable report for a checked history.
+ * @param table the history's events
+ */
 export function describeHistory({ name, judged, placeOf }: CheckedHistory, table: EventTable): HistoryReport {
   const { verdict, model, operations, keys, notes } = judged;
   const proof = verdict.kind === 'broken' ? verdict.operations : [];
-  const drawn = operationsNear(table, proof, MAX_BARS);
-  const ends = drawn.flatMap(({ call, return: end }) => (end === undefined ? [call] : [call, end]));
-  const indexes = new Map(ends.sort((a, b) => a - b).map((event, index) => [event, index]));
+  const drawnOperations = operationsNear(table, proof, MAX_BARS);
+  // Replace event times by their ranks, so that omitted operations leave no gaps.
+  const eventTimes = drawnOperations.flatMap(({ call, return: end }) =>
+    end === undefined ? [call] : [call, end],
+  );
+  const positionByTime = new Map(eventTimes.sort((a, b) => a - b).map((event, index) => [event, index]));
   return {
     name,
     verdict: verdict.kind,
@@ -54,12 +62,12 @@ export function describeHistory({ name, judged, placeOf }: CheckedHistory, table
     operations,
     keys,
     notes,
-    bars: drawn.map((operation) => {
-      const to = operation.return === undefined ? undefined : indexes.get(operation.return);
+    bars: drawnOperations.map((operation) => {
+      const to = operation.return === undefined ? undefined : positionByTime.get(operation.return);
       const proofIndex = proof.findIndex(({ call }) => call === operation.call);
       return {
         process: `${operation.process}`,
-        from: indexes.get(operation.call) ?? 0,
+        from: positionByTime.get(operation.call) ?? 0,
         ...(to === undefined ? {} : { to }),
         text: formatClientOperation(operation),
         outcome: operation.outcome,

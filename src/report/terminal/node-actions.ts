@@ -2,18 +2,24 @@ import { count, list, ranges } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { Paint } from './paint.ts';
 
-/** A fault of a node, or its end. */
+/**
+ * The start or end of a fault on a node, as `ActFormatter` prints it. Nodes with equal actions in a tick
+ * share a line.
+ */
 export interface NodeAction {
-  /** The text before the nodes: `crash`, `clock of`. */
+  /** The text before the node list, such as `crash` or `clock of`. */
   readonly verb: string;
   readonly detail: string | undefined;
-  /** Whether it ends an earlier fault. */
-  readonly ends: boolean;
+  /** Whether the action clears a slowdown, clock fault or disk fault. */
+  readonly endsFault: boolean;
 }
 
 type NodeEvent = Extract<RareEvent, { kind: `host-${string}` | `clock-${string}` | `disk-${string}` }>;
 
-/** Describes a fault of a node, or its end. @param detail from the scenario, see `ActDetails` */
+/**
+ * Converts a host, clock or disk event to an action. Returns undefined for events that are not printed.
+ * @param detail the scenario's description of the fault, if any
+ */
 export function describeNodeEvent(
   event: NodeEvent,
   host: number,
@@ -21,10 +27,10 @@ export function describeNodeEvent(
 ): NodeAction | undefined {
   switch (event.kind) {
     case 'host-started': {
-      const newNode = event.node === host ? [] : [`it is node ${event.node} now`];
+      const newIdNote = event.node === host ? [] : [`it is node ${event.node} now`];
       return createAction(
         'restart',
-        [...(detail === undefined ? [] : [detail]), ...newNode].join(', ') || undefined,
+        [...(detail === undefined ? [] : [detail]), ...newIdNote].join(', ') || undefined,
       );
     }
     case 'host-crashed':
@@ -35,15 +41,15 @@ export function describeNodeEvent(
       return createAction('resume', detail);
     case 'host-slowed':
       return event.byTicks === 0
-        ? createAction('slow no more:', undefined, true)
+        ? createRecovery('slow no more:', undefined)
         : createAction('slow', detail ?? `every input waits ${count(event.byTicks, 'tick')}`);
     case 'clock-changed':
       return event.fault === 'sound'
-        ? createAction('clock of', 'right again', true)
+        ? createRecovery('clock of', 'right again')
         : createAction('clock of', detail ?? event.fault);
     case 'disk-changed':
       return event.fault === 'sound'
-        ? createAction('disk of', 'sound again', true)
+        ? createRecovery('disk of', 'sound again')
         : createAction('disk of', detail ?? event.fault);
     case 'disk-damaged':
       return createAction('disk of', formatDamage(event.torn, event.rotten));
@@ -52,7 +58,7 @@ export function describeNodeEvent(
   }
 }
 
-/** `crash nodes 2–4: …`. */
+/** Formats an action on one or more nodes, such as `crash nodes 2–4`, followed by its detail. */
 export function formatNodeAction(
   { verb, detail }: NodeAction,
   nodes: readonly number[],
@@ -62,8 +68,12 @@ export function formatNodeAction(
   return paint.strong(text) + (detail === undefined ? '' : `: ${detail}`);
 }
 
-function createAction(verb: string, detail: string | undefined, ends = false): NodeAction {
-  return { verb, detail, ends };
+function createAction(verb: string, detail: string | undefined): NodeAction {
+  return { verb, detail, endsFault: false };
+}
+
+function createRecovery(verb: string, detail: string | undefined): NodeAction {
+  return { verb, detail, endsFault: true };
 }
 
 function formatDamage(torn: number, rotten: number): string {

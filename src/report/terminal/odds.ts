@@ -3,17 +3,22 @@ import type { StoryLine } from '../../explore/explain/line.ts';
 import type { Paint } from './paint.ts';
 import { wrapText } from './story.ts';
 
-/** Characters that fill 0 … 7 eighths of a cell. */
+/** Block characters that fill 0 to 7 eighths of a cell. */
 const EIGHTHS = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉'] as const;
 const BAR_WIDTH = 40;
-/** The number of steps of the explanation to name. */
+/** The maximum number of explanation steps to cite. */
 const MAX_STEPS = 3;
 
-/** Formats the share of failing futures by moment, as bars, and where it rises most. */
+/**
+ * Formats a bar chart, for `orrery explain`, of how likely a failure was at each tick. The likelihood is the
+ * fraction of failing futures: reruns that are identical up to that tick and use different random numbers
+ * afterward.
+ * @param rise the interval in which the likelihood increases most
+ */
 export function formatOdds(
   odds: readonly FailureOdds[],
   rise: Rise | undefined,
-  lines: readonly StoryLine[],
+  storyLines: readonly StoryLine[],
   paint: Paint,
 ): readonly string[] {
   const futures = odds[0]?.futures ?? 0;
@@ -25,44 +30,46 @@ export function formatOdds(
       '  ',
     ),
     '',
-    ...odds.map((moment) => {
-      const tick = paint.faint(`tick ${`${moment.tick}`.padStart(tickWidth)}`);
-      const mark = moment.tick === rise?.to ? '  ◄ rises most' : '';
-      return `  ${tick}  ${formatBar(moment)}  ${formatPercent(moment).padStart(4)}${mark}`;
+    ...odds.map((sample) => {
+      const tick = paint.faint(`tick ${`${sample.tick}`.padStart(tickWidth)}`);
+      const mark = sample.tick === rise?.to ? '  ◄ rises most' : '';
+      return `  ${tick}  ${formatBar(sample)}  ${formatPercent(sample).padStart(4)}${mark}`;
     }),
     '',
-    ...wrapText(formatRise(odds, rise, lines), '  ', '  '),
+    ...wrapText(formatRise(odds, rise, storyLines), '  ', '  '),
   ];
 }
 
-/** `42%`, rounded down, so that only a certain failure has 100%. */
+/** Formats the failure rate, such as `42%`. It rounds down, so 100% means that every rerun failed. */
 export function formatPercent({ failed, futures }: FailureOdds): string {
   return futures === 0 ? '–' : `${Math.floor((failed * 100) / futures)}%`;
 }
 
-/** Describes between which ticks the share rises most, and which steps of the explanation are in between. */
+/**
+ * Describes the interval in which the failure rate increases most, citing the explanation steps inside it.
+ */
 export function formatRise(
   odds: readonly FailureOdds[],
   rise: Rise | undefined,
-  lines: readonly StoryLine[],
+  storyLines: readonly StoryLine[],
 ): string {
   const [first] = odds;
   if (first === undefined || rise === undefined) {
     return 'It never rises: the failure is caused by the settings and faults of the scenario, not by randomness.';
   }
   const { from, to, before, after } = rise;
-  const when =
+  const cause =
     to - from === 1
       ? `With what is drawn in tick ${from}`
       : `With what is drawn from tick ${from} to tick ${to - 1}`;
-  const change = `${when} it rises from ${formatPercent(before)} to ${formatPercent(after)}`;
-  const steps = lines.flatMap(({ tick, text }, index) =>
+  const change = `${cause} it rises from ${formatPercent(before)} to ${formatPercent(after)}`;
+  const steps = storyLines.flatMap(({ tick, text }, index) =>
     tick >= from && tick < to ? [`step ${index + 1} (${text})`] : [],
   );
   if (steps.length === 0)
     return `${change}: not because of a step above, but of random delays and losses of packets.`;
-  const more = steps.length > MAX_STEPS ? ` and ${steps.length - MAX_STEPS} more` : '';
-  return `${change}: ${steps.slice(0, MAX_STEPS).join(', ')}${more}.`;
+  const moreSuffix = steps.length > MAX_STEPS ? ` and ${steps.length - MAX_STEPS} more` : '';
+  return `${change}: ${steps.slice(0, MAX_STEPS).join(', ')}${moreSuffix}.`;
 }
 
 function formatBar({ failed, futures }: FailureOdds): string {

@@ -1,4 +1,7 @@
-/** Highlights text. The command line passes colours for a terminal. */
+/**
+ * Text styles for terminal output. Formatters take them as a parameter, so the CLI decides whether to use
+ * ANSI colors.
+ */
 export interface Paint {
   readonly good: (text: string) => string;
   readonly bad: (text: string) => string;
@@ -6,7 +9,7 @@ export interface Paint {
   readonly strong: (text: string) => string;
 }
 
-const keepPlain = (text: string): string => text;
+const identity = (text: string): string => text;
 
-/** Without colours, for files and pipes. */
-export const PLAIN: Paint = { good: keepPlain, bad: keepPlain, faint: keepPlain, strong: keepPlain };
+/** Styles that leave text unchanged, for files and pipes. */
+export const PLAIN: Paint = { good: identity, bad: identity, faint: identity, strong: identity };

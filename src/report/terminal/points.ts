@@ -7,7 +7,10 @@ import { formatTable } from './table.ts';
 
 type Row = PointsTable['rows'][number];
 
-/** Formats the table of points: mark, points, claim and what was seen. */
+/**
+ * Formats the score table of a graded run. Each row has a pass mark, the points, the graded claim and what
+ * was observed.
+ */
 export function formatPoints({ rows }: Pick<PointsTable, 'rows'>, paint: Paint): readonly string[] {
   return formatTable(
     rows.map((row) => [
@@ -20,7 +23,7 @@ export function formatPoints({ rows }: Pick<PointsTable, 'rows'>, paint: Paint):
   );
 }
 
-/** Formats the rows that missed points; none for a run that is not graded. */
+/** Formats only the rows that lost points. Returns no lines if the run is not graded. */
 export function formatMissedPoints(points: PointsTable | undefined, paint: Paint): readonly string[] {
   return formatPoints({ rows: points?.rows.filter(isMissed) ?? [] }, paint);
 }
@@ -30,12 +33,12 @@ function createMark(row: Row, paint: Paint): Cell {
   return row.earned === row.points ? { text: '✓', paint: paint.good } : { text: '✗', paint: paint.bad };
 }
 
-/** `40/40`, or `–/40` if the group is too small to grade anything. */
+/** Formats a score such as `40/40`, or `–/40` if the cluster is too small for any claim to be graded. */
 export function formatShare({ earned, gradable, total }: Omit<PointsTable, 'rows'>): string {
   return gradable === 0 ? `–/${total}` : `${earned}/${gradable}`;
 }
 
-/** `40/40 points`. */
+/** Formats a score with its unit, such as `40/40 points`. */
 export function formatTotal(points: PointsTable): string {
   return points.gradable === 0
     ? `none of ${points.total} points can be graded`

@@ -6,7 +6,10 @@ import { keyName, nodeName, valueName, versionName } from '../../trace/format/na
 import type { TimerNames } from '../../trace/ndjson.ts';
 import type { Paint } from './paint.ts';
 
-/** Formats an event as one line, with its tick. @param text its description, by default that of the trace */
+/**
+ * Formats a trace event as one line for `orrery replay`, with drops and crashes highlighted.
+ * @param text overrides the event's default description
+ */
 export function formatEventLine(
   event: TraceEvent,
   timers: TimerNames,
@@ -14,10 +17,14 @@ export function formatEventLine(
   text = formatEvent(event, timers),
 ): string {
   const tick = paint.faint(`${event.tick}`.padStart(7));
-  return `${tick}  ${event.kind === 'dropped' || event.kind === 'host-crashed' ? paint.bad(text) : text}`;
+  const isFault = event.kind === 'dropped' || event.kind === 'host-crashed';
+  return `${tick}  ${isFault ? paint.bad(text) : text}`;
 }
 
-/** Formats the members, records and timers of a node. */
+/**
+ * Formats a node's state at the end of a tick: its members, records and timers, and the state of a custom
+ * protocol.
+ */
 export function formatNodeState(state: HostState, tick: number, paint: Paint): readonly string[] {
   const { host, identity, members, records, timers, clock } = state;
   const name = host === identity ? nodeName(identity) : `${nodeName(identity)}, on host ${host}`;
@@ -42,15 +49,18 @@ export function formatNodeState(state: HostState, tick: number, paint: Paint): r
   ];
 }
 
-/** Formats a JSON object with a line for each field. */
+/** Formats a JSON object with one line per field. Other JSON values are returned as they are. */
 function formatFields(json: string): readonly string[] {
   const state: unknown = JSON.parse(json);
   if (typeof state !== 'object' || state === null || Array.isArray(state)) return [json];
   return Object.entries(state).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
 }
 
-/** Formats lines under a name, which stands only in the first one. */
-function formatSection(name: string, texts: readonly string[]): readonly string[] {
-  if (texts.length === 0) return [`  ${name}  none`];
-  return texts.map((text, index) => `  ${index === 0 ? name : '       '}  ${text}`);
+/**
+ * Formats a labeled list. The label, padded by the caller to seven characters, appears only on the first
+ * line.
+ */
+function formatSection(label: string, texts: readonly string[]): readonly string[] {
+  if (texts.length === 0) return [`  ${label}  none`];
+  return texts.map((text, index) => `  ${index === 0 ? label : '       '}  ${text}`);
 }

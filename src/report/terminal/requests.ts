@@ -5,39 +5,41 @@ import type { Paint } from './paint.ts';
 type Operation = Extract<RareEvent, { kind: 'requested' }>['operation'];
 type Outcome = Extract<RareEvent, { kind: 'replied' }>['outcome'];
 
-/** A request of the scenario, with its outcome once there is a reply. */
+/**
+ * A client request scripted in the scenario. `outcome` and `repliedAt` are filled in when the reply arrives.
+ */
 export interface ScenarioRequest {
   readonly request: number;
-  /** The coordinator. */
+  /** The node that received the request. */
   readonly node: number;
   readonly operation: Operation;
   outcome: Outcome | undefined;
-  /** Unit: ticks. */
+  /** The tick of the reply. */
   repliedAt: number | undefined;
 }
 
-/** If more requests of one kind start in the same tick, they share a line. */
+/** Larger batches of requests are summarized in a single line. */
 const MAX_LINES = 3;
 
-/** Formats the requests of one kind that started in the same tick. */
+/** Formats a batch of requests of the same kind that started in the same tick, for `ActFormatter`. */
 export function formatRequests(requests: readonly ScenarioRequest[], paint: Paint): readonly string[] {
   if (requests.length <= MAX_LINES) return requests.map((request) => formatRequest(request, paint));
   const failed = requests.filter((request) => request.outcome?.kind !== 'ok' && !isMissingKey(request));
   const verb = requests[0]?.operation.kind ?? '';
-  const head = `${verb} ${count(requests.length, 'key')}: ${requests.length - failed.length} ok`;
-  if (failed.length === 0) return [head];
-  const named = failed
+  const summary = `${verb} ${count(requests.length, 'key')}: ${requests.length - failed.length} ok`;
+  if (failed.length === 0) return [summary];
+  const failureTexts = failed
     .slice(0, MAX_LINES)
     .map((request) => `${request.operation.key} ${formatOutcome(request, paint)}`);
-  const more = failed.length > MAX_LINES ? ', …' : '';
-  return [`${head}, ${failed.length} not: ${named.join(', ')}${more}`];
+  const ellipsis = failed.length > MAX_LINES ? ', …' : '';
+  return [`${summary}, ${failed.length} not: ${failureTexts.join(', ')}${ellipsis}`];
 }
 
 function formatRequest(request: ScenarioRequest, paint: Paint): string {
   const { operation, node, repliedAt } = request;
-  const written = 'value' in operation ? ` = ${operation.value}` : '';
-  const when = repliedAt === undefined ? '' : paint.faint(` (tick ${repliedAt})`);
-  return `${operation.kind} ${operation.key}${written} at node ${node}: ${formatOutcome(request, paint)}${when}`;
+  const valueSuffix = 'value' in operation ? ` = ${operation.value}` : '';
+  const tickSuffix = repliedAt === undefined ? '' : paint.faint(` (tick ${repliedAt})`);
+  return `${operation.kind} ${operation.key}${valueSuffix} at node ${node}: ${formatOutcome(request, paint)}${tickSuffix}`;
 }
 
 function formatOutcome(request: ScenarioRequest, paint: Paint): string {
@@ -48,7 +50,7 @@ function formatOutcome(request: ScenarioRequest, paint: Paint): string {
   return operation.kind === 'read' ? `ok, ${outcome.value ?? 'nothing'}` : 'ok';
 }
 
-/** A read of a missing key has the outcome `failed`, but is not a failure. */
+/** Returns whether a read found no such key. Its outcome is `failed`, but it is not reported as a failure. */
 function isMissingKey({ operation, outcome }: ScenarioRequest): boolean {
   return operation.kind === 'read' && outcome?.kind === 'failed' && outcome.reason === 'not-found';
 }

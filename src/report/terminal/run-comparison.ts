@@ -2,7 +2,7 @@ import type { RunMeasurements } from '../../explore/run-measurer.ts';
 import type { Paint } from './paint.ts';
 import { formatTable } from './table.ts';
 
-/** A run of a scenario, simulated or on real processes. */
+/** The measurements of one run of a scenario, either simulated or on real processes. */
 export interface MeasuredRun {
   readonly name: string;
   readonly measured: RunMeasurements;
@@ -12,15 +12,18 @@ export interface MeasuredRun {
   readonly ticks: number;
 }
 
-/** Figures that differ by less than this factor count as similar, since runs vary. */
+/** Two values are flagged only if they differ by more than this factor, since runs vary. */
 const NOTABLE_FACTOR = 3;
-/** Figures up to this one count as similar, whatever their factor: a few ticks or percent are not significant. */
+/** Values up to this size are never flagged: a few ticks or percent are noise. */
 const MIN_NOTABLE = 5;
 
-/** Formats the figures of a simulated and a real run side by side, and marks those that differ much. */
+/**
+ * Formats the metrics of a simulated and a real run side by side, flagging large differences. Used by `orrery
+ * torture`.
+ */
 export function formatComparison(runs: readonly [MeasuredRun, MeasuredRun], paint: Paint): readonly string[] {
   const [first, second] = runs;
-  const head = ['', first.name, second.name, ''].map((text) => ({ text, paint: paint.strong }));
+  const header = ['', first.name, second.name, ''].map((text) => ({ text, paint: paint.strong }));
   const rows = ROWS.map(({ name, measure, unit }) => {
     const [left, right] = [measure(first), measure(second)];
     const isNotable = left !== undefined && right !== undefined && differNotably(left, right);
@@ -31,9 +34,10 @@ export function formatComparison(runs: readonly [MeasuredRun, MeasuredRun], pain
       { text: isNotable ? 'far apart' : '', paint: paint.bad },
     ];
   });
-  return formatTable([head, ...rows]);
+  return formatTable([header, ...rows]);
 }
 
+/** A metric to compare. `measure` returns undefined if the run has no data for it. */
 interface Row {
   readonly name: string;
   readonly unit: '' | '%';
@@ -42,26 +46,26 @@ interface Row {
 
 const delayRow = (
   name: string,
-  delays: (measured: RunMeasurements) => readonly number[],
+  getDelays: (measured: RunMeasurements) => readonly number[],
   percent: number,
 ): Row => ({
   name: `${name}, ${percent} % within, ticks`,
   unit: '',
-  measure: ({ measured }) => percentile(delays(measured), percent),
+  measure: ({ measured }) => percentile(getDelays(measured), percent),
 });
 
-const shareRow = (name: string, count: (measured: RunMeasurements) => number): Row => ({
+const percentageRow = (name: string, getCount: (measured: RunMeasurements) => number): Row => ({
   name,
   unit: '%',
   measure: ({ measured }) =>
-    measured.requested === 0 ? undefined : (100 * count(measured)) / measured.requested,
+    measured.requested === 0 ? undefined : (100 * getCount(measured)) / measured.requested,
 });
 
 const ROWS: readonly Row[] = [
   { name: 'operations', unit: '', measure: ({ measured }) => measured.requested },
-  shareRow('ok', ({ ok }) => ok),
-  shareRow('failed', ({ failed }) => failed),
-  shareRow('unknown', ({ unknown }) => unknown),
+  percentageRow('ok', ({ ok }) => ok),
+  percentageRow('failed', ({ failed }) => failed),
+  percentageRow('unknown', ({ unknown }) => unknown),
   delayRow('reads', ({ reads }) => reads, 50),
   delayRow('reads', ({ reads }) => reads, 99),
   delayRow('writes', ({ writes }) => writes, 50),
@@ -78,9 +82,9 @@ const ROWS: readonly Row[] = [
   delayRow('a crashed node is removed', ({ removed }) => removed, 50),
 ];
 
-/** The nearest-rank percentile. */
-function percentile(ascending: readonly number[], percent: number): number | undefined {
-  return ascending[Math.max(0, Math.ceil((ascending.length * percent) / 100) - 1)];
+/** Returns the nearest-rank percentile, or undefined if there are no values. */
+function percentile(sortedValues: readonly number[], percent: number): number | undefined {
+  return sortedValues[Math.max(0, Math.ceil((sortedValues.length * percent) / 100) - 1)];
 }
 
 function differNotably(left: number, right: number): boolean {

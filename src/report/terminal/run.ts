@@ -7,17 +7,17 @@ import { formatPoints, formatTotal } from './points.ts';
 import type { Cell } from './table.ts';
 import { formatTable } from './table.ts';
 
-/** The files of a run. */
+/** Where a run's output was written, and how to reproduce it. */
 export interface RunFiles {
-  /** Names of the files in the working directory. */
+  /** The names of the log files written to the working directory. */
   readonly logs: readonly string[];
-  /** The folder of the run. */
+  /** The folder with all of the run's output. */
   readonly folder: string;
   /** The command that reproduces the run. */
   readonly command: string;
 }
 
-/** Formats the title of a classic testcase before its run. */
+/** Formats the header printed before a classic testcase (a `*.conf` file graded by points) runs. */
 export function formatClassicHead(
   run: Pick<CommonResult, 'testcase' | 'title' | 'seed' | 'remarks'>,
   paint: Paint,
@@ -28,13 +28,13 @@ export function formatClassicHead(
   ];
 }
 
-/** Formats the verdict on a classic testcase. */
+/** Formats the result of a classic testcase: the score table, the verdict and the footer. */
 export function formatClassicResult(
   result: ClassicResult,
-  traces: RunFiles,
+  runFiles: RunFiles,
   paint: Paint,
 ): readonly string[] {
-  const { logs, folder, command } = traces;
+  const { logs, folder, command } = runFiles;
   const files = `${logs.length === 0 ? '' : `${list(logs)} here; `}all of it in ${folder}`;
   return [
     '',
@@ -45,7 +45,10 @@ export function formatClassicResult(
   ];
 }
 
-/** Formats the last lines of every run: its digest, its files and the command that reproduces it. */
+/**
+ * Formats the footer of every run: its digest (a hash of all events), its files and the command that
+ * reproduces it.
+ */
 export function formatRunEnd(
   { digest, messages }: CommonResult,
   files: string,
@@ -65,7 +68,7 @@ export function formatRunEnd(
 /** One line in the summary of several runs. */
 export type RunSummary = Pick<CommonResult, 'testcase' | 'verdict' | 'digest'> & { readonly score: string };
 
-/** Formats the summary of several runs, a line each. */
+/** Formats the summary printed after several runs, with one line per run. */
 export function formatSummary(results: readonly RunSummary[], paint: Paint): readonly string[] {
   return formatTable(
     results.map((result): readonly Cell[] => [
@@ -84,7 +87,7 @@ function formatVerdict({ verdict, points }: ClassicResult, paint: Paint): string
   return `${paintFor(verdict, paint)(verdict)}: ${formatTotal(points)}${note}`;
 }
 
-/** Returns the colour of a verdict. */
+/** Returns the text style for a verdict. */
 export function paintFor(verdict: Verdict, paint: Paint): (text: string) => string {
   if (verdict === 'holds') return paint.good;
   return verdict === 'broken' ? paint.bad : paint.strong;

@@ -8,10 +8,10 @@ import { formatHeadline, formatRunEnd, paintFor } from './run.ts';
 import { wrapText } from './story.ts';
 import { formatVerdicts, formatWitnesses } from './verdicts.ts';
 
-/** The width of the names `why` and `source`, with their margin. */
+/** The width of the label column for `why` and `source`, including its margins. */
 const INDENT = 10;
 
-/** Formats title, reason and source of a scenario before its run. */
+/** Formats the header printed before a scenario runs: its title, purpose, source and notes. */
 export function formatScenarioHead(
   run: Pick<ScenarioResult, 'testcase' | 'title' | 'why' | 'source' | 'seed' | 'remarks'>,
   paint: Paint,
@@ -25,19 +25,22 @@ export function formatScenarioHead(
   ];
 }
 
-/** The clients of a run. */
+/** Describes the scenario's workload. */
 export interface ScenarioClients {
-  /** 0: only the scenario itself sent requests. */
+  /** The number of workload clients; 0 if all requests are scripted in the scenario. */
   readonly clients: number;
   /** The planned number of requests, and the last tick in which one could start. */
   readonly planned?: { readonly operations: number; readonly lastTick: number } | undefined;
 }
 
-/** Formats the verdicts on a scenario. */
+/**
+ * Formats the result of a scenario: request counts, the verdict of each checker, evidence for failures, and
+ * the footer.
+ */
 export function formatScenarioResult(
   result: ScenarioResult,
   clients: ScenarioClients,
-  traces: { readonly files: string; readonly command: string },
+  output: { readonly files: string; readonly command: string },
   paint: Paint,
 ): readonly string[] {
   const { rows, answers, points, calls, messages } = result;
@@ -50,15 +53,15 @@ export function formatScenarioResult(
     ...formatWitnesses(rows, paint),
     '',
     `  ${paintFor(result.verdict, paint)(result.verdict)}: ${formatScore(result)}`,
-    ...formatRunEnd(result, traces.files, traces.command, paint),
+    ...formatRunEnd(result, output.files, output.command, paint),
   ];
 }
 
-/** `5/6 claims met`. */
+/** Formats a score such as `5/6 claims met`, followed by the points if the scenario is graded. */
 export function formatScore({ rows, points }: Pick<ScenarioResult, 'rows' | 'points'>): string {
-  const met = rows.filter((row) => row.met).length;
-  const share = `${met}/${rows.length} claims met`;
-  return points === undefined ? share : `${share}, ${formatTotal(points)}`;
+  const metCount = rows.filter((row) => row.met).length;
+  const score = `${metCount}/${rows.length} claims met`;
+  return points === undefined ? score : `${score}, ${formatTotal(points)}`;
 }
 
 function formatRequestCounts(
@@ -73,11 +76,11 @@ function formatRequestCounts(
   return `${sender} asked ${times}: ${ok} ok, ${failed} failed, ${unknown} unknown`;
 }
 
-/** `  why     Because …`, wrapped to the width of a terminal. */
-function formatParagraph(name: string, text: string): readonly string[] {
+/** Formats a labeled paragraph, wrapped with a hanging indent. */
+function formatParagraph(label: string, text: string): readonly string[] {
   return wrapText(
     printable(text.trim().replaceAll(/\s+/g, ' ')),
-    `  ${name}`.padEnd(INDENT),
+    `  ${label}`.padEnd(INDENT),
     ' '.repeat(INDENT),
   );
 }

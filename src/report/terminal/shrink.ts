@@ -3,7 +3,10 @@ import { count } from '../../lib/words.ts';
 
 type Size = Shrunk['after'];
 
-/** Formats the size of a scenario before and after shrinking. */
+/**
+ * Formats the result of shrinking, which reduces a failing scenario to a smaller one that still fails: the
+ * sizes before and after, and the number of runs that it took.
+ */
 export function formatShrunk({ before, after, runs, isMinimal }: Shrunk): readonly string[] {
   return [
     `  before  ${formatSize(before)}`,
@@ -12,12 +15,13 @@ export function formatShrunk({ before, after, runs, isMinimal }: Shrunk): readon
   ];
 }
 
+/** Formats a scenario's size, such as `3 hosts, 1 fault, 2 operations, 50 ticks`. */
 export function formatSize({ hosts, faults, operations, clients, ticks }: Size): string {
-  const ofClients = clients === 0 ? '' : ` of ${count(clients, 'client')}`;
+  const clientsSuffix = clients === 0 ? '' : ` of ${count(clients, 'client')}`;
   return [
     count(hosts, 'host'),
     count(faults, 'fault'),
-    `${count(operations, 'operation')}${ofClients}`,
+    `${count(operations, 'operation')}${clientsSuffix}`,
     count(ticks, 'tick'),
   ].join(', ');
 }

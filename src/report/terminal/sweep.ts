@@ -7,32 +7,35 @@ import type { Paint } from './paint.ts';
 import type { Cell } from './table.ts';
 import { formatTable } from './table.ts';
 
-/** The number of runs since this process started, and the time since. */
+/** The throughput of a sweep: the runs completed and the time elapsed since this process started. */
 export interface SweepPace {
   readonly runs: number;
   readonly millis: number;
 }
 
-/** The files of a sweep, and the command that resumes it. */
+/** Where a sweep's output was written, and the command that resumes it. */
 export interface SweepFiles {
   readonly folder: string;
   readonly resume: string;
-  /** Testcases that `--shrink` wrote. */
+  /** The paths of the minimized testcases written by `--shrink`. */
   readonly shrunk: readonly string[];
 }
 
-/** The number of commands to print for a failure. */
+/** The maximum number of reproduction commands printed per failure. */
 const MAX_COMMANDS = 3;
 
-/** What limits the remaining time of a sweep. */
+/** Optional inputs for the progress line. */
 export interface SweepLimits {
-  /** Time limit since this process started. */
+  /** The time limit, measured from the start of this process. */
   readonly timeMs?: number | undefined;
-  /** The current number of processes, if they work through a queue. */
+  /** The current number of worker processes, if the sweep runs through a queue. */
   readonly workers?: number | undefined;
 }
 
-/** `120 of 1000 runs, 3 not held, 45 seeds/s, 20 s left, 4 workers`; without a last seed `120 runs, …`. */
+/**
+ * Formats the progress line of a sweep, such as `120 of 1000 runs, 3 not held, 45 seeds/s, 20 s left, 4
+ * workers`. An open-ended sweep shows no total.
+ */
 export function formatProgress(
   { done, planned, failed }: SweepProgress,
   pace: SweepPace,
@@ -41,35 +44,38 @@ export function formatProgress(
   const isEndless = planned >= MAX_SEED;
   const untilDoneMs =
     isEndless || pace.runs === 0 ? Number.POSITIVE_INFINITY : ((planned - done) * pace.millis) / pace.runs;
-  const leftMs = Math.min(untilDoneMs, Math.max(0, timeMs - pace.millis));
-  const timeLeft = Number.isFinite(leftMs) ? [`${formatDuration(leftMs)} left`] : [];
+  const remainingMs = Math.min(untilDoneMs, Math.max(0, timeMs - pace.millis));
+  const timeLeft = Number.isFinite(remainingMs) ? [`${formatDuration(remainingMs)} left`] : [];
   const runs = isEndless ? count(done, 'run') : `${done} of ${count(planned, 'run')}`;
-  const processes = workers === undefined ? [] : [workers === 0 ? 'no workers' : count(workers, 'worker')];
-  return [runs, `${failed} not held`, formatPace(pace), ...timeLeft, ...processes].join(', ');
+  const workerCount = workers === undefined ? [] : [workers === 0 ? 'no workers' : count(workers, 'worker')];
+  return [runs, `${failed} not held`, formatPace(pace), ...timeLeft, ...workerCount].join(', ');
 }
 
-/** Formats the results of a sweep. */
+/**
+ * Formats the final report of a sweep (many runs of testcases under different seeds): a row per testcase, the
+ * failures with commands to reproduce them, and the overall verdict.
+ */
 export function formatSweep(
   sweep: SweepReport,
   pace: SweepPace,
-  traces: SweepFiles,
+  files: SweepFiles,
   paint: Paint,
 ): readonly string[] {
-  const groups = sweep.testcases.flatMap((testcase) =>
+  const failureLines = sweep.testcases.flatMap((testcase) =>
     testcase.groups.flatMap((group) => formatGroup(group, testcase, paint)),
   );
-  const vacuous = sweep.testcases.flatMap((testcase) => formatVacuous(testcase, paint));
+  const vacuousLines = sweep.testcases.flatMap((testcase) => formatVacuous(testcase, paint));
   const runs = sweep.testcases.reduce((sum, testcase) => sum + testcase.runs, 0);
   const rows = [
     ['digest', `${sweep.digest} over ${count(runs, 'run')}`],
     ['pace', `${count(pace.runs, 'run')} in ${formatDuration(pace.millis)}, ${formatPace(pace)}`],
-    ['files', `journal.ndjson and summary.json in ${traces.folder}`],
-    ...traces.shrunk.map((path) => ['shrunk', path]),
-    ...(sweep.left === 0 ? [] : [['go on', traces.resume]]),
+    ['files', `journal.ndjson and summary.json in ${files.folder}`],
+    ...files.shrunk.map((path) => ['shrunk', path]),
+    ...(sweep.left === 0 ? [] : [['go on', files.resume]]),
   ];
   return [
     ...formatTable(sweep.testcases.map((testcase) => createRow(testcase, paint))),
-    ...(groups.length + vacuous.length === 0 ? [] : ['', ...groups, ...vacuous]),
+    ...(failureLines.length + vacuousLines.length === 0 ? [] : ['', ...failureLines, ...vacuousLines]),
     '',
     `  ${formatVerdict(sweep, runs, paint)}`,
     ...formatTable(
@@ -97,30 +103,34 @@ function createMark(verdict: FailureGroup['kind'] | 'held', paint: Paint): Cell 
   return verdict === 'undecided' ? { text: '?', paint: paint.faint } : { text: '✗', paint: paint.bad };
 }
 
+/** Formats the seeds that failed in the same way, with commands that reproduce the first few. */
 function formatGroup(
-  { kind, failure, count: number, seeds }: FailureGroup,
+  { kind, failure, count: seedCount, seeds }: FailureGroup,
   { testcase, again }: SweptTestcaseReport,
   paint: Paint,
 ): readonly string[] {
   const printedSeeds = seeds.slice(0, MAX_COMMANDS);
-  const listed = number > seeds.length ? `${seeds.join(', ')} …` : seeds.join(', ');
+  const seedList = seedCount > seeds.length ? `${seeds.join(', ')} …` : seeds.join(', ');
   const mark = createMark(kind, paint);
   return [
-    `  ${mark.paint?.(mark.text)}  ${testcase}: ${failure}; ${count(number, 'seed')}: ${listed}`,
+    `  ${mark.paint?.(mark.text)}  ${testcase}: ${failure}; ${count(seedCount, 'seed')}: ${seedList}`,
     ...printedSeeds.map((seed) => `       again  ${again(seed)}`),
   ];
 }
 
-/** Formats claims that were vacuous under some seeds. Only one that was so under all of them is undecided. */
+/**
+ * Formats the claims that were vacuous (had nothing to check) under some seeds. A claim is undecided only if
+ * it was vacuous under every seed.
+ */
 function formatVacuous(report: SweptTestcaseReport, paint: Paint): readonly string[] {
   const { testcase, runs, vacuous, unjudged } = report;
   return vacuous.map(({ claim, count: seeds }) => {
     const isNeverJudged = unjudged.includes(claim);
     const mark = isNeverJudged ? '?' : '–';
-    const share = isNeverJudged ? `any of ${count(runs, 'seed')}` : `${seeds} of ${count(runs, 'seed')}`;
-    // A `sometimes` claim is a place in a custom protocol that some run should reach.
+    const seedShare = isNeverJudged ? `any of ${count(runs, 'seed')}` : `${seeds} of ${count(runs, 'seed')}`;
+    // A `sometimes` claim marks a place in a custom protocol that at least one run should reach.
     const reason = claim.startsWith('sometimes: ') ? 'not reached' : 'nothing to judge';
-    return `  ${paint.faint(mark)}  ${testcase}: ${claim}: ${reason} in ${share}`;
+    return `  ${paint.faint(mark)}  ${testcase}: ${claim}: ${reason} in ${seedShare}`;
   });
 }
 
@@ -138,7 +148,7 @@ function formatPace({ runs, millis }: SweepPace): string {
   return `${perSecond.toFixed(perSecond < 10 ? 1 : 0)} seeds/s`;
 }
 
-/** `0.4 s`, `12 s`, `3 min 12 s`, `2 h 5 min`. */
+/** Formats a duration, such as `0.4 s`, `12 s`, `3 min 12 s` or `2 h 5 min`. */
 export function formatDuration(millis: number): string {
   if (millis < 10_000) return `${(millis / 1_000).toFixed(1)} s`;
   const seconds = Math.round(millis / 1_000);

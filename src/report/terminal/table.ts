@@ -1,32 +1,33 @@
-/** A cell of a table, with its colour and alignment. */
+/** A cell of a terminal table. */
 export interface Cell {
   readonly text: string;
+  /** Applies color. It is separate from `text` so that escape codes do not count toward the width. */
   readonly paint?: (text: string) => string;
-  /** Whether it is aligned to the right. */
+  /** Whether the cell is right-aligned. */
   readonly right?: boolean;
 }
 
 const COLUMN_GAP = '  ';
 
 /**
- * Formats rows of cells in columns as wide as their widest cell, without trailing spaces. Widths are numbers of code
- * points, so that they do not depend on the machine.
+ * Formats rows as aligned columns, each as wide as its widest cell, with no trailing spaces. Width is
+ * measured in code points, so the output is the same on every machine. An empty first cell indents a row.
  */
 export function formatTable(rows: readonly (readonly Cell[])[]): readonly string[] {
-  const columns = rows.reduce((max, row) => Math.max(max, row.length), 0);
-  const widths = Array.from({ length: columns }, (_, i) =>
-    rows.reduce((max, row) => Math.max(max, measureWidth(row[i]?.text ?? '')), 0),
+  const columnCount = rows.reduce((max, row) => Math.max(max, row.length), 0);
+  const widths = Array.from({ length: columnCount }, (_, column) =>
+    rows.reduce((max, row) => Math.max(max, measureWidth(row[column]?.text ?? '')), 0),
   );
   return rows.map((row) => formatRow(row, widths));
 }
 
 function formatRow(row: readonly Cell[], widths: readonly number[]): string {
   return row
-    .map((cell, i) => {
-      const painted = cell.paint === undefined ? cell.text : cell.paint(cell.text);
-      const space = ' '.repeat((widths[i] ?? 0) - measureWidth(cell.text));
-      if (cell.right === true) return space + painted;
-      return i === row.length - 1 ? painted : painted + space;
+    .map((cell, column) => {
+      const styledText = cell.paint === undefined ? cell.text : cell.paint(cell.text);
+      const padding = ' '.repeat((widths[column] ?? 0) - measureWidth(cell.text));
+      if (cell.right === true) return padding + styledText;
+      return column === row.length - 1 ? styledText : styledText + padding;
     })
     .join(COLUMN_GAP)
     .trimEnd();

@@ -6,23 +6,31 @@ interface JudgedOutcome {
   readonly rows: readonly (Pick<JudgedRow, 'wanted' | 'verdict' | 'met'> & { readonly checker?: string })[];
 }
 
-/** The verdict of a run as pages show it. `intended`: it has a failure that its testcase is meant to show. */
+/**
+ * A run's verdict as HTML reports and the dashboard display it. The style `intended` marks a failure that the
+ * testcase demonstrates on purpose.
+ */
 export interface VerdictLabel {
   readonly style: Verdict | 'intended';
   readonly text: string;
 }
 
 /**
- * Labels a verdict. A run that fails on purpose has the verdict `holds`, and a fork of it with the same failure `broken`:
- * both would mislead beside the description of that failure.
- * @param origin for a fork, the run as written
+ * Returns the display label for a run's verdict. Intended failures get their own labels, because the raw
+ * verdicts would mislead: a run that fails as expected has the verdict `holds`, while a fork (a rerun with
+ * changes) with the same failure has `broken`.
+ * @param origin for a fork, the outcome of the original run
  */
 export function labelVerdict({ verdict, rows }: JudgedOutcome, origin?: JudgedOutcome): VerdictLabel {
   if (verdict === 'holds' && rows.some(isIntendedFailure))
     return { style: 'intended', text: 'fails as intended' };
-  const intended = (origin?.rows ?? []).filter(isIntendedFailure).map(({ checker }) => checker);
-  const unmet = rows.filter(({ met }) => !met);
-  if (verdict === 'broken' && unmet.length > 0 && unmet.every(({ checker }) => intended.includes(checker)))
+  const intendedCheckers = (origin?.rows ?? []).filter(isIntendedFailure).map(({ checker }) => checker);
+  const unmetRows = rows.filter(({ met }) => !met);
+  if (
+    verdict === 'broken' &&
+    unmetRows.length > 0 &&
+    unmetRows.every(({ checker }) => intendedCheckers.includes(checker))
+  )
     return { style: 'intended', text: 'still fails' };
   return { style: verdict, text: verdict };
 }

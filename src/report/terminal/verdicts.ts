@@ -4,10 +4,10 @@ import type { Paint } from './paint.ts';
 import type { Cell } from './table.ts';
 import { formatTable } from './table.ts';
 
-/** The number of events of a witness to print. All of them are in result.json. */
+/** The maximum number of events printed as evidence for a failure. `result.json` has all of them. */
 const MAX_EVENTS = 8;
 
-/** Formats the table of verdicts: mark, checker, claim and what the checker saw. */
+/** Formats a row per checker: a pass mark, the checker's name, the expected verdict, and what it observed. */
 export function formatVerdicts(rows: readonly JudgedRow[], paint: Paint): readonly string[] {
   return formatTable(
     rows.map((row) => [
@@ -20,13 +20,16 @@ export function formatVerdicts(rows: readonly JudgedRow[], paint: Paint): readon
   );
 }
 
-/** Formats the evidence for each claim that is not met, and the reason for each that is broken as claimed. */
+/**
+ * Formats the witness (the events that prove a failure) of each unmet claim, followed by a one-line reason
+ * for each failure that the testcase expects.
+ */
 export function formatWitnesses(rows: readonly JudgedRow[], paint: Paint): readonly string[] {
-  const asClaimed = rows.filter(({ met, witness }) => met && witness !== undefined);
+  const expectedFailures = rows.filter(({ met, witness }) => met && witness !== undefined);
   return [
     ...rows.filter(({ met }) => !met).flatMap((row) => ['', ...formatWitness(row, paint)]),
-    ...(asClaimed.length === 0 ? [] : ['']),
-    ...asClaimed.map(
+    ...(expectedFailures.length === 0 ? [] : ['']),
+    ...expectedFailures.map(
       ({ checker, witness }) => `  ${paint.strong(checker)}, broken as claimed: ${witness?.why}`,
     ),
   ];
@@ -42,18 +45,18 @@ function formatWitness(row: JudgedRow, paint: Paint): readonly string[] {
   const events = witness.events
     .slice(0, MAX_EVENTS)
     .map((event) => `    ${formatEvent(event, witness.why, paint)}`);
-  const omitted = witness.events.length - events.length;
+  const omittedCount = witness.events.length - events.length;
   return [
     `  ${paint.bad(checker)}: ${witness.why}`,
     ...events,
-    ...(omitted > 0 ? [`    … and ${omitted} more, in result.json`] : []),
+    ...(omittedCount > 0 ? [`    … and ${omittedCount} more, in result.json`] : []),
   ];
 }
 
 function formatSeen({ seen, verdict, wanted }: JudgedRow): string {
   if (verdict === 'undecided') return `undecided: ${seen}`;
-  const isAsWanted = verdict === (wanted === 'broken' ? 'broken' : 'holds');
-  return isAsWanted ? seen : `${verdict}: ${seen}`;
+  const isExpected = verdict === (wanted === 'broken' ? 'broken' : 'holds');
+  return isExpected ? seen : `${verdict}: ${seen}`;
 }
 
 function createMark({ met, verdict }: JudgedRow, paint: Paint): Cell {

@@ -3,7 +3,9 @@ import { count } from '../../lib/words.ts';
 import type { Paint } from './paint.ts';
 import { formatTable } from './table.ts';
 
-/** The result of running a testcase twice. */
+/**
+ * The result of a determinism check, which runs a testcase twice with the same seed and compares the events.
+ */
 export interface Verification {
   /** The run in this process. */
   readonly here: RunDigests;
@@ -11,29 +13,34 @@ export interface Verification {
   readonly there: RunDigests;
   /** The range of events in which the runs diverge; undefined if they are equal. */
   readonly window: EventRange | undefined;
-  /** The first event whose digest differs; undefined if the runs are equal, or were in a second attempt. */
+  /**
+   * The first event whose hash differs; undefined if the runs are equal or the difference did not recur on a
+   * retry.
+   */
   readonly first: Divergence | undefined;
   /** The first event whose text differs. */
   readonly visible: Divergence | undefined;
 }
 
-/** The run that was repeated. */
+/** Identifies the run that was checked. */
 export interface VerifiedRun {
   readonly testcase: string;
   readonly seed: number;
-  /** The environment of the second process. */
+  /** A description of the second process's environment. */
   readonly environment: string;
   readonly command: string;
 }
 
-/** Formats the digests of both runs, and where they diverge. */
+/**
+ * Formats the output of `orrery verify`: the digests (event hashes) of both runs, and where the runs diverge.
+ */
 export function formatVerification(
   verification: Verification,
   run: VerifiedRun,
   paint: Paint,
 ): readonly string[] {
   const { here, there, window } = verification;
-  const sides = formatTable(
+  const digestLines = formatTable(
     [
       ['here', here.digest, `${count(here.events, 'event')}`],
       ['there', there.digest, `${count(there.events, 'event')}, in another process with ${run.environment}`],
@@ -41,7 +48,7 @@ export function formatVerification(
   );
   return [
     `${paint.strong(run.testcase)}  seed ${run.seed}, run twice`,
-    ...sides.map((line) => `  ${line}`),
+    ...digestLines.map((line) => `  ${line}`),
     ...(window === undefined
       ? [`  ${paint.good('same')}: both runs are equal, event by event`]
       : formatDifference(verification, window, paint)),
@@ -54,18 +61,18 @@ function formatDifference(
   window: EventRange,
   paint: Paint,
 ): readonly string[] {
-  const start = `  ${paint.bad('different')}: first`;
+  const prefix = `  ${paint.bad('different')}: first`;
   if (first === undefined) {
     return [
-      `${start} among the events ${window.from + 1} to ${window.to}, but not in a second attempt:`,
+      `${prefix} among the events ${window.from + 1} to ${window.to}, but not in a second attempt:`,
       '  something other than the seed influences the run, and not always in the same way',
     ];
   }
-  if (first.here !== first.there) return [`${start} at event ${first.event}`, ...formatSides(first)];
-  const hashOnly = `${start} at event ${first.event}, whose text is the same in both: ${first.here}`;
+  if (first.here !== first.there) return [`${prefix} at event ${first.event}`, ...formatSides(first)];
+  const sameTextLine = `${prefix} at event ${first.event}, whose text is the same in both: ${first.here}`;
   return visible === undefined
-    ? [hashOnly, '  no later event up to the next checkpoint has another text: only the hashing differs']
-    : [hashOnly, `  the first event with another text is ${visible.event}`, ...formatSides(visible)];
+    ? [sameTextLine, '  no later event up to the next checkpoint has another text: only the hashing differs']
+    : [sameTextLine, `  the first event with another text is ${visible.event}`, ...formatSides(visible)];
 }
 
 function formatSides({ here, there }: Divergence): readonly string[] {

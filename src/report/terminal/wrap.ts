@@ -1,4 +1,7 @@
-/** Breaks lines that are longer than `columns` between words, and indents their continuation. */
+/**
+ * Word-wraps each line of `text` at `columns`, for help output. Continuations of list entries get a hanging
+ * indent.
+ */
 export function wrapLines(text: string, columns: number): string {
   return text
     .split('\n')
@@ -9,23 +12,23 @@ export function wrapLines(text: string, columns: number): string {
 function wrapLine(line: string, columns: number): readonly string[] {
   if (measureWidth(line) <= columns) return [line];
   const [indent = ''] = /^ */.exec(line) ?? [];
-  // Paragraphs stay without indentation. In lists it separates the continuation from the next entry.
+  // Indented lines and `name: text` lines are list entries. Plain paragraphs get no hanging indent.
   const nextIndent = indent === '' && !/^\w+: /.test(line) ? '' : `${indent}    `;
   const lines: string[] = [];
-  let current = indent;
-  // No break after `{` or before `}`: `{ a: 1 }` begins and ends on lines with its content.
+  let currentLine = indent;
+  // Do not break after `{` or before `}`, so that the braces of `{ a: 1 }` stay with their content.
   for (const word of line.trim().split(/(?<!\{) (?!\})/)) {
-    const extended = current.trim() === '' ? current + word : `${current} ${word}`;
-    if (measureWidth(extended) <= columns || current.trim() === '') current = extended;
+    const extendedLine = currentLine.trim() === '' ? currentLine + word : `${currentLine} ${word}`;
+    if (measureWidth(extendedLine) <= columns || currentLine.trim() === '') currentLine = extendedLine;
     else {
-      lines.push(current);
-      current = nextIndent + word;
+      lines.push(currentLine);
+      currentLine = nextIndent + word;
     }
   }
-  return [...lines, current];
+  return [...lines, currentLine];
 }
 
-/** The width of a text: each code point takes one column. */
+/** Returns the display width of a text, counting one column per code point. */
 function measureWidth(text: string): number {
   return [...text].length;
 }
