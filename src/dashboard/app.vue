@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// Root component of the simulation player (index.html). It simulates testcases in web workers and provides
+// the `Player` to all other components.
+
 import { defineAsyncComponent, provide, ref } from 'vue';
 import NodeCards from './cards/node-cards.vue';
 import { useFindings } from './findings/use-findings.ts';
@@ -16,7 +19,7 @@ import { SimulatorThreads } from './simulator/simulator-threads.ts';
 import { useTheme } from './style/use-theme.ts';
 
 const HistoryView = defineAsyncComponent(() => import('./histories/history-view.vue'));
-/** Panels with data from the simulator. */
+/** Components for the optional tabs, all of which a simulated run supports. */
 const PANELS = {
   nodes: NodeCards,
   key: KeyHolders,
@@ -57,7 +60,7 @@ async function openTestcase(file: string, seed: number | undefined) {
   if (text !== undefined) await player.open({ file, text, seed, changes: [] });
 }
 
-async function share() {
+async function copyLink() {
   await urlSync.write();
   await copy(location.href);
 }
@@ -71,7 +74,7 @@ async function share() {
     <p v-if="player.progress.value > 0" class="progress" role="status" data-progress><progress :value="player.progress.value" aria-label="Progress of the simulation"></progress> <span class="small muted">{{ Math.round(player.progress.value * 100) }} % simulated</span> <button type="button" class="small" data-cancel @click="simulator.cancel()">Cancel</button></p>
     <LessonGuide v-if="showLessons" @close="showLessons = false" @run="openTestcase" @tab="tab = $event" />
     <HistoryView v-if="player.history.value" :history="player.history.value" can-close @close="player.history.value = undefined" />
-    <RunView v-else-if="player.shown.value" v-model="tab" :findings="findings" :panels="PANELS" :copied="copied" @share="share" />
+    <RunView v-else-if="player.currentBranch.value" v-model="tab" :findings="findings" :panels="PANELS" :copied="copied" @share="copyLink" />
     <p v-else class="muted loading" role="status">{{ player.isBusy.value ? 'simulating …' : '' }}</p>
   </main>
   <p v-if="isDraggingFile" class="drop">Drop a testcase or a history</p>

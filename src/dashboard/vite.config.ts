@@ -19,7 +19,7 @@ export default defineConfig({
     // Never inline assets as `data:` URLs, which the Content Security Policy (CSP) blocks.
     assetsInlineLimit: 0,
     reportCompressedSize: false,
-    // Collect the licences of the bundled dependencies.
+    // Collect the licenses of the bundled dependencies.
     license: { fileName: 'third-party.md' },
     rollupOptions: {
       // Silence the warning about slow plugins.

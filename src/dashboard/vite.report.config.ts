@@ -3,7 +3,7 @@ import type { Plugin } from 'vite';
 import { defineConfig } from 'vite';
 
 /** A temporary build asset, which `inlineAssets` moves into the script. */
-const LICENCES = 'licences.md';
+const LICENSES_FILE = 'licences.md';
 
 /** Builds the player as a single self-contained script, CSS included, for embedding in HTML reports. */
 export default defineConfig({
@@ -16,7 +16,7 @@ export default defineConfig({
     copyPublicDir: false,
     target: 'es2022',
     cssCodeSplit: false,
-    license: { fileName: LICENCES },
+    license: { fileName: LICENSES_FILE },
     reportCompressedSize: false,
     lib: {
       entry: 'recorded/main.ts',
@@ -37,7 +37,7 @@ function inlineAssets(): Plugin {
     name: 'inline-assets',
     enforce: 'post',
     generateBundle: {
-      // Run after Vite has collected the licences.
+      // Run after Vite has collected the licenses.
       order: 'post',
       handler(_, bundle) {
         const extractAssets = (suffix: string): string => {
@@ -48,10 +48,10 @@ function inlineAssets(): Plugin {
           return files.map(({ source }) => `${source}`).join('');
         };
         const style = JSON.stringify(extractAssets('.css'));
-        const licences = extractAssets(LICENCES).replaceAll('*/', '* /');
+        const licenses = extractAssets(LICENSES_FILE).replaceAll('*/', '* /');
         for (const file of Object.values(bundle))
           if (file.type === 'chunk')
-            file.code = `/*!\n${licences}*/\n{const sheet=new CSSStyleSheet();sheet.replaceSync(${style});document.adoptedStyleSheets=[sheet]}${file.code}`;
+            file.code = `/*!\n${licenses}*/\n{const sheet=new CSSStyleSheet();sheet.replaceSync(${style});document.adoptedStyleSheets=[sheet]}${file.code}`;
       },
     },
   };

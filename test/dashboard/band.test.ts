@@ -1,7 +1,7 @@
 import test from 'ava';
 import fc from 'fast-check';
 import { placeFaultLabels } from '../../src/dashboard/band/band-painter.ts';
-import { faultStretches } from '../../src/dashboard/band/fault-stretches.ts';
+import { listFaultIntervals } from '../../src/dashboard/band/fault-intervals.ts';
 import { placeBars } from '../../src/dashboard/band/place-bars.ts';
 import { describeChangedResults, findChangedResults } from '../../src/dashboard/branches/changed-results.ts';
 import type { OperationBar } from '../../src/explore/recorded/playback.ts';
@@ -9,12 +9,12 @@ import { playTestcase } from './play-testcase.ts';
 
 test('nodes that crash together are one fault, which lasts until they restart', (t) => {
   const { playback } = playTestcase('read.conf', 1, [{ at: 300, restart: ['n2', 'n3'] }]);
-  const words = faultStretches(playback).map(({ from, to, text }) => `${from} to ${to}: ${text}`);
+  const words = listFaultIntervals(playback).map(({ from, to, text }) => `${from} to ${to}: ${text}`);
   t.deepEqual(words, ['175 to 700: n8 down', '225 to 300: n2 n3 down', '285 to 700: n4 down']);
 });
 
 test('a partition is described by its smaller side', (t) => {
-  const [cut] = faultStretches(playTestcase('partition/a-short-partition-loses-nothing.yaml').playback);
+  const [cut] = listFaultIntervals(playTestcase('partition/a-short-partition-loses-nothing.yaml').playback);
   t.regex(cut?.text ?? '', /^n\d( n\d)* cut off$/);
 });
 
@@ -54,11 +54,11 @@ test('no bar covers another, and none that failed is left out while there is roo
 test('a failed operation keeps room for its text among many others', (t) => {
   const all = Array.from({ length: 100 }, (_, nth) => bar(nth * 3, 2, nth === 20));
   const placed = placeBars(all, { from: 0, to: 300 }, { width: 300, lanes: 3 });
-  t.true((placed.find((one) => one.bar.end === 'failed')?.room ?? 0) >= 90);
+  t.true((placed.find((one) => one.bar.end === 'failed')?.labelSpace ?? 0) >= 90);
 });
 
 test('where the texts of faults would cover each other, that of the latest before the moment is shown', (t) => {
-  const faults = faultStretches(playTestcase('read.conf').playback);
+  const faults = listFaultIntervals(playTestcase('read.conf').playback);
   const textsAt = (time: number) =>
     placeFaultLabels(
       { faults, view: { from: 0, to: 700 }, width: 350, time },
@@ -84,10 +84,10 @@ test('a fork is described by an operation that no longer fails, and the number o
 });
 
 test('faults that begin together share one label', (t) => {
-  const faults = faultStretches(playTestcase('museum/a-paused-node-answers-what-it-knew.yaml').playback);
-  const picture = { faults, view: { from: 0, to: 1400 }, width: 850, time: 601 };
+  const faults = listFaultIntervals(playTestcase('museum/a-paused-node-answers-what-it-knew.yaml').playback);
+  const frame = { faults, view: { from: 0, to: 1400 }, width: 850, time: 601 };
   t.deepEqual(
-    placeFaultLabels(picture, ({ length }) => 6 * length).map(({ text }) => text),
+    placeFaultLabels(frame, ({ length }) => 6 * length).map(({ text }) => text),
     ['n3 paused, loss'],
   );
 });

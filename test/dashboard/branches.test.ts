@@ -1,4 +1,5 @@
 import test from 'ava';
+import { findFirstDifference } from '../../src/dashboard/branches/branch.ts';
 import { describeChanges } from '../../src/dashboard/branches/describe-changes.ts';
 import {
   cutOff,
@@ -7,7 +8,6 @@ import {
   skewClock,
   slowDown,
 } from '../../src/dashboard/branches/fault-changes.ts';
-import { findFirstDifference } from '../../src/dashboard/branches/first-difference.ts';
 import { delayPacket, deliverFirst, dropPacket } from '../../src/dashboard/branches/packet-changes.ts';
 import { buildScenario } from '../../src/dashboard/simulator/build-scenario.ts';
 import type { Change } from '../../src/explore/recorded/change.ts';
@@ -29,7 +29,7 @@ const sent = log.kind.findLastIndex(
 
 function pressed(button: string) {
   const found = HOST_BUTTONS.find(({ label }) => label === button);
-  return [must(found, 'button', button).press(AT, 'n3')];
+  return [must(found, 'button', button).createChange(AT, 'n3')];
 }
 
 const deeds = {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { markViolations } from '../../src/dashboard/band/place-bars.ts';
-import { Times } from '../../src/dashboard/player/times.ts';
+import { EventTimes } from '../../src/dashboard/player/event-times.ts';
 import { Session } from '../../src/dashboard/simulator/session.ts';
 import { labelVerdict } from '../../src/report/terminal/verdict-label.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
@@ -60,10 +60,10 @@ test('a testcase that shows a failure may hold once it is changed', (t) => {
 
 test('every step of a story has a moment, also one that follows from two events', (t) => {
   const { run, playback } = opened('museum/a-paused-node-answers-what-it-knew.yaml');
-  const times = new Times(playback.log, playback.outcome.endTick);
+  const times = new EventTimes(playback.log, playback.outcome.endTick);
   const lines = session.story(run, 0)?.lines ?? [];
   t.true(lines.some(({ eventIndex }) => !Number.isInteger(eventIndex)));
-  for (const { eventIndex, tick } of lines) t.is(Math.ceil(times.momentOf(eventIndex + 1)) - 1, tick);
+  for (const { eventIndex, tick } of lines) t.is(Math.ceil(times.timeOf(eventIndex + 1)) - 1, tick);
 });
 
 test('one pass answers what the nodes hold of every key of a run', (t) => {

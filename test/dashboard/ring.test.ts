@@ -2,7 +2,7 @@ import test from 'ava';
 import {
   BADGE_RADIUS,
   BAND_RADIUS,
-  CENTRE,
+  CENTER,
   drawBentLine,
   placeBadge,
   placeNodes,
@@ -16,7 +16,7 @@ function nearest(path: string): number {
   );
   const distances = Array.from({ length: 101 }, (_, nth) => {
     const [t, s] = [nth / 100, 1 - nth / 100];
-    const at = (a: number, c: number, b: number) => s * s * a + 2 * s * t * c + t * t * b - CENTRE;
+    const at = (a: number, c: number, b: number) => s * s * a + 2 * s * t * c + t * t * b - CENTER;
     return Math.hypot(at(x1, cx, x2), at(y1, cy, y2));
   });
   return Math.min(...distances);

@@ -1,17 +1,17 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { SpanIndex } from '../../src/dashboard/diagram/span-index.ts';
-import { Times } from '../../src/dashboard/player/times.ts';
+import { PacketIndex } from '../../src/dashboard/diagram/packet-index.ts';
+import { EventTimes } from '../../src/dashboard/player/event-times.ts';
 import { getKindCode } from '../../src/explore/recorded/event-log.ts';
 import { playTestcase } from './play-testcase.ts';
 
 const { playback, scenario } = playTestcase('read.conf');
-const times = new Times(playback.log, scenario.endTick);
+const times = new EventTimes(playback.log, scenario.endTick);
 
 test('numbers of events and times convert into each other', (t) => {
   fc.assert(
     fc.property(fc.nat(playback.log.length), (at) => {
-      t.is(times.eventsAt(times.momentOf(at)), at);
+      t.is(times.eventsAt(times.timeOf(at)), at);
     }),
     { seed: 1, numRuns: 2000 },
   );
@@ -26,7 +26,7 @@ test('an event has happened at the end of its tick, and not at its beginning', (
 });
 
 test('the index counts the packets that were lost in any stretch of time', (t) => {
-  const index = new SpanIndex(playback.log);
+  const index = new PacketIndex(playback.log);
   const isLost = (nth: number): boolean => {
     const end = playback.log.partner[index.sendEvents[nth] as number] as number;
     return end >= 0 && playback.log.kind[end] === getKindCode('dropped');
@@ -38,13 +38,13 @@ test('the index counts the packets that were lost in any stretch of time', (t) =
     [Math.floor(length / 3), Math.floor(length / 2)],
   ] as const) {
     const lost = Array.from({ length: end - first }, (_, nth) => first + nth).filter(isLost);
-    t.is(index.lostIn(first, end), lost.length);
+    t.is(index.countLost(first, end), lost.length);
   }
-  t.true(index.lostIn(0, length) > 0);
+  t.true(index.countLost(0, length) > 0);
 });
 
 test('the index finds exactly the packets in transit in a stretch of time', (t) => {
-  const index = new SpanIndex(playback.log);
+  const index = new PacketIndex(playback.log);
   t.is(index.sendEvents.length, playback.outcome.messages);
   for (const [from, to] of [
     [0, 3],

@@ -20,10 +20,10 @@ for (const file of ['read.conf', 'msgdropsinglefailure.conf']) {
     while (!simulation.isOver) {
       simulation.playTick();
       if (simulation.world.now % 9 !== 0) continue;
-      const state = timeline.at(recorder.digest.events);
-      for (const { nodeId, node, state: life } of simulation.world.hosts) {
-        if (state.lives[timeline.rows.rowOf(nodeId)] !== life) t.fail(`${nodeId} is ${life}`);
-        if (node === undefined || life !== 'up') continue;
+      const state = timeline.stateAt(recorder.digest.events);
+      for (const { nodeId, node, state: nodeState } of simulation.world.hosts) {
+        if (state.nodeStates[timeline.rows.rowOf(nodeId)] !== nodeState) t.fail(`${nodeId} is ${nodeState}`);
+        if (node === undefined || nodeState !== 'up') continue;
         if (`${createRingMembers(state, timeline.rows, nodeId)}` !== `${node.view?.().members}`)
           t.fail(`tick ${simulation.world.now}: n${nodeId}`);
       }
@@ -40,10 +40,10 @@ test('the owners of the ring follow from its epochs, through joins, crashes and 
   while (!simulation.isOver) {
     simulation.playTick();
     if (simulation.world.now % 50 !== 0) continue;
-    const state = timeline.at(recorder.digest.events);
-    for (const { nodeId, node, state: life } of simulation.world.hosts) {
+    const state = timeline.stateAt(recorder.digest.events);
+    for (const { nodeId, node, state: nodeState } of simulation.world.hosts) {
       const epoch = getStore(node)?.epoch;
-      if (epoch === undefined || life !== 'up') continue;
+      if (epoch === undefined || nodeState !== 'up') continue;
       const seen = state.epochs[timeline.rows.rowOf(nodeId)]?.number;
       if (seen !== epoch.number) t.fail(`n${nodeId} is in ${epoch.number}`);
     }
@@ -56,10 +56,10 @@ test('going back gives exactly the same state as going forward', (t) => {
   const forwards = new WorldTimeline(playback);
   const backwards = new WorldTimeline(playback);
   const places = Array.from({ length: 40 }, (_, nth) => ((nth * playback.log.length) / 39) | 0);
-  const ahead = places.map((at) => forwards.at(at));
+  const ahead = places.map((at) => forwards.stateAt(at));
   const back = [...places]
     .reverse()
-    .map((at) => backwards.at(at))
+    .map((at) => backwards.stateAt(at))
     .reverse();
   t.deepEqual(ahead, back);
   t.true(new Set(ahead.map((state) => `${state.opinions}`)).size > 3);

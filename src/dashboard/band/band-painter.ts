@@ -1,64 +1,73 @@
 import { makeLegible } from '../style/legible.ts';
 import type { Palette } from '../style/palette.ts';
-import type { FaultStretch } from './fault-stretches.ts';
+import type { FaultInterval } from './fault-intervals.ts';
 import type { PlacedBar } from './place-bars.ts';
-import type { View } from './view.ts';
+import type { TimeRange } from './time-range.ts';
 
 export const LANE_COUNT = 3;
 const LANE_HEIGHT_PX = 17;
 const LABELS_HEIGHT_PX = 16;
 const AXIS_HEIGHT_PX = 17;
 const BAR_HEIGHT_PX = 13;
+/** Axis labels this close to an edge are aligned to it, so that they are not clipped. */
+const EDGE_LABEL_PX = 12;
+const HIT_TOLERANCE_PX = 3;
 const FONT = '11px Inter, sans-serif';
 
-/** The content of the band. */
-export interface BandPicture {
+/** Everything needed to draw one frame of the timeline. */
+export interface BandFrame {
   readonly width: number;
   readonly height: number;
-  readonly view: View;
+  readonly view: TimeRange;
+  /** The playback time, where the playhead is drawn. */
   readonly time: number;
   readonly axisLabels: readonly { readonly tick: number; readonly text: string }[];
-  readonly faults: readonly FaultStretch[];
+  readonly faults: readonly FaultInterval[];
   readonly bars: readonly PlacedBar[];
   /** Request numbers of the operations whose result differs in the compared run. */
   readonly changedRequests: ReadonlySet<number>;
 }
 
-export function bandHeight(lanes: number): number {
+/** Returns the height in pixels of a timeline with the given number of operation lanes. */
+export function getBandHeight(lanes: number): number {
   return LABELS_HEIGHT_PX + lanes * LANE_HEIGHT_PX + AXIS_HEIGHT_PX;
 }
 
-/** Draws faults as shaded stretches, and operations as bars with their texts. */
-export function paintBand(pen: CanvasRenderingContext2D, picture: BandPicture, palette: Palette): void {
-  const { height } = picture;
-  pen.font = FONT;
-  pen.textBaseline = 'middle';
-  paintAxis(pen, picture, palette, height);
-  paintFaults(pen, picture, palette, height);
-  for (const placed of picture.bars)
-    paintBar(pen, placed, picture.changedRequests.has(placed.bar.request), palette);
-  paintTime(pen, picture, palette);
+/**
+ * Draws the timeline ("band") of the player and of the live cluster page. From top to bottom: fault labels,
+ * lanes with a bar for each client operation, and the time axis. Faults shade the full height.
+ */
+export function paintBand(ctx: CanvasRenderingContext2D, frame: BandFrame, palette: Palette): void {
+  const { height } = frame;
+  ctx.font = FONT;
+  ctx.textBaseline = 'middle';
+  paintAxis(ctx, frame, palette, height);
+  paintFaults(ctx, frame, palette, height);
+  for (const placed of frame.bars)
+    paintBar(ctx, placed, frame.changedRequests.has(placed.bar.request), palette);
+  paintPlayhead(ctx, frame, palette);
   // Draw labels last, so that no line crosses them.
-  for (const { text, x } of placeFaultLabels(picture, (label) => pen.measureText(label).width))
-    paintText(pen, text, [x, LABELS_HEIGHT_PX / 2 + 1], 'bad', palette);
-  for (const placed of picture.bars) paintBarText(pen, placed, palette);
+  for (const { text, x } of placeFaultLabels(frame, (label) => ctx.measureText(label).width))
+    paintOutlinedText(ctx, text, [x, LABELS_HEIGHT_PX / 2 + 1], 'bad', palette);
+  for (const placed of frame.bars) paintBarText(ctx, placed, palette);
 }
 
-function paintText(
-  pen: CanvasRenderingContext2D,
+/** Draws text with an outline in the background color, which keeps it readable over lines and shading. */
+function paintOutlinedText(
+  ctx: CanvasRenderingContext2D,
   text: string,
   [x, y]: readonly [number, number],
-  colour: string,
+  color: string,
   palette: Palette,
 ): void {
-  pen.strokeStyle = palette.of('ground');
-  pen.lineWidth = 3;
-  pen.lineJoin = 'round';
-  pen.globalAlpha = 0.7;
-  pen.strokeText(makeLegible(text), x, y);
-  pen.globalAlpha = 1;
-  pen.fillStyle = palette.of(colour);
-  pen.fillText(makeLegible(text), x, y);
+  ctx.strokeStyle = palette.of('ground');
+  ctx.lineWidth = 3;
+  ctx.lineJoin = 'round';
+  ctx.globalAlpha = 0.7;
+  ctx.strokeText(makeLegible(text), x, y);
+  ctx.globalAlpha = 1;
+  ctx.fillStyle = palette.of(color);
+  ctx.fillText(makeLegible(text), x, y);
 }
 
 /**
@@ -66,134 +75,138 @@ function paintText(
  * it is the most likely cause of a failure at that time.
  */
 export function placeFaultLabels(
-  picture: Pick<BandPicture, 'faults' | 'view' | 'width' | 'time'>,
-  measure: (text: string) => number,
+  frame: Pick<BandFrame, 'faults' | 'view' | 'width' | 'time'>,
+  measureText: (text: string) => number,
 ): readonly { readonly text: string; readonly x: number }[] {
-  const { view, width, time } = picture;
-  const faults = joinSimultaneous(
-    picture.faults.filter(({ from, to }) => to >= view.from && from <= view.to),
-  );
-  const latest = faults.findLast(({ from }) => from <= time);
+  const { view, width, time } = frame;
+  const faults = joinSimultaneous(frame.faults.filter(({ from, to }) => to >= view.from && from <= view.to));
+  const latestFault = faults.findLast(({ from }) => from <= time);
   const labels: { readonly text: string; readonly x: number; readonly end: number }[] = [];
-  for (const { from, text } of new Set(latest === undefined ? faults : [latest, ...faults])) {
-    const length = measure(text) + 4;
+  for (const { from, text } of new Set(latestFault === undefined ? faults : [latestFault, ...faults])) {
+    const textWidth = measureText(text) + 4;
     // Near the right edge, shift the label left so that it fits.
-    const x = Math.max(4, Math.min(xOf(from, picture) + 4, width - length));
-    if (labels.every((other) => x >= other.end || x + length <= other.x))
-      labels.push({ text, x, end: x + length });
+    const x = Math.max(4, Math.min(xOf(from, frame) + 4, width - textWidth));
+    if (labels.every((other) => x >= other.end || x + textWidth <= other.x))
+      labels.push({ text, x, end: x + textWidth });
   }
   return labels;
 }
 
-/** Joins the texts of faults that begin together, since their labels have the same place. */
+/**
+ * Merges the labels of faults that start at the same time, since they would be drawn at the same position.
+ */
 export function joinSimultaneous(
-  faults: readonly FaultStretch[],
-): readonly Pick<FaultStretch, 'from' | 'text'>[] {
+  faults: readonly FaultInterval[],
+): readonly Pick<FaultInterval, 'from' | 'text'>[] {
   const textsByStart = new Map<number, Set<string>>();
   for (const { from, text } of faults)
     textsByStart.set(from, (textsByStart.get(from) ?? new Set<string>()).add(text));
   return [...textsByStart].map(([from, texts]) => ({ from, text: [...texts].join(', ') }));
 }
 
-function paintTime(pen: CanvasRenderingContext2D, picture: BandPicture, palette: Palette): void {
-  const { height } = picture;
-  const x = xOf(picture.time, picture);
-  if (x < 0 || x > picture.width) return;
-  pen.fillStyle = palette.of('brass');
-  pen.fillRect(x - 1, 0, 2, height - AXIS_HEIGHT_PX);
-  pen.beginPath();
-  pen.arc(x, height - AXIS_HEIGHT_PX, 4.5, 0, 2 * Math.PI);
-  pen.fill();
+function paintPlayhead(ctx: CanvasRenderingContext2D, frame: BandFrame, palette: Palette): void {
+  const { height } = frame;
+  const x = xOf(frame.time, frame);
+  if (x < 0 || x > frame.width) return;
+  ctx.fillStyle = palette.of('brass');
+  ctx.fillRect(x - 1, 0, 2, height - AXIS_HEIGHT_PX);
+  ctx.beginPath();
+  ctx.arc(x, height - AXIS_HEIGHT_PX, 4.5, 0, 2 * Math.PI);
+  ctx.fill();
 }
 
-function xOf(tick: number, { view, width }: Pick<BandPicture, 'view' | 'width'>): number {
+function xOf(tick: number, { view, width }: Pick<BandFrame, 'view' | 'width'>): number {
   return ((tick - view.from) / (view.to - view.from)) * width;
 }
 
-function paintAxis(
-  pen: CanvasRenderingContext2D,
-  picture: BandPicture,
-  palette: Palette,
-  height: number,
-): void {
-  pen.fillStyle = palette.of('line');
-  pen.fillRect(0, height - AXIS_HEIGHT_PX, picture.width, 1);
-  pen.fillStyle = palette.of('muted');
-  for (const { tick, text } of picture.axisLabels) {
-    const x = xOf(tick, picture);
-    pen.textAlign = x < 12 ? 'left' : x > picture.width - 12 ? 'right' : 'center';
-    pen.fillText(text, x, height - 6);
+function paintAxis(ctx: CanvasRenderingContext2D, frame: BandFrame, palette: Palette, height: number): void {
+  ctx.fillStyle = palette.of('line');
+  ctx.fillRect(0, height - AXIS_HEIGHT_PX, frame.width, 1);
+  ctx.fillStyle = palette.of('muted');
+  for (const { tick, text } of frame.axisLabels) {
+    const x = xOf(tick, frame);
+    ctx.textAlign = 'center';
+    if (x < EDGE_LABEL_PX) ctx.textAlign = 'left';
+    else if (x > frame.width - EDGE_LABEL_PX) ctx.textAlign = 'right';
+    ctx.fillText(text, x, height - 6);
   }
-  pen.textAlign = 'left';
+  ctx.textAlign = 'left';
 }
 
 function paintFaults(
-  pen: CanvasRenderingContext2D,
-  picture: BandPicture,
+  ctx: CanvasRenderingContext2D,
+  frame: BandFrame,
   palette: Palette,
   height: number,
 ): void {
-  pen.fillStyle = palette.of('bad');
+  ctx.fillStyle = palette.of('bad');
   let shadedUntilX = 0;
-  for (const { from, to } of picture.faults) {
-    if (to < picture.view.from || from > picture.view.to) continue;
-    const [begin, end] = [Math.max(0, xOf(from, picture)), Math.min(picture.width, xOf(to, picture))];
+  for (const { from, to } of frame.faults) {
+    if (to < frame.view.from || from > frame.view.to) continue;
+    const [begin, end] = [Math.max(0, xOf(from, frame)), Math.min(frame.width, xOf(to, frame))];
     // Overlapping faults are shaded only once.
     const unshadedX = Math.max(begin, shadedUntilX);
     shadedUntilX = Math.max(shadedUntilX, begin + 2, end);
-    pen.globalAlpha = 0.12;
-    pen.fillRect(unshadedX, 0, shadedUntilX - unshadedX, height - AXIS_HEIGHT_PX);
-    pen.globalAlpha = 0.7;
-    if (from >= picture.view.from) pen.fillRect(begin, 0, 1, height - AXIS_HEIGHT_PX);
-    pen.globalAlpha = 1;
+    ctx.globalAlpha = 0.12;
+    ctx.fillRect(unshadedX, 0, shadedUntilX - unshadedX, height - AXIS_HEIGHT_PX);
+    ctx.globalAlpha = 0.7;
+    if (from >= frame.view.from) ctx.fillRect(begin, 0, 1, height - AXIS_HEIGHT_PX);
+    ctx.globalAlpha = 1;
   }
 }
 
-const COLOURS = { ok: 'family-operations', refused: 'muted', failed: 'bad', open: 'muted' } as const;
+const COLOR_BY_OUTCOME = { ok: 'family-operations', refused: 'muted', failed: 'bad', open: 'muted' } as const;
 
 function paintBar(
-  pen: CanvasRenderingContext2D,
+  ctx: CanvasRenderingContext2D,
   { bar, lane, x, width }: PlacedBar,
   isChanged: boolean,
   palette: Palette,
 ): void {
   const y = LABELS_HEIGHT_PX + lane * LANE_HEIGHT_PX + 2;
-  pen.fillStyle = palette.of(COLOURS[bar.end]);
-  pen.globalAlpha = bar.end === 'failed' ? 0.5 : 0.38;
-  pen.fillRect(x, y, width, BAR_HEIGHT_PX);
-  pen.globalAlpha = 1;
-  pen.fillRect(x, y, 2, BAR_HEIGHT_PX);
+  ctx.fillStyle = palette.of(COLOR_BY_OUTCOME[bar.end]);
+  ctx.globalAlpha = bar.end === 'failed' ? 0.5 : 0.38;
+  ctx.fillRect(x, y, width, BAR_HEIGHT_PX);
+  ctx.globalAlpha = 1;
+  ctx.fillRect(x, y, 2, BAR_HEIGHT_PX);
   if (isChanged) {
-    pen.strokeStyle = palette.of('brass');
-    pen.lineWidth = 1.5;
-    pen.strokeRect(x - 1, y - 1, Math.max(5, width + 2), BAR_HEIGHT_PX + 2);
+    ctx.strokeStyle = palette.of('brass');
+    ctx.lineWidth = 1.5;
+    ctx.strokeRect(x - 1, y - 1, Math.max(5, width + 2), BAR_HEIGHT_PX + 2);
   }
 }
 
-/** Put the label inside the bar if it fits, or else after the bar if there is more space there. */
+/** Draws a bar's label, truncated to the available space. */
 function paintBarText(
-  pen: CanvasRenderingContext2D,
-  { bar, lane, x, width, room }: PlacedBar,
+  ctx: CanvasRenderingContext2D,
+  { bar, lane, x, width, labelSpace }: PlacedBar,
   palette: Palette,
 ): void {
-  if (room === 0) return;
+  if (labelSpace === 0) return;
   const label = bar.end === 'failed' ? `✗ ${bar.text}` : bar.text;
-  const length = pen.measureText(label).width;
-  const offset = length + 8 > width && room - width > width ? width + 3 : 5;
-  const share = (room - offset - 2) / length;
-  const text = share >= 1 ? label : `${label.slice(0, Math.floor(label.length * share) - 2)}…`;
+  const textWidth = ctx.measureText(label).width;
+  // Start the label after the bar if it does not fit inside and there is more space there.
+  const startsAfterBar = textWidth + 8 > width && labelSpace - width > width;
+  const offset = startsAfterBar ? width + 3 : 5;
+  const visibleFraction = (labelSpace - offset - 2) / textWidth;
+  const text =
+    visibleFraction >= 1 ? label : `${label.slice(0, Math.floor(label.length * visibleFraction) - 2)}…`;
   const y = LABELS_HEIGHT_PX + lane * LANE_HEIGHT_PX + BAR_HEIGHT_PX / 2 + 3;
-  if (offset + length <= width) {
-    pen.fillStyle = palette.of('ink');
-    pen.fillText(makeLegible(text), x + offset, y);
-  } else paintText(pen, text, [x + offset, y], bar.end === 'failed' ? 'bad' : 'soft', palette);
+  if (offset + textWidth <= width) {
+    ctx.fillStyle = palette.of('ink');
+    ctx.fillText(makeLegible(text), x + offset, y);
+  } else paintOutlinedText(ctx, text, [x + offset, y], bar.end === 'failed' ? 'bad' : 'soft', palette);
 }
 
-/** Finds the operation at a point of the band, or up to 3 pixels beside it. */
-export function barAt(bars: readonly PlacedBar[], x: number, y: number): PlacedBar | undefined {
+/**
+ * Hit-tests the timeline: returns the bar at a point, counting the space for its label as part of the bar.
+ */
+export function findBarAt(bars: readonly PlacedBar[], x: number, y: number): PlacedBar | undefined {
   const lane = Math.floor((y - LABELS_HEIGHT_PX) / LANE_HEIGHT_PX);
   return bars.find(
     (placed) =>
-      placed.lane === lane && x >= placed.x - 3 && x <= placed.x + Math.max(placed.width, placed.room) + 3,
+      placed.lane === lane &&
+      x >= placed.x - HIT_TOLERANCE_PX &&
+      x <= placed.x + Math.max(placed.width, placed.labelSpace) + HIT_TOLERANCE_PX,
   );
 }

@@ -1,70 +1,77 @@
 import type { RunFindings } from '../../explore/recorded/finding.ts';
 import type { OperationBar } from '../../explore/recorded/playback.ts';
-import type { View } from './view.ts';
+import type { TimeRange } from './time-range.ts';
 
-/** The position of an operation in the band. Units: pixels. */
+/** The position of a client operation's bar on the timeline, in pixels. */
 export interface PlacedBar {
   readonly bar: OperationBar;
   readonly lane: number;
   readonly x: number;
   readonly width: number;
   /** The width available for the label, from the left end of the bar; 0 if there is not enough space. */
-  readonly room: number;
+  readonly labelSpace: number;
 }
 
 const MIN_WIDTH_PX = 3;
 const GAP_PX = 2;
 /** Minimum width of a label. */
-const MIN_ROOM_PX = 50;
+const MIN_LABEL_PX = 50;
 /** The space reserved for the label after a failed operation. */
-const FAILED_TEXT_PX = 90;
+const FAILED_LABEL_PX = 90;
 
 /**
- * Assigns operations to lanes without overlap. Failed operations and their labels go first, so they are always
- * visible; other operations are dropped when no lane is free.
- * @param bars in request order
+ * Lays out client operations as bars on the timeline, assigning them to lanes so that they do not overlap.
+ * Failed operations and their labels are placed first. An operation is dropped if no lane has space for it.
+ * @param bars the operations in request order
  */
 export function placeBars(
   bars: readonly OperationBar[],
-  view: View,
+  view: TimeRange,
   { width, lanes }: { readonly width: number; readonly lanes: number },
 ): readonly PlacedBar[] {
-  const taken = Array.from({ length: lanes }, () => new Uint8Array(Math.ceil(width) + 1));
-  const pixelsOf = ({ lane }: BarWithoutRoom): Uint8Array => taken[lane] ?? new Uint8Array();
-  const failed = placeByResult(bars, true, view, width, taken).map((bar) => ({
+  // One flag per pixel column and lane: 1 if occupied.
+  const occupancy = Array.from({ length: lanes }, () => new Uint8Array(Math.ceil(width) + 1));
+  const pixelsOf = ({ lane }: UnlabeledBar): Uint8Array => occupancy[lane] ?? new Uint8Array();
+  const failedBars = assignLanes(bars, 'failed', view, width, occupancy).map((bar) => ({
     ...bar,
-    room: Math.min(measureRoom(bar, pixelsOf(bar)), bar.width + FAILED_TEXT_PX),
+    labelSpace: Math.min(measureLabelSpace(bar, pixelsOf(bar)), bar.width + FAILED_LABEL_PX),
   }));
-  for (const bar of failed) pixelsOf(bar).fill(1, bar.x, Math.ceil(bar.x + bar.room));
-  const others = placeByResult(bars, false, view, width, taken);
-  return [...failed, ...others.map((bar) => ({ ...bar, room: measureRoom(bar, pixelsOf(bar)) }))];
+  for (const bar of failedBars) pixelsOf(bar).fill(1, bar.x, Math.ceil(bar.x + bar.labelSpace));
+  const otherBars = assignLanes(bars, 'other', view, width, occupancy);
+  return [
+    ...failedBars,
+    ...otherBars.map((bar) => ({ ...bar, labelSpace: measureLabelSpace(bar, pixelsOf(bar)) })),
+  ];
 }
 
-type BarWithoutRoom = Omit<PlacedBar, 'room'>;
+type UnlabeledBar = Omit<PlacedBar, 'labelSpace'>;
 
-/** @param taken the occupied pixels of each lane */
-function placeByResult(
+/** Puts each visible bar of `group` into the first lane with space, and marks its pixels in `occupancy`. */
+function assignLanes(
   bars: readonly OperationBar[],
-  isFailed: boolean,
-  view: View,
+  group: 'failed' | 'other',
+  view: TimeRange,
   width: number,
-  taken: readonly Uint8Array[],
-): readonly BarWithoutRoom[] {
-  const scale = width / (view.to - view.from);
-  const placed: BarWithoutRoom[] = [];
-  /** Thousands of operations may start in the same pixel column. Skip the rest once the column is full. */
+  occupancy: readonly Uint8Array[],
+): readonly UnlabeledBar[] {
+  const pixelsPerTick = width / (view.to - view.from);
+  const placed: UnlabeledBar[] = [];
+  // Thousands of operations may start in the same pixel column. Skip the rest once the column is full.
   let fullColumn = -1;
   for (const bar of bars) {
     if (bar.from > view.to) break;
-    if (bar.to < view.from || (bar.end === 'failed') !== isFailed) continue;
-    const x = Math.max(0, Math.floor((bar.from - view.from) * scale));
+    if (bar.to < view.from || (bar.end === 'failed') !== (group === 'failed')) continue;
+    const x = Math.max(0, Math.floor((bar.from - view.from) * pixelsPerTick));
     if (x === fullColumn) continue;
-    const end = Math.min(width, Math.max(x + MIN_WIDTH_PX, (Math.min(bar.to, view.to) - view.from) * scale));
-    const lane = taken.findIndex((pixels) => isFree(pixels, x, end + GAP_PX));
+    const end = Math.min(
+      width,
+      Math.max(x + MIN_WIDTH_PX, (Math.min(bar.to, view.to) - view.from) * pixelsPerTick),
+    );
+    const lane = occupancy.findIndex((pixels) => isFree(pixels, x, end + GAP_PX));
     if (lane >= 0) {
-      taken[lane]?.fill(1, x, Math.ceil(end) + GAP_PX);
+      occupancy[lane]?.fill(1, x, Math.ceil(end) + GAP_PX);
       placed.push({ bar, lane, x, width: end - x });
-    } else if (taken.every((pixels) => pixels[x] === 1)) fullColumn = x;
+    } else if (occupancy.every((pixels) => pixels[x] === 1)) fullColumn = x;
   }
   return placed;
 }
@@ -74,20 +81,29 @@ function isFree(pixels: Uint8Array, from: number, to: number): boolean {
   return true;
 }
 
-/** The text of a bar may extend beyond it, up to the next bar. */
-function measureRoom({ x, width }: BarWithoutRoom, pixels: Uint8Array): number {
+/**
+ * Returns the width available for a bar's label, which may extend up to the next bar, or 0 if it is too
+ * narrow.
+ */
+function measureLabelSpace({ x, width }: UnlabeledBar, pixels: Uint8Array): number {
   const rightEnd = Math.ceil(x + width) + GAP_PX;
   const nextBar = pixels.indexOf(1, rightEnd);
-  const room = (nextBar < 0 ? pixels.length : nextBar) - x - GAP_PX;
-  return room < MIN_ROOM_PX ? 0 : room;
+  const labelSpace = (nextBar < 0 ? pixels.length : nextBar) - x - GAP_PX;
+  return labelSpace < MIN_LABEL_PX ? 0 : labelSpace;
 }
 
-/** Marks as failed the operations whose reply completes a violation, such as a stale read. Their clients saw no error. */
+/**
+ * Marks operations as failed if their reply violates a checked property, such as a stale read, even though
+ * the client saw no error.
+ */
 export function markViolations(
   bars: readonly OperationBar[],
   findings: RunFindings['findings'],
 ): readonly OperationBar[] {
-  const lastEvents = new Set(findings.flatMap(({ row, moment }) => (row === undefined ? [] : [moment - 1])));
-  if (lastEvents.size === 0) return bars;
-  return bars.map((bar) => (lastEvents.has(bar.endEvent) ? { ...bar, end: 'failed' } : bar));
+  // Only findings of a checker have a `row`. Their last event is the offending reply.
+  const violatingEvents = new Set(
+    findings.flatMap(({ row, moment }) => (row === undefined ? [] : [moment - 1])),
+  );
+  if (violatingEvents.size === 0) return bars;
+  return bars.map((bar) => (violatingEvents.has(bar.endEvent) ? { ...bar, end: 'failed' } : bar));
 }

@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// The interactive timeline of one run, showing its faults and client operations. Click or drag to seek, and
+// hover for a tooltip. Clicking an operation emits `operation`.
+
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { OperationBar } from '../../explore/recorded/playback.ts';
 import type { Branch } from '../branches/branch.ts';
@@ -6,18 +9,18 @@ import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
 import { Palette } from '../style/palette.ts';
 import { useCanvas } from '../style/use-canvas.ts';
-import { bandHeight, barAt, joinSimultaneous, LANE_COUNT, paintBand } from './band-painter.ts';
-import { faultStretches } from './fault-stretches.ts';
+import { findBarAt, getBandHeight, joinSimultaneous, LANE_COUNT, paintBand } from './band-painter.ts';
+import { listFaultIntervals } from './fault-intervals.ts';
 import { markViolations, placeBars } from './place-bars.ts';
+import { listAxisTicks } from './time-range.ts';
 import { useTimeZoom } from './use-time-zoom.ts';
-import { listAxisTicks } from './view.ts';
 
 const props = defineProps<{
   branch: Branch;
   /** Request numbers of the operations whose result differs in the compared run. */
-  changed: ReadonlySet<number>;
-  /** Drawn below another band, with fewer lanes. */
-  isSecond?: boolean;
+  changedRequests: ReadonlySet<number>;
+  /** Draws a single lane. Used for the compared run. */
+  isCompact?: boolean;
 }>();
 const emit = defineEmits<{ operation: [bar: OperationBar] }>();
 
@@ -26,15 +29,16 @@ const palette = new Palette();
 const canvas = ref<HTMLCanvasElement>();
 const { size, repaint } = useCanvas(canvas, paint);
 const width = computed(() => Math.max(1, size.value.width));
-const lanes = computed(() => (props.isSecond ? 1 : LANE_COUNT));
-const height = computed(() => bandHeight(lanes.value));
-const faults = computed(() => faultStretches(props.branch.playback));
+const lanes = computed(() => (props.isCompact ? 1 : LANE_COUNT));
+const height = computed(() => getBandHeight(lanes.value));
+const faults = computed(() => listFaultIntervals(props.branch.playback));
 const operations = shallowRef<readonly OperationBar[]>([]);
 watch(
   () => props.branch,
   async (branch) => {
     operations.value = branch.playback.operations;
-    const { findings } = await player.runSource.ask('findings', branch.run);
+    // Show the operations right away, and mark the violations once the findings arrive.
+    const { findings } = await player.runSource.call('findings', branch.run);
     if (props.branch === branch) operations.value = markViolations(branch.playback.operations, findings);
   },
   { immediate: true },
@@ -42,16 +46,16 @@ watch(
 const bars = computed(() =>
   placeBars(operations.value, player.view.value, { width: width.value, lanes: lanes.value }),
 );
-const pointed = ref<{ readonly x: number; readonly words: string }>();
+const tooltip = ref<{ readonly x: number; readonly text: string }>();
 
-function paint(pen: CanvasRenderingContext2D) {
+function paint(ctx: CanvasRenderingContext2D) {
   const [view, time] = [player.view.value, player.time.value];
   const axisLabels = listAxisTicks(view, Math.max(2, width.value / 80)).map((tick) => ({
     tick,
     text: `${tick}`,
   }));
   paintBand(
-    pen,
+    ctx,
     {
       width: width.value,
       height: height.value,
@@ -60,64 +64,62 @@ function paint(pen: CanvasRenderingContext2D) {
       axisLabels,
       faults: faults.value,
       bars: bars.value,
-      changedRequests: props.changed,
+      changedRequests: props.changedRequests,
     },
     palette,
   );
 }
-watch([bars, faults, player.time, () => props.changed], repaint);
+watch([bars, faults, player.time, () => props.changedRequests], repaint);
 
-const AXIS_HEIGHT_PX = 20;
-/** Dragging on the axis seeks. When fully zoomed out, dragging anywhere seeks. */
-const isScrub = (y: number) => !player.isZoomed || y > height.value - AXIS_HEIGHT_PX;
-useTimeZoom(player, canvas, { left: 0, right: 0, isFree: ({ offsetY }) => !isScrub(offsetY) });
+const SCRUB_HEIGHT_PX = 20;
+/**
+ * Returns whether dragging at this height seeks instead of panning: on the axis, or anywhere when fully
+ * zoomed out.
+ */
+const isScrubArea = (y: number) => !player.isZoomed || y > height.value - SCRUB_HEIGHT_PX;
+useTimeZoom(player, canvas, { left: 0, right: 0, canStartDrag: ({ offsetY }) => !isScrubArea(offsetY) });
 
 const tickAt = (x: number) => {
   const { from, to } = player.view.value;
   return from + (x / width.value) * (to - from);
 };
 
-let pressed: { readonly x: number; isMoved: boolean; readonly isScrub: boolean } | undefined;
+let activePress: { readonly x: number; hasMoved: boolean; readonly isScrub: boolean } | undefined;
 /** Pointer movement below this distance counts as a click, not a drag. */
 const MAX_CLICK_MOVE_PX = 4;
 
-function press(event: PointerEvent) {
+function handlePointerDown(event: PointerEvent) {
   if (event.button !== 0) return;
-  pressed = { x: event.offsetX, isMoved: false, isScrub: isScrub(event.offsetY) };
-  if (pressed.isScrub) canvas.value?.setPointerCapture(event.pointerId);
+  activePress = { x: event.offsetX, hasMoved: false, isScrub: isScrubArea(event.offsetY) };
+  if (activePress.isScrub) canvas.value?.setPointerCapture(event.pointerId);
 }
 
-function move(event: PointerEvent) {
-  if (pressed !== undefined) {
-    pressed.isMoved ||= Math.abs(event.offsetX - pressed.x) > MAX_CLICK_MOVE_PX;
-    if (pressed.isMoved && pressed.isScrub) go(tickAt(event.offsetX));
+function handlePointerMove(event: PointerEvent) {
+  if (activePress !== undefined) {
+    activePress.hasMoved ||= Math.abs(event.offsetX - activePress.x) > MAX_CLICK_MOVE_PX;
+    if (activePress.hasMoved && activePress.isScrub) player.pauseAt(tickAt(event.offsetX));
   }
-  const bar = barAt(bars.value, event.offsetX, event.offsetY)?.bar;
-  // A signal has no duration, so the pointer need only be near a fault.
+  const bar = findBarAt(bars.value, event.offsetX, event.offsetY)?.bar;
+  // Signals are faults of zero length, so match faults within a few pixels of the pointer.
   const [left, right] = [
     tickAt(event.offsetX - MAX_CLICK_MOVE_PX),
     tickAt(event.offsetX + MAX_CLICK_MOVE_PX),
   ];
   const fault = joinSimultaneous(faults.value.filter(({ from, to }) => right >= from && left <= to)).at(-1);
-  const words =
+  const text =
     bar === undefined
       ? fault && `tick ${fault.from}: ${fault.text}`
       : `tick ${bar.from}: ${bar.text}: ${bar.result}`;
-  pointed.value = words === undefined || pressed?.isMoved ? undefined : { x: event.offsetX, words };
+  tooltip.value = text === undefined || activePress?.hasMoved ? undefined : { x: event.offsetX, text };
 }
 
-function release(event: PointerEvent) {
-  const lastPress = pressed;
-  pressed = undefined;
-  if (lastPress === undefined || lastPress.isMoved) return;
-  const found = barAt(bars.value, event.offsetX, event.offsetY);
-  if (found === undefined) go(tickAt(event.offsetX));
-  else emit('operation', found.bar);
-}
-
-function go(tick: number) {
-  player.isPlaying.value = false;
-  player.goTo(tick);
+function handlePointerUp(event: PointerEvent) {
+  const lastPress = activePress;
+  activePress = undefined;
+  if (lastPress === undefined || lastPress.hasMoved) return;
+  const clickedBar = findBarAt(bars.value, event.offsetX, event.offsetY);
+  if (clickedBar === undefined) player.pauseAt(tickAt(event.offsetX));
+  else emit('operation', clickedBar.bar);
 }
 </script>
 
@@ -125,9 +127,9 @@ function go(tick: number) {
   <div class="band" :style="{ height: `${height}px` }">
     <canvas
       ref="canvas" aria-hidden="true" data-band
-      @pointerdown="press" @pointermove="move" @pointerup="release" @pointercancel="pressed = undefined" @pointerleave="pointed = undefined"
+      @pointerdown="handlePointerDown" @pointermove="handlePointerMove" @pointerup="handlePointerUp" @pointercancel="activePress = undefined" @pointerleave="tooltip = undefined"
     ></canvas>
-    <p v-if="pointed" class="tip small" aria-hidden="true" :style="{ left: `${Math.min(pointed.x, width - 240)}px` }"><LegibleText :text="pointed.words" /></p>
+    <p v-if="tooltip" class="tip small" aria-hidden="true" :style="{ left: `${Math.min(tooltip.x, width - 240)}px` }"><LegibleText :text="tooltip.text" /></p>
   </div>
 </template>
 

@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// The playback controls and the timeline of the current run. When two runs are compared, the second gets its
+// own timeline below. A visually hidden slider makes seeking accessible by keyboard.
+
 import { computed } from 'vue';
 import type { OperationBar } from '../../explore/recorded/playback.ts';
 import { findChangedResults } from '../branches/changed-results.ts';
@@ -9,18 +12,20 @@ import TimeBand from './time-band.vue';
 const emit = defineEmits<{ operation: [bar: OperationBar] }>();
 
 const player = usePlayer();
-const lastTick = computed(() => (player.shown.value?.times.lastTick ?? 0) + 1);
-const changed = computed(() => {
-  const [shown, beside] = [player.shown.value, player.beside.value];
-  if (shown === undefined || beside === undefined) return new Set<number>();
+const endTick = computed(() => (player.currentBranch.value?.times.lastTick ?? 0) + 1);
+/** The request numbers of the operations whose result differs between the two compared runs. */
+const changedRequests = computed(() => {
+  const [current, compared] = [player.currentBranch.value, player.comparedBranch.value];
+  if (current === undefined || compared === undefined) return new Set<number>();
   return new Set(
-    findChangedResults(beside.playback.operations, shown.playback.operations).map(({ request }) => request),
+    findChangedResults(compared.playback.operations, current.playback.operations).map(
+      ({ request }) => request,
+    ),
   );
 });
 
-function drag(event: Event) {
-  player.isPlaying.value = false;
-  player.goTo(Number((event.target as HTMLInputElement).value));
+function handleSliderInput(event: Event) {
+  player.pauseAt(Number((event.target as HTMLInputElement).value));
 }
 </script>
 
@@ -41,14 +46,14 @@ function drag(event: Event) {
     </div>
     <div class="bands">
       <input
-        type="range" class="unseen" min="0" :max="lastTick" step="any" :value="player.time.value"
-        aria-label="Tick" :aria-valuetext="`tick ${player.tick.value} of ${lastTick - 1}`" data-time :data-at="player.at.value"
-        @input="drag"
+        type="range" class="unseen" min="0" :max="endTick" step="any" :value="player.time.value"
+        aria-label="Tick" :aria-valuetext="`tick ${player.tick.value} of ${endTick - 1}`" data-time :data-at="player.eventCount.value"
+        @input="handleSliderInput"
       />
-      <TimeBand v-if="player.shown.value" :branch="player.shown.value" :changed="changed" @operation="emit('operation', $event)" />
-      <template v-if="player.beside.value">
-        <span class="small muted name">{{ player.beside.value.name }}</span>
-        <TimeBand :branch="player.beside.value" :changed="changed" is-second @operation="emit('operation', $event)" />
+      <TimeBand v-if="player.currentBranch.value" :branch="player.currentBranch.value" :changed-requests="changedRequests" @operation="emit('operation', $event)" />
+      <template v-if="player.comparedBranch.value">
+        <span class="small muted name">{{ player.comparedBranch.value.name }}</span>
+        <TimeBand :branch="player.comparedBranch.value" :changed-requests="changedRequests" is-compact @operation="emit('operation', $event)" />
       </template>
       <button v-if="player.isZoomed" type="button" class="small whole" @click="player.setView(player.fullRange)">whole run</button>
     </div>

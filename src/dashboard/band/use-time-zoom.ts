@@ -4,32 +4,34 @@ import { ZoomTransform, zoom } from 'd3-zoom';
 import type { Ref } from 'vue';
 import { onBeforeUnmount, onMounted, watch } from 'vue';
 import type { Player } from '../player/player.ts';
-import type { View } from './view.ts';
-import { MIN_VIEW_TICKS } from './view.ts';
+import type { TimeRange } from './time-range.ts';
+import { MIN_VIEW_TICKS } from './time-range.ts';
 
-/** The margins of the time axis in pixels, and which pointer presses may start a drag. */
+/** Describes the zoomable area of an element. */
 interface TimeArea {
+  /** The margins on either side of the time axis, in pixels. */
   readonly left: number;
   readonly right: number;
-  readonly isFree: (event: MouseEvent) => boolean;
+  /** Returns whether a mouse press may start a pan. */
+  readonly canStartDrag: (event: MouseEvent) => boolean;
 }
 
 /**
- * Pans and zooms the time range shared by all views, by drag, pinch or Ctrl+wheel. The wheel alone scrolls the
- * page.
+ * Lets the user pan and zoom the player's visible time range on `canvas`, by drag, pinch or Ctrl+wheel. The
+ * wheel alone still scrolls the page. Used by the timeline and the message diagram.
  */
 export function useTimeZoom(player: Player, canvas: Ref<HTMLElement | undefined>, area: TimeArea): void {
-  const behaviour = zoom<HTMLElement, unknown>();
-  /** The width of the element in pixels, from its observer. Reading it in every frame would force a reflow. */
+  const zoomBehavior = zoom<HTMLElement, unknown>();
+  /** The element's width in pixels, cached because reading it in every frame would force a reflow. */
   let width = 1;
   const measureAxis = () => [area.left, area.left + Math.max(1, width - area.left - area.right)] as const;
 
-  /** Updates the transform of d3 when the view was changed elsewhere. */
+  /** Syncs d3's zoom state with the player after the range or the element's size changed. */
   function updateTransform(): void {
     if (canvas.value === undefined) return;
     const [left, right] = measureAxis();
     const { fullRange, view } = player;
-    behaviour
+    zoomBehavior
       .extent([
         [left, 0],
         [right, 1],
@@ -39,51 +41,56 @@ export function useTimeZoom(player: Player, canvas: Ref<HTMLElement | undefined>
         [right, Number.POSITIVE_INFINITY],
       ])
       .scaleExtent([1, Math.max(1, (fullRange.to - fullRange.from) / MIN_VIEW_TICKS)]);
-    select(canvas.value).property('__zoom', createTransform(view.value, fullRange, [left, right]));
+    // Set d3's internal state directly, which fires no zoom event.
+    select(canvas.value).property('__zoom', viewToTransform(view.value, fullRange, [left, right]));
   }
 
-  behaviour
+  zoomBehavior
     .filter((event: MouseEvent | TouchEvent) => {
       if ('touches' in event) return event.touches.length > 1 || player.isZoomed;
       if (event.type === 'wheel') return event.ctrlKey || event.metaKey;
-      return event.button === 0 && player.isZoomed && area.isFree(event);
+      return event.button === 0 && player.isZoomed && area.canStartDrag(event);
     })
     .on('zoom', ({ transform, sourceEvent }: D3ZoomEvent<HTMLElement, unknown>) => {
-      if (sourceEvent !== null) player.setView(createView(transform, player.fullRange, measureAxis()));
+      if (sourceEvent !== null) player.setView(transformToView(transform, player.fullRange, measureAxis()));
     });
 
-  const size = new ResizeObserver(([entry]) => {
+  const resizeObserver = new ResizeObserver(([entry]) => {
     width = entry?.contentRect.width ?? width;
     updateTransform();
   });
   onMounted(() => {
     if (canvas.value === undefined) return;
-    select(canvas.value).call(behaviour).on('dblclick.zoom', null);
+    select(canvas.value).call(zoomBehavior).on('dblclick.zoom', null);
     canvas.value.addEventListener('wheel', (event) => scrollSideways(player, event), { passive: false });
-    size.observe(canvas.value);
+    resizeObserver.observe(canvas.value);
     updateTransform();
   });
-  watch([player.view, player.shown], updateTransform);
-  onBeforeUnmount(() => size.disconnect());
+  watch([player.view, player.currentBranch], updateTransform);
+  onBeforeUnmount(() => resizeObserver.disconnect());
 }
 
-/** Where the time axis begins and ends on the element. Unit: pixels. */
+/** The x coordinates of both ends of the time axis, in pixels. */
 type AxisEnds = readonly [left: number, right: number];
 
-function createTransform({ from, to }: View, fullRange: View, [left, right]: AxisEnds): ZoomTransform {
+function viewToTransform(
+  { from, to }: TimeRange,
+  fullRange: TimeRange,
+  [left, right]: AxisEnds,
+): ZoomTransform {
   const ticks = fullRange.to - fullRange.from;
   const scale = ticks / (to - from);
-  const begin = left + ((from - fullRange.from) / ticks) * (right - left);
-  return new ZoomTransform(scale, left - scale * begin, 0);
+  const fromPx = left + ((from - fullRange.from) / ticks) * (right - left);
+  return new ZoomTransform(scale, left - scale * fromPx, 0);
 }
 
-function createView({ x, k }: ZoomTransform, fullRange: View, [left, right]: AxisEnds): View {
+function transformToView({ x, k }: ZoomTransform, fullRange: TimeRange, [left, right]: AxisEnds): TimeRange {
   const ticks = fullRange.to - fullRange.from;
   const from = fullRange.from + (((left - x) / k - left) / (right - left)) * ticks;
   return { from, to: from + ticks / k };
 }
 
-/** Scrolling sideways, or with Shift, moves the view. */
+/** Pans the time range on a horizontal scroll or Shift+wheel. */
 function scrollSideways(player: Player, event: WheelEvent): void {
   const distancePx = event.shiftKey ? event.deltaX || event.deltaY : event.deltaX;
   const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);

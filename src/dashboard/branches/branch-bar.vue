@@ -1,37 +1,43 @@
 <script setup lang="ts">
+// Lists the original run and its forks, with buttons to switch to a branch or compare with it. During a
+// comparison, it also shows where the two runs first diverge.
+
 import { computed } from 'vue';
 import { labelVerdict } from '../../report/terminal/verdict-label.ts';
 import { usePlayer } from '../player/player.ts';
 import type { Branch } from './branch.ts';
-import { findFirstDifference } from './first-difference.ts';
+import { findFirstDifference } from './branch.ts';
 
 const player = usePlayer();
 const firstDifference = computed(() => {
-  const [shown, beside] = [player.shown.value, player.beside.value];
-  if (shown === undefined || beside === undefined) return undefined;
-  const at = findFirstDifference(shown.playback.log, beside.playback.log);
+  const [current, compared] = [player.currentBranch.value, player.comparedBranch.value];
+  if (current === undefined || compared === undefined) return undefined;
+  const eventIndex = findFirstDifference(current.playback.log, compared.playback.log);
   return {
-    at,
-    tick: at === undefined ? undefined : (shown.playback.log.tick[at] ?? beside.playback.log.tick[at]),
+    eventIndex,
+    tick:
+      eventIndex === undefined
+        ? undefined
+        : (current.playback.log.tick[eventIndex] ?? compared.playback.log.tick[eventIndex]),
   };
 });
 
-function compare(branch: Branch) {
-  player.beside.value = player.beside.value === branch ? undefined : branch;
+function toggleComparison(branch: Branch) {
+  player.comparedBranch.value = player.comparedBranch.value === branch ? undefined : branch;
 }
 </script>
 
 <template>
   <nav class="branches" aria-label="Branches of the run">
-    <span v-for="branch in player.branches.value" :key="branch.run" class="chip" :class="{ on: branch === player.shown.value }">
-      <button type="button" class="small quiet" :aria-pressed="branch === player.shown.value" data-branch @click="player.show(branch)">
+    <span v-for="branch in player.branches.value" :key="branch.run" class="chip" :class="{ on: branch === player.currentBranch.value }">
+      <button type="button" class="small quiet" :aria-pressed="branch === player.currentBranch.value" data-branch @click="player.switchTo(branch)">
         <span class="dot" :class="labelVerdict(branch.playback.outcome, player.branches.value[0]?.playback.outcome).style"></span>{{ branch.name }}
       </button>
-      <button v-if="branch !== player.shown.value" type="button" class="small quiet beside" :aria-pressed="player.beside.value === branch" :aria-label="`Compare with ${branch.name}`" @click="compare(branch)">⇄</button>
+      <button v-if="branch !== player.currentBranch.value" type="button" class="small quiet beside" :aria-pressed="player.comparedBranch.value === branch" :aria-label="`Compare with ${branch.name}`" @click="toggleComparison(branch)">⇄</button>
     </span>
     <span v-if="firstDifference" class="small muted" data-parting>
-      {{ firstDifference.at === undefined ? 'the same events' : `parts from ${player.beside.value?.name} at tick ${firstDifference.tick}, event ${(firstDifference.at + 1).toLocaleString('en')}` }}
-      <button v-if="firstDifference.at !== undefined" type="button" class="small quiet" @click="player.goToEvent(firstDifference.at)">go there</button>
+      {{ firstDifference.eventIndex === undefined ? 'the same events' : `parts from ${player.comparedBranch.value?.name} at tick ${firstDifference.tick}, event ${(firstDifference.eventIndex + 1).toLocaleString('en')}` }}
+      <button v-if="firstDifference.eventIndex !== undefined" type="button" class="small quiet" @click="player.goToEvent(firstDifference.eventIndex)">go there</button>
     </span>
   </nav>
 </template>

@@ -1,41 +1,60 @@
 import type { Change } from '../../explore/recorded/change.ts';
+import type { EventLog } from '../../explore/recorded/event-log.ts';
 import type { Playback } from '../../explore/recorded/playback.ts';
-import { SpanIndex } from '../diagram/span-index.ts';
-import { Times } from '../player/times.ts';
+import { PacketIndex } from '../diagram/packet-index.ts';
+import { EventTimes } from '../player/event-times.ts';
 import type { OpenedRun } from '../simulator/simulator.ts';
 import { WorldTimeline } from '../world/world-timeline.ts';
 
-/** A run that the page shows: that of the testcase, or a fork of it with changes. */
+/** A run that is open in the player: the testcase as written, or a fork that reruns it with changes. */
 export interface Branch {
-  /** Its number in the `RunSource`. */
+  /** The run's ID in the `RunSource`. */
   readonly run: number;
-  /** `as written`, or its changes in a few words. */
+  /** The display name: `as written`, or a summary of the changes. */
   readonly name: string;
   readonly changes: readonly Change[];
   readonly playback: Playback;
-  /** The time to simulate it. Unit: milliseconds. */
+  /** How long the simulation took. */
   readonly tookMs: number;
   readonly timeline: WorldTimeline;
-  readonly times: Times;
-  readonly spans: SpanIndex;
-  /** The tick of the first change; undefined for the run of the testcase. */
+  readonly times: EventTimes;
+  readonly packetIndex: PacketIndex;
+  /** The tick at which the fork departs from its parent; undefined for the original run. */
   readonly forkedAt: number | undefined;
-  /** The digest in the link that opened it; undefined if it was not opened by a link. */
+  /**
+   * The digest given in the link that opened this branch, if any. The page compares it with the actual
+   * digest.
+   */
   readonly expectedDigest: string | undefined;
 }
 
 /** The properties of a branch that cannot be derived from its run. */
-type Plan = Pick<Branch, 'name' | 'changes' | 'forkedAt' | 'expectedDigest'>;
+type BranchMetadata = Pick<Branch, 'name' | 'changes' | 'forkedAt' | 'expectedDigest'>;
 
-/** Prepares a run to be shown, with indexes that find its events by time. */
-export function createBranch({ run, film: playback, tookMs }: OpenedRun, plan: Plan): Branch {
+/** Creates a branch from an opened run, building the indexes that the views need for seeking. */
+export function createBranch({ run, film: playback, tookMs }: OpenedRun, metadata: BranchMetadata): Branch {
   return {
-    ...plan,
+    ...metadata,
     run,
     playback,
     tookMs,
     timeline: new WorldTimeline(playback),
-    times: new Times(playback.log, playback.outcome.endTick),
-    spans: new SpanIndex(playback.log),
+    times: new EventTimes(playback.log, playback.outcome.endTick),
+    packetIndex: new PacketIndex(playback.log),
   };
+}
+
+/** Returns the index of the first event at which two runs diverge, or undefined if their logs are equal. */
+export function findFirstDifference(a: EventLog, b: EventLog): number | undefined {
+  const sharedLength = Math.min(a.length, b.length);
+  for (let index = 0; index < sharedLength; index += 1) {
+    const isEqual =
+      a.kind[index] === b.kind[index] &&
+      a.tick[index] === b.tick[index] &&
+      a.node[index] === b.node[index] &&
+      a.peer[index] === b.peer[index] &&
+      a.message[index] === b.message[index];
+    if (!isEqual) return index;
+  }
+  return a.length === b.length ? undefined : sharedLength;
 }

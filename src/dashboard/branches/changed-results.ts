@@ -1,38 +1,50 @@
 import type { OperationBar } from '../../explore/recorded/playback.ts';
 
-/** An operation with another result in a fork. */
+/**
+ * A client operation whose result differs between a run (`before`) and its fork, a rerun with changes
+ * (`after`).
+ */
 export interface ChangedResult {
+  /** The request number, which is the same in both runs. */
   readonly request: number;
   readonly before: OperationBar;
-  readonly now: OperationBar;
+  readonly after: OperationBar;
 }
 
-/** Finds the operations whose result differs between a run and its fork, in the order of their requests. */
+/**
+ * Returns the operations whose result differs between a run and its fork, in request order. Operations that
+ * exist in only one of the runs are skipped.
+ */
 export function findChangedResults(
   before: readonly OperationBar[],
-  now: readonly OperationBar[],
+  after: readonly OperationBar[],
 ): readonly ChangedResult[] {
   const beforeByRequest = new Map(before.map((bar) => [bar.request, bar]));
-  return now.flatMap((bar) => {
-    const earlier = beforeByRequest.get(bar.request);
-    const isUnchanged = earlier === undefined || earlier.text !== bar.text || earlier.result === bar.result;
-    return isUnchanged ? [] : [{ request: bar.request, before: earlier, now: bar }];
+  return after.flatMap((bar) => {
+    const original = beforeByRequest.get(bar.request);
+    const isUnchanged =
+      original === undefined || original.text !== bar.text || original.result === bar.result;
+    return isUnchanged ? [] : [{ request: bar.request, before: original, after: bar }];
   });
 }
 
-/** Describes the effect of a fork on clients in one sentence. */
-export function describeChangedResults(changed: readonly ChangedResult[]): string {
-  const first = changed.find(({ before }) => before.end === 'failed') ?? changed[0];
+/**
+ * Summarizes a fork's effect on clients in one sentence for the headline, preferring an operation that used
+ * to fail.
+ */
+export function describeChangedResults(changes: readonly ChangedResult[]): string {
+  const first = changes.find((change) => change.before.end === 'failed') ?? changes[0];
   if (first === undefined) return 'Clients notice nothing of it: every operation ends as before';
-  const { before, now } = first;
-  const others = changed.length - 1;
-  const rest =
-    others === 0
-      ? ''
-      : `, and ${others} more ${others === 1 ? 'operation ends' : 'operations end'} differently`;
-  const how =
-    before.end === now.end
-      ? `ends with ${now.result} now, instead of ${before.result}`
-      : `${now.end === 'failed' ? 'fails' : now.end === 'ok' ? 'succeeds' : 'ends differently'} now (${now.result})`;
-  return `“${now.text}” at tick ${now.from} ${how}${rest}`;
+  const { before, after } = first;
+  const otherCount = changes.length - 1;
+  const subject = otherCount === 1 ? 'operation ends' : 'operations end';
+  const suffix = otherCount === 0 ? '' : `, and ${otherCount} more ${subject} differently`;
+  return `“${after.text}” at tick ${after.from} ${describeNewResult(before, after)}${suffix}`;
+}
+
+function describeNewResult(before: OperationBar, after: OperationBar): string {
+  if (before.end === after.end) return `ends with ${after.result} now, instead of ${before.result}`;
+  if (after.end === 'failed') return `fails now (${after.result})`;
+  if (after.end === 'ok') return `succeeds now (${after.result})`;
+  return `ends differently now (${after.result})`;
 }

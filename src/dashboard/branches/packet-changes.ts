@@ -7,47 +7,66 @@ const SENT = getKindCode('sent');
 /** Maximum number of packets to overtake, since each one needs a separate change. */
 const MAX_OVERTAKEN = 60;
 
-/** Drops a packet. @param sent the index of the event that sent it @returns nothing for tick 0, which no fault can precede */
-export function dropPacket(log: EventLog, hosts: number, sent: number): readonly Change[] {
-  return changePacket(log, hosts, sent, { lost: true });
+/**
+ * Returns the scenario changes that drop one packet, for forking a run from the packet's menu. `sendEvent` is
+ * the index of the packet's send event in `log`. Packets sent in tick 0 yield no changes, since a fault must
+ * be installed a tick earlier.
+ */
+export function dropPacket(log: EventLog, hostCount: number, sendEvent: number): readonly Change[] {
+  return changePacket(log, hostCount, sendEvent, { lost: true });
 }
 
-/** Delays a packet. @param by ticks */
-export function delayPacket(log: EventLog, hosts: number, sent: number, by: number): readonly Change[] {
-  return changePacket(log, hosts, sent, { late: by });
+/** Like `dropPacket`, but delays the packet. */
+export function delayPacket(
+  log: EventLog,
+  hostCount: number,
+  sendEvent: number,
+  delayTicks: number,
+): readonly Change[] {
+  return changePacket(log, hostCount, sendEvent, { late: delayTicks });
 }
 
 /**
- * Makes a packet arrive first at its host, by delaying the packets ahead of it until one tick after it.
- * @returns no changes if there are no such packets, or too many
+ * Returns the changes that make a packet arrive first: packets that reach the same node while it is in flight
+ * are delayed until one tick after it. Returns no changes if there are no such packets, or too many.
  */
-export function deliverFirst(log: EventLog, hosts: number, sent: number): readonly Change[] {
-  const arrival = log.partner[sent] as number;
-  if (arrival === NONE) return [];
-  const [sentTick, arrivalTick] = [log.tick[sent] as number, log.tick[arrival] as number];
+export function deliverFirst(log: EventLog, hostCount: number, sendEvent: number): readonly Change[] {
+  const arrivalEvent = log.partner[sendEvent] as number;
+  if (arrivalEvent === NONE) return [];
+  const [sentTick, arrivalTick] = [log.tick[sendEvent] as number, log.tick[arrivalEvent] as number];
   const changes: Change[] = [];
-  for (let at = arrival - 1; at >= 0 && (log.tick[at] as number) >= sentTick; at -= 1) {
-    const other = log.partner[at] as number;
-    if (other === NONE || log.kind[other] !== SENT || log.node[at] !== log.peer[sent]) continue;
-    if (at < sent || log.partner[other] !== at) continue;
-    changes.push(...changePacket(log, hosts, other, { late: arrivalTick - (log.tick[at] as number) + 1 }));
+  for (
+    let eventIndex = arrivalEvent - 1;
+    eventIndex >= 0 && (log.tick[eventIndex] as number) >= sentTick;
+    eventIndex -= 1
+  ) {
+    const otherSend = log.partner[eventIndex] as number;
+    if (otherSend === NONE || log.kind[otherSend] !== SENT || log.node[eventIndex] !== log.peer[sendEvent])
+      continue;
+    if (eventIndex < sendEvent || log.partner[otherSend] !== eventIndex) continue;
+    changes.push(
+      ...changePacket(log, hostCount, otherSend, {
+        late: arrivalTick - (log.tick[eventIndex] as number) + 1,
+      }),
+    );
   }
   return changes.length > MAX_OVERTAKEN ? [] : changes;
 }
 
 function changePacket(
   log: EventLog,
-  hosts: number,
-  sent: number,
+  hostCount: number,
+  sendEvent: number,
   fate: { readonly lost: true } | { readonly late: number },
 ): readonly Change[] {
-  const tick = log.tick[sent] as number;
+  const tick = log.tick[sendEvent] as number;
   if (tick < 1) return [];
-  const [from, to] = [log.node[sent] as number, log.peer[sent] as number];
-  /** Packets on a link are counted in each tick, from 1. */
+  const [from, to] = [log.node[sendEvent] as number, log.peer[sendEvent] as number];
+  // A fault identifies a packet by its link, its send tick, and its 1-based position among those packets.
   let nth = 1;
-  for (let at = sent - 1; at >= 0 && log.tick[at] === tick; at -= 1)
-    if (log.kind[at] === SENT && log.node[at] === from && log.peer[at] === to) nth += 1;
-  const link = { from: `n${hostNumber(from, hosts)}`, to: `n${hostNumber(to, hosts)}` };
+  for (let eventIndex = sendEvent - 1; eventIndex >= 0 && log.tick[eventIndex] === tick; eventIndex -= 1)
+    if (log.kind[eventIndex] === SENT && log.node[eventIndex] === from && log.peer[eventIndex] === to)
+      nth += 1;
+  const link = { from: `n${hostNumber(from, hostCount)}`, to: `n${hostNumber(to, hostCount)}` };
   return [{ at: tick - 1, packet: { ...link, sent: tick, nth, ...fate } }];
 }

@@ -5,20 +5,25 @@ import type { NodeRows } from '../world/node-rows.ts';
 const SENT = getKindCode('sent');
 const RECEIVED = getKindCode('received');
 
-/** The numbers of messages of each node, by row. */
-export interface Load {
+/** The number of messages that each node sent and received, indexed by its row in `NodeRows`. */
+export interface MessageCounts {
   readonly sent: Int32Array;
   readonly received: Int32Array;
 }
 
-/** Counts the messages of each node in the events `from` … `to - 1`. */
-export function countMessages({ kind, node }: EventLog, rows: NodeRows, from: number, to: number): Load {
+/** Counts the messages of each node among the events in [from, to), for the node cards. */
+export function countMessages(
+  { kind, node }: EventLog,
+  rows: NodeRows,
+  from: number,
+  to: number,
+): MessageCounts {
   const sent = new Int32Array(rows.count);
   const received = new Int32Array(rows.count);
-  for (let at = from; at < to; at += 1) {
-    const counts = kind[at] === SENT ? sent : kind[at] === RECEIVED ? received : undefined;
-    if (counts === undefined) continue;
-    const row = rows.rowOf(node[at] as number);
+  for (let eventIndex = from; eventIndex < to; eventIndex += 1) {
+    if (kind[eventIndex] !== SENT && kind[eventIndex] !== RECEIVED) continue;
+    const counts = kind[eventIndex] === SENT ? sent : received;
+    const row = rows.rowOf(node[eventIndex] as number);
     if (row >= 0) counts[row] = (counts[row] as number) + 1;
   }
   return { sent, received };

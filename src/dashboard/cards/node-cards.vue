@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// The "nodes" tab: a summary card for each node at the playback time. Selecting a card shows that node's
+// members, timers and records.
+
 import { computed, ref, shallowRef, watch } from 'vue';
 import { getNodeName } from '../../explore/recorded/playback.ts';
 import type { RecordCounts } from '../../explore/recorded/stored-records.ts';
@@ -8,8 +11,8 @@ import { usePlayer } from '../player/player.ts';
 import { getRingView } from '../ring/views.ts';
 import type { HostDetail } from '../simulator/simulator.ts';
 import LegibleText from '../style/legible-text.vue';
-import { nodeColour } from '../style/palette.ts';
-import { presentNodes } from '../world/world-state.ts';
+import { nodeColor } from '../style/palette.ts';
+import { getOpinion, listCurrentNodes, OPINION } from '../world/world-state.ts';
 import { countMessages } from './count-messages.ts';
 
 /** The window, in ticks, over which messages are counted. */
@@ -20,25 +23,25 @@ const MAX_TIMERS = 6;
 const INSPECT_DELAY_MS = 160;
 
 const player = usePlayer();
-/** undefined until they are counted, or if they were not recorded. */
-const counts = shallowRef<RecordCounts>();
+/** Samples of each host's record count over time; undefined while loading or if they were not recorded. */
+const recordCounts = shallowRef<RecordCounts>();
 const detail = shallowRef<HostDetail>();
 const detailTick = ref(0);
 
 watch(
-  player.shown,
+  player.currentBranch,
   async (branch) => {
-    counts.value = undefined;
+    recordCounts.value = undefined;
     if (branch === undefined) return;
-    const found = await player.runSource.ask('recordCounts', branch.run);
-    if (player.shown.value === branch) counts.value = found;
+    const result = await player.runSource.call('recordCounts', branch.run);
+    if (player.currentBranch.value === branch) recordCounts.value = result;
   },
   { immediate: true },
 );
 
-/** The index of the latest count at the playback time. */
-const countIndex = computed(() => {
-  const ticks = counts.value?.ticks ?? new Int32Array();
+/** The index of the last sample at or before the playback time. */
+const sampleIndex = computed(() => {
+  const ticks = recordCounts.value?.ticks ?? new Int32Array();
   return Math.max(
     0,
     ticks.findLastIndex((tick) => tick <= player.tick.value),
@@ -46,34 +49,36 @@ const countIndex = computed(() => {
 });
 
 const cards = computed(() => {
-  const [branch, world] = [player.shown.value, player.world.value];
+  const [branch, world] = [player.currentBranch.value, player.world.value];
   if (branch === undefined || world === undefined) return [];
   const { playback, timeline, times } = branch;
   const { rows } = timeline;
   const { hosts } = playback.outcome;
-  const load = countMessages(
+  const messageCounts = countMessages(
     playback.log,
     rows,
-    times.before(player.tick.value - MESSAGE_WINDOW_TICKS),
-    player.at.value,
+    times.countBefore(player.tick.value - MESSAGE_WINDOW_TICKS),
+    player.eventCount.value,
   );
-  return presentNodes(world, rows, hosts).map((id) => {
+  return listCurrentNodes(world, rows, hosts).map((id) => {
     const row = rows.rowOf(id);
     const host = hostNumber(id, hosts);
-    const suspects = rows.ids.filter((_, about) => world.opinions[row * rows.count + about] === 2);
+    const suspects = rows.ids.filter(
+      (_, subjectRow) => getOpinion(world, row, subjectRow) === OPINION.suspected,
+    );
     return {
       id,
       name: getNodeName(playback, id),
       host,
-      suspects: suspects.map((one) => getNodeName(playback, one)),
-      life: world.lives[row] ?? 'waiting',
+      suspects: suspects.map((nodeId) => getNodeName(playback, nodeId)),
+      nodeState: world.nodeStates[row] ?? 'waiting',
       members: getRingView(world, rows, playback.ring, row).members.length,
       epoch: world.epochs[row]?.number,
-      records: counts.value?.records[countIndex.value * hosts + host - 1],
-      sent: load.sent[row] ?? 0,
-      received: load.received[row] ?? 0,
-      colour: `var(--${nodeColour(host)})`,
-      trouble: [
+      records: recordCounts.value?.records[sampleIndex.value * hosts + host - 1],
+      sent: messageCounts.sent[row] ?? 0,
+      received: messageCounts.received[row] ?? 0,
+      color: `var(--${nodeColor(host)})`,
+      faultSummary: [
         world.clocks[row] && `clock ${world.clocks[row]}`,
         world.disks[row] && `disk ${world.disks[row]}`,
         world.slowBy[row] ? `slow by ${world.slowBy[row]}` : '',
@@ -85,29 +90,29 @@ const cards = computed(() => {
 });
 const maxRecords = computed(() => Math.max(1, ...cards.value.map(({ records }) => records ?? 0)));
 
-let timer = 0;
+let inspectTimer = 0;
 watch(
-  [player.selectedNode, player.tick, player.shown, player.isPlaying],
+  [player.selectedNode, player.tick, player.currentBranch, player.isPlaying],
   () => {
-    clearTimeout(timer);
-    const [id, branch] = [player.selectedNode.value, player.shown.value];
+    clearTimeout(inspectTimer);
+    const [id, branch] = [player.selectedNode.value, player.currentBranch.value];
     if (id === undefined || branch === undefined) {
       detail.value = undefined;
       return;
     }
     if (player.isPlaying.value) return;
     // Debounced, because this re-simulates the run up to the tick.
-    timer = window.setTimeout(async () => {
+    inspectTimer = window.setTimeout(async () => {
       const tick = player.tick.value;
-      const found = await player.runSource.ask('inspect', branch.run, id, tick);
-      if (player.selectedNode.value === id && player.shown.value === branch)
-        [detail.value, detailTick.value] = [found, tick];
+      const result = await player.runSource.call('inspect', branch.run, id, tick);
+      if (player.selectedNode.value === id && player.currentBranch.value === branch)
+        [detail.value, detailTick.value] = [result, tick];
     }, INSPECT_DELAY_MS);
   },
   { immediate: true },
 );
 
-function choose(id: number) {
+function toggleSelection(id: number) {
   player.selectedNode.value = player.selectedNode.value === id ? undefined : id;
 }
 </script>
@@ -115,14 +120,14 @@ function choose(id: number) {
 <template>
   <div class="wrap">
     <ul class="cards" aria-label="Nodes">
-      <li v-for="card in cards" :key="card.id" :class="[card.life, { chosen: player.selectedNode.value === card.id }]">
-        <button type="button" class="card" :aria-pressed="player.selectedNode.value === card.id" :data-card="card.id" @click="choose(card.id)">
-          <span class="top"><i :style="{ background: card.colour }"></i><b>{{ card.name }}</b><span class="life small">{{ card.life }}</span></span>
-          <span class="bar" role="img" :aria-label="card.records === undefined ? 'number of records unknown' : `${card.records} records`"><i :style="{ width: `${((card.records ?? 0) / maxRecords) * 100}%`, background: card.colour }"></i></span>
+      <li v-for="card in cards" :key="card.id" :class="[card.nodeState, { chosen: player.selectedNode.value === card.id }]">
+        <button type="button" class="card" :aria-pressed="player.selectedNode.value === card.id" :data-card="card.id" @click="toggleSelection(card.id)">
+          <span class="top"><i :style="{ background: card.color }"></i><b>{{ card.name }}</b><span class="life small">{{ card.nodeState }}</span></span>
+          <span class="bar" role="img" :aria-label="card.records === undefined ? 'number of records unknown' : `${card.records} records`"><i :style="{ width: `${((card.records ?? 0) / maxRecords) * 100}%`, background: card.color }"></i></span>
           <span class="figures numbers small"><span><b>{{ card.records ?? '–' }}</b> records</span><span><b>{{ card.members }}</b> in its ring</span></span>
           <span class="figures numbers small muted"><span>↑{{ card.sent }} ↓{{ card.received }}</span><span>{{ card.epoch === undefined ? `last ${MESSAGE_WINDOW_TICKS} ticks` : `epoch ${card.epoch}` }}</span></span>
           <span v-if="card.suspects.length > 0" class="small doubt">suspects {{ card.suspects.join(' ') }}</span>
-          <span v-if="card.trouble" class="small bad">{{ card.trouble }}</span>
+          <span v-if="card.faultSummary" class="small bad">{{ card.faultSummary }}</span>
         </button>
       </li>
     </ul>
@@ -131,7 +136,7 @@ function choose(id: number) {
       <dl class="small numbers">
         <dt>state</dt><dd>{{ detail.state }}</dd>
         <template v-if="detail.clock !== undefined"><dt>its clock shows</dt><dd>{{ detail.clock }}</dd></template>
-        <dt>members of its ring</dt><dd>{{ detail.members.map((one) => `n${one}`).join(' ') }}</dd>
+        <dt>members of its ring</dt><dd>{{ detail.members.map((nodeId) => `n${nodeId}`).join(' ') }}</dd>
         <template v-if="detail.own !== undefined"><dt>what it knows</dt><dd class="mono"><LegibleText :text="detail.own" /></dd></template>
         <template v-if="detail.timers !== undefined"><dt>timers</dt><dd>{{ detail.timers.slice(0, MAX_TIMERS).map(({ purpose, due }) => `${purpose} at ${due}`).join(', ') }}<template v-if="detail.timers.length > MAX_TIMERS"> and {{ detail.timers.length - MAX_TIMERS }} more</template></dd></template>
       </dl>
@@ -140,7 +145,7 @@ function choose(id: number) {
       <div v-if="detail.records !== undefined" class="records"><table class="small">
         <thead><tr><th>key</th><th>value</th><th>version</th></tr></thead>
         <tbody><tr v-for="record in detail.records.slice(0, MAX_RECORDS)" :key="record.key">
-          <td><button type="button" class="quiet mono" :title="`Show where ${keyName(record.key)} lies`" @click="player.key.value = record.key"><LegibleText :text="keyName(record.key)" /></button></td>
+          <td><button type="button" class="quiet mono" :title="`Show where ${keyName(record.key)} lies`" @click="player.selectedKey.value = record.key"><LegibleText :text="keyName(record.key)" /></button></td>
           <td class="mono value"><LegibleText :text="record.value === null ? 'deleted' : valueName(record.value)" /></td>
           <td class="mono muted">{{ record.version }}</td>
         </tr></tbody>

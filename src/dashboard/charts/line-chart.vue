@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// A uPlot line chart with a legend, used by the player's "charts" tab and the live cluster page. The cursor
+// is synced across all charts on the page. A click emits `pick` with the clicked time.
+
 import type { AlignedData } from 'uplot';
 import UPlot from 'uplot';
 import { computed, onBeforeUnmount, ref, watch } from 'vue';
@@ -9,36 +12,36 @@ import type { Chart } from './series.ts';
 
 const props = defineProps<{
   chart: Chart;
-  /** The shortest time range to show. */
+  /** The time range of the x axis; by default, the range of the data. */
   span?: readonly [from: number, to: number];
-  /** Whether times are seconds since 1970, labelled with the time of day. Otherwise they are ticks. */
+  /** Whether times are Unix time in seconds, labeled with the time of day. Otherwise they are ticks. */
   isClock?: boolean;
-  /** A moment that is marked. */
+  /** The playback time, marked with a vertical line. */
   now?: number;
 }>();
 const emit = defineEmits<{ pick: [at: number] }>();
 
 const HEIGHT_PX = 130;
 const palette = new Palette();
-const box = ref<HTMLElement>();
-/** The index of the value under the pointer. */
-const pointed = ref<number | null>();
-const size = useRedraw(box, draw);
+const container = ref<HTMLElement>();
+/** The index of the data point under the pointer. */
+const hoveredIndex = ref<number | null>();
+const size = useRedraw(container, createPlot);
 let plot: UPlot | undefined;
 
-const data = () => [props.chart.at, ...props.chart.lines.map(({ values }) => values)] as AlignedData;
+const getPlotData = () => [props.chart.at, ...props.chart.lines.map(({ values }) => values)] as AlignedData;
 
 /** The value of each line under the pointer, or else at the playback time. */
 const legend = computed(() =>
-  props.chart.lines.map(({ name, colour, values }) => {
+  props.chart.lines.map(({ name, color, values }) => {
     const { now = Number.POSITIVE_INFINITY } = props;
-    const value = values[pointed.value ?? props.chart.at.findLastIndex((at) => at <= now)];
+    const value = values[hoveredIndex.value ?? props.chart.at.findLastIndex((at) => at <= now)];
     const text = value == null ? '–' : `${Math.round(value * 10) / 10}`;
-    return { name, colour: `var(--${colour})`, text };
+    return { name, color: `var(--${color})`, text };
   }),
 );
 
-function draw() {
+function createPlot() {
   plot?.destroy();
   const axis = {
     stroke: palette.of('muted'),
@@ -46,14 +49,14 @@ function draw() {
     ticks: { show: false },
     grid: { stroke: palette.of('line'), width: 1 },
   };
-  const lines = props.chart.lines.map(({ name, colour }) => ({
+  const lines = props.chart.lines.map(({ name, color }) => ({
     label: name,
-    stroke: palette.of(colour),
+    stroke: palette.of(color),
     width: 1.6,
     spanGaps: true,
     points: { show: false },
   }));
-  const between: UPlot.Scale.Range = (_, from, to) => [...(props.span ?? ([from, to] as const))];
+  const getTimeRange: UPlot.Scale.Range = (_, from, to) => [...(props.span ?? ([from, to] as const))];
   plot = new UPlot(
     {
       width: Math.max(200, size.value.width),
@@ -61,28 +64,28 @@ function draw() {
       legend: { show: false },
       cursor: { sync: { key: 'orrery' }, y: false },
       scales: {
-        x: { time: props.isClock, range: between },
-        y: { range: (_, __, most) => [0, Math.max(1, most * 1.1)] },
+        x: { time: props.isClock, range: getTimeRange },
+        y: { range: (_, __, maxValue) => [0, Math.max(1, maxValue * 1.1)] },
       },
       axes: [
-        { ...axis, size: 24, space: 70, ...(props.isClock ? { values: clocks } : {}) },
+        { ...axis, size: 24, space: 70, ...(props.isClock ? { values: formatTimesOfDay } : {}) },
         { ...axis, size: 36, space: 32 },
       ],
       series: [{}, ...lines],
-      hooks: { draw: [mark], setCursor: [({ cursor }) => (pointed.value = cursor.idx)] },
+      hooks: { draw: [drawPlayhead], setCursor: [({ cursor }) => (hoveredIndex.value = cursor.idx)] },
     },
-    data(),
-    box.value,
+    getPlotData(),
+    container.value,
   );
   plot.over.addEventListener('click', () => {
     if (plot !== undefined) emit('pick', plot.posToVal(plot.cursor.left ?? 0, 'x'));
   });
 }
 
-const clocks = (_: UPlot, splits: readonly number[]) =>
+const formatTimesOfDay = (_: UPlot, splits: readonly number[]) =>
   splits.map((at) => new Date(at * 1_000).toTimeString().slice(0, 8));
 
-function mark({ ctx, bbox, valToPos }: UPlot) {
+function drawPlayhead({ ctx, bbox, valToPos }: UPlot) {
   if (props.now === undefined) return;
   ctx.fillStyle = palette.of('brass');
   ctx.fillRect(
@@ -95,14 +98,14 @@ function mark({ ctx, bbox, valToPos }: UPlot) {
 
 watch(
   () => props.chart,
-  (chart, before) => {
-    if (chart.lines.length === before.lines.length) plot?.setData(data());
-    else draw();
+  (chart, previousChart) => {
+    if (chart.lines.length === previousChart.lines.length) plot?.setData(getPlotData());
+    else createPlot();
   },
 );
 watch(
   () => `${props.span}`,
-  () => plot?.setData(data()),
+  () => plot?.setData(getPlotData()),
 );
 watch(
   () => props.now,
@@ -114,8 +117,8 @@ onBeforeUnmount(() => plot?.destroy());
 <template>
   <figure>
     <figcaption><b>{{ chart.title }}</b> <span class="small muted">{{ chart.unit }}</span></figcaption>
-    <p class="legend small numbers"><span v-for="{ name, colour, text } in legend" :key="name"><i :style="{ background: colour }"></i>{{ name }} <b>{{ text }}</b></span></p>
-    <div ref="box" role="img" :aria-label="`${chart.title}, ${chart.unit}, over time`"></div>
+    <p class="legend small numbers"><span v-for="{ name, color, text } in legend" :key="name"><i :style="{ background: color }"></i>{{ name }} <b>{{ text }}</b></span></p>
+    <div ref="container" role="img" :aria-label="`${chart.title}, ${chart.unit}, over time`"></div>
   </figure>
 </template>
 

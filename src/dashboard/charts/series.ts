@@ -2,57 +2,61 @@ import { getKindCode, NONE, OUTCOMES } from '../../explore/recorded/event-log.ts
 import type { RecordCounts } from '../../explore/recorded/stored-records.ts';
 import type { Branch } from '../branches/branch.ts';
 import { compareRingViews } from '../ring/views.ts';
+import { OPINION } from '../world/world-state.ts';
 
-/** A line chart. */
+/** The data of a line chart, rendered by `line-chart.vue`. */
 export interface Chart {
   readonly title: string;
   readonly unit: string;
-  /** The times of the values, ascending. */
+  /** The x values (times), ascending. Each line has one value per entry; null is a gap. */
   readonly at: readonly number[];
   readonly lines: readonly {
     readonly name: string;
-    readonly colour: string;
+    readonly color: string;
     readonly values: readonly (number | null)[];
   }[];
 }
 
-/** The number of points of a chart of operations. */
+/** The maximum number of points in the operation charts. */
 const MAX_BUCKETS = 80;
-/** The number of points of the chart of agreement. */
+/** The maximum number of points in the agreement chart. */
 const MAX_SAMPLES = 160;
 
-/** The index of `suspected` in `OPINIONS`. */
-const SUSPECTED = 2;
+/** Colors in the order of `OUTCOMES`. */
+const OUTCOME_COLORS = ['good', 'bad', 'doubt'];
 const REQUESTED = getKindCode('requested');
 
-/** Charts the replies to clients by outcome, and their latency. */
-export function operationCharts({ playback, times }: Branch): readonly Chart[] {
+/** Builds two charts of client operations: replies by outcome, and latency percentiles. */
+export function buildOperationCharts({ playback, times }: Branch): readonly Chart[] {
   const { log } = playback;
   const bucketTicks = Math.max(1, Math.ceil((times.lastTick + 1) / MAX_BUCKETS));
-  const count = Math.ceil((times.lastTick + 1) / bucketTicks);
-  const replyCounts = OUTCOMES.map(() => new Array<number>(count).fill(0));
-  const latencies: number[][] = Array.from({ length: count }, () => []);
-  for (let at = 0; at < log.length; at += 1) {
-    const end = log.partner[at] as number;
-    if (log.kind[at] !== REQUESTED || end === NONE) continue;
-    const bucket = Math.floor((log.tick[end] as number) / bucketTicks);
-    const column = replyCounts[log.peer[end] as number];
-    if (column !== undefined) column[bucket] = (column[bucket] ?? 0) + 1;
-    latencies[bucket]?.push((log.tick[end] as number) - (log.tick[at] as number));
+  const bucketCount = Math.ceil((times.lastTick + 1) / bucketTicks);
+  const replyCounts = OUTCOMES.map(() => new Array<number>(bucketCount).fill(0));
+  const latencies: number[][] = Array.from({ length: bucketCount }, () => []);
+  for (let eventIndex = 0; eventIndex < log.length; eventIndex += 1) {
+    const replyEvent = log.partner[eventIndex] as number;
+    if (log.kind[eventIndex] !== REQUESTED || replyEvent === NONE) continue;
+    const bucket = Math.floor((log.tick[replyEvent] as number) / bucketTicks);
+    // For a reply, the `peer` column holds the outcome.
+    const countsOfOutcome = replyCounts[log.peer[replyEvent] as number];
+    if (countsOfOutcome !== undefined) countsOfOutcome[bucket] = (countsOfOutcome[bucket] ?? 0) + 1;
+    latencies[bucket]?.push((log.tick[replyEvent] as number) - (log.tick[eventIndex] as number));
   }
   for (const latenciesInBucket of latencies) latenciesInBucket.sort((a, b) => a - b);
-  const ticks = Array.from({ length: count }, (_, nth) => nth * bucketTicks);
-  const percentile = (share: number) =>
-    latencies.map((all) => all[Math.min(all.length - 1, Math.floor(all.length * share))] ?? null);
+  const ticks = Array.from({ length: bucketCount }, (_, index) => index * bucketTicks);
+  const percentile = (fraction: number) =>
+    latencies.map(
+      (sorted) => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * fraction))] ?? null,
+    );
   return [
     {
       title: 'Answers',
       unit: `in ${bucketTicks} ticks`,
       at: ticks,
-      lines: OUTCOMES.map((name, row) => ({
+      lines: OUTCOMES.map((name, outcome) => ({
         name,
-        colour: ['good', 'bad', 'doubt'][row] ?? 'ink',
-        values: replyCounts[row] ?? [],
+        color: OUTCOME_COLORS[outcome] ?? 'ink',
+        values: replyCounts[outcome] ?? [],
       })),
     },
     {
@@ -60,46 +64,53 @@ export function operationCharts({ playback, times }: Branch): readonly Chart[] {
       unit: 'ticks',
       at: ticks,
       lines: [
-        { name: 'median', colour: 'node-0', values: percentile(0.5) },
-        { name: 'p95', colour: 'node-1', values: percentile(0.95) },
-        { name: 'p99', colour: 'node-3', values: percentile(0.99) },
+        { name: 'median', color: 'node-0', values: percentile(0.5) },
+        { name: 'p95', color: 'node-1', values: percentile(0.95) },
+        { name: 'p99', color: 'node-3', values: percentile(0.99) },
       ],
     },
   ];
 }
 
-/** Charts how far the nodes disagree: suspicions, and nodes with another view of the ring than most. */
-export function agreementChart({ playback, timeline, times }: Branch): Chart {
-  const step = Math.max(1, Math.ceil((times.lastTick + 1) / MAX_SAMPLES));
-  const ticks = Array.from({ length: Math.ceil((times.lastTick + 1) / step) }, (_, nth) => nth * step);
+/**
+ * Builds a chart of disagreement over time: the number of suspicions, and of nodes whose ring differs from
+ * the most common one.
+ */
+export function buildAgreementChart({ playback, timeline, times }: Branch): Chart {
+  const sampleTicks = Math.max(1, Math.ceil((times.lastTick + 1) / MAX_SAMPLES));
+  const ticks = Array.from(
+    { length: Math.ceil((times.lastTick + 1) / sampleTicks) },
+    (_, index) => index * sampleTicks,
+  );
   const { rows } = timeline;
   const suspicions: number[] = [];
-  const stale: number[] = [];
+  const staleCounts: number[] = [];
   for (const tick of ticks) {
-    const state = timeline.at(times.before(tick + 1));
-    stale.push(compareRingViews(state, rows, playback.ring).stale.size);
-    let count = 0;
+    const state = timeline.stateAt(times.countBefore(tick + 1));
+    staleCounts.push(compareRingViews(state, rows, playback.ring).staleRows.size);
+    let suspicionCount = 0;
     state.opinions.forEach((opinion, cell) => {
-      if (opinion === SUSPECTED && state.lives[Math.floor(cell / rows.count)] === 'up') count += 1;
+      const observerRow = Math.floor(cell / rows.count);
+      if (opinion === OPINION.suspected && state.nodeStates[observerRow] === 'up') suspicionCount += 1;
     });
-    suspicions.push(count);
+    suspicions.push(suspicionCount);
   }
   return {
     title: 'Agreement',
     unit: 'suspicions, and nodes that see another ring than most',
     at: ticks,
     lines: [
-      { name: 'suspicions', colour: 'doubt', values: suspicions },
-      { name: 'other rings', colour: 'bad', values: stale },
+      { name: 'suspicions', color: 'doubt', values: suspicions },
+      { name: 'other rings', color: 'bad', values: staleCounts },
     ],
   };
 }
 
-/** More lines than this could not be told apart. */
+/** More lines than this would be indistinguishable. */
 const MAX_LINES = 16;
 
-/** Charts the number of records on each of the first hosts. */
-export function balanceChart({ ticks, records, hosts }: RecordCounts): Chart {
+/** Builds a chart of the number of records stored on each of the first `MAX_LINES` hosts. */
+export function buildBalanceChart({ ticks, records, hosts }: RecordCounts): Chart {
   const lineCount = Math.min(hosts, MAX_LINES);
   return {
     title: 'Balance',
@@ -107,8 +118,8 @@ export function balanceChart({ ticks, records, hosts }: RecordCounts): Chart {
     at: [...ticks],
     lines: Array.from({ length: lineCount }, (_, host) => ({
       name: `n${host + 1}`,
-      colour: `node-${host % 8}`,
-      values: [...ticks].map((_, row) => records[row * hosts + host] ?? null),
+      color: `node-${host % 8}`,
+      values: [...ticks].map((_, sample) => records[sample * hosts + host] ?? null),
     })),
   };
 }

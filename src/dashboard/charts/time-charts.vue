@@ -1,35 +1,33 @@
 <script setup lang="ts">
+// The "charts" tab: replies, latency, ring agreement and record balance over the visible time range. Clicking
+// a chart seeks.
+
 import { shallowRef, watch } from 'vue';
 import { usePlayer } from '../player/player.ts';
 import LineChart from './line-chart.vue';
 import type { Chart } from './series.ts';
-import { agreementChart, balanceChart, operationCharts } from './series.ts';
+import { buildAgreementChart, buildBalanceChart, buildOperationCharts } from './series.ts';
 
 const player = usePlayer();
 const charts = shallowRef<readonly Chart[]>([]);
 
 watch(
-  player.shown,
+  player.currentBranch,
   async (branch) => {
     charts.value = [];
     if (branch === undefined) return;
-    const counts = await player.runSource.ask('recordCounts', branch.run);
-    if (player.shown.value !== branch) return;
-    const balance = counts === undefined ? [] : [balanceChart(counts)];
-    charts.value = [...operationCharts(branch), agreementChart(branch), ...balance];
+    const recordCounts = await player.runSource.call('recordCounts', branch.run);
+    if (player.currentBranch.value !== branch) return;
+    const balanceCharts = recordCounts === undefined ? [] : [buildBalanceChart(recordCounts)];
+    charts.value = [...buildOperationCharts(branch), buildAgreementChart(branch), ...balanceCharts];
   },
   { immediate: true },
 );
-
-function go(time: number) {
-  player.isPlaying.value = false;
-  player.goTo(time);
-}
 </script>
 
 <template>
   <div class="charts">
-    <LineChart v-for="chart in charts" :key="chart.title" :chart="chart" :now="player.time.value" :span="[player.view.value.from, player.view.value.to]" @pick="go" />
+    <LineChart v-for="chart in charts" :key="chart.title" :chart="chart" :now="player.time.value" :span="[player.view.value.from, player.view.value.to]" @pick="player.pauseAt($event)" />
   </div>
 </template>
 

@@ -1,35 +1,44 @@
 import type { Playback } from '../../explore/recorded/playback.ts';
 import type { NodeRows } from '../world/node-rows.ts';
-import type { Life } from '../world/world-state.ts';
+import type { NodeState } from '../world/world-state.ts';
 
-/** A time range in which a node was in one state. */
-export interface Stretch {
+/**
+ * A segment of a node's lifeline in the message diagram: the ticks during which the node was in one state.
+ */
+export interface LifelineSegment {
+  /** The node's row in `NodeRows`. */
   readonly row: number;
   readonly from: number;
   to: number;
-  readonly life: Life;
+  readonly nodeState: NodeState;
 }
 
-const STATE_AFTER: Readonly<Record<string, Life>> = {
+const STATE_BY_EVENT_KIND: Readonly<Record<string, NodeState>> = {
   'host-started': 'up',
   'host-resumed': 'up',
   'host-paused': 'paused',
   'host-crashed': 'crashed',
 };
 
-/** Lists the states of all nodes over time. */
-export function listLifelines({ worldEvents, outcome }: Playback, rows: NodeRows): readonly Stretch[] {
-  const stretches: Stretch[] = [];
-  const latestByRow = new Map<number, Stretch>();
+/**
+ * Splits the lifeline of every node into segments, starting a new segment at each start, pause, resume and
+ * crash.
+ */
+export function listLifelines(
+  { worldEvents, outcome }: Playback,
+  rows: NodeRows,
+): readonly LifelineSegment[] {
+  const segments: LifelineSegment[] = [];
+  const latestByRow = new Map<number, LifelineSegment>();
   for (const { event } of worldEvents) {
-    const life = STATE_AFTER[event.kind];
-    if (life === undefined || !('node' in event)) continue;
+    const nodeState = STATE_BY_EVENT_KIND[event.kind];
+    if (nodeState === undefined || !('node' in event)) continue;
     const row = rows.rowOf(event.node);
     const previous = latestByRow.get(row);
     if (previous !== undefined) previous.to = event.tick;
-    const next = { row, from: event.tick, to: outcome.endTick, life };
-    latestByRow.set(row, next);
-    stretches.push(next);
+    const segment = { row, from: event.tick, to: outcome.endTick, nodeState };
+    latestByRow.set(row, segment);
+    segments.push(segment);
   }
-  return stretches;
+  return segments;
 }

@@ -1,9 +1,12 @@
 <script setup lang="ts">
+// The "messages" tab: a zoomable space-time diagram of the current run. Clicking a packet opens its menu, and
+// clicking anywhere else seeks. `Painter` does the drawing.
+
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { Story } from '../../explore/explain/story.ts';
 import { useTimeZoom } from '../band/use-time-zoom.ts';
 import { usePlayer } from '../player/player.ts';
-import { packetActions } from '../ring/actions.ts';
+import { listPacketActions } from '../ring/actions.ts';
 import ActionMenu from '../shell/action-menu.vue';
 import { Palette } from '../style/palette.ts';
 import { useCanvas } from '../style/use-canvas.ts';
@@ -12,9 +15,9 @@ import { useFilter } from './filter.ts';
 import { listLifelines } from './lifelines.ts';
 import MessageFilter from './message-filter.vue';
 import { findPacketAt } from './packet-at.ts';
+import { PacketIndex } from './packet-index.ts';
 import type { DiagramContent } from './painter.ts';
 import { LEFT_MARGIN, Painter, RIGHT_MARGIN } from './painter.ts';
-import { SpanIndex } from './span-index.ts';
 
 const props = defineProps<{ story: Story | undefined }>();
 
@@ -22,11 +25,12 @@ const player = usePlayer();
 const filter = useFilter();
 const canvas = ref<HTMLCanvasElement>();
 const menu = ref<InstanceType<typeof ActionMenu>>();
-const picked = ref<number>();
+/** The send event of the packet that the user clicked. */
+const selectedPacket = ref<number>();
 
-/** The parts of the current run that are drawn. */
-const drawing = computed(() => {
-  const branch = player.shown.value;
+/** The content that depends only on the run and the filter, so it is not recomputed during playback. */
+const runContent = computed(() => {
+  const branch = player.currentBranch.value;
   if (branch === undefined) return undefined;
   const { log, worldEvents } = branch.playback;
   const requestsAndReplies = branch.playback.operations.flatMap((bar) =>
@@ -35,16 +39,16 @@ const drawing = computed(() => {
   const faults = worldEvents
     .filter(({ event }) => 'node' in event && event.kind !== 'noted')
     .map(({ at }) => at);
-  const { hidden, onlyNode } = filter;
-  const isAll = hidden.value.size === 0 && onlyNode.value === undefined;
-  const isWanted = (at: number): boolean => {
+  const { hiddenFamilies, onlyNode } = filter;
+  const isUnfiltered = hiddenFamilies.value.size === 0 && onlyNode.value === undefined;
+  const passesFilter = (eventIndex: number): boolean => {
     const node = onlyNode.value;
-    if (node !== undefined && log.node[at] !== node && log.peer[at] !== node) return false;
-    return !hidden.value.has(FAMILIES[familyOf(log.message[at] as number)] ?? 'members');
+    if (node !== undefined && log.node[eventIndex] !== node && log.peer[eventIndex] !== node) return false;
+    return !hiddenFamilies.value.has(FAMILIES[familyOf(log.message[eventIndex] as number)] ?? 'members');
   };
   return {
     branch,
-    spans: isAll ? branch.spans : new SpanIndex(log, isWanted),
+    packetIndex: isUnfiltered ? branch.packetIndex : new PacketIndex(log, passesFilter),
     marks: Int32Array.from([...requestsAndReplies, ...faults]).sort(),
     lifelines: listLifelines(branch.playback, branch.timeline.rows),
   };
@@ -52,37 +56,37 @@ const drawing = computed(() => {
 const storyEvents = computed(() => new Set(props.story?.slice ?? []));
 
 /** Debounce delay for redrawing in full detail after a pan or zoom. */
-const SETTLED_MS = 140;
+const SETTLE_DELAY_MS = 140;
 let isMoving = false;
 let settleTimer = 0;
 const { size, repaint } = useCanvas(canvas, paint);
-/** The view that the text below describes. It is updated when the picture has stopped moving. */
+/** The time range for the caption. It is updated only after a pan or zoom ends. */
 const settledView = shallowRef(player.view.value);
 const painter = new Painter(new Palette());
 
 function collectContent(): DiagramContent | undefined {
-  if (drawing.value === undefined) return undefined;
+  if (runContent.value === undefined) return undefined;
   return {
-    ...drawing.value,
+    ...runContent.value,
     view: player.view.value,
     ...size.value,
     time: player.time.value,
     storyEvents: storyEvents.value,
-    picked: picked.value,
+    selectedPacket: selectedPacket.value,
     isMoving,
   };
 }
 
-function paint(pen: CanvasRenderingContext2D) {
-  const drawn = collectContent();
-  if (drawn === undefined) return;
-  const begun = performance.now();
-  painter.paint(pen, drawn);
-  // For the benchmark.
-  pen.canvas.dataset['paintMs'] = (performance.now() - begun).toFixed(2);
+function paint(ctx: CanvasRenderingContext2D) {
+  const content = collectContent();
+  if (content === undefined) return;
+  const startMs = performance.now();
+  painter.paint(ctx, content);
+  // Read by the page benchmark.
+  ctx.canvas.dataset['paintMs'] = (performance.now() - startMs).toFixed(2);
 }
 
-watch([drawing, player.time, storyEvents, picked], repaint);
+watch([runContent, player.time, storyEvents, selectedPacket], repaint);
 watch(player.view, () => {
   isMoving = true;
   clearTimeout(settleTimer);
@@ -90,46 +94,55 @@ watch(player.view, () => {
     isMoving = false;
     settledView.value = player.view.value;
     repaint();
-  }, SETTLED_MS);
+  }, SETTLE_DELAY_MS);
   repaint();
 });
-useTimeZoom(player, canvas, { left: LEFT_MARGIN, right: RIGHT_MARGIN, isFree: () => true });
+useTimeZoom(player, canvas, { left: LEFT_MARGIN, right: RIGHT_MARGIN, canStartDrag: () => true });
 
-/** Handles clicks. d3 suppresses the click after a drag. */
-async function press(event: MouseEvent) {
-  const drawn = collectContent();
-  if (drawn === undefined) return;
+/**
+ * Opens the menu of the clicked packet, or else seeks to the clicked time. d3 suppresses clicks that end a
+ * drag.
+ */
+async function handleClick(event: MouseEvent) {
+  const content = collectContent();
+  if (content === undefined) return;
   player.isPlaying.value = false;
-  picked.value = findPacketAt(drawn, event.offsetX, event.offsetY);
-  if (picked.value === undefined) {
+  selectedPacket.value = findPacketAt(content, event.offsetX, event.offsetY);
+  if (selectedPacket.value === undefined) {
     const { from, to } = player.view.value;
-    player.goTo(
-      from + ((event.offsetX - LEFT_MARGIN) / (drawn.width - LEFT_MARGIN - RIGHT_MARGIN)) * (to - from),
-    );
+    const plotWidth = content.width - LEFT_MARGIN - RIGHT_MARGIN;
+    player.goTo(from + ((event.offsetX - LEFT_MARGIN) / plotWidth) * (to - from));
     return;
   }
-  const { run } = drawn.branch;
-  const [words = ''] = await player.runSource.ask('words', run, picked.value, picked.value + 1);
+  const { run } = content.branch;
+  const [title = ''] = await player.runSource.call(
+    'words',
+    run,
+    selectedPacket.value,
+    selectedPacket.value + 1,
+  );
   const actions = [
-    { label: 'Go to it', act: () => player.goToEvent((picked.value ?? 0) + 1) },
-    ...packetActions(player, drawn.branch, picked.value),
+    { label: 'Go to it', onSelect: () => player.goToEvent((selectedPacket.value ?? 0) + 1) },
+    ...listPacketActions(player, content.branch, selectedPacket.value),
   ];
-  await menu.value?.open({ x: event.clientX + 6, y: event.clientY }, words, actions);
+  await menu.value?.open({ x: event.clientX + 6, y: event.clientY }, title, actions);
 }
 
 const summary = computed(() => {
   const { from, to } = settledView.value;
-  const spans = drawing.value?.spans;
-  const [first = 0, end = 0] = spans?.sentIn(Math.floor(from), Math.ceil(to)) ?? [];
-  const lost = spans?.lostIn(first, end) ?? 0;
-  return `${(end - first).toLocaleString('en')} messages from tick ${Math.max(0, Math.floor(from))} to ${Math.floor(to)}${lost === 0 ? '' : `, ${lost.toLocaleString('en')} lost`}`;
+  const packetIndex = runContent.value?.packetIndex;
+  const [first = 0, end = 0] = packetIndex?.findSentRange(Math.floor(from), Math.ceil(to)) ?? [];
+  const lostCount = packetIndex?.countLost(first, end) ?? 0;
+  const lostSuffix = lostCount === 0 ? '' : `, ${lostCount.toLocaleString('en')} lost`;
+  const range = `from tick ${Math.max(0, Math.floor(from))} to ${Math.floor(to)}`;
+  return `${(end - first).toLocaleString('en')} messages ${range}${lostSuffix}`;
 });
 </script>
 
 <template>
   <div class="diagram">
     <MessageFilter />
-    <canvas ref="canvas" role="img" data-diagram :aria-label="`Space–time diagram: a line for each node, and messages between them. ${summary}. The list of events says the same in words.`" @click="press"></canvas>
+    <canvas ref="canvas" role="img" data-diagram :aria-label="`Space–time diagram: a line for each node, and messages between them. ${summary}. The list of events says the same in words.`" @click="handleClick"></canvas>
     <p class="small muted">{{ summary }}. Pinch, or turn the wheel with Ctrl, to come closer.</p>
     <ActionMenu ref="menu" />
   </div>

@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// Controls for the filter shared by the message diagram and the event list: a toggle for each message family,
+// and a node selector.
+
 import { computed } from 'vue';
 import { getNodeName } from '../../explore/recorded/playback.ts';
 import { usePlayer } from '../player/player.ts';
@@ -8,30 +11,30 @@ import { useFilter } from './filter.ts';
 
 const player = usePlayer();
 const filter = useFilter();
-const SHOWN = FAMILIES.filter((family) => family !== 'lost');
-const NAMES: Readonly<Record<Family, string>> = {
+const TOGGLED_FAMILIES = FAMILIES.filter((family) => family !== 'lost');
+const FAMILY_LABELS: Readonly<Record<Family, string>> = {
   members: 'gossip',
   operations: 'reads and writes',
   repair: 'repair',
   ownership: 'ownership',
   lost: 'lost',
 };
-const nameOf = (id: number): string => getNodeName(player.shown.value?.playback ?? { names: [] }, id);
-const nodes = computed(() => player.shown.value?.timeline.rows.ids ?? []);
+const nameOf = (id: number): string => getNodeName(player.currentBranch.value?.playback ?? { names: [] }, id);
+const nodeIds = computed(() => player.currentBranch.value?.timeline.rows.ids ?? []);
 
-function toggle(family: Family) {
-  const hidden = new Set(filter.hidden.value);
-  if (!hidden.delete(family)) hidden.add(family);
-  filter.hidden.value = hidden;
+function toggleFamily(family: Family) {
+  const hiddenFamilies = new Set(filter.hiddenFamilies.value);
+  if (!hiddenFamilies.delete(family)) hiddenFamilies.add(family);
+  filter.hiddenFamilies.value = hiddenFamilies;
 }
 </script>
 
 <template>
   <div class="bar" role="group" aria-label="What is shown">
-    <button v-for="family in SHOWN" :key="family" type="button" class="small" :aria-pressed="!filter.hidden.value.has(family)" :data-family="family" @click="toggle(family)"><i :class="family"></i>{{ NAMES[family] }}</button>
+    <button v-for="family in TOGGLED_FAMILIES" :key="family" type="button" class="small" :aria-pressed="!filter.hiddenFamilies.value.has(family)" :data-family="family" @click="toggleFamily(family)"><i :class="family"></i>{{ FAMILY_LABELS[family] }}</button>
     <select v-model="filter.onlyNode.value" class="small" aria-label="Node">
       <option :value="undefined">all nodes</option>
-      <option v-for="id in nodes" :key="id" :value="id">only {{ nameOf(id) }}</option>
+      <option v-for="id in nodeIds" :key="id" :value="id">only {{ nameOf(id) }}</option>
     </select>
   </div>
 </template>

@@ -1,26 +1,37 @@
+import type { EventLog } from '../../explore/recorded/event-log.ts';
 import { getKindCode, NONE } from '../../explore/recorded/event-log.ts';
 import { getNodeName } from '../../explore/recorded/playback.ts';
 import { lowerBound } from '../../lib/lower-bound.ts';
-import type { View } from '../band/view.ts';
-import { listAxisTicks } from '../band/view.ts';
+import type { TimeRange } from '../band/time-range.ts';
+import { listAxisTicks } from '../band/time-range.ts';
 import type { Branch } from '../branches/branch.ts';
 import type { Palette } from '../style/palette.ts';
-import { nodeColour } from '../style/palette.ts';
-import { FAMILIES, familyOf } from './families.ts';
-import type { Stretch } from './lifelines.ts';
-import { Raster, rasterColour } from './raster.ts';
-import type { SpanIndex } from './span-index.ts';
+import { nodeColor } from '../style/palette.ts';
+import { FAMILIES, familyOf, GOSSIP } from './families.ts';
+import type { LifelineSegment } from './lifelines.ts';
+import type { PacketIndex } from './packet-index.ts';
+import { Raster, toPixelColor } from './raster.ts';
 
-/** Units: pixels. */
+/** Margins around the plot area, in pixels. */
 export const LEFT_MARGIN = 46;
 export const RIGHT_MARGIN = 10;
 const TOP_MARGIN = 12;
 const BOTTOM_MARGIN = 22;
+/** The vertical space that a node name needs. With less, only every n-th row is labeled. */
+const NAME_HEIGHT_PX = 13;
+const AXIS_LABEL_SPACING_PX = 60;
+const ARROWHEAD_LENGTH_PX = 7;
+const ARROWHEAD_HALF_ANGLE = 0.35;
+/** Highlighted packets sent up to this many ticks before the visible range may still reach into it. */
+const HIGHLIGHT_LOOKBACK_TICKS = 50;
 
-/** Up to MAX_ARROWS packets are drawn as arrows, and up to MAX_LINES as plain lines. More are drawn by a `Raster`. */
+/**
+ * Level of detail: up to `MAX_ARROWS` visible packets are drawn as arrows and up to `MAX_LINES` as plain
+ * lines. Beyond that, a sample of the packets is drawn with a `Raster`.
+ */
 const MAX_ARROWS = 420;
 const MAX_LINES = 1500;
-/** Maximum number of packets that the raster samples. It uses fewer during a pan or zoom. */
+/** Bounds on the sample size. During a pan or zoom, the size adapts to fit `MAX_RASTER_MS`. */
 const MAX_SAMPLE = 16_384;
 const MIN_SAMPLE = 512;
 /** Time budget for the raster during a pan or zoom. */
@@ -30,37 +41,52 @@ const MAX_MARKS = 1500;
 const SENT = getKindCode('sent');
 const DROPPED = getKindCode('dropped');
 const LOST = FAMILIES.indexOf('lost');
-/** The opacity of each family. Gossip and lost messages are frequent, so they are fainter than operations and repair. */
-const OPACITY = FAMILIES.map((name) => (name === 'members' ? 0.2 : name === 'lost' ? 0.4 : 0.9));
+/** Opacity by family index. Gossip and lost packets are numerous, so they are drawn fainter. */
+const OPACITY = FAMILIES.map(
+  (name) => ({ members: 0.2, lost: 0.4, operations: 0.9, repair: 0.9, ownership: 0.9 })[name],
+);
 
-/** The content of the diagram. */
+const LIFELINE_STYLES = [
+  { nodeState: 'up', color: 'line-strong', dash: [], width: 1.5 },
+  { nodeState: 'paused', color: 'doubt', dash: [6, 4], width: 2 },
+  { nodeState: 'crashed', color: 'bad', dash: [2, 5], width: 2 },
+] as const;
+
+type Line = readonly [x1: number, y1: number, x2: number, y2: number];
+
+/** Everything needed to draw one frame of the diagram. */
 export interface DiagramContent {
   readonly branch: Branch;
   /** The packets that pass the filter. */
-  readonly spans: SpanIndex;
+  readonly packetIndex: PacketIndex;
   /** The indexes of the events that are drawn as marks: requests, replies and faults. */
   readonly marks: Int32Array;
-  readonly lifelines: readonly Stretch[];
-  readonly view: View;
+  readonly lifelines: readonly LifelineSegment[];
+  readonly view: TimeRange;
   readonly width: number;
   readonly height: number;
+  /** The playback time, in ticks. */
   readonly time: number;
-  /** The indexes of the events in the story. */
+  /** The indexes of the events that explain the selected failure. Their packets are highlighted. */
   readonly storyEvents: ReadonlySet<number>;
-  /** The event that sent the packet on which the user has clicked. */
-  readonly picked: number | undefined;
-  /** Whether the picture is moving, so that speed matters more than detail. */
+  /** The send event of the packet that the user clicked. */
+  readonly selectedPacket: number | undefined;
+  /** True during a pan or zoom, when speed matters more than detail. */
   readonly isMoving: boolean;
 }
 
-/** Draws a space–time diagram: a line for each node, with time from left to right. */
+/**
+ * Draws the space-time diagram of the "messages" tab: a horizontal lifeline for each node, with time running
+ * left to right, and a slanted line for each packet from its sender to its receiver.
+ */
 export class Painter {
   readonly #palette: Palette;
   readonly #raster = new Raster();
+  /** Offscreen canvas that caches the rasterized packets. */
   readonly #layer = document.createElement('canvas');
-  /** Cache key: the layer is reused while this is unchanged. */
-  #layerContent:
-    | (Pick<DiagramContent, 'spans' | 'view' | 'width' | 'height'> & {
+  /** The inputs that `#layer` was drawn from. The layer is reused while they are unchanged. */
+  #layerKey:
+    | (Pick<DiagramContent, 'packetIndex' | 'view' | 'width' | 'height'> & {
         readonly stride: number;
         readonly theme: string;
       })
@@ -71,133 +97,154 @@ export class Painter {
     this.#palette = palette;
   }
 
-  paint(pen: CanvasRenderingContext2D, drawn: DiagramContent): void {
-    this.#paintAxis(pen, drawn);
-    this.#paintLifelines(pen, drawn);
-    this.#paintPackets(pen, drawn);
-    this.#paintMarks(pen, drawn);
-    this.#paintStory(pen, drawn);
-    this.#paintTime(pen, drawn);
+  paint(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
+    this.#paintAxis(ctx, content);
+    this.#paintLifelines(ctx, content);
+    this.#paintPackets(ctx, content);
+    this.#paintMarks(ctx, content);
+    this.#paintStory(ctx, content);
+    this.#paintTime(ctx, content);
   }
 
-  #paintAxis(pen: CanvasRenderingContext2D, drawn: DiagramContent): void {
-    const { view, height, branch } = drawn;
-    pen.font = '11px Inter, sans-serif';
-    pen.textAlign = 'center';
-    pen.fillStyle = this.#palette.of('muted');
-    pen.strokeStyle = this.#palette.of('line');
-    pen.lineWidth = 1;
-    pen.beginPath();
-    for (const tick of listAxisTicks(view, Math.max(2, drawn.width / 60))) {
-      const x = Math.round(xOf(tick, drawn)) + 0.5; // Align to the pixel centre, so that a one-pixel line is sharp.
+  #paintAxis(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
+    const { view, height, branch } = content;
+    ctx.font = '11px Inter, sans-serif';
+    ctx.textAlign = 'center';
+    ctx.fillStyle = this.#palette.of('muted');
+    ctx.strokeStyle = this.#palette.of('line');
+    ctx.lineWidth = 1;
+    ctx.beginPath();
+    for (const tick of listAxisTicks(view, Math.max(2, content.width / AXIS_LABEL_SPACING_PX))) {
+      // The half pixel keeps a one-pixel line sharp.
+      const x = Math.round(xOf(tick, content)) + 0.5;
       if (x < LEFT_MARGIN) continue;
-      pen.moveTo(x, TOP_MARGIN);
-      pen.lineTo(x, height - BOTTOM_MARGIN);
-      pen.fillText(`${tick}`, x, height - 6);
+      ctx.moveTo(x, TOP_MARGIN);
+      ctx.lineTo(x, height - BOTTOM_MARGIN);
+      ctx.fillText(`${tick}`, x, height - 6);
     }
-    pen.stroke();
-    pen.textAlign = 'right';
+    ctx.stroke();
+    ctx.textAlign = 'right';
     const { ids } = branch.timeline.rows;
-    const step = Math.ceil((ids.length * 13) / Math.max(1, height - TOP_MARGIN - BOTTOM_MARGIN));
+    const rowsPerName = Math.ceil(
+      (ids.length * NAME_HEIGHT_PX) / Math.max(1, height - TOP_MARGIN - BOTTOM_MARGIN),
+    );
     ids.forEach((id, row) => {
-      if (row % step !== 0) return;
-      pen.fillStyle = this.#palette.of(nodeColour(((id - 1) % branch.playback.outcome.hosts) + 1));
-      pen.fillText(getNodeName(branch.playback, id), LEFT_MARGIN - 10, yOf(row, drawn) + 4, LEFT_MARGIN - 12);
+      if (row % rowsPerName !== 0) return;
+      ctx.fillStyle = this.#palette.of(nodeColor(((id - 1) % branch.playback.outcome.hosts) + 1));
+      ctx.fillText(
+        getNodeName(branch.playback, id),
+        LEFT_MARGIN - 10,
+        yOf(row, content) + 4,
+        LEFT_MARGIN - 12,
+      );
     });
   }
 
-  #paintLifelines(pen: CanvasRenderingContext2D, drawn: DiagramContent): void {
-    for (const life of ['up', 'paused', 'crashed'] as const) {
-      pen.strokeStyle = this.#palette.of(life === 'up' ? 'line-strong' : life === 'paused' ? 'doubt' : 'bad');
-      pen.setLineDash(life === 'up' ? [] : life === 'paused' ? [6, 4] : [2, 5]);
-      pen.lineWidth = life === 'up' ? 1.5 : 2;
-      pen.beginPath();
-      for (const stretch of drawn.lifelines) {
-        if (stretch.life !== life || stretch.to < drawn.view.from || stretch.from > drawn.view.to) continue;
-        const y = yOf(stretch.row, drawn);
-        pen.moveTo(Math.max(LEFT_MARGIN, xOf(stretch.from, drawn)), y);
-        pen.lineTo(Math.max(LEFT_MARGIN, Math.min(drawn.width, xOf(stretch.to, drawn))), y);
+  #paintLifelines(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
+    for (const { nodeState, color, dash, width } of LIFELINE_STYLES) {
+      ctx.strokeStyle = this.#palette.of(color);
+      ctx.setLineDash(dash);
+      ctx.lineWidth = width;
+      ctx.beginPath();
+      for (const segment of content.lifelines) {
+        if (
+          segment.nodeState !== nodeState ||
+          segment.to < content.view.from ||
+          segment.from > content.view.to
+        )
+          continue;
+        const y = yOf(segment.row, content);
+        ctx.moveTo(Math.max(LEFT_MARGIN, xOf(segment.from, content)), y);
+        ctx.lineTo(Math.max(LEFT_MARGIN, Math.min(content.width, xOf(segment.to, content))), y);
       }
-      pen.stroke();
+      ctx.stroke();
     }
-    pen.setLineDash([]);
+    ctx.setLineDash([]);
   }
 
-  #paintPackets(pen: CanvasRenderingContext2D, drawn: DiagramContent): void {
-    const { spans, view } = drawn;
-    const [first, end] = spans.sentIn(Math.floor(view.from), Math.ceil(view.to));
-    pen.save();
-    pen.beginPath();
-    pen.rect(LEFT_MARGIN, 0, drawn.width - LEFT_MARGIN, drawn.height);
-    pen.clip();
-    if (end - first > MAX_LINES) this.#paintSample(pen, drawn, first, end);
-    else this.#paintLines(pen, drawn, end - first <= MAX_ARROWS);
-    pen.restore();
+  #paintPackets(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
+    const { packetIndex, view } = content;
+    const [first, end] = packetIndex.findSentRange(Math.floor(view.from), Math.ceil(view.to));
+    ctx.save();
+    ctx.beginPath();
+    ctx.rect(LEFT_MARGIN, 0, content.width - LEFT_MARGIN, content.height);
+    ctx.clip();
+    if (end - first > MAX_LINES) this.#paintSample(ctx, content, first, end);
+    else this.#paintLines(ctx, content, end - first <= MAX_ARROWS);
+    ctx.restore();
   }
 
-  #paintLines(pen: CanvasRenderingContext2D, drawn: DiagramContent, hasArrows: boolean): void {
-    const { log } = drawn.branch.playback;
-    const groups: number[][] = FAMILIES.map(() => []);
-    drawn.spans.visit(Math.floor(drawn.view.from), Math.ceil(drawn.view.to), (nth) => {
-      const sent = drawn.spans.sendEvents[nth] as number;
-      groups[groupOf(log.kind, log.partner, log.message, sent)]?.push(sent);
+  #paintLines(ctx: CanvasRenderingContext2D, content: DiagramContent, hasArrows: boolean): void {
+    const { log } = content.branch.playback;
+    const sendEventsByFamily: number[][] = FAMILIES.map(() => []);
+    content.packetIndex.visit(Math.floor(content.view.from), Math.ceil(content.view.to), (position) => {
+      const sendEvent = content.packetIndex.sendEvents[position] as number;
+      sendEventsByFamily[drawnFamilyOf(log, sendEvent)]?.push(sendEvent);
     });
-    groups.forEach((rows, group) => {
-      pen.strokeStyle = this.#palette.of(`family-${FAMILIES[group]}`);
-      pen.fillStyle = pen.strokeStyle;
-      pen.globalAlpha = OPACITY[group] ?? 1;
-      pen.lineWidth = group === 0 ? 1 : 1.4;
-      pen.setLineDash(group === LOST ? [4, 4] : []);
-      pen.beginPath();
-      for (const sent of rows) {
-        const [x1, y1, x2, y2] = lineOf(sent, drawn);
-        pen.moveTo(x1, y1);
-        pen.lineTo(x2, y2);
+    sendEventsByFamily.forEach((sendEvents, family) => {
+      ctx.strokeStyle = this.#palette.of(`family-${FAMILIES[family]}`);
+      ctx.fillStyle = ctx.strokeStyle;
+      ctx.globalAlpha = OPACITY[family] ?? 1;
+      ctx.lineWidth = family === GOSSIP ? 1 : 1.4;
+      ctx.setLineDash(family === LOST ? [4, 4] : []);
+      ctx.beginPath();
+      for (const sendEvent of sendEvents) {
+        const [x1, y1, x2, y2] = lineOf(sendEvent, content);
+        ctx.moveTo(x1, y1);
+        ctx.lineTo(x2, y2);
       }
-      pen.stroke();
-      pen.setLineDash([]);
-      if (hasArrows) for (const sent of rows) paintArrowhead(pen, lineOf(sent, drawn), group === LOST);
+      ctx.stroke();
+      ctx.setLineDash([]);
+      const paintEnd = family === LOST ? paintCross : paintArrowhead;
+      if (hasArrows) for (const sendEvent of sendEvents) paintEnd(ctx, lineOf(sendEvent, content));
     });
-    pen.globalAlpha = 1;
+    ctx.globalAlpha = 1;
   }
 
-  /** Draws every `stride`-th packet. The same packets are chosen wherever the picture has moved. */
-  #paintSample(pen: CanvasRenderingContext2D, drawn: DiagramContent, first: number, end: number): void {
-    const { spans, width, height, view, isMoving } = drawn;
-    const max = isMoving ? this.#sampleLimit : MAX_SAMPLE;
-    const stride = 2 ** Math.ceil(Math.log2(Math.max(1, (end - first) / max)));
-    /** Any colour that differs between themes can serve as the theme's cache key. */
+  /**
+   * Draws every `stride`-th packet. The stride is a power of two and the sample starts at a multiple of it,
+   * so panning keeps the same packets and the picture does not flicker.
+   */
+  #paintSample(ctx: CanvasRenderingContext2D, content: DiagramContent, first: number, end: number): void {
+    const { packetIndex, width, height, view, isMoving } = content;
+    const sampleLimit = isMoving ? this.#sampleLimit : MAX_SAMPLE;
+    const stride = 2 ** Math.ceil(Math.log2(Math.max(1, (end - first) / sampleLimit)));
+    // Any color that differs between the themes identifies the current theme.
     const theme = this.#palette.of('family-members');
-    const layer = this.#layerContent;
+    const cached = this.#layerKey;
     const isCurrent =
-      layer?.spans === spans && layer.view === view && layer.width === width && layer.height === height;
-    if (!isCurrent || layer.theme !== theme || layer.stride > stride) {
+      cached?.packetIndex === packetIndex &&
+      cached.view === view &&
+      cached.width === width &&
+      cached.height === height;
+    if (!isCurrent || cached.theme !== theme || cached.stride > stride) {
       const startMs = performance.now();
-      this.#rasterize(drawn, Math.ceil(first / stride) * stride, end, stride);
+      this.#rasterize(content, Math.ceil(first / stride) * stride, end, stride);
       const tookMs = performance.now() - startMs;
       const drawnCount = (end - first) / stride;
+      // Choose the next sample size so that rasterizing takes about MAX_RASTER_MS.
       this.#sampleLimit = Math.max(
         MIN_SAMPLE,
         Math.min(MAX_SAMPLE, (drawnCount * MAX_RASTER_MS) / Math.max(0.2, tookMs)),
       );
-      this.#layerContent = { spans, view, width, height, stride, theme };
+      this.#layerKey = { packetIndex, view, width, height, stride, theme };
     }
-    pen.drawImage(this.#layer, 0, 0);
+    ctx.drawImage(this.#layer, 0, 0);
   }
 
-  #rasterize(drawn: DiagramContent, first: number, end: number, stride: number): void {
-    const { log } = drawn.branch.playback;
-    const { spans, width, height } = drawn;
+  #rasterize(content: DiagramContent, first: number, end: number, stride: number): void {
+    const { log } = content.branch.playback;
+    const { packetIndex, width, height } = content;
     this.#raster.clear(Math.ceil(width), Math.ceil(height));
-    for (let nth = first; nth < end; nth += stride) {
-      const sent = spans.sendEvents[nth] as number;
-      const [x1, y1, x2, y2] = lineOf(sent, drawn);
-      this.#raster.line(x1, y1, x2, y2, groupOf(log.kind, log.partner, log.message, sent));
+    for (let position = first; position < end; position += stride) {
+      const sendEvent = packetIndex.sendEvents[position] as number;
+      const [x1, y1, x2, y2] = lineOf(sendEvent, content);
+      this.#raster.line(x1, y1, x2, y2, drawnFamilyOf(log, sendEvent));
     }
     const image = this.#raster.finish(
-      FAMILIES.map((name, group) => ({
-        colour: rasterColour(this.#palette.of(`family-${name}`)),
-        transparency: 1 - (OPACITY[group] ?? 1),
+      FAMILIES.map((name, family) => ({
+        color: toPixelColor(this.#palette.of(`family-${name}`)),
+        transparency: 1 - (OPACITY[family] ?? 1),
       })),
     );
     if (image === undefined) return;
@@ -208,43 +255,47 @@ export class Painter {
     this.#layer.getContext('2d')?.putImageData(image, 0, 0);
   }
 
-  #paintMarks(pen: CanvasRenderingContext2D, drawn: DiagramContent): void {
-    const { marks, view, branch } = drawn;
+  #paintMarks(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
+    const { marks, view, branch } = content;
     const { log } = branch.playback;
     const [first, end] = [
-      lowerBound(marks, branch.times.before(view.from)),
-      lowerBound(marks, branch.times.before(view.to + 1)),
+      lowerBound(marks, branch.times.countBefore(view.from)),
+      lowerBound(marks, branch.times.countBefore(view.to + 1)),
     ];
     const stride = Math.max(1, Math.ceil((end - first) / MAX_MARKS));
-    for (let nth = first; nth < end; nth += stride) {
-      const at = marks[nth] as number;
-      const x = xOf(branch.times.momentOf(at + 1), drawn);
-      const row = branch.timeline.rows.rowOf(log.node[at] as number);
+    for (let position = first; position < end; position += stride) {
+      const eventIndex = marks[position] as number;
+      const x = xOf(branch.times.timeOf(eventIndex + 1), content);
+      const row = branch.timeline.rows.rowOf(log.node[eventIndex] as number);
       if (row >= 0 && x >= LEFT_MARGIN)
-        paintMark(pen, x, yOf(row, drawn), log.kind[at] as number, this.#palette);
+        paintMark(ctx, x, yOf(row, content), log.kind[eventIndex] as number, this.#palette);
     }
   }
 
-  #paintStory(pen: CanvasRenderingContext2D, drawn: DiagramContent): void {
-    const { log } = drawn.branch.playback;
-    pen.strokeStyle = this.#palette.of('ink');
-    pen.lineWidth = 2.4;
-    pen.beginPath();
-    for (const at of drawn.picked === undefined ? drawn.storyEvents : [...drawn.storyEvents, drawn.picked]) {
-      const tick = log.tick[at] as number;
-      if (log.kind[at] !== SENT || tick > drawn.view.to || tick < drawn.view.from - 50) continue;
-      const [x1, y1, x2, y2] = lineOf(at, drawn);
-      pen.moveTo(Math.max(LEFT_MARGIN, x1), y1);
-      pen.lineTo(Math.max(LEFT_MARGIN, x2), y2);
+  /** Highlights the packets that explain the selected failure, and the packet that the user clicked. */
+  #paintStory(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
+    const { log } = content.branch.playback;
+    ctx.strokeStyle = this.#palette.of('ink');
+    ctx.lineWidth = 2.4;
+    ctx.beginPath();
+    for (const eventIndex of content.selectedPacket === undefined
+      ? content.storyEvents
+      : [...content.storyEvents, content.selectedPacket]) {
+      const tick = log.tick[eventIndex] as number;
+      const isVisible = tick <= content.view.to && tick >= content.view.from - HIGHLIGHT_LOOKBACK_TICKS;
+      if (log.kind[eventIndex] !== SENT || !isVisible) continue;
+      const [x1, y1, x2, y2] = lineOf(eventIndex, content);
+      ctx.moveTo(Math.max(LEFT_MARGIN, x1), y1);
+      ctx.lineTo(Math.max(LEFT_MARGIN, x2), y2);
     }
-    pen.stroke();
+    ctx.stroke();
   }
 
-  #paintTime(pen: CanvasRenderingContext2D, drawn: DiagramContent): void {
-    const x = xOf(drawn.time, drawn);
-    if (x < LEFT_MARGIN || x > drawn.width) return;
-    pen.fillStyle = this.#palette.of('brass');
-    pen.fillRect(x - 1, TOP_MARGIN - 8, 2, drawn.height - TOP_MARGIN - BOTTOM_MARGIN + 10);
+  #paintTime(ctx: CanvasRenderingContext2D, content: DiagramContent): void {
+    const x = xOf(content.time, content);
+    if (x < LEFT_MARGIN || x > content.width) return;
+    ctx.fillStyle = this.#palette.of('brass');
+    ctx.fillRect(x - 1, TOP_MARGIN - 8, 2, content.height - TOP_MARGIN - BOTTOM_MARGIN + 10);
   }
 }
 
@@ -259,75 +310,73 @@ function yOf(row: number, { branch, height }: Pick<DiagramContent, 'branch' | 'h
   );
 }
 
-/** Computes the line of a packet. @param sent the index of the event that sent it @returns x1, y1, x2, y2 */
+/** Returns a packet's line in canvas coordinates, given the index of its send event. */
 export function lineOf(
-  sent: number,
-  drawn: Pick<DiagramContent, 'branch' | 'view' | 'width' | 'height'>,
-): readonly [number, number, number, number] {
-  const { playback, times, timeline } = drawn.branch;
+  sendEvent: number,
+  content: Pick<DiagramContent, 'branch' | 'view' | 'width' | 'height'>,
+): Line {
+  const { playback, times, timeline } = content.branch;
   const { log } = playback;
-  const end = log.partner[sent] as number;
-  const sentAt = times.momentOf(sent + 1);
-  // A packet without an end was still in transit when the run ended.
-  const endedAt = end === NONE ? sentAt + 1 : times.momentOf(end + 1);
+  const end = log.partner[sendEvent] as number;
+  const startTime = times.timeOf(sendEvent + 1);
+  // A packet with no delivery or drop event was still in flight when the run ended.
+  const endTime = end === NONE ? startTime + 1 : times.timeOf(end + 1);
   return [
-    xOf(sentAt, drawn),
-    yOf(timeline.rows.rowOf(log.node[sent] as number), drawn),
-    xOf(endedAt, drawn),
-    yOf(timeline.rows.rowOf(log.peer[sent] as number), drawn),
+    xOf(startTime, content),
+    yOf(timeline.rows.rowOf(log.node[sendEvent] as number), content),
+    xOf(endTime, content),
+    yOf(timeline.rows.rowOf(log.peer[sendEvent] as number), content),
   ];
 }
 
-function groupOf(kind: Uint8Array, partner: Int32Array, message: Uint8Array, sent: number): number {
-  const end = partner[sent] as number;
-  return end !== NONE && kind[end] === DROPPED ? LOST : familyOf(message[sent] as number);
+/** Returns the index of the family that a packet is drawn as: `lost` if it was dropped, otherwise that of its message. */
+function drawnFamilyOf({ kind, partner, message }: EventLog, sendEvent: number): number {
+  const endEvent = partner[sendEvent] as number;
+  return endEvent !== NONE && kind[endEvent] === DROPPED ? LOST : familyOf(message[sendEvent] as number);
 }
 
-/** A lost packet ends in a cross instead. */
-function paintArrowhead(
-  pen: CanvasRenderingContext2D,
-  [x1, y1, x2, y2]: readonly number[],
-  isLost: boolean,
-): void {
-  const [ax, ay, bx, by] = [x1 ?? 0, y1 ?? 0, x2 ?? 0, y2 ?? 0];
-  if (isLost) {
-    pen.fillRect(bx - 1, by - 5, 2, 10);
-    pen.fillRect(bx - 5, by - 1, 10, 2);
-    return;
-  }
-  const angle = Math.atan2(by - ay, bx - ax);
-  pen.beginPath();
-  pen.moveTo(bx, by);
-  pen.lineTo(bx - 7 * Math.cos(angle - 0.35), by - 7 * Math.sin(angle - 0.35));
-  pen.lineTo(bx - 7 * Math.cos(angle + 0.35), by - 7 * Math.sin(angle + 0.35));
-  pen.fill();
+/** Draws a cross at the end of a lost packet's line. */
+function paintCross(ctx: CanvasRenderingContext2D, [, , x, y]: Line): void {
+  ctx.fillRect(x - 1, y - 5, 2, 10);
+  ctx.fillRect(x - 5, y - 1, 10, 2);
+}
+
+function paintArrowhead(ctx: CanvasRenderingContext2D, [x1, y1, x2, y2]: Line): void {
+  const angle = Math.atan2(y2 - y1, x2 - x1);
+  ctx.beginPath();
+  ctx.moveTo(x2, y2);
+  for (const sideAngle of [angle - ARROWHEAD_HALF_ANGLE, angle + ARROWHEAD_HALF_ANGLE])
+    ctx.lineTo(
+      x2 - ARROWHEAD_LENGTH_PX * Math.cos(sideAngle),
+      y2 - ARROWHEAD_LENGTH_PX * Math.sin(sideAngle),
+    );
+  ctx.fill();
 }
 
 const REQUESTED = getKindCode('requested');
 const REPLIED = getKindCode('replied');
 const CRASHED = getKindCode('host-crashed');
-/** These events are not faults. */
-const BEGINS = ['host-started', 'host-resumed'].map(getKindCode);
+const START_KINDS = ['host-started', 'host-resumed'].map(getKindCode);
 
+/** Draws a downward triangle for a request, an upward triangle for a reply, and a dot for a host event. */
 function paintMark(
-  pen: CanvasRenderingContext2D,
+  ctx: CanvasRenderingContext2D,
   x: number,
   y: number,
   kind: number,
   palette: Palette,
 ): void {
-  pen.fillStyle = palette.of(
-    kind === REQUESTED || kind === REPLIED ? 'ink' : BEGINS.includes(kind) ? 'muted' : 'bad',
-  );
-  pen.beginPath();
+  const dotColor = START_KINDS.includes(kind) ? 'muted' : 'bad';
+  ctx.fillStyle = palette.of(kind === REQUESTED || kind === REPLIED ? 'ink' : dotColor);
+  ctx.beginPath();
   if (kind === REQUESTED) {
-    pen.moveTo(x, y - 1);
-    pen.lineTo(x - 4, y - 8);
-    pen.lineTo(x + 4, y - 8);
+    ctx.moveTo(x, y - 1);
+    ctx.lineTo(x - 4, y - 8);
+    ctx.lineTo(x + 4, y - 8);
   } else if (kind === REPLIED) {
-    pen.moveTo(x, y - 9);
-    pen.lineTo(x - 4, y - 2);
-    pen.lineTo(x + 4, y - 2);
-  } else pen.arc(x, y, kind === CRASHED ? 5 : 3, 0, 2 * Math.PI);
-  pen.fill();
+    ctx.moveTo(x, y - 9);
+    ctx.lineTo(x - 4, y - 2);
+    ctx.lineTo(x + 4, y - 2);
+  } else ctx.arc(x, y, kind === CRASHED ? 5 : 3, 0, 2 * Math.PI);
+  ctx.fill();
 }

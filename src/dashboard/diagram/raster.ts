@@ -1,27 +1,32 @@
-/** The opacity of 0 … 255 lines over one point. @param transparency the transparency of a single line */
+/** Returns a table of the alpha (0 to 255) of a pixel, indexed by the number of overlapping lines. */
 const tabulateOpacity = (transparency: number) =>
   Array.from({ length: 256 }, (_, count) => Math.round(255 * (1 - transparency ** count)));
 
-/** The colour of a group of lines. */
+/** The style of a group of lines. */
 export interface LineStyle {
   /** As 0xBBGGRR. */
-  readonly colour: number;
-  /** The transparency of a line, 0 … 1. */
+  readonly color: number;
+  /** The transparency of a single line, from 0 to 1. */
   readonly transparency: number;
 }
 
 /**
- * Draws very many thin lines: it counts the lines through each point, and shows the count as opacity. This is about a hundred
- * times as fast as strokes of a canvas.
+ * A software rasterizer for thousands of thin lines, used by the message diagram when it is zoomed out. It
+ * counts the lines that cross each pixel and renders the count as opacity, which is about 100 times faster
+ * than stroking them on a canvas.
+ *
+ * Call `clear`, then `line` for each line, then `finish`.
  */
 export class Raster {
   #width = 0;
   #height = 0;
+  /** The number of lines through each pixel, in row-major order, capped at 255. */
   #counts = new Uint8Array();
+  /** The highest group among the lines through each pixel. */
   #groups = new Uint8Array();
   #image: ImageData | undefined;
 
-  /** Clears the picture, and sets its size in pixels. */
+  /** Clears the raster and sets its size in pixels. */
   clear(width: number, height: number): void {
     if (width !== this.#width || height !== this.#height) {
       this.#width = width;
@@ -34,7 +39,10 @@ export class Raster {
     this.#counts.fill(0);
   }
 
-  /** @param group determines the colour. Where lines cross, the highest group is shown */
+  /**
+   * Adds a line.
+   * @param group index into the styles passed to `finish`; where lines cross, the highest group wins
+   */
   line(x1: number, y1: number, x2: number, y2: number, group: number): void {
     const steps = Math.max(1, Math.ceil(Math.max(Math.abs(x2 - x1), Math.abs(y2 - y1))));
     const [dx, dy] = [(x2 - x1) / steps, (y2 - y1) / steps];
@@ -45,40 +53,44 @@ export class Raster {
     let y = y1;
     for (let step = 0; step <= steps; step += 1) {
       if (x >= 0 && x < width && y >= 0 && y < this.#height) {
-        const point = (y | 0) * width + (x | 0);
-        const count = counts[point] as number;
-        if (count === 0 || group > (groups[point] as number)) groups[point] = group;
-        if (count < 255) counts[point] = count + 1;
+        const pixel = (y | 0) * width + (x | 0);
+        const count = counts[pixel] as number;
+        if (count === 0 || group > (groups[pixel] as number)) groups[pixel] = group;
+        if (count < 255) counts[pixel] = count + 1;
       }
       x += dx;
       y += dy;
     }
   }
 
-  /** @param styles of the groups */
+  /**
+   * Renders the lines into an image that is reused between frames. Returns undefined before the first
+   * `clear`.
+   * @param styles the style of each group
+   */
   finish(styles: readonly LineStyle[]): ImageData | undefined {
     const image = this.#image;
     if (image === undefined) return undefined;
-    const points = new Uint32Array(image.data.buffer);
+    const pixels = new Uint32Array(image.data.buffer);
     const counts = this.#counts;
-    const colours = styles.map(({ colour }) => colour);
-    const strengths = styles.map(({ transparency }) => tabulateOpacity(transparency));
-    for (let at = 0; at < counts.length; at += 1) {
-      const count = counts[at] as number;
+    const colors = styles.map(({ color }) => color);
+    const alphaTables = styles.map(({ transparency }) => tabulateOpacity(transparency));
+    for (let pixel = 0; pixel < counts.length; pixel += 1) {
+      const count = counts[pixel] as number;
       if (count === 0) {
-        points[at] = 0;
+        pixels[pixel] = 0;
         continue;
       }
-      const group = this.#groups[at] as number;
-      const strength = (strengths[group] as readonly number[])[count] as number;
-      points[at] = (strength << 24) | (colours[group] as number);
+      const group = this.#groups[pixel] as number;
+      const alpha = (alphaTables[group] as readonly number[])[count] as number;
+      pixels[pixel] = (alpha << 24) | (colors[group] as number);
     }
     return image;
   }
 }
 
-/** Converts `#rrggbb` to 0xBBGGRR. */
-export function rasterColour(hex: string): number {
-  const word = Number.parseInt(hex.replace('#', ''), 16);
-  return ((word & 0xff) << 16) | (word & 0xff00) | ((word >> 16) & 0xff);
+/** Converts `#rrggbb` to 0xBBGGRR, the layout of an `ImageData` pixel read as a little-endian integer. */
+export function toPixelColor(hex: string): number {
+  const rgb = Number.parseInt(hex.replace('#', ''), 16);
+  return ((rgb & 0xff) << 16) | (rgb & 0xff00) | ((rgb >> 16) & 0xff);
 }

@@ -1,100 +1,114 @@
 <script setup lang="ts">
+// The headline above the timeline: one sentence about the selected failure, the effect of a fork, or the
+// faults that the run survived. Its buttons replay the failure, rerun without the faults that caused it, and
+// step through the failures.
+
 import { computed } from 'vue';
 import type { ChangedResult } from '../branches/changed-results.ts';
 import { describeChangedResults, findChangedResults } from '../branches/changed-results.ts';
 import { usePlayer } from '../player/player.ts';
 import { speedToFollow } from '../player/speeds.ts';
+import type { CopyStatus } from '../shell/use-copy.ts';
 import LegibleText from '../style/legible-text.vue';
 import { describeUnmetExpectations } from './unmet-expectations.ts';
 import type { Findings } from './use-findings.ts';
 
 const props = defineProps<{
   findings: Findings;
-  /** The result of the last "copy link"; `no` means the browser denied clipboard access. */
-  copied: '' | 'yes' | 'no';
+  /** The status of the button that copies the link. */
+  copied: CopyStatus;
 }>();
 const emit = defineEmits<{ share: [] }>();
 
 const player = usePlayer();
-const found = computed(() => props.findings.chosen.value);
-const outcome = computed(() => player.shown.value?.playback.outcome);
+const selectedFinding = computed(() => props.findings.selected.value);
+const outcome = computed(() => player.currentBranch.value?.playback.outcome);
+/** The name and effect of the current fork, while it is being compared with another run. */
 const fork = computed(() => {
-  const [shown, beside] = [player.shown.value, player.beside.value];
-  if (shown?.forkedAt === undefined || beside === undefined) return undefined;
+  const [current, compared] = [player.currentBranch.value, player.comparedBranch.value];
+  if (current?.forkedAt === undefined || compared === undefined) return undefined;
   return {
-    name: shown.name,
-    words: describeFork(findChangedResults(beside.playback.operations, shown.playback.operations)),
+    name: current.name,
+    summary: describeFork(findChangedResults(compared.playback.operations, current.playback.operations)),
   };
 });
-/** If the fork makes no difference to clients, the removed faults did not cause the remaining failure. */
-function describeFork(changed: readonly ChangedResult[]): string {
-  const failure = changed.length === 0 ? found.value?.what : undefined;
-  return failure === undefined ? describeChangedResults(changed) : `The failure remains. ${failure}`;
+/** Describes a fork's effect on clients. If it has none, says that the failure remains. */
+function describeFork(changedResults: readonly ChangedResult[]): string {
+  const failure = changedResults.length === 0 ? selectedFinding.value?.what : undefined;
+  return failure === undefined ? describeChangedResults(changedResults) : `The failure remains. ${failure}`;
 }
 
-/** Some testcases show a failure on purpose. */
+/** A note that the selected failure is expected, since some testcases demonstrate a failure on purpose. */
 const remark = computed(() => {
   const { verdict, rows = [] } = outcome.value ?? {};
-  const row = found.value?.row;
-  if (found.value === undefined || player.shown.value?.forkedAt !== undefined) return '';
+  const row = selectedFinding.value?.row;
+  if (selectedFinding.value === undefined || player.currentBranch.value?.forkedAt !== undefined) return '';
   if (row !== undefined && rows[row]?.met === true) return 'The testcase is there to show this.';
   return row === undefined && verdict === 'holds' ? 'The testcase expects or allows this.' : '';
 });
-const missed = computed(() =>
+const unmetExpectations = computed(() =>
   outcome.value === undefined ? undefined : describeUnmetExpectations(outcome.value),
 );
-const place = computed(() => {
-  const all = props.findings.inOrder.value;
-  return { nth: found.value === undefined ? 0 : all.indexOf(found.value) + 1, of: all.length };
+const failurePosition = computed(() => {
+  const findingsInOrder = props.findings.inOrder.value;
+  return {
+    ordinal: selectedFinding.value === undefined ? 0 : findingsInOrder.indexOf(selectedFinding.value) + 1,
+    total: findingsInOrder.length,
+  };
 });
-const LINK = { '': 'Copy link to this moment', yes: 'Link copied', no: 'Copy it from the address line' };
+const SHARE_LABELS = {
+  '': 'Copy link to this moment',
+  yes: 'Link copied',
+  no: 'Copy it from the address line',
+};
 
-/** How much is played before and after a failure. Unit: ticks. */
+/** The lead-in and lead-out when replaying a failure. */
 const TICKS_BEFORE = 6;
 const TICKS_AFTER = 3;
 
-function show() {
-  const finding = found.value;
+function playFailure() {
+  const finding = selectedFinding.value;
   if (finding === undefined) return;
-  if (finding.key !== undefined) player.key.value = finding.key;
+  if (finding.key !== undefined) player.selectedKey.value = finding.key;
   const [from, to] = [Math.max(0, finding.from - TICKS_BEFORE), finding.to + TICKS_AFTER];
   player.speed.value = speedToFollow(to - from);
   player.playThrough(from, to);
 }
 
-const question = computed(() => {
-  const { blame = 'all', nodes = [] } = found.value ?? {};
+const whatIfLabel = computed(() => {
+  const { blame = 'all', nodes = [] } = selectedFinding.value ?? {};
   if (blame === 'links') return 'What if the network had been whole?';
   if (blame === 'all') return 'What if nothing had gone wrong?';
   return nodes.length > 1 ? 'What if they had not?' : 'What if it had not?';
 });
 
-async function undo() {
-  const finding = found.value;
+/** Forks the run without the scenario actions (`acts`) suspected of causing the selected failure. */
+async function forkWithoutCause() {
+  const finding = selectedFinding.value;
   if (finding === undefined) return;
-  await player.fork([{ at: Math.floor(finding.from), without: finding.acts }], question.value);
+  await player.fork([{ at: Math.floor(finding.from), without: finding.acts }], whatIfLabel.value);
 }
 </script>
 
 <template>
   <section class="headline" aria-label="What happened" aria-live="polite" data-headline>
-    <h1 v-if="fork" :class="{ bad: found && !found.acts.length }">
-      <span class="name"><LegibleText :text="fork.name" />:</span> <LegibleText :text="fork.words" />
+    <h1 v-if="fork" :class="{ bad: selectedFinding && !selectedFinding.acts.length }">
+      <span class="name"><LegibleText :text="fork.name" />:</span> <LegibleText :text="fork.summary" />
     </h1>
-    <h1 v-else-if="found" class="bad">
-      <LegibleText class="what" :text="found.what" /><template v-if="found.why">: <LegibleText class="why" :text="found.why" /></template>
+    <h1 v-else-if="selectedFinding" class="bad">
+      <LegibleText class="what" :text="selectedFinding.what" /><template v-if="selectedFinding.why">: <LegibleText class="why" :text="selectedFinding.why" /></template>
     </h1>
-    <h1 v-else-if="findings.all.value && missed" class="bad" data-missed><LegibleText :text="missed" /></h1>
+    <h1 v-else-if="findings.all.value && unmetExpectations" class="bad" data-missed><LegibleText :text="unmetExpectations" /></h1>
     <h1 v-else-if="findings.all.value">{{ findings.all.value.survival }}</h1>
     <h1 v-else class="muted">…</h1>
     <div class="acts">
-      <button v-if="found && !fork" type="button" class="primary" data-show @click="show">Show me</button>
-      <button v-if="found && found.acts.length > 0 && !fork" type="button" data-undo @click="undo">{{ question }}</button>
+      <button v-if="selectedFinding && !fork" type="button" class="primary" data-show @click="playFailure">Show me</button>
+      <button v-if="selectedFinding && selectedFinding.acts.length > 0 && !fork" type="button" data-undo @click="forkWithoutCause">{{ whatIfLabel }}</button>
       <button v-if="fork" type="button" @click="player.showOriginal()">Back to the run as written</button>
-      <button type="button" data-share @click="emit('share')">{{ LINK[copied] }}</button>
-      <span v-if="place.of > 1" class="steps small">
+      <button type="button" data-share @click="emit('share')">{{ SHARE_LABELS[copied] }}</button>
+      <span v-if="failurePosition.total > 1" class="steps small">
         <button type="button" class="quiet" aria-label="The failure before" title="The failure before (p)" @click="findings.step(-1)">‹</button>
-        <span class="numbers">{{ place.nth || '–' }} of {{ place.of }} failures</span>
+        <span class="numbers">{{ failurePosition.ordinal || '–' }} of {{ failurePosition.total }} failures</span>
         <button type="button" class="quiet" aria-label="The next failure" title="The next failure (n)" data-next-failure @click="findings.step(1)">›</button>
       </span>
       <span v-if="player.isBusy.value" class="small muted" data-busy>simulating …</span>

@@ -1,8 +1,9 @@
 import type { RunOutcome } from '../../explore/recorded/playback.ts';
 
 /**
- * Lists the missed points and failed checks of a run in which no operation failed.
- * @returns undefined if the run met all expectations or could not be judged
+ * Builds the headline for a run that failed although no operation did, listing its missed points and unmet
+ * checks.
+ * @returns undefined if the run passed or could not be judged
  */
 export function describeUnmetExpectations(
   outcome: Pick<RunOutcome, 'verdict' | 'points' | 'rows'>,
@@ -11,11 +12,11 @@ export function describeUnmetExpectations(
   const missedPoints = (outcome.points?.rows ?? []).filter(
     ({ gradable, earned, points }) => gradable && earned < points,
   );
-  const unmet = [
+  const descriptions = [
     ...missedPoints.map(({ claim, earned, points }) => `${claim} (${earned} of ${points} points)`),
     ...outcome.rows.flatMap(({ checker, wanted, verdict, met }) =>
       met ? [] : [`${checker} should be ${wanted}, and is ${verdict}`],
     ),
   ];
-  return `No operation failed, but the run did not meet its expectations: ${unmet.join('; ')}`;
+  return `No operation failed, but the run did not meet its expectations: ${descriptions.join('; ')}`;
 }

@@ -2,80 +2,84 @@ import type { ComputedRef, ShallowRef } from 'vue';
 import { computed, shallowRef, watch } from 'vue';
 import type { Story } from '../../explore/explain/story.ts';
 import type { RunFindings } from '../../explore/recorded/finding.ts';
-import { faultStretches } from '../band/fault-stretches.ts';
+import { listFaultIntervals } from '../band/fault-intervals.ts';
 import type { Player } from '../player/player.ts';
 
 type ShownFinding = RunFindings['findings'][number];
 
-/** The failures of the current run, and the one that the page explains. */
+/** The failures (findings) of the current run, and the one selected for explanation. */
 export interface Findings {
+  /** Undefined while loading. */
   readonly all: ShallowRef<RunFindings | undefined>;
-  readonly chosen: ShallowRef<ShownFinding | undefined>;
+  readonly selected: ShallowRef<ShownFinding | undefined>;
+  /** The step-by-step explanation of the selected failure; undefined while loading. */
   readonly story: ShallowRef<Story | undefined>;
-  /** The failures in the order of time. */
+  /** The failures sorted by time. */
   readonly inOrder: ComputedRef<readonly ShownFinding[]>;
-  /** Explains a failure, and shows its moment. */
-  choose(finding: ShownFinding): void;
-  /** Chooses the next failure in time, or the previous one. */
-  step(by: 1 | -1): void;
+  /** Selects a failure and seeks to it. */
+  select(finding: ShownFinding): void;
+  /** Selects the next (1) or previous (-1) failure relative to the playback time. */
+  step(direction: 1 | -1): void;
 }
 
 /**
- * @param linkHasTime whether the link specifies a playback time; if not, the player seeks to the first failure or
- * fault
+ * Loads the failures whenever the player switches runs, and selects the first. It also seeks to that failure,
+ * or to the first fault if nothing failed, unless the link or the user has already set the time.
+ * @param linkHasTime returns whether the opened link specifies a playback time
  */
 export function useFindings(player: Player, linkHasTime: () => boolean): Findings {
   const all = shallowRef<RunFindings>();
-  const chosen = shallowRef<ShownFinding>();
+  const selected = shallowRef<ShownFinding>();
   const story = shallowRef<Story>();
   const inOrder = computed(() => [...(all.value?.findings ?? [])].sort((a, b) => a.moment - b.moment));
 
-  watch(player.shown, async (branch) => {
+  watch(player.currentBranch, async (branch) => {
     all.value = undefined;
-    chosen.value = undefined;
+    selected.value = undefined;
     story.value = undefined;
     if (branch === undefined) return;
-    const findings = await player.runSource.ask('findings', branch.run);
-    if (player.shown.value !== branch) return;
+    const findings = await player.runSource.call('findings', branch.run);
+    if (player.currentBranch.value !== branch) return;
     all.value = findings;
     const [first] = findings.findings;
-    // The user may have chosen a moment while the failures were being found.
+    // The user may have moved the playhead while the failures were loading.
     const hasMovedTime = player.time.value > 0 || player.isPlaying.value;
-    const isMoved = linkHasTime() || hasMovedTime;
+    const keepsTime = linkHasTime() || hasMovedTime;
     if (first === undefined) {
-      const [fault] = faultStretches(branch.playback);
-      if (!isMoved && fault !== undefined) player.goTo(fault.from + 1);
-    } else if (isMoved) select(first);
-    else choose(first);
+      const [fault] = listFaultIntervals(branch.playback);
+      if (!keepsTime && fault !== undefined) player.goTo(fault.from + 1);
+    } else if (keepsTime) loadStory(first);
+    else select(first);
   });
 
-  function select(finding: ShownFinding): void {
-    chosen.value = finding;
-    const [branch, index] = [player.shown.value, all.value?.findings.indexOf(finding) ?? -1];
+  /** Selects a failure and loads its explanation, without seeking. */
+  function loadStory(finding: ShownFinding): void {
+    selected.value = finding;
+    const [branch, index] = [player.currentBranch.value, all.value?.findings.indexOf(finding) ?? -1];
     if (branch === undefined || index < 0) return;
     story.value = undefined;
-    void player.runSource.ask('story', branch.run, index).then((found) => {
-      if (player.shown.value === branch && chosen.value === finding) story.value = found;
+    void player.runSource.call('story', branch.run, index).then((loadedStory) => {
+      if (player.currentBranch.value === branch && selected.value === finding) story.value = loadedStory;
     });
   }
 
-  function choose(finding: ShownFinding): void {
-    select(finding);
+  function select(finding: ShownFinding): void {
+    loadStory(finding);
     player.isPlaying.value = false;
-    if (finding.key !== undefined) player.key.value = finding.key;
+    if (finding.key !== undefined) player.selectedKey.value = finding.key;
     player.goToEvent(finding.moment);
   }
 
-  function step(by: 1 | -1): void {
-    const currentEvent = player.at.value;
+  function step(direction: 1 | -1): void {
+    const currentEvent = player.eventCount.value;
     const next =
-      by === 1
+      direction === 1
         ? inOrder.value.find(({ moment }) => moment > currentEvent)
         : inOrder.value.findLast(({ moment }) => moment < currentEvent);
-    // Wrap around after the last failure.
-    const target = next ?? (by === 1 ? inOrder.value[0] : inOrder.value.at(-1));
-    if (target !== undefined) choose(target);
+    // Wrap around at either end.
+    const target = next ?? (direction === 1 ? inOrder.value[0] : inOrder.value.at(-1));
+    if (target !== undefined) select(target);
   }
 
-  return { all, chosen, story, inOrder, choose, step };
+  return { all, selected, story, inOrder, select, step };
 }

@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// Draws a dependency cycle between transactions, which proves an isolation anomaly, as a circular graph next
+// to the reason for each edge.
+
 import { computed } from 'vue';
 import type { DependencyStep } from '../../check/transactions/anomaly.ts';
 import LegibleText from '../style/legible-text.vue';
@@ -8,34 +11,48 @@ const props = defineProps<{ steps: readonly DependencyStep[] }>();
 const SIDE_PX = 220;
 const RING_RADIUS_PX = 74;
 const NODE_RADIUS_PX = 21;
-/** How far the middle of an arrow is moved outwards. */
+/** How far an arrow's control point is offset from the straight line. */
 const BEND_PX = 26;
 
 const nodes = computed(() => {
-  const places = [...new Set(props.steps.flatMap(({ from, to }) => [from, to]))];
-  return places.map((place, nth) => {
-    const angle = (nth / places.length) * 2 * Math.PI - Math.PI / 2;
+  const transactions = [...new Set(props.steps.flatMap(({ from, to }) => [from, to]))];
+  return transactions.map((transaction, index) => {
+    const angle = (index / transactions.length) * 2 * Math.PI - Math.PI / 2;
     return {
-      place,
+      transaction,
       x: SIDE_PX / 2 + RING_RADIUS_PX * Math.cos(angle),
       y: SIDE_PX / 2 + RING_RADIUS_PX * Math.sin(angle),
     };
   });
 });
 
-/** Curves between the edges of nodes. They bend outwards, so that two arrows between the same nodes do not overlap. */
+/**
+ * One curved arrow per dependency. The curve keeps two opposite arrows between the same nodes from
+ * overlapping.
+ */
 const arrows = computed(() =>
   props.steps.flatMap(({ from, to, why }) => {
-    const [a, b] = [from, to].map((place) => nodes.value.find((node) => node.place === place));
-    if (a === undefined || b === undefined) return [];
-    const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
-    const [dx, dy] = [(b.x - a.x) / length, (b.y - a.y) / length];
-    const [mx, my] = [(a.x + b.x) / 2 + dy * BEND_PX, (a.y + b.y) / 2 - dx * BEND_PX];
-    const edge = (x: number, y: number) => {
-      const distance = Math.hypot(mx - x, my - y) || 1;
-      return `${x + ((mx - x) / distance) * (NODE_RADIUS_PX + 4)} ${y + ((my - y) / distance) * (NODE_RADIUS_PX + 4)}`;
+    const [source, target] = [from, to].map((transaction) =>
+      nodes.value.find((node) => node.transaction === transaction),
+    );
+    if (source === undefined || target === undefined) return [];
+    const length = Math.hypot(target.x - source.x, target.y - source.y) || 1;
+    const [dx, dy] = [(target.x - source.x) / length, (target.y - source.y) / length];
+    const [controlX, controlY] = [
+      (source.x + target.x) / 2 + dy * BEND_PX,
+      (source.y + target.y) / 2 - dx * BEND_PX,
+    ];
+    // Start and end just outside the node's circle, in the direction of the control point.
+    const formatEndpoint = (x: number, y: number) => {
+      const distance = Math.hypot(controlX - x, controlY - y) || 1;
+      return `${x + ((controlX - x) / distance) * (NODE_RADIUS_PX + 4)} ${y + ((controlY - y) / distance) * (NODE_RADIUS_PX + 4)}`;
     };
-    return [{ why, path: `M${edge(a.x, a.y)}Q${mx} ${my} ${edge(b.x, b.y)}` }];
+    return [
+      {
+        why,
+        path: `M${formatEndpoint(source.x, source.y)}Q${controlX} ${controlY} ${formatEndpoint(target.x, target.y)}`,
+      },
+    ];
   }),
 );
 </script>
@@ -47,7 +64,7 @@ const arrows = computed(() =>
       <svg :viewBox="`0 0 ${SIDE_PX} ${SIDE_PX}`" aria-hidden="true">
         <defs><marker id="head" viewBox="0 0 8 8" refX="6" refY="4" markerWidth="7" markerHeight="7" orient="auto"><path d="M0 0L8 4L0 8z" /></marker></defs>
         <path v-for="arrow in arrows" :key="arrow.why" class="arrow" :d="arrow.path" marker-end="url(#head)" />
-        <g v-for="node in nodes" :key="node.place" :transform="`translate(${node.x} ${node.y})`"><circle :r="NODE_RADIUS_PX" /><text dy="0.36em">T{{ node.place + 1 }}</text></g>
+        <g v-for="node in nodes" :key="node.transaction" :transform="`translate(${node.x} ${node.y})`"><circle :r="NODE_RADIUS_PX" /><text dy="0.36em">T{{ node.transaction + 1 }}</text></g>
       </svg>
       <ol class="small"><li v-for="step in steps" :key="step.why"><LegibleText :text="step.why" /></li></ol>
     </div>

@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// Displays a checked operation history: the verdict, a bar for each operation with one row per process, and
+// the operations that prove a violation. The x axis counts call and return events; it is not to scale.
+
 import { computed, onMounted, ref, watch } from 'vue';
 import type { HistoryBar, HistoryReport } from '../../report/terminal/history-report.ts';
 import { makeLegible } from '../style/legible.ts';
@@ -7,64 +10,69 @@ import CycleGraph from './cycle-graph.vue';
 
 const props = defineProps<{
   history: HistoryReport;
-  /** Whether the page also has a run, to go back to. */
+  /** Whether to offer a button that returns to the run. */
   canClose?: boolean;
 }>();
 const emit = defineEmits<{ close: [] }>();
 
-const box = ref<HTMLElement>();
+const scrollContainer = ref<HTMLElement>();
 const ROW_HEIGHT_PX = 34;
 const CHARACTER_WIDTH_PX = 6.4;
 const EVENT_WIDTH_PX = { min: 30, max: 130 };
 
 const processes = computed(() => [...new Set(props.history.bars.map(({ process }) => process))]);
-const events = computed(
+const columnCount = computed(
   () => props.history.bars.reduce((last, { from, to = 0 }) => Math.max(last, from, to), 0) + 2,
 );
-/** The width of an event, so that most operations have room for their text. */
-const step = computed(() => {
+/** The width per event in pixels, chosen so that most labels fit in their bars. */
+const columnWidth = computed(() => {
   const lengths = props.history.bars.map(({ text }) => text.length).sort((a, b) => a - b);
   // Use the 80th percentile of the label lengths.
-  const usualLength = lengths[Math.floor(lengths.length * 0.8)] ?? 0;
-  return Math.min(EVENT_WIDTH_PX.max, Math.max(EVENT_WIDTH_PX.min, usualLength * CHARACTER_WIDTH_PX + 18));
+  const typicalLength = lengths[Math.floor(lengths.length * 0.8)] ?? 0;
+  return Math.min(EVENT_WIDTH_PX.max, Math.max(EVENT_WIDTH_PX.min, typicalLength * CHARACTER_WIDTH_PX + 18));
 });
-const proof = computed(() =>
+/** The operations that contradict each other, in the checker's order. */
+const proofBars = computed(() =>
   props.history.bars.filter((bar) => bar.proof !== undefined).sort((a, b) => (a.proof ?? 0) - (b.proof ?? 0)),
 );
-const isTransaction = computed(() => props.history.cycle.length > 0);
-const nameOf = ({ proof: nth }: HistoryBar): string => (isTransaction.value ? `T${(nth ?? 0) + 1} ` : '');
+const hasCycle = computed(() => props.history.cycle.length > 0);
+const formatTransactionPrefix = ({ proof: proofIndex }: HistoryBar): string =>
+  hasCycle.value ? `T${(proofIndex ?? 0) + 1} ` : '';
 
-function placeOf(bar: HistoryBar) {
-  const width = ((bar.to ?? events.value - 1) - bar.from) * step.value - 4;
+function getBarStyle(bar: HistoryBar) {
+  const width = ((bar.to ?? columnCount.value - 1) - bar.from) * columnWidth.value - 4;
   return {
-    left: `${bar.from * step.value}px`,
+    left: `${bar.from * columnWidth.value}px`,
     top: `${processes.value.indexOf(bar.process) * ROW_HEIGHT_PX}px`,
-    width: `${Math.max(step.value - 4, width)}px`,
+    width: `${Math.max(columnWidth.value - 4, width)}px`,
   };
 }
 
-const words = (bar: HistoryBar): string => {
+const formatBarLabel = (bar: HistoryBar): string => {
   const maxCharacters = Math.floor(
-    (((bar.to ?? events.value - 1) - bar.from) * step.value - 12) / CHARACTER_WIDTH_PX,
+    (((bar.to ?? columnCount.value - 1) - bar.from) * columnWidth.value - 12) / CHARACTER_WIDTH_PX,
   );
-  const text = bar.proof === undefined ? bar.text : nameOf(bar) + bar.text;
-  return text.length <= maxCharacters
-    ? text
-    : maxCharacters < 3
-      ? ''
-      : `${text.slice(0, maxCharacters - 1)}…`;
+  const text = bar.proof === undefined ? bar.text : formatTransactionPrefix(bar) + bar.text;
+  if (text.length <= maxCharacters) return text;
+  return maxCharacters < 3 ? '' : `${text.slice(0, maxCharacters - 1)}…`;
 };
 
-/** Scrolls to an operation; by default to the last one of the proof, which contradicts the others. */
-function jump(bar: HistoryBar | undefined = proof.value.at(-1)) {
-  if (bar === undefined || box.value === undefined) return;
-  box.value.scrollTo({ left: bar.from * step.value - box.value.clientWidth / 3, behavior: 'smooth' });
+/**
+ * Scrolls to an operation and focuses it. Defaults to the last operation of the proof, which contradicts the
+ * others.
+ */
+function scrollToBar(bar: HistoryBar | undefined = proofBars.value.at(-1)) {
+  if (bar === undefined || scrollContainer.value === undefined) return;
+  scrollContainer.value.scrollTo({
+    left: bar.from * columnWidth.value - scrollContainer.value.clientWidth / 3,
+    behavior: 'smooth',
+  });
   document.getElementById(`bar-${bar.from}`)?.focus({ preventScroll: true });
 }
-onMounted(() => jump());
+onMounted(() => scrollToBar());
 watch(
   () => props.history,
-  () => requestAnimationFrame(() => jump()),
+  () => requestAnimationFrame(() => scrollToBar()),
 );
 </script>
 
@@ -72,24 +80,24 @@ watch(
   <section class="history" aria-label="History" data-history>
     <h1><span class="verdict" :class="history.verdict">{{ history.verdict }}:</span> <LegibleText :text="history.why" /></h1>
     <div class="acts">
-      <button v-if="proof.length > 0" type="button" class="primary" data-jump @click="jump()">Jump to the error</button>
+      <button v-if="proofBars.length > 0" type="button" class="primary" data-jump @click="scrollToBar()">Jump to the error</button>
       <button v-if="canClose" type="button" @click="emit('close')">Back to the run</button>
       <span class="small muted"><LegibleText :text="history.name" />: {{ history.operations.toLocaleString('en') }} operations on {{ history.keys.toLocaleString('en') }} {{ history.keys === 1 ? 'key' : 'keys' }}, model {{ history.model }}<template v-if="history.bars.length < history.operations">; {{ history.bars.length }} of them are drawn</template></span>
     </div>
     <div class="bars panel">
       <ol class="names small" aria-hidden="true"><li v-for="process in processes" :key="process"><LegibleText :text="process" /></li></ol>
-      <div ref="box" class="box" tabindex="0" role="region" aria-label="Operations in the order of events">
-        <div class="drawn" :style="{ width: `${events * step}px`, height: `${processes.length * ROW_HEIGHT_PX}px` }">
-          <button v-for="bar in history.bars" :id="`bar-${bar.from}`" :key="bar.from" type="button" class="bar small" :class="[bar.outcome, { proof: bar.proof !== undefined }]" :style="placeOf(bar)" :title="makeLegible(`${bar.text}: ${bar.outcome}, ${bar.place}`)" :aria-label="`${bar.text}: ${bar.outcome}, ${bar.place}`" tabindex="-1"><LegibleText :text="words(bar)" /></button>
+      <div ref="scrollContainer" class="box" tabindex="0" role="region" aria-label="Operations in the order of events">
+        <div class="drawn" :style="{ width: `${columnCount * columnWidth}px`, height: `${processes.length * ROW_HEIGHT_PX}px` }">
+          <button v-for="bar in history.bars" :id="`bar-${bar.from}`" :key="bar.from" type="button" class="bar small" :class="[bar.outcome, { proof: bar.proof !== undefined }]" :style="getBarStyle(bar)" :title="makeLegible(`${bar.text}: ${bar.outcome}, ${bar.place}`)" :aria-label="`${bar.text}: ${bar.outcome}, ${bar.place}`" tabindex="-1"><LegibleText :text="formatBarLabel(bar)" /></button>
         </div>
       </div>
     </div>
-    <div v-if="proof.length > 0" class="proof">
+    <div v-if="proofBars.length > 0" class="proof">
       <section class="panel" aria-label="Operations that contradict each other">
         <h2>Operations that contradict each other</h2>
-        <ol><li v-for="bar in proof" :key="bar.from"><button type="button" class="quiet" data-proof @click="jump(bar)"><span class="small muted numbers">{{ bar.place }}</span><span><b v-if="isTransaction">{{ nameOf(bar) }}</b><LegibleText class="mono" :text="bar.text" /> <span class="small muted">process <LegibleText :text="bar.process" />, {{ bar.outcome }}</span></span></button></li></ol>
+        <ol><li v-for="bar in proofBars" :key="bar.from"><button type="button" class="quiet" data-proof @click="scrollToBar(bar)"><span class="small muted numbers">{{ bar.place }}</span><span><b v-if="hasCycle">{{ formatTransactionPrefix(bar) }}</b><LegibleText class="mono" :text="bar.text" /> <span class="small muted">process <LegibleText :text="bar.process" />, {{ bar.outcome }}</span></span></button></li></ol>
       </section>
-      <CycleGraph v-if="isTransaction" class="panel" :steps="history.cycle" />
+      <CycleGraph v-if="hasCycle" class="panel" :steps="history.cycle" />
     </div>
     <p v-for="note in history.notes" :key="note" class="small muted">note: {{ note }}</p>
   </section>

@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// The lessons panel: lists the guided tours, and steps through the selected one by running its testcase and
+// moving the player to each step.
+
 import { computed, ref, watch } from 'vue';
 import type { Tab } from '../panels/tabs.ts';
 import { usePlayer } from '../player/player.ts';
@@ -12,30 +15,30 @@ const lesson = ref<Lesson>();
 const stepIndex = ref(0);
 const step = computed(() => lesson.value?.steps[stepIndex.value]);
 
-/** Whether the run of the lesson is in progress. */
-let isBeginning = false;
+/** True from the start of a lesson until its run is displayed, when the first step can be shown. */
+let isLoadingRun = false;
 
-function begin(chosen: Lesson) {
-  lesson.value = chosen;
+function startLesson(selectedLesson: Lesson) {
+  lesson.value = selectedLesson;
   stepIndex.value = 0;
-  isBeginning = true;
-  emit('run', chosen.testcase, chosen.seed);
+  isLoadingRun = true;
+  emit('run', selectedLesson.testcase, selectedLesson.seed);
 }
 
-watch(player.shown, () => {
-  if (isBeginning && step.value !== undefined) showStep(step.value);
-  isBeginning = false;
+watch(player.currentBranch, () => {
+  if (isLoadingRun && step.value !== undefined) showStep(step.value);
+  isLoadingRun = false;
 });
 
-function go(to: number) {
-  stepIndex.value = to;
-  const next = lesson.value?.steps[to];
-  if (next !== undefined) showStep(next);
+function goToStep(index: number) {
+  stepIndex.value = index;
+  const nextStep = lesson.value?.steps[index];
+  if (nextStep !== undefined) showStep(nextStep);
 }
 
 function showStep({ tick, tab, node, key }: Step) {
   player.isPlaying.value = false;
-  if (key !== undefined) player.key.value = key;
+  if (key !== undefined) player.selectedKey.value = key;
   player.selectedNode.value = node;
   player.goTo(tick);
   if (tab !== undefined) emit('tab', tab);
@@ -50,15 +53,15 @@ function showStep({ tick, tab, node, key }: Step) {
       <button type="button" class="small quiet" aria-label="Close the lessons" @click="emit('close')">✕</button>
     </div>
     <ol v-if="!lesson" class="all">
-      <li v-for="one in LESSONS" :key="one.title"><button type="button" @click="begin(one)"><b>{{ one.title }}</b><span class="small muted">{{ one.summary }}</span></button></li>
+      <li v-for="entry in LESSONS" :key="entry.title"><button type="button" @click="startLesson(entry)"><b>{{ entry.title }}</b><span class="small muted">{{ entry.summary }}</span></button></li>
     </ol>
     <template v-else>
       <p class="gist muted">{{ lesson.summary }}</p>
       <p class="say" aria-live="polite"><b class="numbers">{{ stepIndex + 1 }}/{{ lesson.steps.length }}</b> {{ step?.text }}</p>
       <div class="head">
-        <button type="button" :disabled="stepIndex === 0" @click="go(stepIndex - 1)">Back</button>
+        <button type="button" :disabled="stepIndex === 0" @click="goToStep(stepIndex - 1)">Back</button>
         <button type="button" @click="step && showStep(step)">Show tick {{ step?.tick }}</button>
-        <button type="button" class="primary" :disabled="stepIndex >= lesson.steps.length - 1" data-next @click="go(stepIndex + 1)">Next</button>
+        <button type="button" class="primary" :disabled="stepIndex >= lesson.steps.length - 1" data-next @click="goToStep(stepIndex + 1)">Next</button>
       </div>
     </template>
   </section>

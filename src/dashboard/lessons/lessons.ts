@@ -3,19 +3,18 @@ import type { Tab } from '../panels/tabs.ts';
 /** A guided tour of one testcase. */
 export interface Lesson {
   readonly title: string;
-  /** What it teaches, in a sentence. */
+  /** What the lesson teaches, in one sentence. */
   readonly summary: string;
   /** The name of a bundled testcase. */
   readonly testcase: string;
-  /** Without one, the seed of the testcase. */
+  /** Overrides the testcase's seed. */
   readonly seed?: number;
   readonly steps: readonly Step[];
 }
 
-/** A moment of the run, and what to look for there. */
+/** One step of a lesson: the tick to seek to, and the explanation to show. */
 export interface Step {
   readonly tick: number;
-  /** What to look for. */
   readonly text: string;
   /** The panel to open. */
   readonly tab?: Tab;
@@ -25,7 +24,10 @@ export interface Step {
   readonly key?: string;
 }
 
-/** What to look for in ten scenarios, from how a group begins to what linearizable means. */
+/**
+ * The lessons offered by `lesson-guide.vue`, from gossip to linearizability. The ticks and texts describe
+ * each testcase's deterministic run, so they must be updated if that run changes.
+ */
 export const LESSONS: readonly Lesson[] = [
   {
     title: 'Joining by gossip',

@@ -1,7 +1,7 @@
-/** Maximum size of the text in a link, well above any handwritten testcase. */
+/** Default limit on the decompressed size, well above any handwritten testcase. */
 const MAX_BYTES = 1_000_000;
 
-/** Compresses a text for a URL: deflate, then base64url. */
+/** Compresses text for use in a URL: raw deflate, then base64url without padding. */
 export async function compressText(text: string): Promise<string> {
   const bytes = await readBytes(
     new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw')),
@@ -13,36 +13,38 @@ export async function compressText(text: string): Promise<string> {
 
 /**
  * Reverses `compressText`.
- * @param max size limit in bytes, since a short link could decompress to gigabytes
- * @throws Error if the text is damaged or larger
+ * @param maxBytes limit on the output, since a short link could decompress to gigabytes
+ * @throws Error if the input is corrupt or the output exceeds the limit
  */
-export async function decompressText(compressed: string, max = MAX_BYTES): Promise<string> {
+export async function decompressText(compressed: string, maxBytes = MAX_BYTES): Promise<string> {
   const binary = atob(compressed.replaceAll('-', '+').replaceAll('_', '/'));
   const compressedBytes = new Uint8Array(binary.length);
-  for (let at = 0; at < compressedBytes.length; at += 1) compressedBytes[at] = binary.charCodeAt(at);
+  for (let index = 0; index < compressedBytes.length; index += 1)
+    compressedBytes[index] = binary.charCodeAt(index);
   const bytes = await readBytes(
     new Blob([compressedBytes]).stream().pipeThrough(new DecompressionStream('deflate-raw')),
-    max,
+    maxBytes,
   );
   return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
 }
 
-async function readBytes(stream: ReadableStream<Uint8Array>, max: number): Promise<Uint8Array> {
+/** Reads a stream to its end. Cancels it and throws once it exceeds `maxBytes`. */
+async function readBytes(stream: ReadableStream<Uint8Array>, maxBytes: number): Promise<Uint8Array> {
   const reader = stream.getReader();
-  const pieces: Uint8Array[] = [];
+  const chunks: Uint8Array[] = [];
   let length = 0;
-  for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
-    pieces.push(piece.value);
-    length += piece.value.length;
-    if (length <= max) continue;
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+    chunks.push(chunk.value);
+    length += chunk.value.length;
+    if (length <= maxBytes) continue;
     await reader.cancel();
-    throw new Error(`decompresses to more than ${max} bytes`);
+    throw new Error(`decompresses to more than ${maxBytes} bytes`);
   }
-  const whole = new Uint8Array(length);
+  const bytes = new Uint8Array(length);
   let offset = 0;
-  for (const piece of pieces) {
-    whole.set(piece, offset);
-    offset += piece.length;
+  for (const chunk of chunks) {
+    bytes.set(chunk, offset);
+    offset += chunk.length;
   }
-  return whole;
+  return bytes;
 }

@@ -3,16 +3,22 @@ import { isChange } from '../../explore/recorded/change.ts';
 import { tryParseJson } from '../../lib/json.ts';
 import { compressText, decompressText } from './compress.ts';
 
-/** The run encoded in a link: all its inputs, and its expected digest. */
+/**
+ * A run encoded in a shareable link. Runs are deterministic, so the URL fragment only needs to carry the
+ * inputs: `#v=1&file=…&seed=…&text=…&changes=…&digest=…`, where `text` and `changes` are compressed.
+ */
 export interface LinkedRun {
   /** The name of the testcase file. Its extension determines how the text is parsed. */
   readonly file: string;
   readonly text: string;
-  /** undefined: the seed of the testcase. */
+  /** Overrides the testcase's seed, if set. */
   readonly seed: number | undefined;
-  /** The changes of a fork as JSON; '' for none. */
+  /** The faults added or removed by a fork, as JSON; '' for the original run. */
   readonly changes: string;
-  /** The digest of the run when the link was made. */
+  /**
+   * The hash of the run's events when the link was created, used to verify that the link reproduces the same
+   * run.
+   */
   readonly digest: string | undefined;
 }
 
@@ -20,7 +26,7 @@ export interface LinkedRun {
 const VERSION = '1';
 const MAX_NAME_LENGTH = 200;
 
-/** Formats the fragment of a URL, with its `#`. */
+/** Encodes a run as a URL fragment, including the leading `#`. */
 export async function formatFragment({ file, text, seed, changes, digest }: LinkedRun): Promise<string> {
   const fields = new URLSearchParams({ v: VERSION, file });
   if (seed !== undefined) fields.set('seed', `${seed}`);
@@ -30,12 +36,16 @@ export async function formatFragment({ file, text, seed, changes, digest }: Link
   return `#${fields}`;
 }
 
-/** A damaged link. The message says what is wrong with it. */
+/** Thrown for a malformed link. The message is shown to the user. */
 export class InvalidLink extends Error {
   override readonly name = 'InvalidLink';
 }
 
-/** Parses the run in a fragment. @returns undefined if it has none @throws InvalidLink */
+/**
+ * Decodes the run in a URL fragment.
+ * @returns undefined if the fragment does not describe a run
+ * @throws InvalidLink
+ */
 export async function parseFragment(fragment: string): Promise<LinkedRun | undefined> {
   const fields = new URLSearchParams(fragment.replace(/^#/, ''));
   if (!fields.has('v') && !fields.has('text')) return undefined;
@@ -54,10 +64,10 @@ export async function parseFragment(fragment: string): Promise<LinkedRun | undef
   };
 }
 
-function parseSeed(word: string | null): number | undefined {
-  if (word === null) return undefined;
-  const seed = Number(word);
-  if (/^\d{1,16}$/.test(word) && Number.isSafeInteger(seed)) return seed;
+function parseSeed(text: string | null): number | undefined {
+  if (text === null) return undefined;
+  const seed = Number(text);
+  if (/^\d{1,16}$/.test(text) && Number.isSafeInteger(seed)) return seed;
   throw new InvalidLink('the seed of this link is no whole number from 0 to 9007199254740991');
 }
 
@@ -70,7 +80,11 @@ async function decompress(compressed: string): Promise<string> {
 
 const MAX_CHANGES = 1000;
 
-/** Parses the changes in a link. Whether they are possible is checked when the scenario is built. @throws InvalidLink */
+/**
+ * Parses the `changes` field of a link. Only the shape is checked here; the scenario builder validates the
+ * content.
+ * @throws InvalidLink
+ */
 export function parseChanges(text: string): readonly Change[] {
   if (text === '') return [];
   const changes = tryParseJson(text);

@@ -5,25 +5,25 @@ import type { Tab } from '../panels/tabs.ts';
 import { TABS } from '../panels/tabs.ts';
 import type { Player } from '../player/player.ts';
 import { formatFragment, parseChanges, parseFragment } from './fragment.ts';
-import { formatPlace, parsePlace } from './place.ts';
+import { formatViewState, parseViewState } from './view-state.ts';
 
 /** Debounce delay for writing the playback time to the URL. */
 const WRITE_DELAY_MS = 300;
 
 /** Two-way sync between the URL fragment and the player: run, time, visible range, selected node, key and tab. */
 export class UrlSync {
-  /** Why the latest link could not be followed; '' if it could. */
+  /** The error message for the most recent link, or '' if it opened. */
   readonly linkProblem = ref('');
-  /** Whether the latest link specifies a playback time. */
+  /** Whether the most recent link specifies a playback time. */
   linkHasTime = false;
   readonly #player: Player;
   readonly #tab: Ref<Tab>;
   readonly #fragmentByBranch = new WeakMap<Branch, Promise<string>>();
   /** Incremented on each navigation, so that the async result of an earlier one can be discarded. */
   #navigationId = 0;
-  /** Whether a link is being followed. Its intermediate states do not belong in the browser history. */
+  /** True while a link is being opened, to keep intermediate states out of the browser history. */
   #isFollowing = false;
-  /** The latest fragment that was written or followed. */
+  /** The fragment most recently written or opened. */
   #currentFragment = location.hash;
 
   constructor(player: Player, tab: Ref<Tab>) {
@@ -36,18 +36,19 @@ export class UrlSync {
    * @param historyMethod `pushState` adds a browser history entry
    */
   async write(historyMethod: 'pushState' | 'replaceState' = 'replaceState'): Promise<void> {
-    const [navigationId, branch] = [this.#navigationId, this.#player.shown.value];
+    const [navigationId, branch] = [this.#navigationId, this.#player.currentBranch.value];
     if (branch === undefined || this.#isFollowing) return;
-    const run = await this.#formatRun(branch);
-    if (navigationId !== this.#navigationId || branch !== this.#player.shown.value) return;
-    const [time, node, key] = [
-      this.#player.time.value,
-      this.#player.selectedNode.value,
-      this.#player.key.value,
-    ];
-    const view = this.#player.isZoomed ? this.#player.view.value : undefined;
-    const place = formatPlace({ time, node, key, tab: this.#tab.value, view });
-    const link = run === '' ? `#${place.slice(1)}` : run + place;
+    const runFragment = await this.#formatRun(branch);
+    if (navigationId !== this.#navigationId || branch !== this.#player.currentBranch.value) return;
+    const { time, selectedNode, selectedKey, view, isZoomed } = this.#player;
+    const viewState = formatViewState({
+      time: time.value,
+      node: selectedNode.value,
+      key: selectedKey.value,
+      tab: this.#tab.value,
+      view: isZoomed ? view.value : undefined,
+    });
+    const link = runFragment === '' ? `#${viewState.slice(1)}` : runFragment + viewState;
     // If the hash differs, the user has navigated and the `hashchange` event is still pending.
     if (link === this.#currentFragment || location.hash !== this.#currentFragment) return;
     history[historyMethod](null, '', link);
@@ -73,20 +74,20 @@ export class UrlSync {
 
   async #open(fragment: string, navigationId: number, openDefault: () => Promise<void>): Promise<void> {
     try {
-      const linked = await parseFragment(fragment);
-      if (linked === undefined) {
-        const linkHasTime = parsePlace(fragment).time !== undefined;
+      const linkedRun = await parseFragment(fragment);
+      if (linkedRun === undefined) {
+        const linkHasTime = parseViewState(fragment).time !== undefined;
         this.linkHasTime = linkHasTime;
         await openDefault();
-        if (linkHasTime && navigationId === this.#navigationId) this.#showPlace(fragment);
+        if (linkHasTime && navigationId === this.#navigationId) this.#applyViewState(fragment);
         return;
       }
-      const { file, text, seed, changes, digest } = linked;
-      this.linkHasTime = parsePlace(fragment).time !== undefined;
+      const { file, text, seed, changes, digest } = linkedRun;
+      this.linkHasTime = parseViewState(fragment).time !== undefined;
       const { errorMessage } = this.#player;
       const request = { file, text, seed, changes: parseChanges(changes) };
       if ((await this.#showOpenBranch(fragment)) || (await this.#player.open(request, digest))) {
-        if (navigationId === this.#navigationId) this.#showPlace(fragment);
+        if (navigationId === this.#navigationId) this.#applyViewState(fragment);
         return;
       }
       if (navigationId === this.#navigationId) this.linkProblem.value = errorMessage.value;
@@ -94,7 +95,8 @@ export class UrlSync {
       if (navigationId === this.#navigationId)
         this.linkProblem.value = error instanceof Error ? error.message : String(error);
     }
-    if (navigationId === this.#navigationId && this.#player.shown.value === undefined) await openDefault();
+    if (navigationId === this.#navigationId && this.#player.currentBranch.value === undefined)
+      await openDefault();
   }
 
   /**
@@ -102,28 +104,28 @@ export class UrlSync {
    * @returns whether it was open
    */
   async #showOpenBranch(fragment: string): Promise<boolean> {
-    const { branches, shown } = this.#player;
+    const { branches, currentBranch } = this.#player;
     for (const branch of branches.value) {
       if (!fragment.startsWith(await this.#formatRun(branch))) continue;
       if (branch === branches.value[0]) this.#player.showOriginal();
-      else if (branch !== shown.value) this.#player.show(branch);
+      else if (branch !== currentBranch.value) this.#player.switchTo(branch);
       return true;
     }
     return false;
   }
 
-  #showPlace(fragment: string): void {
+  #applyViewState(fragment: string): void {
     const player = this.#player;
-    const { time, node, key, tab, view } = parsePlace(fragment);
+    const { time, node, key, tab, view } = parseViewState(fragment);
     this.#tab.value = TABS.find((name) => name === tab) ?? 'story';
     player.selectedNode.value = node;
-    if (key !== undefined) player.key.value = key;
+    if (key !== undefined) player.selectedKey.value = key;
     if (time === undefined) return;
-    player.isPlaying.value = false;
-    player.goTo(time);
+    player.pauseAt(time);
     player.setView(view ?? player.fullRange);
   }
 
+  /** Returns the part of the fragment that encodes a branch's run. Cached, since it involves compression. */
   #formatRun(branch: Branch): Promise<string> {
     const cached = this.#fragmentByBranch.get(branch);
     if (cached !== undefined) return cached;
@@ -145,18 +147,19 @@ export class UrlSync {
 export function useUrlSync(player: Player, tab: Ref<Tab>, openDefault: () => Promise<void>): UrlSync {
   const urlSync = new UrlSync(player, tab);
   let writeTimer = 0;
-  watch([player.shown, tab, player.selectedNode], ([branch], [previousBranch]) => {
+  watch([player.currentBranch, tab, player.selectedNode], ([branch], [previousBranch]) => {
     if (previousBranch !== undefined && branch !== undefined) void urlSync.write('pushState');
   });
-  watch([player.time, player.view, player.key, player.isPlaying], () => {
+  watch([player.time, player.view, player.selectedKey, player.isPlaying], () => {
     clearTimeout(writeTimer);
     if (!player.isPlaying.value) writeTimer = window.setTimeout(() => void urlSync.write(), WRITE_DELAY_MS);
   });
-  const followHash = ({ newURL }: HashChangeEvent) => void urlSync.follow(new URL(newURL).hash, openDefault);
+  const handleHashChange = ({ newURL }: HashChangeEvent) =>
+    void urlSync.follow(new URL(newURL).hash, openDefault);
   onMounted(() => {
-    window.addEventListener('hashchange', followHash);
+    window.addEventListener('hashchange', handleHashChange);
     void urlSync.follow(location.hash, openDefault);
   });
-  onBeforeUnmount(() => window.removeEventListener('hashchange', followHash));
+  onBeforeUnmount(() => window.removeEventListener('hashchange', handleHashChange));
   return urlSync;
 }

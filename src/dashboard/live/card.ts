@@ -1,88 +1,102 @@
-import type { ClusterUpdate, NodeStatus } from './updates.ts';
+import type { ClusterUpdate, NodeStatus, ProcessInfo } from './updates.ts';
 
-/** The state of a node for its card and for the ring. */
-export interface Card {
-  /** undefined until its first start is complete. */
+/** The view model of one node of a live cluster, rendered as a card and as a node on the ring. */
+export interface NodeCard {
+  /** The node ID; undefined until the node has finished its first start. */
   readonly node: number | undefined;
   readonly address: string;
   readonly pid: number | undefined;
+  /** How many times the node's process has been started. */
   readonly starts: number;
-  /** `gone`: its process has ended, possibly a moment ago. */
-  readonly life: 'up' | 'paused' | 'gone' | 'starting';
+  /**
+   * `gone` means that the process has exited. It is shown briefly even if the process was restarted at once.
+   */
+  readonly nodeState: 'up' | 'paused' | 'gone' | 'starting';
   /** The node's role in the ring; undefined if it has none. */
-  readonly part: 'owner' | 'joining' | 'leaving' | undefined;
-  /** The share of the ring that it owns, 0 … 1. */
+  readonly ringRole: 'owner' | 'joining' | 'leaving' | undefined;
+  /** The fraction of the ring that the node owns, from 0 to 1. */
   readonly share: number | undefined;
-  /** Its latest status. */
-  readonly self: NodeStatus | undefined;
-  /** The nodes that suspect this owner, or have removed it. */
+  /** The latest status that the node reported. */
+  readonly reportedStatus: NodeStatus | undefined;
+  /** The nodes that suspect this node or have removed it. Empty unless this node is an owner. */
   readonly suspectedBy: readonly number[];
   /** Whether another node knows a newer epoch of the ring. */
   readonly isBehind: boolean;
 }
 
 /**
- * Combines what the controller and the nodes report.
- * @param statuses by address
- * @param recentlyEnded addresses whose process ended a moment ago
+ * Builds a card for each node by joining the controller's process list with the statuses that the nodes
+ * report.
+ * @param statuses node statuses by address
+ * @param recentlyEnded the addresses whose process has just exited
  */
 export function createCards(
   { nodes, ring }: ClusterUpdate,
   statuses: ReadonlyMap<string, NodeStatus>,
   recentlyEnded: ReadonlySet<string>,
-): readonly Card[] {
+): readonly NodeCard[] {
   const newestEpoch = Math.max(0, ...[...statuses.values()].map(({ epoch }) => epoch?.number ?? 0));
-  const running = nodes.flatMap(({ address, status }) =>
+  const onlineStatuses = nodes.flatMap(({ address, status }) =>
     status === 'online' ? (statuses.get(address) ?? []) : [],
   );
-  return nodes.map(({ node_id: id, address, status, starts, pid }) => {
-    const self = statuses.get(address);
-    const member = ring?.members.find((one) => one.node_id === id);
-    const suspecting = running.filter(
+  return nodes.map((process) => {
+    const { node_id: id, address, starts, pid } = process;
+    const reportedStatus = statuses.get(address);
+    const member = ring?.members.find((candidate) => candidate.node_id === id);
+    const suspectingNodes = onlineStatuses.filter(
       ({ members }) =>
-        member?.state === 'owner' && !members.some((one) => one.node_id === id && one.status === 'alive'),
+        member?.state === 'owner' &&
+        !members.some((candidate) => candidate.node_id === id && candidate.status === 'alive'),
     );
-    const hasProcess = status !== 'offline' && !recentlyEnded.has(address);
     return {
       address,
       starts,
-      self,
+      reportedStatus,
       node: id ?? undefined,
       pid: pid ?? undefined,
-      life: id === null ? 'starting' : !hasProcess ? 'gone' : status === 'paused' ? 'paused' : 'up',
-      part: member?.state,
+      nodeState: getNodeState(process, recentlyEnded),
+      ringRole: member?.state,
       share: member?.share,
-      suspectedBy: suspecting.map(({ node_id: by }) => by),
-      isBehind: self?.epoch != null && self.epoch.number < newestEpoch,
+      suspectedBy: suspectingNodes.map(({ node_id }) => node_id),
+      isBehind: reportedStatus?.epoch != null && reportedStatus.epoch.number < newestEpoch,
     };
   });
 }
 
-/** An owner of the ring without a process. */
+function getNodeState(
+  { node_id: id, address, status }: ProcessInfo,
+  recentlyEnded: ReadonlySet<string>,
+): NodeCard['nodeState'] {
+  if (id === null) return 'starting';
+  if (status === 'offline' || recentlyEnded.has(address)) return 'gone';
+  return status === 'paused' ? 'paused' : 'up';
+}
+
+/** A node that still owns part of the ring although no process runs as that node. */
 export interface LostOwner {
   readonly node: number;
   readonly share: number;
 }
 
 /**
- * Finds owners without a process.
- * @returns an empty list while a starting process could still turn out to be one of them
+ * Returns the ring owners that have no process. Returns an empty list while a process is starting, since it
+ * could turn out to be one of them.
  */
 export function findLostOwners({ nodes, ring }: ClusterUpdate): readonly LostOwner[] {
-  const known = new Set(nodes.map(({ node_id: id }) => id));
-  if (ring === null || known.has(null)) return [];
+  const nodeIds = new Set(nodes.map(({ node_id: id }) => id));
+  if (ring === null || nodeIds.has(null)) return [];
   return ring.members.flatMap(({ node_id: node, state, share }) =>
-    state === 'owner' && !known.has(node) ? [{ node, share }] : [],
+    state === 'owner' && !nodeIds.has(node) ? [{ node, share }] : [],
   );
 }
 
-/** Finds the addresses whose process has ended since `before`, even if it was restarted since. */
+/** Returns the addresses whose process is offline or has been restarted since the previous update. */
 export function findEndedProcesses(
-  before: ClusterUpdate | undefined,
+  previousUpdate: ClusterUpdate | undefined,
   { nodes }: ClusterUpdate,
 ): readonly string[] {
   return nodes.flatMap(({ address, status, starts, node_id: id }) => {
-    const previous = before?.nodes.find((node) => node.address === address);
+    const previous = previousUpdate?.nodes.find((node) => node.address === address);
     const wasRestarted = previous !== undefined && previous.starts < starts;
     return id !== null && (status === 'offline' || wasRestarted) ? [address] : [];
   });

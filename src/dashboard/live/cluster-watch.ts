@@ -3,18 +3,24 @@ import { createCards, findEndedProcesses } from './card.ts';
 import type { ClusterDetails } from './cluster-details.ts';
 import type { ControllerClient } from './controller-client.ts';
 import type { Fault } from './faults.ts';
-import { followFaults } from './faults.ts';
+import { trackFaults } from './faults.ts';
 import type { ServerEvent } from './read-events.ts';
 import { readEvents } from './read-events.ts';
 import type { ClusterUpdate, NodeStatus, NodeUpdate } from './updates.ts';
 
-/** Delay before the page connects again to a controller that closed the connection. */
+/** Delay before reconnecting after the event stream closes. */
 const RECONNECT_MS = 1_000;
-/** How long a process that ended is shown as gone, even if it was restarted at once: long enough to notice. */
+/**
+ * How long an exited process is shown as gone even if it restarts at once, so that the user can notice it.
+ */
 const GONE_DISPLAY_MS = 2_000;
 
-/** Follows the events of the controller while the page is visible. */
+/**
+ * Subscribes to the cluster controller's server-sent events and exposes them as reactive state for the live
+ * cluster page. It reconnects automatically, and disconnects while the page is hidden.
+ */
 export class ClusterWatch {
+  /** The controller's latest report on processes, the ring and faults. */
   readonly update = shallowRef<ClusterUpdate>();
   /** The latest status of each running node, by address. */
   readonly statuses = shallowRef<ReadonlyMap<string, NodeStatus>>(new Map());
@@ -23,13 +29,16 @@ export class ClusterWatch {
       ? []
       : createCards(this.update.value, this.statuses.value, this.#recentlyEnded.value),
   );
-  /** Newest first. */
+  /** The faults of the last hour, newest first. */
   readonly faults = shallowRef<readonly Fault[]>([]);
-  /** Why there are no events now: the cluster requires a token, or the controller does not reply. */
-  readonly trouble = ref<'' | 'token' | 'silent'>('');
+  /**
+   * Why the stream is down: the cluster requires a `token`, or the controller is `silent`. Empty while
+   * connected.
+   */
+  readonly connectionProblem = ref<'' | 'token' | 'silent'>('');
   readonly #controller: ControllerClient;
   readonly #details: ClusterDetails;
-  /** Addresses whose process ended a moment ago. */
+  /** The addresses whose process exited within the last `GONE_DISPLAY_MS`. */
   readonly #recentlyEnded = shallowRef<ReadonlySet<string>>(new Set());
   #connection = new AbortController();
 
@@ -39,17 +48,20 @@ export class ClusterWatch {
   }
 
   start(): void {
-    document.addEventListener('visibilitychange', this.#followVisibility);
-    this.#followVisibility();
+    document.addEventListener('visibilitychange', this.#handleVisibilityChange);
+    this.#handleVisibilityChange();
   }
 
   stop(): void {
-    document.removeEventListener('visibilitychange', this.#followVisibility);
+    document.removeEventListener('visibilitychange', this.#handleVisibilityChange);
     this.#connection.abort();
   }
 
-  /** Closes the connection of a hidden page, since browsers allow six connections to a server for all of its pages together. */
-  readonly #followVisibility = (): void => {
+  /**
+   * Connects while the page is visible and disconnects while it is hidden, because browsers allow only six
+   * connections per server across all tabs.
+   */
+  readonly #handleVisibilityChange = (): void => {
     this.#connection.abort();
     if (document.hidden) return;
     this.#connection = new AbortController();
@@ -58,21 +70,21 @@ export class ClusterWatch {
 
   async #keepConnected(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      const trouble = await this.#receive(signal);
-      if (!signal.aborted) this.trouble.value = trouble;
+      const connectionProblem = await this.#receive(signal);
+      if (!signal.aborted) this.connectionProblem.value = connectionProblem;
       await new Promise((resolve) => setTimeout(resolve, RECONNECT_MS));
     }
   }
 
-  /** Receives events until the connection ends. @returns why it ended */
+  /** Applies events until the connection ends, and returns the reason. */
   async #receive(signal: AbortSignal): Promise<'token' | 'silent'> {
     try {
-      const { status, ok, body } = await this.#controller.listen('/cluster/events', signal);
+      const { status, ok, body } = await this.#controller.openStream('/cluster/events', signal);
       if (!ok || body === null) return status === 401 ? 'token' : 'silent';
-      this.trouble.value = '';
+      this.connectionProblem.value = '';
       for await (const event of readEvents(body)) this.#apply(event);
     } catch {
-      // The controller is down, or closed the connection.
+      // The controller is down or closed the connection. The caller retries.
     }
     return 'silent';
   }
@@ -84,20 +96,22 @@ export class ClusterWatch {
 
   #applyClusterUpdate(update: ClusterUpdate): void {
     const previous = this.update.value;
-    const ended = findEndedProcesses(previous, update);
+    const endedAddresses = findEndedProcesses(previous, update);
     this.update.value = update;
-    this.statuses.value = new Map([...this.statuses.value].filter(([address]) => !ended.includes(address)));
-    for (const address of ended) this.#showGone(address);
-    this.#followFaults(update);
+    this.statuses.value = new Map(
+      [...this.statuses.value].filter(([address]) => !endedAddresses.includes(address)),
+    );
+    for (const address of endedAddresses) this.#showGone(address);
+    this.#trackFaults(update);
   }
 
   #applyNodeUpdate(update: NodeUpdate): void {
-    const known = update.nodes.flatMap(({ address, status }) => {
-      const self = status ?? this.statuses.value.get(address);
-      return self === undefined ? [] : [[address, self] as const];
+    const entries = update.nodes.flatMap(({ address, status }) => {
+      const latestStatus = status ?? this.statuses.value.get(address);
+      return latestStatus === undefined ? [] : [[address, latestStatus] as const];
     });
-    this.statuses.value = new Map(known);
-    if (this.update.value !== undefined) this.#followFaults(this.update.value);
+    this.statuses.value = new Map(entries);
+    if (this.update.value !== undefined) this.#trackFaults(this.update.value);
     this.#details.update(update);
   }
 
@@ -105,12 +119,14 @@ export class ClusterWatch {
     if (this.#recentlyEnded.value.has(address)) return;
     this.#recentlyEnded.value = new Set([...this.#recentlyEnded.value, address]);
     setTimeout(() => {
-      this.#recentlyEnded.value = new Set([...this.#recentlyEnded.value].filter((one) => one !== address));
+      this.#recentlyEnded.value = new Set(
+        [...this.#recentlyEnded.value].filter((candidate) => candidate !== address),
+      );
     }, GONE_DISPLAY_MS);
   }
 
-  #followFaults(update: ClusterUpdate): void {
+  #trackFaults(update: ClusterUpdate): void {
     const state = { update, statuses: this.statuses.value };
-    this.faults.value = followFaults(this.faults.value, Date.now() / 1_000, state);
+    this.faults.value = trackFaults(this.faults.value, Date.now() / 1_000, state);
   }
 }

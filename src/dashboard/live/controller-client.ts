@@ -1,15 +1,24 @@
-/** A reply of the controller. Status 0: there was none. */
-export interface Answer {
+/** An HTTP response from the controller. Status 0 means that the request failed without a response. */
+export interface ControllerResponse {
   readonly status: number;
   readonly text: string;
 }
 
-/** Sends requests to the controller that serves this page, with the token that the user has entered. */
+/**
+ * HTTP client for the cluster controller, the process that manages the nodes and serves the live cluster
+ * page.
+ */
 export class ControllerClient {
-  /** The token is kept only in memory; '' if none was entered. */
+  /** The bearer token entered by the user, or ''. It is kept only in memory. */
   token = '';
 
-  async ask(method: string, path: string, body?: string, headers: HeadersInit = {}): Promise<Answer> {
+  /** Sends a request. Never rejects: a network error yields status 0. */
+  async request(
+    method: string,
+    path: string,
+    body?: string,
+    headers: HeadersInit = {},
+  ): Promise<ControllerResponse> {
     try {
       const init = { method, headers, ...(body === undefined ? {} : { body }) };
       const response = await this.#fetch(path, init);
@@ -19,19 +28,19 @@ export class ControllerClient {
     }
   }
 
-  /** Sends a read request that does not count as load of the cluster. */
-  watch(path: string): Promise<Answer> {
-    return this.ask('GET', path, undefined, { 'orrery-observer': '1' });
+  /** Sends a GET request that is excluded from the cluster's load statistics. */
+  observe(path: string): Promise<ControllerResponse> {
+    return this.request('GET', path, undefined, { 'orrery-observer': '1' });
   }
 
-  /** Requests a stream. Rejects if there is no reply. */
-  listen(path: string, signal: AbortSignal): Promise<Response> {
+  /** Opens a streaming response. Rejects on a network error. */
+  openStream(path: string, signal: AbortSignal): Promise<Response> {
     return this.#fetch(path, { signal });
   }
 
-  /** Requests JSON. @returns undefined if the request failed */
-  async page<T>(path: string): Promise<T | undefined> {
-    const { status, text } = await this.ask('GET', path);
+  /** Fetches and parses a JSON resource. Returns undefined unless the status is 200. */
+  async getJson<T>(path: string): Promise<T | undefined> {
+    const { status, text } = await this.request('GET', path);
     return status === 200 ? (JSON.parse(text) as T) : undefined;
   }
 
@@ -43,8 +52,7 @@ export class ControllerClient {
 }
 
 /**
- * Encodes a key as a part of a URL. A lone surrogate is not valid Unicode, so it is replaced the way browsers
- * replace it.
+ * Encodes a key as a URL path segment. Lone surrogates, on which `encodeURIComponent` throws, become U+FFFD.
  */
 export function encodeKey(key: string): string {
   return encodeURIComponent(key.replace(/\p{Surrogate}/gu, '\ufffd'));
@@ -54,12 +62,12 @@ export function encodeKey(key: string): string {
  * Formats user input as the body of a write: as JSON if it is valid JSON, otherwise as a string. Valid JSON is
  * passed through verbatim, since a round trip could change its numbers.
  */
-export function formatValueBody(typed: string): string {
+export function formatValueBody(input: string): string {
   try {
-    JSON.parse(typed);
-    return `{"value":${typed}}`;
+    JSON.parse(input);
+    return `{"value":${input}}`;
   } catch {
-    return JSON.stringify({ value: typed });
+    return JSON.stringify({ value: input });
   }
 }
 
@@ -70,8 +78,11 @@ export function isAddressable(key: string): boolean {
   return key !== '' && key !== '.' && key !== '..';
 }
 
-/** Explains a failed request: by the `detail` of its reply, if there is one. */
-export function describeFailure({ status, text }: Answer): string {
+/**
+ * Returns the error message for a failed request: the `detail` field of the response if present, otherwise
+ * the status.
+ */
+export function describeFailure({ status, text }: ControllerResponse): string {
   if (status === 0) return 'the controller does not answer; what was asked may have happened';
   try {
     const { detail } = JSON.parse(text) as { readonly detail?: unknown };

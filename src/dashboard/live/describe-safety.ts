@@ -1,21 +1,21 @@
 import { list } from '../../lib/words.ts';
-import type { Card } from './card.ts';
-import type { Answer } from './controller-client.ts';
+import type { NodeCard } from './card.ts';
+import type { ControllerResponse } from './controller-client.ts';
 import { describeFailure } from './controller-client.ts';
 
-/** The keys of a cluster and the nodes that store them, as far as the page knows. */
+/** What the live cluster page knows about the keys and the nodes that store them. */
 export interface ClusterKeys {
-  readonly cards: readonly Card[];
-  /** Owners of the ring whose process is gone for good, such as after a restart without a disk. */
+  readonly cards: readonly NodeCard[];
+  /** Ring owners that are permanently gone, for example after a restart without their disk. */
   readonly lostNodes: readonly number[];
-  /** How many replicas each key has. */
+  /** The replication factor. */
   readonly replicaCount: number;
-  /** undefined until they are listed. */
+  /** Undefined until the keys have been listed. */
   readonly keys: readonly string[] | undefined;
-  /** Whether `keys` has only the keys of the nodes that reply. */
+  /** Whether `keys` covers only the nodes that respond. */
   readonly isPartial?: boolean;
   /** The replicas of each key, as far as they are known. */
-  readonly places: ReadonlyMap<string, readonly number[]>;
+  readonly replicasByKey: ReadonlyMap<string, readonly number[]>;
 }
 
 /** The answer to "is my data safe?". */
@@ -29,80 +29,89 @@ export function countSpareReplicas(replicaCount: number): number {
   return replicaCount - (Math.floor(replicaCount / 2) + 1);
 }
 
-/** Says in a sentence whether the data of a cluster is safe, and can be read. */
+/**
+ * Builds the headline of the live cluster page: one sentence on whether all keys are safe and readable. A key
+ * is readable while a majority of its replicas responds.
+ */
 export function describeSafety(cluster: ClusterKeys): Safety {
-  const { cards, lostNodes, replicaCount, keys, isPartial = false, places } = cluster;
-  const silent = findSilentNodes(cards);
-  const missing = [...lostNodes, ...silent];
+  const { cards, lostNodes, replicaCount, keys, isPartial = false, replicasByKey } = cluster;
+  const unresponsive = findUnresponsiveNodes(cards);
+  const unavailable = [...lostNodes, ...unresponsive];
   if (cards.length === 0) return { text: 'Looking for the cluster …', state: 'unknown' };
-  if (silent.length === cards.length)
+  if (unresponsive.length === cards.length)
     return { text: 'Nothing can be read: no node replies', state: 'unreadable' };
   const spareReplicas = countSpareReplicas(Math.min(replicaCount, cards.length + lostNodes.length));
-  const reason = [
-    ...(lostNodes.length === 0
-      ? []
-      : [`${listNodes(lostNodes)} ${lostNodes.length === 1 ? 'is' : 'are'} lost`]),
-    ...(silent.length === 0 ? [] : [`${listNodes(silent)} ${silent.length === 1 ? 'does' : 'do'} not reply`]),
-  ].join(', and ');
+  const reason = describeOutage(lostNodes, unresponsive);
   if (keys === undefined)
-    return { text: missing.length === 0 ? 'Every node replies' : reason, state: 'unknown' };
-  const placedKeys = keys.filter((key) => places.has(key));
-  const unreadableKeys = placedKeys.filter((key) => countMissing(places.get(key), missing) > spareReplicas);
-  const [first] = unreadableKeys;
-  if (first !== undefined) {
-    const what =
-      unreadableKeys.length === 1 ? first : `${unreadableKeys.length} of ${placedKeys.length} keys`;
-    return { text: `${what} cannot be read: ${reason}`, state: 'unreadable' };
+    return { text: unavailable.length === 0 ? 'Every node replies' : reason, state: 'unknown' };
+  const placedKeys = keys.filter((key) => replicasByKey.has(key));
+  const unreadableKeys = placedKeys.filter(
+    (key) => countUnavailable(replicasByKey.get(key), unavailable) > spareReplicas,
+  );
+  const [firstUnreadable] = unreadableKeys;
+  if (firstUnreadable !== undefined) {
+    const subject =
+      unreadableKeys.length === 1 ? firstUnreadable : `${unreadableKeys.length} of ${placedKeys.length} keys`;
+    return { text: `${subject} cannot be read: ${reason}`, state: 'unreadable' };
   }
-  if (missing.length > spareReplicas && (isPartial || placedKeys.length < keys.length))
+  if (unavailable.length > spareReplicas && (isPartial || placedKeys.length < keys.length))
     return { text: `Some keys may not be readable: ${reason}`, state: 'degraded' };
   if (keys.length === 0)
-    return missing.length === 0
+    return unavailable.length === 0
       ? { text: 'Every node replies, and there are no keys yet', state: 'safe' }
       : { text: reason, state: 'degraded' };
-  const all = keys.length === 1 ? `${keys[0]} is` : `All ${keys.length} keys are`;
-  return missing.length === 0
-    ? { text: `${all} safe`, state: 'safe' }
-    : { text: `${all} readable, though ${reason}`, state: 'degraded' };
+  const subject = keys.length === 1 ? `${keys[0]} is` : `All ${keys.length} keys are`;
+  return unavailable.length === 0
+    ? { text: `${subject} safe`, state: 'safe' }
+    : { text: `${subject} readable, though ${reason}`, state: 'degraded' };
 }
 
-/** Says whether data is lost, and when it can be read again. @returns '' while every node replies */
+function describeOutage(lostNodes: readonly number[], unresponsive: readonly number[]): string {
+  const clauses: string[] = [];
+  if (lostNodes.length > 0)
+    clauses.push(`${formatNodeList(lostNodes)} ${lostNodes.length === 1 ? 'is' : 'are'} lost`);
+  if (unresponsive.length > 0)
+    clauses.push(`${formatNodeList(unresponsive)} ${unresponsive.length === 1 ? 'does' : 'do'} not reply`);
+  return clauses.join(', and ');
+}
+
+/** Builds the line below the headline: whether data may be lost, and when it will be readable again. Returns '' if all is well. */
 export function describeOutlook(cluster: ClusterKeys): string {
   const { cards, lostNodes, replicaCount } = cluster;
-  if (lostNodes.length > 0) return `Writes that only ${listNodes(lostNodes)} had may be lost.`;
-  const silent = findSilentNodes(cards);
-  if (silent.length === 0) return '';
-  if (silent.length <= countSpareReplicas(Math.min(replicaCount, cards.length)))
+  if (lostNodes.length > 0) return `Writes that only ${formatNodeList(lostNodes)} had may be lost.`;
+  const unresponsive = findUnresponsiveNodes(cards);
+  if (unresponsive.length === 0) return '';
+  if (unresponsive.length <= countSpareReplicas(Math.min(replicaCount, cards.length)))
     return 'Nothing is known to be lost.';
-  return `Nothing is known to be lost. What cannot be read now is readable again when ${listNodes(silent)} ${silent.length === 1 ? 'replies' : 'reply'}.`;
+  return `Nothing is known to be lost. What cannot be read now is readable again when ${formatNodeList(unresponsive)} ${unresponsive.length === 1 ? 'replies' : 'reply'}.`;
 }
 
 /**
- * Explains a failed request for a key. The node that coordinated it lists all possible causes; the page knows whether a
- * majority of the replicas is missing.
+ * Explains a failed request for a key. The server's error lists every possible cause, so a more specific
+ * message is used when the page knows that a majority of the replicas is unresponsive.
  */
 export function describeKeyFailure(
-  answer: Answer,
+  response: ControllerResponse,
   replicas: readonly number[],
-  cards: readonly Card[],
+  cards: readonly NodeCard[],
 ): string {
-  const silent = findSilentNodes(cards).filter((node) => replicas.includes(node));
-  const outcome = /"outcome":"(failed|unknown)"/.exec(answer.text)?.[1];
-  if (outcome === undefined || silent.length <= Math.max(0, countSpareReplicas(replicas.length)))
-    return describeFailure(answer);
+  const unresponsive = findUnresponsiveNodes(cards).filter((node) => replicas.includes(node));
+  const outcome = /"outcome":"(failed|unknown)"/.exec(response.text)?.[1];
+  if (outcome === undefined || unresponsive.length <= Math.max(0, countSpareReplicas(replicas.length)))
+    return describeFailure(response);
   const effect = outcome === 'failed' ? 'nothing was changed' : 'it may still take effect';
-  return `it needs a majority of the ${replicas.length} replicas, and got no reply from ${listNodes(silent)}; ${effect}; retry when they are back`;
+  return `it needs a majority of the ${replicas.length} replicas, and got no reply from ${formatNodeList(unresponsive)}; ${effect}; retry when they are back`;
 }
 
-function findSilentNodes(cards: readonly Card[]): readonly number[] {
-  return cards.flatMap(({ node, life }) => (life === 'up' || node === undefined ? [] : [node]));
+function findUnresponsiveNodes(cards: readonly NodeCard[]): readonly number[] {
+  return cards.flatMap(({ node, nodeState }) => (nodeState === 'up' || node === undefined ? [] : [node]));
 }
 
-function countMissing(replicas: readonly number[] = [], missing: readonly number[]): number {
-  return replicas.filter((node) => missing.includes(node)).length;
+function countUnavailable(replicas: readonly number[] = [], unavailable: readonly number[]): number {
+  return replicas.filter((node) => unavailable.includes(node)).length;
 }
 
-/** `n2 and n3`. */
-export function listNodes(nodes: readonly number[]): string {
+/** Formats node IDs as a sorted list, such as `n2 and n3`. */
+export function formatNodeList(nodes: readonly number[]): string {
   return list([...nodes].sort((a, b) => a - b).map((node) => `n${node}`));
 }

@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// A table of the live cluster's recent faults, with the time that the other nodes took to detect each fault
+// and to recover from it.
+
 import { computed } from 'vue';
 import type { Fault } from './faults.ts';
 
@@ -11,7 +14,7 @@ const emit = defineEmits<{ replay: [fault: Fault] }>();
 
 const MAX_ROWS = 6;
 
-/** Elapsed seconds, at least 1 because the page receives node status only once a second. */
+/** Returns the elapsed seconds, but at least 1, because node status arrives only once a second. */
 const secondsBetween = (from: number | undefined, to: number | undefined) =>
   from === undefined || to === undefined ? undefined : Math.max(1, Math.round(to - from));
 
@@ -30,14 +33,14 @@ const rows = computed(() => {
     detectionSeconds: secondsBetween(fault.at, fault.noticedAt),
     recoverySeconds: secondsBetween(fault.backAt, fault.settledAt),
   }));
-  const longest = Math.max(
+  const maxSeconds = Math.max(
     1,
     ...recentFaults.flatMap(({ detectionSeconds, recoverySeconds }) => [
       detectionSeconds ?? 0,
       recoverySeconds ?? 0,
     ]),
   );
-  const toBarWidth = (duration: number | undefined) => `${((duration ?? 0) / longest) * 100}%`;
+  const toBarWidth = (duration: number | undefined) => `${((duration ?? 0) / maxSeconds) * 100}%`;
   return recentFaults.map((row) => ({
     ...row,
     detectionBarWidth: toBarWidth(row.detectionSeconds),

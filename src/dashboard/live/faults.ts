@@ -1,41 +1,53 @@
-import type { FaultStretch } from '../band/fault-stretches.ts';
+import type { FaultInterval } from '../band/fault-intervals.ts';
 import type { ClusterUpdate, NodeStatus } from './updates.ts';
 
 /**
- * A process that was paused or ended, and how long the other nodes took to notice and to agree again. Times: seconds since
- * 1970.
+ * A pause or exit of a node's process in a live cluster, with the times at which the cluster detected it and
+ * recovered. All times are Unix time in seconds.
  */
 export interface Fault {
   readonly node: number;
   readonly kind: 'paused' | 'ended';
   readonly at: number;
-  /** Whether this page was open when it began. If not, `noticedAt` and `settledAt` are unknown. */
+  /** Whether the page was open when the fault began. If not, `noticedAt` and `settledAt` stay unknown. */
   readonly isWatched: boolean;
-  /** When all other nodes suspected or had removed the node; undefined if it came back first. */
+  /** When all other nodes had suspected or removed the node; undefined if that has not happened. */
   readonly noticedAt: number | undefined;
+  /** When the process was running again. */
   readonly backAt: number | undefined;
-  /** When all nodes were up again, without suspicions and hints, and saw the same ring. */
+  /**
+   * When the cluster had fully recovered: all nodes up and on the same ring, with no suspicions or pending
+   * hints.
+   */
   readonly settledAt: number | undefined;
 }
 
-/** A fault that began at most this long before the page learned of it counts as watched. */
+/** A fault counts as observed if the page learned of it within this time. */
 const MAX_UNWATCHED_SECONDS = 3;
 
-/** The state of the cluster as far as it is known. */
+/** The latest reports from the controller and the nodes. */
 export interface ClusterState {
   readonly update: ClusterUpdate;
-  /** By address. */
+  /** Node statuses by address. */
   readonly statuses: ReadonlyMap<string, NodeStatus>;
 }
 
-/** Updates the faults from the state of the cluster. @param faults the previous result @param now in seconds since 1970 @returns the faults of the last hour, newest first */
-export function followFaults(faults: readonly Fault[], now: number, state: ClusterState): readonly Fault[] {
+/**
+ * Returns the faults of the last hour, newest first. The controller reports only when a fault began and
+ * ended, so detection and recovery times are recorded here, the first time `state` shows them.
+ * @param previousFaults the result of the previous call
+ */
+export function trackFaults(
+  previousFaults: readonly Fault[],
+  now: number,
+  state: ClusterState,
+): readonly Fault[] {
   const { update, statuses } = state;
   const isClusterSettled = isSettled(update, statuses);
   return update.faults.map(({ node_id: node, kind, since, until }): Fault => {
     const beganAt = since / 1_000;
-    const known = faults.find((fault) => fault.node === node && fault.at === beganAt);
-    const isWatched = known?.isWatched ?? now - beganAt < MAX_UNWATCHED_SECONDS;
+    const previous = previousFaults.find((fault) => fault.node === node && fault.at === beganAt);
+    const isWatched = previous?.isWatched ?? now - beganAt < MAX_UNWATCHED_SECONDS;
     const backAt = until === null ? undefined : until / 1_000;
     const isNoticedNow = isWatched && backAt === undefined && isNoticed(node, state);
     const isSettledNow = isWatched && backAt !== undefined && isClusterSettled;
@@ -45,15 +57,15 @@ export function followFaults(faults: readonly Fault[], now: number, state: Clust
       at: beganAt,
       isWatched,
       backAt,
-      noticedAt: known?.noticedAt ?? (isNoticedNow ? now : undefined),
-      settledAt: known?.settledAt ?? (isSettledNow ? now : undefined),
+      noticedAt: previous?.noticedAt ?? (isNoticedNow ? now : undefined),
+      settledAt: previous?.settledAt ?? (isSettledNow ? now : undefined),
     };
   });
 }
 
-const FAULT_WORDS = { paused: 'paused', ended: 'down' } as const;
+const FAULT_LABELS = { paused: 'paused', ended: 'down' } as const;
 
-/** The lengths that the band can have, and the distance of the labels of its axis. Unit: seconds. */
+/** Zoom levels of the fault timeline: its length and the interval between axis labels, in seconds. */
 const HOUR_SCALE = { span: 3_600, labelInterval: 600 };
 const SCALES = [
   { span: 120, labelInterval: 60 },
@@ -61,21 +73,29 @@ const SCALES = [
   { span: 900, labelInterval: 300 },
 ];
 
-/** The shortest band that shows all faults from their beginning, an hour at most. */
+/** Returns the shortest scale that includes the start of every fault, up to one hour. */
 export function chooseScale(faults: readonly Fault[], now: number): typeof HOUR_SCALE {
   return SCALES.find(({ span }) => faults.every(({ at }) => now - at < span)) ?? HOUR_SCALE;
 }
 
-/** Faults that begin and end this close to each other are one stretch: a tenth of the band, and a minute at most. */
-const SAME_STRETCH = { share: 0.1, maxSeconds: 60 };
+/**
+ * Faults are drawn as one interval if their starts and ends are this close: a tenth of the timeline, but at
+ * most a minute.
+ */
+const MERGE_DISTANCE = { spanFraction: 0.1, maxSeconds: 60 };
 
-/** The stretches of some faults on the band, oldest first. @param faults newest first @param span the length of the band, in seconds */
-export function listStretches(
+/**
+ * Converts faults to labeled intervals for the timeline, oldest first, merging nearly simultaneous faults of
+ * the same kind.
+ * @param faults newest first
+ * @param span the length of the timeline in seconds
+ */
+export function listIntervals(
   faults: readonly Fault[],
   now: number,
   span = HOUR_SCALE.span,
-): readonly FaultStretch[] {
-  const maxDistance = Math.min(SAME_STRETCH.maxSeconds, span * SAME_STRETCH.share);
+): readonly FaultInterval[] {
+  const maxDistance = Math.min(MERGE_DISTANCE.maxSeconds, span * MERGE_DISTANCE.spanFraction);
   const groups: {
     readonly kind: Fault['kind'];
     readonly from: number;
@@ -84,8 +104,10 @@ export function listStretches(
   }[] = [];
   for (const { node, kind, at, backAt = now } of faults.toReversed()) {
     const group = groups.find(
-      (other) =>
-        other.kind === kind && at - other.from < maxDistance && Math.abs(backAt - other.to) < maxDistance,
+      (candidate) =>
+        candidate.kind === kind &&
+        at - candidate.from < maxDistance &&
+        Math.abs(backAt - candidate.to) < maxDistance,
     );
     if (group === undefined) groups.push({ kind, from: at, to: backAt, nodes: new Set([node]) });
     else {
@@ -93,23 +115,19 @@ export function listStretches(
       group.nodes.add(node);
     }
   }
-  return groups.map(({ kind, from, to, nodes }, at) => ({
-    at,
-    from,
-    to,
-    text: `${[...nodes]
-      .sort((a, b) => a - b)
-      .map((node) => `n${node}`)
-      .join(' ')} ${FAULT_WORDS[kind]}`,
-  }));
+  return groups.map(({ kind, from, to, nodes }, index) => {
+    const names = [...nodes].sort((a, b) => a - b).map((node) => `n${node}`);
+    return { startEvent: index, from, to, text: `${names.join(' ')} ${FAULT_LABELS[kind]}` };
+  });
 }
 
+/** Returns whether every other online node has stopped considering `node` alive. */
 function isNoticed(node: number, { update, statuses }: ClusterState): boolean {
-  const others = update.nodes.filter(({ node_id: id, status }) => id !== node && status === 'online');
+  const otherNodes = update.nodes.filter(({ node_id: id, status }) => id !== node && status === 'online');
   return (
-    others.length > 0 &&
-    others.every(({ address }) =>
-      statuses.get(address)?.members.every((one) => one.node_id !== node || one.status !== 'alive'),
+    otherNodes.length > 0 &&
+    otherNodes.every(({ address }) =>
+      statuses.get(address)?.members.every((member) => member.node_id !== node || member.status !== 'alive'),
     )
   );
 }
@@ -117,14 +135,14 @@ function isNoticed(node: number, { update, statuses }: ClusterState): boolean {
 function isSettled({ nodes }: ClusterUpdate, statuses: ClusterState['statuses']): boolean {
   const epochs = new Set([...statuses.values()].map(({ epoch }) => epoch?.number));
   return nodes.every(({ address, status }) => {
-    const self = statuses.get(address);
+    const nodeStatus = statuses.get(address);
     return (
       status === 'online' &&
-      self?.epoch?.pending === false &&
+      nodeStatus?.epoch?.pending === false &&
       epochs.size === 1 &&
-      self.hints === 0 &&
-      self.members.length === nodes.length &&
-      self.members.every((one) => one.status === 'alive')
+      nodeStatus.hints === 0 &&
+      nodeStatus.members.length === nodes.length &&
+      nodeStatus.members.every((member) => member.status === 'alive')
     );
   });
 }

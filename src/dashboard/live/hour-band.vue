@@ -1,15 +1,17 @@
 <script setup lang="ts">
+// A read-only timeline of the live cluster's faults, ending at the current time and covering up to one hour.
+
 import { computed, ref, watch } from 'vue';
-import { bandHeight, paintBand } from '../band/band-painter.ts';
+import { getBandHeight, paintBand } from '../band/band-painter.ts';
 import { Palette } from '../style/palette.ts';
 import type { Size } from '../style/use-canvas.ts';
 import { useCanvas } from '../style/use-canvas.ts';
 import type { Fault } from './faults.ts';
-import { chooseScale, listStretches } from './faults.ts';
+import { chooseScale, listIntervals } from './faults.ts';
 
 const props = defineProps<{
   faults: readonly Fault[];
-  /** Seconds since 1970. */
+  /** The current Unix time in seconds. */
   now: number;
 }>();
 
@@ -17,37 +19,38 @@ const palette = new Palette();
 const canvas = ref<HTMLCanvasElement>();
 
 const scale = computed(() => chooseScale(props.faults, props.now));
-const stretches = computed(() => listStretches(props.faults, props.now, scale.value.span));
+const intervals = computed(() => listIntervals(props.faults, props.now, scale.value.span));
+/** The text alternative for screen readers. */
 const summary = computed(() =>
   props.faults.length === 0
     ? 'No fault in the last hour'
-    : `Faults of the last hour: ${listStretches(props.faults, props.now)
+    : `Faults of the last hour: ${listIntervals(props.faults, props.now)
         .map(({ text }) => text)
         .join(', ')}`,
 );
 
-/** `14:05`. @param time in seconds since 1970 */
+/** Formats Unix time in seconds as a local time of day, such as `14:05`. */
 function formatMinute(time: number): string {
   return new Date(time * 1_000).toTimeString().slice(0, 5);
 }
 
-function paint(pen: CanvasRenderingContext2D, { width, height }: Size) {
+function paint(ctx: CanvasRenderingContext2D, { width, height }: Size) {
   const { span, labelInterval } = scale.value;
   const view = { from: props.now - span, to: props.now };
   const firstLabel = Math.ceil(view.from / labelInterval) * labelInterval;
-  const axisLabels = Array.from({ length: span / labelInterval }, (_, nth) => {
-    const time = firstLabel + nth * labelInterval;
+  const axisLabels = Array.from({ length: span / labelInterval }, (_, index) => {
+    const time = firstLabel + index * labelInterval;
     return { tick: time, text: formatMinute(time) };
   });
   paintBand(
-    pen,
+    ctx,
     {
       width,
       height,
       view,
       time: props.now,
       axisLabels,
-      faults: stretches.value,
+      faults: intervals.value,
       bars: [],
       changedRequests: new Set(),
     },
@@ -55,11 +58,11 @@ function paint(pen: CanvasRenderingContext2D, { width, height }: Size) {
   );
 }
 
-watch([() => props.now, stretches], useCanvas(canvas, paint).repaint);
+watch([() => props.now, intervals], useCanvas(canvas, paint).repaint);
 </script>
 
 <template>
-  <canvas ref="canvas" role="img" :aria-label="summary" :style="{ height: `${bandHeight(1)}px` }" data-hour></canvas>
+  <canvas ref="canvas" role="img" :aria-label="summary" :style="{ height: `${getBandHeight(1)}px` }" data-hour></canvas>
 </template>
 
 <style scoped>

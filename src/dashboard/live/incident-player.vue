@@ -1,13 +1,16 @@
 <script setup lang="ts">
+// Opens a past fault of the live cluster in the player. The controller reconstructs the run by replaying the
+// nodes' flight records (logs of all their inputs).
+
 import { parseRecordedRun } from '../../explore/recorded/recorded-run.ts';
 import RecordedApp from '../recorded/recorded-app.vue';
 import { RecordedSource } from '../recorded/recorded-source.ts';
 import type { ControllerClient } from './controller-client.ts';
 import { describeFailure } from './controller-client.ts';
-import type { IncidentName } from './use-incident.ts';
-import { formatIncidentName } from './use-incident.ts';
+import type { IncidentId } from './use-incident.ts';
+import { formatIncidentQuery } from './use-incident.ts';
 
-const props = defineProps<{ controller: ControllerClient; incident: IncidentName }>();
+const props = defineProps<{ controller: ControllerClient; incident: IncidentId }>();
 const emit = defineEmits<{ close: [] }>();
 
 const { node, since } = props.incident;
@@ -16,13 +19,13 @@ const about = {
   isReal: true,
 };
 
-/** The controller replays what the nodes recorded. */
-async function load() {
-  const answer = await props.controller.watch(`/cluster/incident?${formatIncidentName(props.incident)}`);
-  if (answer.status !== 200) throw new Error(describeFailure(answer));
-  return parseRecordedRun(answer.text);
+async function fetchRecording() {
+  const response = await props.controller.observe(`/cluster/incident?${formatIncidentQuery(props.incident)}`);
+  if (response.status !== 200) throw new Error(describeFailure(response));
+  return parseRecordedRun(response.text);
 }
-const source = new RecordedSource(load, () => '');
+// An incident cannot be forked, so there is no command to offer.
+const source = new RecordedSource(fetchRecording, () => '');
 </script>
 
 <template>

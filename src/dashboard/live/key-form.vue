@@ -1,17 +1,20 @@
 <script setup lang="ts">
+// A form to put, get and delete keys in the live cluster. It emits `chosen` to select a key, and `written`
+// after each request so that the page can refresh the key's records.
+
 import { ref, watch } from 'vue';
 import LegibleText from '../style/legible-text.vue';
-import type { Card } from './card.ts';
-import type { Answer, ControllerClient } from './controller-client.ts';
+import type { NodeCard } from './card.ts';
+import type { ControllerClient, ControllerResponse } from './controller-client.ts';
 import { encodeKey, formatValueBody, isAddressable } from './controller-client.ts';
 import { describeKeyFailure } from './describe-safety.ts';
 
 const props = defineProps<{
   controller: ControllerClient;
-  shown: string;
-  /** The replicas of the key `shown`. */
+  selectedKey: string;
+  /** The replicas of the selected key. */
   replicas: readonly number[];
-  cards: readonly Card[];
+  cards: readonly NodeCard[];
 }>();
 const emit = defineEmits<{ chosen: [key: string]; written: [] }>();
 
@@ -24,61 +27,67 @@ const message = ref('');
 const isBusy = ref(false);
 
 watch(
-  () => props.shown,
-  (shown) => {
-    if (shown !== '') key.value = shown;
+  () => props.selectedKey,
+  (selectedKey) => {
+    if (selectedKey !== '') key.value = selectedKey;
   },
 );
 
-const ask = (method: string, name: string, body?: string) =>
-  props.controller.ask(method, `/kv/${encodeKey(name)}`, body);
+const requestKey = (method: string, keyName: string, body?: string) =>
+  props.controller.request(method, `/kv/${encodeKey(keyName)}`, body);
 
-async function act(what: string, operation: () => Promise<string>) {
+/** Runs an operation with the buttons disabled, and shows the text that it returns in the status line. */
+async function runWithStatus(label: string, operation: () => Promise<string>) {
   isBusy.value = true;
-  message.value = `${what} …`;
-  message.value = `${what}: ${await operation()}`;
+  message.value = `${label} …`;
+  message.value = `${label}: ${await operation()}`;
   isBusy.value = false;
   emit('written');
 }
 
-function describeWrite(answer: Answer, what: 'have' | 'have deleted'): string {
-  const { replicas, note } = JSON.parse(answer.text) as { readonly replicas: number; readonly note?: string };
-  return `${replicas} replicas ${what} it${note === undefined ? '' : ', the others will soon'}`;
+function describeWrite(response: ControllerResponse, verb: 'have' | 'have deleted'): string {
+  const { replicas, note } = JSON.parse(response.text) as {
+    readonly replicas: number;
+    readonly note?: string;
+  };
+  return `${replicas} replicas ${verb} it${note === undefined ? '' : ', the others will soon'}`;
 }
 
-function describeRead(answer: Answer): string {
-  const { value: found } = JSON.parse(answer.text) as { readonly value: unknown };
-  const text = JSON.stringify(found);
+function describeRead(response: ControllerResponse): string {
+  const { value: storedValue } = JSON.parse(response.text) as { readonly value: unknown };
+  const text = JSON.stringify(storedValue);
   return text.length > MAX_VALUE_LENGTH
     ? `${text.slice(0, MAX_VALUE_LENGTH)} … (${text.length} characters)`
     : text;
 }
 
-async function run(method: 'PUT' | 'GET' | 'DELETE') {
-  const name = key.value;
-  if (!isAddressable(name)) {
-    message.value = `${name} is a key that no browser can ask for; the command get reads it`;
+async function submit(method: 'PUT' | 'GET' | 'DELETE') {
+  const keyName = key.value;
+  if (!isAddressable(keyName)) {
+    message.value = `${keyName} is a key that no browser can ask for; the command get reads it`;
     return;
   }
-  emit('chosen', name);
+  emit('chosen', keyName);
   const body = method === 'PUT' ? formatValueBody(value.value) : undefined;
-  const words = { PUT: 'put', GET: 'get', DELETE: 'delete' }[method];
-  await act(`${words} ${name}`, async () => {
-    const answer = await ask(method, name, body);
-    if (answer.status === 404) return 'there is no such key';
-    if (answer.status !== 200)
-      return describeKeyFailure(answer, props.shown === name ? props.replicas : [], props.cards);
+  const verb = { PUT: 'put', GET: 'get', DELETE: 'delete' }[method];
+  await runWithStatus(`${verb} ${keyName}`, async () => {
+    const response = await requestKey(method, keyName, body);
+    if (response.status === 404) return 'there is no such key';
+    if (response.status !== 200)
+      return describeKeyFailure(response, props.selectedKey === keyName ? props.replicas : [], props.cards);
     return method === 'GET'
-      ? describeRead(answer)
-      : describeWrite(answer, method === 'PUT' ? 'have' : 'have deleted');
+      ? describeRead(response)
+      : describeWrite(response, method === 'PUT' ? 'have' : 'have deleted');
   });
 }
 
 async function putRandomKeys() {
-  await act(`put ${RANDOM_KEY_COUNT} random keys`, async () => {
+  await runWithStatus(`put ${RANDOM_KEY_COUNT} random keys`, async () => {
     const numbers = [...crypto.getRandomValues(new Uint16Array(RANDOM_KEY_COUNT))];
     const answers = await Promise.all(
-      numbers.map((number) => ask('PUT', `random-${number.toString(36)}`, formatValueBody(`${number}`))),
+      numbers.map((number) =>
+        requestKey('PUT', `random-${number.toString(36)}`, formatValueBody(`${number}`)),
+      ),
     );
     return `${answers.filter(({ status }) => status === 200).length} were written`;
   });
@@ -86,13 +95,13 @@ async function putRandomKeys() {
 </script>
 
 <template>
-  <form class="form" aria-label="Keys" @submit.prevent="run('PUT')">
+  <form class="form" aria-label="Keys" @submit.prevent="submit('PUT')">
     <label><span class="small muted">Key</span><input v-model="key" type="text" class="mono" autocomplete="off" data-key @change="emit('chosen', key)" /></label>
     <label><span class="small muted">Value, JSON or text</span><input v-model="value" type="text" class="mono" autocomplete="off" data-value /></label>
     <span class="buttons">
       <button type="submit" class="primary" :disabled="isBusy || key === ''" data-do="put">Put</button>
-      <button type="button" :disabled="isBusy || key === ''" data-do="get" @click="run('GET')">Get</button>
-      <button type="button" :disabled="isBusy || key === ''" data-do="delete" @click="run('DELETE')">Delete</button>
+      <button type="button" :disabled="isBusy || key === ''" data-do="get" @click="submit('GET')">Get</button>
+      <button type="button" :disabled="isBusy || key === ''" data-do="delete" @click="submit('DELETE')">Delete</button>
       <button type="button" :disabled="isBusy" data-do="random" @click="putRandomKeys">Random data</button>
     </span>
     <p class="small message" role="status" data-told><LegibleText :text="message" /></p>

@@ -1,27 +1,31 @@
 <script setup lang="ts">
+// Lists the keys of the live cluster, or of the selected node, as buttons that select a key.
+
 import LegibleText from '../style/legible-text.vue';
 
 defineProps<{
+  /** Undefined while loading. */
   keys: readonly string[] | undefined;
-  /** Why the latest request for the list failed; '' if it did not. */
-  unlisted: string;
-  shown: string;
+  /** The error of the last listing, or '' if it succeeded. */
+  listError: string;
+  selectedKey: string;
+  /** The selected node; undefined for the whole cluster. */
   node: number | undefined;
 }>();
 const emit = defineEmits<{ chosen: [key: string]; all: [] }>();
 
 const MAX_LENGTH = 80;
-const short = (text: string) => (text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)} …` : text);
+const truncate = (text: string) => (text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)} …` : text);
 </script>
 
 <template>
   <section class="list" data-keys>
     <h2>{{ node === undefined ? 'All keys' : `Keys on n${node}` }} <button v-if="node !== undefined" type="button" class="small quiet" @click="emit('all')">show all</button></h2>
-    <p v-if="unlisted !== ''" class="small unlisted" role="status" data-unlisted>{{ node === undefined ? 'These are the keys known from nodes that reply. ' : '' }}The full list is not available now ({{ unlisted }})</p>
+    <p v-if="listError !== ''" class="small unlisted" role="status" data-unlisted>{{ node === undefined ? 'These are the keys known from nodes that reply. ' : '' }}The full list is not available now ({{ listError }})</p>
     <p v-else-if="keys === undefined" class="small muted">{{ node === undefined ? 'looking …' : `n${node} has not answered yet` }}</p>
     <p v-else-if="keys.length === 0" class="small muted">{{ node === undefined ? 'None yet: put one, or some random ones.' : 'It holds none.' }}</p>
     <ul v-if="keys !== undefined && keys.length > 0" tabindex="0" :aria-label="node === undefined ? 'All keys' : `Keys on n${node}`">
-      <li v-for="key in keys" :key="key"><button type="button" class="mono" :aria-pressed="key === shown" @click="emit('chosen', key)"><LegibleText :text="short(key)" /></button></li>
+      <li v-for="key in keys" :key="key"><button type="button" class="mono" :aria-pressed="key === selectedKey" @click="emit('chosen', key)"><LegibleText :text="truncate(key)" /></button></li>
     </ul>
   </section>
 </template>

@@ -1,45 +1,51 @@
 <script setup lang="ts">
+// A table of the value and version that each node of the live cluster stores for the selected key.
+
 import { computed } from 'vue';
-import { PLACES } from '../ring/placement.ts';
+import { REPLICA_ROLES } from '../ring/placement.ts';
 import LegibleText from '../style/legible-text.vue';
-import type { KeyRecord } from './controller-pages.ts';
+import type { KeyRecord } from './controller-responses.ts';
 import type { KnownRecord } from './known-records.ts';
-import { describeHolders } from './known-records.ts';
-import { findNewestVersion } from './versions.ts';
+import { describeHolders, findNewestVersion } from './known-records.ts';
 
 const props = defineProps<{
+  /** The key. */
   name: string;
   replicas: readonly number[];
   records: ReadonlyMap<number, KnownRecord>;
-  /** Milliseconds since 1970. */
+  /** The current Unix time in milliseconds. */
   now: number;
 }>();
 
 const MAX_VALUE_LENGTH = 160;
 
-const known = computed(() => [...props.records.values()].flatMap(({ record }) => record ?? []));
-const newest = computed(() => findNewestVersion(known.value));
-/** The replicas in their order, then other nodes with a record. */
+const storedRecords = computed(() => [...props.records.values()].flatMap(({ record }) => record ?? []));
+const newestVersion = computed(() => findNewestVersion(storedRecords.value));
+/** One row per replica, primary first, followed by any other nodes that have a record. */
 const rows = computed(() => {
-  const others = [...props.records].filter(
+  const nonReplicas = [...props.records].filter(
     ([node, { record }]) => record !== undefined && !props.replicas.includes(node),
   );
-  return [...props.replicas, ...others.map(([node]) => node)].map((node, nth) => {
-    const { record, at, isSilent = true } = props.records.get(node) ?? {};
-    const place = nth < props.replicas.length ? (PLACES[nth] ?? `replica ${nth + 1}`) : 'no replica';
-    const age = at === undefined ? undefined : Math.max(0, Math.round((props.now - at) / 1_000));
+  return [...props.replicas, ...nonReplicas.map(([node]) => node)].map((node, index) => {
+    const { record, at, isUnresponsive = true } = props.records.get(node) ?? {};
+    const role =
+      index < props.replicas.length ? (REPLICA_ROLES[index] ?? `replica ${index + 1}`) : 'no replica';
+    const ageSeconds = at === undefined ? undefined : Math.max(0, Math.round((props.now - at) / 1_000));
     return {
       node,
-      place,
+      role,
       record,
-      isSilent,
-      age,
-      isOlder: record !== undefined && record.version !== newest.value,
+      isUnresponsive,
+      ageSeconds,
+      isOlder: record !== undefined && record.version !== newestVersion.value,
     };
   });
 });
 
-function formatValue({ value = '', length = 0 }: KeyRecord): string {
+function formatValue(record: KeyRecord | undefined, isUnresponsive: boolean): string {
+  if (record === undefined) return isUnresponsive ? 'unknown' : 'does not have it';
+  const { value, length = 0 } = record;
+  if (value === undefined) return 'deleted';
   return length > MAX_VALUE_LENGTH ? `${value.slice(0, MAX_VALUE_LENGTH)} … (${length} characters)` : value;
 }
 </script>
@@ -50,10 +56,10 @@ function formatValue({ value = '', length = 0 }: KeyRecord): string {
     <table class="small">
       <thead><tr><th>node</th><th>place</th><th>stored there</th><th>version</th></tr></thead>
       <tbody>
-        <tr v-for="{ node, place, record, isOlder, isSilent, age } in rows" :key="node" :class="{ silent: isSilent }" :data-record="node">
+        <tr v-for="{ node, role, record, isOlder, isUnresponsive, ageSeconds } in rows" :key="node" :class="{ silent: isUnresponsive }" :data-record="node">
           <td>n{{ node }}</td>
-          <td class="place">{{ place }}</td>
-          <td class="mono value"><LegibleText :text="record === undefined ? (isSilent ? 'unknown' : 'does not have it') : record.value === undefined ? 'deleted' : formatValue(record)" /><span v-if="isSilent" class="late"> did not reply{{ record === undefined || age === undefined ? '' : `; last seen ${age} s ago` }}</span></td>
+          <td class="place">{{ role }}</td>
+          <td class="mono value"><LegibleText :text="formatValue(record, isUnresponsive)" /><span v-if="isUnresponsive" class="late"> did not reply{{ record === undefined || ageSeconds === undefined ? '' : `; last seen ${ageSeconds} s ago` }}</span></td>
           <td class="mono numbers">{{ record?.version ?? '–' }}<span v-if="isOlder" class="older"> older</span></td>
         </tr>
       </tbody>

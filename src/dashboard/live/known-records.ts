@@ -1,48 +1,70 @@
-import type { KeyRecord, RecordsPage } from './controller-pages.ts';
-import { listNodes } from './describe-safety.ts';
+import type { KeyRecord, RecordsResponse } from './controller-responses.ts';
+import { formatNodeList } from './describe-safety.ts';
 
-/** The last known record of a key at a node. */
+/** What the live cluster page last learned about one node's record of the selected key. */
 export interface KnownRecord {
-  /** undefined: the node did not have the key. */
+  /** Undefined if the node did not have the key. */
   readonly record: KeyRecord | undefined;
-  /** When the node reported this, in milliseconds since 1970; undefined: it never did. */
+  /** When the node last replied, as Unix time in milliseconds; undefined if it never has. */
   readonly at: number | undefined;
-  /** Whether the node did not reply to the latest request. */
-  readonly isSilent: boolean;
+  /** Whether the node failed to reply to the most recent request. */
+  readonly isUnresponsive: boolean;
 }
 
 /**
- * Merges new records into the known ones. A node that does not reply keeps its last known record, since it may still have it.
- * @param page undefined if the request failed
+ * Updates the known records, keyed by node ID, from a new response. An unresponsive node keeps its last known
+ * record, since it probably still has it.
+ * @param body the response, or undefined if the request failed
  */
 export function mergeRecords(
-  before: ReadonlyMap<number, KnownRecord>,
-  page: RecordsPage | undefined,
+  previous: ReadonlyMap<number, KnownRecord>,
+  body: RecordsResponse | undefined,
   nodes: readonly number[],
   now: number,
 ): ReadonlyMap<number, KnownRecord> {
-  const silent = new Set(page?.unanswered_node_ids ?? nodes);
+  const unresponsive = new Set(body?.unanswered_node_ids ?? nodes);
   return new Map(
     nodes.map((node): readonly [number, KnownRecord] => {
-      const { record, at } = before.get(node) ?? { record: undefined, at: undefined };
-      if (silent.has(node)) return [node, { record, at, isSilent: true }];
-      const found = page?.records.find(({ node_id: id }) => id === node);
-      return [node, { record: found, at: now, isSilent: false }];
+      const { record, at } = previous.get(node) ?? { record: undefined, at: undefined };
+      if (unresponsive.has(node)) return [node, { record, at, isUnresponsive: true }];
+      const currentRecord = body?.records.find(({ node_id: id }) => id === node);
+      return [node, { record: currentRecord, at: now, isUnresponsive: false }];
     }),
   );
 }
 
-/** Says which nodes have a key. While some do not reply they are named, since a lower count would look like a loss. */
+/**
+ * Summarizes which nodes have the key. Unresponsive nodes are named, because a lower count alone would look
+ * like data loss.
+ */
 export function describeHolders(records: ReadonlyMap<number, KnownRecord>): string {
-  const findNodes = (isWanted: (known: KnownRecord) => boolean): readonly number[] =>
-    [...records].flatMap(([node, known]) => (isWanted(known) ? [node] : []));
-  const holders = findNodes(({ record, isSilent }) => !isSilent && record?.value !== undefined);
-  const earlier = findNodes(({ record, isSilent }) => isSilent && record?.value !== undefined);
-  const unknown = findNodes(({ at, isSilent }) => isSilent && at === undefined);
-  if (earlier.length + unknown.length === 0) return `${holders.length} of ${records.size} nodes have it`;
+  const findNodes = (predicate: (known: KnownRecord) => boolean): readonly number[] =>
+    [...records].flatMap(([node, known]) => (predicate(known) ? [node] : []));
+  const holders = findNodes(({ record, isUnresponsive }) => !isUnresponsive && record?.value !== undefined);
+  const formerHolders = findNodes(
+    ({ record, isUnresponsive }) => isUnresponsive && record?.value !== undefined,
+  );
+  const neverSeen = findNodes(({ at, isUnresponsive }) => isUnresponsive && at === undefined);
+  if (formerHolders.length + neverSeen.length === 0)
+    return `${holders.length} of ${records.size} nodes have it`;
   return [
-    ...(holders.length === 0 ? [] : [`stored on ${listNodes(holders)}`]),
-    ...(earlier.length === 0 ? [] : [`${listNodes(earlier)} had it when last seen`]),
-    ...(unknown.length === 0 ? [] : [`${listNodes(unknown)} did not reply, and may have it`]),
+    ...(holders.length === 0 ? [] : [`stored on ${formatNodeList(holders)}`]),
+    ...(formerHolders.length === 0 ? [] : [`${formatNodeList(formerHolders)} had it when last seen`]),
+    ...(neverSeen.length === 0 ? [] : [`${formatNodeList(neverSeen)} did not reply, and may have it`]),
   ].join('; ');
+}
+
+/** Returns the newest version among the records, or undefined if there are none. */
+export function findNewestVersion(records: readonly KeyRecord[]): string | undefined {
+  const versions = records.map(({ version }) => ({ version, parts: parseVersion(version) }));
+  const [newest] = versions.sort(({ parts: a }, { parts: b }) => {
+    const firstDifference = a.findIndex((ringRole, index) => ringRole !== b[index]);
+    return firstDifference < 0 ? 0 : (b[firstDifference] ?? 0) - (a[firstDifference] ?? 0);
+  });
+  return newest?.version;
+}
+
+/** Parses a version such as `7@n2.1+` into its sort key: counter, writer, incarnation, and 1 if expired (`+`). */
+function parseVersion(version: string): readonly number[] {
+  return [...(version.match(/\d+/g) ?? []).map(Number), version.endsWith('+') ? 1 : 0];
 }

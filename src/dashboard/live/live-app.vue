@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// Root component of the live cluster page (live.html). It shows the health, ring, keys and load of a running
+// cluster, and lets the user add, pause, kill and remove nodes through the controller.
+
 import { computed, defineAsyncComponent, onBeforeUnmount, onMounted, ref, watch } from 'vue';
 import BrandMark from '../shell/brand-mark.vue';
 import ConfirmDialog from '../shell/confirm-dialog.vue';
@@ -27,85 +30,86 @@ const controller = new ControllerClient();
 const details = new ClusterDetails(controller);
 const cluster = new ClusterWatch(controller, details);
 const load = new LoadWatch(() => cluster.statuses.value);
-const { cards, update, faults, trouble } = cluster;
-const { node: chosen, arcs, keys, unlisted, key, replicas, records } = details;
+const { cards, update, faults, connectionProblem } = cluster;
+const { node: selectedNode, arcs, keys, listError, key, replicas, records } = details;
 const theme = useTheme();
 const { incident, open: openIncident } = useIncident();
 const operationStatus = ref('');
 const token = ref('');
-const question = ref<InstanceType<typeof ConfirmDialog>>();
-/** Seconds since 1970. */
+const confirmDialog = ref<InstanceType<typeof ConfirmDialog>>();
+/** The current Unix time in seconds, updated once a second. */
 const now = ref(Date.now() / 1_000);
-let clock = 0;
+let clockTimer = 0;
 
-const lost = computed(() => (update.value === undefined ? [] : findLostOwners(update.value)));
+const lostOwners = computed(() => (update.value === undefined ? [] : findLostOwners(update.value)));
 const replicaCount = computed(() => update.value?.replica_count ?? 3);
-const up = computed(() => cards.value.filter(({ life }) => life === 'up').length);
-/** The keys of the whole cluster, even while those of one node are listed. */
+const upCount = computed(() => cards.value.filter(({ nodeState }) => nodeState === 'up').length);
+/** The keys of the whole cluster, retained while the list shows only one node's keys. */
 const allKeys = ref<readonly string[]>();
-watch(keys, (found) => {
-  if (chosen.value === undefined && found !== undefined) allKeys.value = found;
+watch(keys, (listedKeys) => {
+  if (selectedNode.value === undefined && listedKeys !== undefined) allKeys.value = listedKeys;
 });
 const clusterKeys = computed(() => ({
   cards: cards.value,
-  lostNodes: lost.value.map(({ node }) => node),
+  lostNodes: lostOwners.value.map(({ node }) => node),
   replicaCount: replicaCount.value,
   keys: allKeys.value,
-  isPartial: unlisted.value !== '',
-  places: details.places.value,
+  isPartial: listError.value !== '',
+  replicasByKey: details.replicasByKey.value,
 }));
 const safety = computed(() => describeSafety(clusterKeys.value));
 const outlook = computed(() => describeOutlook(clusterKeys.value));
 
 onMounted(() => {
-  clock = window.setInterval(() => {
+  clockTimer = window.setInterval(() => {
     now.value = Date.now() / 1_000;
-    if (!document.hidden && trouble.value === '') void details.pollKey();
+    if (!document.hidden && connectionProblem.value === '') void details.pollKey();
   }, 1_000);
   cluster.start();
   load.start();
 });
 onBeforeUnmount(() => {
-  clearInterval(clock);
+  clearInterval(clockTimer);
   cluster.stop();
   load.stop();
 });
 
-async function operate(what: string, method: string, path: string) {
-  operationStatus.value = `${what} …`;
-  const answer = await controller.ask(method, path);
-  operationStatus.value = answer.status === 202 ? '' : `${what}: ${describeFailure(answer)}`;
+/** Sends a cluster management request, showing its progress and any error in the status line. */
+async function runOperation(label: string, method: string, path: string) {
+  operationStatus.value = `${label} …`;
+  const response = await controller.request(method, path);
+  operationStatus.value = response.status === 202 ? '' : `${label}: ${describeFailure(response)}`;
 }
 
-const add = () => operate('add a node', 'POST', '/cluster/nodes');
-const send = (what: string, node: number) =>
-  operate(`${what} n${node}`, 'POST', `/cluster/nodes/${node}/${what}`);
+const addNode = () => runOperation('add a node', 'POST', '/cluster/nodes');
+const sendSignal = (action: string, node: number) =>
+  runOperation(`${action} n${node}`, 'POST', `/cluster/nodes/${node}/${action}`);
 
-function remove(node: number) {
-  const keyCount = cards.value.find((card) => card.node === node)?.self?.keys;
-  question.value?.open(
+function confirmRemove(node: number) {
+  const keyCount = cards.value.find((card) => card.node === node)?.reportedStatus?.keys;
+  confirmDialog.value?.open(
     {
       title: `Remove n${node} for good?`,
       text: `It first hands ${keyCount === undefined ? 'its' : `its ${keyCount.toLocaleString('en')}`} keys to the other nodes, so that nothing is lost. Then it leaves the ring, and its process ends.`,
       action: `Remove n${node}`,
     },
-    () => void operate(`remove n${node}`, 'DELETE', `/cluster/nodes/${node}`),
+    () => void runOperation(`remove n${node}`, 'DELETE', `/cluster/nodes/${node}`),
   );
 }
 
-function removeDead(node: number) {
+function confirmRemoveLost(node: number) {
   // A ring change needs a majority. With more lost nodes than this, some keys no longer have one.
-  const isForced = lost.value.length > countSpareReplicas(replicaCount.value);
-  question.value?.open(
+  const isForced = lostOwners.value.length > countSpareReplicas(replicaCount.value);
+  confirmDialog.value?.open(
     {
       title: `Give up n${node}?`,
       text: isForced
-        ? `With ${lost.value.length} nodes lost, some keys have no majority of their replicas. The other nodes go on with what they have: acknowledged writes that only lost nodes knew are gone. Do this for each lost node, and never for one that is only cut off.`
+        ? `With ${lostOwners.value.length} nodes lost, some keys have no majority of their replicas. The other nodes go on with what they have: acknowledged writes that only lost nodes knew are gone. Do this for each lost node, and never for one that is only cut off.`
         : 'The other nodes take over its part of the ring, and copy the keys from the replicas that are left. What only this node had is lost.',
       action: `Remove n${node}`,
     },
     () =>
-      void operate(
+      void runOperation(
         `remove n${node}`,
         'DELETE',
         `/cluster/nodes/${node}?dead=true${isForced ? '&force=true' : ''}`,
@@ -113,15 +117,16 @@ function removeDead(node: number) {
   );
 }
 
-function signal(what: 'pause' | 'continue' | 'kill', node: number) {
-  if (what !== 'kill') return void send(what, node);
-  question.value?.open(
+/** Pauses or continues a node's process at once, or kills it after confirmation. */
+function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
+  if (action !== 'kill') return void sendSignal(action, node);
+  confirmDialog.value?.open(
     {
       title: `Kill the process of n${node}?`,
       text: 'It ends at once, as in a power failure, and is started again. What is on its disk stays; a node that keeps its data in memory comes back empty. The other replicas stay as they are.',
       action: `Kill n${node}`,
     },
-    () => void send(what, node),
+    () => void sendSignal(action, node),
   );
 }
 </script>
@@ -130,37 +135,37 @@ function signal(what: 'pause' | 'continue' | 'kill', node: number) {
   <IncidentPlayer v-if="incident !== undefined" :key="incident.since" :controller="controller" :incident="incident" @close="openIncident(undefined)" />
   <template v-else>
   <header>
-    <BrandMark what="a live cluster" />
-    <span class="small numbers" role="status" data-cluster>{{ update === undefined ? 'looking for the cluster …' : `Live cluster, ${up} of ${cards.length} nodes up, ${update.replica_count} replicas of each key` }}</span>
+    <BrandMark page-name="a live cluster" />
+    <span class="small numbers" role="status" data-cluster>{{ update === undefined ? 'looking for the cluster …' : `Live cluster, ${upCount} of ${cards.length} nodes up, ${update.replica_count} replicas of each key` }}</span>
     <nav aria-label="Elsewhere"><a href="./index.html">Simulation player</a></nav>
     <ThemeButton :theme="theme" @theme="theme = $event" />
   </header>
   <main>
-    <form v-if="trouble === 'token'" class="panel alert" @submit.prevent="controller.token = token">
+    <form v-if="connectionProblem === 'token'" class="panel alert" @submit.prevent="controller.token = token">
       <label>This cluster wants its token <input v-model="token" type="password" autocomplete="off" data-token /></label> <button type="submit">Use it</button>
     </form>
-    <p v-else-if="trouble === 'silent'" role="alert" class="panel alert" data-silent>The controller does not answer: what is shown is how it was. The command <code>cluster</code> starts one, with this page.</p>
+    <p v-else-if="connectionProblem === 'silent'" role="alert" class="panel alert" data-silent>The controller does not answer: what is shown is how it was. The command <code>cluster</code> starts one, with this page.</p>
     <template v-else>
       <div role="status"><h1 :class="safety.state" data-safety><LegibleText :text="safety.text" /></h1><p class="outlook" data-outlook>{{ outlook }}</p></div>
       <HourBand :faults="faults" :now="now" />
     </template>
     <div class="stage">
       <section class="panel sky" aria-label="Ring">
-        <LiveRing :cards="cards" :arcs="arcs" :is-changing="update?.ring?.pending != null" :key-shown="key" :replicas="replicas" :chosen="chosen" @choose="details.chooseNode($event)" @remove="remove" @signal="signal" />
+        <LiveRing :cards="cards" :arcs="arcs" :is-changing="update?.ring?.pending != null" :selected-key="key" :replicas="replicas" :selected-node="selectedNode" @choose="details.selectNode($event)" @remove="confirmRemove" @signal="handleSignal" />
       </section>
       <section class="panel keys" aria-label="Keys">
-        <KeyForm :controller="controller" :shown="key" :replicas="replicas" :cards="cards" @chosen="details.chooseKey($event)" @written="details.refreshKey()" />
+        <KeyForm :controller="controller" :selected-key="key" :replicas="replicas" :cards="cards" @chosen="details.selectKey($event)" @written="details.refreshKey()" />
         <KeyRecords v-if="key !== ''" :name="key" :replicas="replicas" :records="records" :now="now * 1_000" />
-        <KeyList :keys="keys" :unlisted="unlisted" :shown="key" :node="chosen" @chosen="details.chooseKey($event)" @all="details.chooseNode(undefined)" />
+        <KeyList :keys="keys" :list-error="listError" :selected-key="key" :node="selectedNode" @chosen="details.selectKey($event)" @all="details.selectNode(undefined)" />
       </section>
     </div>
     <section class="nodes" aria-labelledby="nodes">
-      <div class="head"><h2 id="nodes">Nodes</h2><p class="small" role="status" data-operated>{{ operationStatus }}</p><button type="button" data-add @click="add">Add a node</button></div>
-      <LostNodes :lost="lost" @remove="removeDead" />
-      <LiveCards :cards="cards" :rates="load.rates.value" :key-shown="key" :replicas="replicas" :records="records" :chosen="chosen" @choose="details.chooseNode($event)" @remove="remove" @signal="signal" />
+      <div class="head"><h2 id="nodes">Nodes</h2><p class="small" role="status" data-operated>{{ operationStatus }}</p><button type="button" data-add @click="addNode">Add a node</button></div>
+      <LostNodes :lost="lostOwners" @remove="confirmRemoveLost" />
+      <LiveCards :cards="cards" :rates="load.rates.value" :selected-key="key" :replicas="replicas" :records="records" :selected-node="selectedNode" @choose="details.selectNode($event)" @remove="confirmRemove" @signal="handleSignal" />
     </section>
-    <section class="panel charts" aria-label="Charts"><LiveCharts :moments="load.moments.value" :faults="faults" :is-recorded="update?.replays_faults === true" @replay="openIncident({ node: $event.node, since: Math.round($event.at * 1_000) })" /></section>
-    <ConfirmDialog ref="question" />
+    <section class="panel charts" aria-label="Charts"><LiveCharts :samples="load.samples.value" :faults="faults" :is-recorded="update?.replays_faults === true" @replay="openIncident({ node: $event.node, since: Math.round($event.at * 1_000) })" /></section>
+    <ConfirmDialog ref="confirmDialog" />
   </main>
   </template>
 </template>

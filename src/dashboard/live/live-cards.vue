@@ -1,83 +1,90 @@
 <script setup lang="ts">
+// A card for each node of the live cluster, with its statistics and buttons to pause, kill or remove it.
+
 import { computed } from 'vue';
-import { PLACES } from '../ring/placement.ts';
-import { nodeColour } from '../style/palette.ts';
-import type { Card } from './card.ts';
+import { REPLICA_ROLES } from '../ring/placement.ts';
+import { nodeColor } from '../style/palette.ts';
+import type { NodeCard } from './card.ts';
 import type { KnownRecord } from './known-records.ts';
 import type { Rates } from './request-rates.ts';
 
 const props = defineProps<{
-  cards: readonly Card[];
+  cards: readonly NodeCard[];
+  /** Request rates by node address. */
   rates: ReadonlyMap<string, Rates>;
-  keyShown: string;
+  selectedKey: string;
+  /** The replicas of the selected key, and each node's record of it. */
   replicas: readonly number[];
   records: ReadonlyMap<number, KnownRecord>;
-  chosen: number | undefined;
+  selectedNode: number | undefined;
 }>();
 const emit = defineEmits<{
   choose: [node: number];
   remove: [node: number];
-  signal: [what: 'pause' | 'continue' | 'kill', node: number];
+  signal: [action: 'pause' | 'continue' | 'kill', node: number];
 }>();
 
-const maxKeys = computed(() => Math.max(1, ...props.cards.map(({ self }) => self?.keys ?? 0)));
+const maxKeys = computed(() =>
+  Math.max(1, ...props.cards.map(({ reportedStatus }) => reportedStatus?.keys ?? 0)),
+);
 const holders = computed(
   () => new Set([...props.records].flatMap(([id, { record }]) => (record?.value === undefined ? [] : [id]))),
 );
 
-const shown = computed(() =>
+const displayedCards = computed(() =>
   props.cards.map((card) => {
-    const { node, self, address } = card;
+    const { node, reportedStatus, address } = card;
     const rates = props.rates.get(address);
-    const place = node === undefined ? -1 : props.replicas.indexOf(node);
+    const replicaIndex = node === undefined ? -1 : props.replicas.indexOf(node);
     return {
       ...card,
-      holds: node !== undefined && holders.value.has(node),
-      place: place < 0 ? '' : (PLACES[place] ?? 'replica'),
-      colour: node === undefined ? 'var(--line)' : `var(--${nodeColour(node)})`,
-      fill: `${((self?.keys ?? 0) / maxKeys.value) * 100}%`,
-      figures: [
-        [count(self?.keys), self?.keys === 1 ? 'key' : 'keys'],
+      hasKey: node !== undefined && holders.value.has(node),
+      role: replicaIndex < 0 ? '' : (REPLICA_ROLES[replicaIndex] ?? 'replica'),
+      color: node === undefined ? 'var(--line)' : `var(--${nodeColor(node)})`,
+      barWidth: `${((reportedStatus?.keys ?? 0) / maxKeys.value) * 100}%`,
+      stats: [
+        [formatCount(reportedStatus?.keys), reportedStatus?.keys === 1 ? 'key' : 'keys'],
         [card.share === undefined ? '–' : `${(card.share * 100).toFixed(1)} %`, 'of ring'],
-        [count(self?.copies), 'cached'],
-        [count(self?.hints), self?.hints === 1 ? 'hint' : 'hints'],
-        [rate(rates?.reads), 'reads/s'],
-        [rate(rates?.writes), 'writes/s'],
+        [formatCount(reportedStatus?.copies), 'cached'],
+        [formatCount(reportedStatus?.hints), reportedStatus?.hints === 1 ? 'hint' : 'hints'],
+        [formatRate(rates?.reads), 'reads/s'],
+        [formatRate(rates?.writes), 'writes/s'],
       ],
       problems: describeProblems(card),
     };
   }),
 );
 
-const count = (value: number | undefined) => value?.toLocaleString('en') ?? '–';
-const rate = (value: number | undefined) => (value === undefined ? '–' : value.toFixed(value < 10 ? 1 : 0));
+const formatCount = (value: number | undefined) => value?.toLocaleString('en') ?? '–';
+const formatRate = (value: number | undefined) =>
+  value === undefined ? '–' : value.toFixed(value < 10 ? 1 : 0);
 
-/** Describes what needs attention. */
-function describeProblems({ part, suspectedBy, isBehind, life, starts }: Card): string {
+/** Lists anything unusual about a node, or returns '' if there is nothing. */
+function describeProblems({ ringRole, suspectedBy, isBehind, nodeState, starts }: NodeCard): string {
   return [
-    ...(part === undefined || part === 'owner' ? [] : [part]),
+    ...(ringRole === undefined || ringRole === 'owner' ? [] : [ringRole]),
     ...(suspectedBy.length === 0 ? [] : [`suspected by ${suspectedBy.map((id) => `n${id}`).join(', ')}`]),
     ...(isBehind ? ['sees an older ring'] : []),
-    ...(life === 'up' && starts > 1 ? [`started ${starts} times`] : []),
+    ...(nodeState === 'up' && starts > 1 ? [`started ${starts} times`] : []),
   ].join('; ');
 }
 </script>
 
 <template>
   <ul class="cards" aria-label="Nodes">
-    <li v-for="card in shown" :key="card.address" :class="card.life" :data-card="card.node" :data-life="card.life" :data-holds="card.holds">
-      <button type="button" class="face" :disabled="card.node === undefined" :aria-pressed="chosen === card.node && card.node !== undefined" :title="card.node === undefined ? undefined : `Show the ring and the keys of n${card.node}`" @click="card.node !== undefined && emit('choose', card.node)">
-        <span class="top"><i :style="{ background: card.colour }"></i><b>{{ card.node === undefined ? 'new node' : `n${card.node}` }}</b><span v-if="card.place" class="place">{{ card.place }}</span><span class="life small">{{ card.life }}</span></span>
-        <span class="bar" aria-hidden="true"><i :style="{ width: card.fill, background: card.colour }"></i></span>
-        <span class="figures small numbers"><span v-for="[figure, what] in card.figures" :key="what"><b>{{ figure }}</b> {{ what }}</span></span>
+    <li v-for="card in displayedCards" :key="card.address" :class="card.nodeState" :data-card="card.node" :data-life="card.nodeState" :data-holds="card.hasKey">
+      <button type="button" class="face" :disabled="card.node === undefined" :aria-pressed="selectedNode === card.node && card.node !== undefined" :title="card.node === undefined ? undefined : `Show the ring and the keys of n${card.node}`" @click="card.node !== undefined && emit('choose', card.node)">
+        <span class="top"><i :style="{ background: card.color }"></i><b>{{ card.node === undefined ? 'new node' : `n${card.node}` }}</b><span v-if="card.role" class="place">{{ card.role }}</span><span class="life small">{{ card.nodeState }}</span></span>
+        <span class="bar" aria-hidden="true"><i :style="{ width: card.barWidth, background: card.color }"></i></span>
+        <span class="figures small numbers"><span v-for="[value, label] in card.stats" :key="label"><b>{{ value }}</b> {{ label }}</span></span>
         <span class="small numbers muted">{{ card.address }}<span v-if="card.pid !== undefined" class="pid"> · pid {{ card.pid }}</span></span>
         <span v-if="card.problems" class="small doubt">{{ card.problems }}</span>
       </button>
       <span v-if="card.node !== undefined" class="buttons small">
-        <button v-if="card.life === 'paused'" type="button" class="quiet" :aria-label="`Continue n${card.node}`" title="Resumes its process" @click="emit('signal', 'continue', card.node)">Continue</button>
-        <button v-else type="button" class="quiet" :disabled="card.life !== 'up'" :aria-label="`Pause n${card.node}`" title="Pauses its process; the others get no reply" @click="emit('signal', 'pause', card.node)">Pause</button>
-        <button type="button" class="quiet" :disabled="card.pid === undefined || card.life === 'gone'" :aria-label="`Kill n${card.node}`" title="Ends its process as a power cut would; it is started again" @click="emit('signal', 'kill', card.node)">Kill</button>
-        <button type="button" class="quiet" :disabled="card.part === 'leaving'" :aria-label="`Remove n${card.node}`" title="It hands over what it has, and leaves for good" @click="emit('remove', card.node)">Remove</button>
+        <button v-if="card.nodeState === 'paused'" type="button" class="quiet" :aria-label="`Continue n${card.node}`" title="Resumes its process" @click="emit('signal', 'continue', card.node)">Continue</button>
+        <button v-else type="button" class="quiet" :disabled="card.nodeState !== 'up'" :aria-label="`Pause n${card.node}`" title="Pauses its process; the others get no reply" @click="emit('signal', 'pause', card.node)">Pause</button>
+        <button type="button" class="quiet" :disabled="card.pid === undefined || card.nodeState === 'gone'" :aria-label="`Kill n${card.node}`" title="Ends its process as a power cut would; it is started again" @click="emit('signal', 'kill', card.node)">Kill</button>
+        <button type="button" class="quiet" :disabled="card.ringRole === 'leaving'" :aria-label="`Remove n${card.node}`" title="It hands over what it has, and leaves for good" @click="emit('remove', card.node)">Remove</button>
       </span>
     </li>
   </ul>

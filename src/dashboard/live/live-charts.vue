@@ -1,4 +1,6 @@
 <script setup lang="ts">
+// The bottom panel of the live cluster page: request rate and latency charts, and the table of recent faults.
+
 import { computed } from 'vue';
 import LineChart from '../charts/line-chart.vue';
 import FaultList from './fault-list.vue';
@@ -6,31 +8,31 @@ import type { Fault } from './faults.ts';
 import type { LoadSample } from './load-history.ts';
 
 const props = defineProps<{
-  moments: readonly LoadSample[];
+  samples: readonly LoadSample[];
   faults: readonly Fault[];
   /** Whether the nodes run a flight recorder, which is needed to replay a fault. */
   isRecorded: boolean;
 }>();
 const emit = defineEmits<{ replay: [fault: Fault] }>();
 
-/** The shortest time range on the axis. Unit: seconds. */
-const SPAN = 120;
+/** The minimum length of the time axis. */
+const MIN_SPAN_SECONDS = 120;
 
 const span = computed<readonly [number, number]>(() => {
-  const last = props.moments.at(-1)?.at ?? 0;
-  return [Math.min(props.moments[0]?.at ?? 0, last - SPAN), last];
+  const lastTime = props.samples.at(-1)?.at ?? 0;
+  return [Math.min(props.samples[0]?.at ?? 0, lastTime - MIN_SPAN_SECONDS), lastTime];
 });
 const charts = computed(() => {
-  const column = (name: keyof LoadSample) => props.moments.map((one) => one[name]);
-  const at = props.moments.map((one) => one.at);
+  const column = (name: keyof LoadSample) => props.samples.map((sample) => sample[name]);
+  const at = props.samples.map((sample) => sample.at);
   return [
     {
       title: 'Requests',
       unit: 'per second, of all nodes',
       at,
       lines: [
-        { name: 'reads', colour: 'node-0', values: column('reads') },
-        { name: 'writes', colour: 'node-1', values: column('writes') },
+        { name: 'reads', color: 'node-0', values: column('reads') },
+        { name: 'writes', color: 'node-1', values: column('writes') },
       ],
     },
     {
@@ -38,8 +40,8 @@ const charts = computed(() => {
       unit: 'ms at most, at the slowest node',
       at,
       lines: [
-        { name: 'median', colour: 'node-0', values: column('median') },
-        { name: 'p99', colour: 'node-3', values: column('p99') },
+        { name: 'median', color: 'node-0', values: column('median') },
+        { name: 'p99', color: 'node-3', values: column('p99') },
       ],
     },
   ];

@@ -1,140 +1,171 @@
 <script setup lang="ts">
+// The ring of a live cluster: a canvas with the colored arcs, under an SVG with the nodes and the selected
+// key's replicas. Clicking a node opens a menu to inspect, pause, kill or remove it.
+
 import { computed, ref, watch } from 'vue';
 import type { Key } from '../../core/ids.ts';
 import { keyPosition } from '../../core/ring/position.ts';
 import type { MenuAction } from '../ring/actions.ts';
-import type { Arcs } from '../ring/band-painter.ts';
-import { paintArcs } from '../ring/band-painter.ts';
+import type { Arcs } from '../ring/arc-painter.ts';
+import { paintArcs } from '../ring/arc-painter.ts';
 import {
-  BAND_RADIUS,
-  CENTRE,
+  CENTER,
+  CORNER_OFFSET,
   drawBentLine,
+  KEY_MARKER_RADIUS,
+  ORBIT_RADIUS,
   placeBadge,
   placeNodes,
   pointAt,
   positionToAngle,
   SIDE,
 } from '../ring/layout.ts';
-import { PLACES } from '../ring/placement.ts';
-import PlanetShape from '../ring/planet-shape.vue';
+import NodeShape from '../ring/node-shape.vue';
+import { REPLICA_ROLES } from '../ring/placement.ts';
 import { useRingCanvas } from '../ring/use-ring-canvas.ts';
 import ActionMenu from '../shell/action-menu.vue';
 import { makeLegible } from '../style/legible.ts';
-import { nodeColour, Palette } from '../style/palette.ts';
+import { nodeColor, Palette } from '../style/palette.ts';
 import '../ring/ring.css';
-import type { Card } from './card.ts';
+import type { NodeCard } from './card.ts';
 
 const props = defineProps<{
-  cards: readonly Card[];
+  cards: readonly NodeCard[];
   arcs: Arcs;
+  /** Whether a ring change is pending. */
   isChanging: boolean;
-  keyShown: string;
+  selectedKey: string;
   replicas: readonly number[];
-  /** The node whose view is shown; undefined: the actual state is shown. */
-  chosen: number | undefined;
+  /** The node whose view of the cluster is shown; undefined shows the actual state. */
+  selectedNode: number | undefined;
 }>();
 const emit = defineEmits<{
   choose: [node: number];
   remove: [node: number];
-  signal: [what: 'pause' | 'continue' | 'kill', node: number];
+  signal: [action: 'pause' | 'continue' | 'kill', node: number];
 }>();
 
-/** More than one token per node: the nodes are then drawn in the order of their names. */
+/** Any token count above 1 makes `placeNodes` space the nodes evenly. */
 const MANY_TOKENS = 2;
-/** The states of hosts in a simulated run, which are drawn in the same way. */
-const LIFE_IN_SIMULATION = { up: 'up', paused: 'paused', gone: 'crashed', starting: 'waiting' } as const;
+/** Maps live node states to the simulator's, which the shared node shape and CSS expect. */
+const SIMULATED_STATES = { up: 'up', paused: 'paused', gone: 'crashed', starting: 'waiting' } as const;
 const palette = new Palette();
-const band = ref<HTMLCanvasElement>();
+const arcLayer = ref<HTMLCanvasElement>();
 
-const observer = computed(() => props.cards.find(({ node }) => node === props.chosen && node !== undefined));
+const selectedCard = computed(() =>
+  props.cards.find(({ node }) => node === props.selectedNode && node !== undefined),
+);
 const epoch = computed(() => {
-  const known = props.cards.flatMap(({ self }) => self?.epoch?.number ?? []);
-  return observer.value === undefined ? Math.max(0, ...known) : (observer.value.self?.epoch?.number ?? 0);
+  const epochs = props.cards.flatMap(({ reportedStatus }) => reportedStatus?.epoch?.number ?? []);
+  return selectedCard.value === undefined
+    ? Math.max(0, ...epochs)
+    : (selectedCard.value.reportedStatus?.epoch?.number ?? 0);
 });
-const up = computed(() => props.cards.filter(({ life }) => life === 'up').length);
+const upCount = computed(() => props.cards.filter(({ nodeState }) => nodeState === 'up').length);
 
-/** What the chosen node thinks of another one; without a chosen node, whether anybody suspects it. */
-function opinionOf({ node, suspectedBy }: Card): 'alive' | 'suspected' | 'down' | 'unknown' {
-  const members = observer.value?.self?.members;
+/**
+ * Returns the selected node's opinion of a node. With no selection, a node is suspected if any other node
+ * suspects it.
+ */
+function opinionOf({ node, suspectedBy }: NodeCard): 'alive' | 'suspected' | 'down' | 'unknown' {
+  const members = selectedCard.value?.reportedStatus?.members;
   if (members === undefined) return suspectedBy.length > 0 ? 'suspected' : 'alive';
-  return members.find((one) => one.node_id === node)?.status ?? 'unknown';
+  return members.find((member) => member.node_id === node)?.status ?? 'unknown';
 }
 
 const nodes = computed(() => {
   const ids = props.cards.flatMap(({ node }) => node ?? []).sort((a, b) => a - b);
-  return placeNodes(ids, MANY_TOKENS).flatMap((planet) => {
-    const card = props.cards.find(({ node }) => node === planet.id);
+  return placeNodes(ids, MANY_TOKENS).flatMap((placedNode) => {
+    const card = props.cards.find(({ node }) => node === placedNode.id);
     if (card === undefined) return [];
-    const { part = 'owner', isBehind } = card;
-    const life = LIFE_IN_SIMULATION[card.life];
-    const place = props.replicas.indexOf(planet.id);
+    const { ringRole = 'owner', isBehind } = card;
+    const nodeState = SIMULATED_STATES[card.nodeState];
+    const replicaIndex = props.replicas.indexOf(placedNode.id);
     const opinion = opinionOf(card);
-    const words = [`n${planet.id}`, card.life, ...(part === 'owner' ? [] : [part])];
-    if (opinion !== 'alive') words.push(opinion);
-    if (isBehind) words.push('sees an older ring');
-    if (place >= 0) words.push(`${PLACES[place] ?? `replica ${place + 1}`} of ${props.keyShown}`);
-    const colour = `var(--${nodeColour(planet.id)})`;
-    return { ...planet, card, place, life, opinion, isBehind, colour, label: makeLegible(words.join(', ')) };
+    const labelParts = [`n${placedNode.id}`, card.nodeState, ...(ringRole === 'owner' ? [] : [ringRole])];
+    if (opinion !== 'alive') labelParts.push(opinion);
+    if (isBehind) labelParts.push('sees an older ring');
+    if (replicaIndex >= 0)
+      labelParts.push(
+        `${REPLICA_ROLES[replicaIndex] ?? `replica ${replicaIndex + 1}`} of ${props.selectedKey}`,
+      );
+    const color = `var(--${nodeColor(placedNode.id)})`;
+    return {
+      ...placedNode,
+      card,
+      replicaIndex,
+      nodeState,
+      opinion,
+      isBehind,
+      color,
+      label: makeLegible(labelParts.join(', ')),
+    };
   });
 });
-const star = computed(() =>
-  props.keyShown === ''
+const keyMarker = computed(() =>
+  props.selectedKey === ''
     ? undefined
-    : pointAt(positionToAngle(keyPosition(props.keyShown as Key)), BAND_RADIUS - 14),
+    : pointAt(positionToAngle(keyPosition(props.selectedKey as Key)), KEY_MARKER_RADIUS),
 );
-const links = computed(() =>
-  nodes.value.flatMap(({ id, place, x, y }) =>
-    star.value === undefined || place < 0 ? [] : [{ id, place, path: drawBentLine(star.value, [x, y]) }],
+const replicaLinks = computed(() =>
+  nodes.value.flatMap(({ id, replicaIndex, x, y }) =>
+    keyMarker.value === undefined || replicaIndex < 0
+      ? []
+      : [{ id, replicaIndex, path: drawBentLine(keyMarker.value, [x, y]) }],
   ),
 );
 
-const { pixel, repaint } = useRingCanvas(band, (pen) => {
-  paintArcs(pen, props.arcs, (owner) => palette.of(nodeColour(owner)), props.chosen);
+const { pixel, repaint } = useRingCanvas(arcLayer, (ctx) => {
+  paintArcs(ctx, props.arcs, (owner) => palette.of(nodeColor(owner)), props.selectedNode);
 });
-watch([() => props.arcs, () => props.chosen], repaint);
+watch([() => props.arcs, () => props.selectedNode], repaint);
 
 const menu = ref<InstanceType<typeof ActionMenu>>();
 
-/** The same actions as on the card of the node. */
-function listActions(id: number, { life, part }: Card): readonly MenuAction[] {
+/** Returns a node's context menu, which has the same actions as its card. */
+function listActions(id: number, { nodeState, ringRole }: NodeCard): readonly MenuAction[] {
   const actions: MenuAction[] = [
     {
-      label: props.chosen === id ? 'See the whole cluster' : `See the ring and the keys of n${id}`,
-      act: () => emit('choose', id),
+      label: props.selectedNode === id ? 'See the whole cluster' : `See the ring and the keys of n${id}`,
+      onSelect: () => emit('choose', id),
     },
   ];
-  if (life === 'paused') actions.push({ label: 'Continue', act: () => emit('signal', 'continue', id) });
-  if (life === 'up') actions.push({ label: 'Pause', isHarm: true, act: () => emit('signal', 'pause', id) });
-  if (life !== 'gone') actions.push({ label: 'Kill …', isHarm: true, act: () => emit('signal', 'kill', id) });
-  if (part !== 'leaving') actions.push({ label: 'Remove …', isHarm: true, act: () => emit('remove', id) });
+  if (nodeState === 'paused')
+    actions.push({ label: 'Continue', onSelect: () => emit('signal', 'continue', id) });
+  if (nodeState === 'up')
+    actions.push({ label: 'Pause', isDestructive: true, onSelect: () => emit('signal', 'pause', id) });
+  if (nodeState !== 'gone')
+    actions.push({ label: 'Kill …', isDestructive: true, onSelect: () => emit('signal', 'kill', id) });
+  if (ringRole !== 'leaving')
+    actions.push({ label: 'Remove …', isDestructive: true, onSelect: () => emit('remove', id) });
   return actions;
 }
 
-function openMenu({ id, card }: { readonly id: number; readonly card: Card }, event: Event) {
+function openMenu({ id, card }: { readonly id: number; readonly card: NodeCard }, event: Event) {
   const { right, top } = (event.currentTarget as Element).getBoundingClientRect();
-  void menu.value?.open({ x: right + 4, y: top }, `n${id}, ${card.life}`, listActions(id, card));
+  void menu.value?.open({ x: right + 4, y: top }, `n${id}, ${card.nodeState}`, listActions(id, card));
 }
 </script>
 
 <template>
   <div class="ring" :style="{ '--pixel': pixel }">
-    <canvas ref="band" aria-hidden="true"></canvas>
+    <canvas ref="arcLayer" aria-hidden="true"></canvas>
     <svg :viewBox="`0 0 ${SIDE} ${SIDE}`" role="group" aria-label="The ring">
-      <circle class="groove" :cx="CENTRE" :cy="CENTRE" :r="262" />
-      <path v-for="link in links" :key="link.id" :d="link.path" class="link" :class="`place-${link.place}`" />
-      <g v-if="star" :transform="`translate(${star[0]} ${star[1]})`" class="star"><path d="M0-8L2.2-2.2 8 0 2.2 2.2 0 8-2.2 2.2-8 0-2.2-2.2Z" /></g>
-      <g v-for="node in nodes" :key="node.id"><title>{{ node.label }}</title><g class="node" :class="[node.life, node.opinion, { chosen: chosen === node.id }]" :transform="`translate(${node.x} ${node.y})`" role="button" tabindex="0" aria-haspopup="menu" :aria-label="node.label" :data-node="node.id" @click="openMenu(node, $event)" @keydown.enter.prevent="openMenu(node, $event)" @keydown.space.prevent="openMenu(node, $event)">
-        <PlanetShape :id="node.id" :angle="node.angle" :radius="node.radius" :life="node.life" :colour="node.colour" />
+      <circle class="groove" :cx="CENTER" :cy="CENTER" :r="ORBIT_RADIUS" />
+      <path v-for="link in replicaLinks" :key="link.id" :d="link.path" class="link" :class="`place-${link.replicaIndex}`" />
+      <g v-if="keyMarker" :transform="`translate(${keyMarker[0]} ${keyMarker[1]})`" class="star"><path d="M0-8L2.2-2.2 8 0 2.2 2.2 0 8-2.2 2.2-8 0-2.2-2.2Z" /></g>
+      <g v-for="node in nodes" :key="node.id"><title>{{ node.label }}</title><g class="node" :class="[node.nodeState, node.opinion, { chosen: selectedNode === node.id }]" :transform="`translate(${node.x} ${node.y})`" role="button" tabindex="0" aria-haspopup="menu" :aria-label="node.label" :data-node="node.id" @click="openMenu(node, $event)" @keydown.enter.prevent="openMenu(node, $event)" @keydown.space.prevent="openMenu(node, $event)">
+        <NodeShape :id="node.id" :angle="node.angle" :radius="node.radius" :node-state="node.nodeState" :color="node.color" />
       </g></g>
       <g v-for="node in nodes" :key="`signs ${node.id}`" class="signs" aria-hidden="true" :transform="`translate(${node.x} ${node.y})`">
-        <g v-if="node.place >= 0" class="badge" :transform="`translate(${placeBadge(node, 'top', node.place)})`"><circle /><text dy="0.36em">{{ node.place + 1 }}</text></g>
-        <g v-if="node.opinion === 'suspected'" class="badge doubt" :transform="`translate(${-node.radius * 0.78} ${-node.radius * 0.78})`"><circle /><text dy="0.36em">?</text></g>
-        <g v-if="node.isBehind" class="badge doubt" :transform="`translate(${-node.radius * 0.78} ${node.radius * 0.78})`"><circle /><text dy="0.36em">≠</text></g>
+        <g v-if="node.replicaIndex >= 0" class="badge" :transform="`translate(${placeBadge(node, 'top', node.replicaIndex)})`"><circle /><text dy="0.36em">{{ node.replicaIndex + 1 }}</text></g>
+        <g v-if="node.opinion === 'suspected'" class="badge doubt" :transform="`translate(${-node.radius * CORNER_OFFSET} ${-node.radius * CORNER_OFFSET})`"><circle /><text dy="0.36em">?</text></g>
+        <g v-if="node.isBehind" class="badge doubt" :transform="`translate(${-node.radius * CORNER_OFFSET} ${node.radius * CORNER_OFFSET})`"><circle /><text dy="0.36em">≠</text></g>
       </g>
     </svg>
     <div class="centre numbers" aria-hidden="true">
-      <span class="label">{{ chosen === undefined ? 'nodes up' : 'as seen by' }}</span>
-      <span class="figure">{{ chosen === undefined ? `${up}/${cards.length}` : `n${chosen}` }}</span>
+      <span class="label">{{ selectedNode === undefined ? 'nodes up' : 'as seen by' }}</span>
+      <span class="figure">{{ selectedNode === undefined ? `${upCount}/${cards.length}` : `n${selectedNode}` }}</span>
       <span class="sub">ring epoch {{ epoch || '–' }}</span>
       <span v-if="isChanging" class="sub doubt">the ring is changing</span>
     </div>

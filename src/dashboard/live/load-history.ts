@@ -1,38 +1,41 @@
 import type { Rates } from './request-rates.ts';
 
-/** The load of the whole cluster at a moment. */
+/** The load of the whole cluster at one point in time, as plotted on the live cluster page. */
 export interface LoadSample {
-  /** Seconds since 1970. */
+  /** Unix time in seconds. */
   readonly at: number;
   /** Reads and writes per second. */
   readonly reads: number;
   readonly writes: number;
-  /** Latencies of the slowest node in milliseconds; null without requests. */
+  /** Latency percentiles of the slowest node in milliseconds; null if there were no requests. */
   readonly median: number | null;
   readonly p99: number | null;
 }
 
-/** Four minutes, with a sample each second. */
+/** Four minutes of history at one sample per second. */
 const MAX_SAMPLES = 240;
 
-/** Appends a sample, and drops the oldest one if there are too many. */
+/**
+ * Aggregates the per-node rates into a sample and appends it, keeping the last `MAX_SAMPLES`. Without rates,
+ * it returns `samples` unchanged.
+ */
 export function appendSample(
-  moments: readonly LoadSample[],
+  samples: readonly LoadSample[],
   at: number,
   rates: readonly Rates[],
 ): readonly LoadSample[] {
-  if (rates.length === 0) return moments;
+  if (rates.length === 0) return samples;
   const sum = (column: 'reads' | 'writes') => rates.reduce((total, node) => total + node[column], 0);
-  const largest = (column: 'median' | 'p99') => {
+  const maxLatency = (column: 'median' | 'p99') => {
     const latencies = rates.flatMap((node) => node[column] ?? []);
     return latencies.length === 0 ? null : Math.max(...latencies);
   };
-  const moment = {
+  const sample = {
     at,
     reads: sum('reads'),
     writes: sum('writes'),
-    median: largest('median'),
-    p99: largest('p99'),
+    median: maxLatency('median'),
+    p99: maxLatency('p99'),
   };
-  return [...moments, moment].slice(-MAX_SAMPLES);
+  return [...samples, sample].slice(-MAX_SAMPLES);
 }

@@ -3,26 +3,29 @@ import type { LoadSample } from './load-history.ts';
 import { appendSample } from './load-history.ts';
 import type { Rates } from './request-rates.ts';
 import { computeRates } from './request-rates.ts';
-import type { NodeStatus, Tally } from './updates.ts';
+import type { NodeStatus, RequestCounters } from './updates.ts';
 
 const SAMPLE_INTERVAL_MS = 1_000;
-/** Rates cover this many intervals, since those of a single one vary too much with few requests. */
+/** Rates are averaged over this many intervals, since a single interval is too noisy under light load. */
 const INTERVALS_PER_RATE = 3;
 
 /**
- * Computes the load from the request counters of the nodes, once a second. It does not wait for updates, since an idle node
- * sends none.
+ * Samples the nodes' request counters once a second and derives request rates and latencies for the live
+ * cluster page. It uses a timer instead of reacting to updates, because idle nodes send none.
  */
 export class LoadWatch {
   /** The load of each node, by address. */
   readonly rates = shallowRef<ReadonlyMap<string, Rates>>(new Map());
-  readonly moments = shallowRef<readonly LoadSample[]>([]);
-  readonly #statuses: () => ReadonlyMap<string, NodeStatus>;
-  #samples: readonly { readonly at: number; readonly tallies: ReadonlyMap<string, Tally> }[] = [];
+  /** The recent load of the whole cluster, oldest first. */
+  readonly samples = shallowRef<readonly LoadSample[]>([]);
+  readonly #getStatuses: () => ReadonlyMap<string, NodeStatus>;
+  /** The counters at the last few sampling times, oldest first. */
+  #snapshots: readonly { readonly at: number; readonly counters: ReadonlyMap<string, RequestCounters> }[] =
+    [];
   #timer = 0;
 
-  constructor(statuses: () => ReadonlyMap<string, NodeStatus>) {
-    this.#statuses = statuses;
+  constructor(getStatuses: () => ReadonlyMap<string, NodeStatus>) {
+    this.#getStatuses = getStatuses;
   }
 
   start(): void {
@@ -35,16 +38,16 @@ export class LoadWatch {
 
   #sample(): void {
     const at = Date.now() / 1_000;
-    const tallies = new Map([...this.#statuses()].map(([address, { requests }]) => [address, requests]));
-    const [oldest] = this.#samples;
-    this.#samples = [...this.#samples, { at, tallies }].slice(-INTERVALS_PER_RATE);
+    const counters = new Map([...this.#getStatuses()].map(([address, { requests }]) => [address, requests]));
+    const [oldest] = this.#snapshots;
+    this.#snapshots = [...this.#snapshots, { at, counters }].slice(-INTERVALS_PER_RATE);
     if (oldest === undefined) return;
-    const rates = [...tallies].flatMap(([address, tally]) => {
-      const earlier = oldest.tallies.get(address);
-      const found = earlier && computeRates(earlier, tally, at - oldest.at);
-      return found === undefined ? [] : [[address, found] as const];
+    const rates = [...counters].flatMap(([address, current]) => {
+      const earlier = oldest.counters.get(address);
+      const nodeRates = earlier && computeRates(earlier, current, at - oldest.at);
+      return nodeRates === undefined ? [] : [[address, nodeRates] as const];
     });
     this.rates.value = new Map(rates);
-    this.moments.value = appendSample(this.moments.value, at, [...this.rates.value.values()]);
+    this.samples.value = appendSample(this.samples.value, at, [...this.rates.value.values()]);
   }
 }

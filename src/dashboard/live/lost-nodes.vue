@@ -1,4 +1,6 @@
 <script setup lang="ts">
+// Warns about nodes that still own part of the ring but have no process, and offers to remove them.
+
 import type { LostOwner } from './card.ts';
 
 defineProps<{ lost: readonly LostOwner[] }>();

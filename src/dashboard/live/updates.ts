@@ -1,43 +1,52 @@
-/** The parts of the controller's events that the page uses. */
+// Payloads of the controller's server-sent events, limited to the fields that the live cluster page reads.
+
+/** The `cluster_update` event: the controller's view of the processes and the ring. */
 export interface ClusterUpdate {
   readonly status: string;
   readonly replica_count: number;
-  readonly nodes: readonly ProcessPart[];
-  readonly ring: RingPart | null;
+  readonly nodes: readonly ProcessInfo[];
+  readonly ring: RingInfo | null;
   /** The faults of the last hour, newest first. */
   readonly faults: readonly NodeFault[];
-  /** Whether the nodes write flight records, from which a fault can be replayed; older controllers do not say. */
+  /**
+   * Whether the nodes write flight records, from which a fault can be replayed. Older controllers omit this
+   * field.
+   */
   readonly replays_faults?: boolean;
 }
 
-/** A process that was paused or ended. Times: milliseconds since 1970. */
+/** A pause or exit of a node's process. Times are Unix time in milliseconds. */
 export interface NodeFault {
   readonly node_id: number;
   readonly kind: 'paused' | 'ended';
   readonly since: number;
-  /** null while it lasts. */
+  /** null while the fault is ongoing. */
   readonly until: number | null;
 }
 
-export interface ProcessPart {
-  /** null until its first start is complete. */
+export interface ProcessInfo {
+  /** null until the node has finished its first start. */
   readonly node_id: number | null;
   readonly address: string;
   readonly status: 'online' | 'paused' | 'offline';
+  /** How many times the process has been started. */
   readonly starts: number;
   readonly pid: number | null;
 }
 
-export interface RingPart {
+export interface RingInfo {
   readonly epoch: number | null;
+  /** The ring change in progress, if any. */
   readonly pending: object | null;
   readonly members: readonly {
     readonly node_id: number;
     readonly state: 'owner' | 'joining' | 'leaving';
+    /** The fraction of the ring that the node owns. */
     readonly share: number;
   }[];
 }
 
+/** The `node_update` event: the status that each node reports about itself. */
 export interface NodeUpdate {
   readonly nodes: readonly {
     readonly node_id: number | null;
@@ -51,20 +60,25 @@ export interface NodeUpdate {
 export interface NodeStatus {
   readonly node_id: number;
   readonly keys: number;
+  /** The number of cached records. */
   readonly copies: number;
+  /** The number of records held for handoff to unresponsive replicas. */
   readonly hints: number;
   readonly epoch: { readonly number: number; readonly pending: boolean } | null;
   readonly members: readonly {
     readonly node_id: number;
     readonly status: 'alive' | 'suspected' | 'down';
   }[];
-  readonly requests: Tally;
+  readonly requests: RequestCounters;
 }
 
 /** The request counters of a node since its start. */
-export interface Tally {
+export interface RequestCounters {
   readonly reads: number;
   readonly writes: number;
-  /** A cumulative histogram of latencies: how many requests took at most `ms`. The last entry, with null, counts all. */
+  /**
+   * A cumulative latency histogram: `count` requests took at most `ms`. The last bucket has a null bound and
+   * counts all requests.
+   */
   readonly within: readonly (readonly [ms: number | null, count: number])[];
 }

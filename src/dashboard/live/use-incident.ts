@@ -1,19 +1,22 @@
 import type { Ref } from 'vue';
 import { onBeforeUnmount, onMounted, ref } from 'vue';
 
-/** Names a fault that the controller knows: the node, and when it began, in milliseconds since 1970. */
-export interface IncidentName {
+/**
+ * Identifies an incident, a past fault of the live cluster, by its node and its start as Unix time in
+ * milliseconds.
+ */
+export interface IncidentId {
   readonly node: number;
   readonly since: number;
 }
 
-/** Formats the query string of the URL. */
-export function formatIncidentName({ node, since }: IncidentName): string {
+/** Encodes an incident as a URL query string, without the leading `?`. */
+export function formatIncidentQuery({ node, since }: IncidentId): string {
   return `${new URLSearchParams({ node: `${node}`, since: `${since}` })}`;
 }
 
-/** @returns undefined if the URL is that of the live view */
-export function parseIncidentName(query: string): IncidentName | undefined {
+/** Parses a query string. Returns undefined if it names no incident, which selects the live view. */
+export function parseIncidentQuery(query: string): IncidentId | undefined {
   const fields = new URLSearchParams(query);
   const [node, since] = [Number(fields.get('node')), Number(fields.get('since'))];
   return Number.isSafeInteger(node) && Number.isSafeInteger(since) && node > 0 && since > 0
@@ -21,23 +24,26 @@ export function parseIncidentName(query: string): IncidentName | undefined {
     : undefined;
 }
 
-/** The fault being replayed instead of the live view. It is kept in the URL, so links and the back button work. */
+/**
+ * Tracks which incident is being replayed in place of the live view. The state is kept in the URL, so links
+ * and the back button work. `open(undefined)` returns to the live view.
+ */
 export function useIncident(): {
-  readonly incident: Ref<IncidentName | undefined>;
-  readonly open: (incident: IncidentName | undefined) => void;
+  readonly incident: Ref<IncidentId | undefined>;
+  readonly open: (incident: IncidentId | undefined) => void;
 } {
-  const incident = ref(parseIncidentName(location.search));
-  const follow = (): void => {
-    const named = parseIncidentName(location.search);
-    const isSame = named?.node === incident.value?.node && named?.since === incident.value?.since;
-    if (!isSame) incident.value = named;
+  const incident = ref(parseIncidentQuery(location.search));
+  const syncFromUrl = (): void => {
+    const urlIncident = parseIncidentQuery(location.search);
+    const isSame = urlIncident?.node === incident.value?.node && urlIncident?.since === incident.value?.since;
+    if (!isSame) incident.value = urlIncident;
   };
-  onMounted(() => window.addEventListener('popstate', follow));
-  onBeforeUnmount(() => window.removeEventListener('popstate', follow));
+  onMounted(() => window.addEventListener('popstate', syncFromUrl));
+  onBeforeUnmount(() => window.removeEventListener('popstate', syncFromUrl));
   return {
     incident,
     open: (next) => {
-      history.pushState(null, '', next === undefined ? location.pathname : `?${formatIncidentName(next)}`);
+      history.pushState(null, '', next === undefined ? location.pathname : `?${formatIncidentQuery(next)}`);
       incident.value = next;
     },
   };

@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// The tabbed panel next to the ring. The story, events and messages tabs are built in; the parent supplies
+// the others.
+
 import type { Component } from 'vue';
 import { computed, defineAsyncComponent } from 'vue';
 import type { Findings } from '../findings/use-findings.ts';
@@ -12,34 +15,37 @@ const MessageDiagram = defineAsyncComponent(() => import('../diagram/message-dia
 const tab = defineModel<Tab>({ required: true });
 const props = defineProps<{
   findings: Findings;
-  /** The panels of further tabs, if the run has data for them. */
+  /** Components for the optional tabs. A tab without a component is hidden. */
   panels: Readonly<Partial<Record<Tab, Component>>>;
 }>();
-const ALWAYS: readonly Tab[] = ['story', 'events', 'messages'];
-const tabs = computed(() => TABS.filter((name) => ALWAYS.includes(name) || props.panels[name] !== undefined));
-const shown = computed<Tab>(() => (tabs.value.includes(tab.value) ? tab.value : 'story'));
+const BUILT_IN_TABS: readonly Tab[] = ['story', 'events', 'messages'];
+const tabs = computed(() =>
+  TABS.filter((name) => BUILT_IN_TABS.includes(name) || props.panels[name] !== undefined),
+);
+/** The requested tab, or `story` if that tab is unavailable. */
+const activeTab = computed<Tab>(() => (tabs.value.includes(tab.value) ? tab.value : 'story'));
 
-/** Arrow keys change the tab. Source: ARIA Authoring Practices, tabs pattern. */
-function turn(event: KeyboardEvent) {
-  const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
-  if (by === 0) return;
+/** Switches tabs with the arrow keys, following the ARIA tabs pattern. */
+function handleArrowKey(event: KeyboardEvent) {
+  const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
+  if (step === undefined) return;
   event.preventDefault();
   const { length } = tabs.value;
-  tab.value = tabs.value[(tabs.value.indexOf(shown.value) + by + length) % length] ?? 'story';
+  tab.value = tabs.value[(tabs.value.indexOf(activeTab.value) + step + length) % length] ?? 'story';
   document.getElementById(`tab-${tab.value}`)?.focus();
 }
 </script>
 
 <template>
   <aside class="panel" aria-label="Details">
-    <div role="tablist" aria-label="Details" @keydown="turn">
-      <button v-for="name in tabs" :id="`tab-${name}`" :key="name" type="button" role="tab" :aria-selected="shown === name" aria-controls="detail" :data-tab="name" :tabindex="shown === name ? 0 : -1" @click="tab = name">{{ name }}</button>
+    <div role="tablist" aria-label="Details" @keydown="handleArrowKey">
+      <button v-for="name in tabs" :id="`tab-${name}`" :key="name" type="button" role="tab" :aria-selected="activeTab === name" aria-controls="detail" :data-tab="name" :tabindex="activeTab === name ? 0 : -1" @click="tab = name">{{ name }}</button>
     </div>
-    <div id="detail" role="tabpanel" :aria-labelledby="`tab-${shown}`" tabindex="0">
-      <StoryPanel v-if="shown === 'story'" :findings="findings" />
-      <EventList v-else-if="shown === 'events'" />
-      <MessageDiagram v-else-if="shown === 'messages'" :story="findings.story.value" />
-      <component :is="panels[shown]" v-else />
+    <div id="detail" role="tabpanel" :aria-labelledby="`tab-${activeTab}`" tabindex="0">
+      <StoryPanel v-if="activeTab === 'story'" :findings="findings" />
+      <EventList v-else-if="activeTab === 'events'" />
+      <MessageDiagram v-else-if="activeTab === 'messages'" :story="findings.story.value" />
+      <component :is="panels[activeTab]" v-else />
     </div>
   </aside>
 </template>

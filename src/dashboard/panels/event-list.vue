@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// The "events" tab: a searchable, virtualized list of all events of the run that follows the playback time.
+// Event descriptions are fetched from the run source only for the visible rows.
+
 import { useVirtualizer } from '@tanstack/vue-virtual';
 import { computed, onMounted, ref, shallowRef, watch } from 'vue';
 import { getKindCode } from '../../explore/recorded/event-log.ts';
@@ -6,107 +9,119 @@ import { lowerBound } from '../../lib/lower-bound.ts';
 import { useFilter } from '../diagram/filter.ts';
 import MessageFilter from '../diagram/message-filter.vue';
 import { usePlayer } from '../player/player.ts';
-import { packetActions } from '../ring/actions.ts';
+import { listPacketActions } from '../ring/actions.ts';
 import ActionMenu from '../shell/action-menu.vue';
 import { makeLegible } from '../style/legible.ts';
 import LegibleText from '../style/legible-text.vue';
-import { chooseEvents } from './choose-events.ts';
+import { filterEvents } from './filter-events.ts';
 
 const player = usePlayer();
 const filter = useFilter();
-const box = ref<HTMLElement>();
-const typed = ref('');
-/** The indexes of the events that match the search; undefined without one. */
-const found = shallowRef<Int32Array>();
-const isLooking = ref(false);
+const scrollContainer = ref<HTMLElement>();
+const query = ref('');
+/** The indexes of the events that match the query; undefined if the query is empty. */
+const searchMatches = shallowRef<Int32Array>();
+const isSearching = ref(false);
 const LINE_HEIGHT_PX = 26;
 const SEARCH_DELAY_MS = 200;
 
 let searchTimer = 0;
-watch([typed, player.shown], () => {
+watch([query, player.currentBranch], () => {
   clearTimeout(searchTimer);
-  isLooking.value = typed.value !== '';
-  if (typed.value === '') found.value = undefined;
-  else searchTimer = window.setTimeout(() => void search(typed.value), SEARCH_DELAY_MS);
+  isSearching.value = query.value !== '';
+  if (query.value === '') searchMatches.value = undefined;
+  else searchTimer = window.setTimeout(() => void search(query.value), SEARCH_DELAY_MS);
 });
 
 async function search(text: string) {
-  const branch = player.shown.value;
+  const branch = player.currentBranch.value;
   if (branch === undefined) return;
-  const numbers = await player.runSource.ask('find', branch.run, text);
-  if (typed.value !== text || player.shown.value !== branch) return;
-  found.value = numbers;
-  isLooking.value = false;
+  const matches = await player.runSource.call('find', branch.run, text);
+  if (query.value !== text || player.currentBranch.value !== branch) return;
+  searchMatches.value = matches;
+  isSearching.value = false;
 }
 
-const numbers = computed(() => {
-  const log = player.shown.value?.playback.log;
+/** The event shown in each row of the list. */
+const eventIndexes = computed(() => {
+  const log = player.currentBranch.value?.playback.log;
   if (log === undefined) return new Int32Array();
-  return chooseEvents(log, { hidden: filter.hidden.value, node: filter.onlyNode.value, among: found.value });
+  return filterEvents(log, {
+    hiddenFamilies: filter.hiddenFamilies.value,
+    node: filter.onlyNode.value,
+    candidates: searchMatches.value,
+  });
 });
-const list = useVirtualizer(
+const virtualizer = useVirtualizer(
   computed(() => ({
-    count: numbers.value.length,
-    getScrollElement: () => box.value ?? null,
+    count: eventIndexes.value.length,
+    getScrollElement: () => scrollContainer.value ?? null,
     estimateSize: () => LINE_HEIGHT_PX,
     overscan: 8,
   })),
 );
 
-/** The index of the latest event before the playback time. */
-const now = computed(() => lowerBound(numbers.value, player.at.value) - 1);
-function scrollToNow() {
-  if (!player.isPlaying.value && now.value >= 0) list.value.scrollToIndex(now.value, { align: 'center' });
+/** The row of the last event before the playback time, or -1 if there is none. */
+const currentRow = computed(() => lowerBound(eventIndexes.value, player.eventCount.value) - 1);
+function scrollToCurrentRow() {
+  if (!player.isPlaying.value && currentRow.value >= 0)
+    virtualizer.value.scrollToIndex(currentRow.value, { align: 'center' });
 }
-watch([now, player.isPlaying, numbers], scrollToNow, { flush: 'post' });
-onMounted(() => requestAnimationFrame(scrollToNow));
+watch([currentRow, player.isPlaying, eventIndexes], scrollToCurrentRow, { flush: 'post' });
+onMounted(() => requestAnimationFrame(scrollToCurrentRow));
 
-const words = shallowRef<ReadonlyMap<number, string>>(new Map());
-watch(player.shown, () => {
-  words.value = new Map();
+/** Cache of event descriptions, by event index. */
+const descriptions = shallowRef<ReadonlyMap<number, string>>(new Map());
+watch(player.currentBranch, () => {
+  descriptions.value = new Map();
 });
 const visibleEvents = computed(() =>
-  list.value.getVirtualItems().map(({ index }) => numbers.value[index] ?? 0),
+  virtualizer.value.getVirtualItems().map(({ index }) => eventIndexes.value[index] ?? 0),
 );
 watch(
-  [visibleEvents, player.shown],
-  async ([wanted, branch]) => {
-    const missing = wanted.filter((at) => !words.value.has(at));
+  [visibleEvents, player.currentBranch],
+  async ([visible, branch]) => {
+    const missing = visible.filter((eventIndex) => !descriptions.value.has(eventIndex));
     if (branch === undefined || missing.length === 0) return;
-    const texts = await player.runSource.ask('wordsOf', branch.run, missing);
-    if (player.shown.value === branch)
-      words.value = new Map([...words.value, ...missing.map((at, nth) => [at, texts[nth] ?? ''] as const)]);
+    const texts = await player.runSource.call('wordsOf', branch.run, missing);
+    if (player.currentBranch.value === branch)
+      descriptions.value = new Map([
+        ...descriptions.value,
+        ...missing.map((eventIndex, index) => [eventIndex, texts[index] ?? ''] as const),
+      ]);
   },
   { immediate: true },
 );
 
 const menu = ref<InstanceType<typeof ActionMenu>>();
-const isSending = (at: number | undefined) =>
-  player.shown.value?.playback.log.kind[at ?? -1] === getKindCode('sent');
+const isSendEvent = (eventIndex: number | undefined) =>
+  player.currentBranch.value?.playback.log.kind[eventIndex ?? -1] === getKindCode('sent');
 
-/** The context menu of a message. It is offered here because the ring is not keyboard-accessible. */
-function openMenu(sent: number, event: Event) {
-  const branch = player.shown.value;
+/**
+ * Opens a packet's context menu. It is offered here because packets on the ring are not keyboard-accessible.
+ */
+function openMenu(sendEvent: number, event: Event) {
+  const branch = player.currentBranch.value;
   if (branch === undefined) return;
   const { left, bottom } = (event.currentTarget as Element).getBoundingClientRect();
   void menu.value?.open(
     { x: left, y: bottom },
-    words.value.get(sent) ?? '',
-    packetActions(player, branch, sent),
+    descriptions.value.get(sendEvent) ?? '',
+    listPacketActions(player, branch, sendEvent),
   );
 }
 </script>
 
 <template>
   <div class="events">
-    <input v-model="typed" type="text" class="small" placeholder="Search events" aria-label="Search events" spellcheck="false" data-event-search />
+    <input v-model="query" type="text" class="small" placeholder="Search events" aria-label="Search events" spellcheck="false" data-event-search />
     <MessageFilter />
-    <p class="small muted numbers" role="status">{{ isLooking ? 'looking …' : `${numbers.length.toLocaleString('en')} of ${(player.shown.value?.playback.log.length ?? 0).toLocaleString('en')} events` }}</p>
-    <div ref="box" class="box" tabindex="0" role="region" aria-label="Events in order">
-      <ol :style="{ height: `${list.getTotalSize()}px` }" class="numbers" data-events>
-        <li v-for="{ index, start, key } in list.getVirtualItems()" :key="String(key)" :style="{ transform: `translateY(${start}px)` }" :class="{ past: index <= now, now: index === now }" :aria-current="index === now ? 'step' : undefined">
-          <button type="button" class="quiet" :title="makeLegible(words.get(numbers[index] ?? 0) ?? '')" @click="player.goToEvent((numbers[index] ?? 0) + 1)"><span class="tick">{{ player.shown.value?.playback.log.tick[numbers[index] ?? 0] }}</span><LegibleText :text="words.get(numbers[index] ?? 0) ?? '…'" /></button>
-          <button v-if="index === now && isSending(numbers[index])" type="button" class="change" aria-haspopup="menu" aria-label="Change this message" @click="openMenu(numbers[index] ?? 0, $event)">Change</button>
+    <p class="small muted numbers" role="status">{{ isSearching ? 'looking …' : `${eventIndexes.length.toLocaleString('en')} of ${(player.currentBranch.value?.playback.log.length ?? 0).toLocaleString('en')} events` }}</p>
+    <div ref="scrollContainer" class="box" tabindex="0" role="region" aria-label="Events in order">
+      <ol :style="{ height: `${virtualizer.getTotalSize()}px` }" class="numbers" data-events>
+        <li v-for="{ index, start, key } in virtualizer.getVirtualItems()" :key="String(key)" :style="{ transform: `translateY(${start}px)` }" :class="{ past: index <= currentRow, now: index === currentRow }" :aria-current="index === currentRow ? 'step' : undefined">
+          <button type="button" class="quiet" :title="makeLegible(descriptions.get(eventIndexes[index] ?? 0) ?? '')" @click="player.goToEvent((eventIndexes[index] ?? 0) + 1)"><span class="tick">{{ player.currentBranch.value?.playback.log.tick[eventIndexes[index] ?? 0] }}</span><LegibleText :text="descriptions.get(eventIndexes[index] ?? 0) ?? '…'" /></button>
+          <button v-if="index === currentRow && isSendEvent(eventIndexes[index])" type="button" class="change" aria-haspopup="menu" aria-label="Change this message" @click="openMenu(eventIndexes[index] ?? 0, $event)">Change</button>
         </li>
       </ol>
     </div>

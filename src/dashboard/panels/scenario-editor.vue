@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// The "scenario" tab: shows the current run as a YAML testcase to copy or download. If the page can simulate,
+// the user can also edit and rerun it.
+
 import { ref, watch } from 'vue';
 import { usePlayer } from '../player/player.ts';
 import { useCopy } from '../shell/use-copy.ts';
@@ -9,31 +12,31 @@ const text = ref('');
 const isEdited = ref(false);
 const { copied, copy } = useCopy();
 const { canRunTestcases } = player.runSource;
-const COPY = { '': 'Copy', yes: 'Copied', no: 'Select the text to copy it' };
-const FILE = 'scenario.yaml';
+const COPY_LABELS = { '': 'Copy', yes: 'Copied', no: 'Select the text to copy it' };
+const FILE_NAME = 'scenario.yaml';
 
 watch(
-  player.shown,
+  player.currentBranch,
   async (branch) => {
     isEdited.value = false;
     text.value = '';
     if (branch === undefined) return;
-    const yaml = await player.runSource.ask('yaml', branch.run);
-    if (player.shown.value === branch && !isEdited.value) text.value = yaml;
+    const yaml = await player.runSource.call('yaml', branch.run);
+    if (player.currentBranch.value === branch && !isEdited.value) text.value = yaml;
   },
   { immediate: true },
 );
 
 async function run() {
   if (!canRunTestcases) return;
-  await player.open({ file: FILE, text: text.value, seed: undefined, changes: [] });
+  await player.open({ file: FILE_NAME, text: text.value, seed: undefined, changes: [] });
 }
 
 function download() {
   const url = URL.createObjectURL(new Blob([text.value], { type: 'application/yaml' }));
   const link = document.createElement('a');
   link.href = url;
-  link.download = FILE;
+  link.download = FILE_NAME;
   link.click();
   setTimeout(() => URL.revokeObjectURL(url), 1000);
 }
@@ -45,7 +48,7 @@ function download() {
     <textarea v-model="text" class="mono" spellcheck="false" :readonly="!canRunTestcases" aria-label="Testcase file" data-scenario @input="isEdited = true" @keydown.ctrl.enter="run" @keydown.meta.enter="run"></textarea>
     <div class="row">
       <button v-if="canRunTestcases" type="submit" class="primary" :disabled="text === '' || player.isBusy.value" data-run>Run it</button>
-      <button type="button" :disabled="text === ''" data-copy @click="copy(text)">{{ COPY[copied] }}</button>
+      <button type="button" :disabled="text === ''" data-copy @click="copy(text)">{{ COPY_LABELS[copied] }}</button>
       <button type="button" :disabled="text === ''" @click="download">Download</button>
     </div>
   </form>

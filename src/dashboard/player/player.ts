@@ -3,8 +3,8 @@ import { computed, inject, ref, shallowRef } from 'vue';
 import type { Change } from '../../explore/recorded/change.ts';
 import { must } from '../../lib/assert.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
-import type { View } from '../band/view.ts';
-import { clampView, followTime, viewAround, zoomView } from '../band/view.ts';
+import type { TimeRange } from '../band/time-range.ts';
+import { clampView, followTime, viewAround, zoomView } from '../band/time-range.ts';
 import type { Branch } from '../branches/branch.ts';
 import { createBranch } from '../branches/branch.ts';
 import { findChangedResults } from '../branches/changed-results.ts';
@@ -15,28 +15,39 @@ import { CancelledRun } from '../simulator/simulator-threads.ts';
 import type { WorldState } from '../world/world-state.ts';
 import { NORMAL_SPEED } from './speeds.ts';
 
-/** How many ticks of a new fork are played automatically: the lead-in, the minimum and the maximum. */
+/**
+ * Limits for auto-playing a new fork, in ticks: the lead-in before a late effect, and the minimum and maximum
+ * length.
+ */
 const FORK_TICKS = { before: 10, min: 30, max: 120 };
 
-/** The state of the page: which run is displayed, and at what time. All views render from it. */
+/**
+ * The reactive state of the run player: which run is displayed, at what time, and what is selected.
+ * Components get it with `usePlayer` and render from it.
+ *
+ * A branch is one run of the open testcase: either the original, or a fork that reruns it with added or
+ * removed faults.
+ */
 export class Player {
   readonly runSource: RunSource;
-  /** The testcase of all branches. */
+  /** The open testcase and its seed, shared by all branches. */
   readonly request: ShallowRef<RunRequest | undefined> = shallowRef();
+  /** The original run, followed by its forks. */
   readonly branches: ShallowRef<readonly Branch[]> = shallowRef([]);
-  readonly shown: ShallowRef<Branch | undefined> = shallowRef();
-  /** The branch that is shown for comparison, at the same moment. */
-  readonly beside: ShallowRef<Branch | undefined> = shallowRef();
-  /** The playback time. Unit: ticks, with fractions. */
+  readonly currentBranch: ShallowRef<Branch | undefined> = shallowRef();
+  /** The branch displayed next to the current one for comparison, at the same playback time. */
+  readonly comparedBranch: ShallowRef<Branch | undefined> = shallowRef();
+  /** The playback time in fractional ticks. */
   readonly time = ref(0);
   readonly isPlaying = ref(false);
   /** The visible time range. */
-  readonly view: ShallowRef<View> = shallowRef({ from: 0, to: 1 });
-  /** Unit: ticks per second. */
+  readonly view: ShallowRef<TimeRange> = shallowRef({ from: 0, to: 1 });
+  /** The playback speed in ticks per second. */
   readonly speed = ref(NORMAL_SPEED);
   /** The ID of the node whose view of the cluster is displayed; undefined displays the actual state. */
   readonly selectedNode: Ref<number | undefined> = ref();
-  readonly key: Ref<string | undefined> = ref();
+  /** The key whose replicas are highlighted. */
+  readonly selectedKey: Ref<string | undefined> = ref();
   /** A checked history, shown instead of a run. */
   readonly history: ShallowRef<HistoryReport | undefined> = shallowRef();
   readonly isBusy = ref(false);
@@ -46,70 +57,79 @@ export class Player {
     shallowRef();
   /** Progress of the current simulation, from 0 to 1; 0 if none is running. */
   readonly progress = ref(0);
-  /** The number of runs in progress. A cancelled one may end after the next one has started. */
+  /**
+   * The number of runs in progress. It can exceed 1, since a canceled run may settle after the next has
+   * started.
+   */
   #runsInProgress = 0;
-  /** The time at which playing stops. */
+  /** The time at which playback pauses automatically. */
   #stopTime = Number.POSITIVE_INFINITY;
 
-  /** The number of events that have happened. */
-  readonly at = computed(() => this.shown.value?.times.eventsAt(this.time.value) ?? 0);
+  /** The number of events up to the playback time. */
+  readonly eventCount = computed(() => this.currentBranch.value?.times.eventsAt(this.time.value) ?? 0);
   readonly tick = computed(() =>
-    Math.min(Math.floor(this.time.value), this.shown.value?.times.lastTick ?? 0),
+    Math.min(Math.floor(this.time.value), this.currentBranch.value?.times.lastTick ?? 0),
   );
-  readonly world = computed<WorldState | undefined>(() => this.shown.value?.timeline.at(this.at.value));
+  /** The state of all nodes and links at the playback time. */
+  readonly world = computed<WorldState | undefined>(() =>
+    this.currentBranch.value?.timeline.stateAt(this.eventCount.value),
+  );
 
   constructor(runSource: RunSource) {
     this.runSource = runSource;
-    runSource.onProgress = (share) => {
-      this.progress.value = share;
+    runSource.onProgress = (fraction) => {
+      this.progress.value = fraction;
     };
   }
 
   /** The time range of the whole run. */
-  get fullRange(): View {
-    return { from: 0, to: (this.shown.value?.times.lastTick ?? 0) + 1 };
+  get fullRange(): TimeRange {
+    return { from: 0, to: (this.currentBranch.value?.times.lastTick ?? 0) + 1 };
   }
 
   get isZoomed(): boolean {
     const { from, to } = this.view.value;
-    return to - from < (this.fullRange.to - this.fullRange.from) * 0.999; // Below 1 because of rounding errors.
+    // The factor allows for rounding errors.
+    return to - from < (this.fullRange.to - this.fullRange.from) * 0.999;
   }
 
   /** Sets the visible time range. */
-  setView(view: View): void {
+  setView(view: TimeRange): void {
     this.view.value = clampView(view, this.fullRange);
   }
 
-  /** Zooms around the playback time. @param factor below 1: zooms in */
+  /** Zooms around the playback time. A factor below 1 zooms in. */
   zoom(factor: number): void {
     this.view.value = zoomView(this.view.value, this.time.value, factor, this.fullRange);
   }
 
   /**
-   * Runs a testcase, and shows it instead of the previous one.
+   * Runs a testcase and displays it, closing all previous branches. If the request has changes, both the
+   * original run and the fork are opened.
    * @param expectedDigest the digest in the link being opened, if any
+   * @returns false if the original run failed or was canceled
    */
   async open(request: RunRequest, expectedDigest?: string): Promise<boolean> {
-    const isChanged = request.changes.length > 0;
+    const hasChanges = request.changes.length > 0;
     const opened = await this.#run({ ...request, changes: [] });
     if (opened === undefined) return false;
     const base = createBranch(opened, {
       name: 'as written',
       changes: [],
       forkedAt: undefined,
-      expectedDigest: isChanged ? undefined : expectedDigest,
+      expectedDigest: hasChanges ? undefined : expectedDigest,
     });
     const baseRequest = { ...request, seed: base.playback.outcome.seed, changes: [] };
-    // Nothing is shown before the fork is ready: the unchanged run would be taken for it.
+    // Update the UI only after the fork is ready, or the user would mistake the original run for it.
     const fork = await this.#runFork(baseRequest, base, request.changes, expectedDigest);
     for (const { run } of this.branches.value) this.runSource.close(run);
     this.request.value = baseRequest;
     this.history.value = undefined;
     this.branches.value = [base];
-    this.shown.value = base;
-    this.beside.value = undefined;
+    this.currentBranch.value = base;
+    this.comparedBranch.value = undefined;
     this.selectedNode.value = undefined;
-    this.key.value = base.playback.keys[0];
+    this.selectedKey.value = base.playback.keys[0];
     this.isPlaying.value = false;
     this.time.value = 0;
     if (fork !== undefined) this.#showFork(fork, base);
@@ -118,31 +138,36 @@ export class Player {
   }
 
   /**
-   * Forks the current run: runs it again with further changes, and plays the part in which clients notice them.
+   * Reruns the current branch with additional changes, then plays the part where clients first see a
+   * difference.
    * @param label the text of the button that requested the fork
+   * @returns whether the fork was opened
    */
-  async fork(added: readonly Change[], label: string): Promise<boolean> {
-    const from = this.shown.value;
+  async fork(addedChanges: readonly Change[], label: string): Promise<boolean> {
+    const parent = this.currentBranch.value;
     if (this.runSource.commandFor !== undefined) {
-      this.unavailableFork.value = { name: label, command: this.runSource.commandFor(added) };
+      this.unavailableFork.value = { name: label, command: this.runSource.commandFor(addedChanges) };
       return false;
     }
     const request = this.request.value;
-    if (request === undefined || from === undefined) return false;
-    const fork = await this.#runFork(request, from, added);
+    if (request === undefined || parent === undefined) return false;
+    const fork = await this.#runFork(request, parent, addedChanges);
     if (fork === undefined) return false;
-    this.#showFork(fork, from);
-    const [first] = findChangedResults(from.playback.operations, fork.playback.operations);
+    this.#showFork(fork, parent);
+    const [firstChange] = findChangedResults(parent.playback.operations, fork.playback.operations);
     const forkedAt = fork.forkedAt ?? 0;
     // The first effect on clients may come long after the change.
-    const isLate = first !== undefined && first.now.from > forkedAt + FORK_TICKS.max;
-    const begin = isLate ? first.now.from - FORK_TICKS.before : forkedAt;
+    const isLate = firstChange !== undefined && firstChange.after.from > forkedAt + FORK_TICKS.max;
+    const begin = isLate ? firstChange.after.from - FORK_TICKS.before : forkedAt;
     const end = begin + FORK_TICKS.max;
-    this.playThrough(begin, Math.min(end, Math.max(begin + FORK_TICKS.min, (first?.now.to ?? 0) + 5)));
+    this.playThrough(
+      begin,
+      Math.min(end, Math.max(begin + FORK_TICKS.min, (firstChange?.after.to ?? 0) + 5)),
+    );
     return true;
   }
 
-  /** Checks a history, and shows it. */
+  /** Checks an operation history and displays it instead of the run. */
   async openHistory(name: string, text: string): Promise<void> {
     this.isPlaying.value = false;
     this.isBusy.value = true;
@@ -156,56 +181,66 @@ export class Player {
     }
   }
 
-  /** Shows the run of the testcase without a comparison. */
+  /** Displays the original run, without a comparison. */
   showOriginal(): void {
-    this.beside.value = undefined;
-    this.shown.value = this.branches.value[0];
+    this.comparedBranch.value = undefined;
+    this.currentBranch.value = this.branches.value[0];
   }
 
-  /** @returns undefined if there are no changes, or the run failed or was cancelled */
+  /**
+   * Runs a fork of `parent`. Returns undefined if there are no changes, or if the run failed or was canceled.
+   */
   async #runFork(
     request: RunRequest,
-    from: Branch,
-    added: readonly Change[],
+    parent: Branch,
+    addedChanges: readonly Change[],
     expectedDigest?: string,
   ): Promise<Branch | undefined> {
-    if (added.length === 0) return undefined;
-    const changes = [...from.changes, ...added];
-    const forkedAt = Math.min(...added.map(({ at }) => at));
+    if (addedChanges.length === 0) return undefined;
+    const changes = [...parent.changes, ...addedChanges];
+    const forkedAt = Math.min(...addedChanges.map(({ at }) => at));
     const opened = await this.#run({ ...request, changes });
     if (opened === undefined) return undefined;
-    const name = describeChanges(added, from.playback, opened.film);
+    const name = describeChanges(addedChanges, parent.playback, opened.film);
     return createBranch(opened, { name, changes, forkedAt, expectedDigest });
   }
 
-  #showFork(fork: Branch, from: Branch): void {
+  #showFork(fork: Branch, parent: Branch): void {
     this.branches.value = [...this.branches.value, fork];
-    this.beside.value = from;
-    this.shown.value = fork;
+    this.comparedBranch.value = parent;
+    this.currentBranch.value = fork;
   }
 
-  /** Shows another branch, at the same moment. */
-  show(branch: Branch): void {
-    if (this.beside.value === branch) this.beside.value = this.shown.value;
-    this.shown.value = branch;
+  /**
+   * Switches to another branch, keeping the playback time. Switching to the compared branch swaps the two.
+   */
+  switchTo(branch: Branch): void {
+    if (this.comparedBranch.value === branch) this.comparedBranch.value = this.currentBranch.value;
+    this.currentBranch.value = branch;
   }
 
   /** Seeks to a time, clamped to the length of the run. */
   goTo(time: number): void {
-    const last = (this.shown.value?.times.lastTick ?? 0) + 1;
-    this.time.value = Math.max(0, Math.min(time, last));
-    if (this.time.value >= last) this.isPlaying.value = false;
+    const endTime = this.fullRange.to;
+    this.time.value = Math.max(0, Math.min(time, endTime));
+    if (this.time.value >= endTime) this.isPlaying.value = false;
     this.view.value = followTime(this.view.value, this.time.value, this.fullRange);
+  }
+
+  /** Pauses playback and seeks to a time. */
+  pauseAt(time: number): void {
+    this.isPlaying.value = false;
+    this.goTo(time);
   }
 
   /** Advances the time while playing. */
   advance(ticks: number): void {
-    const next = Math.min(this.time.value + ticks, this.#stopTime);
-    if (next >= this.#stopTime) this.isPlaying.value = false;
-    this.goTo(next);
+    const nextTime = Math.min(this.time.value + ticks, this.#stopTime);
+    if (nextTime >= this.#stopTime) this.isPlaying.value = false;
+    this.goTo(nextTime);
   }
 
-  /** Zooms in on a time range, and plays it. */
+  /** Zooms in on a time range and plays it. */
   playThrough(from: number, to: number): void {
     this.setView(viewAround(from, to, this.fullRange));
     this.goTo(from);
@@ -213,29 +248,33 @@ export class Player {
     this.isPlaying.value = true;
   }
 
-  /** Shows the moment at which this number of events have happened. */
-  goToEvent(at: number): void {
-    const times = this.shown.value?.times;
-    if (times !== undefined) this.goTo(times.momentOf(at));
+  /** Seeks to the time at which `eventCount` events have happened. */
+  goToEvent(eventCount: number): void {
+    const times = this.currentBranch.value?.times;
+    if (times !== undefined) this.goTo(times.timeOf(eventCount));
   }
 
-  stepEvent(by: number): void {
+  stepEvent(count: number): void {
     this.isPlaying.value = false;
-    this.goToEvent(this.at.value + by);
+    this.goToEvent(this.eventCount.value + count);
   }
 
-  stepTick(by: number): void {
+  stepTick(count: number): void {
     this.isPlaying.value = false;
-    this.goTo(by > 0 ? Math.floor(this.time.value) + by : Math.ceil(this.time.value) + by);
+    this.goTo(count > 0 ? Math.floor(this.time.value) + count : Math.ceil(this.time.value) + count);
   }
 
   togglePlay(): void {
     this.#stopTime = Number.POSITIVE_INFINITY;
-    const last = (this.shown.value?.times.lastTick ?? 0) + 1;
-    if (!this.isPlaying.value && this.time.value >= last) this.time.value = 0;
+    const endTime = this.fullRange.to;
+    if (!this.isPlaying.value && this.time.value >= endTime) this.time.value = 0;
     this.isPlaying.value = !this.isPlaying.value;
   }
 
+  /**
+   * Opens a run while tracking the busy state. Returns undefined if it was canceled, or if it failed, which
+   * sets `errorMessage`.
+   */
   async #run(request: RunRequest): Promise<OpenedRun | undefined> {
     this.#runsInProgress += 1;
     this.isBusy.value = true;
@@ -243,7 +282,7 @@ export class Player {
     try {
       return await this.runSource.open(request);
     } catch (error) {
-      // The user cancelled it, or has started another run.
+      // Cancellation is not an error: the user asked for it or started another run.
       if (!(error instanceof CancelledRun))
         this.errorMessage.value = error instanceof Error ? error.message : String(error);
       return undefined;
@@ -257,7 +296,7 @@ export class Player {
 
 export const PLAYER: InjectionKey<Player> = Symbol('player');
 
-/** The player of the page, in any component below it. */
+/** Returns the `Player` provided by an ancestor component. */
 export function usePlayer(): Player {
   return must(inject(PLAYER), 'the player');
 }

@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// The main layout for a run: the headline, the timeline, the ring (two rings when comparing runs), the detail
+// tabs, and the list of forks.
+
 import type { Component } from 'vue';
 import type { OperationBar } from '../../explore/recorded/playback.ts';
 import TimeSection from '../band/time-section.vue';
@@ -8,49 +11,51 @@ import type { Findings } from '../findings/use-findings.ts';
 import DetailTabs from '../panels/detail-tabs.vue';
 import type { Tab } from '../panels/tabs.ts';
 import RingView from '../ring/ring-view.vue';
+import type { CopyStatus } from '../shell/use-copy.ts';
 import { usePlayer } from './player.ts';
 import './page.css';
 
 const tab = defineModel<Tab>({ required: true });
 const props = defineProps<{
   findings: Findings;
-  /** The panels of further tabs, if the run has data for them. */
+  /** Components for the optional tabs. A tab without a component is hidden. */
   panels: Readonly<Partial<Record<Tab, Component>>>;
-  /** The result of the last "copy link"; `no` means the browser denied clipboard access. */
-  copied: '' | 'yes' | 'no';
+  /** The status of the button that copies the link. */
+  copied: CopyStatus;
 }>();
 const emit = defineEmits<{ share: [] }>();
 
 const player = usePlayer();
 
-/** Explains the operation if it failed; otherwise seeks to it. */
-function lookAt(bar: OperationBar) {
+/** Selects the failure that belongs to the operation, if there is one. Otherwise seeks to the operation. */
+function handleOperationClick(bar: OperationBar) {
+  // A failed operation is located at its request, and a checker's finding (with a `row`) at the reply.
   const finding = props.findings.all.value?.findings.find(
     ({ moment, row }) => moment - 1 === (row === undefined ? bar.requestEvent : bar.endEvent),
   );
   if (finding !== undefined) {
-    props.findings.choose(finding);
+    props.findings.select(finding);
     return;
   }
   player.isPlaying.value = false;
-  if (bar.key !== undefined) player.key.value = bar.key;
+  if (bar.key !== undefined) player.selectedKey.value = bar.key;
   player.goToEvent(bar.requestEvent + 1);
 }
 </script>
 
 <template>
-  <template v-if="player.shown.value">
+  <template v-if="player.currentBranch.value">
     <RunHeadline :findings="findings" :copied="copied" @share="emit('share')" />
-    <TimeSection @operation="lookAt" />
-    <div class="stage" :class="[tab, { two: player.beside.value }]">
-      <div class="sky" :class="{ two: player.beside.value }">
+    <TimeSection @operation="handleOperationClick" />
+    <div class="stage" :class="[tab, { two: player.comparedBranch.value }]">
+      <div class="sky" :class="{ two: player.comparedBranch.value }">
         <figure>
-          <figcaption v-if="player.beside.value" class="small">{{ player.shown.value.name }}</figcaption>
-          <RingView :branch="player.shown.value" :other="player.beside.value" />
+          <figcaption v-if="player.comparedBranch.value" class="small">{{ player.currentBranch.value.name }}</figcaption>
+          <RingView :branch="player.currentBranch.value" :compared-branch="player.comparedBranch.value" />
         </figure>
-        <figure v-if="player.beside.value">
-          <figcaption class="small muted">{{ player.beside.value.name }}</figcaption>
-          <RingView :branch="player.beside.value" :other="player.shown.value" />
+        <figure v-if="player.comparedBranch.value">
+          <figcaption class="small muted">{{ player.comparedBranch.value.name }}</figcaption>
+          <RingView :branch="player.comparedBranch.value" :compared-branch="player.currentBranch.value" />
         </figure>
       </div>
       <DetailTabs v-model="tab" :findings="findings" :panels="panels" />
@@ -70,9 +75,9 @@ figure { margin: 0; min-height: 0; min-width: 0; display: flex; flex-direction: 
 figure > :last-child { flex: 1; min-height: 0; }
 figcaption { text-align: center; }
 @media (min-width: 900px) and (min-height: 600px) {
-  /* Rows of a known height: otherwise a change in one panel measures the other, and lays out all names on the ring again. */
+  /* Fixed row heights. Otherwise a change in one panel triggers a relayout of the other, including all ring labels. */
   .stage, .sky { flex: 1; grid-auto-rows: minmax(0, 1fr); }
-  /* Below lessons there may be no room left. Then the page scrolls. */
+  /* If the lessons panel leaves too little space, the page scrolls. */
   .stage { min-height: 15rem; }
   .stage > * { contain: size layout; }
 }

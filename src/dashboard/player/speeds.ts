@@ -1,14 +1,20 @@
-/** The speeds at which a run can be played, in ticks per second. For a real cluster, a tick is a millisecond. */
+/** The playback speeds offered by the player, in ticks per second. */
 export const SPEEDS = [0.25, 1, 4, 10, 30, 100, 400, 1000] as const;
 
 export const NORMAL_SPEED = 10;
+/** Real time for a recording of a live cluster, where a tick is one millisecond. */
 export const REAL_SPEED = 1000;
 
-/** The steps that led to a failure are played for at least this long, so that one can follow them. Unit: seconds. */
-const MIN_SECONDS = 6;
+/** The lead-up to a failure should play for at least this long, so that the viewer can follow it. */
+const MIN_PLAYBACK_SECONDS = 6;
 const SLOW_SPEED = 4;
 
-/** The highest speed at which a viewer can still follow this many ticks. */
+/**
+ * Returns the highest speed at which playing `ticks` takes at least `MIN_PLAYBACK_SECONDS`, but no less than
+ * `SLOW_SPEED`.
+ */
 export function speedToFollow(ticks: number): number {
-  return SPEEDS.findLast((speed) => speed > SLOW_SPEED && ticks / speed >= MIN_SECONDS) ?? SLOW_SPEED;
+  return (
+    SPEEDS.findLast((speed) => speed > SLOW_SPEED && ticks / speed >= MIN_PLAYBACK_SECONDS) ?? SLOW_SPEED
+  );
 }

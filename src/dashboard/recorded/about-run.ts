@@ -1,24 +1,24 @@
 import type { Change } from '../../explore/recorded/change.ts';
 
-/** Metadata of a recorded run. */
+/** Metadata about a recorded run, embedded in a report page or served as `about.json`. */
 export interface AboutRun {
-  /** The name of its testcase. */
+  /** The testcase name. */
   readonly name: string;
-  /** The command that opens it in the player, to which changes can be added; '' if the run cannot be reproduced. */
+  /** The shell command that opens the run in the player; '' if the run cannot be reproduced. */
   readonly play?: string;
-  /** Whether a real cluster recorded it. Then it has no seed and no verdicts. */
+  /** Whether the run was recorded on a live cluster, in which case it has no seed and no verdicts. */
   readonly isReal?: boolean;
-  /** The changes of the fork to show first. */
+  /** Changes (added or removed faults) to apply when the page opens. */
   readonly changes?: readonly Change[];
 }
 
-/** Adds changes to the command that plays a run. @returns '' if the run cannot be reproduced */
-export function formatCommand(play: string, changes: readonly Change[]): string {
-  if (play === '') return '';
-  return `${play} --change '${escapeQuotes(JSON.stringify(changes.length === 1 ? changes[0] : changes))}'`;
+/** Appends a `--change` flag to the play command. Returns '' if there is no such command. */
+export function formatCommand(playCommand: string, changes: readonly Change[]): string {
+  if (playCommand === '') return '';
+  return `${playCommand} --change '${escapeQuotes(JSON.stringify(changes.length === 1 ? changes[0] : changes))}'`;
 }
 
-/** Escapes single quotes, the only special characters within single quotes of a shell. */
+/** Escapes text for a single-quoted shell string, in which only the single quote is special. */
 function escapeQuotes(text: string): string {
   return text.replaceAll("'", `'\\''`);
 }

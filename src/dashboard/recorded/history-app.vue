@@ -1,4 +1,6 @@
 <script setup lang="ts">
+// Root component of the HTML report that `orrery check` writes for an operation history.
+
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
 import HistoryView from '../histories/history-view.vue';
 import ThemeButton from '../shell/theme-button.vue';

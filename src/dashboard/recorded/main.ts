@@ -1,3 +1,6 @@
+// Entry point of the script embedded in HTML reports. It reads a run or a checked history from the page's
+// data elements, and mounts the player in place of the static summary.
+
 import { createApp } from 'vue';
 import { parseRecordedRun } from '../../explore/recorded/recorded-run.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
@@ -10,9 +13,10 @@ import { RecordedSource } from './recorded-source.ts';
 import '../style/theme.css';
 import './print.css';
 
-const readElement = (id: string): string | undefined => document.getElementById(id)?.textContent ?? undefined;
+const readElementText = (id: string): string | undefined =>
+  document.getElementById(id)?.textContent ?? undefined;
 
-/** The page shows a summary, as plain HTML, until the player has loaded. */
+/** Hides the static HTML summary, which is visible until the player has loaded. */
 function hideSummary(): void {
   document.documentElement.dataset['player'] = '';
 }
@@ -23,8 +27,10 @@ function showHistory(history: HistoryReport): void {
 }
 
 async function showRun(): Promise<void> {
-  const about: AboutRun = JSON.parse(readElement('about') ?? '{}');
-  const recorded = parseRecordedRun(await decompressText(readElement('run') ?? '', Number.POSITIVE_INFINITY));
+  const about: AboutRun = JSON.parse(readElementText('about') ?? '{}');
+  const recorded = parseRecordedRun(
+    await decompressText(readElementText('run') ?? '', Number.POSITIVE_INFINITY),
+  );
   hideSummary();
   const source = new RecordedSource(
     () => Promise.resolve(recorded),
@@ -33,6 +39,6 @@ async function showRun(): Promise<void> {
   createApp(RecordedApp, { about, source }).mount('#app');
 }
 
-const history = readElement('history');
-if (history === undefined) void showRun();
-else showHistory(JSON.parse(history));
+const historyJson = readElementText('history');
+if (historyJson === undefined) void showRun();
+else showHistory(JSON.parse(historyJson));

@@ -1,20 +1,23 @@
 <script setup lang="ts">
+// The "charts" tab of a report written by `orrery explain`: how likely the failure was at each tick. The
+// chart already exists in the page's hidden static summary, so this component clones it.
+
 import { onMounted, ref } from 'vue';
 
-const box = ref<HTMLElement>();
+const container = ref<HTMLElement>();
 
-/** Copies the chart from the summary, which is hidden while the player is shown. */
 onMounted(() => {
   const section = document.querySelector('#summary section[aria-labelledby="odds"]')?.cloneNode(true);
   if (!(section instanceof Element)) return;
+  // Drop the heading's ID, which must stay unique in the document.
   section.removeAttribute('aria-labelledby');
   section.querySelector('h2')?.removeAttribute('id');
-  box.value?.append(section);
+  container.value?.append(section);
 });
 </script>
 
 <template>
-  <div ref="box" class="summary odds"></div>
+  <div ref="container" class="summary odds"></div>
 </template>
 
 <style scoped>

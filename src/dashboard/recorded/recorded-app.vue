@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// Root component of the player for runs produced outside the browser: HTML reports, runs served by `orrery
+// play`, and replayed incidents of a live cluster.
+
 import { computed, provide, ref, watch } from 'vue';
 import NodeCards from '../cards/node-cards.vue';
 import { useFindings } from '../findings/use-findings.ts';
@@ -32,8 +35,8 @@ const theme = useTheme();
 const { copied, copy } = useCopy();
 const tab = ref<Tab>('story');
 const urlSync = useUrlSync(player, tab, async () => {
-  // This page has a single run, which stays open when the user goes back.
-  if (player.shown.value !== undefined) return;
+  // This page has a single run, so keep it open when the user navigates back.
+  if (player.currentBranch.value !== undefined) return;
   const { name, changes = [] } = props.about;
   await player.open({ file: name, text: '', seed: undefined, changes });
 });
@@ -41,20 +44,22 @@ const { linkProblem } = urlSync;
 const findings = useFindings(player, () => urlSync.linkHasTime);
 useKeys(player, findings);
 
-/** An incident of a real cluster has no testcase. */
+/** Whether the run has a testcase file to show. An incident of a live cluster does not. */
 const hasScenario = ref(false);
-watch(player.shown, async (branch) => {
-  hasScenario.value = branch !== undefined && (await player.runSource.ask('yaml', branch.run)) !== '';
+watch(player.currentBranch, async (branch) => {
+  hasScenario.value = branch !== undefined && (await player.runSource.call('yaml', branch.run)) !== '';
 });
-/** The panels for which the run has data. A page that `explain` wrote has the odds of the failure in its summary. */
+/**
+ * The optional tabs for which this run has data. Only reports from `orrery explain` contain the odds chart.
+ */
 const panels = computed(() => ({
   nodes: NodeCards,
-  ...(player.shown.value?.playback.keys.length ? { key: KeyHolders } : {}),
+  ...(player.currentBranch.value?.playback.keys.length ? { key: KeyHolders } : {}),
   ...(document.getElementById('odds') === null ? {} : { charts: OddsPanel }),
   ...(hasScenario.value ? { scenario: ScenarioEditor } : {}),
 }));
 
-async function share() {
+async function copyLink() {
   await urlSync.write();
   await copy(location.href);
 }
@@ -64,7 +69,7 @@ async function share() {
   <header class="recorded">
     <LegibleText class="name" :text="about.name" />
     <template v-if="!about.isReal">
-      <span class="muted small">seed <span class="numbers">{{ player.shown.value?.playback.outcome.seed }}</span></span>
+      <span class="muted small">seed <span class="numbers">{{ player.currentBranch.value?.playback.outcome.seed }}</span></span>
       <RunVerdict />
     </template>
     <slot></slot>
@@ -72,9 +77,9 @@ async function share() {
   </header>
   <main class="run-page" :aria-busy="player.isBusy.value">
     <p v-if="linkProblem || player.errorMessage.value" role="alert" class="mistake" data-mistake>{{ linkProblem || player.errorMessage.value }}</p>
-    <p v-if="player.isBusy.value && !player.shown.value" class="muted" role="status">{{ about.isReal ? 'the nodes’ records are replayed …' : 'simulating …' }}</p>
-    <p v-for="remark in player.shown.value?.playback.outcome.remarks" :key="remark" class="small muted">note: {{ remark }}</p>
-    <RunView v-model="tab" :findings="findings" :panels="panels" :copied="copied" @share="share" />
+    <p v-if="player.isBusy.value && !player.currentBranch.value" class="muted" role="status">{{ about.isReal ? 'the nodes’ records are replayed …' : 'simulating …' }}</p>
+    <p v-for="remark in player.currentBranch.value?.playback.outcome.remarks" :key="remark" class="small muted">note: {{ remark }}</p>
+    <RunView v-model="tab" :findings="findings" :panels="panels" :copied="copied" @share="copyLink" />
   </main>
   <CommandDialog />
 </template>

@@ -1,26 +1,29 @@
 import type { Change } from '../../explore/recorded/change.ts';
 import type { RecordedRun } from '../../explore/recorded/recorded-run.ts';
 import { must } from '../../lib/assert.ts';
-import type { RestOf, RunMethod, RunSource } from '../simulator/run-source.ts';
+import type { ArgsOf, RunMethod, RunSource } from '../simulator/run-source.ts';
 import type { OpenedRun, RunRequest, Simulator } from '../simulator/simulator.ts';
 import { inspectRecorded } from './inspect-recorded.ts';
 
-/** The methods of a simulator, with results from the record. */
+/** The per-run `Simulator` methods, taking a recording in place of the run ID. */
 type RecordedMethods = {
-  readonly [M in RunMethod]: (run: RecordedRun, ...rest: RestOf<M>) => ReturnType<Simulator[M]>;
+  readonly [M in RunMethod]: (run: RecordedRun, ...args: ArgsOf<M>) => ReturnType<Simulator[M]>;
 };
 
+// Event descriptions are deduplicated: `textOf[i]` is the index in `texts` of the description of event i.
 const METHODS: RecordedMethods = {
-  words: ({ texts, textOf }, from, to) => Array.from(textOf.slice(from, to), (text) => texts[text] ?? ''),
-  wordsOf: ({ texts, textOf }, numbers) => numbers.map((at) => texts[textOf[at] ?? 0] ?? ''),
+  words: ({ texts, textOf }, from, to) =>
+    Array.from(textOf.slice(from, to), (textIndex) => texts[textIndex] ?? ''),
+  wordsOf: ({ texts, textOf }, eventIndexes) =>
+    eventIndexes.map((eventIndex) => texts[textOf[eventIndex] ?? 0] ?? ''),
   findings: ({ findings }) => findings,
-  story: ({ stories }, finding) => stories[finding],
+  story: ({ stories }, findingIndex) => stories[findingIndex],
   find: ({ texts, textOf }, text) => {
-    const searched = text.toLowerCase();
-    const isMatch = texts.map((one) => one.toLowerCase().includes(searched));
+    const query = text.toLowerCase();
+    const isMatch = texts.map((candidate) => candidate.toLowerCase().includes(query));
     const matches: number[] = [];
-    for (let at = 0; at < textOf.length; at += 1)
-      if (isMatch[textOf[at] as number] === true) matches.push(at);
+    for (let eventIndex = 0; eventIndex < textOf.length; eventIndex += 1)
+      if (isMatch[textOf[eventIndex] as number] === true) matches.push(eventIndex);
     return Int32Array.from(matches);
   },
   holdings: ({ stored }, key) => stored?.holdings.get(key),
@@ -29,16 +32,22 @@ const METHODS: RecordedMethods = {
   yaml: ({ scenario }) => scenario,
 };
 
-/** Runs that were recorded elsewhere: in a file, or by the process that serves the page. */
+/**
+ * A `RunSource` for runs that were simulated or recorded outside the browser: embedded in a report page, or
+ * fetched from the server. It answers the player's queries from the recording.
+ */
 export class RecordedSource implements RunSource {
-  onProgress: (share: number) => void = () => {};
+  onProgress: (fraction: number) => void = () => {};
   readonly canRunTestcases = false;
   readonly commandFor?: (changes: readonly Change[]) => string;
   readonly #load: (request: RunRequest) => Promise<RecordedRun>;
   readonly #runs = new Map<number, RecordedRun>();
-  #lastNumber = 0;
+  #lastRunId = 0;
 
-  /** @param commandFor formats the command that runs a fork; given if `load` can only provide a single run */
+  /**
+   * @param load returns the recording for a request
+   * @param commandFor formats the shell command that runs a fork; pass it if `load` cannot apply changes
+   */
   constructor(
     load: (request: RunRequest) => Promise<RecordedRun>,
     commandFor?: (changes: readonly Change[]) => string,
@@ -54,23 +63,24 @@ export class RecordedSource implements RunSource {
       );
     const startMs = performance.now();
     const recorded = await this.#load(request);
-    this.#lastNumber += 1;
-    this.#runs.set(this.#lastNumber, recorded);
-    return { run: this.#lastNumber, film: recorded.playback, tookMs: performance.now() - startMs };
+    this.#lastRunId += 1;
+    this.#runs.set(this.#lastRunId, recorded);
+    return { run: this.#lastRunId, film: recorded.playback, tookMs: performance.now() - startMs };
   }
 
+  /** No-op: loading a recording cannot be canceled. */
   cancel(): void {}
 
   close(run: number): void {
     this.#runs.delete(run);
   }
 
-  async ask<M extends RunMethod>(
+  async call<M extends RunMethod>(
     method: M,
     run: number,
-    ...rest: RestOf<M>
+    ...args: ArgsOf<M>
   ): Promise<ReturnType<Simulator[M]>> {
-    return Reflect.apply(METHODS[method], undefined, [must(this.#runs.get(run), `run ${run}`), ...rest]);
+    return Reflect.apply(METHODS[method], undefined, [must(this.#runs.get(run), `run ${run}`), ...args]);
   }
 
   readHistory(): Promise<never> {

@@ -1,3 +1,5 @@
+// Entry point of recorded.html, which `orrery play` serves for testcases that cannot run in a browser.
+
 import { createApp } from 'vue';
 import type { RecordedRun } from '../../explore/recorded/recorded-run.ts';
 import { parseRecordedRun } from '../../explore/recorded/recorded-run.ts';
@@ -8,7 +10,10 @@ import { RecordedSource } from './recorded-source.ts';
 import '../style/fonts.css';
 import '../style/theme.css';
 
-/** Runs the testcase on the server of this page, since services and programs cannot run in a browser. */
+/**
+ * Asks the server to run its testcase with the request's changes, and returns the recording.
+ * @throws Error if the run fails, or if the request names a different testcase or seed than the server runs
+ */
 async function fetchRun({ name }: AboutRun, { file, seed, changes }: RunRequest): Promise<RecordedRun> {
   if (file !== name)
     throw new Error(

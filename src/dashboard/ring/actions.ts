@@ -6,16 +6,16 @@ import { cutOff, cutOneWay, HOST_BUTTONS, skewClock, slowDown } from '../branche
 import { delayPacket, deliverFirst, dropPacket } from '../branches/packet-changes.ts';
 import type { Player } from '../player/player.ts';
 
-/** An entry of a menu. */
+/** An entry of a context menu. */
 export interface MenuAction {
   readonly label: string;
-  readonly act: () => void;
-  /** Whether it causes a fault. */
-  readonly isHarm?: boolean;
+  readonly onSelect: () => void;
+  /** Whether the action causes a fault. Such entries are shown in red. */
+  readonly isDestructive?: boolean;
 }
 
-/** The faults that are possible in each state of a host, by the labels of their buttons. */
-const POSSIBLE_FAULTS: Readonly<Record<string, RegExp>> = {
+/** For each node state, matches the labels of the `HOST_BUTTONS` that apply to it. */
+const FAULT_LABELS_BY_STATE: Readonly<Record<string, RegExp>> = {
   up: /^(Crash|Pause)/,
   paused: /^(Resume|Crash)/,
   crashed: /^Restart/,
@@ -23,56 +23,70 @@ const POSSIBLE_FAULTS: Readonly<Record<string, RegExp>> = {
 const DELAY_TICKS = 10;
 const SKEW_TICKS = 50;
 
-/** The menu of a node at the playback time. */
-export function nodeActions(player: Player, branch: Branch, id: number, life: string): readonly MenuAction[] {
+/**
+ * Returns the context menu of a node. Apart from the first entry, each entry forks the run: it reruns the
+ * testcase with a fault added at the current tick.
+ */
+export function listNodeActions(
+  player: Player,
+  branch: Branch,
+  id: number,
+  nodeState: string,
+): readonly MenuAction[] {
   const { hosts } = branch.playback.outcome;
   const host = hostNumber(id, hosts);
-  const at = player.tick.value;
-  const isSeen = player.selectedNode.value === id;
-  const seeRing: MenuAction = {
-    label: isSeen ? 'See the ring as it is' : `See the ring as ${getNodeName(branch.playback, id)} does`,
-    act: () => {
-      player.selectedNode.value = isSeen ? undefined : id;
+  const tick = player.tick.value;
+  const isSelected = player.selectedNode.value === id;
+  const toggleViewpoint: MenuAction = {
+    label: isSelected ? 'See the ring as it is' : `See the ring as ${getNodeName(branch.playback, id)} does`,
+    onSelect: () => {
+      player.selectedNode.value = isSelected ? undefined : id;
     },
   };
-  const pattern = POSSIBLE_FAULTS[life];
+  const pattern = FAULT_LABELS_BY_STATE[nodeState];
   const buttons = HOST_BUTTONS.filter(({ label }) => pattern?.test(label) === true);
-  const others: readonly (readonly [string, Change])[] = [
-    ['Cut off from all others', cutOff(at, host, hosts)],
-    [`Slow by ${DELAY_TICKS} ticks`, slowDown(at, host, DELAY_TICKS)],
-    [`Clock ${SKEW_TICKS} ticks ahead`, skewClock(at, host, SKEW_TICKS)],
+  const extraFaults: readonly (readonly [string, Change])[] = [
+    ['Cut off from all others', cutOff(tick, host, hosts)],
+    [`Slow by ${DELAY_TICKS} ticks`, slowDown(tick, host, DELAY_TICKS)],
+    [`Clock ${SKEW_TICKS} ticks ahead`, skewClock(tick, host, SKEW_TICKS)],
   ];
   return [
-    seeRing,
-    ...buttons.map(({ label, press }) => createFork(player, label, [press(at, `n${host}`)])),
-    ...(life === 'up' ? others.map(([label, change]) => createFork(player, label, [change])) : []),
+    toggleViewpoint,
+    ...buttons.map(({ label, createChange }) =>
+      createForkAction(player, label, [createChange(tick, `n${host}`)]),
+    ),
+    ...(nodeState === 'up'
+      ? extraFaults.map(([label, change]) => createForkAction(player, label, [change]))
+      : []),
   ];
 }
 
-/** The menu of a packet. @param sent the index of the event that sent it */
-export function packetActions(player: Player, branch: Branch, sent: number): readonly MenuAction[] {
+/** Returns the context menu of a packet, given the index of its send event. Each entry forks the run. */
+export function listPacketActions(player: Player, branch: Branch, sendEvent: number): readonly MenuAction[] {
   const { log, outcome } = branch.playback;
   const { hosts } = outcome;
-  const [from = 0, to = 0] = [log.node[sent], log.peer[sent]].map((id) => hostNumber(id ?? 1, hosts));
+  const [from = 0, to = 0] = [log.node[sendEvent], log.peer[sendEvent]].map((id) =>
+    hostNumber(id ?? 1, hosts),
+  );
   const forks: readonly (readonly [string, readonly Change[]])[] = [
-    ['Drop it', dropPacket(log, hosts, sent)],
-    [`${DELAY_TICKS} ticks late`, delayPacket(log, hosts, sent, DELAY_TICKS)],
-    ['Deliver it first', deliverFirst(log, hosts, sent)],
+    ['Drop it', dropPacket(log, hosts, sendEvent)],
+    [`${DELAY_TICKS} ticks late`, delayPacket(log, hosts, sendEvent, DELAY_TICKS)],
+    ['Deliver it first', deliverFirst(log, hosts, sendEvent)],
     [
       `Cut the link from ${getNodeName(branch.playback, from)} to ${getNodeName(branch.playback, to)}`,
-      [cutOneWay(Math.max(1, (log.tick[sent] ?? 1) - 1), from, to)],
+      [cutOneWay(Math.max(1, (log.tick[sendEvent] ?? 1) - 1), from, to)],
     ],
   ];
   return forks.flatMap(([label, changes]) =>
-    changes.length === 0 ? [] : createFork(player, label, changes),
+    changes.length === 0 ? [] : createForkAction(player, label, changes),
   );
 }
 
-function createFork(player: Player, label: string, changes: readonly Change[]): MenuAction {
+function createForkAction(player: Player, label: string, changes: readonly Change[]): MenuAction {
   return {
     label,
-    // All but `Resume` and `Restart`.
-    isHarm: !/^Res/.test(label),
-    act: () => void player.fork(changes, label),
+    // Every action is a fault except Resume and Restart.
+    isDestructive: !/^Res/.test(label),
+    onSelect: () => void player.fork(changes, label),
   };
 }

@@ -2,16 +2,22 @@ import type { NodeId } from '../../core/ids.ts';
 import type { RingPosition } from '../../core/ring/position.ts';
 import { tokenPosition } from '../../core/ring/position.ts';
 
-/** The side of the square in which the ring is drawn, and the radii of its circles, in units of the SVG. */
+/**
+ * Geometry of the ring drawing, shared by the player and the live cluster page. Lengths are SVG units in a
+ * square of this size.
+ */
 export const SIDE = 640;
-export const CENTRE = SIDE / 2;
+export const CENTER = SIDE / 2;
+/** The radius of the colored hash ring. */
 export const BAND_RADIUS = 206;
-/** The circle on which the nodes are placed. */
-const ORBIT_RADIUS = 262;
+/** The radius of the circle on which the nodes are placed. */
+export const ORBIT_RADIUS = 262;
+/** The radius at which the selected key is marked, just inside the hash ring. */
+export const KEY_MARKER_RADIUS = BAND_RADIUS - 14;
 const MAX_NODE_RADIUS = 23;
 const MIN_NODE_RADIUS = 5;
 const FULL_TURN = 2 * Math.PI;
-/** The upper half of a position has 32 bits. */
+/** The range of `RingPosition.high`, the upper 32 bits of a position. */
 const POSITION_LIMIT = 0x1_0000_0000;
 
 type Point = readonly [x: number, y: number];
@@ -23,42 +29,42 @@ export interface PlacedNode {
   readonly y: number;
   readonly radius: number;
   readonly angle: number;
-  /** The angle of its token, if it has only one. */
+  /** The angle of the node's token, if it has exactly one. */
   readonly token: number | undefined;
 }
 
-/** The angle of a position on the ring, in radians. */
+/** Converts a position on the hash ring to an angle in radians. */
 export function positionToAngle({ high }: RingPosition): number {
   return (high / POSITION_LIMIT) * FULL_TURN;
 }
 
-/** The point at an angle. Angles are measured clockwise from the top. */
+/** Converts polar coordinates to a point. Angles are measured clockwise from the top. */
 export function pointAt(angle: number, radius: number): Point {
-  return [CENTRE + radius * Math.sin(angle), CENTRE - radius * Math.cos(angle)];
+  return [CENTER + radius * Math.sin(angle), CENTER - radius * Math.cos(angle)];
 }
 
-/** The radius of the text at the centre. */
+/** The radius of the area reserved for the text in the center. */
 const TEXT_RADIUS = 115;
-/** The middle of a bent line is this much nearer to the centre than that of a straight one. */
-const MIDDLE_SHARE = 0.8;
+/** Bending a line multiplies its distance from the center by this factor. */
+const BEND_FACTOR = 0.8;
 
-/** The SVG path of a line that bends towards the centre, and around the text there. */
+/** Returns an SVG path between two points that curves toward the center but avoids the text there. */
 export function drawBentLine([x1, y1]: Point, [x2, y2]: Point): string {
   const length = Math.hypot(x2 - x1, y2 - y1) || 1;
-  const [right, down] = [(x2 - x1) / length, (y2 - y1) / length];
-  /** Where the straight line comes nearest to the centre, from its beginning, and how far from it. */
-  const nearest = (CENTRE - x1) * right + (CENTRE - y1) * down;
-  const distance = (x1 - CENTRE) * down - (y1 - CENTRE) * right;
-  const min = nearest > 0 && nearest < length ? TEXT_RADIUS : 0;
-  const bentDistance = Math.max(min, MIDDLE_SHARE * Math.abs(distance)) * (distance < 0 ? -1 : 1);
-  // A quadratic Bézier curve bends half as far as its control point is away.
+  const [unitX, unitY] = [(x2 - x1) / length, (y2 - y1) / length];
+  // The projection of the center onto the straight line, and the signed distance between the two.
+  const projection = (CENTER - x1) * unitX + (CENTER - y1) * unitY;
+  const distance = (x1 - CENTER) * unitY - (y1 - CENTER) * unitX;
+  const minDistance = projection > 0 && projection < length ? TEXT_RADIUS : 0;
+  const bentDistance = Math.max(minDistance, BEND_FACTOR * Math.abs(distance)) * (distance < 0 ? -1 : 1);
+  // The midpoint of a quadratic Bézier curve moves half as far as its control point.
   const bend = 2 * (bentDistance - distance);
-  return `M${x1} ${y1}Q${(x1 + x2) / 2 + down * bend} ${(y1 + y2) / 2 - right * bend} ${x2} ${y2}`;
+  return `M${x1} ${y1}Q${(x1 + x2) / 2 + unitY * bend} ${(y1 + y2) / 2 - unitX * bend} ${x2} ${y2}`;
 }
 
 /**
- * Places the nodes around the ring. If each has one token, it is placed as near to it as the sizes allow; nodes with many
- * tokens are placed in the order of their names.
+ * Places the nodes around the ring. With one token per node, each node sits as close to its token as possible
+ * without overlapping others. With more tokens, the nodes are spaced evenly in the order of `ids`.
  */
 export function placeNodes(ids: readonly number[], tokensPerNode: number): readonly PlacedNode[] {
   const radius = Math.max(
@@ -72,7 +78,7 @@ export function placeNodes(ids: readonly number[], tokensPerNode: number): reado
   }));
   const sorted = [...preferred].sort((a, b) => a.angle - b.angle || a.id - b.id);
   const angles = hasOneToken
-    ? spread(
+    ? spreadAngles(
         sorted.map(({ angle }) => angle),
         Math.min(FULL_TURN / ids.length, (2.35 * radius) / ORBIT_RADIUS),
       )
@@ -84,29 +90,33 @@ export function placeNodes(ids: readonly number[], tokensPerNode: number): reado
   });
 }
 
-/** A badge at the corner of a smaller node would cover it. */
+/** On nodes smaller than this, a corner badge would cover the node. */
 const MIN_CORNER_BADGE_RADIUS = 16;
+/** The x and y offset of a corner badge from the center of its node, as a fraction of the node radius. */
+export const CORNER_OFFSET = 0.78;
 /** The largest radius that `ring.css` gives a badge. */
 export const BADGE_RADIUS = 13;
 const BADGE_ROW_DISTANCE = 20;
 
 /**
- * The position of a badge relative to its node: at a right corner, or for a small node towards the centre of the ring.
- * @param nth badges of small nodes alternate between two rows by this number, so that those of neighbours do not overlap
+ * Returns a badge's offset from its node: at the top or bottom right corner, or toward the ring's center for
+ * a small node.
+ * @param index for small nodes, its parity selects one of two rows, so that neighboring badges do not overlap
  */
-export function placeBadge({ radius, angle }: PlacedNode, corner: 'top' | 'bottom', nth: number): Point {
-  if (radius >= MIN_CORNER_BADGE_RADIUS) return [radius * 0.78, radius * (corner === 'top' ? -0.78 : 0.78)];
-  const distance = radius + BADGE_RADIUS + 1 + (nth % 2) * BADGE_ROW_DISTANCE;
+export function placeBadge({ radius, angle }: PlacedNode, corner: 'top' | 'bottom', index: number): Point {
+  if (radius >= MIN_CORNER_BADGE_RADIUS)
+    return [radius * CORNER_OFFSET, radius * (corner === 'top' ? -CORNER_OFFSET : CORNER_OFFSET)];
+  const distance = radius + BADGE_RADIUS + 1 + (index % 2) * BADGE_ROW_DISTANCE;
   return [-distance * Math.sin(angle), distance * Math.cos(angle)];
 }
 
-/** Each iteration roughly halves the overlaps; after this many, none is visible. */
-const MAX_ROUNDS = 80;
+/** Each iteration roughly halves the overlaps, so none is visible after this many. */
+const MAX_ITERATIONS = 80;
 
-/** Moves ascending angles apart, as little as possible, until neighbours are at least `gap` apart. */
-function spread(preferred: readonly number[], gap: number): readonly number[] {
-  const angles = [...preferred];
-  for (let round = 0; round < MAX_ROUNDS; round += 1) {
+/** Pushes ascending angles apart until neighbors are at least `gap` apart, wrapping around the circle. */
+function spreadAngles(preferredAngles: readonly number[], gap: number): readonly number[] {
+  const angles = [...preferredAngles];
+  for (let iteration = 0; iteration < MAX_ITERATIONS; iteration += 1) {
     for (let index = 0; index < angles.length; index += 1) {
       const next = (index + 1) % angles.length;
       const wrap = next === 0 ? FULL_TURN : 0;

@@ -1,74 +1,75 @@
 import { getKindCode, NONE } from '../../explore/recorded/event-log.ts';
 import type { Branch } from '../branches/branch.ts';
-import { FAMILIES, familyOf } from '../diagram/families.ts';
+import { FAMILIES, familyOf, GOSSIP } from '../diagram/families.ts';
 import type { Palette } from '../style/palette.ts';
 import type { PlacedNode } from './layout.ts';
-import { CENTRE } from './layout.ts';
+import { CENTER } from './layout.ts';
 
 const DROPPED = getKindCode('dropped');
-/** More packets than this could not be followed by eye. */
+/** Limit on animated packets. More would be impossible to follow. */
 const MAX_PACKETS = 600;
-/** How far a path bends towards the centre: 0 not at all, 1 to the centre. */
+/** How far a path's control point is pulled toward the center, from 0 to 1. */
 const BEND = 0.55;
 
-/** A packet on its way over the ring. */
+/** A packet in flight, animated as a dot that travels between two nodes of the ring view. */
 export interface FlyingPacket {
-  /** The index of the event that sent it. */
-  readonly sent: number;
+  /** The index of the packet's send event. */
+  readonly sendEvent: number;
   readonly from: PlacedNode;
   readonly to: PlacedNode;
-  /** The share of its way that it has covered, 0 … 1. */
-  readonly share: number;
+  /** The fraction of the path covered so far, from 0 to 1. */
+  readonly progress: number;
   readonly isLost: boolean;
+  /** The index of the message's family in `FAMILIES`. */
   readonly family: number;
 }
 
-/** Finds the packets in transit at a moment. `at` is the number of events that have happened. */
-export function packetsAt(
-  { playback: { log }, spans, times }: Branch,
+/** Returns the packets in flight at the playback position, given as both a time and an event count. */
+export function findPacketsInFlight(
+  { playback: { log }, packetIndex, times }: Branch,
   placedNodes: ReadonlyMap<number, PlacedNode>,
-  { time, at: eventCount }: { readonly time: number; readonly at: number },
+  { time, eventCount }: { readonly time: number; readonly eventCount: number },
 ): readonly FlyingPacket[] {
   const packets: FlyingPacket[] = [];
   const tick = Math.floor(time);
-  spans.visit(tick - 1, tick, (nth) => {
+  packetIndex.visit(tick - 1, tick, (packetNumber) => {
     if (packets.length >= MAX_PACKETS) return;
-    const sent = spans.sendEvents[nth] as number;
-    const end = log.partner[sent] as number;
-    if (sent >= eventCount || (end !== NONE && end < eventCount)) return;
-    const from = placedNodes.get(log.node[sent] as number);
-    const to = placedNodes.get(log.peer[sent] as number);
+    const sendEvent = packetIndex.sendEvents[packetNumber] as number;
+    const endEvent = log.partner[sendEvent] as number;
+    if (sendEvent >= eventCount || (endEvent !== NONE && endEvent < eventCount)) return;
+    const from = placedNodes.get(log.node[sendEvent] as number);
+    const to = placedNodes.get(log.peer[sendEvent] as number);
     if (from === undefined || to === undefined || from === to) return;
-    const sentAt = times.momentOf(sent + 1);
-    const endedAt = end === NONE ? sentAt + 1 : times.momentOf(end + 1);
-    const share = endedAt <= sentAt ? 1 : Math.min(1, (time - sentAt) / (endedAt - sentAt));
-    const isLost = end !== NONE && log.kind[end] === DROPPED;
+    const sentAt = times.timeOf(sendEvent + 1);
+    const endedAt = endEvent === NONE ? sentAt + 1 : times.timeOf(endEvent + 1);
+    const progress = endedAt <= sentAt ? 1 : Math.min(1, (time - sentAt) / (endedAt - sentAt));
+    const isLost = endEvent !== NONE && log.kind[endEvent] === DROPPED;
     packets.push({
-      sent,
+      sendEvent,
       from,
       to,
-      share: Math.max(0, share),
+      progress: Math.max(0, progress),
       isLost,
-      family: familyOf(log.message[sent] as number),
+      family: familyOf(log.message[sendEvent] as number),
     });
   });
   return packets;
 }
 
-/** The position of a packet after a share of its way, on a quadratic Bézier curve. */
-export function pointOf({ from, to }: FlyingPacket, share: number): readonly [x: number, y: number] {
+/** Returns the point at `progress` along a packet's path, a quadratic Bézier curve. */
+export function pointOf({ from, to }: FlyingPacket, progress: number): readonly [x: number, y: number] {
   const middle = [(from.x + to.x) / 2, (from.y + to.y) / 2] as const;
-  const x = middle[0] + (CENTRE - middle[0]) * BEND;
-  const y = middle[1] + (CENTRE - middle[1]) * BEND;
-  const rest = 1 - share;
+  const controlX = middle[0] + (CENTER - middle[0]) * BEND;
+  const controlY = middle[1] + (CENTER - middle[1]) * BEND;
+  const remaining = 1 - progress;
   return [
-    rest * rest * from.x + 2 * rest * share * x + share * share * to.x,
-    rest * rest * from.y + 2 * rest * share * y + share * share * to.y,
+    remaining * remaining * from.x + 2 * remaining * progress * controlX + progress * progress * to.x,
+    remaining * remaining * from.y + 2 * remaining * progress * controlY + progress * progress * to.y,
   ];
 }
 
-/** Finds the packet nearest to a point. @returns undefined if none is near enough */
-export function nearestPacket(
+/** Returns the packet nearest to a point, or undefined if none is within `maxDistance`. */
+export function findNearestPacket(
   packets: readonly FlyingPacket[],
   [x, y]: readonly [number, number],
   maxDistance: number,
@@ -76,9 +77,9 @@ export function nearestPacket(
   let nearest: FlyingPacket | undefined;
   let minDistance = maxDistance;
   for (const packet of packets) {
-    const [px, py] = pointOf(packet, packet.share);
-    // Gossip is everywhere, so other packets are preferred.
-    const distance = Math.hypot(px - x, py - y) + (packet.family === 0 ? maxDistance / 3 : 0);
+    const [px, py] = pointOf(packet, packet.progress);
+    // Gossip packets are everywhere, so penalize them in favor of other packets.
+    const distance = Math.hypot(px - x, py - y) + (packet.family === GOSSIP ? maxDistance / 3 : 0);
     if (distance < minDistance) [nearest, minDistance] = [packet, distance];
   }
   return nearest;
@@ -86,23 +87,28 @@ export function nearestPacket(
 
 const TAIL_DOTS = 4;
 
-/** Draws packets as dots, each with a short tail that fades. Gossip, family 0, is smaller and fainter. */
+/**
+ * Draws each packet as a dot with a fading tail. Gossip is smaller and fainter, and lost packets fade along
+ * the way.
+ */
 export function paintPackets(
-  pen: CanvasRenderingContext2D,
+  ctx: CanvasRenderingContext2D,
   packets: readonly FlyingPacket[],
   palette: Palette,
 ): void {
   for (const packet of packets) {
-    const { share, isLost, family } = packet;
-    pen.fillStyle = palette.of(`family-${isLost ? 'lost' : FAMILIES[family]}`);
-    const size = family === 0 ? 2 : 3.8;
+    const { progress, isLost, family } = packet;
+    ctx.fillStyle = palette.of(`family-${isLost ? 'lost' : FAMILIES[family]}`);
+    const radius = family === GOSSIP ? 2 : 3.8;
+    const lossOpacity = isLost ? 1 - progress * 0.6 : 1;
+    const familyOpacity = family === GOSSIP ? 0.6 : 1;
     for (let dot = 0; dot < TAIL_DOTS; dot += 1) {
-      const [x, y] = pointOf(packet, Math.max(0, share - dot * 0.035));
-      pen.globalAlpha = (isLost ? 1 - share * 0.6 : 1) * (1 - dot * 0.26) * (family === 0 ? 0.6 : 1);
-      pen.beginPath();
-      pen.arc(x, y, Math.max(0.6, size - dot * 0.5), 0, 2 * Math.PI);
-      pen.fill();
+      const [x, y] = pointOf(packet, Math.max(0, progress - dot * 0.035));
+      ctx.globalAlpha = lossOpacity * (1 - dot * 0.26) * familyOpacity;
+      ctx.beginPath();
+      ctx.arc(x, y, Math.max(0.6, radius - dot * 0.5), 0, 2 * Math.PI);
+      ctx.fill();
     }
   }
-  pen.globalAlpha = 1;
+  ctx.globalAlpha = 1;
 }

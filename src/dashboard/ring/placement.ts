@@ -6,17 +6,20 @@ import { positionToAngle } from './layout.ts';
 import type { RingView } from './views.ts';
 import { createRingMembers } from './views.ts';
 
-/** The names of the replicas of a key, clockwise from its position. */
-export const PLACES = ['PRIMARY', 'SECONDARY', 'TERTIARY'] as const;
+/** Display names of a key's first replicas, in clockwise order from the key's position. */
+export const REPLICA_ROLES = ['PRIMARY', 'SECONDARY', 'TERTIARY'] as const;
 
-/** The place of a key on a ring, and its replicas. */
+/** Where a key lies on the ring drawing, and which nodes store it. */
 export interface KeyPlacement {
   readonly angle: number;
-  /** PRIMARY first. */
+  /** Node IDs, primary first. */
   readonly replicas: readonly number[];
 }
 
-/** Finds the replicas of keys. Rings are cached, since building one takes long. */
+/**
+ * Computes the replicas of keys with the store's own `Ring`. Building a ring is expensive, so rings are
+ * cached by the fingerprint of the view.
+ */
 export class KeyPlacements {
   readonly #rings = new Map<string, Ring>();
   readonly #plan: RingPlan;
@@ -25,6 +28,7 @@ export class KeyPlacements {
     this.#plan = plan;
   }
 
+  /** Locates a key on the ring as one node sees it. */
   find(key: string, { members, fingerprint }: RingView): KeyPlacement {
     const angle = positionToAngle(keyPosition(key as Key));
     if (members.length === 0) return { angle, replicas: [] };

@@ -4,16 +4,17 @@ import { useCanvas } from '../style/use-canvas.ts';
 import { SIDE } from './layout.ts';
 
 /**
- * Keeps a ring canvas painted, in the coordinates of the drawing.
- * @returns `pixel`, the size of one screen pixel in these coordinates, as a CSS length
+ * Like `useCanvas`, but scales the context so that `paint` can use the same coordinates as the ring's SVG
+ * layer.
+ * @returns `repaint`, and `pixel`, the size of one screen pixel in those coordinates as a CSS length
  */
 export function useRingCanvas(
   canvas: Ref<HTMLCanvasElement | undefined>,
-  paint: (pen: CanvasRenderingContext2D) => void,
+  paint: (ctx: CanvasRenderingContext2D) => void,
 ): { readonly pixel: ComputedRef<string>; readonly repaint: () => void } {
-  const { size, repaint } = useCanvas(canvas, (pen, { width }) => {
-    pen.scale(width / SIDE, width / SIDE);
-    paint(pen);
+  const { size, repaint } = useCanvas(canvas, (ctx, { width }) => {
+    ctx.scale(width / SIDE, width / SIDE);
+    paint(ctx);
   });
   return { pixel: computed(() => `${SIDE / (size.value.width || SIDE)}px`), repaint };
 }

@@ -3,20 +3,26 @@ import type { RingPlan } from '../../explore/recorded/playback.ts';
 import { hostNumber } from '../../sim/identity.ts';
 import type { NodeRows } from '../world/node-rows.ts';
 import type { WorldState } from '../world/world-state.ts';
+import { getOpinion, OPINION } from '../world/world-state.ts';
 
-/** The ring as a node sees it. */
+/** The hash ring as one node sees it. Nodes can disagree during faults and ring changes. */
 export interface RingView {
-  /** The owners, ascending. */
+  /** The IDs of the ring's owners, ascending. */
   readonly members: readonly number[];
   /** The owners after the pending change, if there is one. */
   readonly target: readonly number[] | undefined;
-  /** undefined if the nodes do not agree on epochs. */
+  /**
+   * The number of this ring configuration, or undefined if the cluster does not run consensus on the ring.
+   */
   readonly epoch: number | undefined;
   /** A key that is the same for identical views. */
   readonly fingerprint: string;
 }
 
-/** The view of a node: by the epoch in effect there, or, without agreed epochs, by which members it knows. */
+/**
+ * Returns the ring as seen by the node in `row`: the owners in its current epoch if the cluster runs
+ * consensus on the ring, and otherwise the members that its failure detector knows.
+ */
 export function getRingView(
   state: WorldState,
   rows: NodeRows,
@@ -34,37 +40,39 @@ export function getRingView(
       fingerprint: `${number ?? '-'}${target === undefined ? '' : `>${target}`}`,
     };
   }
-  const members = rows.ids.filter((_, about) => state.opinions[row * rows.count + about] !== 0);
+  const members = rows.ids.filter((_, subjectRow) => getOpinion(state, row, subjectRow) !== OPINION.unknown);
   return { members, target: undefined, epoch: undefined, fingerprint: `${members}` };
 }
 
-/** The views of all nodes. */
+/** The ring views of all nodes at one point in time. */
 export interface RingViews {
-  /** By row; undefined for nodes that are not up. */
-  readonly seen: readonly (RingView | undefined)[];
-  /** The most frequent view of the nodes that are up. */
-  readonly usual: RingView | undefined;
-  /** The rows of the nodes that are up and have another view. */
-  readonly stale: ReadonlySet<number>;
+  /** Each node's view, or undefined for a node that is not up. */
+  readonly byRow: readonly (RingView | undefined)[];
+  /** The most common view among the running nodes. */
+  readonly mostCommon: RingView | undefined;
+  /** The rows of the running nodes whose view differs from the most common one. */
+  readonly staleRows: ReadonlySet<number>;
 }
 
-/** Compares how the nodes see the ring. */
+/** Collects the view of every running node and finds the nodes that disagree with the most common view. */
 export function compareRingViews(state: WorldState, rows: NodeRows, plan: RingPlan): RingViews {
-  const seen = rows.ids.map((_, row) =>
-    state.lives[row] === 'up' ? getRingView(state, rows, plan, row) : undefined,
+  const byRow = rows.ids.map((_, row) =>
+    state.nodeStates[row] === 'up' ? getRingView(state, rows, plan, row) : undefined,
   );
   const votes = new Map<string, number>();
-  for (const view of seen)
+  for (const view of byRow)
     if (view !== undefined) votes.set(view.fingerprint, (votes.get(view.fingerprint) ?? 0) + 1);
-  const max = Math.max(0, ...votes.values());
-  const usual = seen.find((view) => view !== undefined && votes.get(view.fingerprint) === max);
-  const stale = new Set(
-    seen.flatMap((view, row) => (view === undefined || view.fingerprint === usual?.fingerprint ? [] : [row])),
+  const maxVotes = Math.max(0, ...votes.values());
+  const mostCommon = byRow.find((view) => view !== undefined && votes.get(view.fingerprint) === maxVotes);
+  const staleRows = new Set(
+    byRow.flatMap((view, row) =>
+      view === undefined || view.fingerprint === mostCommon?.fingerprint ? [] : [row],
+    ),
   );
-  return { seen, usual, stale };
+  return { byRow, mostCommon, staleRows };
 }
 
-/** Adds the seats of nodes, from which a ring is built. */
+/** Pairs node IDs with their seats (zone and weight), which is the input for building a ring. */
 export function createRingMembers(ids: readonly number[], { seats }: RingPlan): RingMembers {
   return {
     ids: Int32Array.from(ids),

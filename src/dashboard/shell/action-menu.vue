@@ -1,60 +1,63 @@
 <script setup lang="ts">
+// A keyboard-accessible context menu. The parent shows it by calling the exposed `open` method.
+
 import { nextTick, ref } from 'vue';
 import type { MenuAction } from '../ring/actions.ts';
 import LegibleText from '../style/legible-text.vue';
 
-const box = ref<HTMLElement>();
+const popover = ref<HTMLElement>();
 const title = ref('');
 const actions = ref<readonly MenuAction[]>([]);
-const place = ref({ x: 0, y: 0 });
-let opener: Element | null = null;
+const position = ref({ x: 0, y: 0 });
+let previousFocus: Element | null = null;
 
-/** The space that a menu needs to the right and below. Unit: pixels. */
-const ROOM = { x: 270, line: 36 };
+/** The estimated size of the menu, used to keep it inside the window. */
+const MENU_WIDTH_PX = 270;
+const ITEM_HEIGHT_PX = 36;
 
-/** Opens the menu at a point of the window. */
+/** Opens the menu at a point in viewport coordinates and focuses its first item. */
 async function open(
-  at: { readonly x: number; readonly y: number },
-  name: string,
+  anchor: { readonly x: number; readonly y: number },
+  menuTitle: string,
   items: readonly MenuAction[],
 ) {
-  opener = document.activeElement;
-  title.value = name;
+  previousFocus = document.activeElement;
+  title.value = menuTitle;
   actions.value = items;
-  place.value = {
-    x: Math.max(4, Math.min(at.x, innerWidth - ROOM.x)),
-    y: Math.max(4, Math.min(at.y, innerHeight - (items.length + 2) * ROOM.line)),
+  position.value = {
+    x: Math.max(4, Math.min(anchor.x, innerWidth - MENU_WIDTH_PX)),
+    y: Math.max(4, Math.min(anchor.y, innerHeight - (items.length + 2) * ITEM_HEIGHT_PX)),
   };
-  box.value?.showPopover();
+  popover.value?.showPopover();
   await nextTick();
-  box.value?.querySelector<HTMLElement>('[role="menuitem"]')?.focus();
+  popover.value?.querySelector<HTMLElement>('[role="menuitem"]')?.focus();
 }
 
 function close() {
-  box.value?.hidePopover();
-  if (opener instanceof HTMLElement || opener instanceof SVGElement) opener.focus();
+  popover.value?.hidePopover();
+  if (previousFocus instanceof HTMLElement || previousFocus instanceof SVGElement) previousFocus.focus();
 }
 
 function choose(action: MenuAction) {
   close();
-  action.act();
+  action.onSelect();
 }
 
-function type(event: KeyboardEvent) {
-  const items = [...(box.value?.querySelectorAll<HTMLElement>('[role="menuitem"]') ?? [])];
-  const at = items.indexOf(document.activeElement as HTMLElement);
-  const next: Readonly<Record<string, number>> = {
-    ArrowDown: (at + 1) % items.length,
-    ArrowUp: (at - 1 + items.length) % items.length,
+function handleKey(event: KeyboardEvent) {
+  const items = [...(popover.value?.querySelectorAll<HTMLElement>('[role="menuitem"]') ?? [])];
+  const focusedIndex = items.indexOf(document.activeElement as HTMLElement);
+  const indexByKey: Readonly<Record<string, number>> = {
+    ArrowDown: (focusedIndex + 1) % items.length,
+    ArrowUp: (focusedIndex - 1 + items.length) % items.length,
     Home: 0,
     End: items.length - 1,
   };
-  const to = next[event.key];
+  const targetIndex = indexByKey[event.key];
   // Suppress the page's shortcuts while a menu is open.
   event.stopPropagation();
   if (event.key === 'Escape' || event.key === 'Tab') close();
-  else if (to === undefined) return;
-  else items[to]?.focus();
+  else if (targetIndex === undefined) return;
+  else items[targetIndex]?.focus();
   event.preventDefault();
 }
 
@@ -62,10 +65,10 @@ defineExpose({ open });
 </script>
 
 <template>
-  <div ref="box" popover class="menu" :style="{ left: `${place.x}px`, top: `${place.y}px` }" @keydown="type">
+  <div ref="popover" popover class="menu" :style="{ left: `${position.x}px`, top: `${position.y}px` }" @keydown="handleKey">
     <p class="small muted"><LegibleText :text="title" /></p>
     <div role="menu" :aria-label="title" data-menu>
-      <button v-for="action in actions" :key="action.label" type="button" role="menuitem" tabindex="-1" :class="{ harm: action.isHarm }" @click="choose(action)">{{ action.label }}</button>
+      <button v-for="action in actions" :key="action.label" type="button" role="menuitem" tabindex="-1" :class="{ harm: action.isDestructive }" @click="choose(action)">{{ action.label }}</button>
     </div>
   </div>
 </template>

@@ -1,9 +1,14 @@
 <script setup lang="ts">
-defineProps<{ what: string }>();
+// The Orrery logo and name, linking to the start page.
+
+defineProps<{
+  /** Names the current page for screen readers. */
+  pageName: string;
+}>();
 </script>
 
 <template>
-  <a class="brand" href="./" :aria-label="`Orrery, ${what}`">
+  <a class="brand" href="./" :aria-label="`Orrery, ${pageName}`">
     <svg viewBox="0 0 64 64" aria-hidden="true"><circle cx="32" cy="32" r="25" /><circle cx="32" cy="32" r="14" /><g><circle cx="32" cy="32" r="5.5" class="sun" /><circle cx="54" cy="20" r="5" class="a" /><circle cx="20" cy="39" r="4" class="b" /><circle cx="15" cy="14" r="4.5" class="c" /></g></svg>
     <span>Orrery</span>
   </a>

@@ -1,21 +1,24 @@
 <script setup lang="ts">
+// Shown when the user requests a fork (a rerun with changes) on a page that holds only a recording. It offers
+// the shell command that runs the fork.
+
 import { ref, watch } from 'vue';
 import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
 import { useCopy } from './use-copy.ts';
 
 const player = usePlayer();
-const box = ref<HTMLDialogElement>();
+const dialog = ref<HTMLDialogElement>();
 const { copied, copy } = useCopy();
-const COPY = { '': 'Copy', yes: 'Copied', no: 'Select the command to copy it' };
+const COPY_LABELS = { '': 'Copy', yes: 'Copied', no: 'Select the command to copy it' };
 
-watch(player.unavailableFork, (wanted) => {
-  if (wanted !== undefined) box.value?.showModal();
+watch(player.unavailableFork, (fork) => {
+  if (fork !== undefined) dialog.value?.showModal();
 });
 </script>
 
 <template>
-  <dialog ref="box" aria-labelledby="wanted" data-command @click.self="box?.close()" @close="player.unavailableFork.value = undefined">
+  <dialog ref="dialog" aria-labelledby="wanted" data-command @click.self="dialog?.close()" @close="player.unavailableFork.value = undefined">
     <h2 id="wanted"><LegibleText :text="player.unavailableFork.value?.name" /></h2>
     <template v-if="player.unavailableFork.value?.command">
       <p>This page holds the run as it was recorded. The command runs it again with this change, and shows both side by side:</p>
@@ -23,8 +26,8 @@ watch(player.unavailableFork, (wanted) => {
     </template>
     <p v-else>This page holds the run as it was recorded, and no command can run it again.</p>
     <div>
-      <button type="button" @click="box?.close()">Close</button>
-      <button v-if="player.unavailableFork.value?.command" type="button" class="primary" autofocus @click="copy(player.unavailableFork.value.command)">{{ COPY[copied] }}</button>
+      <button type="button" @click="dialog?.close()">Close</button>
+      <button v-if="player.unavailableFork.value?.command" type="button" class="primary" autofocus @click="copy(player.unavailableFork.value.command)">{{ COPY_LABELS[copied] }}</button>
     </div>
   </dialog>
 </template>

@@ -1,33 +1,38 @@
 <script setup lang="ts">
+// A modal confirmation dialog for destructive actions. The parent shows it by calling the exposed `open`
+// method.
+
 import { ref } from 'vue';
 
-const box = ref<HTMLDialogElement>();
-const shown = ref({ title: '', text: '', action: '' });
-let confirmed: () => void = () => {};
+const dialog = ref<HTMLDialogElement>();
+const content = ref({ title: '', text: '', action: '' });
+let onConfirm: () => void = () => {};
 
-/** Asks the user to confirm an action before it is done. */
+/**
+ * Shows the dialog and calls `callback` if the user confirms. `action` is the label of the confirm button.
+ */
 function open(
   question: { readonly title: string; readonly text: string; readonly action: string },
-  act: () => void,
+  callback: () => void,
 ) {
-  shown.value = question;
-  confirmed = act;
-  box.value?.showModal();
+  content.value = question;
+  onConfirm = callback;
+  dialog.value?.showModal();
 }
 
-function agree() {
-  box.value?.close();
-  confirmed();
+function confirm() {
+  dialog.value?.close();
+  onConfirm();
 }
 
 defineExpose({ open });
 </script>
 
 <template>
-  <dialog ref="box" aria-labelledby="question" data-confirm @click.self="box?.close()">
-    <h2 id="question">{{ shown.title }}</h2>
-    <p>{{ shown.text }}</p>
-    <div><button type="button" autofocus @click="box?.close()">Cancel</button><button type="button" class="harm" data-agree @click="agree">{{ shown.action }}</button></div>
+  <dialog ref="dialog" aria-labelledby="question" data-confirm @click.self="dialog?.close()">
+    <h2 id="question">{{ content.title }}</h2>
+    <p>{{ content.text }}</p>
+    <div><button type="button" autofocus @click="dialog?.close()">Cancel</button><button type="button" class="harm" data-agree @click="confirm">{{ content.action }}</button></div>
   </dialog>
 </template>
 

@@ -1,4 +1,7 @@
 <script setup lang="ts">
+// The header of the simulation player: testcase picker, seed input, verdict, and the lessons and theme
+// buttons.
+
 import { computed, onBeforeUnmount, onMounted, ref } from 'vue';
 import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
@@ -19,7 +22,7 @@ const player = usePlayer();
 const searchBox = ref<InstanceType<typeof SearchBox>>();
 const MAX_SEED = Number.MAX_SAFE_INTEGER;
 
-const outcome = computed(() => player.shown.value?.playback.outcome);
+const outcome = computed(() => player.currentBranch.value?.playback.outcome);
 const file = computed(() => player.request.value?.file ?? '');
 const testcaseName = computed(() =>
   file.value
@@ -51,7 +54,7 @@ onBeforeUnmount(() => window.removeEventListener('keydown', handleSearchShortcut
 
 <template>
   <header>
-    <BrandMark what="the simulation player" />
+    <BrandMark page-name="the simulation player" />
     <button type="button" class="testcase" aria-haspopup="dialog" :aria-label="`Testcase ${testcaseName}: choose another, or search`" data-testcase @click="searchBox?.open()">
       <LegibleText class="name" :text="testcaseName || 'choose a testcase'" /><kbd aria-hidden="true">/</kbd>
     </button>

@@ -1,16 +1,21 @@
 <script setup lang="ts">
+// Shows the verdict and the digest (a hash of all events) of the current run. If the run came from a link, it
+// also shows whether the digest matches the link's.
+
 import { computed } from 'vue';
 import { labelVerdict } from '../../report/terminal/verdict-label.ts';
 import { usePlayer } from '../player/player.ts';
 
 const player = usePlayer();
-const outcome = computed(() => player.shown.value?.playback.outcome);
+const outcome = computed(() => player.currentBranch.value?.playback.outcome);
 const label = computed(
   () => outcome.value && labelVerdict(outcome.value, player.branches.value[0]?.playback.outcome),
 );
-/** Whether the run has the digest in the link that opened it; undefined if there was none. */
+/**
+ * Whether the run's digest matches the one in the link that opened it; undefined if there is none to compare.
+ */
 const matchesLink = computed(() => {
-  const expectedDigest = player.shown.value?.expectedDigest;
+  const expectedDigest = player.currentBranch.value?.expectedDigest;
   return expectedDigest === undefined ? undefined : expectedDigest === outcome.value?.digest;
 });
 </script>
@@ -21,7 +26,7 @@ const matchesLink = computed(() => {
       <svg viewBox="0 0 16 16" aria-hidden="true"><path v-if="label.style === 'holds'" d="M3 8.5l3.2 3.2L13 4.8" /><path v-else-if="label.style !== 'undecided'" d="M4 4l8 8M12 4l-8 8" /><path v-else d="M3 8h10" /></svg>
       {{ label.text }}<template v-if="outcome.points">&nbsp;{{ outcome.points.earned }}/{{ outcome.points.gradable }}</template>
     </span>
-    <span class="digest small muted" title="All events of the run, in sixteen digits: equal digests are equal runs"><code data-digest :data-took="player.shown.value?.tookMs">{{ outcome.digest }}</code></span>
+    <span class="digest small muted" title="All events of the run, in sixteen digits: equal digests are equal runs"><code data-digest :data-took="player.currentBranch.value?.tookMs">{{ outcome.digest }}</code></span>
     <span v-if="matchesLink !== undefined" class="small" :class="matchesLink ? 'same' : 'other'" data-promise>{{ matchesLink ? '= as promised by the link' : '≠ the link promised another' }}</span>
   </div>
 </template>

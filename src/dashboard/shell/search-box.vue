@@ -1,4 +1,6 @@
 <script setup lang="ts">
+// The search dialog. It finds bundled testcases, and keys and events of the current run.
+
 import { computed, nextTick, ref, shallowRef, watch } from 'vue';
 import { keyName } from '../../trace/format/name.ts';
 import { usePlayer } from '../player/player.ts';
@@ -9,80 +11,82 @@ import { createExample, findExamples } from '../testcases/example.ts';
 const emit = defineEmits<{ run: [file: string] }>();
 
 const player = usePlayer();
-const box = ref<HTMLDialogElement>();
-const typed = ref('');
+const dialog = ref<HTMLDialogElement>();
+const query = ref('');
 const examples = shallowRef<readonly Example[]>([]);
-const events = shallowRef<readonly { readonly at: number; readonly text: string }[]>([]);
-const active = ref(0);
+const matchingEvents = shallowRef<readonly { readonly at: number; readonly text: string }[]>([]);
+const activeIndex = ref(0);
 
-const MAX_CHOICES = { examples: 60, keys: 8, events: 12 };
-/** A shorter text would match too many events. */
+const MAX_RESULTS = { examples: 60, keys: 8, events: 12 };
+/** Events are searched only for queries of at least this length, since shorter ones match too many. */
 const MIN_SEARCH_LENGTH = 2;
 const SEARCH_DELAY_MS = 150;
 
-interface Choice {
+interface SearchResult {
   readonly id: string;
   readonly group: string;
   readonly text: string;
   readonly detail: string;
   /** The folder of a testcase, such as `museum`. */
   readonly folder?: string;
-  readonly act: () => void;
+  readonly onSelect: () => void;
 }
 
-const choices = computed<readonly Choice[]>(() => {
-  const keys = player.shown.value?.playback.keys ?? [];
+const results = computed<readonly SearchResult[]>(() => {
+  const keys = player.currentBranch.value?.playback.keys ?? [];
   const matchingKeys =
-    typed.value === '' ? [] : keys.filter((key) => key.includes(typed.value)).slice(0, MAX_CHOICES.keys);
+    query.value === '' ? [] : keys.filter((key) => key.includes(query.value)).slice(0, MAX_RESULTS.keys);
   return [
-    ...findExamples(examples.value, typed.value)
-      .slice(0, MAX_CHOICES.examples)
+    ...findExamples(examples.value, query.value)
+      .slice(0, MAX_RESULTS.examples)
       .map(({ file, title, isMeantToFail }) => ({
         id: file,
         group: 'Testcases',
         text: title,
         folder: file.split('/').slice(0, -1).join('/'),
         detail: isMeantToFail ? 'shows a failure' : '',
-        act: () => emit('run', file),
+        onSelect: () => emit('run', file),
       })),
     ...matchingKeys.map((key) => ({
       id: `key ${key}`,
       group: 'Keys of this run',
       text: keyName(key),
       detail: '',
-      act: () => {
-        player.key.value = key;
+      onSelect: () => {
+        player.selectedKey.value = key;
       },
     })),
-    ...events.value.map(({ at, text }) => ({
+    ...matchingEvents.value.map(({ at, text }) => ({
       id: `event ${at}`,
       group: 'Events of this run',
       text,
-      detail: `tick ${player.shown.value?.playback.log.tick[at] ?? 0}`,
-      act: () => player.goToEvent(at + 1),
+      detail: `tick ${player.currentBranch.value?.playback.log.tick[at] ?? 0}`,
+      onSelect: () => player.goToEvent(at + 1),
     })),
   ];
 });
 
 let searchTimer = 0;
-watch([typed, player.shown], () => {
-  active.value = 0;
-  events.value = [];
+watch([query, player.currentBranch], () => {
+  activeIndex.value = 0;
+  matchingEvents.value = [];
   clearTimeout(searchTimer);
-  if (typed.value.length >= MIN_SEARCH_LENGTH)
-    searchTimer = window.setTimeout(() => void findEvents(typed.value), SEARCH_DELAY_MS);
+  if (query.value.length >= MIN_SEARCH_LENGTH)
+    searchTimer = window.setTimeout(() => void findEvents(query.value), SEARCH_DELAY_MS);
 });
 
 async function findEvents(text: string) {
-  const branch = player.shown.value;
+  const branch = player.currentBranch.value;
   if (branch === undefined) return;
-  const found = [...(await player.runSource.ask('find', branch.run, text)).slice(0, MAX_CHOICES.events)];
-  const words = await player.runSource.ask('wordsOf', branch.run, found);
-  if (typed.value === text && player.shown.value === branch)
-    events.value = found.map((at, nth) => ({ at, text: words[nth] ?? '' }));
+  const eventIndexes = [
+    ...(await player.runSource.call('find', branch.run, text)).slice(0, MAX_RESULTS.events),
+  ];
+  const descriptions = await player.runSource.call('wordsOf', branch.run, eventIndexes);
+  if (query.value === text && player.currentBranch.value === branch)
+    matchingEvents.value = eventIndexes.map((at, index) => ({ at, text: descriptions[index] ?? '' }));
 }
 
-let loading: Promise<void> | undefined;
+let examplesLoaded: Promise<void> | undefined;
 
 async function loadExamples() {
   const { testcases } = await import('../testcases/bundled-testcases.ts');
@@ -90,53 +94,53 @@ async function loadExamples() {
 }
 
 async function open() {
-  typed.value = '';
-  box.value?.showModal();
-  loading ??= loadExamples();
-  await loading;
+  query.value = '';
+  dialog.value?.showModal();
+  examplesLoaded ??= loadExamples();
+  await examplesLoaded;
 }
 
-function choose(choice: Choice | undefined) {
-  if (choice === undefined) return;
-  box.value?.close();
-  choice.act();
+function choose(result: SearchResult | undefined) {
+  if (result === undefined) return;
+  dialog.value?.close();
+  result.onSelect();
 }
 
 async function handleKey(event: KeyboardEvent) {
   event.stopPropagation();
-  const by = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (event.key === 'Enter') {
     // The testcases may still be loading if the user types quickly.
-    await Promise.allSettled([loading]);
-    if (box.value?.open === true) choose(choices.value[active.value]);
+    await Promise.allSettled([examplesLoaded]);
+    if (dialog.value?.open === true) choose(results.value[activeIndex.value]);
   }
-  if (by === 0) return;
+  if (step === undefined) return;
   event.preventDefault();
-  const { length } = choices.value;
-  active.value = (active.value + by + length) % Math.max(1, length);
+  const { length } = results.value;
+  activeIndex.value = (activeIndex.value + step + length) % Math.max(1, length);
   await nextTick();
-  document.getElementById(`choice-${active.value}`)?.scrollIntoView({ block: 'nearest' });
+  document.getElementById(`choice-${activeIndex.value}`)?.scrollIntoView({ block: 'nearest' });
 }
 
 defineExpose({ open });
 </script>
 
 <template>
-  <dialog ref="box" aria-label="Search" @click.self="box?.close()">
+  <dialog ref="dialog" aria-label="Search" @click.self="dialog?.close()">
     <input
-      v-model="typed" type="text" role="combobox" aria-label="Search testcases, keys and events" placeholder="Search testcases, keys and events"
-      aria-expanded="true" aria-controls="choices" :aria-activedescendant="choices.length > 0 ? `choice-${active}` : undefined"
+      v-model="query" type="text" role="combobox" aria-label="Search testcases, keys and events" placeholder="Search testcases, keys and events"
+      aria-expanded="true" aria-controls="choices" :aria-activedescendant="results.length > 0 ? `choice-${activeIndex}` : undefined"
       autocomplete="off" spellcheck="false" data-search @keydown="handleKey"
     />
     <ul id="choices" role="listbox" aria-label="Found">
-      <template v-for="(choice, nth) in choices" :key="choice.id">
-        <li v-if="choice.group !== choices[nth - 1]?.group" class="group small" role="presentation">{{ choice.group }}</li>
-        <li :id="`choice-${nth}`" role="option" :aria-selected="nth === active" :data-choice="choice.id" @click="choose(choice)" @pointermove="active = nth">
-          <LegibleText :text="choice.text" /> <span class="small" :class="choice.detail === 'shows a failure' ? 'bad' : 'muted'">{{ choice.detail }}</span> <span v-if="choice.folder" class="small muted" data-folder>{{ choice.folder }}</span>
+      <template v-for="(result, index) in results" :key="result.id">
+        <li v-if="result.group !== results[index - 1]?.group" class="group small" role="presentation">{{ result.group }}</li>
+        <li :id="`choice-${index}`" role="option" :aria-selected="index === activeIndex" :data-choice="result.id" @click="choose(result)" @pointermove="activeIndex = index">
+          <LegibleText :text="result.text" /> <span class="small" :class="result.detail === 'shows a failure' ? 'bad' : 'muted'">{{ result.detail }}</span> <span v-if="result.folder" class="small muted" data-folder>{{ result.folder }}</span>
         </li>
       </template>
     </ul>
-    <p v-if="choices.length === 0" class="muted none">nothing found</p>
+    <p v-if="results.length === 0" class="muted none">nothing found</p>
   </dialog>
 </template>
 

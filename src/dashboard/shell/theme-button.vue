@@ -1,15 +1,17 @@
 <script setup lang="ts">
+// Toggles between the dark and the light theme.
+
 import { computed } from 'vue';
 import type { Theme } from '../style/use-theme.ts';
 
 const props = defineProps<{ theme: Theme }>();
 const emit = defineEmits<{ theme: [theme: Theme] }>();
-const other = computed<Theme>(() => (props.theme === 'dark' ? 'light' : 'dark'));
-const name = computed(() => (other.value === 'dark' ? 'Dark colours' : 'Light colours'));
+const nextTheme = computed<Theme>(() => (props.theme === 'dark' ? 'light' : 'dark'));
+const label = computed(() => (nextTheme.value === 'dark' ? 'Dark colours' : 'Light colours'));
 </script>
 
 <template>
-  <button type="button" class="quiet" :aria-label="name" :title="name" @click="emit('theme', other)">
+  <button type="button" class="quiet" :aria-label="label" :title="label" @click="emit('theme', nextTheme)">
     <svg viewBox="0 0 16 16" aria-hidden="true"><path v-if="theme === 'dark'" d="M8 3.5a4.5 4.5 0 100 9 4.5 4.5 0 000-9zM8 0v2M8 14v2M0 8h2M14 8h2M2.3 2.3l1.4 1.4M12.3 12.3l1.4 1.4M13.7 2.3l-1.4 1.4M3.7 12.3l-1.4 1.4" /><path v-else d="M13.5 9.8A6 6 0 016.2 2.5a6 6 0 107.3 7.3z" /></svg>
   </button>
 </template>

@@ -1,15 +1,18 @@
 import type { Ref } from 'vue';
 import { ref } from 'vue';
 
+/** `yes` briefly after a successful copy, `no` after a failed one, and otherwise ''. */
+export type CopyStatus = '' | 'yes' | 'no';
+
 /** How long the confirmation is shown. */
-const SHOWN_MS = 1_600;
+const CONFIRMATION_MS = 1_600;
 
 /**
- * Copies text to the clipboard and briefly confirms it. Browsers allow this only in secure contexts (https and
- * localhost). Elsewhere the result stays `no`, and the user is asked to copy the text manually.
+ * Provides `copy`, which writes text to the clipboard, and `copied`, the status to show on the button.
+ * Browsers deny clipboard access outside secure contexts (HTTPS and localhost).
  */
-export function useCopy(): { readonly copied: Ref<'' | 'yes' | 'no'>; copy(text: string): Promise<void> } {
-  const copied = ref<'' | 'yes' | 'no'>('');
+export function useCopy(): { readonly copied: Ref<CopyStatus>; copy(text: string): Promise<void> } {
+  const copied = ref<CopyStatus>('');
   async function copy(text: string): Promise<void> {
     try {
       await navigator.clipboard.writeText(text);
@@ -20,7 +23,7 @@ export function useCopy(): { readonly copied: Ref<'' | 'yes' | 'no'>; copy(text:
     copied.value = 'yes';
     setTimeout(() => {
       copied.value = '';
-    }, SHOWN_MS);
+    }, CONFIRMATION_MS);
   }
   return { copied, copy };
 }

@@ -2,10 +2,14 @@ import type { Ref } from 'vue';
 import { onBeforeUnmount, onMounted, ref } from 'vue';
 import type { Player } from '../player/player.ts';
 
-/** Size limit, since reading a larger file would block the page for long. */
+/** File size limit. Reading a larger file would freeze the page for too long. */
 const MAX_BYTES = 64_000_000;
 
-/** Runs testcases and checks histories that are dropped onto the page or pasted. @returns whether a file is being dragged over it */
+/**
+ * Opens files dropped onto the page and text pasted into it: a testcase is run, and an operation history is
+ * checked.
+ * @returns a ref that is true while a file is being dragged over the page
+ */
 export function useDroppedFiles(player: Player): Ref<boolean> {
   const isDraggingFile = ref(false);
 
@@ -17,18 +21,18 @@ export function useDroppedFiles(player: Player): Ref<boolean> {
     else await player.open({ file: addExtension(name, text), text, seed: undefined, changes: [] });
   }
 
-  function dragOver(event: DragEvent): void {
+  function handleDragOver(event: DragEvent): void {
     if (event.dataTransfer?.types.includes('Files') !== true) return;
     event.preventDefault();
     isDraggingFile.value = true;
   }
 
-  function dragLeave(event: DragEvent): void {
+  function handleDragLeave(event: DragEvent): void {
     // `dragleave` also fires between elements of the page, but then it has a related target.
     if (event.relatedTarget === null) isDraggingFile.value = false;
   }
 
-  async function drop(event: DragEvent): Promise<void> {
+  async function handleDrop(event: DragEvent): Promise<void> {
     isDraggingFile.value = false;
     const file = event.dataTransfer?.files[0];
     if (file === undefined) return;
@@ -38,7 +42,7 @@ export function useDroppedFiles(player: Player): Ref<boolean> {
     else await openText(file.name, await file.text());
   }
 
-  function paste(event: ClipboardEvent): void {
+  function handlePaste(event: ClipboardEvent): void {
     const text = event.clipboardData?.getData('text/plain') ?? '';
     const isTyping = event.target instanceof Element && event.target.closest('input, textarea') !== null;
     // A single line cannot be a testcase or a history.
@@ -48,16 +52,16 @@ export function useDroppedFiles(player: Player): Ref<boolean> {
   }
 
   onMounted(() => {
-    window.addEventListener('dragover', dragOver);
-    window.addEventListener('dragleave', dragLeave);
-    window.addEventListener('drop', drop);
-    window.addEventListener('paste', paste);
+    window.addEventListener('dragover', handleDragOver);
+    window.addEventListener('dragleave', handleDragLeave);
+    window.addEventListener('drop', handleDrop);
+    window.addEventListener('paste', handlePaste);
   });
   onBeforeUnmount(() => {
-    window.removeEventListener('dragover', dragOver);
-    window.removeEventListener('dragleave', dragLeave);
-    window.removeEventListener('drop', drop);
-    window.removeEventListener('paste', paste);
+    window.removeEventListener('dragover', handleDragOver);
+    window.removeEventListener('dragleave', handleDragLeave);
+    window.removeEventListener('drop', handleDrop);
+    window.removeEventListener('paste', handlePaste);
   });
   return isDraggingFile;
 }
@@ -69,6 +73,10 @@ function isHistory(name: string, text: string): boolean {
   return !/^(\{? *")?(title|cluster|faults|workload|profile|services|protocol|MAX_NNB)"? *:/m.test(text);
 }
 
+/**
+ * Adds the extension that selects the parser, if `name` lacks one. Only classic `.conf` testcases contain
+ * `MAX_NNB`.
+ */
 function addExtension(name: string, text: string): string {
   if (/\.(ya?ml|conf)$/.test(name)) return name;
   return /^MAX_NNB *:/m.test(text) ? `${name}.conf` : `${name}.yaml`;

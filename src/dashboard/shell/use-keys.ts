@@ -4,11 +4,12 @@ import type { Player } from '../player/player.ts';
 
 const ZOOM_FACTOR = 0.6;
 
-/** Handles the keyboard shortcuts of the page, except where the focused element uses the key itself. */
+/** Registers the player's global keyboard shortcuts for playback, zoom and stepping through failures. */
 export function useKeys(player: Player, findings: Findings): void {
   const handleKey = (event: KeyboardEvent): void => {
     const { target, key, shiftKey } = event;
     if (event.altKey || event.ctrlKey || event.metaKey || event.defaultPrevented) return;
+    // Leave keys alone when the focused element uses them itself.
     if (
       target instanceof Element &&
       target.closest('input:not([type="range"]), select, textarea, dialog, [contenteditable]')
@@ -31,10 +32,10 @@ export function useKeys(player: Player, findings: Findings): void {
         player.selectedNode.value = undefined;
       },
     };
-    const act = shortcuts[key];
-    if (act === undefined) return;
+    const shortcut = shortcuts[key];
+    if (shortcut === undefined) return;
     event.preventDefault();
-    act();
+    shortcut();
   };
   onMounted(() => window.addEventListener('keydown', handleKey));
   onBeforeUnmount(() => window.removeEventListener('keydown', handleKey));

@@ -5,7 +5,12 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { addProgram } from './fetch-protocol.ts';
 import type { RunRequest } from './simulator.ts';
 
-/** Parses the testcase of a request and applies its changes. @throws ScenarioError at the first error */
+/**
+ * Builds the scenario to simulate: parses the request's testcase, applies its changes, and attaches the
+ * custom protocol, if any.
+ * @throws ScenarioError if the testcase or a change is invalid
+ */
 export function buildScenario({ file, text, seed, changes }: RunRequest): Scenario {
-  return addProgram(changeScenario(readTestcase(text, file, readScenarioFile).build(seed), changes));
+  const scenario = readTestcase(text, file, readScenarioFile).build(seed);
+  return addProgram(changeScenario(scenario, changes));
 }

@@ -12,23 +12,29 @@ interface ProtocolModule {
   readonly bundle: Bundle;
 }
 
-/** The fetched programs, by the name of their module in the testcase. */
+/** Cache of the fetched programs, keyed by the module name that the testcase gives. */
 const programs = new Map<string, ProtocolProgram>();
 
-/** Fetches the custom protocol of a testcase, if it has one. If it cannot be fetched, the run reports that it is missing. */
+/**
+ * Fetches and caches the testcase's custom protocol (user code that replaces the store), if it names one. The
+ * worker calls this before simulating, because building the scenario is synchronous. A failed fetch is
+ * ignored here; the run then reports the missing protocol.
+ */
 export async function fetchProtocol({ file, text }: RunRequest): Promise<void> {
-  const protocolName = parseProtocol(text, file);
+  const protocolName = readProtocolName(text, file);
   if (protocolName === undefined || programs.has(protocolName)) return;
-  const served = await import(/* @vite-ignore */ `${location.origin}/protocol.js`).catch(() => undefined);
-  if (served?.file !== protocolName) return;
-  const { bundle } = served as ProtocolModule;
+  const servedModule = await import(/* @vite-ignore */ `${location.origin}/protocol.js`).catch(
+    () => undefined,
+  );
+  if (servedModule?.file !== protocolName) return;
+  const { bundle } = servedModule as ProtocolModule;
   programs.set(protocolName, {
     ...createProgram(bundle, parseProtocolName(protocolName).name, globalThis),
     locateError: () => '',
   });
 }
 
-/** Adds the program of the custom protocol to a scenario, if it was fetched. */
+/** Returns the scenario with its fetched protocol program attached, or unchanged if there is none. */
 export function addProgram(scenario: Scenario): Scenario {
   const { protocol } = scenario;
   const program = protocol === undefined ? undefined : programs.get(protocol.file);
@@ -37,11 +43,11 @@ export function addProgram(scenario: Scenario): Scenario {
     : { ...scenario, protocol: { ...protocol, program } };
 }
 
-function parseProtocol(text: string, file: string): string | undefined {
+function readProtocolName(text: string, file: string): string | undefined {
   try {
     return readTestcase(text, file, readScenarioFile).protocol;
   } catch {
-    // The run reports errors in the testcase.
+    // The syntax error is reported later, when the run starts.
     return undefined;
   }
 }

@@ -25,28 +25,31 @@ import { Recorder } from '../../trace/recorder.ts';
 import { buildScenario } from './build-scenario.ts';
 import type { HostDetail, OpenedRun, RunRequest, Simulator } from './simulator.ts';
 
-/** Simulates runs, keeps them, and answers questions about them. */
+/**
+ * The `Simulator` implementation that runs inside the web worker. It simulates runs, keeps them in memory,
+ * and answers the page's queries about them. See `Simulator` for the method docs.
+ */
 export class Session implements Simulator {
   readonly #failuresByRun = new WeakMap<PlayedRun, readonly Finding[]>();
   readonly #recordsByRun = new WeakMap<PlayedRun, StoredRecords>();
-  /** The runs by their number, from 1. */
+  /** Open runs by ID. IDs start at 1. */
   readonly #runs = new Map<number, PlayedRun>();
-  readonly #onProgress: (share: number) => void;
-  #lastNumber = 0;
+  readonly #onProgress: (fraction: number) => void;
+  #lastRunId = 0;
 
   /** @param onProgress called with the progress of the current run, from 0 to 1 */
-  constructor(onProgress: (share: number) => void = () => {}) {
+  constructor(onProgress: (fraction: number) => void = () => {}) {
     this.#onProgress = onProgress;
   }
 
   open(request: RunRequest): OpenedRun {
     const scenario = buildScenario(request);
     const startMs = performance.now();
-    const played = playScenario(scenario, request.changes.length > 0, this.#onProgress);
+    const playedRun = playScenario(scenario, request.changes.length > 0, this.#onProgress);
     const tookMs = performance.now() - startMs;
-    this.#lastNumber += 1;
-    this.#runs.set(this.#lastNumber, played);
-    return { run: this.#lastNumber, film: played.playback, tookMs };
+    this.#lastRunId += 1;
+    this.#runs.set(this.#lastRunId, playedRun);
+    return { run: this.#lastRunId, film: playedRun.playback, tookMs };
   }
 
   close(run: number): void {
@@ -55,45 +58,53 @@ export class Session implements Simulator {
 
   words(run: number, from: number, to: number): readonly string[] {
     const texts: string[] = [];
-    this.#visit(this.#getRun(run), from, to, (event) => texts.push(formatEvent(event, TIMER_NAMES)));
+    this.#visitEvents(this.#getRun(run), from, to, (event) => texts.push(formatEvent(event, TIMER_NAMES)));
     return texts;
   }
 
-  wordsOf(run: number, numbers: readonly number[]): readonly string[] {
-    const wanted = new Set(numbers);
+  wordsOf(run: number, eventIndexes: readonly number[]): readonly string[] {
+    const requested = new Set(eventIndexes);
     const texts: string[] = [];
-    this.#visit(this.#getRun(run), numbers[0] ?? 0, (numbers.at(-1) ?? -1) + 1, (event, index) => {
-      if (wanted.has(index)) texts.push(formatEvent(event, TIMER_NAMES));
-    });
+    this.#visitEvents(
+      this.#getRun(run),
+      eventIndexes[0] ?? 0,
+      (eventIndexes.at(-1) ?? -1) + 1,
+      (event, index) => {
+        if (requested.has(index)) texts.push(formatEvent(event, TIMER_NAMES));
+      },
+    );
     return texts;
   }
 
   find(run: number, text: string): Int32Array<ArrayBuffer> {
-    const played = this.#getRun(run);
-    const searched = text.toLowerCase();
+    const playedRun = this.#getRun(run);
+    const query = text.toLowerCase();
     const matches: number[] = [];
-    this.#visit(played, 0, played.playback.log.length, (event, index) => {
-      if (formatEvent(event, TIMER_NAMES).toLowerCase().includes(searched)) matches.push(index);
+    this.#visitEvents(playedRun, 0, playedRun.playback.log.length, (event, index) => {
+      if (formatEvent(event, TIMER_NAMES).toLowerCase().includes(query)) matches.push(index);
     });
     return Int32Array.from(matches);
   }
 
   findings(run: number): RunFindings {
-    const played = this.#getRun(run);
-    const findings = this.#findFailures(played).map(({ events: _, ...finding }) => finding);
-    return { findings, survival: describeSurvival(played.trace, played.playback.worldEvents) };
+    const playedRun = this.#getRun(run);
+    const findings = this.#findFailures(playedRun).map(({ events: _, ...finding }) => finding);
+    return { findings, survival: describeSurvival(playedRun.trace, playedRun.playback.worldEvents) };
   }
 
-  story(run: number, finding: number): Story | undefined {
-    const played = this.#getRun(run);
-    const failure = this.#findFailures(played)[finding];
-    return failure === undefined ? undefined : explainFinding(played, failure);
+  story(run: number, findingIndex: number): Story | undefined {
+    const playedRun = this.#getRun(run);
+    const failure = this.#findFailures(playedRun)[findingIndex];
+    return failure === undefined ? undefined : explainFinding(playedRun, failure);
   }
 
-  /** Cached, since the page asks for the failures of a run and then for the story of each. */
-  #findFailures(played: PlayedRun): readonly Finding[] {
-    const failures = this.#failuresByRun.get(played) ?? findFailures(played);
-    this.#failuresByRun.set(played, failures);
+  /**
+   * Returns the failures of a run. Cached, because the page first requests the list and then explains entries
+   * of it.
+   */
+  #findFailures(playedRun: PlayedRun): readonly Finding[] {
+    const failures = this.#failuresByRun.get(playedRun) ?? findFailures(playedRun);
+    this.#failuresByRun.set(playedRun, failures);
     return failures;
   }
 
@@ -101,15 +112,19 @@ export class Session implements Simulator {
     return this.#followRecords(this.#getRun(run), [key]).holdings.get(key) ?? [];
   }
 
-  /** One extra simulation tracks all keys of the run. With too many keys, each key gets its own simulation. */
-  #followRecords(played: PlayedRun, wanted: readonly string[]): StoredRecords {
-    const known = this.#recordsByRun.get(played);
-    if (known !== undefined && wanted.every((key) => known.holdings.has(key))) return known;
-    const { scenario, playback } = played;
-    const others = known === undefined && canFollow(scenario, playback.keys) ? playback.keys : [];
-    const { counts, holdings } = followRecords(scenario, [...new Set([...wanted, ...others])]);
-    const records = { counts, holdings: new Map([...(known?.holdings ?? []), ...holdings]) };
-    this.#recordsByRun.set(played, records);
+  /**
+   * Re-simulates the run to track what each node stores for the `requested` keys, and caches the result. The
+   * first call tracks all keys at once, unless there are too many; then each new key costs another
+   * simulation.
+   */
+  #followRecords(playedRun: PlayedRun, requested: readonly string[]): StoredRecords {
+    const cached = this.#recordsByRun.get(playedRun);
+    if (cached !== undefined && requested.every((key) => cached.holdings.has(key))) return cached;
+    const { scenario, playback } = playedRun;
+    const extraKeys = cached === undefined && canFollow(scenario, playback.keys) ? playback.keys : [];
+    const { counts, holdings } = followRecords(scenario, [...new Set([...requested, ...extraKeys])]);
+    const records = { counts, holdings: new Map([...(cached?.holdings ?? []), ...holdings]) };
+    this.#recordsByRun.set(playedRun, records);
     return records;
   }
 
@@ -140,8 +155,11 @@ export class Session implements Simulator {
     return formatScenario(this.#getRun(run).scenario);
   }
 
-  /** Visits the events `from` … `to - 1`. If the run was too long to keep its events, it is simulated again. */
-  #visit(
+  /**
+   * Calls `visitor` for the events in [from, to). Re-simulates the run if it was too long to keep its events
+   * in memory.
+   */
+  #visitEvents(
     { scenario, events }: PlayedRun,
     from: number,
     to: number,

@@ -2,27 +2,24 @@ import type { Simulator } from './simulator.ts';
 
 type Method = keyof Simulator;
 
-/** A call of the page to the simulator in a thread. */
+/** A message from the page to the worker: a call of a `Simulator` method. */
 export interface ThreadRequest {
   readonly id: number;
   readonly method: Method;
-  /**
-   * The arguments of the call. The field keeps its name from version 0.1, because other programs also call the
-   * worker.
-   */
+  /** The call's arguments. The field name is part of the released worker protocol. */
   readonly words: readonly unknown[];
 }
 
-/** A reply to a request: its progress, its result, or why it failed. */
+/** A message from the worker to the page. It carries one of the optional fields. */
 export interface ThreadReply {
   readonly id: number;
-  /** The progress of the run, from 0 to 1. The result follows in another reply. */
+  /** The progress of the run, from 0 to 1. The result follows in a later message. */
   readonly progress?: number;
   /** The result of the call. */
   readonly ok?: unknown;
   /** The error message for an invalid testcase. */
   readonly mistake?: string;
-  /** The stack of an internal error. */
+  /** The stack trace of an internal error. */
   readonly bug?: string;
 }
 
@@ -36,21 +33,22 @@ interface PendingRequest {
   readonly reject: (error: Error) => void;
 }
 
-/** Calls the simulator in a worker thread, and returns its results as promises. */
+/** An RPC client for the `Simulator` in one web worker. Replies are matched to calls by ID. */
 export class SimulatorThread {
   readonly #worker: Worker;
   readonly #pendingRequests = new Map<number, PendingRequest>();
-  readonly #onProgress: (share: number) => void;
+  readonly #onProgress: (fraction: number) => void;
   #lastId = 0;
 
-  constructor(worker: Worker, onProgress: (share: number) => void) {
+  constructor(worker: Worker, onProgress: (fraction: number) => void) {
     this.#worker = worker;
     this.#onProgress = onProgress;
-    worker.addEventListener('message', ({ data }: MessageEvent<ThreadReply>) => this.#settle(data));
+    worker.addEventListener('message', ({ data }: MessageEvent<ThreadReply>) => this.#handleReply(data));
     worker.addEventListener('error', ({ message }) => this.#rejectAll(new Error(message)));
   }
 
-  ask<M extends Method>(
+  /** Calls a method in the worker. Rejects with `InvalidTestcase` if the input is invalid. */
+  call<M extends Method>(
     method: M,
     ...parameters: Parameters<Simulator[M]>
   ): Promise<ReturnType<Simulator[M]>> {
@@ -67,7 +65,7 @@ export class SimulatorThread {
     return this.#pendingRequests.size === 0;
   }
 
-  /** Terminates the thread. @param reason rejects the pending calls; without it they never settle */
+  /** Terminates the worker. Pending calls reject with `reason`; without a reason they never settle. */
   end(reason?: Error): void {
     this.#worker.terminate();
     if (reason === undefined) this.#pendingRequests.clear();
@@ -79,7 +77,7 @@ export class SimulatorThread {
     this.#pendingRequests.clear();
   }
 
-  #settle({ id, progress, ok, mistake, bug }: ThreadReply): void {
+  #handleReply({ id, progress, ok, mistake, bug }: ThreadReply): void {
     if (progress !== undefined) return this.#onProgress(progress);
     const pending = this.#pendingRequests.get(id);
     this.#pendingRequests.delete(id);

@@ -1,91 +1,98 @@
 import { must } from '../../lib/assert.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
-import type { RestOf, RunMethod, RunSource } from './run-source.ts';
+import type { ArgsOf, RunMethod, RunSource } from './run-source.ts';
 import type { OpenedRun, RunRequest, Simulator } from './simulator.ts';
 import { SimulatorThread } from './simulator-thread.ts';
 
-/** The run was cancelled, by the user or because another one was requested. */
+/** Thrown when a run is canceled, by the user or by a request for another run. */
 export class CancelledRun extends Error {
   override readonly name = 'CancelledRun';
 }
 
-/** A finished run, with the thread that simulated it and its number in that thread. */
+/** A finished run: the thread that holds its data, and its ID within that thread. */
 interface FinishedRun {
   readonly thread: SimulatorThread;
-  readonly number: number;
+  readonly localId: number;
 }
 
 /**
- * Simulates each run in a thread of its own, so that one run can be cancelled without the others. Later calls about a run
- * go to its thread.
+ * A `RunSource` that simulates each run in a separate web worker. A simulation is synchronous and can only be
+ * canceled by terminating its worker, which must not destroy other runs. Later queries about a run go to the
+ * worker that simulated it.
  */
 export class SimulatorThreads implements RunSource {
   readonly canRunTestcases = true;
   readonly #startWorker: () => Worker;
   readonly #runs = new Map<number, FinishedRun>();
-  /** A spare thread for the next run. It is never started during a run, to avoid competing for the CPU. */
+  /**
+   * A prestarted thread for the next run. It is not refilled while a run is simulating, to avoid competing
+   * for the CPU.
+   */
   #spareThread: SimulatorThread | undefined;
-  #current: SimulatorThread | undefined;
-  #lastNumber = 0;
+  /** The thread that is simulating right now. */
+  #runningThread: SimulatorThread | undefined;
+  #lastRunId = 0;
   /** Called with the progress of the current run, from 0 to 1. */
-  onProgress: (share: number) => void = () => {};
+  onProgress: (fraction: number) => void = () => {};
 
   constructor(startWorker: () => Worker) {
     this.#startWorker = startWorker;
     this.#getSpareThread();
   }
 
-  /** Simulates a run. A run that is still in progress is cancelled. */
+  /** Simulates a run, first canceling any run that is still in progress. */
   async open(request: RunRequest): Promise<OpenedRun> {
     this.cancel();
     const thread = this.#getSpareThread();
-    this.#current = thread;
+    this.#runningThread = thread;
     this.#spareThread = undefined;
     try {
-      const opened = await thread.ask('open', request);
-      this.#lastNumber += 1;
-      this.#runs.set(this.#lastNumber, { thread, number: opened.run });
-      return { ...opened, run: this.#lastNumber };
+      const opened = await thread.call('open', request);
+      this.#lastRunId += 1;
+      this.#runs.set(this.#lastRunId, { thread, localId: opened.run });
+      return { ...opened, run: this.#lastRunId };
     } catch (error) {
       thread.end();
       throw error;
     } finally {
-      if (this.#current === thread) {
-        this.#current = undefined;
-        // Deferred, because the caller may close a run first and free a thread that is already warmed up.
-        setTimeout(() => this.#current ?? this.#getSpareThread());
+      if (this.#runningThread === thread) {
+        this.#runningThread = undefined;
+        // Refill the spare later: the caller may first close a run, which frees a warmed-up thread.
+        setTimeout(() => {
+          if (this.#runningThread === undefined) this.#getSpareThread();
+        });
       }
     }
   }
 
   /** Cancels the run in progress. */
   cancel(): void {
-    this.#current?.end(new CancelledRun('the run was cancelled'));
+    this.#runningThread?.end(new CancelledRun('the run was cancelled'));
   }
 
-  /** Frees a run. Pending calls about it never settle. */
+  /** Frees a run. Pending queries about it never settle. */
   close(run: number): void {
-    const finished = this.#runs.get(run);
-    if (finished === undefined) return;
+    const finishedRun = this.#runs.get(run);
+    if (finishedRun === undefined) return;
     this.#runs.delete(run);
-    if (!finished.thread.isIdle || this.#spareThread?.isIdle === false) return finished.thread.end();
-    // V8 has optimized the code of this thread, so it simulates the next run several times as fast as a new one.
-    void finished.thread.ask('close', finished.number);
+    if (!finishedRun.thread.isIdle || this.#spareThread?.isIdle === false) return finishedRun.thread.end();
+    // Reuse the thread as the spare: its JIT-optimized code simulates several times faster than a new worker.
+    void finishedRun.thread.call('close', finishedRun.localId);
     this.#spareThread?.end();
-    this.#spareThread = finished.thread;
+    this.#spareThread = finishedRun.thread;
   }
 
-  ask<M extends RunMethod>(method: M, run: number, ...rest: RestOf<M>): Promise<ReturnType<Simulator[M]>> {
-    const { thread, number } = must(this.#runs.get(run), `run ${run}`);
-    return thread.ask(method, ...([number, ...rest] as unknown as Parameters<Simulator[M]>));
+  call<M extends RunMethod>(method: M, run: number, ...args: ArgsOf<M>): Promise<ReturnType<Simulator[M]>> {
+    const { thread, localId } = must(this.#runs.get(run), `run ${run}`);
+    return thread.call(method, ...([localId, ...args] as unknown as Parameters<Simulator[M]>));
   }
 
   readHistory(name: string, text: string): Promise<HistoryReport> {
-    return this.#getSpareThread().ask('readHistory', name, text);
+    return this.#getSpareThread().call('readHistory', name, text);
   }
 
   #getSpareThread(): SimulatorThread {
-    this.#spareThread ??= new SimulatorThread(this.#startWorker(), (share) => this.onProgress(share));
+    this.#spareThread ??= new SimulatorThread(this.#startWorker(), (fraction) => this.onProgress(fraction));
     return this.#spareThread;
   }
 }

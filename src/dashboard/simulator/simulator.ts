@@ -11,61 +11,73 @@ export interface RunRequest {
   /** The name of the testcase file. Its extension determines how the text is parsed. */
   readonly file: string;
   readonly text: string;
-  /** undefined: the seed of the testcase. */
+  /** Overrides the testcase's seed, if set. */
   readonly seed: number | undefined;
-  /** Further entries for `faults`, as in a scenario file. */
+  /** Faults to add or remove. An added fault uses the syntax of `faults` in a scenario file. */
   readonly changes: readonly Change[];
 }
 
 /** The state of a host and of its node at the end of a tick. */
 export interface HostDetail extends Pick<HostState, 'identity' | 'state' | 'members' | 'own'> {
-  /** The clock, timers and records are undefined for a recorded run, of which only the events are known. */
+  /** `clock`, `timers` and `records` are unavailable if a recorded run does not contain them. */
   readonly clock?: HostState['clock'];
   readonly timers?: HostState['timers'];
   readonly records?: readonly StoredValue[];
 }
 
-/** A record as text. */
+/** A stored record, formatted for display. */
 export interface StoredValue {
   readonly key: string;
-  /** null: a tombstone. */
+  /** null for a tombstone. */
   readonly value: string | null;
   readonly version: string;
 }
 
 /** A run that was simulated or loaded. */
 export interface OpenedRun {
-  /** The number that identifies the run in later calls. */
+  /** The run ID to pass to later calls. */
   readonly run: number;
-  /** Has the name that it had in the replies of the worker in 0.1.0. */
+  /** The data that the player displays. The field name is part of the released worker protocol. */
   readonly film: Playback;
-  /** The time to simulate and check the run. Unit: milliseconds. */
+  /** How long it took to simulate and check the run. */
   readonly tookMs: number;
 }
 
-/** The calls of the page to the simulator. `run` is the number from `open`. */
+/**
+ * The API that the simulator's web worker exposes to the page. `run` is the ID returned by `open`. Method
+ * names are part of the released worker protocol.
+ */
 export interface Simulator {
-  /** Simulates a testcase. @throws InvalidTestcase */
+  /**
+   * Simulates a testcase.
+   * @throws InvalidTestcase
+   */
   open(request: RunRequest): OpenedRun;
   /** Frees the memory of a run. */
   close(run: number): void;
-  /** The texts of the events with the numbers `from` … `to - 1`. */
+  /** Returns the descriptions of the events with indexes in [from, to). */
   words(run: number, from: number, to: number): readonly string[];
-  /** The failures of a run. */
+  /** Returns the failures of a run. */
   findings(run: number): RunFindings;
-  /** The steps that led to a failure. @param finding its index in `findings` */
-  story(run: number, finding: number): Story | undefined;
-  /** The numbers of the events whose text contains this one. Case is ignored. */
+  /** Explains a failure step by step, given its index in the result of `findings`. */
+  story(run: number, findingIndex: number): Story | undefined;
+  /** Returns the indexes of the events whose description contains `text`, ignoring case. */
   find(run: number, text: string): Int32Array<ArrayBuffer>;
-  /** The texts of some events. @param numbers ascending */
-  wordsOf(run: number, numbers: readonly number[]): readonly string[];
-  /** What each node stored of a key, in the order of time; undefined if it was not recorded. */
+  /** Returns the descriptions of the given events. The indexes must be ascending. */
+  wordsOf(run: number, eventIndexes: readonly number[]): readonly string[];
+  /**
+   * Returns each change to a key's record on any node, in time order, or undefined if this was not recorded.
+   */
   holdings(run: number, key: string): readonly Holding[] | undefined;
+  /** Returns the state of a node at the end of a tick. */
   inspect(run: number, node: number, tick: number): HostDetail | undefined;
-  /** undefined if they were not recorded. */
+  /** Returns the number of records on each host over time, or undefined if this was not recorded. */
   recordCounts(run: number): RecordCounts | undefined;
-  /** Checks a history of any system. @throws HistoryError */
+  /**
+   * Parses and checks an operation history recorded from any system.
+   * @throws HistoryError
+   */
   readHistory(name: string, text: string): HistoryReport;
-  /** The run as a testcase file, with its changes. */
+  /** Returns the run as a testcase file, including its changes. */
   yaml(run: number): string;
 }

@@ -1,3 +1,5 @@
+// Entry point of the simulator's web worker. It dispatches calls from `SimulatorThread` to a `Session`.
+
 import { HistoryError } from '../../check/history/history-error.ts';
 import { CustomProtocolError } from '../../hosted/protocol/custom-protocol-error.ts';
 import { ScenarioError } from '../../scenario/scenario-error.ts';
@@ -6,26 +8,29 @@ import { Session } from './session.ts';
 import type { OpenedRun, RunRequest, Simulator } from './simulator.ts';
 import type { ThreadReply, ThreadRequest } from './simulator-thread.ts';
 
-/** The id of the call that is being handled. */
-let current = 0;
+/** The ID of the call being handled, used to tag progress messages. */
+let currentCallId = 0;
 
-/** The simulator of this thread. It has no access to the page. */
 const session: Simulator = new Session((progress) =>
-  postMessage({ id: current, progress } satisfies ThreadReply),
+  postMessage({ id: currentCallId, progress } satisfies ThreadReply),
 );
 
 addEventListener(
   'message',
   async ({ data: { id, method, words: parameters } }: MessageEvent<ThreadRequest>) => {
     if (method === 'open') await fetchProtocol(parameters[0] as RunRequest);
-    current = id;
-    const answer = callSession(method, parameters);
-    postMessage({ id, ...answer } satisfies ThreadReply, {
-      transfer: method === 'open' ? transferableColumns(answer.ok) : [],
+    currentCallId = id;
+    const reply = callSession(method, parameters);
+    postMessage({ id, ...reply } satisfies ThreadReply, {
+      transfer: method === 'open' ? listTransferables(reply.ok) : [],
     });
   },
 );
 
+/**
+ * Calls a method and converts its result or error into a reply, separating invalid input from internal
+ * errors.
+ */
 function callSession(method: keyof Simulator, parameters: readonly unknown[]): Omit<ThreadReply, 'id'> {
   try {
     return { ok: Reflect.apply(session[method], session, parameters) };
@@ -40,8 +45,11 @@ function callSession(method: keyof Simulator, parameters: readonly unknown[]): O
   }
 }
 
-/** The buffers of an event log. They are transferred to the page, not copied, since this thread no longer reads them. */
-function transferableColumns(opened: unknown): ArrayBuffer[] {
+/**
+ * Returns the event log's buffers. They are transferred instead of copied, since the worker no longer reads
+ * them.
+ */
+function listTransferables(opened: unknown): ArrayBuffer[] {
   if (opened === undefined) return [];
   const { log } = (opened as OpenedRun).film;
   return [log.kind, log.tick, log.node, log.peer, log.message, log.partner].map((column) => column.buffer);

@@ -1,62 +1,69 @@
 <script setup lang="ts">
+// The "story" tab: the step-by-step explanation of the selected failure, followed by the testcase's
+// description and verdicts. For a fork, it first lists the operations whose result changed. Clicking a line
+// seeks to its event.
+
 import { computed, ref, watch } from 'vue';
 import { findChangedResults } from '../branches/changed-results.ts';
 import type { Findings } from '../findings/use-findings.ts';
 import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
 
-const MAX_CHANGED = 30;
+const MAX_CHANGED_RESULTS = 30;
 
 const props = defineProps<{ findings: Findings }>();
 
 const player = usePlayer();
-const outcome = computed(() => player.shown.value?.playback.outcome);
+const outcome = computed(() => player.currentBranch.value?.playback.outcome);
 const story = computed(() => props.findings.story.value);
-/** The operations that have another result in a fork. */
-const changed = computed(() => {
-  const [shown, beside] = [player.shown.value, player.beside.value];
-  if (shown?.forkedAt === undefined || beside === undefined) return [];
-  return findChangedResults(beside.playback.operations, shown.playback.operations).slice(0, MAX_CHANGED);
+/** The operations whose result differs between the fork and the compared run. */
+const changedResults = computed(() => {
+  const [current, compared] = [player.currentBranch.value, player.comparedBranch.value];
+  if (current?.forkedAt === undefined || compared === undefined) return [];
+  return findChangedResults(compared.playback.operations, current.playback.operations).slice(
+    0,
+    MAX_CHANGED_RESULTS,
+  );
 });
 
-/** The event of the latest line before the playback time. */
-const now = computed(
-  () => story.value?.lines.findLast(({ eventIndex }) => eventIndex < player.at.value)?.eventIndex,
+/** The event index of the last story line before the playback time. */
+const currentLineEvent = computed(
+  () => story.value?.lines.findLast(({ eventIndex }) => eventIndex < player.eventCount.value)?.eventIndex,
 );
 
-const box = ref<HTMLElement>();
+const container = ref<HTMLElement>();
 /**
  * Scrolls the current line into view. Only the panel scrolls, since on a phone scrolling the page would hide the
  * ring.
  */
-function scrollToNow() {
-  const panel = box.value?.parentElement;
-  const line = box.value?.querySelector('[aria-current]')?.getBoundingClientRect();
+function scrollToCurrentLine() {
+  const panel = container.value?.parentElement;
+  const line = container.value?.querySelector('[aria-current]')?.getBoundingClientRect();
   if (!panel || line === undefined) return;
   const { top, bottom } = panel.getBoundingClientRect();
   if (line.top < top || line.bottom > bottom) panel.scrollTop += (line.top + line.bottom - top - bottom) / 2;
 }
-watch([now, box], scrollToNow, { flush: 'post' });
+watch([currentLineEvent, container], scrollToCurrentLine, { flush: 'post' });
 
-function goTo(at: number) {
+function seekToEvent(eventIndex: number) {
   player.isPlaying.value = false;
-  player.goToEvent(at + 1);
+  player.goToEvent(eventIndex + 1);
 }
 </script>
 
 <template>
-  <div v-if="outcome" ref="box" class="panel-body">
-    <section v-if="changed.length > 0" aria-label="What the change does" data-changed>
+  <div v-if="outcome" ref="container" class="panel-body">
+    <section v-if="changedResults.length > 0" aria-label="What the change does" data-changed>
       <ol class="steps">
-        <li v-for="{ request, before, now: after } in changed" :key="request" class="past">
-          <button type="button" class="quiet" @click="goTo(after.requestEvent)"><span class="numbers tick">{{ after.from }}</span><span><LegibleText :text="after.text" />: <b><LegibleText :text="after.result" /></b> <span class="small muted">before: <LegibleText :text="before.result" /></span></span></button>
+        <li v-for="{ request, before, after } in changedResults" :key="request" class="past">
+          <button type="button" class="quiet" @click="seekToEvent(after.requestEvent)"><span class="numbers tick">{{ after.from }}</span><span><LegibleText :text="after.text" />: <b><LegibleText :text="after.result" /></b> <span class="small muted">before: <LegibleText :text="before.result" /></span></span></button>
         </li>
       </ol>
     </section>
     <section v-if="story" aria-label="Step by step" data-story>
       <ol class="steps">
-        <li v-for="line in story.lines" :key="line.eventIndex" :class="[line.weight, { past: line.eventIndex < player.at.value, now: line.eventIndex === now }]" :aria-current="line.eventIndex === now ? 'step' : undefined">
-          <button type="button" class="quiet" @click="goTo(line.eventIndex)"><span class="numbers tick">{{ line.tick }}</span><LegibleText :text="line.text" /></button>
+        <li v-for="line in story.lines" :key="line.eventIndex" :class="[line.weight, { past: line.eventIndex < player.eventCount.value, now: line.eventIndex === currentLineEvent }]" :aria-current="line.eventIndex === currentLineEvent ? 'step' : undefined">
+          <button type="button" class="quiet" @click="seekToEvent(line.eventIndex)"><span class="numbers tick">{{ line.tick }}</span><LegibleText :text="line.text" /></button>
         </li>
       </ol>
       <details class="small">
@@ -64,7 +71,7 @@ function goTo(at: number) {
         <ul class="muted"><li v-for="line in story.conditions" :key="line">{{ line }}</li></ul>
       </details>
     </section>
-    <p v-else-if="findings.chosen.value" class="muted small" role="status">…</p>
+    <p v-else-if="findings.selected.value" class="muted small" role="status">…</p>
     <section class="testcase" aria-label="The testcase">
       <h2><LegibleText :text="outcome.title" /></h2>
       <p v-if="outcome.why" class="small soft"><LegibleText :text="outcome.why.trim().replace(/\s+/g, ' ')" /></p>

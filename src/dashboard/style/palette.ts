@@ -1,12 +1,15 @@
 /** The style sheet defines `--node-0` … `--node-7`. */
-const NODE_COLOURS = 8;
+const NODE_COLORS = 8;
 
-/** The colours of the style sheet, for drawings on a canvas. They are cached until the theme changes. */
+/**
+ * Resolves the theme's CSS color variables for canvas drawing, which cannot use `var()`. Values are cached
+ * until the theme changes.
+ */
 export class Palette {
   readonly #cache = new Map<string, string>();
   #theme = '';
 
-  /** @param name a custom property without its dashes, such as `node-0` */
+  /** Returns the value of a CSS custom property, named without the leading dashes, such as `node-0`. */
   of(name: string): string {
     const theme = document.documentElement.dataset['theme'] ?? '';
     if (theme !== this.#theme) {
@@ -15,13 +18,15 @@ export class Palette {
     }
     const cached = this.#cache.get(name);
     if (cached !== undefined) return cached;
-    const colour = getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();
-    this.#cache.set(name, colour);
-    return colour;
+    const color = getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();
+    this.#cache.set(name, color);
+    return color;
   }
 }
 
-/** The name of a host's colour. With more hosts than colours, some share one. @param host counted from 1 */
-export function nodeColour(host: number): string {
-  return `node-${(host - 1) % NODE_COLOURS}`;
+/**
+ * Returns the name of the color variable for a 1-based host number. Colors repeat after `NODE_COLORS` hosts.
+ */
+export function nodeColor(host: number): string {
+  return `node-${(host - 1) % NODE_COLORS}`;
 }

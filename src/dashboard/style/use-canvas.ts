@@ -1,15 +1,15 @@
 import type { Ref, ShallowRef } from 'vue';
 import { onBeforeUnmount, onMounted, shallowRef } from 'vue';
 
-/** Unit: CSS pixels. */
+/** An element's size in CSS pixels. */
 export interface Size {
   readonly width: number;
   readonly height: number;
 }
 
 /**
- * Calls `draw` when an element appears, and when its size or the theme has changed.
- * @returns its size. Reading that from the element in every frame would force a reflow
+ * Calls `draw` after an element is mounted, and whenever its size or the theme changes.
+ * @returns the element's size, cached because reading it in every frame would force a reflow
  */
 export function useRedraw(element: Ref<HTMLElement | undefined>, draw: () => void): ShallowRef<Size> {
   const size = shallowRef<Size>({ width: 0, height: 0 });
@@ -31,34 +31,35 @@ export function useRedraw(element: Ref<HTMLElement | undefined>, draw: () => voi
 }
 
 /**
- * Keeps a canvas painted at the device pixel ratio.
- * @param paint receives a cleared canvas, scaled to CSS pixels
- * @returns `repaint`, which schedules at most one paint for the next frame
+ * Manages a canvas: matches its resolution to its CSS size and the device pixel ratio, and repaints it on
+ * resize and theme change.
+ * @param paint called with a cleared context, scaled to CSS pixels
+ * @returns the size, and `repaint`, which schedules at most one paint for the next frame
  */
 export function useCanvas(
   canvas: Ref<HTMLCanvasElement | undefined>,
-  paint: (pen: CanvasRenderingContext2D, size: Size) => void,
+  paint: (ctx: CanvasRenderingContext2D, size: Size) => void,
 ): { readonly size: ShallowRef<Size>; readonly repaint: () => void } {
-  let frame = 0;
+  let pendingFrameId = 0;
   function paintNow(): void {
-    cancelAnimationFrame(frame);
-    frame = 0;
-    const pen = canvas.value?.getContext('2d');
+    cancelAnimationFrame(pendingFrameId);
+    pendingFrameId = 0;
+    const ctx = canvas.value?.getContext('2d');
     const width = Math.round(size.value.width * devicePixelRatio);
     const height = Math.round(size.value.height * devicePixelRatio);
-    if (!pen || width === 0 || height === 0) return;
-    if (pen.canvas.width !== width || pen.canvas.height !== height)
-      Object.assign(pen.canvas, { width, height });
-    pen.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
-    pen.clearRect(0, 0, size.value.width, size.value.height);
-    paint(pen, size.value);
+    if (!ctx || width === 0 || height === 0) return;
+    if (ctx.canvas.width !== width || ctx.canvas.height !== height)
+      Object.assign(ctx.canvas, { width, height });
+    ctx.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
+    ctx.clearRect(0, 0, size.value.width, size.value.height);
+    paint(ctx, size.value);
   }
   const size = useRedraw(canvas, paintNow);
-  onBeforeUnmount(() => cancelAnimationFrame(frame));
+  onBeforeUnmount(() => cancelAnimationFrame(pendingFrameId));
   return {
     size,
     repaint: () => {
-      frame ||= requestAnimationFrame(paintNow);
+      pendingFrameId ||= requestAnimationFrame(paintNow);
     },
   };
 }

@@ -5,7 +5,10 @@ const STORAGE_KEY = 'orrery-theme';
 
 export type Theme = 'dark' | 'light';
 
-/** The theme that the user chose last; by default that of the system. */
+/**
+ * Returns the color theme as a ref. Setting it restyles the page and saves the choice in `localStorage`.
+ * Defaults to the system preference.
+ */
 export function useTheme(): Ref<Theme> {
   const theme = ref<Theme>(
     readTheme() ?? (matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark'),
@@ -17,11 +20,11 @@ export function useTheme(): Ref<Theme> {
   return theme;
 }
 
-/** Reads the stored theme. Browsers may refuse access to the storage. */
+/** Returns the saved theme, or undefined if there is none or the browser blocks storage. */
 function readTheme(): Theme | undefined {
   try {
-    const word = localStorage.getItem(STORAGE_KEY);
-    return word === 'dark' || word === 'light' ? word : undefined;
+    const storedTheme = localStorage.getItem(STORAGE_KEY);
+    return storedTheme === 'dark' || storedTheme === 'light' ? storedTheme : undefined;
   } catch {
     return undefined;
   }
@@ -31,6 +34,6 @@ function storeTheme(theme: Theme): void {
   try {
     localStorage.setItem(STORAGE_KEY, theme);
   } catch {
-    // The choice lasts for this visit only.
+    // Storage is blocked, so the choice lasts only for this visit.
   }
 }

@@ -1,8 +1,9 @@
 const FOLDER = '../../../testcases/';
 
 /**
- * The testcases of this version that the page can run: their texts by their path below `testcases/`. Those with custom
- * protocols, services and programs need `orrery play`.
+ * The testcases bundled into the site, as a map from the path below `testcases/` to the file's text, sorted
+ * by path. Testcases with custom protocols, services or programs are excluded because they need `orrery
+ * play`.
  */
 export const testcases: ReadonlyMap<string, string> = new Map(
   Object.entries(

@@ -1,15 +1,15 @@
-/** A bundled testcase, as the search lists it. */
+/** A bundled testcase, as listed in the search dialog. */
 export interface Example {
   readonly file: string;
-  /** What it shows, in a sentence. */
+  /** A one-sentence description. */
   readonly title: string;
-  /** Its `why` and `source`, which the search reads too. */
+  /** The text of the `why` and `source` fields, which is searched but not displayed. */
   readonly background: string;
-  /** Whether it shows a failure on purpose. */
+  /** Whether the testcase expects a check to fail. */
   readonly isMeantToFail: boolean;
 }
 
-/** Titles of the classic testcases, whose files have none. */
+/** Titles for the classic (`*.conf`) testcases, whose format has no title field. */
 const CLASSIC_TITLES: Readonly<Record<string, string>> = {
   create: 'Creates succeed at all three replicas',
   delete: 'Deletes succeed, and one of a missing key fails',
@@ -20,14 +20,17 @@ const CLASSIC_TITLES: Readonly<Record<string, string>> = {
   msgdropsinglefailure: 'One node crashes while messages are lost',
 };
 
+/**
+ * Extracts the search metadata from a testcase file. It uses regular expressions instead of parsing the YAML.
+ */
 export function createExample(file: string, text: string): Example {
   const name = file.replace(/^.*\//, '').replace(/\.(conf|yaml)$/, '');
-  const title = /^title: *(?:"([^"]*)"|'([^']*)'|(.*))$/m.exec(text);
+  const titleMatch = /^title: *(?:"([^"]*)"|'([^']*)'|(.*))$/m.exec(text);
   return {
     file,
     title:
       CLASSIC_TITLES[file.replace(/\.conf$/, '')] ??
-      title?.slice(1).find(Boolean) ??
+      titleMatch?.slice(1).find(Boolean) ??
       name.replaceAll('-', ' '),
     background: [...text.matchAll(/^(?:why|source):(.*(?:\n .*)*)/gm)].map(([, value]) => value).join(' '),
     isMeantToFail: /^expect:(.*broken|(\n[ #].*)*: *broken)/m.test(text),
@@ -35,18 +38,19 @@ export function createExample(file: string, text: string): Example {
 }
 
 /**
- * Finds the examples that contain all typed words. First come those whose file name starts with the first word, last those
- * that match only with their background.
+ * Returns the examples that contain every word of `query`. Files whose path starts with the first word rank
+ * first, and examples that match only through `background` rank last.
  */
-export function findExamples(examples: readonly Example[], typed: string): readonly Example[] {
-  const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
-  const textOf = ({ file, title, isMeantToFail }: Example): string =>
+export function findExamples(examples: readonly Example[], query: string): readonly Example[] {
+  const terms = query.toLowerCase().split(/\s+/).filter(Boolean);
+  const getSearchText = ({ file, title, isMeantToFail }: Example): string =>
     `${file} ${title} ${isMeantToFail ? 'shows a failure' : ''}`.toLowerCase();
-  const hasWords = (text: string): boolean => words.every((word) => text.includes(word));
-  const matches = examples.filter((example) => hasWords(textOf(example)));
-  const further = examples.filter((example) =>
-    hasWords(`${textOf(example)} ${example.background.toLowerCase()}`),
+  const hasAllTerms = (text: string): boolean => terms.every((word) => text.includes(word));
+  const matches = examples.filter((example) => hasAllTerms(getSearchText(example)));
+  const backgroundMatches = examples.filter((example) =>
+    hasAllTerms(`${getSearchText(example)} ${example.background.toLowerCase()}`),
   );
-  const begins = ({ file }: Example): boolean => words[0] !== undefined && file.startsWith(words[0]);
-  return [...new Set([...matches.filter(begins), ...matches, ...further])];
+  const hasMatchingPrefix = ({ file }: Example): boolean =>
+    terms[0] !== undefined && file.startsWith(terms[0]);
+  return [...new Set([...matches.filter(hasMatchingPrefix), ...matches, ...backgroundMatches])];
 }

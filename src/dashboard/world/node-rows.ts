@@ -1,9 +1,15 @@
 import type { EventLog } from '../../explore/recorded/event-log.ts';
 
-/** Numbers the nodes of a run by rows, for tables with a row for each node. Rows ascend with the identities. */
+/**
+ * Maps the node IDs of a run to dense row numbers, 0 to `count - 1`, in ascending order of ID. Per-node
+ * arrays are indexed by row. IDs can have gaps, because a host that loses its disk restarts under a new ID.
+ */
 export class NodeRows {
   readonly ids: readonly number[];
-  /** The row of each identity. A flat table, since identities are small: each lost disk adds the number of hosts. */
+  /**
+   * The row of each ID, or -1. An array suffices because IDs are small: each disk loss adds the host count to
+   * the ID.
+   */
   readonly #rows: Int32Array;
 
   constructor(ids: Iterable<number>) {
@@ -14,7 +20,7 @@ export class NodeRows {
     });
   }
 
-  /** The nodes that have an event in the log. */
+  /** Creates the rows for all nodes that have an event in the log. */
   static of({ node }: EventLog): NodeRows {
     // Building a `Set` from a million numbers would block the page.
     const hasEvent: boolean[] = [];
@@ -26,12 +32,8 @@ export class NodeRows {
     return this.ids.length;
   }
 
-  /** @returns −1 if no node has this identity */
+  /** Returns the row of a node, or -1 if the ID is unknown. */
   rowOf(id: number): number {
     return this.#rows[id] ?? -1;
-  }
-
-  idOf(row: number): number {
-    return this.ids[row] ?? 0;
   }
 }

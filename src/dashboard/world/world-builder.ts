@@ -3,59 +3,59 @@ import { getKindCode } from '../../explore/recorded/event-log.ts';
 import { must } from '../../lib/assert.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { NodeRows } from './node-rows.ts';
-import type { EpochSeen, FaultInForce, Life, WorldState } from './world-state.ts';
+import type { ActiveFault, AdoptedEpoch, NodeState, WorldState } from './world-state.ts';
+import { OPINION } from './world-state.ts';
 
-/** Indexes in `OPINIONS`. */
-const UNKNOWN = 0;
-const MEMBER = 1;
-const SUSPECTED = 2;
-
-/** The opinion that a node has of another after an event, by the code of its kind. */
+/** Maps the kind code of a membership event to the resulting opinion of the node about its peer. */
 const OPINION_AFTER: ReadonlyMap<number, number> = new Map([
-  [getKindCode('member-joined'), MEMBER],
-  [getKindCode('member-cleared'), MEMBER],
-  [getKindCode('member-suspected'), SUSPECTED],
-  [getKindCode('member-removed'), UNKNOWN],
+  [getKindCode('member-joined'), OPINION.member],
+  [getKindCode('member-cleared'), OPINION.member],
+  [getKindCode('member-suspected'), OPINION.suspected],
+  [getKindCode('member-removed'), OPINION.unknown],
 ]);
 
-/** Builds the state of the world from the events of a run, one by one. */
+/**
+ * A mutable `WorldState` (the state of all nodes and links) to which a run's events are applied in order.
+ * Used by `WorldTimeline` to advance from a snapshot. See `WorldState` for the meaning of the fields.
+ */
 export class WorldBuilder {
-  /** The number of events that were applied. */
-  at = 0;
+  /** The number of events applied so far. */
+  eventCount = 0;
   readonly #rows: NodeRows;
-  readonly #hosts: number;
-  readonly #lives: Life[];
+  readonly #hostCount: number;
+  readonly #nodeStates: NodeState[];
   readonly #clocks: string[];
   readonly #disks: string[];
   readonly #slowBy: number[];
-  readonly #epochs: (EpochSeen | undefined)[];
-  #faults: readonly FaultInForce[];
+  readonly #epochs: (AdoptedEpoch | undefined)[];
+  #faults: readonly ActiveFault[];
   #loss: string;
   readonly #opinions: Uint8Array;
 
-  /** @param hosts the number of hosts. Identities above it are later ones of the same hosts: see `hostNumber` */
-  constructor(rows: NodeRows, hosts: number, from?: WorldState) {
+  /** @param initialState the snapshot to continue from; by default, the state before the first event */
+  constructor(rows: NodeRows, hostCount: number, initialState?: WorldState) {
     this.#rows = rows;
-    this.#hosts = hosts;
-    const copyOrFill = <T>(values: readonly T[] | undefined, initial: T): T[] =>
-      values === undefined ? new Array<T>(rows.count).fill(initial) : [...values];
-    this.at = from?.at ?? 0;
-    this.#lives = copyOrFill<Life>(from?.lives, 'waiting');
-    this.#clocks = copyOrFill(from?.clocks, '');
-    this.#disks = copyOrFill(from?.disks, '');
-    this.#slowBy = copyOrFill(from?.slowBy, 0);
-    this.#epochs = copyOrFill<EpochSeen | undefined>(from?.epochs, undefined);
-    this.#faults = from?.faults ?? [];
-    this.#loss = from?.loss ?? '';
-    this.#opinions = from === undefined ? new Uint8Array(rows.count * rows.count) : from.opinions.slice();
+    this.#hostCount = hostCount;
+    const copyOrFill = <T>(values: readonly T[] | undefined, fillValue: T): T[] =>
+      values === undefined ? new Array<T>(rows.count).fill(fillValue) : [...values];
+    this.eventCount = initialState?.eventCount ?? 0;
+    this.#nodeStates = copyOrFill<NodeState>(initialState?.nodeStates, 'waiting');
+    this.#clocks = copyOrFill(initialState?.clocks, '');
+    this.#disks = copyOrFill(initialState?.disks, '');
+    this.#slowBy = copyOrFill(initialState?.slowBy, 0);
+    this.#epochs = copyOrFill<AdoptedEpoch | undefined>(initialState?.epochs, undefined);
+    this.#faults = initialState?.faults ?? [];
+    this.#loss = initialState?.loss ?? '';
+    this.#opinions =
+      initialState === undefined ? new Uint8Array(rows.count * rows.count) : initialState.opinions.slice();
   }
 
-  /** Applies an event by its columns: changes in what nodes think of each other. */
+  /** Applies a membership event: updates what `node` believes about `peer`. Other event kinds are ignored. */
   addOpinion(kind: number, node: number, peer: number): void {
     const opinion = OPINION_AFTER.get(kind);
     if (opinion === undefined) return;
-    const [observer, about] = [this.#rows.rowOf(node), this.#rows.rowOf(peer)];
-    if (observer >= 0 && about >= 0) this.#opinions[observer * this.#rows.count + about] = opinion;
+    const [observer, subject] = [this.#rows.rowOf(node), this.#rows.rowOf(peer)];
+    if (observer >= 0 && subject >= 0) this.#opinions[observer * this.#rows.count + subject] = opinion;
   }
 
   /** Applies an event that changes hosts, links or the ring. */
@@ -78,14 +78,15 @@ export class WorldBuilder {
         return;
       }
       default:
-        if ('node' in event) this.#changeHost(event, this.#rows.rowOf(event.node));
+        if ('node' in event) this.#applyHostEvent(event, this.#rows.rowOf(event.node));
     }
   }
 
+  /** Returns an immutable copy of the current state. */
   state(): WorldState {
     return {
-      at: this.at,
-      lives: [...this.#lives],
+      eventCount: this.eventCount,
+      nodeStates: [...this.#nodeStates],
       clocks: [...this.#clocks],
       disks: [...this.#disks],
       slowBy: [...this.#slowBy],
@@ -96,18 +97,18 @@ export class WorldBuilder {
     };
   }
 
-  #changeHost(event: RareEvent, row: number): void {
+  #applyHostEvent(event: RareEvent, row: number): void {
     switch (event.kind) {
       case 'host-started':
-        return this.#start(row);
+        return this.#startNode(row);
       case 'host-crashed':
-        this.#lives[row] = 'crashed';
+        this.#nodeStates[row] = 'crashed';
         return;
       case 'host-paused':
-        this.#lives[row] = 'paused';
+        this.#nodeStates[row] = 'paused';
         return;
       case 'host-resumed':
-        this.#lives[row] = 'up';
+        this.#nodeStates[row] = 'up';
         return;
       case 'host-slowed':
         this.#slowBy[row] = event.byTicks;
@@ -131,39 +132,42 @@ export class WorldBuilder {
     }
   }
 
-  /** A starting node knows only itself. If the host had lost its disk, its earlier node is replaced. */
-  #start(row: number): void {
+  /**
+   * Marks a node as up, knowing only itself. After a disk loss, also marks the host's previous node as
+   * replaced.
+   */
+  #startNode(row: number): void {
     const { count } = this.#rows;
-    this.#lives[row] = 'up';
-    this.#opinions.fill(UNKNOWN, row * count, (row + 1) * count);
-    this.#opinions[row * count + row] = MEMBER;
+    this.#nodeStates[row] = 'up';
+    this.#opinions.fill(OPINION.unknown, row * count, (row + 1) * count);
+    this.#opinions[row * count + row] = OPINION.member;
     const id = must(this.#rows.ids[row], `identity of row ${row}`);
-    const earlier = this.#rows.rowOf(id - this.#hosts);
-    if (earlier >= 0) this.#lives[earlier] = 'replaced';
+    const previousNodeRow = this.#rows.rowOf(id - this.#hostCount);
+    if (previousNodeRow >= 0) this.#nodeStates[previousNodeRow] = 'replaced';
   }
 }
 
 /**
- * Applies the events up to index `to - 1` to a world.
- * @param worldEvents the events that change hosts, links or the ring
- * @param next the index in `worldEvents` to continue from
- * @returns the same for the next call
+ * Advances `builder` until `eventCount` events of the log have been applied.
+ * @param worldEvents the events that change hosts, links or the ring, each with its index in the log
+ * @param firstIndex the index of the first entry of `worldEvents` that has not been applied
+ * @returns the `firstIndex` for the next call
  */
 export function addEventsUpTo(
   builder: WorldBuilder,
   { kind, node, peer }: EventLog,
   worldEvents: readonly { readonly at: number; readonly event: RareEvent }[],
-  next: number,
-  to: number,
+  firstIndex: number,
+  eventCount: number,
 ): number {
-  let nextIndex = next;
-  for (let at = builder.at; at < to; at += 1) {
+  let nextIndex = firstIndex;
+  for (let at = builder.eventCount; at < eventCount; at += 1) {
     builder.addOpinion(kind[at] as number, node[at] as number, peer[at] as number);
     for (let entry = worldEvents[nextIndex]; entry?.at === at; entry = worldEvents[nextIndex]) {
       builder.addEvent(entry.event);
       nextIndex += 1;
     }
   }
-  builder.at = to;
+  builder.eventCount = eventCount;
   return nextIndex;
 }

@@ -1,16 +1,14 @@
 import { hostNumber } from '../../sim/identity.ts';
 import type { NodeRows } from './node-rows.ts';
 
-/** The states of a node. A `replaced` one was followed by a node of another identity on the same host. */
-export const LIVES = ['waiting', 'up', 'paused', 'crashed', 'replaced'] as const;
+/** The lifecycle of a node. It is `waiting` before its first start, and `replaced` once its host runs a new node. */
+export type NodeState = 'waiting' | 'up' | 'paused' | 'crashed' | 'replaced';
 
-export type Life = (typeof LIVES)[number];
+/** What one node's failure detector believes about another node. A member that stays silent becomes suspected. */
+export const OPINION = { unknown: 0, member: 1, suspected: 2 } as const;
 
-/** What one node thinks of another. A member that has been silent for too long is suspected. */
-const OPINIONS = ['unknown', 'member', 'suspected'] as const;
-
-/** A fault of links that is in force. */
-export interface FaultInForce {
+/** An active network fault. */
+export interface ActiveFault {
   readonly number: number;
   readonly name: string;
   readonly since: number;
@@ -18,55 +16,73 @@ export interface FaultInForce {
   readonly groups: readonly (readonly number[])[];
 }
 
-/** The epoch of the ring that is in effect at a node. */
-export interface EpochSeen {
+/** The ring epoch that a node has adopted: a numbered set of owners. */
+export interface AdoptedEpoch {
   readonly number: number;
   readonly owners: readonly number[];
+  /** The owners after the pending ring change, if there is one. */
   readonly target: readonly number[] | undefined;
 }
 
-/** The state of all hosts and links at a moment. Lists have an entry for each node, by its row in `NodeRows`. */
+/**
+ * The state of all nodes and links at one point of a run, as the player draws it. Per-node arrays are indexed
+ * by the node's row in `NodeRows`.
+ */
 export interface WorldState {
-  /** How many events have happened. */
-  readonly at: number;
-  readonly lives: readonly Life[];
+  /** The number of events that led to this state. */
+  readonly eventCount: number;
+  readonly nodeStates: readonly NodeState[];
+  /** Each node's clock fault and disk fault, or '' if it has none. */
   readonly clocks: readonly string[];
   readonly disks: readonly string[];
-  /** The delay of every input. Unit: ticks. */
+  /** The delay added to each node's inputs, in ticks. */
   readonly slowBy: readonly number[];
-  readonly epochs: readonly (EpochSeen | undefined)[];
-  readonly faults: readonly FaultInForce[];
-  /** The share of lost packets, in the lossy period of classic testcases; '' at other times. */
+  readonly epochs: readonly (AdoptedEpoch | undefined)[];
+  readonly faults: readonly ActiveFault[];
+  /** The packet loss rate, such as `1/10`, during the lossy period of a classic testcase; otherwise ''. */
   readonly loss: string;
-  /** Indices into OPINIONS, by the row of the observer, then by that of the observed node. */
+  /** A square matrix of `OPINION` values in row-major order. Read it with `getOpinion`. */
   readonly opinions: Uint8Array;
 }
 
-const UNKNOWN = OPINIONS.indexOf('unknown');
-const SUSPECTED = OPINIONS.indexOf('suspected');
+/** Returns what the node in `observerRow` believes about the node in `subjectRow`, as an `OPINION` value. */
+export function getOpinion(
+  { nodeStates, opinions }: WorldState,
+  observerRow: number,
+  subjectRow: number,
+): number {
+  return opinions[observerRow * nodeStates.length + subjectRow] ?? OPINION.unknown;
+}
 
-/** Counts the other nodes that are up, and those of them that know a node, and that suspect it. */
+/** Counts the other running nodes, and how many of them know or suspect the node in `row`. */
 export function countOpinions(
-  { lives, opinions }: WorldState,
+  state: WorldState,
   row: number,
 ): { readonly others: number; readonly knowing: number; readonly suspecting: number } {
   const counts = { others: 0, knowing: 0, suspecting: 0 };
-  for (let other = 0; other < lives.length; other += 1) {
-    if (other === row || lives[other] !== 'up') continue;
-    const opinion = opinions[other * lives.length + row];
+  for (let observerRow = 0; observerRow < state.nodeStates.length; observerRow += 1) {
+    if (observerRow === row || state.nodeStates[observerRow] !== 'up') continue;
+    const opinion = getOpinion(state, observerRow, row);
     counts.others += 1;
-    if (opinion !== UNKNOWN) counts.knowing += 1;
-    if (opinion === SUSPECTED) counts.suspecting += 1;
+    if (opinion !== OPINION.unknown) counts.knowing += 1;
+    if (opinion === OPINION.suspected) counts.suspecting += 1;
   }
   return counts;
 }
 
-/** The node that runs on each host now, or that will run there first, in the order of the hosts. */
-export function presentNodes({ lives }: WorldState, rows: NodeRows, hosts: number): readonly number[] {
-  const present = new Map<number, number>();
+/**
+ * Returns one node ID per host, in host order: the host's most recently started node, or its first node if
+ * none has started.
+ */
+export function listCurrentNodes(
+  { nodeStates }: WorldState,
+  rows: NodeRows,
+  hostCount: number,
+): readonly number[] {
+  const nodeByHost = new Map<number, number>();
   rows.ids.forEach((id, row) => {
-    const host = hostNumber(id, hosts);
-    if (!present.has(host) || lives[row] !== 'waiting') present.set(host, id);
+    const host = hostNumber(id, hostCount);
+    if (!nodeByHost.has(host) || nodeStates[row] !== 'waiting') nodeByHost.set(host, id);
   });
-  return [...present].sort(([a], [b]) => a - b).map(([, id]) => id);
+  return [...nodeByHost].sort(([a], [b]) => a - b).map(([, id]) => id);
 }

@@ -4,53 +4,66 @@ import { NodeRows } from './node-rows.ts';
 import { addEventsUpTo, WorldBuilder } from './world-builder.ts';
 import type { WorldState } from './world-state.ts';
 
-/** Memory limit of the snapshots. With many nodes there are fewer, and finding a state takes longer. Unit: bytes. */
+/** Memory budget for snapshots. Larger clusters get fewer snapshots, which makes seeking slower. */
 const MAX_SNAPSHOT_BYTES = 48_000_000;
-const MIN_STEP_EVENTS = 2048;
+const MIN_SNAPSHOT_INTERVAL = 2048;
 
 /**
- * Returns the state of the world after any number of events. It starts from the last snapshot before that moment and applies
- * the events since, so going back gives exactly the same state as going forward.
+ * Provides random access to the state of all nodes and links during a run. A lookup starts from the nearest
+ * earlier snapshot and replays the events since, so seeking backward gives the same state as playing forward.
  */
 export class WorldTimeline {
   readonly rows: NodeRows;
   readonly #playback: Playback;
-  readonly #step: number;
-  /** Snapshots after every `step` events, each with the index of the next event in `worldEvents`. */
-  readonly #snapshots: { readonly state: WorldState; readonly next: number }[] = [];
-  #last: WorldState | undefined;
+  readonly #snapshotInterval: number;
+  /**
+   * One snapshot per `#snapshotInterval` events, created lazily, with the index in `worldEvents` to resume
+   * from.
+   */
+  readonly #snapshots: { readonly state: WorldState; readonly nextWorldEvent: number }[] = [];
+  #cachedState: WorldState | undefined;
 
   constructor(playback: Playback) {
     const { log, outcome } = playback;
     this.#playback = playback;
     this.rows = NodeRows.of(log);
-    /** An opinion for each pair of nodes, and about 64 bytes of other state for each node. */
+    // One byte for each pair of nodes, plus about 64 bytes of other state per node.
     const snapshotBytes = this.rows.count ** 2 + this.rows.count * 64;
-    this.#step = Math.max(MIN_STEP_EVENTS, Math.ceil((log.length * snapshotBytes) / MAX_SNAPSHOT_BYTES));
+    this.#snapshotInterval = Math.max(
+      MIN_SNAPSHOT_INTERVAL,
+      Math.ceil((log.length * snapshotBytes) / MAX_SNAPSHOT_BYTES),
+    );
     const builder = new WorldBuilder(this.rows, outcome.hosts);
-    this.#snapshots.push({ state: builder.state(), next: 0 });
+    this.#snapshots.push({ state: builder.state(), nextWorldEvent: 0 });
   }
 
-  /** @param at the number of events that have happened */
-  at(at: number): WorldState {
-    if (this.#last?.at === at) return this.#last;
+  /** Returns the state after the first `eventCount` events. */
+  stateAt(eventCount: number): WorldState {
+    if (this.#cachedState?.eventCount === eventCount) return this.#cachedState;
     const { log, worldEvents, outcome } = this.#playback;
-    const to = Math.max(0, Math.min(at, log.length));
-    this.#addSnapshots(Math.floor(to / this.#step));
-    const from = must(this.#snapshots[Math.floor(to / this.#step)], 'a snapshot');
-    const builder = new WorldBuilder(this.rows, outcome.hosts, from.state);
-    addEventsUpTo(builder, log, worldEvents, from.next, to);
-    this.#last = builder.state();
-    return this.#last;
+    const clampedCount = Math.max(0, Math.min(eventCount, log.length));
+    this.#addSnapshots(Math.floor(clampedCount / this.#snapshotInterval));
+    const snapshot = must(this.#snapshots[Math.floor(clampedCount / this.#snapshotInterval)], 'a snapshot');
+    const builder = new WorldBuilder(this.rows, outcome.hosts, snapshot.state);
+    addEventsUpTo(builder, log, worldEvents, snapshot.nextWorldEvent, clampedCount);
+    this.#cachedState = builder.state();
+    return this.#cachedState;
   }
 
+  /** Creates the missing snapshots up to and including `index`. */
   #addSnapshots(index: number): void {
     const { log, worldEvents, outcome } = this.#playback;
     while (this.#snapshots.length <= index) {
-      const from = must(this.#snapshots.at(-1), 'a snapshot');
-      const builder = new WorldBuilder(this.rows, outcome.hosts, from.state);
-      const next = addEventsUpTo(builder, log, worldEvents, from.next, this.#snapshots.length * this.#step);
-      this.#snapshots.push({ state: builder.state(), next });
+      const snapshot = must(this.#snapshots.at(-1), 'a snapshot');
+      const builder = new WorldBuilder(this.rows, outcome.hosts, snapshot.state);
+      const nextWorldEvent = addEventsUpTo(
+        builder,
+        log,
+        worldEvents,
+        snapshot.nextWorldEvent,
+        this.#snapshots.length * this.#snapshotInterval,
+      );
+      this.#snapshots.push({ state: builder.state(), nextWorldEvent });
     }
   }
 }

@@ -13,12 +13,12 @@ test('a process that was restarted between two updates counts as ended', (t) => 
 });
 
 test('a card shows whether its process is up, paused, starting, or ended a moment ago', (t) => {
-  const lives = (update: ReturnType<typeof processes>, lately = NOBODY) =>
-    createCards(update, new Map(), lately).map(({ life }) => life);
-  t.deepEqual(lives(processes(['online'], ['paused'], ['offline'])), ['up', 'paused', 'gone']);
-  t.deepEqual(lives(processes(['online'], ['online']), new Set(['2'])), ['up', 'gone']);
+  const nodeStates = (update: ReturnType<typeof processes>, lately = NOBODY) =>
+    createCards(update, new Map(), lately).map(({ nodeState }) => nodeState);
+  t.deepEqual(nodeStates(processes(['online'], ['paused'], ['offline'])), ['up', 'paused', 'gone']);
+  t.deepEqual(nodeStates(processes(['online'], ['online']), new Set(['2'])), ['up', 'gone']);
   const fresh = processes(['offline']);
-  t.deepEqual(lives({ ...fresh, nodes: fresh.nodes.map((node) => ({ ...node, node_id: null })) }), [
+  t.deepEqual(nodeStates({ ...fresh, nodes: fresh.nodes.map((node) => ({ ...node, node_id: null })) }), [
     'starting',
   ]);
 });

@@ -1,15 +1,15 @@
 import test from 'ava';
 import { ClusterDetails } from '../../../src/dashboard/live/cluster-details.ts';
-import type { Answer } from '../../../src/dashboard/live/controller-client.ts';
+import type { ControllerResponse } from '../../../src/dashboard/live/controller-client.ts';
 import { ControllerClient } from '../../../src/dashboard/live/controller-client.ts';
 import { self } from './cluster-state.ts';
 
 /** Answers every question for keys alike. */
 class OneAnswer extends ControllerClient {
-  answer: Answer = { status: 200, text: '{"keys":["a"]}' };
-  dump: Answer = { status: 0, text: '' };
+  answer: ControllerResponse = { status: 200, text: '{"keys":["a"]}' };
+  dump: ControllerResponse = { status: 0, text: '' };
 
-  override async ask(_method: string, path: string): Promise<Answer> {
+  override async request(_method: string, path: string): Promise<ControllerResponse> {
     if (path.startsWith('/cluster/nodes/1/dump')) return this.dump;
     return path.startsWith('/kv') ? this.answer : { status: 0, text: '' };
   }
@@ -22,7 +22,7 @@ test('a list of keys that cannot be refreshed stays, with the reason, until it c
     const [address, status] = self(1, [1]);
     look.update({ nodes: [{ node_id: 1, address, status: { ...status, keys } }] });
     await new Promise(setImmediate);
-    return [look.keys.value, look.unlisted.value];
+    return [look.keys.value, look.listError.value];
   };
   t.deepEqual(await listed(1), [['a'], '']);
   controller.answer = { status: 503, text: '{"detail":"too few replicas answered"}' };
@@ -40,5 +40,5 @@ test('without a quorum, the keys of the responding nodes are listed, and the sil
   const silent = [2, 3].map((id) => ({ node_id: id, address: `${id}`, status: null }));
   details.update({ nodes: [{ node_id: 1, address, status }, ...silent] });
   await new Promise(setImmediate);
-  t.deepEqual([details.keys.value, details.unlisted.value], [['greeting'], 'no reply from n2 and n3']);
+  t.deepEqual([details.keys.value, details.listError.value], [['greeting'], 'no reply from n2 and n3']);
 });

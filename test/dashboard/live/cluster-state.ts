@@ -1,8 +1,8 @@
-import type { ClusterUpdate, NodeStatus, ProcessPart } from '../../../src/dashboard/live/updates.ts';
+import type { ClusterUpdate, NodeStatus, ProcessInfo } from '../../../src/dashboard/live/updates.ts';
 
 /** What a controller tells of processes, one after the other n1, n2 …, at addresses 1, 2 … */
 export function processes(
-  ...states: readonly (readonly [ProcessPart['status'], starts?: number])[]
+  ...states: readonly (readonly [ProcessInfo['status'], starts?: number])[]
 ): ClusterUpdate {
   const ids = states.map((_, nth) => nth + 1);
   return {

@@ -1,6 +1,6 @@
 import test from 'ava';
 import type { ClusterState, Fault } from '../../../src/dashboard/live/faults.ts';
-import { chooseScale, followFaults, listStretches } from '../../../src/dashboard/live/faults.ts';
+import { chooseScale, listIntervals, trackFaults } from '../../../src/dashboard/live/faults.ts';
 import type { ClusterUpdate, NodeFault } from '../../../src/dashboard/live/updates.ts';
 import { processes, self } from './cluster-state.ts';
 
@@ -10,7 +10,7 @@ const up = processes(['online'], ['online'], ['online']);
 
 /** Follows a cluster from sight to sight, a second apart. */
 function follow(sights: readonly ClusterState[], begin = 0): readonly Fault[] {
-  return sights.reduce<readonly Fault[]>((faults, seen, nth) => followFaults(faults, begin + nth, seen), []);
+  return sights.reduce<readonly Fault[]>((faults, seen, nth) => trackFaults(faults, begin + nth, seen), []);
 }
 
 /** A pause of n3 from second 1 on. */
@@ -67,9 +67,9 @@ test('faults of one kind and one minute are one stretch of the band, which names
       noticedAt: undefined,
       settledAt: undefined,
     }) as const;
-  t.deepEqual(listStretches([fault(1, 905), fault(4, 900), fault(2, 100, 110)], 1000), [
-    { at: 0, from: 100, to: 110, text: 'n2 paused' },
-    { at: 1, from: 900, to: 1000, text: 'n1 n4 paused' },
+  t.deepEqual(listIntervals([fault(1, 905), fault(4, 900), fault(2, 100, 110)], 1000), [
+    { startEvent: 0, from: 100, to: 110, text: 'n2 paused' },
+    { startEvent: 1, from: 900, to: 1000, text: 'n1 n4 paused' },
   ]);
 });
 

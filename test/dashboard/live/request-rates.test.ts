@@ -36,7 +36,7 @@ test('a chart has the sum of the rates and the latency of the slowest node, for 
   const both = [rates(2, null), rates(3, 5)];
   t.deepEqual(appendSample([], 1, both), [{ at: 1, reads: 5, writes: 2, median: 5, p99: 5 }]);
   t.deepEqual(appendSample([], 1, []), []);
-  let moments = appendSample([], 0, both);
-  for (let at = 1; at < 1_000; at += 1) moments = appendSample(moments, at, both);
-  t.is(moments.length, 240);
+  let samples = appendSample([], 0, both);
+  for (let at = 1; at < 1_000; at += 1) samples = appendSample(samples, at, both);
+  t.is(samples.length, 240);
 });

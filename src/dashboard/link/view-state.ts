@@ -1,18 +1,18 @@
-import type { View } from '../band/view.ts';
+import type { TimeRange } from '../band/time-range.ts';
 
-/** What the page shows of a run. */
-export interface Place {
-  /** Unit: ticks. */
+/** The UI state stored in a link next to the run itself: the playback time, selection, tab and zoom. */
+export interface ViewState {
+  /** The playback time in ticks. */
   readonly time: number | undefined;
   readonly node: number | undefined;
   readonly key: string | undefined;
   readonly tab: string | undefined;
-  /** undefined: the whole run. */
-  readonly view: View | undefined;
+  /** The visible time range; undefined for the whole run. */
+  readonly view: TimeRange | undefined;
 }
 
-/** Formats the fields that follow those of the run in the fragment of a link. */
-export function formatPlace({ time, node, key, tab, view }: Place): string {
+/** Encodes the UI state as `&name=value` pairs to append to the run's URL fragment. */
+export function formatViewState({ time, node, key, tab, view }: ViewState): string {
   const fields = new URLSearchParams();
   if (time !== undefined) fields.set('at', formatTime(time));
   if (node !== undefined) fields.set('node', `${node}`);
@@ -29,17 +29,17 @@ function formatTime(time: number): string {
   return `${Math.round(time * 1000) / 1000}`;
 }
 
-/** Parses these fields. Invalid ones are ignored. */
-export function parsePlace(fragment: string): Place {
+/** Parses the UI state from a URL fragment. Missing and invalid fields become undefined. */
+export function parseViewState(fragment: string): ViewState {
   const fields = new URLSearchParams(fragment.replace(/^#/, ''));
-  const number = (name: string): number | undefined => {
+  const getNumber = (name: string): number | undefined => {
     const text = fields.get(name);
     return text !== null && /^\d{1,9}(\.\d{1,6})?$/.test(text) ? Number(text) : undefined;
   };
-  const [from, to] = [number('from'), number('to')];
+  const [from, to] = [getNumber('from'), getNumber('to')];
   return {
-    time: number('at'),
-    node: number('node'),
+    time: getNumber('at'),
+    node: getNumber('node'),
     key: fields.get('key') ?? undefined,
     tab: fields.get('tab') ?? undefined,
     view: from !== undefined && to !== undefined && from < to ? { from, to } : undefined,
