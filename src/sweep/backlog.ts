@@ -2,53 +2,54 @@ import type { Batch, BatchResult } from './batch.ts';
 import type { SeedRange } from './seed-range.ts';
 import { countSeeds } from './seed-range.ts';
 
-/** A batch for one worker. */
+/** A batch (a range of seeds of one testcase) handed to a worker. */
 export interface Assignment {
   readonly batch: Batch;
-  /** Whether the batch is a single seed that may have crashed a worker before. */
+  /** True if the batch is a single seed, run alone because it may have crashed a worker. */
   readonly isolated: boolean;
 }
 
-/** Gives workers their batches. */
+/** Where a worker pool gets its batches. */
 export interface BatchSource {
-  /** Whether an empty source may have batches again later. */
+  /** Whether more batches may arrive after `take` has returned `undefined`. */
   readonly mayRefill: boolean;
   take(): Assignment | undefined;
-  /** Returns seeds whose worker crashed before it reported them. They are handed out again one at a time. */
+  /** Puts back the seeds that a crashed worker had not reported. They are handed out again one at a time. */
   requeue(batch: Batch): void;
 }
 
-/** Target duration of a batch: long enough to make its hand-over cheap, short enough to spread the work evenly. */
+/** Target duration of a batch: long enough to amortize the messaging, short enough to balance the load. */
 const TARGET_BATCH_MS = 500;
 
-/** The seeds that one testcase has yet to run. */
+/** The remaining seeds of one testcase. */
 interface TestcaseQueue {
-  /** Ascending; the first is handed out first. */
-  readonly gaps: SeedRange[];
-  /** Ranges in which some seed may have crashed a worker; handed out one seed at a time. */
+  /** Seeds that have not been handed out yet, in ascending order. */
+  readonly pendingRanges: SeedRange[];
+  /** Requeued ranges in which some seed may have crashed a worker. */
   readonly suspects: SeedRange[];
-  /** Number of seeds in both lists. */
+  /** Total number of seeds in both lists. */
   left: number;
-  /** Running time so far, summed over all workers. */
+  /** Total duration of the completed runs, across all workers. */
   durationMs: number;
+  /** Number of completed runs. */
   runs: number;
 }
 
 /**
- * The runs that a sweep has yet to do, cut into batches. Each testcase gets the same share of time, and batches shrink
- * towards the end, so that all workers finish at about the same time.
+ * Tracks the runs that a sweep still has to do, and cuts them into batches. Each testcase gets an equal share
+ * of time, and batches get smaller toward the end so that all workers finish at about the same time.
  */
 export class Backlog implements BatchSource {
   readonly mayRefill = false;
   readonly #queues: readonly TestcaseQueue[];
-  /** Number of worker processes; a queue corrects it during the sweep. */
+  /** Number of worker processes. With a Redis queue, it is updated as machines come and go. */
   workers: number;
 
-  /** @param gaps for each testcase, the seeds that it has yet to run */
-  constructor(gaps: readonly (readonly SeedRange[])[], workers: number) {
+  /** @param rangesByTestcase for each testcase, the seeds left to run */
+  constructor(rangesByTestcase: readonly (readonly SeedRange[])[], workers: number) {
     this.workers = workers;
-    this.#queues = gaps.map((ranges) => ({
-      gaps: [...ranges],
+    this.#queues = rangesByTestcase.map((ranges) => ({
+      pendingRanges: [...ranges],
       suspects: [],
       left: ranges.reduce((sum, range) => sum + countSeeds(range), 0),
       durationMs: 0,
@@ -56,28 +57,19 @@ export class Backlog implements BatchSource {
     }));
   }
 
-  /** Number of runs that no worker has been given yet. */
+  /** Number of runs that have not been handed out yet. */
   get left(): number {
     return this.#queues.reduce((sum, { left }) => sum + left, 0);
   }
 
   take(): Assignment | undefined {
-    /** Index of the testcase with the shortest running time so far. */
-    let testcase = -1;
-    for (const [index, queue] of this.#queues.entries()) {
-      if (
-        queue.left > 0 &&
-        queue.durationMs < (this.#queues[testcase]?.durationMs ?? Number.POSITIVE_INFINITY)
-      )
-        testcase = index;
-    }
+    const testcase = this.#findLeastServedTestcase();
     const queue = this.#queues[testcase];
     if (queue === undefined) return undefined;
     const isolated = queue.suspects.length > 0;
-    const range = takeSeeds(
-      isolated ? queue.suspects : queue.gaps,
-      isolated ? 1 : this.#computeBatchSize(queue),
-    );
+    const range = isolated
+      ? takeSeeds(queue.suspects, 1)
+      : takeSeeds(queue.pendingRanges, this.#computeBatchSize(queue));
     queue.left -= countSeeds(range);
     return { batch: { testcase, ...range }, isolated };
   }
@@ -89,7 +81,7 @@ export class Backlog implements BatchSource {
     queue.left += countSeeds({ from, to });
   }
 
-  /** Records how long a number of runs took, from which the size of later batches follows. */
+  /** Records how long some runs took, which determines the size of later batches. */
   recordDuration(testcase: number, runs: number, millis: number): void {
     const queue = this.#queues[testcase];
     if (queue === undefined) return;
@@ -97,34 +89,46 @@ export class Backlog implements BatchSource {
     queue.runs += runs;
   }
 
-  /** Computes the number of seeds for the next batch: one until the duration of a run is known. */
+  /** Returns the index of the unfinished testcase that has had the least running time, or -1 if all are finished. */
+  #findLeastServedTestcase(): number {
+    let bestIndex = -1;
+    let shortestMs = Number.POSITIVE_INFINITY;
+    for (const [index, { left, durationMs }] of this.#queues.entries()) {
+      if (left === 0 || durationMs >= shortestMs) continue;
+      bestIndex = index;
+      shortestMs = durationMs;
+    }
+    return bestIndex;
+  }
+
+  /** Returns the number of seeds for the next batch. This is 1 until the duration of a run is known. */
   #computeBatchSize({ left, durationMs, runs }: TestcaseQueue): number {
     const targetSize = runs === 0 ? 1 : Math.floor((TARGET_BATCH_MS * runs) / Math.max(durationMs, 1));
-    // At the end, each worker gets about two more batches, so that none of them finishes much later.
+    // Leave about two more batches per worker, so that none finishes much later than the others.
     return Math.max(1, Math.min(targetSize, Math.ceil(left / (2 * this.workers))));
   }
 }
 
-/** Removes up to `max` seeds from the first of `ranges`, and returns them. */
-function takeSeeds(ranges: SeedRange[], max: number): SeedRange {
+/** Removes up to `maxSeeds` seeds from the first range, and returns them. */
+function takeSeeds(ranges: SeedRange[], maxSeeds: number): SeedRange {
   const range = ranges.shift();
   if (range === undefined) throw new RangeError('nothing is left to hand out');
-  if (countSeeds(range) <= max) return range;
-  const to = range.from + max - 1;
+  if (countSeeds(range) <= maxSeeds) return range;
+  const to = range.from + maxSeeds - 1;
   ranges.unshift({ from: to + 1, to: range.to });
   return { from: range.from, to };
 }
 
-/** Receives each result once. No two results contain the same seed. @param millis time that the batch took, in milliseconds */
+/** Called once per result, with its duration in milliseconds. No seed appears in two results. */
 export type OnBatchResult = (result: BatchResult, millis: number) => void;
 
-/** The running execution of a backlog. */
+/** A handle on a backlog that is being executed. */
 export interface Execution {
-  /** Resolves when all runs are done or `stop` was called; rejects if no worker can start. */
+  /** Resolves when all runs are done or `stop` is called. Rejects if no worker can start. */
   readonly ended: Promise<void>;
-  /** Ends the execution at once. Runs without a reported result count as not done. */
+  /** Stops immediately. Runs that have not been reported count as not done. */
   stop(): void;
 }
 
-/** Starts the runs of a backlog that is not empty: in worker processes, through a queue or in this thread. */
+/** Starts executing a non-empty backlog: in worker processes, through a Redis queue, or on this thread. */
 export type Executor = (backlog: Backlog, onResult: OnBatchResult) => Execution;

@@ -7,9 +7,9 @@ import type { SeedRange } from './seed-range.ts';
 export interface SeedOutcome {
   /** `crashed`: the simulator itself failed, which is a bug in Orrery. */
   readonly verdict: 'passed' | FailureKind;
-  /** Fingerprints of the claims that failed: equal for runs that fail in the same way. */
+  /** One fingerprint per failed check. Runs that fail in the same way have equal fingerprints. */
   readonly failures: readonly string[];
-  /** Claims for which the run had nothing to judge; these do not count as failures. */
+  /** Checks that had nothing to judge in this run. They do not count as failures. */
   readonly vacuous: readonly string[];
   /** The digest of all events of the run, as 16 hex digits. */
   readonly digest: string;
@@ -17,10 +17,10 @@ export interface SeedOutcome {
 
 export type FailureKind = 'broken' | 'undecided' | 'crashed';
 
-/** All kinds, the worst first. */
+/** Ordered from worst to mildest. */
 export const FAILURE_KINDS: readonly FailureKind[] = ['crashed', 'broken', 'undecided'];
 
-/** The digest of a run that did not end. */
+/** Placeholder digest for a run that did not finish. */
 const NO_DIGEST = '0'.repeat(16);
 
 /**
@@ -38,8 +38,8 @@ export interface Batch extends SeedRange {
   readonly testcase: number;
 }
 
-/** A failure and the seeds that have it. */
-export type BatchFailure = readonly [kind: FailureKind, name: string, seeds: readonly number[]];
+/** A failure fingerprint, and the seeds that produced it. A tuple to keep journal lines short. */
+export type BatchFailure = readonly [kind: FailureKind, fingerprint: string, seeds: readonly number[]];
 
 /** The aggregated outcomes of a batch. This is also the format of a line in the sweep journal. */
 export interface BatchResult extends Batch {
@@ -48,10 +48,10 @@ export interface BatchResult extends Batch {
   readonly broken: number;
   readonly undecided: number;
   readonly crashed: number;
-  /** `DigestSum` over all runs. */
+  /** The order-independent digest of all runs; see `DigestSum`. */
   readonly sum: string;
   readonly failures: readonly BatchFailure[];
-  /** For each claim that was vacuous under some seeds, the number of these seeds. */
+  /** For each check that had nothing to judge under some seeds, the number of those seeds. */
   readonly vacuous: readonly (readonly [claim: string, seeds: number])[];
 }
 
@@ -62,7 +62,7 @@ export class BatchTally {
   #nextSeed: number;
   readonly #counts = { passed: 0, broken: 0, undecided: 0, crashed: 0 };
   readonly #digestSum = new DigestSum();
-  readonly #failures = new Map<string, [kind: FailureKind, name: string, seeds: number[]]>();
+  readonly #failures = new Map<string, [kind: FailureKind, fingerprint: string, seeds: number[]]>();
   readonly #vacuousCounts = new Map<string, number>();
 
   constructor(testcase: number, from: number) {
@@ -79,9 +79,10 @@ export class BatchTally {
     this.#digestSum.add(seed, digest);
     for (const claim of vacuous) this.#vacuousCounts.set(claim, (this.#vacuousCounts.get(claim) ?? 0) + 1);
     if (verdict === 'passed') return;
-    for (const name of new Set(failures)) {
-      const group = this.#failures.get(`${verdict} ${name}`);
-      if (group === undefined) this.#failures.set(`${verdict} ${name}`, [verdict, name, [seed]]);
+    for (const fingerprint of new Set(failures)) {
+      const key = `${verdict} ${fingerprint}`;
+      const group = this.#failures.get(key);
+      if (group === undefined) this.#failures.set(key, [verdict, fingerprint, [seed]]);
       else {
         const [, , seeds] = group;
         seeds.push(seed);
@@ -89,7 +90,7 @@ export class BatchTally {
     }
   }
 
-  /** The result so far. At least one outcome must have been added. */
+  /** Returns the result so far. At least one outcome must have been added. */
   result(): BatchResult {
     return {
       testcase: this.#testcase,

@@ -2,32 +2,32 @@ import type { BatchSource } from './backlog.ts';
 import type { Batch, BatchResult } from './batch.ts';
 import { BatchTally, crashedOutcome } from './batch.ts';
 
-/** Number of workers that a seed must crash in isolation to count as crashed. */
+/** A seed is reported as crashed once it has killed this many workers while running alone. */
 const MAX_CRASHES = 2;
 
 /**
- * Finds the seed that crashes workers: the unreported seeds of a crashed worker are run again one at a time, until one
- * of them crashes its worker repeatedly.
+ * Finds the seed that crashes a sweep's worker processes. The seeds that a crashed worker had not reported
+ * are rerun one at a time, until one of them crashes its worker repeatedly.
  */
 export class CrashIsolation {
   readonly #source: BatchSource;
-  readonly #crashes = new Map<string, number>();
+  readonly #crashCounts = new Map<string, number>();
 
   constructor(source: BatchSource) {
     this.#source = source;
   }
 
   /**
-   * Records that a worker crashed.
-   * @param unreported the seeds that it had not reported
-   * @param isolated whether this is a single seed, see `Assignment`
-   * @returns the result of that seed once it counts as crashed
+   * Handles a worker crash, by requeueing its seeds or by giving up on the culprit.
+   * @param unreported the seeds that the worker had not reported
+   * @param isolated whether the worker was running a single suspect seed
+   * @returns a crashed result for that seed, or `undefined` if the seeds were requeued
    */
   recordCrash(unreported: Batch, isolated: boolean, reason: string): BatchResult | undefined {
-    const seed = `${unreported.testcase}/${unreported.from}`;
-    const crashes = (this.#crashes.get(seed) ?? 0) + 1;
-    if (isolated) this.#crashes.set(seed, crashes);
-    if (!isolated || crashes < MAX_CRASHES) {
+    const seedKey = `${unreported.testcase}/${unreported.from}`;
+    const crashCount = (this.#crashCounts.get(seedKey) ?? 0) + 1;
+    if (isolated) this.#crashCounts.set(seedKey, crashCount);
+    if (!isolated || crashCount < MAX_CRASHES) {
       this.#source.requeue(unreported);
       return undefined;
     }

@@ -1,28 +1,27 @@
 import { absorb, finish } from '../lib/hash.ts';
 
-/** Number of values of a 32-bit word. */
-const WORD_RANGE = 2 ** 32;
+const TWO_TO_THE_32 = 2 ** 32;
 
 /**
- * A digest over all runs of a sweep that does not depend on their order: each pair of a seed and the digest of its run
- * is hashed by itself, and the hashes are added. So the size of batches, workers and interruptions do not change it.
+ * An order-independent 64-bit digest of a sweep's runs. Each (seed, run digest) pair is hashed separately and
+ * the hashes are added, so batch sizes, worker counts and interruptions do not affect the result.
  */
 export class DigestSum {
   #high = 0;
   #low = 0;
 
-  /** @param digest sixteen hexadecimal digits */
+  /** @param digest the run's digest, as 16 hex digits */
   add(seed: number, digest: string): void {
     const [high, low] = parseWords(digest);
-    const hash = (start: number): number => {
-      const seeded = absorb(absorb(start, seed | 0), Math.floor(seed / WORD_RANGE));
+    const hash = (initialState: number): number => {
+      const seeded = absorb(absorb(initialState, seed | 0), Math.floor(seed / TWO_TO_THE_32));
       return finish(absorb(absorb(seeded, high), low));
     };
-    // Two independent hashes: their start values are the fractions of √2 and √5, as in SHA-256.
+    // Two independent 32-bit hashes. The constants are SHA-256's initial values from √2 and √5.
     this.#add(hash(0x6a09e667), hash(0x3c6ef372));
   }
 
-  /** Adds another sum. @param sum the text of `toString` */
+  /** Adds another sum, given in its `toString` form. */
   merge(sum: string): void {
     this.#add(...parseWords(sum));
   }
@@ -37,6 +36,7 @@ export class DigestSum {
   }
 }
 
+/** Splits 16 hex digits into two signed 32-bit words. */
 function parseWords(text: string): [high: number, low: number] {
   return [Number.parseInt(text.slice(0, 8), 16) | 0, Number.parseInt(text.slice(8, 16), 16) | 0];
 }

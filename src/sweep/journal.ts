@@ -3,26 +3,27 @@ import { join } from 'node:path';
 import type { BatchResult } from './batch.ts';
 import type { SeedRange } from './seed-range.ts';
 
-/** Identifies a sweep. Only the same program can resume it, with the same testcases. */
+/** Identifies a sweep. It can only be resumed by the same build, with the same testcases. */
 export interface JournalHeader {
+  /** The format version. Also distinguishes header lines from result lines. */
   readonly journal: 1;
-  /** Changes with every change of the program. */
+  /** A hash of the program's bundle. */
   readonly program: string;
   readonly testcases: readonly { readonly file: string; readonly text: string }[];
   readonly seeds: SeedRange;
-  /** Name of the queue in Redis, where machines share the sweep. */
+  /** The Redis queue name, if the sweep is distributed. */
   readonly queue?: string;
 }
 
-/** The content of the journal of an earlier sweep. */
+/** A journal read back from disk. */
 export interface StoredJournal {
   readonly header: JournalHeader;
   readonly results: readonly BatchResult[];
-  /** Bytes of complete lines; a line that was cut off follows them. */
+  /** Length in bytes of the complete lines. Anything after that is a torn write. */
   readonly length: number;
 }
 
-/** A journal that cannot be read. The message names file and line. */
+/** Thrown for a malformed journal. The message gives the file and line. */
 export class JournalError extends Error {
   override readonly name = 'JournalError';
 }
@@ -36,8 +37,8 @@ export function journalPath(folder: string): string {
 }
 
 /**
- * The append-only file of results from which an interrupted sweep resumes: a header, then a line for each result. The
- * process may be killed at any moment, since a line counts only if it is complete.
+ * The append-only results file from which an interrupted sweep resumes: a JSON header line, then one line per
+ * batch result. The process can be killed at any point, because incomplete lines are ignored.
  */
 export class Journal {
   readonly #fd: number;
@@ -46,19 +47,22 @@ export class Journal {
     this.#fd = fd;
   }
 
-  /** Creates a journal; an existing one is renamed. */
+  /** Starts a new journal, keeping any existing one as `EARLIER_FILE_NAME`. */
   static create(folder: string, header: JournalHeader): Journal {
     try {
       renameSync(journalPath(folder), join(folder, EARLIER_FILE_NAME));
     } catch (error) {
-      if (!isMissing(error)) throw error;
+      if (!isFileNotFound(error)) throw error;
     }
     const journal = new Journal(openSync(journalPath(folder), 'ax'));
     journal.#write(header);
     return journal;
   }
 
-  /** Appends to a journal. A header with other seeds or another queue than before is appended too. */
+  /**
+   * Reopens a journal for appending, dropping a torn last line. Appends a new header if the seeds or queue
+   * changed.
+   */
   static resume(folder: string, stored: StoredJournal, header: JournalHeader): Journal {
     const fd = openSync(journalPath(folder), 'r+');
     ftruncateSync(fd, stored.length);
@@ -80,35 +84,39 @@ export class Journal {
   }
 
   #write(line: JournalHeader | BatchResult): void {
-    let rest = Buffer.from(`${JSON.stringify(line)}\n`, 'utf8');
-    while (rest.length > 0) rest = rest.subarray(writeSync(this.#fd, rest));
+    let unwrittenBytes = Buffer.from(`${JSON.stringify(line)}\n`, 'utf8');
+    while (unwrittenBytes.length > 0)
+      unwrittenBytes = unwrittenBytes.subarray(writeSync(this.#fd, unwrittenBytes));
   }
 }
 
-/** @returns undefined where there is no journal, or none with a complete line */
+/**
+ * Reads a journal, using its last header. Returns `undefined` if it is missing or has no complete line.
+ * @throws JournalError
+ */
 export function readJournal(folder: string): StoredJournal | undefined {
   const bytes = readIfExists(journalPath(folder));
   if (bytes === undefined) return undefined;
   const length = bytes.lastIndexOf(NEWLINE) + 1;
-  // The text after the last newline is empty.
+  // Drop the empty string after the final newline.
   const lines = bytes.subarray(0, length).toString('utf8').split('\n').slice(0, -1);
-  const parsed = lines.map((line, index) => parseLine(line, `${journalPath(folder)}:${index + 1}`));
-  const header = parsed.findLast((line): line is JournalHeader => 'journal' in line);
+  const entries = lines.map((line, index) => parseLine(line, `${journalPath(folder)}:${index + 1}`));
+  const header = entries.findLast((line): line is JournalHeader => 'journal' in line);
   if (header === undefined) {
-    if (parsed.length === 0) return undefined;
+    if (entries.length === 0) return undefined;
     throw new JournalError(`${journalPath(folder)}:1: the head is missing`);
   }
-  return { header, results: parsed.filter((line): line is BatchResult => !('journal' in line)), length };
+  return { header, results: entries.filter((line): line is BatchResult => !('journal' in line)), length };
 }
 
-/** @param position file and line, for the error */
+/** @param position `file:line`, for the error message */
 function parseLine(line: string, position: string): JournalHeader | BatchResult {
   try {
     const parsed: unknown = JSON.parse(line);
     if (typeof parsed === 'object' && parsed !== null && ('journal' in parsed || 'sum' in parsed))
       return parsed as JournalHeader | BatchResult;
   } catch {
-    // Reported below, like JSON of another kind.
+    // Fall through: invalid JSON gets the same error as JSON of the wrong shape.
   }
   throw new JournalError(`${position}: not a line of a journal`);
 }
@@ -117,11 +125,11 @@ function readIfExists(path: string): Buffer | undefined {
   try {
     return readFileSync(path);
   } catch (error) {
-    if (isMissing(error)) return undefined;
+    if (isFileNotFound(error)) return undefined;
     throw error;
   }
 }
 
-function isMissing(error: unknown): boolean {
+function isFileNotFound(error: unknown): boolean {
   return error instanceof Error && 'code' in error && error.code === 'ENOENT';
 }

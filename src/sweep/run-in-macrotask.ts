@@ -1,6 +1,6 @@
 /**
- * Runs `work` in a macrotask of its own, outside of any promise callback. Simulated services cannot run inside one: their
- * promises would only settle after it has returned.
+ * Runs `work` in its own macrotask, outside any promise callback. Simulations of services need this: they
+ * drain the microtask queue synchronously, which is impossible from inside a microtask.
  */
 export function runInMacrotask<T>(work: () => T): Promise<T> {
   return new Promise((resolve, reject) => {

@@ -11,19 +11,22 @@ import { Recorder } from '../trace/recorder.ts';
 import type { SeedOutcome } from './batch.ts';
 import { crashedOutcome } from './batch.ts';
 
-/** A testcase of a sweep. A classic one is judged by points, a scenario by its expectations. */
+/**
+ * A testcase as a sweep needs it. A classic one is graded by points; a scenario is judged by its
+ * expectations.
+ */
 export interface SweptTestcase {
   readonly kind: 'classic' | 'scenario';
   readonly build: (seed: number) => Scenario;
 }
 
-/** Runs and judges a testcase under one seed. An error becomes a failure of that seed. */
+/** Runs and judges a testcase under one seed. Never throws: an error becomes that seed's failure. */
 export function runSeed({ kind, build }: SweptTestcase, seed: number): SeedOutcome {
   try {
     const scenario = build(seed);
     return kind === 'classic' ? runClassic(scenario) : runScenario(scenario);
   } catch (error) {
-    // The bug is in the user's protocol, not in the simulator.
+    // A bug in the user's protocol is an ordinary failure, not a simulator crash.
     if (error instanceof CustomProtocolError)
       return {
         ...crashedOutcome(''),
@@ -34,7 +37,7 @@ export function runSeed({ kind, build }: SweptTestcase, seed: number): SeedOutco
   }
 }
 
-/** Runs a classic testcase, and judges it by the points that its log earns. */
+/** Runs a classic testcase, which passes unless its log misses points. */
 function runClassic(scenario: Scenario): SeedOutcome {
   const { grading } = scenario;
   if (grading === undefined) throw new Error('a classic testcase without a subject');
@@ -42,10 +45,10 @@ function runClassic(scenario: Scenario): SeedOutcome {
   const recorder = new Recorder({ onRareEvent: (event) => grader.add(event) });
   simulate(scenario, recorder);
   const { rows, gradable } = grader.end();
-  const missed = rows.filter(isMissed);
+  const missedRows = rows.filter(isMissed);
   return {
-    verdict: missed.length === 0 ? 'passed' : 'broken',
-    failures: missed.map(formatMissedPoints),
+    verdict: missedRows.length === 0 ? 'passed' : 'broken',
+    failures: missedRows.map(formatMissedPoints),
     vacuous: gradable === 0 ? rows.map(formatMissedPoints) : [],
     digest: `${recorder.digest}`,
   };
@@ -55,25 +58,25 @@ function formatMissedPoints({ claim }: PointsRow): string {
   return formatFingerprint({ checker: 'points', reason: claim });
 }
 
-/** Runs a scenario, and judges it by its expectations, and by points too if it is graded. */
+/** Runs a scenario, and judges it by its expectations and, if it is graded, its points. */
 function runScenario(scenario: Scenario): SeedOutcome {
   const { judged, points, digest, unreachedGoals } = runAndJudge(scenario);
   const { rows } = judged;
   const missedPoints = points?.rows.filter(isMissed) ?? [];
   const vacuous = [...rows.filter((row) => row.vacuous).map(({ checker }) => checker), ...unreachedGoals];
-  const undecided = rows.filter((row) => row.verdict === 'undecided' && !row.vacuous);
-  const unmet = rows.filter((row) => !row.met && row.verdict !== 'undecided');
-  const broken = [...unmet.map(fingerprint), ...missedPoints.map(formatMissedPoints)];
-  if (broken.length > 0) return { verdict: 'broken', failures: broken, vacuous, digest };
-  if (undecided.length > 0)
-    return { verdict: 'undecided', failures: undecided.map(fingerprint), vacuous, digest };
+  const undecidedRows = rows.filter((row) => row.verdict === 'undecided' && !row.vacuous);
+  const unmetRows = rows.filter((row) => !row.met && row.verdict !== 'undecided');
+  const failures = [...unmetRows.map(fingerprint), ...missedPoints.map(formatMissedPoints)];
+  if (failures.length > 0) return { verdict: 'broken', failures, vacuous, digest };
+  if (undecidedRows.length > 0)
+    return { verdict: 'undecided', failures: undecidedRows.map(fingerprint), vacuous, digest };
   return { verdict: 'passed', failures: [], vacuous, digest };
 }
 
-/** Longer messages would fill the journal, and their beginnings differ. */
+/** Error messages are truncated to keep the journal small. Their beginnings are enough to tell them apart. */
 const MAX_ERROR_LENGTH = 200;
 
-/** Replaces numbers such as ticks and nodes, so that errors of the same kind are grouped. */
+/** Replaces numbers, such as ticks and node IDs, with `#`, so that similar errors fall into one group. */
 function normalizeError(error: unknown): string {
   const text = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   return text.slice(0, MAX_ERROR_LENGTH).replaceAll(/\d+/g, '#');

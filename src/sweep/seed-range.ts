@@ -1,4 +1,4 @@
-/** Seeds from `from` up to and including `to`. */
+/** An inclusive range of seeds. */
 export interface SeedRange {
   readonly from: number;
   readonly to: number;
@@ -8,7 +8,7 @@ export function countSeeds({ from, to }: SeedRange): number {
   return to - from + 1;
 }
 
-/** Sorts ranges, and drops each one that overlaps an earlier one. */
+/** Sorts ranges by their start, dropping any that overlaps one already kept. */
 export function withoutOverlaps<Range extends SeedRange>(ranges: readonly Range[]): readonly Range[] {
   let previousEnd = -1;
   return [...ranges]
@@ -20,11 +20,14 @@ export function withoutOverlaps<Range extends SeedRange>(ranges: readonly Range[
     });
 }
 
-/** Finds the parts of `whole` that are in none of `done`, ascending. @param done ascending, without overlaps */
-export function findGaps(whole: SeedRange, done: readonly SeedRange[]): readonly SeedRange[] {
+/**
+ * Returns the parts of `whole` not covered by `covered`, in ascending order.
+ * @param covered sorted and non-overlapping, as returned by `withoutOverlaps`
+ */
+export function findGaps(whole: SeedRange, covered: readonly SeedRange[]): readonly SeedRange[] {
   const gaps: SeedRange[] = [];
   let nextSeed = whole.from;
-  for (const { from, to } of done) {
+  for (const { from, to } of covered) {
     if (from > nextSeed) gaps.push({ from: nextSeed, to: Math.min(from - 1, whole.to) });
     nextSeed = Math.max(nextSeed, to + 1);
     if (nextSeed > whole.to) return gaps;

@@ -1,4 +1,4 @@
-/** Sums up the results of batches for each testcase, and groups the seeds that fail in the same way. */
+/** Aggregates a sweep's batch results per testcase, grouping the seeds that fail in the same way. */
 import { compareText } from '../lib/order.ts';
 import type { BatchResult, FailureKind } from './batch.ts';
 import { FAILURE_KINDS } from './batch.ts';
@@ -7,57 +7,58 @@ import { DigestSum } from './digest-sum.ts';
 /** Runs that failed in the same way. */
 export interface FailureGroup {
   readonly kind: FailureKind;
-  /** Their common fingerprint: checker and kind of witness. */
+  /** The shared fingerprint, which names the checker and the kind of violation. */
   readonly failure: string;
   readonly count: number;
-  /** The smallest seeds, ascending. */
+  /** The smallest `MAX_SEEDS_PER_GROUP` failing seeds, in ascending order. */
   readonly seeds: readonly number[];
 }
 
-/** The results of one testcase. They depend neither on the number of workers nor on interruptions. */
+/** The results for one testcase. They do not depend on the number of workers or on interruptions. */
 export interface TestcaseSummary {
   readonly runs: number;
+  /** Number of runs that passed. The name is fixed by the JSON output. */
   readonly held: number;
   readonly broken: number;
   readonly undecided: number;
   readonly crashed: number;
-  /** `DigestSum` over all runs. */
+  /** The order-independent digest of all runs; see `DigestSum`. */
   readonly digest: string;
-  /** The worst first, then the most frequent. */
+  /** Sorted by severity, then by frequency. */
   readonly groups: readonly FailureGroup[];
-  /** Claims that were vacuous under some seeds, and the number of these seeds; ordered by name. */
+  /** Checks that had nothing to judge under some seeds, with the number of those seeds. Sorted by name. */
   readonly vacuous: readonly { readonly claim: string; readonly count: number }[];
-  /** Claims that were vacuous under every seed, so that nothing shows whether they hold. */
+  /** Checks that had nothing to judge under any seed, and so were never really tested. */
   readonly unjudged: readonly string[];
 }
 
 const MAX_SEEDS_PER_GROUP = 10;
 
-interface GrowingGroup {
+interface MutableFailureGroup {
   readonly kind: FailureKind;
   readonly failure: string;
   count: number;
   seeds: number[];
 }
 
-/** Sums up the results of one testcase, in any order. */
+/** Accumulates the batch results of one testcase. The order in which they are added does not matter. */
 export class TestcaseTally {
   #passed = 0;
   #broken = 0;
   #undecided = 0;
   #crashed = 0;
-  readonly #sum = new DigestSum();
-  readonly #groups = new Map<string, GrowingGroup>();
-  readonly #vacuous = new Map<string, number>();
+  readonly #digestSum = new DigestSum();
+  readonly #groups = new Map<string, MutableFailureGroup>();
+  readonly #vacuousCounts = new Map<string, number>();
 
   add(result: BatchResult): void {
     this.#passed += result.held;
     this.#broken += result.broken;
     this.#undecided += result.undecided;
     this.#crashed += result.crashed;
-    this.#sum.merge(result.sum);
+    this.#digestSum.merge(result.sum);
     for (const [claim, count] of result.vacuous)
-      this.#vacuous.set(claim, (this.#vacuous.get(claim) ?? 0) + count);
+      this.#vacuousCounts.set(claim, (this.#vacuousCounts.get(claim) ?? 0) + count);
     for (const [kind, failure, seeds] of result.failures) {
       const key = `${kind} ${failure}`;
       const group = this.#groups.get(key) ?? { kind, failure, count: 0, seeds: [] };
@@ -77,7 +78,7 @@ export class TestcaseTally {
 
   summary(): TestcaseSummary {
     const { runs } = this;
-    const vacuous = [...this.#vacuous]
+    const vacuous = [...this.#vacuousCounts]
       .map(([claim, count]) => ({ claim, count }))
       .sort((a, b) => compareText(a.claim, b.claim));
     return {
@@ -86,7 +87,7 @@ export class TestcaseTally {
       broken: this.#broken,
       undecided: this.#undecided,
       crashed: this.#crashed,
-      digest: `${this.#sum}`,
+      digest: `${this.#digestSum}`,
       groups: [...this.#groups.values()].sort(compareGroups),
       vacuous,
       unjudged: vacuous.filter(({ count }) => count === runs).map(({ claim }) => claim),
@@ -94,15 +95,17 @@ export class TestcaseTally {
   }
 }
 
-function compareGroups(a: GrowingGroup, b: GrowingGroup): number {
-  const kinds = FAILURE_KINDS.indexOf(a.kind) - FAILURE_KINDS.indexOf(b.kind);
-  if (kinds !== 0) return kinds;
+function compareGroups(a: MutableFailureGroup, b: MutableFailureGroup): number {
+  const severityOrder = FAILURE_KINDS.indexOf(a.kind) - FAILURE_KINDS.indexOf(b.kind);
+  if (severityOrder !== 0) return severityOrder;
   return b.count - a.count || (a.failure < b.failure ? -1 : 1);
 }
 
-/** Combines the digests of all testcases to one, which depends on their order. */
+/**
+ * Combines the digests of all testcases into one. Unlike the order of seeds, the order of testcases matters.
+ */
 export function combineDigests(testcases: readonly TestcaseSummary[]): string {
   const sum = new DigestSum();
-  for (const [number, { digest }] of testcases.entries()) sum.add(number, digest);
+  for (const [index, { digest }] of testcases.entries()) sum.add(index, digest);
   return `${sum}`;
 }

@@ -10,50 +10,56 @@ import { TestcaseTally } from './summary.ts';
 export interface SweepOptions {
   /** Number of testcases. */
   readonly testcases: number;
-  /** The seeds under which each testcase runs. */
+  /** The seeds to run each testcase with. */
   readonly seeds: SeedRange;
-  /** Number of worker processes at the start. */
+  /** Initial number of worker processes, used to size batches. */
   readonly workers: number;
+  /** Decides where the runs execute. */
   readonly executor: Executor;
-  /** Time limit of the whole sweep. */
+  /** Time limit for the whole sweep. */
   readonly timeMs: number | undefined;
   readonly stop: AbortSignal;
+  /** Receives each result as it arrives. */
   readonly journal: Pick<Journal, 'add'>;
-  /** The journal of an interrupted sweep, whose results are not computed again. */
+  /** The journal of an interrupted sweep. Seeds that it covers are skipped. */
   readonly previous: StoredJournal | undefined;
   readonly onProgress: (progress: SweepProgress) => void;
 }
 
 export interface SweepProgress {
-  /** Number of runs that are done, including those of the journal. */
+  /** Number of completed runs, including those from a resumed journal. */
   readonly done: number;
-  /** Number of runs of the whole sweep. */
+  /** Total number of runs in the sweep. */
   readonly planned: number;
   readonly failed: number;
 }
 
 export interface SweepSummary {
-  /** `time`: the time limit was reached. `stopped`: the abort signal ended the sweep. */
+  /** `time` if the time limit was reached, `stopped` if the sweep was aborted. */
   readonly ended: 'finished' | 'time' | 'stopped';
   readonly seeds: SeedRange;
-  /** Number of runs of the whole sweep, and of those that were not done. */
+  /** Total number of runs in the sweep. */
   readonly planned: number;
+  /** Number of runs that were not completed. */
   readonly left: number;
-  /** In the order of the testcases. */
+  /** In the same order as the input testcases. */
   readonly testcases: readonly TestcaseSummary[];
 }
 
-/** Runs every testcase under every seed once, except for runs that an earlier sweep has done. */
+/**
+ * The core of a sweep, shared by the CLI and the library: runs every testcase once under every seed, skipping
+ * runs already in the journal, and aggregates the results.
+ */
 export async function sweep(options: SweepOptions): Promise<SweepSummary> {
   const { testcases, seeds, workers, previous, journal, stop } = options;
   const storedResults = Array.from({ length: testcases }, (_, index) => selectResults(previous, index));
   const tallies = storedResults.map(() => new TestcaseTally());
   const planned = countSeeds(seeds) * testcases;
-  const countResult = (result: BatchResult): void => {
+  const addToTally = (result: BatchResult): void => {
     tallies[result.testcase]?.add(result);
   };
   const reportProgress = (): void => options.onProgress(sumProgress(tallies, planned));
-  for (const result of storedResults.flat()) countResult(result);
+  for (const result of storedResults.flat()) addToTally(result);
   reportProgress();
   let ended: SweepSummary['ended'] = 'finished';
   const backlog = new Backlog(
@@ -64,7 +70,7 @@ export async function sweep(options: SweepOptions): Promise<SweepSummary> {
     const execution = options.executor(backlog, (result, millis) => {
       backlog.recordDuration(result.testcase, countSeeds(result), millis);
       journal.add(result);
-      countResult(result);
+      addToTally(result);
       reportProgress();
     });
     const createStopper = (reason: SweepSummary['ended']) => (): void => {
@@ -86,7 +92,7 @@ export async function sweep(options: SweepOptions): Promise<SweepSummary> {
   return { ended, seeds, planned, left: planned - done, testcases: tallies.map((tally) => tally.summary()) };
 }
 
-/** Selects the stored results of one testcase. A seed that two sweeps ran counts once. */
+/** Returns the stored results of one testcase, dropping overlaps so that no seed is counted twice. */
 function selectResults(journal: StoredJournal | undefined, testcase: number): readonly BatchResult[] {
   return withoutOverlaps((journal?.results ?? []).filter((result) => result.testcase === testcase));
 }

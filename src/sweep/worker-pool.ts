@@ -27,7 +27,7 @@ interface PoolWorker {
   isStuck: boolean;
 }
 
-/** The reason that is recorded for a run that exceeds its timeout. */
+/** The crash reason recorded for a run that exceeds its timeout. */
 export const STUCK_WORKER = 'the worker was stuck';
 
 /** The sweep fails after this many consecutive workers exit before becoming ready. */
@@ -37,8 +37,8 @@ const WATCHDOG_INTERVAL_MS = 500;
 const START_TIMEOUT_MS = 60_000;
 
 /**
- * Keeps worker processes busy until the source of batches is empty. A worker that crashes is replaced, and the seeds that
- * it had not reported are run again one at a time.
+ * Runs a sweep's batches of seeds in child processes until the source is empty. A worker that crashes or
+ * hangs is replaced, and the seeds it had not reported are rerun one at a time.
  */
 export class WorkerPool implements Execution {
   readonly #options: WorkerPoolOptions;
@@ -76,7 +76,7 @@ export class WorkerPool implements Execution {
     this.#resolve();
   }
 
-  /** Gives batches to idle workers. Call it when the source has batches again. */
+  /** Hands batches to idle workers. Call this when the source has new batches. */
   assignIdleWorkers(): void {
     for (const worker of this.#workers)
       if (worker.isReady && worker.batch === undefined) this.#stopOnError(() => this.#assignBatch(worker));
@@ -126,11 +126,14 @@ export class WorkerPool implements Execution {
       worker.isolated = assignment.isolated;
       worker.nextSeed = assignment.batch.from;
       this.#send(worker, { kind: 'run', ...assignment.batch });
-    } else if (!this.#source.mayRefill && [...this.#workers].every(({ batch }) => batch === undefined))
-      this.stop();
+    } else if (!this.#source.mayRefill && this.#areAllWorkersIdle()) this.stop();
   }
 
-  /** Sends a request to a worker. A closed channel is ignored, since `#onExit` handles the end of the process. */
+  #areAllWorkersIdle(): boolean {
+    return [...this.#workers].every(({ batch }) => batch === undefined);
+  }
+
+  /** Sends a request to a worker. Send errors are ignored, because `#onExit` handles a dead process. */
   #send(worker: PoolWorker, request: WorkerRequest): void {
     worker.child.send(request, () => {});
   }
@@ -145,11 +148,11 @@ export class WorkerPool implements Execution {
     if (worker.batch !== undefined) {
       const reason = worker.isStuck ? STUCK_WORKER : `the worker died of ${cause}`;
       const unreported = { ...worker.batch, from: worker.nextSeed };
-      const crashed = this.#crashIsolation.recordCrash(unreported, worker.isolated, reason);
-      if (crashed !== undefined) this.#options.onResult(crashed, 0);
+      const crashedResult = this.#crashIsolation.recordCrash(unreported, worker.isolated, reason);
+      if (crashedResult !== undefined) this.#options.onResult(crashedResult, 0);
     }
     this.#spawnWorker();
-    // Idle workers share the seeds that were requeued.
+    // Let idle workers pick up the requeued seeds.
     this.assignIdleWorkers();
   }
 

@@ -2,7 +2,7 @@ import { createRequire } from 'node:module';
 import type * as BullMq from 'bullmq';
 import type * as IoRedis from 'ioredis';
 
-/** Redis cannot be reached, or packages are missing. The message says what to do. */
+/** Thrown if Redis is unreachable or its client packages are not installed. The message says what to do. */
 export class QueueError extends Error {
   override readonly name = 'QueueError';
 }
@@ -10,14 +10,15 @@ export class QueueError extends Error {
 /** Prefix of all keys in Redis. */
 const KEY_PREFIX = 'orrery';
 const CONNECT_TIMEOUT_MS = 5_000;
+const RETRY_DELAY_STEP_MS = 50;
 const MAX_RETRY_DELAY_MS = 1_000;
 
 /**
- * The connection to Redis. Once it was established, commands wait for as long as Redis is unreachable, so that a restart
- * of Redis makes nothing fail.
+ * The Redis connection of a distributed sweep, and a factory for BullMQ queues and workers. Once connected,
+ * commands wait and retry indefinitely, so a sweep survives a Redis restart.
  */
 export class Broker {
-  /** The address of Redis without user name and password, for messages. */
+  /** The Redis address without credentials, for messages. */
   readonly address: string;
   readonly redis: IoRedis.Redis;
   readonly #bullmq: typeof BullMq;
@@ -29,8 +30,9 @@ export class Broker {
   }
 
   /**
-   * @param onConnectionChange called when the connection is lost, and when it is back
-   * @throws QueueError where packages are missing, or no Redis replies at the address
+   * Connects to Redis. The first attempt is not retried.
+   * @param onConnectionChange called when the connection is lost or restored
+   * @throws QueueError if the packages are missing or Redis does not respond
    */
   static async connect(url: string, onConnectionChange: (isLost: boolean) => void): Promise<Broker> {
     const bullmq = loadPackage<typeof BullMq>('bullmq');
@@ -42,7 +44,8 @@ export class Broker {
       lazyConnect: true,
       connectTimeout: CONNECT_TIMEOUT_MS,
       maxRetriesPerRequest: null,
-      retryStrategy: (times) => (wasConnected ? Math.min(50 * times, MAX_RETRY_DELAY_MS) : null),
+      retryStrategy: (attempt) =>
+        wasConnected ? Math.min(RETRY_DELAY_STEP_MS * attempt, MAX_RETRY_DELAY_MS) : null,
     });
     let lastError: string | undefined;
     redis.on('error', (error) => {
@@ -58,12 +61,12 @@ export class Broker {
     }
     wasConnected = true;
     let wasLost = false;
-    const notify = (isLost: boolean) => (): void => {
+    const createStateListener = (isLost: boolean) => (): void => {
       if (isLost !== wasLost) onConnectionChange(isLost);
       wasLost = isLost;
     };
-    redis.on('close', notify(true));
-    redis.on('ready', notify(false));
+    redis.on('close', createStateListener(true));
+    redis.on('ready', createStateListener(false));
     redis.once('end', () => redis.removeAllListeners('close'));
     return new Broker(address, redis, bullmq);
   }
@@ -72,30 +75,30 @@ export class Broker {
     const queue = new this.#bullmq.Queue<Data, Result>(name, {
       connection: this.redis,
       prefix: KEY_PREFIX,
-      // Otherwise reading a queue would create a key for it.
+      // Otherwise merely reading a queue would create a key for it.
       skipMetasUpdate: true,
     });
-    // Errors of the connection reach `onConnectionChange`.
+    // Connection errors are already reported through `onConnectionChange`.
     queue.on('error', () => {});
     return queue;
   }
 
   openWorker<Data, Result>(
     name: string,
-    act: (data: Data) => Promise<Result>,
+    processJob: (data: Data) => Promise<Result>,
     options: Omit<BullMq.WorkerOptions, 'connection' | 'prefix'>,
   ): BullMq.Worker<Data, Result> {
-    const worker = new this.#bullmq.Worker<Data, Result>(name, ({ data }) => act(data), {
+    const worker = new this.#bullmq.Worker<Data, Result>(name, ({ data }) => processJob(data), {
       ...options,
       connection: this.redis,
       prefix: KEY_PREFIX,
     });
-    // Errors of the connection reach `onConnectionChange`.
+    // Connection errors are already reported through `onConnectionChange`.
     worker.on('error', () => {});
     return worker;
   }
 
-  /** Formats the full name of a key that belongs to no queue. */
+  /** Returns the prefixed name of a Redis key that is not part of a queue. */
   formatKey(name: string): string {
     return `${KEY_PREFIX}:${name}`;
   }
@@ -106,7 +109,7 @@ export class Broker {
   }
 }
 
-/** Loads an optional package when it is first needed. */
+/** Lazily loads an optional dependency. */
 function loadPackage<Module>(name: string): Module {
   try {
     return createRequire(import.meta.url)(name) as Module;

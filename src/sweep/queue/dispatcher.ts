@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Job, Queue } from 'bullmq';
 import type { Assignment, Backlog, Execution, OnBatchResult } from '../backlog.ts';
 import type { Batch } from '../batch.ts';
@@ -11,15 +11,16 @@ import { SweepRegistry } from './sweep-registry.ts';
 
 const POLL_INTERVAL_MS = 100;
 const REFRESH_INTERVAL_MS = 1_000;
-/** Timeout for cleaning up, since Redis may be unreachable at the end. */
+/** Time limit for cleanup, since Redis may be unreachable. */
 const CLEANUP_TIMEOUT_MS = 2_000;
 const MAX_JOBS_PER_READ = 200;
-/** Batches in the queue for each process of the workers, so that none of them waits for this process. */
+/** Batches kept in the queue per worker process, so that workers never wait for the dispatcher. */
 const BATCHES_PER_PROCESS = 2;
 
 /**
- * Runs a backlog on all machines that take batches from a queue. The queue holds only the next few batches. A result is
- * reported before it is removed from the queue, and batches that Redis has lost are queued again.
+ * The coordinator of a distributed sweep: feeds batches of seeds from the backlog into a Redis queue, a few
+ * at a time, and collects the results. A result is reported before its job is removed, and jobs that Redis
+ * loses are requeued.
  */
 export class QueueDispatcher implements Execution {
   readonly ended: Promise<void>;
@@ -29,59 +30,59 @@ export class QueueDispatcher implements Execution {
   readonly #registry: SweepRegistry;
   readonly #queue: Queue<Batch, readonly PartialResult[]>;
   readonly #crashIsolation: CrashIsolation;
-  readonly #onWorkers: (processes: number) => void;
-  /** The batches in the queue, by job id. */
-  readonly #queued = new Map<string, Assignment>();
+  readonly #onWorkerCount: (processCount: number) => void;
+  /** Batches submitted and not yet collected, by job ID. */
+  readonly #inFlight = new Map<string, Assignment>();
   #refreshedAt = Number.NEGATIVE_INFINITY;
-  #stopped = false;
-  #stop: () => void = () => {};
+  #isStopped = false;
+  #resolveStop: () => void = () => {};
 
-  /** @param onWorkers called with the number of processes that take batches */
+  /** @param onWorkerCount called periodically with the number of connected worker processes */
   constructor(
     broker: Broker,
     sweep: QueuedSweep,
     backlog: Backlog,
     onResult: OnBatchResult,
-    onWorkers: (processes: number) => void,
+    onWorkerCount: (processCount: number) => void,
   ) {
     this.#backlog = backlog;
     this.#onResult = onResult;
-    this.#onWorkers = onWorkers;
+    this.#onWorkerCount = onWorkerCount;
     this.#sweep = sweep;
     this.#registry = new SweepRegistry(broker);
     this.#queue = broker.openQueue(sweep.id);
     this.#crashIsolation = new CrashIsolation(backlog);
-    const stopped = new Promise<void>((resolve) => {
-      this.#stop = resolve;
+    const stopRequested = new Promise<void>((resolve) => {
+      this.#resolveStop = resolve;
     });
-    this.ended = Promise.race([this.#run(), stopped]).finally(() => this.#cleanUp());
+    this.ended = Promise.race([this.#run(), stopRequested]).finally(() => this.#cleanUp());
   }
 
   stop(): void {
-    this.#stop();
+    this.#resolveStop();
   }
 
   async #run(): Promise<void> {
-    while (!this.#stopped && (this.#backlog.left > 0 || this.#queued.size > 0)) {
+    while (!this.#isStopped && (this.#backlog.left > 0 || this.#inFlight.size > 0)) {
       if (performance.now() - this.#refreshedAt >= REFRESH_INTERVAL_MS) await this.#refresh();
       await this.#fillQueue();
-      if (!(await this.#collectResults())) await pause(POLL_INTERVAL_MS);
+      if (!(await this.#collectResults())) await sleep(POLL_INTERVAL_MS);
     }
   }
 
   async #fillQueue(): Promise<void> {
     const newAssignments = new Map<string, Assignment>();
     const maxQueued = BATCHES_PER_PROCESS * (this.#backlog.workers + 1);
-    while (this.#queued.size + newAssignments.size < maxQueued) {
+    while (this.#inFlight.size + newAssignments.size < maxQueued) {
       const assignment = this.#backlog.take();
       if (assignment === undefined) break;
       newAssignments.set(formatJobId(assignment.batch), assignment);
     }
-    for (const [jobId, assignment] of newAssignments) this.#queued.set(jobId, assignment);
+    for (const [jobId, assignment] of newAssignments) this.#inFlight.set(jobId, assignment);
     await this.#enqueue(newAssignments);
   }
 
-  /** Adds batches to the queue, which ignores jobs that it already has. */
+  /** Adds jobs to the queue. Idempotent, because BullMQ ignores job IDs that it already has. */
   async #enqueue(assignments: ReadonlyMap<string, Assignment>): Promise<void> {
     if (assignments.size === 0) return;
     await this.#queue.addBulk(
@@ -93,58 +94,60 @@ export class QueueDispatcher implements Execution {
     );
   }
 
-  /** Moves finished jobs out of the queue. @returns whether there were any */
+  /** Reports and removes finished jobs. Returns whether there were any. */
   async #collectResults(): Promise<boolean> {
     const [completed, failed] = await Promise.all([
       this.#queue.getCompleted(0, MAX_JOBS_PER_READ - 1),
       this.#queue.getFailed(0, MAX_JOBS_PER_READ - 1),
     ]);
-    if (this.#stopped) return false;
+    if (this.#isStopped) return false;
     for (const job of completed) this.#recordJob(job, job.returnvalue);
     for (const job of failed) this.#recordJob(job, []);
     await Promise.all([...completed, ...failed].map((job) => job.remove()));
     return completed.length + failed.length > 0;
   }
 
+  /** Reports a job's results or, if they are incomplete, treats the job as a worker crash. */
   #recordJob(
     { id = '', failedReason }: Job<Batch, readonly PartialResult[]>,
     results: readonly PartialResult[],
   ): void {
-    const assignment = this.#queued.get(id);
+    const assignment = this.#inFlight.get(id);
     if (assignment === undefined) return;
-    this.#queued.delete(id);
+    this.#inFlight.delete(id);
     const { batch, isolated } = assignment;
     if (isWholeBatch(results, batch)) {
       for (const [result, millis] of results) this.#onResult(result, millis);
       return;
     }
     const reason = failedReason === undefined ? 'the worker left out seeds' : 'its workers were lost';
-    const crashed = this.#crashIsolation.recordCrash(batch, isolated, reason);
-    if (crashed !== undefined) this.#onResult(crashed, 0);
+    const crashedResult = this.#crashIsolation.recordCrash(batch, isolated, reason);
+    if (crashedResult !== undefined) this.#onResult(crashedResult, 0);
   }
 
+  /** Updates the worker count, and restores the registry entry and jobs in case Redis has lost them. */
   async #refresh(): Promise<void> {
     this.#refreshedAt = performance.now();
     await this.#registry.register(this.#sweep);
     const workers = await this.#queue.getWorkers();
-    const processes = workers.reduce((sum, { rawname = '' }) => sum + parseProcessCount(rawname), 0);
-    this.#backlog.workers = Math.max(1, processes);
-    this.#onWorkers(processes);
-    const jobs = await this.#queue.getJobCountByTypes('waiting', 'active', 'completed', 'failed');
-    if (jobs < this.#queued.size) await this.#enqueue(this.#queued);
+    const processCount = workers.reduce((sum, { rawname = '' }) => sum + parseProcessCount(rawname), 0);
+    this.#backlog.workers = Math.max(1, processCount);
+    this.#onWorkerCount(processCount);
+    const jobCount = await this.#queue.getJobCountByTypes('waiting', 'active', 'completed', 'failed');
+    if (jobCount < this.#inFlight.size) await this.#enqueue(this.#inFlight);
   }
 
   async #cleanUp(): Promise<void> {
-    this.#stopped = true;
-    const finished = this.#backlog.left === 0 && this.#queued.size === 0;
+    this.#isStopped = true;
+    const finished = this.#backlog.left === 0 && this.#inFlight.size === 0;
     const closeQueue = async (): Promise<void> => {
-      // Running jobs stay, since a resumed sweep fetches their results.
+      // If interrupted, keep the running jobs, so that a resumed sweep can fetch their results.
       await (finished ? this.#queue.obliterate({ force: true }) : this.#queue.drain());
       await this.#queue.close();
-      // Last, since workers delete their keys of a queue once its sweep is no longer registered.
+      // Do this last: workers delete their keys for the queue once the sweep is unregistered.
       await this.#registry.remove(this.#sweep.id);
     };
-    await Promise.race([closeQueue(), pause(CLEANUP_TIMEOUT_MS)]);
+    await Promise.race([closeQueue(), sleep(CLEANUP_TIMEOUT_MS)]);
   }
 }
 

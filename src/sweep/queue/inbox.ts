@@ -3,35 +3,37 @@ import type { Batch, BatchResult } from '../batch.ts';
 import { countSeeds } from '../seed-range.ts';
 import type { PartialResult } from './job.ts';
 
-/** A batch from the queue whose seeds are not all done yet. */
+/** A batch received from the queue that is not finished yet. */
 interface PendingBatch {
   readonly batch: Batch;
   readonly results: PartialResult[];
   /** Number of seeds without a result. */
-  left: number;
+  remainingSeeds: number;
   readonly done: Promise<readonly PartialResult[]>;
   readonly resolve: (results: readonly PartialResult[]) => void;
 }
 
 /**
- * Passes batches from a queue to the workers of this machine, and collects their results. Pending batches never
- * overlap, so each result belongs to the one batch that holds its seeds.
+ * Adapts the Redis queue, which pushes jobs, to this machine's worker pool, which pulls batches of seeds. It
+ * also gathers the partial results of each batch. Pending batches never overlap, so every result belongs to
+ * exactly one.
  */
 export class QueueInbox implements BatchSource {
   readonly mayRefill = true;
   readonly #onBatch: () => void;
   readonly #waiting: Batch[] = [];
+  /** Seeds requeued after a worker crash, to be handed out one at a time. */
   readonly #suspects: Batch[] = [];
   readonly #pending = new Set<PendingBatch>();
 
-  /** @param onBatch called when `take` has a batch again */
+  /** @param onBatch called when a new batch is available to `take` */
   constructor(onBatch: () => void) {
     this.#onBatch = onBatch;
   }
 
-  /** Gives a batch to the workers. Resolves once the results of all its seeds are known. */
+  /** Hands a batch to the pool, and resolves once all of its seeds have results. */
   async runBatch(batch: Batch): Promise<readonly PartialResult[]> {
-    // A queue that took this worker for lost assigns the same seeds again, possibly to this worker.
+    // If this machine was presumed dead, the queue may redeliver seeds that are still running here.
     let overlapping = this.#findOverlapping(batch);
     while (overlapping !== undefined) {
       await overlapping.done;
@@ -41,7 +43,7 @@ export class QueueInbox implements BatchSource {
     const done = new Promise<readonly PartialResult[]>((resolveDone) => {
       resolve = resolveDone;
     });
-    this.#pending.add({ batch, results: [], left: countSeeds(batch), done, resolve });
+    this.#pending.add({ batch, results: [], remainingSeeds: countSeeds(batch), done, resolve });
     this.#waiting.push(batch);
     this.#onBatch();
     return done;
@@ -70,13 +72,13 @@ export class QueueInbox implements BatchSource {
     const pending = this.#findOverlapping(result);
     if (pending === undefined) return;
     pending.results.push([result, millis]);
-    pending.left -= countSeeds(result);
-    if (pending.left > 0) return;
+    pending.remainingSeeds -= countSeeds(result);
+    if (pending.remainingSeeds > 0) return;
     this.#pending.delete(pending);
     pending.resolve(pending.results);
   }
 
-  /** Finds the pending batch that shares seeds with this one. */
+  /** Finds a pending batch that shares seeds with the given one. */
   #findOverlapping({ testcase, from, to }: Batch): PendingBatch | undefined {
     for (const pending of this.#pending) {
       const { batch } = pending;

@@ -1,21 +1,26 @@
-/** What the machine of a sweep and its workers agree on about the jobs in Redis: results, and names of workers. */
+/**
+ * Conventions shared by the two sides of a distributed sweep: the format of job results, and of worker names.
+ */
 import type { Batch, BatchResult } from '../batch.ts';
 import { countSeeds } from '../seed-range.ts';
 
-/** The result of a part of a batch, and the duration of its runs. */
+/** The result for part of a batch of seeds, and how long it took. A job returns an array of these. */
 export type PartialResult = readonly [result: BatchResult, millis: number];
 
-/** Formats the name of a worker's connection, such as `host-7/4711/8`. It ends with the number of processes, for the sweep. */
-export function formatWorkerName(host: string, pid: number, processes: number): string {
-  return `${host.replaceAll(/[^\w.-]/g, '-')}/${pid}/${processes}`;
+/**
+ * Formats a worker's Redis connection name, such as `host-7/4711/8`. The dispatcher reads the process count
+ * from its end.
+ */
+export function formatWorkerName(host: string, pid: number, processCount: number): string {
+  return `${host.replaceAll(/[^\w.-]/g, '-')}/${pid}/${processCount}`;
 }
 
-/** Parses the number of processes in a name of `formatWorkerName`. */
+/** Extracts the process count from a name made by `formatWorkerName`. */
 export function parseProcessCount(name: string): number {
   return Number(/\/(\d+)$/.exec(name)?.[1] ?? 0);
 }
 
-/** Whether the results hold every seed of the batch exactly once. */
+/** Whether the results cover every seed of the batch exactly once. */
 export function isWholeBatch(results: readonly PartialResult[], { testcase, from, to }: Batch): boolean {
   let nextSeed = from;
   for (const [result] of [...results].sort(([a], [b]) => a.from - b.from)) {

@@ -1,4 +1,7 @@
-/** Collects and deletes what an interrupted or finished sweep has left in Redis. */
+/**
+ * Recovers and deletes what an interrupted or finished sweep left in Redis. A sweep's ID is also its queue
+ * name.
+ */
 import type { Batch, BatchResult } from '../batch.ts';
 import type { Broker } from './broker.ts';
 import type { PartialResult } from './job.ts';
@@ -6,12 +9,12 @@ import { isWholeBatch } from './job.ts';
 import { SweepRegistry } from './sweep-registry.ts';
 
 const JOB_STATES = ['waiting', 'active', 'completed', 'failed'] as const;
-/** Keys of a queue that BullMQ writes besides its jobs. */
+/** Bookkeeping keys that BullMQ creates for a queue, apart from its jobs. */
 const BULLMQ_KEYS = ['meta', 'stalled-check', 'events'];
 
-/** Fetches the results that workers left in the queue of an interrupted sweep. @param id the name of the queue */
-export async function fetchStoredResults(broker: Broker, id: string): Promise<readonly BatchResult[]> {
-  const queue = broker.openQueue<Batch, readonly PartialResult[]>(id);
+/** Fetches the complete results that workers left in the queue of an interrupted sweep. */
+export async function fetchStoredResults(broker: Broker, sweepId: string): Promise<readonly BatchResult[]> {
+  const queue = broker.openQueue<Batch, readonly PartialResult[]>(sweepId);
   const completedJobs = await queue.getCompleted();
   await queue.close();
   return completedJobs
@@ -19,22 +22,22 @@ export async function fetchStoredResults(broker: Broker, id: string): Promise<re
     .flatMap(({ returnvalue }) => returnvalue.map(([result]) => result));
 }
 
-/** Deletes a sweep with its queue and all results in it. */
-export async function deleteSweep(broker: Broker, id: string): Promise<void> {
-  const queue = broker.openQueue(id);
+/** Deletes a sweep's queue, including any results, and its registry entry. */
+export async function deleteSweep(broker: Broker, sweepId: string): Promise<void> {
+  const queue = broker.openQueue(sweepId);
   await queue.obliterate({ force: true });
   await queue.close();
-  await new SweepRegistry(broker).remove(id);
+  await new SweepRegistry(broker).remove(sweepId);
 }
 
 /**
- * Deletes the keys that a worker wrote after its sweep had closed the queue. A queue that still holds results is left
- * alone.
+ * Deletes the keys that a worker recreated after the sweep removed its queue. No-op if the sweep is still
+ * registered, or if the queue still has jobs.
  */
-export async function deleteWorkerKeys(broker: Broker, id: string): Promise<void> {
-  if (await new SweepRegistry(broker).has(id)) return;
-  const queue = broker.openQueue(id);
-  const jobs = await queue.getJobCountByTypes(...JOB_STATES);
-  if (jobs === 0) await broker.redis.del(BULLMQ_KEYS.map((name) => queue.toKey(name)));
+export async function deleteWorkerKeys(broker: Broker, sweepId: string): Promise<void> {
+  if (await new SweepRegistry(broker).has(sweepId)) return;
+  const queue = broker.openQueue(sweepId);
+  const jobCount = await queue.getJobCountByTypes(...JOB_STATES);
+  if (jobCount === 0) await broker.redis.del(BULLMQ_KEYS.map((name) => queue.toKey(name)));
   await queue.close();
 }

@@ -1,4 +1,7 @@
-/** The side of a queue that does the work: takes batches from Redis, and runs them in a worker pool. */
+/**
+ * The worker side of a distributed sweep: takes batches of seeds from Redis, and runs them in a local process
+ * pool.
+ */
 import type { ChildProcess } from 'node:child_process';
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -13,35 +16,37 @@ import type { Build, QueuedSweep } from './sweep-registry.ts';
 import { describeMismatch, SweepRegistry } from './sweep-registry.ts';
 
 export interface QueueWorkerOptions {
+  /** This machine's build. Only sweeps with a matching build are served. */
   readonly build: Build;
   /** Number of worker processes. */
   readonly processes: number;
   /** Starts a process that runs `serveRequests`. */
   readonly spawn: () => ChildProcess;
-  /** Time without a renewal after which the batches of a machine go to others. */
+  /** How long a job's lock may go unrenewed before the job is given to another machine. */
   readonly leaseMs: number;
-  /** Ends the worker once its current batches are done. */
+  /** Aborting it stops the worker once its current batches are done. */
   readonly stop: AbortSignal;
+  /** Called when the worker starts serving a sweep. */
   readonly onSweep: (sweep: QueuedSweep) => void;
 }
 
-/** No open sweep matches this build. The message names one of them and the difference. */
+/** Thrown if there are open sweeps but none matches this build. The message describes one mismatch. */
 export class OtherBuildError extends Error {
   override readonly name = 'OtherBuildError';
 }
 
 const POLL_INTERVAL_MS = 500;
-/** Number of workers that may be lost with a batch before it runs seed by seed. */
-const MAX_LOST_WORKERS = 2;
+/** A job may stall this many times before it fails, and the dispatcher reruns it seed by seed. */
+const MAX_STALLED_COUNT = 2;
 
 /**
- * Runs batches of open sweeps until it is stopped: always for the oldest sweep that has any.
- * @throws OtherBuildError where sweeps are open, but none of this build
+ * Runs batches until stopped, preferring the oldest sweep that has any waiting.
+ * @throws OtherBuildError if there are open sweeps, but none from this build
  */
 export async function runQueueWorker(broker: Broker, options: QueueWorkerOptions): Promise<void> {
   while (!options.stop.aborted) {
     const { build } = options;
-    // Batches that another worker has lost are handed out to workers of the same queue only.
+    // Also join a sweep with only active jobs: BullMQ only recovers stalled jobs while a worker is attached.
     const sweep = (await findSweep(broker, build, 'waiting')) ?? (await findSweep(broker, build, 'active'));
     if (sweep === undefined) await pause(POLL_INTERVAL_MS, options.stop);
     else {
@@ -51,7 +56,7 @@ export async function runQueueWorker(broker: Broker, options: QueueWorkerOptions
   }
 }
 
-/** Finds the oldest sweep of this build with batches in a state. @param exceptId a sweep to ignore */
+/** Finds the oldest compatible sweep, other than `exceptId`, that has jobs in the given state. */
 async function findSweep(
   broker: Broker,
   build: Build,
@@ -59,13 +64,13 @@ async function findSweep(
   exceptId?: string,
 ): Promise<QueuedSweep | undefined> {
   const sweeps = await new SweepRegistry(broker).list();
-  const matching = sweeps.filter((sweep) => describeMismatch(sweep.build, build) === undefined);
+  const compatibleSweeps = sweeps.filter((sweep) => describeMismatch(sweep.build, build) === undefined);
   const [oldest] = sweeps;
-  if (oldest !== undefined && matching.length === 0)
+  if (oldest !== undefined && compatibleSweeps.length === 0)
     throw new OtherBuildError(
       `cannot work for sweep ${oldest.name} of another build: ${describeMismatch(oldest.build, build)}`,
     );
-  for (const sweep of matching) {
+  for (const sweep of compatibleSweeps) {
     if (sweep.id === exceptId) continue;
     const queue = broker.openQueue(sweep.id);
     const batchCount = await queue.getJobCountByTypes(batchState);
@@ -75,7 +80,9 @@ async function findSweep(
   return undefined;
 }
 
-/** Runs batches of a sweep until it is closed, until only other sweeps have batches, or until this worker is stopped. */
+/**
+ * Serves one sweep until it closes, until this machine is idle and another sweep has work, or until stopped.
+ */
 async function workForSweep(broker: Broker, sweep: QueuedSweep, options: QueueWorkerOptions): Promise<void> {
   const { processes, spawn, leaseMs, stop } = options;
   const inbox = new QueueInbox(() => pool.assignIdleWorkers());
@@ -91,16 +98,16 @@ async function workForSweep(broker: Broker, sweep: QueuedSweep, options: QueueWo
     (batch) => inbox.runBatch(batch),
     {
       name: formatWorkerName(hostname(), process.pid, processes),
-      // One more batch than processes, so that no process waits for Redis.
+      // Prefetch one batch, so that no process waits for Redis.
       concurrency: processes + 1,
       lockDuration: leaseMs,
       stalledInterval: leaseMs,
-      maxStalledCount: MAX_LOST_WORKERS,
+      maxStalledCount: MAX_STALLED_COUNT,
     },
   );
   try {
     await Promise.race([pool.ended, waitUntilDone(broker, sweep.id, inbox, options)]);
-    // Finishes the current batches, unless the sweep is closed and needs them no more.
+    // Close gracefully, finishing the current batches, unless the sweep no longer needs them.
     if (stop.aborted || (await new SweepRegistry(broker).has(sweep.id))) await worker.close();
   } finally {
     pool.stop();
@@ -109,21 +116,22 @@ async function workForSweep(broker: Broker, sweep: QueuedSweep, options: QueueWo
   if (!stop.aborted) await deleteWorkerKeys(broker, sweep.id);
 }
 
+/** Resolves when this worker should leave the sweep; see `workForSweep`. */
 async function waitUntilDone(
   broker: Broker,
-  id: string,
+  sweepId: string,
   inbox: QueueInbox,
   options: QueueWorkerOptions,
 ): Promise<void> {
   const registry = new SweepRegistry(broker);
   while (!options.stop.aborted) {
     await pause(POLL_INTERVAL_MS, options.stop);
-    if (!(await registry.has(id))) return;
-    if (inbox.isIdle && (await findSweep(broker, options.build, 'waiting', id)) !== undefined) return;
+    if (!(await registry.has(sweepId))) return;
+    if (inbox.isIdle && (await findSweep(broker, options.build, 'waiting', sweepId)) !== undefined) return;
   }
 }
 
-/** @param signal ends the pause early */
+/** Sleeps for `millis`, returning early if `signal` aborts. */
 function pause(millis: number, signal: AbortSignal): Promise<void> {
   return sleep(millis, undefined, { signal }).catch(() => {});
 }

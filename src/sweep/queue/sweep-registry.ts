@@ -2,20 +2,20 @@ import { compareText } from '../../lib/order.ts';
 import type { TestcaseText } from '../worker.ts';
 import type { Broker } from './broker.ts';
 
-/** A sweep as it is announced to workers. */
+/** A distributed sweep, as advertised to workers. */
 export interface QueuedSweep {
-  /** Also the name of its queue. */
+  /** Unique ID, which is also the name of its queue. */
   readonly id: string;
-  /** For messages; need not be unique. */
+  /** Display name, not necessarily unique. */
   readonly name: string;
   readonly build: Build;
   readonly testcases: readonly TestcaseText[];
   readonly runTimeoutMs: number;
-  /** Start by the clock of its machine, in milliseconds since 1970. Workers serve the oldest sweep first. */
+  /** Start time in Unix milliseconds, by the dispatcher's clock. Workers serve the oldest sweep first. */
   readonly since: number;
 }
 
-/** The list of open sweeps in Redis, in which workers look for work. */
+/** The Redis hash of open sweeps, which workers poll to find work. */
 export class SweepRegistry {
   readonly #broker: Broker;
   readonly #key: string;
@@ -38,7 +38,7 @@ export class SweepRegistry {
     return (await this.#broker.redis.hexists(this.#key, id)) === 1;
   }
 
-  /** All open sweeps, the oldest first. */
+  /** Returns all open sweeps, oldest first. */
   async list(): Promise<readonly QueuedSweep[]> {
     const entries = Object.values(await this.#broker.redis.hgetall(this.#key));
     return entries
@@ -47,26 +47,29 @@ export class SweepRegistry {
   }
 }
 
-/** Identifies the program and the machine, on which the result of a run depends. A sample run shows differences of machines. */
+/**
+ * Everything that could make a run's result differ between machines. Workers only join sweeps with a matching
+ * build.
+ */
 export interface Build {
   readonly version: string;
-  /** Changes with every change of the program. */
+  /** A hash of the program's bundle. */
   readonly program: string;
-  /** Digest of the sample run, which should be the same everywhere. */
+  /** The digest of a fixed probe run, which should be the same everywhere. */
   readonly digest: string;
-  /** Version of Node. Builds match although it differs, if their digests are equal. */
+  /** The Node version. Only used in messages: it may differ as long as the digests match. */
   readonly node: string;
 }
 
-/** @returns why the results of both builds must not be combined, or undefined where they may */
-export function describeMismatch(sweepBuild: Build, ownBuild: Build): string | undefined {
-  if (sweepBuild.version !== ownBuild.version)
-    return `it is of version ${sweepBuild.version}, this is ${ownBuild.version}`;
-  if (sweepBuild.program !== ownBuild.program)
-    return `it is of build ${sweepBuild.program}, this is ${ownBuild.program}`;
-  if (sweepBuild.digest === ownBuild.digest) return undefined;
+/** Returns why two builds are incompatible, or `undefined` if their results can be combined. */
+export function describeMismatch(sweepBuild: Build, localBuild: Build): string | undefined {
+  if (sweepBuild.version !== localBuild.version)
+    return `it is of version ${sweepBuild.version}, this is ${localBuild.version}`;
+  if (sweepBuild.program !== localBuild.program)
+    return `it is of build ${sweepBuild.program}, this is ${localBuild.program}`;
+  if (sweepBuild.digest === localBuild.digest) return undefined;
   return (
     `the same run comes to digest ${sweepBuild.digest} under its Node ${sweepBuild.node}, ` +
-    `and to ${ownBuild.digest} under Node ${ownBuild.node} here`
+    `and to ${localBuild.digest} under Node ${localBuild.node} here`
   );
 }
