@@ -1,18 +1,28 @@
+/** Workarounds for the quirks of yargs, which `command-line.ts` applies before and after parsing. */
 import { badUsage } from './user-error.ts';
 
-/** Precedes operands after `--`, which yargs might otherwise take for flags. No argument of a process can hold it. */
-const MARK = '\0';
-/** Operands that are paths; all others, such as keys and values, stay as typed. */
+/**
+ * Prefix for operands after `--`, so that yargs does not parse them as flags. A real argument cannot contain
+ * NUL.
+ */
+const OPERAND_MARK = '\0';
+/** Operands that are paths. All others, such as keys and values, are passed on exactly as typed. */
 const PATH_OPERANDS = ['testcases', 'testcase', 'scenario', 'run', 'history', 'file'];
 
-/** Removes `--` from a command line, and marks the operands after it. */
+/** Removes `--` from the arguments, and prefixes each operand after it with `OPERAND_MARK`. */
 export function markOperands(args: readonly string[]): string[] {
   const separatorIndex = args.indexOf('--');
   if (separatorIndex === -1) return [...args];
-  return [...args.slice(0, separatorIndex), ...args.slice(separatorIndex + 1).map((arg) => MARK + arg)];
+  return [
+    ...args.slice(0, separatorIndex),
+    ...args.slice(separatorIndex + 1).map((arg) => OPERAND_MARK + arg),
+  ];
 }
 
-/** Removes the marks. A path that begins with `-` gets the prefix `./`, so that no other program takes it for a flag. */
+/**
+ * Undoes `markOperands` in the parsed flags, in place. A marked path that starts with `-` is prefixed with
+ * `./`, so that other programs do not mistake it for a flag.
+ */
 export function restoreOperands(flags: Record<string, unknown>): void {
   for (const [name, value] of Object.entries(flags)) {
     const restore = (operand: unknown) =>
@@ -21,20 +31,23 @@ export function restoreOperands(flags: Record<string, unknown>): void {
   }
 }
 
-/** Removes the marks from a message of the parser. */
+/** Removes every `OPERAND_MARK` from `text`, such as an error message from yargs. */
 export function removeMarks(text: string): string {
-  return text.replaceAll(MARK, '');
+  return text.replaceAll(OPERAND_MARK, '');
 }
 
 function restoreOperand(text: string, isPath: boolean): string {
-  const word = removeMarks(text);
-  return isPath && text !== word && word.startsWith('-') ? `./${word}` : word;
+  const operand = removeMarks(text);
+  return isPath && text !== operand && operand.startsWith('-') ? `./${operand}` : operand;
 }
 
 /** Operands that take several values. */
 const REPEATABLE_OPERANDS = ['_', 'testcases', 'names', 'history', 'args'];
 
-/** Refuses a flag that is given twice. yargs would pass a list of its values. */
+/**
+ * Throws if a flag is given more than once, which yargs would turn into an array. Returns `true` for
+ * `yargs.check`.
+ */
 export function checkRepeatedFlags(flags: object): true {
   for (const [name, value] of Object.entries(flags)) {
     if (Array.isArray(value) && !REPEATABLE_OPERANDS.includes(name))
@@ -43,12 +56,12 @@ export function checkRepeatedFlags(flags: object): true {
   return true;
 }
 
-/** A method of yargs that is missing in its types. */
+/** A yargs method that is missing from its type declarations. */
 export interface OptionsSource {
   readonly getOptions: () => unknown;
 }
 
-/** The names of all flags of a command, and of its boolean ones. */
+/** Extracts the names of all flags, and of the boolean flags (switches), from the result of `getOptions`. */
 export function listFlags(options: unknown): {
   readonly names: readonly string[];
   readonly switches: readonly string[];
@@ -60,16 +73,22 @@ export function listFlags(options: unknown): {
   return { names: Object.keys(key), switches: boolean };
 }
 
-/** Refuses odd values of boolean flags, which yargs would read as false. @param names of the boolean flags */
-export function checkSwitches(args: readonly string[], names: readonly string[]): void {
+/**
+ * Throws if a boolean flag has a value other than `true` or `false`, which yargs would silently read as
+ * false.
+ */
+export function checkSwitches(args: readonly string[], switchNames: readonly string[]): void {
   for (const arg of args) {
     const [, flag = '', name = '', value] = /^(--(?:no-)?([^=]+))=(.*)$/s.exec(arg) ?? [];
-    if (value !== undefined && names.includes(name) && !['true', 'false'].includes(value))
+    if (value !== undefined && switchNames.includes(name) && !['true', 'false'].includes(value))
       throw badUsage(`${flag} is '${value}'; allowed: ${flag} alone, or with true or false`);
   }
 }
 
-/** Replaces the operand `-`, which yargs would drop. After `--absent` and `--initial` it is a value. */
+/**
+ * For `check`, replaces the operand `-`, which yargs would drop, with `STANDARD_INPUT`. A `-` after
+ * `--absent` or `--initial` is a flag value and is kept.
+ */
 export function nameStandardInput(args: readonly string[]): readonly string[] {
   if (args[0] !== 'check') return args;
   return args.map((arg, i) =>
@@ -77,5 +96,5 @@ export function nameStandardInput(args: readonly string[]): readonly string[] {
   );
 }
 
-/** Stands for the operand `-` while yargs parses. */
+/** Placeholder for the operand `-`. */
 export const STANDARD_INPUT = '/dev/stdin';

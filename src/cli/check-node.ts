@@ -1,13 +1,16 @@
 /**
- * Imported before any other module: ends the process with a message if this version of Node is too old. `engines` in
- * package.json allows the same versions, from which on `zlib.crc32` exists.
+ * Exits with a message if the Node version is too old. Must be imported before any other module. The
+ * supported versions, also listed in `engines` of package.json, are those that have `zlib.crc32`.
  */
+
+/** `EX_UNAVAILABLE` from sysexits.h. */
+const EXIT_UNAVAILABLE = 69;
 
 if (!isSupported(process.versions.node)) {
   process.stderr.write(
     `Orrery needs Node 20.19 or newer, 22.2 or newer of the 22s, and no 21; this is ${process.versions.node}\n`,
   );
-  process.exit(69);
+  process.exit(EXIT_UNAVAILABLE);
 }
 
 function isSupported(version: string): boolean {

@@ -51,7 +51,7 @@ import { locateTestcase } from './testcase/examples.ts';
 import { formatUsageError } from './usage-error.ts';
 import { badUsage } from './user-error.ts';
 
-/** All commands besides those for help, in the order in which `--help` lists them. */
+/** All commands except `help` and `schema`, in the order that `--help` lists them. */
 const COMMANDS: readonly Command[] = [
   runCommand,
   examplesCommand,
@@ -88,8 +88,8 @@ const COMMANDS: readonly Command[] = [
   shellCommand,
 ];
 
-/** Numbers are parsed by the commands, which check their range. */
-const KEEP_ARGUMENTS_AS_TYPED = {
+/** Stop yargs from converting numbers. Each command parses its own, and checks their range. */
+const PARSER_CONFIGURATION = {
   'boolean-negation': true,
   'parse-numbers': false,
   'parse-positional-numbers': false,
@@ -99,9 +99,9 @@ const EXIT_STATUS_HELP = `Exit status: 0 all claims hold, 1 one does not, 2 unde
 `;
 
 /**
- * Parses a command line, and runs its command.
- * @param onCommand receives the declaration of each command before anything is parsed
- * @throws UserError if it is invalid, and whatever the command throws
+ * Parses a command line with yargs, runs the selected command, and returns its exit status.
+ * @param onCommand called with each command's yargs module as it is registered
+ * @throws UserError if the command line is invalid, and whatever the command throws
  */
 export async function runCommandLine(
   args: readonly string[],
@@ -111,7 +111,7 @@ export async function runCommandLine(
   const commandNames: string[] = [];
   const parser = yargs([])
     .scriptName(applicationCommand())
-    .parserConfiguration(KEEP_ARGUMENTS_AS_TYPED)
+    .parserConfiguration(PARSER_CONFIGURATION)
     .detectLocale(false)
     .option('color', { type: 'boolean', defaultDescription: 'on a terminal', describe: 'colour the output' });
   for (const { run, ...declaration } of [...COMMANDS, createHelpCommand(commandNames), schemaCommand]) {
@@ -138,7 +138,7 @@ export async function runCommandLine(
     .wrap(HELP_COLUMNS)
     .exitProcess(false);
   parser.fail((message: string | null, error: Error | undefined) => {
-    // yargs also passes errors of commands. Its own ones are of the class YError.
+    // yargs also calls this for errors thrown by commands. Its own usage errors are named YError.
     if (error !== undefined && error.name !== 'YError') throw error;
     const flags = listFlags((parser as object as OptionsSource).getOptions()).names;
     const problem = formatUsageError(removeMarks(message ?? error?.message ?? ''), {
@@ -147,45 +147,49 @@ export async function runCommandLine(
     });
     throw badUsage(`${problem}; for help: ${formatHelpCommand(markedArgs, commandNames)}`);
   });
-  // Defined after the parser, whose functions above use it only while parsing.
+  // This needs the complete `commandNames`. The callbacks above only read it during parsing.
   const markedArgs = markOperands(nameStandardInput(expandHelpCommand(args, commandNames)));
   checkCommandName(markedArgs, commandNames);
-  // The callback receives what yargs would print: help and version.
+  // With a callback, yargs passes the help or version text instead of printing it.
   await parser.parseAsync(markedArgs, {}, (_error, _flags, printed) => {
     if (printed !== '') out.line(printed);
   });
   return status;
 }
 
-/** The name of a command without its parameters: `run` for `run [testcases..]`. */
+/** Returns a command's name without its parameters, such as `run` for `run [testcases..]`. */
 function getCommandName({ command }: Pick<Command, 'command'>): string {
   const forms = typeof command === 'string' ? [command] : command;
   return forms.map((form) => form.split(' ')[0] ?? '').find((name) => name !== '$0') ?? '';
 }
 
-/** The command line that prints the help of the typed command, or of the program. */
-function formatHelpCommand(args: readonly string[], commands: readonly string[]): string {
-  const command = args.find((word) => commands.includes(word));
+/** Returns the `--help` invocation for the command in `args`, or for the whole program if there is none. */
+function formatHelpCommand(args: readonly string[], commandNames: readonly string[]): string {
+  const command = args.find((arg) => commandNames.includes(arg));
   return [applicationCommand(), ...(command === undefined ? [] : [command]), '--help'].join(' ');
 }
 
-/** `help sweep` is `sweep --help`, and `help` alone `--help`. */
-function expandHelpCommand(args: readonly string[], commands: readonly string[]): readonly string[] {
+/** Rewrites `help sweep` to `sweep --help`, and a bare `help` to `--help`. */
+function expandHelpCommand(args: readonly string[], commandNames: readonly string[]): readonly string[] {
   const [first, topic = '', ...rest] = args;
   if (first === 'help' && args.length === 1) return ['--help'];
-  return first === 'help' && commands.includes(topic) ? [topic, '--help', ...rest] : args;
+  return first === 'help' && commandNames.includes(topic) ? [topic, '--help', ...rest] : args;
 }
 
-/** Refuses a misspelt command, and a command that follows other arguments. The first argument may also be a path. */
-function checkCommandName(args: readonly string[], commands: readonly string[]): void {
-  const [word = ''] = args;
-  if (word.startsWith('-') || commands.includes(word)) return;
-  const misplaced = args.find(
-    (arg, index) => commands.includes(arg) && !args[index - 1]?.startsWith('-') && !existsSync(arg),
+/**
+ * Throws if the command is misspelled or is not the first argument. Otherwise the default command would take
+ * it for a testcase path.
+ */
+function checkCommandName(args: readonly string[], commandNames: readonly string[]): void {
+  const [firstArg = ''] = args;
+  if (firstArg.startsWith('-') || commandNames.includes(firstArg)) return;
+  const misplacedCommand = args.find(
+    (arg, index) => commandNames.includes(arg) && !args[index - 1]?.startsWith('-') && !existsSync(arg),
   );
-  if (misplaced !== undefined) throw badUsage(`${misplaced} is a command and must be the first argument`);
-  if (!/^[a-z-]+$/i.test(word) || existsSync(locateTestcase(word))) return;
-  const suggestion = findSimilarName(word, [...commands, '--version']);
+  if (misplacedCommand !== undefined)
+    throw badUsage(`${misplacedCommand} is a command and must be the first argument`);
+  if (!/^[a-z-]+$/i.test(firstArg) || existsSync(locateTestcase(firstArg))) return;
+  const suggestion = findSimilarName(firstArg, [...commandNames, '--version']);
   if (suggestion !== undefined)
-    throw badUsage(`there is no command or testcase called ${word} (did you mean ${suggestion}?)`);
+    throw badUsage(`there is no command or testcase called ${firstArg} (did you mean ${suggestion}?)`);
 }

@@ -1,4 +1,6 @@
-/** Decodes the bytes of input files, and reports where one stops being text. */
+/**
+ * Streaming decoder for input files in UTF-8 or UTF-16, which reports the position of the first invalid byte.
+ */
 import { isUtf8 } from 'node:buffer';
 
 type Encoding = 'utf8' | 'utf16le' | 'utf16be';
@@ -8,7 +10,7 @@ const BYTE_ORDER_MARK = '\uFEFF';
 /** The encoding of a file without a byte order mark is detected from this many bytes. */
 const SAMPLE_BYTES = 1024;
 
-/** The file is neither UTF-8 nor UTF-16, or holds a NUL. Lines and columns count from 1. */
+/** Thrown if a file is neither UTF-8 nor UTF-16, or contains a NUL. `line` and `column` are 1-based. */
 export class NotTextError extends Error {
   override readonly name: string = 'NotTextError';
   readonly line: number;
@@ -21,20 +23,20 @@ export class NotTextError extends Error {
   }
 }
 
-/** Decodes the bytes of a file. */
+/** Converts the bytes of a file to text, chunk by chunk. */
 export interface FileDecoder {
   write(chunk: Buffer): string;
   end(): void;
 }
 
 /**
- * Decodes a text file in UTF-8 or UTF-16 chunk by chunk. The first chunk must hold SAMPLE_BYTES, or the whole file if it is
- * smaller. A byte order mark is dropped.
+ * Decodes UTF-8 or UTF-16, detecting the encoding from the first chunk, and drops a byte order mark. The
+ * first chunk must have at least `SAMPLE_BYTES` bytes, unless it is the whole file.
  */
 export class TextFileDecoder implements FileDecoder {
   #encoding: Encoding | undefined;
-  /** The first bytes of a character that continues in the next chunk. */
-  #incomplete = Buffer.alloc(0);
+  /** The leading bytes of a character that continues in the next chunk. */
+  #pendingBytes = Buffer.alloc(0);
   #line = 1;
   #column = 1;
 
@@ -42,17 +44,17 @@ export class TextFileDecoder implements FileDecoder {
   write(chunk: Buffer): string {
     const isFirst = this.#encoding === undefined;
     this.#encoding ??= detectEncoding(chunk);
-    const bytes = this.#incomplete.length === 0 ? chunk : Buffer.concat([this.#incomplete, chunk]);
-    const end = this.#encoding === 'utf8' ? findEndOfCharacters(bytes) : roundDownToEven(bytes.length);
+    const bytes = this.#pendingBytes.length === 0 ? chunk : Buffer.concat([this.#pendingBytes, chunk]);
+    const end = this.#encoding === 'utf8' ? findCompleteUtf8Length(bytes) : roundDownToEven(bytes.length);
     // Copied, since the caller may reuse the buffer.
-    this.#incomplete = Buffer.from(bytes.subarray(end));
+    this.#pendingBytes = Buffer.from(bytes.subarray(end));
     const text = this.#decode(bytes.subarray(0, end), this.#encoding);
     return isFirst && text.startsWith(BYTE_ORDER_MARK) ? text.slice(1) : text;
   }
 
-  /** @throws NotTextError if the file ends within a character */
+  /** @throws NotTextError if the file ends in the middle of a character */
   end(): void {
-    if (this.#incomplete.length > 0) throw new NotTextError(this.#line, this.#column);
+    if (this.#pendingBytes.length > 0) throw new NotTextError(this.#line, this.#column);
   }
 
   #decode(bytes: Buffer, encoding: Encoding): string {
@@ -68,6 +70,7 @@ export class TextFileDecoder implements FileDecoder {
     throw new NotTextError(this.#line, this.#column);
   }
 
+  /** Moves the current line and column past `text`. */
   #advance(text: string): void {
     for (let index = text.indexOf('\n'); index !== -1; index = text.indexOf('\n', index + 1)) this.#line += 1;
     const lastNewline = text.lastIndexOf('\n');
@@ -75,12 +78,15 @@ export class TextFileDecoder implements FileDecoder {
   }
 }
 
-/** Units of UTF-16 have two bytes. */
+/** Rounds a byte count down to whole UTF-16 code units. */
 function roundDownToEven(length: number): number {
   return length - (length % 2);
 }
 
-/** Without a byte order mark, only Latin text in UTF-16 is recognized, by a NUL in every other byte. */
+/**
+ * Uses the byte order mark if present. Otherwise only Latin text is recognized as UTF-16, by a NUL in every
+ * other byte.
+ */
 function detectEncoding(head: Buffer): Encoding {
   if (head[0] === 0xff && head[1] === 0xfe) return 'utf16le';
   if (head[0] === 0xfe && head[1] === 0xff) return 'utf16be';
@@ -91,36 +97,38 @@ function detectEncoding(head: Buffer): Encoding {
   return hasNulsAt(0) ? 'utf16be' : 'utf8';
 }
 
-/**
- * The end of the last complete character of UTF-8. Its lead byte determines its length: below 0x80 one byte, from 0xc0 two,
- * from 0xe0 three, from 0xf0 four. Bytes from 0x80 to 0xbf continue a character.
- */
-function findEndOfCharacters(bytes: Buffer): number {
+/** Returns the length of `bytes` without a trailing incomplete UTF-8 character. */
+function findCompleteUtf8Length(bytes: Buffer): number {
   for (let tailLength = 1; tailLength <= 3 && tailLength <= bytes.length; tailLength += 1) {
     const byte = bytes[bytes.length - tailLength] ?? 0;
-    if (byte < 0x80) break;
-    if (byte < 0xc0) continue;
-    const fullLength = byte < 0xe0 ? 2 : byte < 0xf0 ? 3 : byte < 0xf8 ? 4 : 1;
-    return tailLength < fullLength ? bytes.length - tailLength : bytes.length;
+    const isContinuationByte = byte >= 0x80 && byte < 0xc0;
+    if (isContinuationByte) continue;
+    return tailLength < getSequenceLength(byte) ? bytes.length - tailLength : bytes.length;
   }
   return bytes.length;
 }
 
-/** The offset of the first NUL or of the first invalid sequence of UTF-8; -1 if there is none. */
+/** Returns the length of the UTF-8 sequence that starts with `leadByte`; 1 for ASCII and invalid bytes. */
+function getSequenceLength(leadByte: number): number {
+  if (leadByte < 0xc0 || leadByte >= 0xf8) return 1;
+  if (leadByte < 0xe0) return 2;
+  return leadByte < 0xf0 ? 3 : 4;
+}
+
+/** Returns the offset of the first NUL or invalid UTF-8 sequence, or -1 if there is none. */
 function findInvalidByte(bytes: Buffer): number {
-  const nul = bytes.indexOf(0);
-  const text = nul === -1 ? bytes : bytes.subarray(0, nul);
-  if (isUtf8(text)) return nul;
+  const nulIndex = bytes.indexOf(0);
+  const text = nulIndex === -1 ? bytes : bytes.subarray(0, nulIndex);
+  if (isUtf8(text)) return nulIndex;
+  // Skip valid lines first.
   let validEnd = 0;
   for (let end = text.indexOf(NEWLINE) + 1; end > 0; end = text.indexOf(NEWLINE, end) + 1) {
     if (!isUtf8(text.subarray(validEnd, end))) break;
     validEnd = end;
   }
-  // Within the invalid line: one character further, of at most four bytes, as long as that leaves valid text.
+  // Then advance through the invalid line one character (one to four bytes) at a time.
   for (let end = validEnd + 1; end <= validEnd + 4 && end <= text.length; end += 1) {
-    if (!isUtf8(text.subarray(validEnd, end))) continue;
-    validEnd = end;
-    end = validEnd;
+    if (isUtf8(text.subarray(validEnd, end))) validEnd = end;
   }
   return validEnd;
 }

@@ -4,7 +4,7 @@ import type * as Esbuild from 'esbuild';
 import { badInput } from './user-error.ts';
 
 /**
- * Loads the bundler, which is a development dependency.
+ * Lazily loads esbuild from the installation in `home`.
  * @param purpose subject and verb for the error message, such as `mutants need`
  * @throws UserError if it is not installed
  */

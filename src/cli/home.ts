@@ -6,29 +6,36 @@ import { quotePath } from './quote.ts';
 
 const home = findHome(dirname(fileURLToPath(import.meta.url)));
 
-/** The folder that holds the program, its testcases and its package.json: a checkout, or the installed package. */
+/**
+ * Returns the installation root, which holds package.json and the testcases: a checkout, or the installed
+ * package.
+ */
 export function homeFolder(): string {
   return home;
 }
 
-/** The file to run in a new process to start this program again. */
+/** Returns the script to run in order to spawn another instance of this program. */
 export function programFile(): string {
   return join(home, 'dist', 'application.cjs');
 }
 
-/** The command that starts this program from the working directory, for help and for commands to copy. */
+/**
+ * Returns the command a user would type to start this program from the working directory, for help and hints.
+ */
 export function applicationCommand(): string {
   if (!home.includes(`${sep}node_modules${sep}`)) {
     const path = relative(process.cwd(), join(home, 'Application'));
     return path.includes('/') ? quotePath(path) : `./${path}`;
   }
-  // npx caches packages that no project has installed, and finds them by the name of the package.
+  // A package in npx's cache is not installed in any project, so npx needs the package name instead of the
+  // bin name.
   if (home.includes(`${sep}_npx${sep}`)) return 'npx orrery-sim';
   const project = home.slice(0, home.indexOf(`${sep}node_modules${sep}`));
   const isInProject = relative(project, process.cwd()).split(sep)[0] !== '..';
   return isInProject ? 'npx orrery' : 'orrery';
 }
 
+/** Returns the nearest folder at or above `folder` that has a package.json. */
 function findHome(folder: string): string {
   if (existsSync(join(folder, 'package.json'))) return folder;
   const parent = dirname(folder);
@@ -37,8 +44,8 @@ function findHome(folder: string): string {
 }
 
 /**
- * Flags of Node for worker processes. With a process on every core, extra threads for garbage collection only compete with
- * the other workers. Flags that change the heap would make V8 refuse its code cache.
+ * Node flags for worker processes. With one process per core, parallel GC threads only compete with other
+ * workers. Heap size flags are avoided, because they would make V8 reject the code cache.
  */
 export const WORKER_FLAGS = ['--single-threaded-gc'];
 

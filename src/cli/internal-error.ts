@@ -2,7 +2,7 @@ import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts
 import { ScenarioError } from '../scenario/scenario-error.ts';
 import { UserError } from './user-error.ts';
 
-/** An error that only a bug of this program can cause, with the command that reproduces it. */
+/** Wraps an unexpected error, which indicates a bug in Orrery, with the command that reproduces it. */
 export class InternalError extends Error {
   override readonly name = 'InternalError';
   readonly command: string;
@@ -12,7 +12,9 @@ export class InternalError extends Error {
     this.command = command;
   }
 
-  /** Calls `work`, and turns every error into an internal one unless a user can correct it. */
+  /**
+   * Calls `work`, wrapping anything it throws in an `InternalError`, except for errors that the user can fix.
+   */
   static guard<T>(command: string, work: () => T): T {
     try {
       return work();
@@ -23,7 +25,7 @@ export class InternalError extends Error {
   }
 }
 
-/** Whether a user can correct the cause, so that the message is enough without a stack. */
+/** Whether the user can fix the error, in which case its message is printed without a stack trace. */
 export function isUserFault(error: unknown): error is UserError | ScenarioError | CustomProtocolError {
   return error instanceof UserError || error instanceof ScenarioError || error instanceof CustomProtocolError;
 }

@@ -1,4 +1,6 @@
-/** The entry of the command line: runs it, and turns its result or error into the exit status. */
+/**
+ * Entry point of the CLI bundle: runs the command line, and turns its result or error into an exit status.
+ */
 import { maskCredentials } from './credentials.ts';
 import type { ExitStatus } from './exit-status.ts';
 import { EXIT } from './exit-status.ts';
@@ -10,15 +12,16 @@ import { isSystemError } from './system-error.ts';
 import { UserError } from './user-error.ts';
 
 const args = process.argv.slice(2);
-// Imported here, so that its errors are reported: yargs reads the working directory when it is loaded, which may not exist.
+// Imported dynamically so that load errors are reported: yargs reads the working directory, which may be
+// gone.
 exitWith(
   import('./command-line.ts').then(({ runCommandLine }) => runCommandLine(args)),
   args,
 );
 
-/** Exits with the status of a command, after printing its error if it fails. */
+/** Sets the exit status once the command settles, printing its error if it rejects. */
 function exitWith(command: Promise<ExitStatus>, args: readonly string[]): void {
-  // Without this, Node would free its memory piece by piece before it exits, which the system does at once.
+  // Exit explicitly to skip Node's slow heap teardown. The OS frees the memory at once.
   process.once('beforeExit', () => process.exit());
   command.then(
     (status) => {
@@ -30,20 +33,22 @@ function exitWith(command: Promise<ExitStatus>, args: readonly string[]): void {
   );
 }
 
-/** Prints an error on standard error. @returns the exit status for it */
+/** Prints an error to stderr, and returns the matching exit status. */
 function printError(error: unknown, args: readonly string[]): ExitStatus {
   if (isUserFault(error)) {
     err.line(error.message);
     return error instanceof UserError ? error.status : EXIT.badInput;
   }
-  const bug = error instanceof InternalError ? error : undefined;
-  const cause = bug === undefined ? error : bug.cause;
+  const internalError = error instanceof InternalError ? error : undefined;
+  const cause = internalError === undefined ? error : internalError.cause;
   if (isSystemError(cause) && cause.syscall === 'uv_cwd') {
     err.line('the working directory no longer exists; change to another one');
     return EXIT.badInput;
   }
   err.line('This is a bug in Orrery. Please report it with these lines:');
   err.line(cause instanceof Error ? (cause.stack ?? cause.message) : String(cause));
-  err.line(`again: ${bug?.command ?? [applicationCommand(), ...maskCredentials(args).map(quote)].join(' ')}`);
+  const command =
+    internalError?.command ?? [applicationCommand(), ...maskCredentials(args).map(quote)].join(' ');
+  err.line(`again: ${command}`);
   return EXIT.internalError;
 }

@@ -3,19 +3,20 @@ import { dirname, resolve } from 'node:path';
 import { isSystemError } from './system-error.ts';
 
 /**
- * Creates a folder and its missing parents. The recursive `mkdir` of Node loops forever where the system refuses new
- * folders with the error that the parent is missing, as below /proc.
+ * Like `mkdir -p`. Node's recursive `mkdir` is avoided because it loops forever where creating a folder fails
+ * with ENOENT, as it does under /proc.
  * @throws SystemError
  */
 export function makeFolder(path: string): void {
   const missingFolders: string[] = [];
   for (let folder = resolve(path); !existsSync(folder); folder = dirname(folder))
     missingFolders.unshift(folder);
+  // If the path exists as a file, let `mkdirSync` throw EEXIST.
   if (missingFolders.length === 0 && !statSync(path).isDirectory()) mkdirSync(path);
   for (const folder of missingFolders) makeOneFolder(folder);
 }
 
-/** Creates a folder. It is no error if another process creates it at the same time. */
+/** Creates one folder, tolerating another process that creates it concurrently. */
 function makeOneFolder(folder: string): void {
   try {
     mkdirSync(folder);

@@ -9,11 +9,11 @@ import type { ExitStatus } from './exit-status.ts';
 import { homeFolder } from './home.ts';
 import { badInput, convertUserErrors } from './user-error.ts';
 
-/** The flags of `mutants`. */
+/** The flags of the `mutants` command. */
 export interface MutantsRequest {
   /** If empty, all mutants are tested. */
   readonly names: readonly string[];
-  /** Whether to test only the unchanged core. */
+  /** Test only the unmodified store, to confirm that the checkers report no false positives. */
   readonly sound: boolean;
   readonly seeds: number;
   readonly shrink: boolean;
@@ -28,9 +28,9 @@ export interface MutationTesting {
 }
 
 /**
- * Runs the mutation tests of the checkers. Mutants are made from the source code, so this only works in a
- * checkout: `test/mutants` is bundled on demand, and is not part of the program.
- * @throws UserError if the sources or the bundler are missing
+ * Runs mutation tests, which inject known bugs (mutants) into the store to see whether the checkers catch
+ * them. Only works in a checkout: mutants are built from source, and `test/mutants` is bundled on demand.
+ * @throws UserError if the sources or esbuild are missing
  */
 export async function testMutants(request: MutantsRequest): Promise<ExitStatus> {
   const home = homeFolder();

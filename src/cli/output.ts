@@ -3,15 +3,17 @@ import { fstatSync, statSync, writeSync } from 'node:fs';
 import { describeSystemError, isSystemError } from './system-error.ts';
 import { badInput } from './user-error.ts';
 
-const STANDARD_OUTPUT = 1;
-const STANDARD_ERROR = 2;
+const STDOUT_FD = 1;
+const STDERR_FD = 2;
 const PIPE_RETRY_DELAY_MS = 2;
 
-/** Moves the cursor of a terminal to the start of its line, and erases the line. */
+/** Moves the terminal cursor to the start of the line, and erases the line. */
 export const ERASE_LINE = '\r\u001b[K';
+
 /**
- * Standard output or standard error, written synchronously. After its reader has closed it, as `| head` does, output is
- * dropped, and the command ends with its usual status. Other write errors end the command, except on standard error.
+ * A synchronous writer for stdout or stderr. Once the reader closes the stream, as `| head` does, further
+ * output is dropped and the command exits normally. Other write errors throw on stdout, and are ignored on
+ * stderr.
  */
 class Output {
   readonly #fd: number;
@@ -31,14 +33,14 @@ class Output {
       unwrittenBytes = unwrittenBytes.subarray(this.#writeSome(unwrittenBytes));
   }
 
-  /** False once the reader has closed the stream, so that an endless command can end. */
+  /** False once the reader has closed the stream, so that a long-running command can stop. */
   get isOpen(): boolean {
     return this.#isOpen;
   }
 
   /**
-   * Whether the stream is a terminal: a character device other than /dev/null. `isatty` would load `node:tty`, which delays
-   * the start.
+   * Whether the stream is a terminal, approximated as a character device other than /dev/null. This avoids
+   * `isatty`, because loading `node:tty` slows startup.
    */
   get isTerminal(): boolean {
     try {
@@ -49,31 +51,31 @@ class Output {
     }
   }
 
+  /** Makes one write attempt, and returns the number of bytes consumed. */
   #writeSome(bytes: Uint8Array): number {
     try {
       return writeSync(this.#fd, bytes);
     } catch (error) {
       if (!isSystemError(error)) throw error;
       if (error.code === 'EAGAIN') {
-        // The pipe is full, and another process that shares it has made it non-blocking.
+        // The pipe is full, and another process sharing it has made it non-blocking.
         waitForPipe();
         return 0;
       }
       this.#isOpen = false;
-      if (this.#fd === STANDARD_OUTPUT && error.code !== 'EPIPE' && error.code !== 'EBADF')
+      if (this.#fd === STDOUT_FD && error.code !== 'EPIPE' && error.code !== 'EBADF')
         throw badInput(`the standard output cannot be written: ${describeSystemError(error)}`);
       return bytes.length;
     }
   }
 }
 
-/** Standard output, and standard error. */
-export const out = new Output(STANDARD_OUTPUT);
-export const err = new Output(STANDARD_ERROR);
+export const out = new Output(STDOUT_FD);
+export const err = new Output(STDERR_FD);
 
-/** Blocks this thread for a moment, before another attempt on a pipe that was full or empty. */
+/** Blocks the thread briefly, before retrying a read or write that failed with EAGAIN. */
 export function waitForPipe(): void {
-  // A wait for a cell that nobody changes ends with its timeout.
+  // A synchronous sleep: nothing ever notifies this cell, so the wait always times out.
   const cell = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   Atomics.wait(cell, 0, 0, PIPE_RETRY_DELAY_MS);
 }

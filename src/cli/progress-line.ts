@@ -2,7 +2,7 @@ import { ERASE_LINE, err } from './output.ts';
 
 const UPDATE_INTERVAL_MS = 100;
 
-/** Shows the progress of a long command in one line on a terminal, and nothing elsewhere. */
+/** A single, self-overwriting progress line on stderr. Prints nothing if stderr is not a terminal. */
 export class ProgressLine {
   readonly #total: number;
   readonly #isTerminal = err.isTerminal;
@@ -13,7 +13,11 @@ export class ProgressLine {
     this.#total = total;
   }
 
-  /** Counts one step. @param label printed after the count @param total number of steps, if it has changed */
+  /**
+   * Counts one completed step, and redraws the line at most every `UPDATE_INTERVAL_MS`.
+   * @param label printed after the count
+   * @param total overrides the total, for callers that only have an estimate
+   */
   step(label: string, total = this.#total): void {
     this.#done += 1;
     if (!this.#isTerminal) return;

@@ -6,13 +6,14 @@ import { describeSystemError, isSystemError } from './system-error.ts';
 import { badInput } from './user-error.ts';
 
 const CHUNK_BYTES = 1 << 16;
-const STANDARD_INPUT = 0;
+const STDIN_FD = 0;
+
 /**
- * Reads a text file in chunks, which may end anywhere.
- * @param path `-` for the standard input
- * @param allowed what the file should have been, for error messages
- * @param decoder by default, one that refuses anything but text
- * @throws UserError; its cause is a `NotTextError` if the file is not text
+ * Reads a text file synchronously, calling `onChunk` with pieces that may end in the middle of a line.
+ * @param path a file, or `-` for stdin
+ * @param allowed describes the expected file, for error messages
+ * @param decoder by default, one that accepts only UTF-8 and UTF-16
+ * @throws UserError, with a `NotTextError` as its cause if decoding fails
  */
 export function readInChunks(
   path: string,
@@ -21,7 +22,7 @@ export function readInChunks(
   decoder: FileDecoder = new TextFileDecoder(),
 ): void {
   try {
-    const fd = path === '-' ? STANDARD_INPUT : openSync(path, 'r');
+    const fd = path === '-' ? STDIN_FD : openSync(path, 'r');
     const buffer = Buffer.allocUnsafe(CHUNK_BYTES);
     try {
       let chunk: Buffer;
@@ -31,7 +32,7 @@ export function readInChunks(
       } while (chunk.length === buffer.length);
       decoder.end();
     } finally {
-      if (fd !== STANDARD_INPUT) closeSync(fd);
+      if (fd !== STDIN_FD) closeSync(fd);
     }
   } catch (error) {
     if (error instanceof NotTextError)
@@ -41,24 +42,24 @@ export function readInChunks(
   }
 }
 
-/** Reads until the buffer is full or the file ends. A single read of a pipe may return less. */
+/** Reads until the buffer is full or the file ends, since one read from a pipe may return less. */
 function fillBuffer(fd: number, buffer: Buffer): Buffer {
   let length = 0;
   while (length < buffer.length) {
-    const count = readSome(fd, buffer, length);
-    if (count === 0) break;
-    length += count;
+    const bytesRead = readSome(fd, buffer, length);
+    if (bytesRead === 0) break;
+    length += bytesRead;
   }
   return buffer.subarray(0, length);
 }
 
-function readSome(fd: number, buffer: Buffer, from: number): number {
+function readSome(fd: number, buffer: Buffer, offset: number): number {
   for (;;) {
     try {
-      return readSync(fd, buffer, from, buffer.length - from, null);
+      return readSync(fd, buffer, offset, buffer.length - offset, null);
     } catch (error) {
       if (!isSystemError(error) || error.code !== 'EAGAIN') throw error;
-      // The pipe is empty, and another process that shares it has made it non-blocking.
+      // The pipe is empty, and another process sharing it has made it non-blocking.
       waitForPipe();
     }
   }

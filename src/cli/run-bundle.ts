@@ -4,23 +4,24 @@ import { dirname } from 'node:path';
 import { Script } from 'node:vm';
 
 /**
- * Runs a bundle of this program with V8's code cache from build time, which halves the time to start. V8 ignores the cache
- * of another version of itself, and compiles the bundle if there is none, as in the installed package.
+ * Runs one of this program's CommonJS bundles with the V8 code cache made at build time, which halves startup
+ * time. If the cache is missing (as in the published package) or from another V8 version, the bundle is
+ * compiled normally.
  *
- * `make` writes the caches by one run with ORRERY_WRITE_CODE_CACHE set.
+ * `make` creates the caches by running the program once with ORRERY_WRITE_CODE_CACHE set.
  *
- * @param path of the bundle; its cache is in the same folder
- * @returns its exports
+ * @param path the bundle; its cache is the `.cache` file next to it
+ * @returns the bundle's exports
  */
 export function runBundle(path: string): unknown {
-  const cache = path.replace(/\.cjs$/, '.cache');
-  // V8 parses one-byte strings twice as fast. Only comments of a bundle hold characters beyond ASCII.
+  const cachePath = path.replace(/\.cjs$/, '.cache');
+  // V8 parses one-byte strings twice as fast. This is safe because only comments in a bundle are non-ASCII.
   const text = readFileSync(path, 'latin1');
   const source = `(function (exports, require, module, __filename, __dirname) {${text}\n})`;
-  const cachedData = readIfExists(cache);
+  const cachedData = readIfExists(cachePath);
   const script = new Script(source, { filename: path, ...(cachedData === undefined ? {} : { cachedData }) });
   if (process.env['ORRERY_WRITE_CODE_CACHE'])
-    process.once('exit', () => writeFileSync(cache, script.createCachedData()));
+    process.once('exit', () => writeFileSync(cachePath, script.createCachedData()));
   const module = { exports: {} };
   script.runInThisContext()(module.exports, createRequire(path), module, path, dirname(path));
   return module.exports;

@@ -1,14 +1,14 @@
-/** Errors of the operating system, in words for the user. */
+/** Turns operating system errors into readable messages. */
 
 import { badInput } from './user-error.ts';
 
-/** An error of the operating system, as Node reports it. */
+/** An error from a system call, as Node reports it. */
 export interface SystemError extends Error {
   readonly code: string;
   readonly syscall?: string;
 }
 
-/** Checks properties instead of the class, which differs in the sandbox of a test runner. */
+/** Duck-typed, because `instanceof Error` fails inside a test runner's `vm` context. */
 export function isSystemError(error: unknown): error is SystemError {
   const { code, message } = (error ?? {}) as Partial<SystemError>;
   return typeof code === 'string' && typeof message === 'string';
@@ -28,15 +28,15 @@ const REASONS: Readonly<Record<string, string>> = {
   EADDRINUSE: 'another program uses it',
 };
 
-/** Describes the error of a system call, without the path. */
+/** Returns a short description such as `permission denied`, without the path. */
 export function describeSystemError(error: SystemError): string {
   if (error.code === 'ENOENT' && error.syscall === 'mkdir') return 'no folder can be created there';
   return REASONS[error.code] ?? error.code;
 }
 
 /**
- * Calls `work`, and turns an error of the operating system into one for the user.
- * @param formatMessage gets the reason, such as `permission denied`
+ * Calls `work`, converting a system error to a `UserError`.
+ * @param formatMessage builds the message from a reason such as `permission denied`
  */
 export function explainSystemError<T>(work: () => T, formatMessage: (reason: string) => string): T {
   try {
@@ -46,7 +46,10 @@ export function explainSystemError<T>(work: () => T, formatMessage: (reason: str
   }
 }
 
-/** The same for writing a file. @param advice what the user can do, such as `choose another file with --out FILE` */
+/**
+ * Calls `write`, converting a system error to a `UserError` saying that `path` cannot be written.
+ * @param advice what the user can do, such as `choose another file with --out FILE`
+ */
 export function explainFailedWrite<T>(path: string, advice: string, write: () => T): T {
   return explainSystemError(write, (reason) => `${path}: cannot be written, ${reason}; ${advice}`);
 }

@@ -2,11 +2,11 @@ import { findSimilarName } from '../lib/similar-name.ts';
 import { count } from '../lib/words.ts';
 import { hasCredentials } from './credentials.ts';
 
-/** The error messages of yargs, and how this program words them. */
-const YARGS_MESSAGES: readonly (readonly [
-  pattern: RegExp,
-  format: (captures: readonly string[], command: TypedCommand) => string | undefined,
-])[] = [
+/** Returns a friendlier message, or `undefined` to keep the original. */
+type Reword = (groups: readonly string[], command: CommandLine) => string | undefined;
+
+/** Maps yargs error messages to friendlier ones. Each function receives the pattern's capture groups. */
+const YARGS_MESSAGES: readonly (readonly [pattern: RegExp, reword: Reword])[] = [
   [
     /^Unknown arguments?: (.+)$/,
     ([names = ''], command) => explainUnknownArgument(names.split(', '), command),
@@ -14,57 +14,63 @@ const YARGS_MESSAGES: readonly (readonly [
   [/^Not enough arguments following: (.+)$/, ([name]) => `--${name} needs a value`],
   [
     /^Invalid values: Argument: (.+), Given: "(.*)", Choices: (.+)$/,
-    ([name, captures, choices = '']) => `--${name} is '${captures}'; allowed: ${choices.replaceAll('"', '')}`,
+    ([name, givenValue, choices = '']) =>
+      `--${name} is '${givenValue}'; allowed: ${choices.replaceAll('"', '')}`,
   ],
   [
     /^Not enough non-option arguments: got (\d+), need at least (\d+)$/,
     ([got, needed], { args }) => {
-      const dashed = args.find((word) => word.length > 1 && word.startsWith('-') && !word.startsWith('--'));
-      const hint = dashed === undefined ? '' : `; put an argument like ${dashed} after --`;
+      const dashedArg = args.find((arg) => arg.length > 1 && arg.startsWith('-') && !arg.startsWith('--'));
+      const hint = dashedArg === undefined ? '' : `; put an argument like ${dashedArg} after --`;
       return `${args[0]} needs ${count(Number(needed), 'argument')}, and got ${got}${hint}`;
     },
   ],
   [/^Missing required arguments?: (.+)$/, ([name]) => `--${name} is missing`],
   [
     /^Arguments (.+) and (.+) are mutually exclusive$/,
-    ([one, other]) => `${one} and ${other} exclude each other; leave one out`,
+    ([first, second]) => `${first} and ${second} exclude each other; leave one out`,
   ],
-  [/^Implications failed: (.+) -> (.+)$/, ([one, other]) => `--${one} goes with --${other} only`],
+  [/^Implications failed: (.+) -> (.+)$/, ([first, second]) => `--${first} goes with --${second} only`],
 ];
 
-/** Names that the library or other programs use for a flag. */
+/** Maps option names used by the library or other tools to the equivalent flag, for suggestions. */
 const SYNONYMS: Readonly<Record<string, string>> = { timeout: 'patience' };
 
-interface TypedCommand {
+/** The command line being parsed. */
+interface CommandLine {
   readonly args: readonly string[];
-  /** Names of the flags that the command takes. */
+  /** The names of the flags that the command accepts. */
   readonly flags: readonly string[];
 }
 
-/** Rewords an error message of yargs. An unknown one is only put on one line. */
-export function formatUsageError(message: string, command: TypedCommand): string {
+/** Rewrites a yargs error message. An unrecognized one is just collapsed to a single line. */
+export function formatUsageError(message: string, command: CommandLine): string {
   const text = message.replaceAll(/\s+/g, ' ').trim();
-  for (const [pattern, format] of YARGS_MESSAGES) {
-    // The first item of a match is the whole text.
-    const reworded = format((pattern.exec(text) ?? []).slice(1), command);
-    if (pattern.test(text) && reworded !== undefined) return reworded;
+  for (const [pattern, reword] of YARGS_MESSAGES) {
+    const match = pattern.exec(text);
+    const reworded = match === null ? undefined : reword(match.slice(1), command);
+    if (reworded !== undefined) return reworded;
   }
   return text;
 }
 
-/** The message for an unknown flag, or for an argument too many. */
-function explainUnknownArgument(names: readonly string[], { args, flags }: TypedCommand): string | undefined {
+/**
+ * Returns the message for an unknown flag or an extra operand. The operand is not echoed if it may be part of
+ * a secret.
+ */
+function explainUnknownArgument(names: readonly string[], { args, flags }: CommandLine): string | undefined {
   const [name] = names;
   if (name === undefined) return undefined;
-  const typedFlag = args.find((word) => listFlagNames(word).includes(name));
+  const typedFlag = args.find((arg) => listFlagNames(arg).includes(name));
   if (typedFlag === undefined)
     return hasCredentials(args) ? 'there is one argument too many' : `'${name}' is one argument too many`;
   const suggestion = flags.find((flag) => flag === SYNONYMS[name]) ?? findSimilarName(name, flags);
-  return `there is no flag ${typedFlag.split('=')[0]}${suggestion === undefined ? '' : ` (did you mean --${suggestion}?)`}`;
+  const hint = suggestion === undefined ? '' : ` (did you mean --${suggestion}?)`;
+  return `there is no flag ${typedFlag.split('=')[0]}${hint}`;
 }
 
-/** The names that yargs may report for an argument: `no-color` and `color` for `--no-color`. */
-function listFlagNames(word: string): readonly (string | undefined)[] {
-  const [, name] = /^--?([^=]+)/.exec(word) ?? [];
+/** Returns the names under which yargs may report an argument: `no-color` and `color` for `--no-color`. */
+function listFlagNames(arg: string): readonly (string | undefined)[] {
+  const [, name] = /^--?([^=]+)/.exec(arg) ?? [];
   return name === undefined ? [] : [name, name.replace(/^no-/, '')];
 }

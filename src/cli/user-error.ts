@@ -1,6 +1,9 @@
 import { EXIT } from './exit-status.ts';
 
-/** An error that the user can correct. The message says what is wrong and what is allowed. */
+/**
+ * An error that the user can fix, printed without a stack trace. The message says what is wrong and what is
+ * allowed.
+ */
 export class UserError extends Error {
   override readonly name: string = 'UserError';
   readonly status: typeof EXIT.badInput | typeof EXIT.badUsage;
@@ -15,17 +18,20 @@ export class UserError extends Error {
   }
 }
 
-/** An invalid flag or argument. */
+/** Creates the error for an invalid flag or argument. */
 export function badUsage(message: string): UserError {
   return new UserError(EXIT.badUsage, message);
 }
 
-/** A file that cannot be read, parsed or written. */
+/** Creates the error for a file, folder or address that cannot be used. */
 export function badInput(message: string, options?: { readonly cause: unknown }): UserError {
   return new UserError(EXIT.badInput, message, options);
 }
 
-/** Awaits code from another bundle. The two share no classes, so a `UserError` from there is recreated here. */
+/**
+ * Awaits code from another bundle. Bundles do not share classes, so its `UserError` is rethrown as this
+ * bundle's.
+ */
 export async function convertUserErrors<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();

@@ -1,4 +1,4 @@
-/** Writes and restores snapshots of a running cluster, through its HTTP interface. */
+/** Implements `snapshot` and `restore` against a running cluster, over its HTTP API. */
 
 import type { Answer } from '../../client/answer.ts';
 import type { Client } from '../../client/client.ts';
@@ -16,15 +16,15 @@ import { readSnapshot, SnapshotWriter, verifySnapshot } from './snapshot-file.ts
 const CONCURRENT_REQUESTS = 64;
 
 /**
- * Writes a snapshot of a running cluster. Each key is read from a quorum, one after the other, so that concurrent writes
- * may be in it or not.
+ * Saves all keys of a running cluster to `file`. Each key is a separate quorum read, so this is not a
+ * point-in-time snapshot: concurrent writes may or may not be included.
  * @throws UserError
  */
 export async function snapshotRunning(client: Client, file: string): Promise<ExitStatus> {
   const writer = new SnapshotWriter(file);
   try {
     for await (const page of readPages(client)) {
-      for (const saved of page) writer.add(saved);
+      for (const savedKey of page) writer.add(savedKey);
       if (err.isTerminal) err.write(`${ERASE_LINE}  ${count(writer.keys, 'key')}`);
     }
     writer.finish();
@@ -39,7 +39,8 @@ export async function snapshotRunning(client: Client, file: string): Promise<Exi
 }
 
 /**
- * Writes a snapshot into a running cluster, and leaves other keys alone. The whole file is verified before the first write.
+ * Writes the keys in a snapshot file to a running cluster, leaving other keys alone. The whole file is
+ * verified before the first write. With `onlyAbsent`, existing keys are not overwritten.
  * @throws UserError
  */
 export async function restoreRunning(
@@ -48,39 +49,42 @@ export async function restoreRunning(
   { onlyAbsent }: { readonly onlyAbsent: boolean },
 ): Promise<ExitStatus> {
   await verifySnapshot(file);
-  let written = 0;
-  let existing = 0;
+  let writtenCount = 0;
+  let existingCount = 0;
   const putKey = async ({ key, value, expires }: SavedKey): Promise<void> => {
     const options = expires === undefined ? {} : { ttlMs: expires - Date.now() };
     const hasExpired = options.ttlMs !== undefined && options.ttlMs < 1;
     if (hasExpired) return;
     const write = () => (onlyAbsent ? client.create(key, value, options) : client.put(key, value, options));
     const { status, body } = await sendWithRetries(write);
-    if (status === 200 || status === 201) written += 1;
-    else if (status === 409) existing += 1;
+    if (status === 200 || status === 201) writtenCount += 1;
+    else if (status === 409) existingCount += 1;
     else
       throw badInput(
-        `${key} could not be written: ${JSON.stringify(body)}; ${written} keys were written, and the same command continues`,
+        `${key} could not be written: ${JSON.stringify(body)}; ${writtenCount} keys were written, and the same command continues`,
       );
   };
   let batch: SavedKey[] = [];
-  for await (const saved of readSnapshot(file)) {
-    batch.push(saved);
+  for await (const savedKey of readSnapshot(file)) {
+    batch.push(savedKey);
     if (batch.length < CONCURRENT_REQUESTS) continue;
     await Promise.all(batch.map(putKey));
     batch = [];
   }
   await Promise.all(batch.map(putKey));
   out.line(
-    `${file}: ${count(written, 'key')} written${existing > 0 ? `, ${existing} existed and are unchanged` : ''}`,
+    `${file}: ${count(writtenCount, 'key')} written${existingCount > 0 ? `, ${existingCount} existed and are unchanged` : ''}`,
   );
   return EXIT.holds;
 }
 
 const MAX_KEYS_PER_PAGE = 2_000;
-/** Pages that take longer are followed by smaller ones, so that large values do not use up the memory of a node. */
+/**
+ * The page size is halved after a page slower than this, so that large values do not exhaust a node's memory.
+ */
 const SLOW_PAGE_MS = 1_000;
 
+/** Page size for nodes that list keys without values, since each key then needs its own request. */
 const MAX_SINGLE_READS = 64;
 
 type KeyResult =
@@ -88,55 +92,59 @@ type KeyResult =
   | { readonly found: false }
   | { readonly outcome: 'failed' };
 
-/** The reply of a node that lists keys. */
+/** The response body of `GET /kv`. */
 interface ListedPage {
-  /** Keys with their values; missing in replies of version 0.1. */
+  /** Keys with their values. Version 0.1 nodes send only `keys`. */
   readonly results?: Readonly<Record<string, KeyResult>>;
   readonly keys?: readonly string[];
   readonly cursor?: string;
 }
 
 /**
- * Reads all keys of a cluster from quorums, page by page; the next page is read while one is used. Keys that were deleted
- * meanwhile are left out.
+ * Yields all keys of the cluster page by page, prefetching the next page. Keys deleted in the meantime are
+ * skipped.
  * @throws UserError
  */
 async function* readPages(client: Client): AsyncGenerator<readonly SavedKey[]> {
   let limit = MAX_KEYS_PER_PAGE;
 
-  async function readPage(cursor: string): Promise<{ saved: readonly SavedKey[]; next: string | undefined }> {
+  async function readPage(
+    cursorQuery: string,
+  ): Promise<{ savedKeys: readonly SavedKey[]; nextCursorQuery: string | undefined }> {
     const startedAt = performance.now();
-    const page = await listKeys(client, limit, cursor);
+    const page = await listKeys(client, limit, cursorQuery);
     const isSlow = performance.now() - startedAt > SLOW_PAGE_MS;
     limit = isSlow ? Math.max(1, limit >> 1) : Math.min(MAX_KEYS_PER_PAGE, 2 * limit);
     const results: Readonly<Record<string, KeyResult>> = page.results ?? {};
-    const saved = await Promise.all(
+    const savedKeys = await Promise.all(
       (page.keys ?? Object.keys(results).sort(compareText)).map((key) => {
         const result = results[key];
         return result === undefined || 'outcome' in result ? readKey(client, key) : toSavedKey(key, result);
       }),
     );
     return {
-      saved: saved.flatMap((savedKey) => savedKey ?? []),
-      next: page.cursor === undefined ? undefined : `&cursor=${page.cursor}`,
+      savedKeys: savedKeys.flatMap((savedKey) => savedKey ?? []),
+      nextCursorQuery: page.cursor === undefined ? undefined : `&cursor=${page.cursor}`,
     };
   }
 
-  let reading: ReturnType<typeof readPage> | undefined = readPage('');
-  while (reading !== undefined) {
-    const { saved, next }: Awaited<typeof reading> = await reading;
-    reading = next === undefined ? undefined : readPage(next);
-    // An error is thrown when the page is awaited. Without this handler, it would end the process before
-    // that.
-    reading?.catch(() => {});
-    yield saved;
+  let pendingPage: ReturnType<typeof readPage> | undefined = readPage('');
+  while (pendingPage !== undefined) {
+    const { savedKeys, nextCursorQuery }: Awaited<typeof pendingPage> = await pendingPage;
+    pendingPage = nextCursorQuery === undefined ? undefined : readPage(nextCursorQuery);
+    // A failed prefetch throws when it is awaited. Until then, this handler prevents an unhandled rejection.
+    pendingPage?.catch(() => {});
+    yield savedKeys;
   }
 }
 
-/** Nodes of version 0.1 list keys without their values, which are then read one by one, so their pages are small. */
-async function listKeys(client: Client, limit: number, cursor: string): Promise<ListedPage> {
+/**
+ * Fetches one page of keys. If the node rejects the request for values (version 0.1), retries without them.
+ * @param cursorQuery `&cursor=…`, or '' for the first page
+ */
+async function listKeys(client: Client, limit: number, cursorQuery: string): Promise<ListedPage> {
   const sendListRequest = (parameters: string) =>
-    sendWithRetries(() => client.ask('GET', `/kv?prefix=${cursor}${parameters}`));
+    sendWithRetries(() => client.ask('GET', `/kv?prefix=${cursorQuery}${parameters}`));
   const response = await sendListRequest(`&limit=${limit}&values=true&expires=true`);
   const { status, body } =
     response.status === 400 ? await sendListRequest(`&limit=${Math.min(limit, MAX_SINGLE_READS)}`) : response;
@@ -148,7 +156,10 @@ function toSavedKey(key: string, result: Exclude<KeyResult, { outcome: 'failed' 
   return result.found ? { key, value: result.value, expires: result.expires } : undefined;
 }
 
-/** Reads a key whose value is missing in a page. @throws UserError */
+/**
+ * Reads a single key whose value was missing from its page.
+ * @throws UserError
+ */
 async function readKey(client: Client, key: string): Promise<SavedKey | undefined> {
   const { status, body, expires } = await sendWithRetries(() => client.get(key));
   if (status === 404) return undefined;
@@ -158,7 +169,10 @@ async function readKey(client: Client, key: string): Promise<SavedKey | undefine
 
 const MAX_ATTEMPTS = 10;
 
-/** Sends an idempotent request until it gets a reply, at most MAX_ATTEMPTS times. @throws UserError */
+/**
+ * Sends an idempotent request, retrying on 503 or no response, for at most `MAX_ATTEMPTS` attempts.
+ * @throws UserError
+ */
 function sendWithRetries(send: () => Promise<Answer>): Promise<Answer> {
   return sendRequest(async () => {
     for (let retriesLeft = MAX_ATTEMPTS - 1; ; retriesLeft -= 1) {

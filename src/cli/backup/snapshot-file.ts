@@ -1,4 +1,7 @@
-/** The file format of `snapshot` and `restore`: lines of JSON between a header and a checksum. */
+/**
+ * The file format of `snapshot` and `restore`: newline-delimited JSON with a header line, one line per key,
+ * and a footer with the key count and the SHA-256 of all preceding lines.
+ */
 import { createHash } from 'node:crypto';
 import { closeSync, existsSync, fsyncSync, openSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
@@ -8,11 +11,11 @@ import { tryParseJson } from '../../lib/json.ts';
 import { describeSystemError, explainSystemError, isSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
 
-/** A key with its value, as a snapshot holds it. */
+/** One key and its value in a snapshot. */
 export interface SavedKey {
   readonly key: string;
   readonly value: unknown;
-  /** Expiry in milliseconds since 1970; undefined: never. */
+  /** Expiry time in Unix milliseconds, or `undefined` if the key never expires. */
   readonly expires?: number | undefined;
 }
 
@@ -27,10 +30,7 @@ const SAVED_KEY = v.strictObject({
 });
 const FOOTER = v.strictObject({ end: v.literal(true), keys: v.number(), sha256: v.string() });
 
-/**
- * Writes a snapshot: a header, a line of JSON for each key, and at the end their number and a checksum. The file is renamed
- * from `.partial` once it is complete and on the disk.
- */
+/** Writes a snapshot to `<path>.partial`, and renames it to `path` once it is complete and synced to disk. */
 export class SnapshotWriter {
   readonly #path: string;
   readonly #file: number;
@@ -59,6 +59,7 @@ export class SnapshotWriter {
     this.#write(key);
   }
 
+  /** Writes the footer and moves the file into place. */
   finish(): void {
     this.#flush();
     this.#write({ end: true, keys: this.keys, sha256: this.#hash.copy().digest('hex') });
@@ -81,7 +82,7 @@ export class SnapshotWriter {
 
   #flush(): void {
     this.#hash.update(this.#buffer);
-    // Unlike `writeSync`, this writes all of it.
+    // Unlike `writeSync`, `writeFileSync` retries short writes.
     explainSystemError(
       () => writeFileSync(this.#file, this.#buffer),
       (reason) => `${this.#path}: ${reason}`,
@@ -90,33 +91,39 @@ export class SnapshotWriter {
   }
 }
 
-/** Reads a whole snapshot. @returns the number of keys. @throws UserError if it is incomplete or damaged */
+/**
+ * Reads a whole snapshot and returns its key count.
+ * @throws UserError if it is truncated or corrupt
+ */
 export async function verifySnapshot(path: string): Promise<number> {
-  let keys = 0;
-  for await (const _ of readSnapshot(path)) keys += 1;
-  return keys;
+  let keyCount = 0;
+  for await (const _ of readSnapshot(path)) keyCount += 1;
+  return keyCount;
 }
 
-/** Reads the keys of a snapshot in their order. @throws UserError */
+/**
+ * Yields the keys of a snapshot in file order. The checksum is only verified at the end.
+ * @throws UserError
+ */
 export async function* readSnapshot(path: string): AsyncGenerator<SavedKey> {
   const hash = createHash('sha256');
   let lineNumber = 0;
-  let keys = 0;
+  let keyCount = 0;
   let hasFooter = false;
   for await (const line of await openLines(path)) {
     lineNumber += 1;
-    const createDamageError = (why: string) => badInput(`${path}:${lineNumber}: ${why}`);
+    const createCorruptionError = (why: string) => badInput(`${path}:${lineNumber}: ${why}`);
     const parsed = tryParseJson(line);
     if (lineNumber === 1) checkHeader(path, parsed);
-    else if (hasFooter) throw createDamageError('something follows the end: the file was changed');
+    else if (hasFooter) throw createCorruptionError('something follows the end: the file was changed');
     else if (v.is(FOOTER, parsed)) {
-      if (parsed.keys !== keys || parsed.sha256 !== hash.digest('hex'))
-        throw createDamageError('wrong checksum: the file was changed, use another copy of it');
+      if (parsed.keys !== keyCount || parsed.sha256 !== hash.digest('hex'))
+        throw createCorruptionError('wrong checksum: the file was changed, use another copy of it');
       hasFooter = true;
     } else {
       if (!v.is(SAVED_KEY, parsed))
-        throw createDamageError('not a key with a value: the file was changed, use another copy of it');
-      keys += 1;
+        throw createCorruptionError('not a key with a value: the file was changed, use another copy of it');
+      keyCount += 1;
       yield parsed;
     }
     if (!hasFooter) hash.update(`${line}\n`);
@@ -135,7 +142,7 @@ async function openLines(path: string): Promise<Interface> {
   }
 }
 
-/** @throws UserError */
+/** @throws UserError if the first line is not the header of a supported format */
 function checkHeader(path: string, parsed: unknown): void {
   if (!v.is(HEADER, parsed))
     throw badInput(`${path} is not a snapshot; allowed: a file of the command snapshot`);

@@ -21,23 +21,29 @@ import { findInputs } from './input-files.ts';
 import { judgeHistory, judgeSeparately } from './judge-histories.ts';
 
 export interface CheckCommandOptions extends CheckOptions {
-  /** Files, folders, or `-` for the standard input. */
+  /** Files, folders, or `-` for stdin. */
   readonly paths: readonly string[];
-  /** Whether all files are one history. Undefined: detected from their clients and times. */
+  /**
+   * Whether to merge all files into one history. If `undefined`, this is detected from their clients and
+   * timestamps.
+   */
   readonly merge: boolean | undefined;
-  /** The file for a page with a picture of the history. */
+  /** Path of the HTML report to write, if any. */
   readonly report: string | undefined;
   readonly json: boolean;
   readonly colour: boolean | undefined;
 }
 
-/** Checks histories that were recorded from other systems. */
+/**
+ * Implements the `check` command: checks histories of client operations recorded from other systems (such as
+ * Jepsen's) against a consistency model, and prints the verdicts.
+ */
 export async function check(options: CheckCommandOptions): Promise<ExitStatus> {
   const inputs = findInputs(options.paths);
   const paths = inputs.map(({ path }) => path);
-  if (inputs.length === 1 || options.merge === true) return checkOne(paths, options);
+  if (inputs.length === 1 || options.merge === true) return checkAsOneHistory(paths, options);
   const { checked, unread, others, isOneRun } = judgeSeparately(inputs, options);
-  if (isOneRun && options.merge === undefined) return checkOne(paths, options);
+  if (isOneRun && options.merge === undefined) return checkAsOneHistory(paths, options);
   if (options.report !== undefined)
     throw badUsage(
       `--report with ${inputs.length} files; allowed: one file, or --merge if they are one history`,
@@ -51,7 +57,10 @@ export async function check(options: CheckCommandOptions): Promise<ExitStatus> {
   return chooseExitStatus(checked, unread);
 }
 
-async function checkOne(paths: readonly string[], options: CheckCommandOptions): Promise<ExitStatus> {
+async function checkAsOneHistory(
+  paths: readonly string[],
+  options: CheckCommandOptions,
+): Promise<ExitStatus> {
   const files = new HistoryFiles();
   const judged = judgeHistory(files, paths, options);
   const checked = options.merge === undefined && paths.length > 1 ? withMergeNote(judged) : judged;
@@ -66,7 +75,7 @@ function withMergeNote(checked: CheckedHistory): CheckedHistory {
   return { ...checked, judged: { ...checked.judged, notes: [...checked.judged.notes, note] } };
 }
 
-/** A proven violation outweighs an unreadable file, which outweighs an undecided history. */
+/** A violation takes precedence over an unreadable file, which takes precedence over an undecided history. */
 function chooseExitStatus(checked: readonly CheckedHistory[], unread: readonly UnreadFile[]): ExitStatus {
   const kinds = new Set(checked.map(({ judged }) => judged.verdict.kind));
   if (kinds.has('broken')) return EXIT.broken;
@@ -74,10 +83,10 @@ function chooseExitStatus(checked: readonly CheckedHistory[], unread: readonly U
   return kinds.has('undecided') ? EXIT.undecided : EXIT.holds;
 }
 
-/** Converts the verdict on a history to JSON. */
+/** Converts a checked history to its `--json` output. */
 function checkToJson({ name, judged }: CheckedHistory): { readonly [name: string]: Json } {
   const { model, operations, keys, verdict, notes } = judged;
-  const head = {
+  const commonFields = {
     file: name,
     model,
     operations,
@@ -85,20 +94,23 @@ function checkToJson({ name, judged }: CheckedHistory): { readonly [name: string
     verdict: verdict.kind,
     ...(notes.length === 0 ? {} : { notes }),
   };
-  if (verdict.kind === 'holds') return head;
-  if (verdict.kind === 'undecided') return { ...head, reason: verdict.why };
+  if (verdict.kind === 'holds') return commonFields;
+  if (verdict.kind === 'undecided') return { ...commonFields, reason: verdict.why };
   const { why, anomaly, operations: witness, longest, rows } = verdict;
   return {
-    ...head,
+    ...commonFields,
     why,
     anomaly,
-    witness: mergeRows(witness, rows?.operations),
-    ...(longest === undefined ? {} : { longest: mergeRows(longest, rows?.longest) }),
+    witness: operationsToJson(witness, rows?.operations),
+    ...(longest === undefined ? {} : { longest: operationsToJson(longest, rows?.longest) }),
   };
 }
 
-/** Operations on registers and stores have the fields of rows too: `verb`, `observed` and `written`. */
-function mergeRows(
+/**
+ * Register and key-value checks also report each operation as a row with `verb`, `observed` and `written`.
+ * Returns that row, with the line number, where there is one, and the plain operation otherwise.
+ */
+function operationsToJson(
   operations: readonly ClientOperation[],
   rows: readonly Operation[] | undefined,
 ): readonly Json[] {
@@ -108,9 +120,9 @@ function mergeRows(
   });
 }
 
-/** Writes a page with the verdict and a picture of the history. @param table the events of the history */
-function writeHistoryPage(path: string, checked: CheckedHistory, table: EventTable): void {
-  const page = formatHistoryPage(describeHistory(checked, table), version, pageParts());
+/** Writes an HTML report with the verdict and a diagram of the history's events. */
+function writeHistoryPage(path: string, checked: CheckedHistory, events: EventTable): void {
+  const page = formatHistoryPage(describeHistory(checked, events), version, pageParts());
   explainFailedWrite(path, 'choose another file with --report FILE', () => {
     writeFileSync(path, page);
   });

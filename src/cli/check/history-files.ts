@@ -6,26 +6,32 @@ import { readInChunks } from '../read-in-chunks.ts';
 import type { UserError } from '../user-error.ts';
 import { badInput } from '../user-error.ts';
 
-/** Length of the beginning of a file that decides whether it looks like a history. */
+/** Number of leading characters used to decide whether a file looks like a history. */
 const HEAD_LENGTH = 8192;
 
-/** Room for more events than estimated, since unused room takes no memory. */
+/** Over-allocate the event table by this factor. Pages that are never touched cost no memory. */
 const RESERVE_FACTOR = 1.2;
 
-/** A file of a history, and the number of lines in the files before it. */
+/** One file of a history. `linesBefore` is the offset added to its line numbers. */
 interface FilePart {
   readonly path: string;
   readonly linesBefore: number;
 }
 
-/** Reads one or several files as a single history, and finds the file and line of each event. */
+/**
+ * Reads one or more files into a single event table. Lines are numbered consecutively across files; this
+ * class maps those numbers back to a file and line for messages.
+ */
 export class HistoryFiles {
   readonly table = new EventTable();
   readonly #parts: FilePart[] = [];
-  /** The first characters of the last file. */
+  /** The start of the most recently read file. */
   #head = '';
 
-  /** @throws UserError if the file cannot be read, HistoryError if it is not a history */
+  /**
+   * Appends the events of a file to `table`.
+   * @throws UserError if it cannot be read, HistoryError if it is not a history
+   */
   read(path: string): void {
     const previousPart = this.#parts.at(-1);
     const linesBefore =
@@ -33,32 +39,35 @@ export class HistoryFiles {
         ? 0
         : Math.max(previousPart.linesBefore, this.table.line[this.table.size - 1] ?? 0);
     this.#parts.push({ path, linesBefore });
-    // Clients of different files are different, even if they have the same name.
+    // Clients in different files are distinct, even if they have the same name.
     this.table.renewProcesses();
     const reader = new EventReader(this.table, linesBefore + 1);
     const sizeBefore = this.table.size;
-    let isFirst = true;
+    let isFirstChunk = true;
     readInChunks(path, 'a history that can be read', (chunk) => {
-      if (isFirst) this.#head = chunk.slice(0, HEAD_LENGTH);
+      if (isFirstChunk) this.#head = chunk.slice(0, HEAD_LENGTH);
       reader.push(chunk);
-      if (isFirst)
-        this.table.reserve(sizeBefore + estimateEvents(path, (this.table.size - sizeBefore) / chunk.length));
-      isFirst = false;
+      if (isFirstChunk) {
+        const eventsPerCharacter = (this.table.size - sizeBefore) / chunk.length;
+        this.table.reserve(sizeBefore + estimateEventCount(path, eventsPerCharacter));
+      }
+      isFirstChunk = false;
     });
     reader.finish();
   }
 
-  /** Whether there are events, or text that looks like a history in an unknown format. */
+  /** Whether any events were read, or the text at least looks like a history in an unknown format. */
   get hasHistory(): boolean {
     return this.table.size > 0 || looksLikeHistory(this.#head);
   }
 
+  /** Formats a line number of the table as `line N`, or as `path:N` if there are several files. */
   placeOf(line: number): string {
     const { path = '', linesBefore = 0 } = this.#findPart(line) ?? {};
     return this.#parts.length === 1 ? `line ${line - linesBefore}` : `${path}:${line - linesBefore}`;
   }
 
-  /** Adds file and line to an error about the history. Other errors are rethrown. */
+  /** Converts a `HistoryError` to a `UserError` with file and line. Rethrows any other error. */
   addPosition(error: unknown): UserError {
     if (!(error instanceof HistoryError)) throw error;
     const { path = '', linesBefore = 0 } = this.#findPart(error.line) ?? {};
@@ -71,10 +80,10 @@ export class HistoryFiles {
 }
 
 /**
- * Estimates the number of events in a file from the density of its first chunk; 0 if its size is unknown.
+ * Estimates the number of events in a file from the density of its first chunk. Returns 0 for stdin.
  * @param eventsPerCharacter NaN for an empty file
  */
-function estimateEvents(path: string, eventsPerCharacter: number): number {
+function estimateEventCount(path: string, eventsPerCharacter: number): number {
   const size = path === '-' ? 0 : statSync(path).size;
   return Math.ceil(RESERVE_FACTOR * size * (eventsPerCharacter || 0));
 }

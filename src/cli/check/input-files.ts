@@ -5,19 +5,25 @@ import { compareText } from '../../lib/order.ts';
 import { explainSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
 
-/** A file to read. One that was found in a folder may be no history. */
+/** An input file of `check`. */
 export interface InputFile {
   readonly path: string;
+  /**
+   * Files found by scanning a folder are not necessarily histories, and are skipped without an error if they
+   * are not.
+   */
   readonly isFromFolder: boolean;
 }
 
-/** Files that are never histories. */
-const NEVER_HISTORIES =
+/** File and folder names to skip when scanning a folder. */
+const IGNORED_NAMES =
   /^\.|^(readme|license|node_modules)\b|\.(md|html?|png|svg|jpe?g|gif|pdf|gz|zip|tar|fressian|jepsen|ts|js|go|py|clj)$/i;
-/** Jepsen writes the same history to several files. The first of these that exists is read, and nothing else of the run. */
-const JEPSEN_HISTORIES = ['history.edn', 'history.txt'];
+/**
+ * Jepsen writes the same history in several formats. If a folder has one of these, only the first is read.
+ */
+const JEPSEN_HISTORY_NAMES = ['history.edn', 'history.txt'];
 
-/** Lists the files that paths name. A folder stands for all files below it, in order of their names. */
+/** Expands the path arguments of `check` to files. Folders are scanned recursively, in name order. */
 export function findInputs(paths: readonly string[]): readonly InputFile[] {
   return paths.flatMap((path): readonly InputFile[] => {
     if (!isFolder(path)) return [{ path, isFromFolder: false }];
@@ -32,20 +38,20 @@ function isFolder(path: string): boolean {
   try {
     return statSync(path).isDirectory();
   } catch {
-    // Reading the file will fail with the reason.
+    // Treat it as a file. Reading it will report the error.
     return false;
   }
 }
 
 function listFilesBelow(folder: string): readonly string[] {
   const entries = readEntries(folder);
-  const history = JEPSEN_HISTORIES.find((name) => entries.some((entry) => entry.name === name));
-  if (history !== undefined) return [join(folder, history)];
+  const jepsenHistory = JEPSEN_HISTORY_NAMES.find((name) => entries.some((entry) => entry.name === name));
+  if (jepsenHistory !== undefined) return [join(folder, jepsenHistory)];
   return entries.flatMap((entry) => {
     const path = join(folder, entry.name);
-    if (NEVER_HISTORIES.test(entry.name)) return [];
+    if (IGNORED_NAMES.test(entry.name)) return [];
     if (entry.isDirectory()) return listFilesBelow(path);
-    // Links are skipped, since Jepsen links its latest run a second time.
+    // Skip symlinks: Jepsen's `latest` link would make the same run appear twice.
     return entry.isFile() ? [path] : [];
   });
 }

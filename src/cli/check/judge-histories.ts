@@ -1,4 +1,4 @@
-/** Judges the files that `check` is given: as one history, or each by itself. */
+/** Reads and checks the input files of `check`, either as one merged history or one by one. */
 import type { EventTable } from '../../check/history/event-table.ts';
 import { judgeEvents } from '../../check/judge-events.ts';
 import type { CheckOptions } from '../../check/judged-events.ts';
@@ -8,8 +8,8 @@ import { HistoryFiles } from './history-files.ts';
 import type { InputFile } from './input-files.ts';
 
 /**
- * Judges one history, which may be spread over a file for each client.
- * @param files reads them, and must be new
+ * Checks the files in `paths` as one history. Several files, such as one per client, are merged by time.
+ * @param files an empty reader, which the caller can inspect afterwards
  * @throws UserError with file and line
  */
 export function judgeHistory(
@@ -29,14 +29,15 @@ export function judgeHistory(
 
 export interface JudgedFiles {
   readonly checked: readonly CheckedHistory[];
+  /** Files that could not be read or parsed. */
   readonly unread: readonly UnreadFile[];
-  /** Files of a folder that are no histories. */
+  /** Files found in a folder that turned out not to be histories. */
   readonly others: readonly string[];
-  /** Whether each file seems to hold another client of the same run. */
+  /** Whether the files appear to hold different clients of the same run, and should be merged. */
   readonly isOneRun: boolean;
 }
 
-/** Judges each file as a separate history. An unreadable file is reported, and the others are still judged. */
+/** Checks each file as a separate history. An unreadable file does not stop the others from being checked. */
 export function judgeSeparately(inputs: readonly InputFile[], options: CheckOptions): JudgedFiles {
   const checked: CheckedHistory[] = [];
   const unread: UnreadFile[] = [];
@@ -56,10 +57,10 @@ export function judgeSeparately(inputs: readonly InputFile[], options: CheckOpti
   return { checked, unread, others: otherFiles, isOneRun: unread.length === 0 && areOneRun(activities) };
 }
 
-/** The clients of a history, and the time between its first and last event. */
+/** The clients that appear in a history, and the times of its first and last events. */
 export interface ClientActivity {
   readonly processes: ReadonlySet<number | string>;
-  /** NaN where an event has no time. */
+  /** NaN if events have no timestamps. */
   readonly from: number;
   readonly to: number;
 }
@@ -68,7 +69,10 @@ function measureActivity({ timeSpan: [from, to], processes }: EventTable): Clien
   return { processes: new Set(processes), from, to };
 }
 
-/** Files are one run if they have no client in common and overlap in time, since two runs would have the same clients. */
+/**
+ * Heuristic: files belong to one run if they overlap in time and share no client. Separate runs would reuse
+ * client names.
+ */
 function areOneRun(activities: readonly ClientActivity[]): boolean {
   const distinctClients = new Set(activities.flatMap(({ processes }) => [...processes]));
   const clientCount = activities.reduce((sum, { processes }) => sum + processes.size, 0);

@@ -1,38 +1,39 @@
 import type { IncomingMessage } from 'node:http';
 import { get } from 'node:http';
-import { get as getSecurely } from 'node:https';
+import { get as httpsGet } from 'node:https';
 import { getLocalAddress, splitAddress } from '../../live/address.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { err } from '../output.ts';
 
-/** Shorter than the timeout of the image's health check, so that the reason is printed. */
+/** Shorter than the Docker image's health check timeout, so that there is time to print the reason. */
 const TIMEOUT_MS = 3_000;
 
-/** `silent`: no reply in time. `closed`: nothing listens there, or it speaks another protocol. */
+/** `silent`: the request timed out. `closed`: nothing is listening, or it speaks another protocol. */
 type Reply = { readonly status: number; readonly body: string } | 'silent' | 'closed';
 
 /**
- * Requests `/health` or `/ready` from the node on this machine, first without TLS: a port with TLS closes a plain connection.
- * @param listen host:port, as the node was given it
- * @returns 0 or 1, the only statuses that Docker allows
+ * Implements the `health` command: probes the node on this machine. Tries HTTP first, and falls back to HTTPS
+ * if the connection is closed, as a TLS port does with plain requests.
+ * @param listen the node's `--listen` address, host:port
+ * @returns 0 or 1, the only exit statuses that Docker health checks allow
  */
 export async function checkHealth(listen: string, path: '/health' | '/ready'): Promise<ExitStatus> {
   const { host, port } = splitAddress(listen);
   const address = getLocalAddress(host, port);
-  const plain = await request('http', address, path);
-  const reply = plain === 'closed' ? await request('https', address, path) : plain;
+  const httpReply = await probe('http', address, path);
+  const reply = httpReply === 'closed' ? await probe('https', address, path) : httpReply;
   if (typeof reply === 'object' && reply.status === 200) return EXIT.holds;
   err.line(`${address}: ${describeReply(reply)}`);
   return EXIT.broken;
 }
 
-function request(scheme: 'http' | 'https', address: string, path: string): Promise<Reply> {
+function probe(scheme: 'http' | 'https', address: string, path: string): Promise<Reply> {
   return new Promise((resolve) => {
     const readBody = async (response: IncomingMessage): Promise<void> => {
-      const parts: Buffer[] = [];
-      for await (const part of response) parts.push(part as Buffer);
-      resolve({ status: response.statusCode ?? 0, body: Buffer.concat(parts).toString() });
+      const chunks: Buffer[] = [];
+      for await (const chunk of response) chunks.push(chunk as Buffer);
+      resolve({ status: response.statusCode ?? 0, body: Buffer.concat(chunks).toString() });
     };
     const handleResponse = (response: IncomingMessage): void =>
       void readBody(response).catch(() => resolve('closed'));
@@ -41,8 +42,8 @@ function request(scheme: 'http' | 'https', address: string, path: string): Promi
     const clientRequest =
       scheme === 'http'
         ? get(url, options, handleResponse)
-        : // Certificates name the host that others use, not loopback. Nothing secret is sent.
-          getSecurely(url, { ...options, rejectUnauthorized: false }, handleResponse);
+        : // The certificate is for the public hostname, not loopback, and nothing secret is sent.
+          httpsGet(url, { ...options, rejectUnauthorized: false }, handleResponse);
     clientRequest.on('timeout', () => {
       resolve('silent');
       clientRequest.destroy();

@@ -1,11 +1,12 @@
-/** Formats the JSON of the routes `/status`, `/nodes` and `/ring` as tables for display. */
+/** Formats the JSON responses of `/status`, `/nodes` and `/ring` ("pages") as tables for the terminal. */
 
 import { count } from '../../lib/words.ts';
 import { formatTable } from '../../report/terminal/table.ts';
 
-/** For each route, the function that formats its body. */
+/** The formatter for each route. Each returns no lines if the body has an unexpected shape. */
 export const PAGE_FORMATS = { status: formatStatus, nodes: formatNodes, ring: formatRing };
 
+/** The body of `/nodes`. An epoch is one numbered version of the ring's set of owners. */
 export interface NodesPage {
   readonly epoch: { readonly number: number; readonly pending: boolean } | null;
   readonly nodes: readonly {
@@ -16,25 +17,24 @@ export interface NodesPage {
   }[];
 }
 
-/** Formats the body of `/nodes`. Returns no lines for another body. */
 function formatNodes(body: unknown): readonly string[] {
   if (typeof body !== 'object' || body === null || !('nodes' in body)) return [];
   const { epoch, nodes } = body as NodesPage;
-  const head = ['node', 'address', 'health', 'owner'];
+  const header = ['node', 'address', 'health', 'owner'];
   const rows = nodes.map(({ node_id, address, status, owner }) => [
     String(node_id),
     address ?? '–',
     status,
     owner ? 'yes' : 'no',
   ]);
-  const table = [head, ...rows].map((cells) => cells.map((text) => ({ text })));
+  const table = [header, ...rows].map((cells) => cells.map((text) => ({ text })));
   return [
     `epoch ${epoch?.number ?? '–'}${epoch?.pending === true ? ', a change is pending' : ''}`,
     ...formatTable(table).map((line) => `  ${line}`),
   ];
 }
 
-/** The status of a node. */
+/** The body of `/status` on a node. */
 interface NodeStatus {
   readonly node_id: number;
   readonly cluster: string;
@@ -47,7 +47,7 @@ interface NodeStatus {
   readonly members: NodesPage['nodes'];
 }
 
-/** The status of a controller and its processes. */
+/** The body of `/status` on the controller, the process that supervises the nodes of `cluster`. */
 interface ClusterStatus {
   readonly status: string;
   readonly replica_count: number;
@@ -60,7 +60,6 @@ interface ClusterStatus {
   }[];
 }
 
-/** Formats the body of `/status`, of a node or a controller. Returns no lines for another body. */
 function formatStatus(body: unknown): readonly string[] {
   if (typeof body !== 'object' || body === null) return [];
   if ('members' in body) return formatNodeStatus(body as NodeStatus);
@@ -76,27 +75,32 @@ function formatNodeStatus(node: NodeStatus): readonly string[] {
   ];
 }
 
-function formatClusterStatus({ status, replica_count: copies, nodes }: ClusterStatus): readonly string[] {
-  const head = ['node', 'address', 'process', 'starts', 'pid'];
+function formatClusterStatus({
+  status,
+  replica_count: replicationFactor,
+  nodes,
+}: ClusterStatus): readonly string[] {
+  const header = ['node', 'address', 'process', 'starts', 'pid'];
   const rows = nodes.map((node) => [node.node_id, node.address, node.status, node.starts, node.pid]);
-  const table = [head, ...rows].map((cells) => cells.map((cell) => ({ text: String(cell ?? '–') })));
+  const table = [header, ...rows].map((cells) => cells.map((cell) => ({ text: String(cell ?? '–') })));
   return [
-    `${withSpaces(status)}, ${formatReplicas(nodes.length, copies)}`,
+    `${withSpaces(status)}, ${formatReplicas(nodes.length, replicationFactor)}`,
     ...formatTable(table).map((line) => `  ${line}`),
   ];
 }
 
-/** A key cannot have more copies than there are nodes. */
-function formatReplicas(nodes: number, replicationFactor: number): string {
-  const copies = `${count(Math.min(nodes, replicationFactor), 'copy', 'copies')} of each key`;
-  return nodes < replicationFactor ? `${copies} (${replicationFactor} with more nodes)` : copies;
+/** Formats the effective replication factor, which is capped by the number of nodes. */
+function formatReplicas(nodeCount: number, replicationFactor: number): string {
+  const copies = `${count(Math.min(nodeCount, replicationFactor), 'copy', 'copies')} of each key`;
+  return nodeCount < replicationFactor ? `${copies} (${replicationFactor} with more nodes)` : copies;
 }
 
-/** `not_ready` as `not ready`. */
+/** Turns `not_ready` into `not ready`. */
 function withSpaces(status: string): string {
   return status.replaceAll('_', ' ');
 }
 
+/** The body of `/ring`. `pending` is the ring change in progress, if any. */
 interface RingPage {
   readonly epoch: number | null;
   readonly pending: {
@@ -113,11 +117,11 @@ interface RingPage {
   }[];
 }
 
-/** Formats the body of `/ring`. Returns no lines for another body. */
+/** Formats the body of `/ring`: a line with the epoch, then a table. Returns no lines for any other body. */
 export function formatRing(body: unknown): readonly string[] {
   if (typeof body !== 'object' || body === null || !('members' in body)) return [];
   const { epoch, pending, members } = body as RingPage;
-  const head = ['node', 'address', 'state', 'share'].map((text) => ({ text, right: text === 'share' }));
+  const header = ['node', 'address', 'state', 'share'].map((text) => ({ text, right: text === 'share' }));
   const rows = members.map(({ node_id, address, state, share }) => [
     { text: String(node_id) },
     { text: address ?? '–' },
@@ -125,24 +129,21 @@ export function formatRing(body: unknown): readonly string[] {
     { text: `${(share * 100).toFixed(1)} %`, right: true },
   ]);
   return [
-    `epoch ${epoch ?? '–'}${pending === null ? '' : `, ${formatChange(pending)}`}`,
-    ...formatTable([head, ...rows]).map((line) => `  ${line}`),
+    `epoch ${epoch ?? '–'}${pending === null ? '' : `, ${formatPendingChange(pending)}`}`,
+    ...formatTable([header, ...rows]).map((line) => `  ${line}`),
   ];
 }
 
-function formatChange({
+function formatPendingChange({
   joining,
   leaving,
   halted,
   waiting_for: handingOver,
 }: NonNullable<RingPage['pending']>): string {
-  const parts = [
-    ...(joining.length === 0 ? [] : [`joining: ${joining.join(' ')}`]),
-    ...(leaving.length === 0 ? [] : [`leaving: ${leaving.join(' ')}`]),
-    ...(halted ? ['halted'] : []),
-    ...(handingOver === null
-      ? []
-      : [`to hand over: ${handingOver.length === 0 ? 'nobody' : handingOver.join(' ')}`]),
-  ];
+  const parts: string[] = [];
+  if (joining.length > 0) parts.push(`joining: ${joining.join(' ')}`);
+  if (leaving.length > 0) parts.push(`leaving: ${leaving.join(' ')}`);
+  if (halted) parts.push('halted');
+  if (handingOver !== null) parts.push(`to hand over: ${handingOver.join(' ') || 'nobody'}`);
   return parts.join(', ');
 }

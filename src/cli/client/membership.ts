@@ -1,4 +1,4 @@
-/** What `add-node` and `remove-node` do: request a ring change, and wait until it is complete. */
+/** Implements `add-node` and `remove-node`: requests a ring change, then polls until it completes. */
 import type { Client } from '../../client/client.ts';
 import { count } from '../../lib/words.ts';
 import type { ExitStatus } from '../exit-status.ts';
@@ -8,9 +8,10 @@ import { formatRing } from './format-pages.ts';
 import type { ClientFlags } from './request.ts';
 import { createClient, printAnswer, sendRequest } from './request.ts';
 
-const POLL_MS = 200;
+const POLL_INTERVAL_MS = 200;
 const OWNER_STATE = 'owner';
 
+/** The fields of the `/ring` response that this module uses. */
 interface Ring {
   readonly epoch: number | null;
   readonly pending: object | null;
@@ -21,7 +22,10 @@ interface Ring {
   }[];
 }
 
-/** Starts another node, and waits until it owns a part of the ring. @throws UserError */
+/**
+ * Asks the cluster's controller to start another node, and waits until it owns part of the ring.
+ * @throws UserError
+ */
 export async function addNode(flags: ClientFlags): Promise<ExitStatus> {
   const client = createClient(flags);
   const answer = await sendRequest(() => client.ask('POST', '/cluster/nodes'));
@@ -32,7 +36,11 @@ export async function addNode(flags: ClientFlags): Promise<ExitStatus> {
   );
 }
 
-/** Removes a node, and waits until it has left the ring. @param query `?dead=true` for a node that is lost. @throws UserError */
+/**
+ * Removes a node, and waits until it has left the ring.
+ * @param query '' or a query string, such as `?dead=true` for a node that is permanently lost
+ * @throws UserError
+ */
 export async function removeNode(flags: ClientFlags, node: number, query: string): Promise<ExitStatus> {
   const client = createClient(flags);
   await warnIfTooFewNodes(client, node);
@@ -41,33 +49,37 @@ export async function removeNode(flags: ClientFlags, node: number, query: string
   return waitForChange(client, (ring) => !ring.members.some((member) => member.node_id === node));
 }
 
-async function warnIfTooFewNodes(client: Client, leaving: number): Promise<void> {
+/** Warns if removing a node would leave fewer nodes than the replication factor. */
+async function warnIfTooFewNodes(client: Client, leavingNode: number): Promise<void> {
   const ring = await sendRequest(() => client.ask('GET', '/ring'));
   const status = await sendRequest(() => client.ask('GET', '/status'));
   if (!isRing(ring.body) || !isStatus(status.body)) return;
   const { members } = ring.body;
-  const remaining = members.filter(({ node_id: id, state }) => id !== leaving && state !== 'leaving').length;
-  const copies = status.body.replica_count;
-  // The cluster refuses to remove an unknown node, and the last one.
-  if (remaining === members.length || remaining === 0 || remaining >= copies) return;
+  const remainingCount = members.filter(
+    ({ node_id: id, state }) => id !== leavingNode && state !== 'leaving',
+  ).length;
+  const replicationFactor = status.body.replica_count;
+  // No warning for an unknown node or the last node: the cluster rejects those requests anyway.
+  if (remainingCount === members.length || remainingCount === 0 || remainingCount >= replicationFactor)
+    return;
   err.line(
-    `${count(remaining, 'node')} will be left for ${copies} copies of each key: start another one with add-node`,
+    `${count(remainingCount, 'node')} will be left for ${replicationFactor} copies of each key: start another one with add-node`,
   );
 }
 
-/** Prints each step of the pending change of the ring, until it is complete. */
+/** Polls `/ring` and prints its progress until no change is pending and `isDone` returns true. */
 async function waitForChange(client: Client, isDone: (ring: Ring) => boolean): Promise<ExitStatus> {
   let lastPrinted = '';
   for (;;) {
     const { status, body } = await sendRequest(() => client.ask('GET', '/ring'));
-    const [change = '', ...table] = status === 200 ? formatRing(body) : [];
-    if (change !== '' && change !== lastPrinted) out.line(change);
-    lastPrinted = change;
+    const [progressLine = '', ...table] = status === 200 ? formatRing(body) : [];
+    if (progressLine !== '' && progressLine !== lastPrinted) out.line(progressLine);
+    lastPrinted = progressLine;
     if (status === 200 && isRing(body) && body.pending === null && isDone(body)) {
       for (const line of table) out.line(line);
       return EXIT.holds;
     }
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
 }
 

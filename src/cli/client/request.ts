@@ -1,4 +1,7 @@
-/** Sends the request of a command to a running cluster, and prints the response. */
+/**
+ * Shared by the client commands (`get`, `put`, `status`, …): creates the client, sends requests and prints
+ * responses.
+ */
 import { readFileSync } from 'node:fs';
 import type { Answer } from '../../client/answer.ts';
 import { Client } from '../../client/client.ts';
@@ -12,13 +15,17 @@ import { explainSystemError } from '../system-error.ts';
 import { badInput, badUsage } from '../user-error.ts';
 
 export interface ClientFlags {
+  /** Comma-separated node addresses. */
   readonly at: string;
   readonly token: string | undefined;
-  /** PEM file; undefined without encryption. */
+  /** Path of the CA certificate in PEM format, for a cluster that uses TLS. */
   readonly tlsCa: string | undefined;
 }
 
-/** @throws UserError */
+/**
+ * Creates a client from the flags, falling back to environment variables.
+ * @throws UserError
+ */
 export function createClient({
   at,
   token = readEnvironmentVariable('ORRERY_TOKEN'),
@@ -26,7 +33,7 @@ export function createClient({
 }: ClientFlags): Client {
   if (at.includes('@'))
     throw badUsage('--at contains an @; allowed: host:port, with the token in --token or ORRERY_TOKEN');
-  const nodes = at.split(',').map((word) => word.trim());
+  const nodes = at.split(',').map((address) => address.trim());
   try {
     return new Client({ nodes, token, ...(tlsCa === undefined ? {} : { ca: readPem(tlsCa) }) });
   } catch (error) {
@@ -41,7 +48,10 @@ function readPem(path: string): string {
   );
 }
 
-/** Sends a request, and prints the response. @throws UserError if no node can be reached */
+/**
+ * Sends a request, and prints the response.
+ * @throws UserError if no node can be reached
+ */
 export async function sendAndPrint(
   send: () => Promise<Answer>,
   formatBody?: FormatBody,
@@ -49,7 +59,7 @@ export async function sendAndPrint(
   return printAnswer(await sendRequest(send), formatBody);
 }
 
-/** Prints a response, or the problem that it reports. @returns the exit status for it */
+/** Prints a response to stdout, or its error to stderr, and returns the matching exit status. */
 export function printAnswer({ status, body }: Answer, formatBody?: FormatBody): ExitStatus {
   const problem = findProblem(body);
   if (problem === undefined) out.line(formatResponse(body, formatBody));
@@ -57,7 +67,7 @@ export function printAnswer({ status, body }: Answer, formatBody?: FormatBody): 
   return exitStatusFor(status);
 }
 
-/** Sends a request. @throws UserError if no node can be reached, or none replies */
+/** Calls `send`, converting connection failures and missing replies to a `UserError`. */
 export async function sendRequest<T>(send: () => Promise<T>): Promise<T> {
   try {
     return await send();
@@ -68,7 +78,10 @@ export async function sendRequest<T>(send: () => Promise<T>): Promise<T> {
   }
 }
 
-/** 0: done; 1: not done; 2: unknown; 3: invalid request. */
+/**
+ * Maps an HTTP status to an exit status: 0 success, 1 not found or condition failed, 2 outcome unknown, 3 bad
+ * request.
+ */
 function exitStatusFor(status: number): ExitStatus {
   if (status < 300) return EXIT.holds;
   if (status === 404 || status === 409 || status === 412) return EXIT.broken;
@@ -76,8 +89,9 @@ function exitStatusFor(status: number): ExitStatus {
 }
 
 /**
- * Parses a value as JSON, or else takes it as a text: `put k hello` and `put k '{"a":1}'` both work.
- * @throws UserError for a number that would be rounded
+ * Parses a value as JSON, falling back to a plain string, so that both `put k hello` and `put k '{"a":1}'`
+ * work.
+ * @throws UserError if it contains a number that would lose precision
  */
 export function parseTypedValue(text: string): unknown {
   let value: unknown;
@@ -93,24 +107,26 @@ export function parseTypedValue(text: string): unknown {
   );
 }
 
-/** Formats the body of a response for display. Returns no lines if it has another form than expected. */
+/** Formats a response body for display. Returns no lines if the body has an unexpected shape. */
 export type FormatBody = (body: unknown) => readonly string[];
 
-/** Formats the body of a response for display, or else as JSON. */
+/** Formats a response body with `formatBody`, falling back to JSON. */
 export function formatResponse(body: unknown, formatBody: FormatBody = () => []): string {
   const lines = formatBody(body);
   if (lines.length > 0) return lines.join('\n');
   return typeof body === 'string' ? body : JSON.stringify(body);
 }
 
-/** Returns the message of an error response (RFC 9457), or undefined for another response. */
+/** Returns the message of an RFC 9457 problem response, or `undefined` for any other body. */
 export function findProblem(body: unknown): string | undefined {
   const isProblem = typeof body === 'object' && body !== null && 'title' in body && 'detail' in body;
   if (!isProblem) return undefined;
   return formatProblem('status' in body ? Number(body.status) : 0, String(body.detail));
 }
 
-/** @param detail the message for HTTP clients; that about tokens is replaced by one for the command line */
+/**
+ * Returns the server's `detail`, except for 401, where it explains how to pass the token on the command line.
+ */
 export function formatProblem(status: number, detail: string): string {
   return status === 401
     ? 'the cluster requires its token, which is missing or wrong: set --token or ORRERY_TOKEN'

@@ -9,7 +9,7 @@ import { findProblem, formatResponse, parseTypedValue, sendRequest } from './req
 
 const HELP = 'insert KEY VALUE · get KEY · delete KEY · info · ring · times · exit';
 
-/** Commands whose duration is recorded, and their names in the table of times. */
+/** Maps each timed command to its row label in the `times` table. */
 const TIMED_REQUESTS = new Map([
   ['insert', 'insertion'],
   ['put', 'insertion'],
@@ -17,13 +17,16 @@ const TIMED_REQUESTS = new Map([
   ['delete', 'deletion'],
 ]);
 
-/** Commands that print a page of a node. */
-const PAGES = new Map([
+/** Formatters for the commands whose response is printed as a table. */
+const RESPONSE_FORMATTERS = new Map([
   ['info', PAGE_FORMATS.status],
   ['ring', PAGE_FORMATS.ring],
 ]);
 
-/** Reads and runs commands, one a line, until `exit` or the end of the input. */
+/**
+ * Implements the `shell` command: a REPL for a running cluster that runs until `exit` or end of input, then
+ * prints latencies.
+ */
 export async function shell(client: Client): Promise<ExitStatus> {
   const isInteractive = process.stdin.isTTY === true;
   const lines = createInterface({ input: process.stdin });
@@ -32,10 +35,10 @@ export async function shell(client: Client): Promise<ExitStatus> {
   const times = new RequestTimes();
   prompt();
   for await (const line of lines) {
-    const [verb = '', key = '', ...rest] = line.trim().split(/\s+/);
-    if (verb === 'exit' || verb === 'quit') break;
-    if (verb === 'times') out.line(times.format().join('\n'));
-    else if (verb !== '') await runLine(client, verb, key, rest.join(' '), times);
+    const [command = '', key = '', ...rest] = line.trim().split(/\s+/);
+    if (command === 'exit' || command === 'quit') break;
+    if (command === 'times') out.line(times.format().join('\n'));
+    else if (command !== '') await runLine(client, command, key, rest.join(' '), times);
     prompt();
   }
   lines.close();
@@ -45,33 +48,37 @@ export async function shell(client: Client): Promise<ExitStatus> {
 
 async function runLine(
   client: Client,
-  verb: string,
+  command: string,
   key: string,
   value: string,
   times: RequestTimes,
 ): Promise<void> {
-  const send = createRequest(client, verb, key, value);
+  const send = createRequest(client, command, key, value);
   if (send === undefined) return out.line(HELP);
   const startedAt = performance.now();
   try {
     const { body } = await sendRequest(send);
     const durationMs = performance.now() - startedAt;
-    const timedKind = TIMED_REQUESTS.get(verb);
+    const timedKind = TIMED_REQUESTS.get(command);
     if (timedKind !== undefined) times.add(timedKind, durationMs);
-    const text = findProblem(body) ?? formatResponse(body, PAGES.get(verb));
+    const text = findProblem(body) ?? formatResponse(body, RESPONSE_FORMATTERS.get(command));
     out.line(`${text}${text.includes('\n') ? '\n' : '  '}(${durationMs.toFixed(1)} ms)`);
   } catch (error) {
     out.line(error instanceof Error ? error.message : String(error));
   }
 }
 
+/**
+ * Returns a function that sends the command's request, or `undefined` if the command is unknown or
+ * incomplete.
+ */
 function createRequest(
   client: Client,
-  verb: string,
+  command: string,
   key: string,
   value: string,
 ): (() => Promise<Answer>) | undefined {
-  switch (verb) {
+  switch (command) {
     case 'insert':
     case 'put':
       return key === '' || value === '' ? undefined : () => client.put(key, parseTypedValue(value));
@@ -88,7 +95,7 @@ function createRequest(
   }
 }
 
-/** Records the durations of requests by their kind, in milliseconds. */
+/** Collects request latencies in milliseconds, grouped by kind. */
 class RequestTimes {
   readonly #durations = new Map<string, number[]>();
 
@@ -98,10 +105,10 @@ class RequestTimes {
     else durations.push(milliseconds);
   }
 
-  /** Formats a table with a line for each kind of request; no lines without requests. */
+  /** Formats a table with one row per kind of request. Empty if there were no requests. */
   format(): readonly string[] {
     if (this.#durations.size === 0) return [];
-    const head = formatRow('', 'times', 'mean', 'median', 'slowest');
+    const header = formatRow('', 'times', 'mean', 'median', 'slowest');
     const rows = [...this.#durations].map(([kind, durations]) => {
       const sorted = durations.toSorted((a, b) => a - b);
       const mean = durations.reduce((sum, duration) => sum + duration, 0) / durations.length;
@@ -110,7 +117,7 @@ class RequestTimes {
       const cells = [mean, median, slowest].map((milliseconds) => `${milliseconds.toFixed(1)} ms`);
       return formatRow(kind, String(durations.length), ...cells);
     });
-    return [head, ...rows];
+    return [header, ...rows];
   }
 }
 

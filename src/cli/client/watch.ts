@@ -8,7 +8,11 @@ import { err, out } from '../output.ts';
 import { badInput } from '../user-error.ts';
 import { formatProblem, sendRequest } from './request.ts';
 
-/** Prints a line for each change until its output is closed. @throws UserError */
+/**
+ * Implements the `watch` command: prints one line per change to a key or prefix, until interrupted or stdout
+ * is closed.
+ * @throws UserError
+ */
 export async function watch(
   client: Client,
   watched: Watched,

@@ -1,17 +1,20 @@
-/** The commands `snapshot` and `restore`. */
+/**
+ * Declares the `snapshot` and `restore` commands. Both work on a running cluster or, with `--data`, on the
+ * data folder of stopped nodes.
+ */
 import type { Argv } from 'yargs';
 import { STORAGES } from '../../live/storage/engine.ts';
 import { declareAddress } from './client.ts';
 import type { GlobalFlags } from './flags.ts';
 import { defineCommand, textFlag } from './flags.ts';
 
-const declareBackup = (parser: Argv<GlobalFlags>) =>
+const declareSnapshotFlags = (parser: Argv<GlobalFlags>) =>
   declareAddress(parser)
     .positional('file', { type: 'string', demandOption: true, describe: 'snapshot file' })
     .option('data', textFlag('data folder of stopped nodes, in place of a running cluster'));
 
-const declareRestore = (parser: Argv<GlobalFlags>) =>
-  declareBackup(parser)
+const declareRestoreFlags = (parser: Argv<GlobalFlags>) =>
+  declareSnapshotFlags(parser)
     .option('only-absent', { type: 'boolean', describe: 'leave existing keys unchanged' })
     .option('storage', {
       choices: STORAGES,
@@ -21,11 +24,10 @@ const declareRestore = (parser: Argv<GlobalFlags>) =>
     })
     .option('cluster', textFlag('cluster name of a new --data folder'));
 
-/** `./Application snapshot <file>`. */
 export const snapshotCommand = defineCommand({
   command: 'snapshot <file>',
   describe: 'save all keys of a running cluster, or of stopped nodes',
-  builder: declareBackup,
+  builder: declareSnapshotFlags,
   run: async ({ file, data, at, token, tlsCa }) => {
     if (data !== undefined) {
       const { useLiveBundle } = await import('../live/live-bundle.ts');
@@ -37,11 +39,10 @@ export const snapshotCommand = defineCommand({
   },
 });
 
-/** `./Application restore <file>`. */
 export const restoreCommand = defineCommand({
   command: 'restore <file>',
   describe: 'write a snapshot into a running cluster, or into a new data folder',
-  builder: declareRestore,
+  builder: declareRestoreFlags,
   run: async ({ file, data, at, token, tlsCa, onlyAbsent = false, storage, cluster }) => {
     if (data !== undefined) {
       const { useLiveBundle } = await import('../live/live-bundle.ts');

@@ -7,7 +7,10 @@ import { badUsage } from '../user-error.ts';
 import type { GlobalFlags } from './flags.ts';
 import { defineCommand, switchFlag, textFlag } from './flags.ts';
 
-/** A copy of `modelNames` in `check/models/judge.ts`, so that help does not load the checkers. A test compares both. */
+/**
+ * Duplicates `modelNames` from `check/models/judge.ts`, so that `--help` need not load the checkers. A test
+ * keeps them in sync.
+ */
 export const MODELS = [
   'register',
   'cas-register',
@@ -77,7 +80,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       ].join('\n'),
     );
 
-/** `./Application check <history..>`: checks what clients recorded of another system. */
+/** The `check` command: checks histories of client operations recorded from another system. */
 export const checkCommand = defineCommand({
   command: 'check [history..]',
   describe: 'check recorded histories for linearizability and lost data',
@@ -97,7 +100,7 @@ export const checkCommand = defineCommand({
   },
 });
 
-/** Parses a value as JSON, or else takes it as a text. */
+/** Parses a flag value as JSON, falling back to a plain string. */
 function parseValue(text: string | undefined): Json | undefined {
   if (text === undefined) return undefined;
   try {

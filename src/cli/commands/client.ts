@@ -1,13 +1,13 @@
-/** The commands that send requests to a running cluster. */
+/** Declares the commands that send requests to a running cluster. They are implemented in `cli/client`. */
 import type { Argv } from 'yargs';
 import { readEnvironmentVariable } from '../environment.ts';
 import type { GlobalFlags } from './flags.ts';
 import { defineCommand, textFlag } from './flags.ts';
 
-/** Default addresses of the first nodes on this machine. A client needs only one that replies. */
+/** Default addresses of the first three nodes of a local cluster. Only one of them has to be reachable. */
 const LOCAL_NODES = '127.0.0.1:5001,127.0.0.1:5002,127.0.0.1:5003';
 
-/** Declares the flags that address a running cluster, with token and certificate. */
+/** Declares `--at`, `--token` and `--tls-ca`. `describe` is the help text of `--at`. */
 export const declareCluster = (parser: Argv<GlobalFlags>, defaultAddress: string, describe: string) =>
   parser
     .option('at', {
@@ -19,10 +19,11 @@ export const declareCluster = (parser: Argv<GlobalFlags>, defaultAddress: string
     .option('token', textFlag('token of the cluster; or ORRERY_TOKEN'))
     .option('tls-ca', textFlag('PEM file with the CA of an encrypted cluster; or ORRERY_TLS_CA'));
 
+/** Declares the connection flags, defaulting to the nodes of a local cluster. */
 export const declareAddress = (parser: Argv<GlobalFlags>) =>
   declareCluster(parser, LOCAL_NODES, 'nodes to ask, host:port, separated by commas');
 
-const declarePage = (parser: Argv<GlobalFlags>) =>
+const declareJsonOutput = (parser: Argv<GlobalFlags>) =>
   declareAddress(parser).option('json', { type: 'boolean', describe: 'print the response as JSON' });
 
 const declareKey = (parser: Argv<GlobalFlags>) =>
@@ -42,7 +43,6 @@ const declareValue = (parser: Argv<GlobalFlags>) =>
     describe: 'value, as JSON or plain text',
   });
 
-/** `./Application get <key>`. */
 export const getCommand = defineCommand({
   command: 'get <key>',
   describe: 'read a key of a running cluster',
@@ -53,7 +53,6 @@ export const getCommand = defineCommand({
   },
 });
 
-/** `./Application put <key> <value>`. */
 export const putCommand = defineCommand({
   command: 'put <key> <value>',
   describe: 'write a key of a running cluster',
@@ -64,7 +63,6 @@ export const putCommand = defineCommand({
   },
 });
 
-/** `./Application delete <key>`. */
 export const deleteCommand = defineCommand({
   command: 'delete <key>',
   describe: 'delete a key of a running cluster',
@@ -75,12 +73,12 @@ export const deleteCommand = defineCommand({
   },
 });
 
-/** `./Application status`, `nodes` and `ring`: each prints the route of the same name. */
+/** Creates the `status`, `nodes` or `ring` command, which fetches and prints the route of the same name. */
 export const createPageCommand = (page: 'status' | 'nodes' | 'ring', describe: string) =>
   defineCommand({
     command: page,
     describe,
-    builder: declarePage,
+    builder: declareJsonOutput,
     run: async ({ json = false, ...flags }) => {
       const { sendAndPrint, createClient } = await import('../client/request.ts');
       const { PAGE_FORMATS } = await import('../client/format-pages.ts');
@@ -90,7 +88,7 @@ export const createPageCommand = (page: 'status' | 'nodes' | 'ring', describe: s
   });
 
 const declareWatch = (parser: Argv<GlobalFlags>) =>
-  declarePage(parser)
+  declareJsonOutput(parser)
     .positional('key', {
       type: 'string',
       describe: 'key to watch; without it all keys, or those of --prefix',
@@ -99,7 +97,6 @@ const declareWatch = (parser: Argv<GlobalFlags>) =>
     .option('after', textFlag('position to go on from, as --json shows it; now: new changes only'))
     .conflicts('key', 'prefix');
 
-/** `./Application watch [key]`. */
 export const watchCommand = defineCommand({
   command: 'watch [key]',
   describe: 'print keys with their values, then each change, until Ctrl-C',
@@ -112,7 +109,6 @@ export const watchCommand = defineCommand({
   },
 });
 
-/** `./Application shell`. */
 export const shellCommand = defineCommand({
   command: 'shell',
   describe: 'insert, get and delete keys line by line',

@@ -13,7 +13,10 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     .epilogue(formatExamples(['cluster --nodes 5', 'run five nodes on ports 5001 to 5005']))
     .epilogue('\nA node that exits is restarted. Ctrl-C stops all nodes and keeps their data.');
 
-/** `./Application cluster`: runs a whole cluster on this machine. */
+/**
+ * The `cluster` command: runs a real cluster on this machine, with one process per node and a controller that
+ * supervises them.
+ */
 export const clusterCommand = defineCommand({
   command: 'cluster',
   describe: 'run a whole cluster on this machine, and keep it running',

@@ -14,7 +14,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     .example('$0 examples museum', 'list the examples of a folder')
     .example('$0 examples protocols --copy .', 'copy them, to be changed');
 
-/** `examples [names..]`: testcases that come with the program. */
+/** The `examples` command: lists or copies the bundled testcases. */
 export const examplesCommand = defineCommand({
   command: 'examples [names..]',
   describe: 'list or copy the testcases that come with the program',

@@ -20,7 +20,10 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       ),
     );
 
-/** `./Application explain <run>`: what led to a failure, and from when on it was inevitable. */
+/**
+ * The `explain` command: shows the events that led to a failure, and estimates when it became inevitable by
+ * simulating "futures", reruns that diverge from the original at a given tick.
+ */
 export const explainCommand = defineCommand({
   command: 'explain [run]',
   describe: 'explain what led to a failure, and from when on it was inevitable',

@@ -30,7 +30,10 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       ),
     );
 
-/** `./Application explore <testcase>`: all runs in which few packets deviate. */
+/**
+ * The `explore` command: systematically tries every run with at most `--deviations` lost, delayed or
+ * reordered packets.
+ */
 export const exploreCommand = defineCommand({
   command: 'explore [testcase]',
   describe: 'try all runs in which a few packets are lost, late or out of order',

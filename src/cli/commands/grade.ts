@@ -26,7 +26,10 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     .example('$0 grade --log dbg.log --as read', 'grade a log that another program wrote')
     .example('$0 grade --log class --csv', 'grade the logs of a class');
 
-/** `./Application grade [testcases..]`: grades classic testcases or their logs by points (docs/grading.md). */
+/**
+ * The `grade` command: scores classic (`*.conf`) testcases under many seeds or, with `--log`, scores logs
+ * written by another program. See docs/grading.md.
+ */
 export const gradeCommand = defineCommand({
   command: 'grade [testcases..]',
   describe: 'grade testcases from their logs, under many seeds',
@@ -40,16 +43,27 @@ export const gradeCommand = defineCommand({
     if (!Number.isSafeInteger(firstSeed + runs - 1))
       throw badUsage(`--from ${firstSeed} with --seeds ${runs} goes beyond the largest seed, 2^53 - 1`);
     if (log === undefined) {
-      const [flag] = Object.entries({ as, nodes, csv, strict }).find(([, value]) => Boolean(value)) ?? [];
-      if (flag !== undefined) throw badUsage(`--${flag} goes with --log`);
+      const [logOnlyFlag] =
+        Object.entries({ as, nodes, csv, strict }).find(([, value]) => Boolean(value)) ?? [];
+      if (logOnlyFlag !== undefined) throw badUsage(`--${logOnlyFlag} goes with --log`);
     } else {
       if (testcases.length > 0) throw badUsage('--log grades logs; give no testcases with it');
       if (json && csv) throw badUsage('--json and --csv are two forms of the same; give one');
       const { gradeSubmissions } = await import('../grade/grade-log.ts');
-      const format = json ? 'json' : csv ? 'csv' : 'text';
-      return gradeSubmissions({ log, as, nodes, strict, format, colour: color });
+      return gradeSubmissions({ log, as, nodes, strict, format: chooseFormat({ json, csv }), colour: color });
     }
     const { grade } = await import('../grade/grade.ts');
     return grade({ paths: testcases, firstSeed, runs, out, json, colour: color });
   },
 });
+
+function chooseFormat({
+  json,
+  csv,
+}: {
+  readonly json: boolean;
+  readonly csv: boolean;
+}): 'json' | 'csv' | 'text' {
+  if (json) return 'json';
+  return csv ? 'csv' : 'text';
+}

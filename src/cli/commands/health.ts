@@ -9,7 +9,10 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     .option('ready', { type: 'boolean', describe: 'ask whether it can serve requests, too' })
     .epilogue(formatExamples(['health --listen 0.0.0.0:5001', 'end with status 0 if it works, else 1']));
 
-/** `./Application health`. */
+/**
+ * The `health` command. It reads the same settings as `serve`, so inside a container it finds the node
+ * without flags.
+ */
 export const healthCommand = defineCommand({
   command: 'health',
   describe: 'check the node on this machine, for containers and scripts',

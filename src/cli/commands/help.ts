@@ -23,34 +23,38 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       ),
     );
 
-/** `./Application help scenario`: the format of scenario files. @param commands filled by the time that help is requested */
-export const createHelpCommand = (commands: readonly string[]) =>
+/**
+ * Creates the `help <topic>` command, which documents the scenario file format. `help <command>` never gets
+ * here: `command-line.ts` rewrites it to `<command> --help`.
+ * @param commandNames for suggestions; may be filled in after this call
+ */
+export const createHelpCommand = (commandNames: readonly string[]) =>
   defineCommand({
     command: 'help <topic>',
     describe: 'show help for a command, or the format of scenario files',
     builder: declareFlags,
     run: async ({ topic = '', json }) => {
       if (!TOPICS.includes(topic)) {
-        const suggestion = findSimilarName(topic, [...TOPICS, ...commands]);
+        const suggestion = findSimilarName(topic, [...TOPICS, ...commandNames]);
         const hint = suggestion === undefined ? '' : ` (did you mean ${suggestion}?)`;
         throw badUsage(
           `no help on '${topic}'${hint}; allowed: a command, or ${TOPICS.join(', ')}; --help lists the commands`,
         );
       }
-      return printScenarioFormat(json);
+      return printScenarioFormat({ json });
     },
   });
 
-/** `./Application schema`: the format of scenario files as a JSON Schema. */
+/** The `schema` command, a shorthand for `help scenario --json`. */
 export const schemaCommand = defineCommand({
   command: 'schema',
   describe: 'print the JSON Schema of scenario files, for editors',
   builder: (parser) =>
     parser.epilogue(formatExamples(['schema > scenario.schema.json', 'save it where an editor finds it'])),
-  run: () => printScenarioFormat(true),
+  run: () => printScenarioFormat({ json: true }),
 });
 
-async function printScenarioFormat(json: boolean): Promise<ExitStatus> {
+async function printScenarioFormat({ json }: { readonly json: boolean }): Promise<ExitStatus> {
   const { helpScenario, scenarioJsonSchema } = await import('../../scenario/file/help.ts');
   if (json) out.line(JSON.stringify(scenarioJsonSchema(), undefined, 2));
   else out.write(wrapLines(helpScenario(), HELP_COLUMNS));

@@ -54,7 +54,10 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       ),
     );
 
-/** `./Application maelstrom test`: a program that speaks the protocol of Maelstrom, with the options of Maelstrom. */
+/**
+ * The `maelstrom test` command: simulates a program written for Jepsen's Maelstrom workbench, accepting
+ * Maelstrom's own flags.
+ */
 export const maelstromCommand = defineCommand({
   command: 'maelstrom [action] [args..]',
   describe: 'test programs that were written for Maelstrom',

@@ -1,18 +1,19 @@
-/** The commands that add a node to a running cluster, and remove one. */
+/** Declares the `add-node` and `remove-node` commands, which change the membership of a running cluster. */
 import type { Argv } from 'yargs';
 import { parseInteger } from '../parse-number.ts';
 import { declareCluster } from './client.ts';
 import type { GlobalFlags } from './flags.ts';
 import { defineCommand } from './flags.ts';
 
-/** The largest signed integer of 32 bits. */
+/** The largest signed 32-bit integer. */
 const MAX_NODE_ID = 0x7fff_ffff;
+const DEFAULT_CONTROLLER_ADDRESS = '127.0.0.1:5000';
 
-const declareAdd = (parser: Argv<GlobalFlags>) =>
-  declareCluster(parser, '127.0.0.1:5000', 'address of the controller, host:port');
+const declareAddFlags = (parser: Argv<GlobalFlags>) =>
+  declareCluster(parser, DEFAULT_CONTROLLER_ADDRESS, 'address of the controller, host:port');
 
-const declareRemove = (parser: Argv<GlobalFlags>) =>
-  declareCluster(parser, '127.0.0.1:5000', 'address of the controller or of any node, host:port')
+const declareRemoveFlags = (parser: Argv<GlobalFlags>) =>
+  declareCluster(parser, DEFAULT_CONTROLLER_ADDRESS, 'address of the controller or of any node, host:port')
     .positional('node', {
       type: 'string',
       demandOption: true,
@@ -26,25 +27,28 @@ const declareRemove = (parser: Argv<GlobalFlags>) =>
         'give up the vote of a lost node, and data that only lost nodes held; repeat for each lost node',
     });
 
-/** `./Application add-node`. */
 export const addNodeCommand = defineCommand({
   command: 'add-node',
   describe: 'start one more node, and wait until it owns its part of the ring',
-  builder: declareAdd,
+  builder: declareAddFlags,
   run: async (flags) => {
     const { addNode } = await import('../client/membership.ts');
     return addNode(flags);
   },
 });
 
-/** `./Application remove-node <node>`. */
 export const removeNodeCommand = defineCommand({
   command: 'remove-node <node>',
   describe: 'hand over the data of a node, then remove and stop it',
-  builder: declareRemove,
+  builder: declareRemoveFlags,
   run: async ({ node, dead = false, force = false, ...flags }) => {
     const { removeNode } = await import('../client/membership.ts');
-    const query = force ? '?dead=true&force=true' : dead ? '?dead=true' : '';
+    const query = formatRemovalQuery({ dead, force });
     return removeNode(flags, parseInteger(node, 'the node', 1, MAX_NODE_ID), query);
   },
 });
+
+function formatRemovalQuery({ dead, force }: { readonly dead: boolean; readonly force: boolean }): string {
+  if (force) return '?dead=true&force=true';
+  return dead ? '?dead=true' : '';
+}

@@ -24,7 +24,10 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       ),
     );
 
-/** `./Application mutants [names..]`: puts bugs into the core, and lists the checkers that report them. */
+/**
+ * The `mutants` command: mutation testing. Injects known bugs (mutants) into the store, and lists which
+ * checkers catch each.
+ */
 export const mutantsCommand = defineCommand({
   command: 'mutants [names..]',
   describe: 'put bugs into the core, and see whether the checkers find them',

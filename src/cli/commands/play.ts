@@ -20,7 +20,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       ),
     );
 
-/** `./Application play [run]`: the simulation player, in a browser. */
+/** The `play` command: serves the simulation player, a web page for stepping through a run. */
 export const playCommand = defineCommand({
   command: 'play [run]',
   describe: 'watch a run in a browser, and change what happens in it',

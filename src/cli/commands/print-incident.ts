@@ -8,7 +8,10 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     .positional('flight', { type: 'string', demandOption: true })
     .positional('incident', { type: 'string', demandOption: true });
 
-/** `./Application print-incident`: started by the controller of a cluster for its page. Hidden in the help. */
+/**
+ * Hidden command that a cluster's controller spawns for its dashboard. It replays the nodes' flight records
+ * (their recorded inputs) around a fault. `incident` is an `Incident` as JSON.
+ */
 export const printIncidentCommand = defineCommand({
   command: 'print-incident <flight> <incident>',
   describe: false,

@@ -24,7 +24,10 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       ),
     );
 
-/** `./Application replay <run>`: prints the events of a run, a line each. */
+/**
+ * The `replay` command: prints the events of a simulated run, or of a real node's flight record, one per
+ * line.
+ */
 export const replayCommand = defineCommand({
   command: 'replay [run]',
   describe: 'step through the events of a run, or print them',

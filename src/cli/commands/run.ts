@@ -36,7 +36,10 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       ),
     );
 
-/** `./Application <testcases..>`: the default command. */
+/**
+ * The default command: simulates testcases and checks their expectations. With `--live`, it runs them on real
+ * processes too.
+ */
 export const runCommand = defineCommand({
   command: ['$0 [testcases..]', 'run [testcases..]'],
   describe: 'run testcases, and check what they claim',
@@ -56,7 +59,7 @@ export const runCommand = defineCommand({
   },
 });
 
-/** Commands for a new user to try, which work as they are. */
+/** Formats the getting-started hint shown when no testcase is given. */
 function formatFirstSteps(): string {
   const program = applicationCommand();
   return [

@@ -1,4 +1,6 @@
-/** Derives the flags of `serve` and `cluster` from the settings of a node. */
+/**
+ * Generates the flags of `serve` and `cluster` from the table of node settings in `live/node-settings.ts`.
+ */
 import type { Argv, Options } from 'yargs';
 import { either } from '../../lib/words.ts';
 import { toKebabCase } from '../../live/configuration.ts';
@@ -8,14 +10,17 @@ import { BOOLEAN_TYPE } from '../../live/value-types.ts';
 import type { GlobalFlags } from './flags.ts';
 import { textFlag } from './flags.ts';
 
-/** Declares the flags of every node, in `serve` and `cluster`. Their values are checked when the node is configured. */
+/**
+ * Declares the flags shared by `serve` and `cluster`: settings without a scope, and those of scope `own`,
+ * where each node gets its own value. Values are validated later, in `live/configure.ts`.
+ */
 export const declareNodeFlags = (parser: Argv<GlobalFlags>) =>
   declareSettings(parser, (scope) => scope === undefined || scope === 'own').option(
     'config',
     textFlag('YAML or JSON file with settings; flags and ORRERY_… override it'),
   );
 
-/** Declares the flags of `serve` that `cluster` does not take. */
+/** Declares the flags that only `serve` accepts. */
 export const declareServeFlags = (parser: Argv<GlobalFlags>) =>
   declareSettings(parser, (scope) => scope === 'serve');
 
@@ -33,6 +38,6 @@ function declareSettings(
 function toFlag({ type, help, defaultValue, defaultText }: NodeSetting): Options {
   if (type === BOOLEAN_TYPE) return { type: 'boolean', describe: help };
   const describe = type.choices === undefined ? help : `${help}: ${either(type.choices)}`;
-  const isShown = typeof defaultValue === 'string' || typeof defaultValue === 'number';
-  return textFlag(describe, defaultText ?? (isShown ? String(defaultValue) : undefined));
+  const isDefaultPrintable = typeof defaultValue === 'string' || typeof defaultValue === 'number';
+  return textFlag(describe, defaultText ?? (isDefaultPrintable ? String(defaultValue) : undefined));
 }

@@ -13,7 +13,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     )
     .epilogue('\nEach flag can be set in the environment too: --max-value-bytes as\nORRERY_MAX_VALUE_BYTES.');
 
-/** `./Application serve`: runs one node of a real cluster. Its flags are defined in `live/node-settings.ts`. */
+/** The `serve` command: runs one node of a real cluster. Its flags are defined in `live/node-settings.ts`. */
 export const serveCommand = defineCommand({
   command: 'serve',
   describe: 'run one node of a real cluster',

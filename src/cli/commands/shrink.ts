@@ -22,7 +22,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       ),
     );
 
-/** `./Application shrink <run>`: finds the smallest scenario that fails in the same way. */
+/** The `shrink` command: reduces a failing run to the smallest scenario that fails in the same way. */
 export const shrinkCommand = defineCommand({
   command: 'shrink [run]',
   describe: 'shrink a failing run to the smallest testcase that still fails',

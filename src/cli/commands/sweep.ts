@@ -13,7 +13,7 @@ import {
 } from './flags.ts';
 
 const MAX_WORKERS = 1024;
-/** Far above the duration of any correct run. */
+/** Much longer than any healthy run takes. */
 const DEFAULT_RUN_TIMEOUT = '20m';
 
 const declareFlags = (parser: Argv<GlobalFlags>) =>
@@ -45,7 +45,9 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       ),
     );
 
-/** `./Application sweep <testcases..>`: runs testcases under many seeds on all cores. */
+/**
+ * The `sweep` command: runs testcases under many seeds, on all cores or, with `--queue`, on several machines.
+ */
 export const sweepCommand = defineCommand({
   command: 'sweep [testcases..]',
   describe: 'run testcases under many seeds on all cores, and group the failures',
@@ -76,7 +78,7 @@ export const sweepCommand = defineCommand({
   },
 });
 
-/** `./Application sweep-worker`: a worker process of `sweep`. Hidden in the help. */
+/** Hidden command that `sweep` spawns for each of its worker processes. */
 export const sweepWorkerCommand = defineCommand({
   command: 'sweep-worker',
   describe: false,

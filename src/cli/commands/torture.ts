@@ -38,7 +38,10 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       ),
     );
 
-/** `./Application torture <scenario>`: runs a scenario on real processes. */
+/**
+ * The `torture` command: runs a scenario's workload and faults against real node processes instead of the
+ * simulator.
+ */
 export const tortureCommand = defineCommand({
   command: 'torture [scenario]',
   describe: 'run a scenario on real processes, and check what clients saw',

@@ -14,7 +14,10 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       formatExamples(['verify testcases/read.conf --seed 7', 'show that a run can be reproduced exactly']),
     );
 
-/** `./Application verify <testcase>`: compares the same run in two processes with different environments. */
+/**
+ * The `verify` command: checks determinism by comparing the same run in two processes with different
+ * environments.
+ */
 export const verifyCommand = defineCommand({
   command: 'verify [testcase]',
   describe: 'run a testcase in two processes, and show the first event that differs',
@@ -27,7 +30,7 @@ export const verifyCommand = defineCommand({
   },
 });
 
-const declareWitness = (parser: Argv<GlobalFlags>) =>
+const declareWitnessFlags = (parser: Argv<GlobalFlags>) =>
   parser
     .positional('testcase', { type: 'string', describe: 'testcase file' })
     .option('seed', { type: 'string', demandOption: true, describe: 'random seed' })
@@ -37,11 +40,14 @@ const declareWitness = (parser: Argv<GlobalFlags>) =>
       formatExamples(['witness testcases/read.conf --seed 7', 'print digest and checkpoints as JSON']),
     );
 
-/** `./Application witness <testcase>`: the second process of `verify`. Hidden in the help. */
+/**
+ * Hidden command that `verify` spawns as its second process. Prints the digest of the run, and optionally a
+ * window of its events.
+ */
 export const witnessCommand = defineCommand({
   command: 'witness [testcase]',
   describe: false,
-  builder: declareWitness,
+  builder: declareWitnessFlags,
   run: async ({ testcase, seed, from, to }) => {
     if (testcase === undefined) throw badUsage('no testcase is named; allowed: a testcase file');
     const { printObservedRun } = await import('../verify/observe-run.ts');

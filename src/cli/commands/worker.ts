@@ -6,7 +6,7 @@ import type { GlobalFlags } from './flags.ts';
 import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from './flags.ts';
 
 const MAX_WORKERS = 1024;
-/** Far above the time for which a busy machine may suspend this process. */
+/** Much longer than a busy machine is likely to stall this process. */
 const DEFAULT_LEASE = '10s';
 
 const declareFlags = (parser: Argv<GlobalFlags>) =>
@@ -24,7 +24,9 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       ),
     );
 
-/** `./Application worker --queue redis://…`: works for sweeps that other machines have started. */
+/**
+ * The `worker` command: runs batches from a Redis queue, for sweeps started elsewhere with `sweep --queue`.
+ */
 export const workerCommand = defineCommand({
   command: 'worker',
   describe: 'work for sweeps that were started with --queue, on any machine',

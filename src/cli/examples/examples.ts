@@ -10,17 +10,17 @@ import { examplesFolder, listExamples } from '../testcase/examples.ts';
 import { loadTestcase } from '../testcase/testcase.ts';
 import { badInput } from '../user-error.ts';
 
-/** Endings of files with protocols, services and programs. */
+/** Extensions of the source files that scenarios refer to: protocols, services and programs. */
 const CODE_ENDINGS = ['.ts', '.js', '.mjs', '.py'];
 
 export interface ExamplesOptions {
-  /** Files and folders of examples; none: an overview. */
+  /** Example files or folders. Empty means all. */
   readonly names: readonly string[];
-  /** The folder to copy them to; undefined: list them. */
+  /** Destination folder. If `undefined`, the examples are listed instead. */
   readonly copy: string | undefined;
 }
 
-/** Lists the testcases that come with the program, or copies some. */
+/** Implements the `examples` command: lists the bundled testcases, or copies them to a folder. */
 export async function examples({ names, copy }: ExamplesOptions): Promise<ExitStatus> {
   const selected = names.length === 0 ? listExamples() : names.flatMap(findExamples);
   if (copy !== undefined) copyExamples(names.length === 0 ? ['.'] : names, copy);
@@ -29,6 +29,10 @@ export async function examples({ names, copy }: ExamplesOptions): Promise<ExitSt
   return EXIT.holds;
 }
 
+/**
+ * Returns the examples at or below the path `name`.
+ * @throws UserError if there are none
+ */
 function findExamples(name: string): readonly string[] {
   const matches = listExamples().filter(
     (path) => path === name || path.startsWith(`${name.replace(/\/$/, '')}/`),
@@ -39,8 +43,8 @@ function findExamples(name: string): readonly string[] {
 
 async function printOverview(paths: readonly string[]): Promise<void> {
   await printTitles(paths.filter((path) => !path.includes('/')));
-  for (const [folder, scenarios] of countByFolder(paths))
-    out.line(`${folder}/\n    ${count(scenarios, 'scenario')}`);
+  for (const [folder, scenarioCount] of countByFolder(paths))
+    out.line(`${folder}/\n    ${count(scenarioCount, 'scenario')}`);
 }
 
 function countByFolder(paths: readonly string[]): ReadonlyMap<string, number> {
@@ -56,17 +60,24 @@ async function printTitles(paths: readonly string[]): Promise<void> {
   for (const path of paths) out.line(`${path}\n    ${await readTitle(join(examplesFolder(), path))}`);
 }
 
-/** The title of a scenario is a line of its file; that of a classic testcase is derived from its settings. */
+/**
+ * Reads the `title:` line of a scenario. A classic (`*.conf`) testcase has none, so its title is derived from
+ * its settings.
+ */
 async function readTitle(file: string): Promise<string> {
   if (extname(file) !== '.conf') return /^title: *(.*)$/m.exec(readFileSync(file, 'utf8'))?.[1] ?? '';
   return (await loadTestcase(file)).build(DEFAULT_SEED).title;
 }
 
-/** Copies examples with the code in their folder. @throws UserError if a file exists already */
+/**
+ * Copies examples along with their source files.
+ * @throws UserError before copying anything if a target file exists
+ */
 function copyExamples(names: readonly string[], target: string): void {
   const files = names.flatMap(listFilesToCopy);
-  const existing = files.map((path) => join(target, path)).find((path) => existsSync(path));
-  if (existing !== undefined) throw badInput(`${existing} exists already; choose another folder with --copy`);
+  const existingFile = files.map((path) => join(target, path)).find((path) => existsSync(path));
+  if (existingFile !== undefined)
+    throw badInput(`${existingFile} exists already; choose another folder with --copy`);
   for (const path of files) {
     makeFolder(dirname(join(target, path)));
     copyFileSync(join(examplesFolder(), path), join(target, path));
@@ -74,17 +85,21 @@ function copyExamples(names: readonly string[], target: string): void {
   }
 }
 
-/** A single scenario is copied with all code in its folder, since it may use any of them. */
+/**
+ * Lists the files to copy, relative to the examples folder. A single scenario comes with every source file
+ * next to it, since it may use any of them.
+ */
 function listFilesToCopy(name: string): readonly string[] {
   const path = join(examplesFolder(), name);
+  // Called only to throw its "no such example" error.
   if (!existsSync(path)) findExamples(name);
   const isFolder = statSync(path).isDirectory();
   const folder = isFolder ? path : dirname(path);
+  const shouldCopy = (file: string): boolean =>
+    isFolder ? isExample(file) : file === path || CODE_ENDINGS.includes(extname(file));
   return readdirSync(folder, { recursive: isFolder, encoding: 'utf8' })
     .map((file) => join(folder, file))
-    .filter(
-      (file) => file === path || ((isFolder || CODE_ENDINGS.includes(extname(file))) && isExample(file)),
-    )
+    .filter(shouldCopy)
     .map((file) => file.slice(examplesFolder().length + sep.length));
 }
 

@@ -29,24 +29,26 @@ import { formatRunCommand, openRun, warnIfRunDiffers } from '../testcase/open-ru
 import { badUsage } from '../user-error.ts';
 import { formatLeadUp } from './lead-up.ts';
 
-/** Number of events to print before the error of a custom protocol. */
+/** Number of preceding events to print when a custom protocol throws. */
 const MAX_EVENTS_BEFORE_ERROR = 20;
 
 export interface ExplainOptions {
-  /** The folder of a run, or a testcase. */
+  /** A run's output folder, or a testcase file. */
   readonly target: string;
   readonly seed: number | undefined;
   readonly checker: string | undefined;
-  /**
-   * How often to rerun with other random choices from each of some ticks on, to see when the failure became
-   * inevitable. Each such run is a future. Undefined: as many as `planFutures` allows.
-   */
+  /** Number of futures to simulate from each sampled tick. If `undefined`, `planFutures` chooses. */
   readonly futures: number | undefined;
+  /** Folder for report.html. */
   readonly report: string | undefined;
   readonly colour: boolean | undefined;
 }
 
-/** Explains why a claim of a run is broken, and from when on that was inevitable. */
+/**
+ * Implements the `explain` command. Prints the events that led to a failed check, then estimates when the
+ * failure became inevitable by simulating futures: reruns that match the original up to some tick and use
+ * different randomness afterwards. Also writes an HTML report.
+ */
 export async function explain(options: ExplainOptions): Promise<ExitStatus> {
   const opened = openRun(options.target, options.seed);
   const paint = await choosePaint(options.colour);
@@ -57,7 +59,7 @@ function explainOpened(opened: OpenedRun, options: ExplainOptions, paint: Paint)
   const { scenario, file, name } = opened;
   const command = formatRunCommand(file, scenario.seed, 'explain');
   const recording = InternalError.guard(command, () => recordOrPrintError(opened, paint));
-  const row = findRow(recording, options.checker);
+  const row = findCheckerRow(recording, options.checker);
   out.line(formatHeadline(name, scenario.title, scenario.seed, paint));
   warnIfRunDiffers(opened, recording.digest);
   const missedPoints = options.checker === undefined ? formatMissedPoints(recording.points, paint) : [];
@@ -73,7 +75,7 @@ function explainOpened(opened: OpenedRun, options: ExplainOptions, paint: Paint)
     out.line(`  nothing to explain: ${finding} broken`);
   }
   const folder = options.report ?? opened.saved?.folder ?? join(DEFAULT_OUT, name, `${scenario.seed}`);
-  const page = writeReport(folder, {
+  const reportPath = writeReport(folder, {
     testcase: opened,
     command,
     play: formatRunCommand(file, scenario.seed, 'play'),
@@ -82,12 +84,15 @@ function explainOpened(opened: OpenedRun, options: ExplainOptions, paint: Paint)
     odds: explanation?.odds,
   });
   out.line();
-  out.line(`  ${paint.faint('report')}  ${page}`);
+  out.line(`  ${paint.faint('report')}  ${reportPath}`);
   out.line(`  ${paint.faint('again')}   ${command}`);
   return EXIT[getScenarioVerdict(recording.judged, recording.points)];
 }
 
-/** Records a run. If a custom protocol throws, it prints the events before the error, and rethrows it. */
+/**
+ * Records all events of a run. If a custom protocol throws, prints the events leading up to the error and
+ * rethrows it.
+ */
 function recordOrPrintError({ scenario, file, name }: OpenedRun, paint: Paint): Recording {
   try {
     return recordRun(scenario);
@@ -101,6 +106,7 @@ function recordOrPrintError({ scenario, file, name }: OpenedRun, paint: Paint): 
   }
 }
 
+/** What `printExplanation` found, for the HTML report. */
 interface Explanation {
   readonly story: Story;
   readonly odds: { readonly odds: readonly FailureOdds[]; readonly remark: string | undefined } | undefined;
@@ -114,8 +120,8 @@ function printExplanation(
   paint: Paint,
 ): Explanation {
   const story = explainFailure(recording, row, witness);
-  const nameHosts = createRenamer(recording.scenario);
-  for (const line of formatStory(story, paint)) out.line(nameHosts(line));
+  const renameHosts = createRenamer(recording.scenario);
+  for (const line of formatStory(story, paint)) out.line(renameHosts(line));
   const { futures, remark } = planFutures(
     requestedFutures,
     recording.events.length,
@@ -126,13 +132,15 @@ function printExplanation(
     return { story, odds: undefined };
   }
   out.line();
-  const odds = tryFutures(recording.scenario, row, { futures, until: story.to });
-  for (const line of formatOdds(odds, findSteepestRise(odds), story.lines, paint)) out.line(nameHosts(line));
+  const odds = simulateFutures(recording.scenario, row, { futures, until: story.to });
+  for (const line of formatOdds(odds, findSteepestRise(odds), story.lines, paint))
+    out.line(renameHosts(line));
   if (remark !== undefined) out.line(paint.faint(`  ${remark}`));
   return { story, odds: { odds, remark } };
 }
 
-function tryFutures(scenario: Scenario, row: JudgedRow, plan: FuturesPlan): readonly FailureOdds[] {
+/** Estimates the failure probability from each sampled tick, showing progress on a terminal. */
+function simulateFutures(scenario: Scenario, row: JudgedRow, plan: FuturesPlan): readonly FailureOdds[] {
   if (!err.isTerminal) return findOdds(scenario, row, plan);
   const onProgress = (done: number, total: number): void =>
     err.write(done === total ? ERASE_LINE : `\r  trying futures, ${done} of ${total} moments`);
@@ -141,7 +149,8 @@ function tryFutures(scenario: Scenario, row: JudgedRow, plan: FuturesPlan): read
   return odds;
 }
 
-function findRow({ judged }: Recording, checker: string | undefined): JudgedRow | undefined {
+/** Returns the result of the named checker or, by default, the one most worth explaining. */
+function findCheckerRow({ judged }: Recording, checker: string | undefined): JudgedRow | undefined {
   if (checker === undefined) return chooseRowToExplain(judged);
   const row = judged.rows.find((candidate) => candidate.checker === checker);
   if (row !== undefined) return row;
@@ -152,27 +161,30 @@ function findRow({ judged }: Recording, checker: string | undefined): JudgedRow 
 const MAX_FUTURES = 200;
 const MIN_FUTURES = 10;
 /**
- * Events to simulate in all futures together, which takes ten to thirty seconds. The limit is no time, so that every machine
- * simulates the same futures.
+ * Total number of events to simulate across all futures, about 10 to 30 seconds of work. Counting events
+ * instead of time keeps the output identical on every machine.
  */
 const EVENT_BUDGET = 20_000_000;
 
-/** Chooses the number of futures to simulate from each moment, with a remark if the budget reduces it. */
+/**
+ * Chooses how many futures to simulate from each sampled tick, with a remark for the user if that is fewer
+ * than usual.
+ */
 function planFutures(
   requested: number | undefined,
-  eventsOfRun: number,
+  eventCount: number,
   runsPrograms: boolean,
 ): { readonly futures: number; readonly remark: string | undefined } {
   if (requested !== undefined) return { futures: requested, remark: undefined };
-  // Each future starts all programs again and waits for them, which takes long.
+  // Each future would have to restart the external programs, which is too slow for a default.
   if (runsPrograms)
     return {
       futures: 0,
       remark: 'how likely it was: --futures 10 runs the programs some hundred times more',
     };
-  const affordable = Math.floor(EVENT_BUDGET / (MOMENTS * Math.max(1, eventsOfRun)));
-  if (affordable >= MAX_FUTURES) return { futures: MAX_FUTURES, remark: undefined };
-  const futures = Math.max(MIN_FUTURES, affordable);
+  const affordableFutures = Math.floor(EVENT_BUDGET / (MOMENTS * Math.max(1, eventCount)));
+  if (affordableFutures >= MAX_FUTURES) return { futures: MAX_FUTURES, remark: undefined };
+  const futures = Math.max(MIN_FUTURES, affordableFutures);
   return {
     futures,
     remark: `${futures} futures instead of ${MAX_FUTURES}, to finish within seconds; --futures ${MAX_FUTURES} simulates them all`,

@@ -1,4 +1,7 @@
-/** Describes the operations that are HTTP requests, such as those of a test, in words of HTTP. */
+/**
+ * Formats client operations that are HTTP requests to simulated services, using HTTP terms (method, path,
+ * status).
+ */
 import type { OperationResult } from '../../core/operation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { ExternalResponse } from '../../services/http/http-operation.ts';
@@ -6,11 +9,11 @@ import { EXTERNAL_NOTE, formatRequestLine, HTTP_KEY } from '../../services/http/
 import type { TraceEvent } from '../../trace/event.ts';
 import { nodeName } from '../../trace/format/name.ts';
 
-/** Undefined for any other event. */
+/** Formats an HTTP request or response event. Returns `undefined` for any other event. */
 export function formatHttpEvent(event: TraceEvent, { acts, hosts }: Scenario): string | undefined {
   if ((event.kind !== 'requested' && event.kind !== 'replied') || hosts[0]?.process === undefined)
     return undefined;
-  const act = acts.find((other) => other.kind === 'request' && other.request === event.request);
+  const act = acts.find((candidate) => candidate.kind === 'request' && candidate.request === event.request);
   const [, method, path = ''] = HTTP_KEY.exec(act?.kind === 'request' ? act.operation.key : '') ?? [];
   if (method === undefined) return undefined;
   const exchange = `${nodeName(event.node)}: ${formatRequestLine(method, path)}`;
@@ -19,7 +22,10 @@ export function formatHttpEvent(event: TraceEvent, { acts, hosts }: Scenario): s
     : `a client asked ${exchange} → ${formatResult(event.outcome)}`;
 }
 
-/** Whether the event is a note that only repeats the request or the reply of an operation. */
+/**
+ * Whether the event is a service's note about an external request or reply, which duplicates the operation's
+ * own event.
+ */
 export function repeatsOperation(event: TraceEvent): boolean {
   return event.kind === 'noted' && event.note.kind === 'said' && EXTERNAL_NOTE.test(event.note.text);
 }

@@ -1,4 +1,6 @@
-/** Formats the events that led up to an error, for `explain` and for the errors of the library. */
+/**
+ * Formats the events that led up to an error, for the `explain` command and for the library's error messages.
+ */
 import { TIMER_NAMES } from '../../core/timer.ts';
 import { findEventsBeforeError } from '../../explore/explain/before-error.ts';
 import { formatFault } from '../../explore/explain/format-faults.ts';
@@ -9,7 +11,7 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatHttpEvent, repeatsOperation } from './http-events.ts';
 
-/** Kinds of events that only name a fault. Its details are in the scenario. */
+/** Events that only identify a fault. Their details have to be looked up in the scenario. */
 const FAULT_EVENTS: readonly TraceEvent['kind'][] = [
   'fault-installed',
   'fault-removed',
@@ -17,12 +19,17 @@ const FAULT_EVENTS: readonly TraceEvent['kind'][] = [
   'disk-changed',
 ];
 
-/** Formats the last events before an error of a custom protocol, a line each. */
+/**
+ * Reruns a scenario whose custom protocol throws, and formats the last events before the error, one per line.
+ */
 export function formatLeadUp(scenario: Scenario, maxEvents: number, paint: Paint): readonly string[] {
   return formatEventLines(findEventsBeforeError(scenario, maxEvents), scenario, paint);
 }
 
-/** Formats events, a line each. Events that heal a clock or disk without a fault are left out. */
+/**
+ * Formats events, one per line. Skips duplicate notes, and events that reset a clock or disk that had no
+ * fault.
+ */
 export function formatEventLines(
   events: readonly TraceEvent[],
   scenario: Scenario,

@@ -22,21 +22,25 @@ import { formatRunCommand, openRun } from '../testcase/open-run.ts';
 import { badInput } from '../user-error.ts';
 
 export interface ExploreOptions {
-  /** A testcase, or the folder of a run. */
+  /** A testcase file, or a run's output folder. */
   readonly target: string;
-  /** Most packets in one run that are lost or late. */
+  /** Maximum number of lost or delayed packets in one run. */
   readonly deviations: number;
-  /** Longest additional delay of a packet, in ticks. */
+  /** Maximum extra delay of a packet, in ticks. */
   readonly maxDelay: number;
-  /** The first tick whose packets may be lost or late. */
+  /** Packets sent before this tick are left alone. */
   readonly from: number;
+  /** Maximum number of runs. */
   readonly runs: number;
   readonly seed: number | undefined;
   readonly out: string;
   readonly colour: boolean | undefined;
 }
 
-/** Tries all runs in which few packets deviate. The first that fails becomes a testcase, and is run as such. */
+/**
+ * Implements the `explore` command: tries every run in which at most `deviations` packets are lost or
+ * delayed. The first failing run is saved as a testcase and then run normally, to show its failure.
+ */
 export async function explore(options: ExploreOptions): Promise<ExitStatus> {
   const opened = openRun(options.target, options.seed);
   const { name, file, scenario } = opened;
@@ -62,7 +66,7 @@ export async function explore(options: ExploreOptions): Promise<ExitStatus> {
   for (const line of formatExploration(result, paint)) out.line(line);
   if (result.kind === 'explored') return result.met === 'undecided' ? EXIT.undecided : EXIT.holds;
   const testcase = writeTestcase(opened, result.scenario, options.out);
-  // Printed first, since the run below may end with an error of a custom protocol.
+  // Print the path first, because the run below throws if the failure is a protocol error.
   out.line(`  ${paint.faint('testcase')}  ${testcase}`);
   out.line();
   const { seed } = scenario;
@@ -81,12 +85,12 @@ function explainTooManyRuns(
   );
 }
 
-/** @returns the path of the file */
-function writeTestcase({ name, file }: OpenedRun, failing: Scenario, folder: string): string {
-  const path = join(folder, 'explore', `${name}-${failing.seed}.yaml`);
+/** Saves the failing scenario under `folder`, and returns the file's path. */
+function writeTestcase({ name, file }: OpenedRun, failingScenario: Scenario, folder: string): string {
+  const path = join(folder, 'explore', `${name}-${failingScenario.seed}.yaml`);
   explainFailedWrite(path, '--out DIR names another folder', () => {
     makeFolder(dirname(path));
-    writeFileSync(path, formatScenario(relocateProtocol(failing, file, path)));
+    writeFileSync(path, formatScenario(relocateProtocol(failingScenario, file, path)));
   });
   return path;
 }

@@ -37,19 +37,22 @@ export interface CourseCell {
   readonly verdict: CourseVerdict;
   /** Zero for a missing log; undefined for one that cannot be graded. */
   readonly points: PointsSum | undefined;
-  /** Reasons for missed points, with the claim that they concern, and other remarks. */
+  /** Why points were missed, and other remarks. `claim` is the grading criterion that a remark is about. */
   readonly remarks: readonly { readonly text: string; readonly claim?: string }[];
 }
 
-/** Remarks are sent to students, so they must not contain paths above the folder of the course. */
+/** Context for wording a cell's remarks. */
 interface RemarkContext {
-  /** The folder of the course. */
+  /** The course folder. Paths in remarks are relative to it, because remarks are sent to students. */
   readonly folder?: string;
-  /** Describes another log of the same student. */
+  /** Description of another log by the same student, mentioned if this one is missing. */
   readonly otherLog?: string | undefined;
 }
 
-/** @param logs the student's logs for this testcase; anything other than exactly one is reported in the cell */
+/**
+ * Creates the cell for one student and testcase.
+ * @param logs the student's logs for this testcase; none is reported as missing, several as unreadable
+ */
 export function createCell(
   testcase: string,
   logs: readonly CourseLog[],
@@ -90,7 +93,7 @@ function listMissedPoints({ rows }: PointsTable): CourseCell['remarks'] {
   });
 }
 
-/** From the worst to the best. */
+/** Ordered from worst to best. */
 export const COURSE_VERDICTS = ['unreadable', 'broken', 'missing', 'undecided', 'holds'] as const;
 
 export function worstVerdict(cells: readonly CourseCell[]): CourseVerdict {
@@ -100,7 +103,10 @@ export function worstVerdict(cells: readonly CourseCell[]): CourseVerdict {
   );
 }
 
-/** @returns undefined if any log cannot be graded, since a partial sum would be misleading */
+/**
+ * Adds up the points of all cells. Returns `undefined` if any is unreadable, since a partial sum would
+ * mislead.
+ */
 export function sumPoints(cells: readonly CourseCell[]): PointsSum | undefined {
   const sum = { earned: 0, gradable: 0, total: 0 };
   for (const { points } of cells) {

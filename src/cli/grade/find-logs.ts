@@ -6,20 +6,21 @@ import { badInput } from '../user-error.ts';
 import { parseDownloadedName } from './log-path.ts';
 
 const LOG_NAME = /\.(log|txt)$/i;
-/** Other logs that a run writes beside its dbg.log. */
+/** Auxiliary logs that a run writes next to its dbg.log. They are not graded. */
 const OTHER_LOG_NAME = /^(stats|msgcount)(-\d+)?\.log$/i;
-/** Files that systems and archives add to folders. */
+/** Files that operating systems and archivers add to folders. */
 const HIDDEN_NAME = /^(\.|__MACOSX$)/;
 
+/** A folder of student submissions, as passed to `grade --log`. */
 export interface LogFolder {
   readonly path: string;
-  /** Possible logs at any depth, in byte order of their paths. */
+  /** Paths of all candidate log files, at any depth, sorted. */
   readonly files: readonly string[];
-  /** Names of its direct subfolders; in the folder of a course, those of the students. */
+  /** Names of the immediate subfolders, typically one per student. */
   readonly folders: readonly string[];
 }
 
-/** @returns undefined if the path is not a folder */
+/** Scans a folder for logs. Returns `undefined` if `path` is a file or does not exist. */
 export function openLogFolder(path: string): LogFolder | undefined {
   try {
     const folders = readVisibleEntries(path).filter((entry) => entry.isDirectory());
@@ -49,7 +50,7 @@ function listLogsBelow(folder: string): readonly string[] {
       return listLogsBelow(path);
     } catch (error) {
       if (!isSystemError(error)) throw error;
-      // Listed as a log, so that the attempt to read it reports the reason.
+      // List an unreadable folder as a log, so that the error shows up in that student's row.
       return [path];
     }
   });

@@ -1,4 +1,4 @@
-/** Formats the grades of a course, for a terminal and as CSV. */
+/** Formats the course table of `grade --log`, for the terminal and as CSV. */
 import { count } from '../../lib/words.ts';
 import { formatCsv } from '../../report/csv.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
@@ -17,8 +17,8 @@ const VERDICT_NAMES: Readonly<Record<CourseVerdict, string>> = {
   unreadable: 'unreadable',
 };
 
-/** Formats a line for each log or student with mark, points and first remark, and a line with the totals. */
-export function formatCourse(lines: readonly CourseRow[], paint: Paint): readonly string[] {
+/** Formats one line per log or student (verdict mark, points and first remark), followed by the totals. */
+export function formatCourse(courseRows: readonly CourseRow[], paint: Paint): readonly string[] {
   const marks: Readonly<Record<CourseVerdict, Cell>> = {
     holds: { text: '✓', paint: paint.good },
     undecided: { text: '–', paint: paint.faint },
@@ -26,13 +26,13 @@ export function formatCourse(lines: readonly CourseRow[], paint: Paint): readonl
     broken: { text: '✗', paint: paint.bad },
     unreadable: { text: '✗', paint: paint.bad },
   };
-  const testcases = listTestcases(lines);
-  const head = ['', '', '', 'points', ...testcases].map((text) => ({
+  const testcases = listTestcases(courseRows);
+  const header = ['', '', '', 'points', ...testcases].map((text) => ({
     text,
     paint: paint.faint,
     right: true,
   }));
-  const rows = lines.map(({ student, path, cells }): readonly Cell[] => {
+  const rows = courseRows.map(({ student, path, cells }): readonly Cell[] => {
     const [remark] = groupRemarks(cells, ({ text }) => [text]);
     return [
       { text: '' },
@@ -43,20 +43,24 @@ export function formatCourse(lines: readonly CourseRow[], paint: Paint): readonl
       { text: printable(remark ?? ''), paint: paint.faint },
     ];
   });
-  return [...formatTable(testcases.length > 0 ? [head, ...rows] : rows), '', `  ${formatSums(lines)}`];
+  return [
+    ...formatTable(testcases.length > 0 ? [header, ...rows] : rows),
+    '',
+    `  ${formatTotals(courseRows)}`,
+  ];
 }
 
-/** Formats the lines as a table for spreadsheets, with all remarks. */
-export function formatCourseCsv(lines: readonly CourseRow[]): string {
-  const testcases = listTestcases(lines);
-  const paths = lines.some(({ path }) => path !== undefined) ? ['path'] : [];
-  const head = ['student', ...paths, 'points', 'of', 'verdict', ...testcases, 'remarks'];
-  const rows = lines.map(({ student, path, cells }) => {
+/** Formats the table as CSV, including all remarks. */
+export function formatCourseCsv(courseRows: readonly CourseRow[]): string {
+  const testcases = listTestcases(courseRows);
+  const pathColumn = courseRows.some(({ path }) => path !== undefined) ? ['path'] : [];
+  const header = ['student', ...pathColumn, 'points', 'of', 'verdict', ...testcases, 'remarks'];
+  const rows = courseRows.map(({ student, path, cells }) => {
     const sum = sumPoints(cells);
     const remarks = groupRemarks(cells, ({ claim, text }) => (claim === undefined ? [text] : [claim, text]));
     return [
       student,
-      ...paths.map(() => path ?? ''),
+      ...pathColumn.map(() => path ?? ''),
       sum?.earned ?? '',
       sum?.gradable ?? '',
       worstVerdict(cells),
@@ -64,26 +68,30 @@ export function formatCourseCsv(lines: readonly CourseRow[]): string {
       remarks.join('; '),
     ].map((value) => (typeof value === 'string' ? printable(value) : value));
   });
-  return formatCsv([head, ...rows]);
+  return formatCsv([header, ...rows]);
 }
 
-/** The names of the testcases, if each line has several. */
-function listTestcases([line]: readonly CourseRow[]): readonly string[] {
-  return line === undefined || line.cells.length < 2 ? [] : line.cells.map(({ testcase }) => testcase);
+/** Returns the names of the per-testcase columns. There are none if only one testcase is graded. */
+function listTestcases([firstRow]: readonly CourseRow[]): readonly string[] {
+  return firstRow === undefined || firstRow.cells.length < 2
+    ? []
+    : firstRow.cells.map(({ testcase }) => testcase);
 }
 
-/** Lists each remark once, with the testcases that it concerns unless it concerns all. */
+/**
+ * Deduplicates the remarks of a row. Each is prefixed with its testcases, unless it applies to all of them.
+ */
 function groupRemarks(
   cells: readonly CourseCell[],
   getParts: (remark: CourseCell['remarks'][number]) => readonly string[],
 ): readonly string[] {
-  const testcases = new Map<string, string[]>();
+  const testcasesByRemark = new Map<string, string[]>();
   for (const { testcase, remarks } of cells)
     for (const remark of remarks) {
       const remarkText = getParts(remark).join(': ');
-      testcases.set(remarkText, [...(testcases.get(remarkText) ?? []), testcase]);
+      testcasesByRemark.set(remarkText, [...(testcasesByRemark.get(remarkText) ?? []), testcase]);
     }
-  return [...testcases].map(([remarkText, names]) =>
+  return [...testcasesByRemark].map(([remarkText, names]) =>
     names.length === cells.length ? remarkText : `${names.join(', ')}: ${remarkText}`,
   );
 }
@@ -93,15 +101,15 @@ function createShareCell(cells: readonly CourseCell[]): Cell {
   return { text: sum === undefined ? '' : formatShare(sum), right: true };
 }
 
-/** `4 logs: 1 unreadable, 1 failed, 2 passed; 86 of 120 points` */
-function formatSums(lines: readonly CourseRow[]): string {
-  const verdicts = lines.map(({ cells }) => worstVerdict(cells));
+/** Formats a summary such as `4 logs: 1 unreadable, 1 failed, 2 passed; 86 of 120 points`. */
+function formatTotals(courseRows: readonly CourseRow[]): string {
+  const verdicts = courseRows.map(({ cells }) => worstVerdict(cells));
   const counts = COURSE_VERDICTS.flatMap((verdict) => {
-    const lineCount = verdicts.filter((worst) => worst === verdict).length;
-    return lineCount === 0 ? [] : [`${lineCount} ${VERDICT_NAMES[verdict]}`];
+    const rowCount = verdicts.filter((worst) => worst === verdict).length;
+    return rowCount === 0 ? [] : [`${rowCount} ${VERDICT_NAMES[verdict]}`];
   });
-  const readable = lines.flatMap(({ cells }) => cells).filter(({ points }) => points !== undefined);
-  const { earned = 0, gradable = 0 } = sumPoints(readable) ?? {};
-  const unit = listTestcases(lines).length > 0 ? 'student' : 'log';
-  return `${count(lines.length, unit)}: ${counts.join(', ')}; ${earned} of ${gradable} points`;
+  const readableCells = courseRows.flatMap(({ cells }) => cells).filter(({ points }) => points !== undefined);
+  const { earned = 0, gradable = 0 } = sumPoints(readableCells) ?? {};
+  const unit = listTestcases(courseRows).length > 0 ? 'student' : 'log';
+  return `${count(courseRows.length, unit)}: ${counts.join(', ')}; ${earned} of ${gradable} points`;
 }

@@ -1,4 +1,6 @@
-/** Grades the logs that the students of a course handed in, all for the same testcase. */
+/**
+ * Grades a folder of student logs that are all for the same testcase (`grade --log FOLDER --as TESTCASE`).
+ */
 import { basename, join, parse, relative, sep } from 'node:path';
 import { findSubject } from '../../check/points/subject.ts';
 import { must } from '../../lib/assert.ts';
@@ -11,19 +13,21 @@ import { judgeLog } from './judge-log.ts';
 import { parseDownloadedName } from './log-path.ts';
 
 export interface GradedCourse {
+  /** The detailed result for each log, for JSON output. */
   readonly logs: readonly CourseLog[];
-  readonly lines: readonly CourseRow[];
+  /** The summary table. */
+  readonly rows: readonly CourseRow[];
 }
 
 /** The rules that apply to all logs of a course. */
 export type GradingRules = Omit<LogGrading, 'subject'>;
 
-/** Grades all logs of a folder as one testcase. Subfolders without a log get a line too. */
+/** Grades every log in the folder as `testcase`. A subfolder without a log gets a row marked as missing. */
 export function gradeOneTestcase(folder: LogFolder, testcase: string, rules: GradingRules): GradedCourse {
   const logs = folder.files.flatMap((log) => judgeCourseLog(log, testcase, rules) ?? []);
   if (logs.length === 0)
     throw badInput(`${folder.path}: no log in this folder; allowed: *.log files, or logs in *.txt files`);
-  const lines = logs.map((log) => ({
+  const rows = logs.map((log) => ({
     student:
       findStudentFolder(folder, log.log) ??
       parseDownloadedName(basename(log.log))?.student ??
@@ -31,12 +35,12 @@ export function gradeOneTestcase(folder: LogFolder, testcase: string, rules: Gra
     path: log.log,
     cells: [createCell(testcase, [log])],
   }));
-  const studentsWithLog = new Set(lines.map(({ student }) => student));
+  const studentsWithLog = new Set(rows.map(({ student }) => student));
   const studentsWithoutLog = folder.folders.filter((student) => !studentsWithLog.has(student));
   return {
     logs,
-    lines: [
-      ...lines,
+    rows: [
+      ...rows,
       ...studentsWithoutLog.map((student) => ({
         student,
         path: join(folder.path, student),
@@ -46,16 +50,20 @@ export function gradeOneTestcase(folder: LogFolder, testcase: string, rules: Gra
   };
 }
 
-/** The subfolder of the course that holds a log. @returns undefined for a log directly in the folder of the course */
+/**
+ * Returns the top-level subfolder that contains `log`, or `undefined` if the log is directly in the course
+ * folder.
+ */
 export function findStudentFolder({ path }: LogFolder, log: string): string | undefined {
   const [name, ...rest] = relative(path, log).split(sep);
   return rest.length > 0 ? name : undefined;
 }
 
 /**
- * Grades one log. An invalid one becomes a result with the reason, so that the others are still graded.
- * @param lines the part of the log with the run, if it holds several
- * @returns undefined for a text file that is not a log
+ * Grades one log. Errors are returned in the result instead of thrown, so that the other logs are still
+ * graded.
+ * @param lines the line range of the run to grade, if the log contains several runs
+ * @returns `undefined` for a `.txt` file that is not a log
  */
 export function judgeCourseLog(
   log: string,

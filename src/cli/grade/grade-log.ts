@@ -20,19 +20,19 @@ import { judgeLog } from './judge-log.ts';
 import { findTestcaseInPath } from './log-path.ts';
 
 export interface GradeLogOptions {
-  /** A log, or a folder with the logs of a course. */
+  /** A log file, or a folder of student logs. */
   readonly log: string;
-  /** The classic testcase of the log; undefined: taken from the names of files and folders. */
+  /** The classic testcase to grade against. If `undefined`, it is inferred from file and folder names. */
   readonly as: string | undefined;
-  /** The number of nodes in the assignment; undefined: that of the classic testcases. */
+  /** The number of nodes that the assignment requires. Default: `DEFAULT_NODE_COUNT`. */
   readonly nodes: string | undefined;
   readonly strict: boolean;
   readonly format: 'text' | 'json' | 'csv';
   readonly colour: boolean | undefined;
 }
 
-const CLASSIC_NODES = '10';
-const COURSE_STATUS: Readonly<Record<CourseVerdict, ExitStatus>> = {
+const DEFAULT_NODE_COUNT = '10';
+const EXIT_STATUS_BY_VERDICT: Readonly<Record<CourseVerdict, ExitStatus>> = {
   holds: EXIT.holds,
   broken: EXIT.broken,
   undecided: EXIT.undecided,
@@ -41,33 +41,35 @@ const COURSE_STATUS: Readonly<Record<CourseVerdict, ExitStatus>> = {
 };
 const TESTCASE_NAMES = Object.keys(SUBJECTS).join(', ');
 
-/** Grades the log of another program, or all logs below the folder of a course. */
+/**
+ * Implements `grade --log`: grades a `dbg.log` written by another program, or a whole folder of student logs.
+ */
 export async function gradeSubmissions(options: GradeLogOptions): Promise<ExitStatus> {
   const { log, as, strict, format } = options;
   if (as !== undefined && findSubject(as) === undefined)
     throw badUsage(`--as is '${as}'; allowed is one of ${TESTCASE_NAMES}`);
-  const assignedNodes = parseInteger(options.nodes ?? CLASSIC_NODES, '--nodes', 1, MAX_GROUP_SIZE);
+  const assignedNodes = parseInteger(options.nodes ?? DEFAULT_NODE_COUNT, '--nodes', 1, MAX_GROUP_SIZE);
   const rules = { assignedNodes, strict };
   const folder = openLogFolder(log);
   if (folder === undefined) return gradeSingleLog(options, rules);
-  const { logs, lines } =
+  const { logs, rows } =
     as === undefined ? gradeStudents(folder, rules) : gradeOneTestcase(folder, as, rules);
   if (format === 'json') {
-    const linesWithoutLog = lines.filter(({ cells }) => cells.every(({ verdict }) => verdict === 'missing'));
+    const rowsWithoutLog = rows.filter(({ cells }) => cells.every(({ verdict }) => verdict === 'missing'));
     out.line(
       JSON.stringify(
-        { as, logs, missing: linesWithoutLog.map(({ student, path }) => path ?? student) },
+        { as, logs, missing: rowsWithoutLog.map(({ student, path }) => path ?? student) },
         undefined,
         2,
       ),
     );
-  } else if (format === 'csv') out.write(formatCourseCsv(lines));
-  else for (const line of formatCourse(lines, await choosePaint(options.colour))) out.line(line);
-  const cells = lines.flatMap((line) => line.cells);
-  // With --as, a subfolder without a log may belong to no student, so a missing log does not count.
-  return COURSE_STATUS[
-    worstVerdict(as === undefined ? cells : cells.filter(({ verdict }) => verdict !== 'missing'))
-  ];
+  } else if (format === 'csv') out.write(formatCourseCsv(rows));
+  else for (const line of formatCourse(rows, await choosePaint(options.colour))) out.line(line);
+  const cells = rows.flatMap((row) => row.cells);
+  // With --as, a subfolder without a log may not belong to a student, so missing logs do not affect the exit
+  // status.
+  const countedCells = as === undefined ? cells : cells.filter(({ verdict }) => verdict !== 'missing');
+  return EXIT_STATUS_BY_VERDICT[worstVerdict(countedCells)];
 }
 
 async function gradeSingleLog(

@@ -13,9 +13,12 @@ import { findStudentInPath, findTestcaseInPath } from './log-path.ts';
 import type { UnnamedRun } from './unnamed-runs.ts';
 import { findRuns, judgeUnnamed, listPossibleTestcases } from './unnamed-runs.ts';
 
-/** Grades a course with several testcases. These are found by the names of logs, or else by their content. */
+/**
+ * Grades a course folder with several testcases per student, producing one row per student. A log's testcase
+ * is taken from its path (a "named" log) or, failing that, guessed from its content (an "unnamed" run).
+ */
 export function gradeStudents(folder: LogFolder, rules: GradingRules): GradedCourse {
-  const files = folder.files.map((path): NamedFile => {
+  const files = folder.files.map((path): CandidateFile => {
     const name = relative(folder.path, path);
     const testcase = findTestcaseInPath(name);
     return { path, name, testcase, student: findStudentInPath(name, testcase) };
@@ -35,40 +38,45 @@ export function gradeStudents(folder: LogFolder, rules: GradingRules): GradedCou
     throw badUsage(
       `no log in ${folder.path} is named after its testcase, as read.log or read/dbg.log is; --as chooses one testcase for all`,
     );
-  const graded = listStudents(folder, namedLogs, unnamedRuns).map((student) => {
-    const ownLogs = namedLogs.filter((named) => named.student === student).map(({ log }) => log);
+  const gradedStudents = listStudents(folder, namedLogs, unnamedRuns).map((student) => {
+    const studentLogs = namedLogs.filter((named) => named.student === student).map(({ log }) => log);
     const runs = unnamedRuns.filter((unnamed) => unnamed.student === student).map(({ run }) => run);
-    const ownFiles = files.filter((file) => file.student === student);
+    const studentFiles = files.filter((file) => file.student === student);
     const gradedTestcases = testcases.map((testcase) => {
-      const matchingLogs = ownLogs.filter((log) => log.as === testcase);
+      const matchingLogs = studentLogs.filter((log) => log.as === testcase);
       if (matchingLogs.length > 0) return { testcase, logs: matchingLogs };
       const guessedLogs = judgeUnnamed(testcase, runs, testcases, rules);
-      return { testcase, logs: guessedLogs.length > 0 ? guessedLogs : reportInvalidLog(testcase, ownFiles) };
+      return {
+        testcase,
+        logs: guessedLogs.length > 0 ? guessedLogs : reportInvalidLog(testcase, studentFiles),
+      };
     });
     const cells = gradedTestcases.map(({ testcase, logs }) =>
       createCell(testcase, logs, { folder: folder.path, otherLog: describeOtherLog(runs) }),
     );
     return {
       logs: gradedTestcases.flatMap(({ logs }) => logs),
-      line: { student: student === '' ? basename(resolve(folder.path)) : student, cells },
+      row: { student: student === '' ? basename(resolve(folder.path)) : student, cells },
     };
   });
   return {
-    logs: [...new Set([...namedLogs.map(({ log }) => log), ...graded.flatMap(({ logs }) => logs)])],
-    lines: graded.map(({ line }) => line),
+    logs: [...new Set([...namedLogs.map(({ log }) => log), ...gradedStudents.flatMap(({ logs }) => logs)])],
+    rows: gradedStudents.map(({ row }) => row),
   };
 }
 
-interface NamedFile {
+/** A candidate log file, with what its path says about it. */
+interface CandidateFile {
   readonly path: string;
-  /** The path below the folder of the course. */
+  /** The path relative to the course folder. */
   readonly name: string;
-  /** The testcase that the name contains. */
+  /** The testcase named in the path, if any. */
   readonly testcase: string | undefined;
+  /** Empty if the path names no student. */
   readonly student: string;
 }
 
-/** All students with a log, and all folders without one. */
+/** Lists the students: everyone with a log, plus every subfolder without one. */
 function listStudents(
   folder: LogFolder,
   namedLogs: readonly { readonly log: CourseLog; readonly student: string }[],
@@ -77,7 +85,7 @@ function listStudents(
   const studentsWithLog = new Set(
     (namedLogs.length > 0 ? namedLogs : unnamedRuns).map(({ student }) => student),
   );
-  // If all logs are directly in the folder, as those of a single program, its subfolders are not students.
+  // If no log names a student, this is a single submission, and its subfolders are not students.
   if (studentsWithLog.size === 1 && studentsWithLog.has('')) return [''];
   const logs = [...namedLogs.map(({ log }) => log), ...unnamedRuns.map(({ run }) => run)];
   const foldersWithLog = new Set(logs.map(({ log }) => findStudentFolder(folder, log)));
@@ -88,15 +96,21 @@ function listStudents(
   return [...new Set([...studentsWithLog, ...studentsWithRuns, ...emptyFolders])].sort(compareText);
 }
 
-/** A text file without records is reported as an invalid log only if its testcase has no other. */
-function reportInvalidLog(testcase: string, ownFiles: readonly NamedFile[]): readonly CourseLog[] {
-  const invalidFile = ownFiles.find((file) => file.testcase === testcase);
+/**
+ * Fallback for a testcase with no gradable log: if a file is named after it anyway, reports that file as not
+ * a log.
+ */
+function reportInvalidLog(testcase: string, studentFiles: readonly CandidateFile[]): readonly CourseLog[] {
+  const invalidFile = studentFiles.find((file) => file.testcase === testcase);
   return invalidFile === undefined
     ? []
     : [{ log: invalidFile.path, as: testcase, mistake: notALogError(invalidFile.path).message }];
 }
 
-/** Whether a run belongs to a student. Outside the folders of students there may be other text files, and logs of the teacher. */
+/**
+ * Whether an unnamed run is a student's submission. Files outside student folders may be unrelated text or
+ * the teacher's logs.
+ */
 function belongsToStudent(folder: LogFolder, { log, run }: UnnamedRun): boolean {
   if (findStudentFolder(folder, log) !== undefined) return true;
   return (
@@ -104,7 +118,7 @@ function belongsToStudent(folder: LogFolder, { log, run }: UnnamedRun): boolean 
   );
 }
 
-/** Describes another log of a student, for the remark on a missing one. */
+/** Says which testcase a student's first unnamed log appears to be for, to help explain a missing log. */
 function describeOtherLog(runs: readonly UnnamedRun[]): string | undefined {
   const [firstRun] = runs;
   if (firstRun === undefined) return undefined;

@@ -21,20 +21,23 @@ import { loadTestcases } from '../testcase/testcase.ts';
 import { badInput } from '../user-error.ts';
 
 export interface GradeOptions {
-  /** Testcase files and folders; empty: the testcases that come with the program. */
+  /** Testcase files and folders. If empty, the bundled testcases are graded. */
   readonly paths: readonly string[];
   readonly firstSeed: number;
-  /** Number of seeds, from `firstSeed` on. */
+  /** Number of consecutive seeds, starting at `firstSeed`. */
   readonly runs: number;
   readonly out: string;
   readonly json: boolean;
   readonly colour: boolean | undefined;
 }
 
-/** Grades testcases by their logs under many seeds, and writes the files of failing runs. */
+/**
+ * Implements the `grade` command: scores each classic (`*.conf`) testcase under many seeds, reports its worst
+ * score, and saves the output files of failing runs.
+ */
 export async function grade(options: GradeOptions): Promise<ExitStatus> {
   const paths = options.paths.length > 0 ? options.paths : [relative('', examplesFolder()) || '.'];
-  checkClassic(paths);
+  requireClassicTestcases(paths);
   const testcases = loadTestcases(paths, CLASSIC_ENDINGS);
   const paint = await choosePaint(options.colour);
   const progress = new ProgressLine(testcases.length * options.runs);
@@ -51,26 +54,27 @@ export async function grade(options: GradeOptions): Promise<ExitStatus> {
   return chooseExitStatus(grades);
 }
 
-/** If no claim was missed, a seed that did not pass had nothing to grade. */
+/** A seed that did not pass, although it missed no points, had nothing to grade and counts as undecided. */
 function chooseExitStatus(grades: readonly Grade[]): ExitStatus {
   if (grades.some(({ missed }) => missed.length > 0)) return EXIT.broken;
   return grades.every(({ held, runs }) => held === runs) ? EXIT.holds : EXIT.undecided;
 }
 
-const NO_POINTS = 'scenarios have no points; run them without grade, or sweep them over many seeds';
+const NO_POINTS_HINT = 'scenarios have no points; run them without grade, or sweep them over many seeds';
 
-/** Refuses paths without classic testcases, with a hint if they hold scenarios. */
-function checkClassic(paths: readonly string[]): void {
+/** Throws if a path contains only scenarios, which have no points. */
+function requireClassicTestcases(paths: readonly string[]): void {
   for (const path of paths) {
     const files = findTestcases([path], FOLDER_ENDINGS);
     if (!files.some((file) => !isScenarioFile(file)))
-      throw badInput(`${path}: ${NO_POINTS}; allowed: classic testcases, *.conf`);
+      throw badInput(`${path}: ${NO_POINTS_HINT}; allowed: classic testcases, *.conf`);
   }
 }
 
 function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: ProgressLine): Grade {
-  const missed = new Map<string, number>();
-  let passed = 0;
+  /** For each claim (grading criterion), the number of seeds that missed it. */
+  const missCounts = new Map<string, number>();
+  let passedCount = 0;
   let worst: Grade['worst'] | undefined;
   for (let seed = options.firstSeed; seed < options.firstSeed + options.runs; seed += 1) {
     const command = formatRunCommand(testcase.file, seed);
@@ -78,11 +82,11 @@ function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: Prog
       must(gradeRun(testcase.build(seed)), 'points of a classic testcase'),
     );
     for (const row of points.rows) {
-      missed.set(row.claim, (missed.get(row.claim) ?? 0) + (isMissed(row) ? 1 : 0));
+      missCounts.set(row.claim, (missCounts.get(row.claim) ?? 0) + (isMissed(row) ? 1 : 0));
     }
     if (worst === undefined || points.earned < worst.points.earned) worst = { seed, points, command };
     const verdict = getPointsVerdict(points);
-    if (verdict === 'holds') passed += 1;
+    if (verdict === 'holds') passedCount += 1;
     if (verdict === 'broken') InternalError.guard(command, () => writeRunFiles(testcase, seed, options.out));
     progress.step(`${testcase.name} seed ${seed}`);
   }
@@ -90,13 +94,13 @@ function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: Prog
   return {
     testcase: testcase.name,
     runs: options.runs,
-    held: passed,
+    held: passedCount,
     worst,
-    missed: [...missed].filter(([, seeds]) => seeds > 0).map(([claim, seeds]) => ({ claim, seeds })),
+    missed: [...missCounts].filter(([, seeds]) => seeds > 0).map(([claim, seeds]) => ({ claim, seeds })),
   };
 }
 
-/** Repeats a run to write its files. */
+/** Repeats a run, this time writing its output files. */
 function writeRunFiles(testcase: Testcase, seed: number, out: string): void {
   const folder = join(out, testcase.name, `${seed}`);
   runTestcase({ testcase, scenario: testcase.build(seed), judge: undefined, folder, trace: false });

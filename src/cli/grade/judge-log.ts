@@ -20,30 +20,36 @@ import { readLogFile } from './read-log-file.ts';
 export interface JudgedLog {
   readonly verdict: Verdict;
   readonly points: PointsTable;
-  /** Number of lines that are records, and of unknown lines. */
+  /** Number of lines that were parsed as records. */
   readonly records: number;
+  /** Number of lines that could not be parsed. */
   readonly unknown: number;
-  /** Reasons to doubt the verdict, such as a log that was cut off. */
+  /** Caveats about the verdict, such as a truncated log. */
   readonly remarks: readonly string[];
 }
 
 /** The rules by which a log is graded. */
 export interface LogGrading {
+  /** Which classic testcase the log is for. */
   readonly subject: ClassicSubject;
-  /** The number of nodes in the assignment. */
+  /** The number of nodes that the assignment requires. */
   readonly assignedNodes: number;
-  /** Whether a claim earns all of its points or none, as for runs of this program, instead of points for each count. */
+  /**
+   * If true, each criterion is all-or-nothing, as for the simulator's own runs. Otherwise partial credit is
+   * given.
+   */
   readonly strict: boolean;
 }
 
-/** The lines of one run in a log of several. */
+/** The line range of one run in a log that contains several. */
 export type RunLines = LineNumbers & Partial<Pick<LoggedRun, 'gluedLine'>>;
 
 const ALL_LINES: RunLines = { from: 1, before: Number.POSITIVE_INFINITY };
 
 /**
- * Grades the log of another program.
- * @param lines those of the run, if the log holds several
+ * Grades a log file.
+ * @param lines the line range of the run to grade, if the log contains several runs
+ * @throws UserError if the file cannot be read or has no records
  */
 export function judgeLog(file: string, grading: LogGrading, lines = ALL_LINES): JudgedLog {
   return readLogFile(file, (feedLog) => {
@@ -63,55 +69,62 @@ function judgeRecords(
   feedLog: ReadChunks,
   gluedLine?: number,
 ): JudgedLog {
-  const course = new CourseGrader(subject, assignedNodes);
+  const courseGrader = new CourseGrader(subject, assignedNodes);
   const records: LogRecord[] = [];
   let lastTick = 0;
   const reader = new LogReader(
     (record) => {
       lastTick = Math.max(lastTick, record.tick);
       if (strict) records.push(record);
-      else course.add(record);
+      else courseGrader.add(record);
     },
-    strict ? undefined : (line) => course.addLine(line),
+    strict ? undefined : (line) => courseGrader.addLine(line),
     gluedLine,
   );
   feedLog((chunk) => reader.feed(chunk));
   reader.end();
   if (reader.records === 0) throw notALogError(file);
-  const grader = strict ? Grader.fromRecords(subject, records) : course;
+  const grader = strict ? Grader.fromRecords(subject, records) : courseGrader;
   const points = grader.table();
   const counts = { records: reader.records, unknown: reader.unknown };
   const sizeRemarks = createSizeRemarks(points, grader.nodes, assignedNodes);
-  const verdict =
-    sizeRemarks.length > 0 && getPointsVerdict(points) === 'holds' ? 'undecided' : getPointsVerdict(points);
-  const endRemarks = verdict === 'broken' ? createEndRemarks(reader, lastTick, grader.lastAct) : [];
+  const pointsVerdict = getPointsVerdict(points);
+  const verdict = pointsVerdict === 'holds' && sizeRemarks.length > 0 ? 'undecided' : pointsVerdict;
+  const endRemarks = verdict === 'broken' ? createTruncationRemarks(reader, lastTick, grader.lastAct) : [];
   return { verdict, points, ...counts, remarks: [...sizeRemarks, ...endRemarks] };
 }
 
-/** The error for a file without a single record. */
+/** Creates the error for a file without any records. */
 export function notALogError(file: string): UserError {
   return badInput(`${file}:1:1: not a dbg.log; allowed: lines like ' 1.0.0.0:0 [0] APP'`);
 }
 
-/** Removes the position from a message: `read.log:1:1: not a dbg.log` as `not a dbg.log`. */
-export function withoutPosition(mistake: string, log: string): string {
-  return mistake.startsWith(log) ? mistake.slice(log.length).replace(/^(:\d+)*: /, '') : mistake;
+/** Strips the leading file position from a message: `read.log:1:1: not a dbg.log` becomes `not a dbg.log`. */
+export function withoutPosition(message: string, log: string): string {
+  return message.startsWith(log) ? message.slice(log.length).replace(/^(:\d+)*: /, '') : message;
 }
 
-/** Missed claims may be due to a log that was cut off. */
-function createEndRemarks({ isCutOff }: LogReader, end: number, lastAct: number): readonly string[] {
+/** Returns remarks if the log looks truncated, which could explain missed points. */
+function createTruncationRemarks(
+  { isCutOff }: LogReader,
+  lastTick: number,
+  lastActTick: number,
+): readonly string[] {
   return [
     ...(isCutOff ? ['the last line has no line end: the log may have been cut off'] : []),
-    ...(end <= lastAct
-      ? [`the log ends at tick ${end}; the last act of the testcase begins at ${lastAct}`]
+    ...(lastTick <= lastActTick
+      ? [`the log ends at tick ${lastTick}; the last act of the testcase begins at ${lastActTick}`]
       : []),
   ];
 }
 
-/** A log with fewer nodes than assigned cannot earn points by skipping what needs them. */
-function createSizeRemarks({ rows }: PointsTable, nodes: number, assigned: number): readonly string[] {
-  if (nodes === 0 || nodes >= assigned || rows.every((row) => row.gradable && !isMissed(row))) return [];
+/**
+ * Returns a remark if the log has fewer nodes than assigned and did not earn all points. This keeps a small
+ * cluster from passing by skipping the criteria that need more nodes.
+ */
+function createSizeRemarks({ rows }: PointsTable, nodes: number, assignedNodes: number): readonly string[] {
+  if (nodes === 0 || nodes >= assignedNodes || rows.every((row) => row.gradable && !isMissed(row))) return [];
   return [
-    `${count(nodes, 'node')} instead of ${assigned}: too few for all claims; --nodes ${nodes} if that was the assignment`,
+    `${count(nodes, 'node')} instead of ${assignedNodes}: too few for all claims; --nodes ${nodes} if that was the assignment`,
   ];
 }

@@ -3,19 +3,20 @@ import { NotTextError, TextFileDecoder } from '../decode-text.ts';
 import { readInChunks } from '../read-in-chunks.ts';
 import { UserError } from '../user-error.ts';
 
-/** Decodes each byte as one character, which works for any file. */
+/** Decodes each byte as one character, and so never fails. */
 const LATIN1_DECODER: FileDecoder = { write: (chunk: Buffer) => chunk.toString('latin1'), end: () => {} };
 
-/** Reads the text of a log in chunks, which may end anywhere. */
+/** Streams the text of a log to `feed`, in chunks that may end in the middle of a line. */
 export type ReadChunks = (feed: (chunk: string) => void) => void;
 
 /**
- * Reads the log of another program. Its records are ASCII, but other lines may hold any bytes.
- * @param read called a second time, from the beginning, if the file turns out to be no text
+ * Reads a `dbg.log` for grading, and returns the result of `parse`. Records are ASCII, but other lines may
+ * hold arbitrary bytes, so a file that is not valid UTF-8 or UTF-16 is reread as Latin-1.
+ * @param parse consumes the log; called again from scratch if the file is reread
  */
-export function readLogFile<Found>(file: string, read: (feedLog: ReadChunks) => Found): Found {
-  const readAs = (decoder: FileDecoder): Found =>
-    read((feed) =>
+export function readLogFile<Result>(file: string, parse: (feedLog: ReadChunks) => Result): Result {
+  const readAs = (decoder: FileDecoder): Result =>
+    parse((feed) =>
       readInChunks(file, 'a dbg.log that can be read', (chunk) => feed(normalizeWhitespace(chunk)), decoder),
     );
   try {
@@ -26,7 +27,10 @@ export function readLogFile<Found>(file: string, read: (feedLog: ReadChunks) => 
   }
 }
 
-/** Normalizes line ends of old Macs, tabs and no-break spaces. Extra empty lines do no harm. */
+/**
+ * Converts CR to LF, and tabs and no-break spaces to spaces. CRLF yields an extra empty line, which is
+ * harmless.
+ */
 function normalizeWhitespace(text: string): string {
   return text.replaceAll('\r', '\n').replace(/[\t\u00a0]/g, ' ');
 }

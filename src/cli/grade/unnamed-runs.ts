@@ -1,4 +1,4 @@
-/** Grades logs whose names do not show their testcase, by guessing it from their content. */
+/** Grades student logs whose paths do not name a testcase, by guessing the testcase from their content. */
 import { SUBJECTS } from '../../check/points/subject.ts';
 import { list } from '../../lib/words.ts';
 import type { LoggedRun } from '../../trace/classic/run-finder.ts';
@@ -10,22 +10,25 @@ import { judgeCourseLog } from './grade-course.ts';
 import { notALogError, withoutPosition } from './judge-log.ts';
 import { readLogFile } from './read-log-file.ts';
 
-/** A run in a log whose name holds no testcase. */
+/** One run in a log whose path names no testcase. A log may contain several runs. */
 export interface UnnamedRun {
+  /** The path of the log. */
   readonly log: string;
-  /** The path of the log below the folder of the course, for remarks. */
+  /** The path relative to the course folder, for remarks. */
   readonly name: string;
   /** Undefined if the log cannot be read. */
   readonly run?: LoggedRun;
-  /** The possible testcases, judged by the content; empty if it is not conclusive. */
+  /** The testcases that the content is consistent with. Empty if it is inconclusive. */
   readonly testcases: readonly string[];
-  /** The message for a student whose log does not show its testcase. */
-  readonly mistake: string;
+  /** The message for the student if `testcases` is empty. */
+  readonly errorMessage: string;
 }
 
-/** @returns none for a text file that is not a log */
+/**
+ * Splits a log into runs, and guesses the testcase of each. Returns none for a `.txt` file that is not a log.
+ */
 export function findRuns(log: string, name: string): readonly UnnamedRun[] {
-  const mistake = `the records in ${name} show no testcase; name each log after its testcase, as read.log`;
+  const errorMessage = `the records in ${name} show no testcase; name each log after its testcase, as read.log`;
   try {
     const runs = readLogFile(log, (feedLog) => {
       const finder = new RunFinder();
@@ -33,25 +36,28 @@ export function findRuns(log: string, name: string): readonly UnnamedRun[] {
       return finder.end();
     });
     if (runs.length === 0) throw notALogError(log);
-    return runs.map((run) => ({ log, name, run, testcases: guessTestcases(run), mistake }));
+    return runs.map((run) => ({ log, name, run, testcases: guessTestcases(run), errorMessage }));
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return /\.txt$/i.test(log)
       ? []
-      : [{ log, name, testcases: [], mistake: `in ${name}: ${withoutPosition(error.message, log)}` }];
+      : [{ log, name, testcases: [], errorMessage: `in ${name}: ${withoutPosition(error.message, log)}` }];
   }
 }
 
-/** Guesses the testcases of a run. All those of the store begin with creates, and a log does not show packet loss. */
+/**
+ * Guesses a run's testcase from its operations and failed nodes. Every store testcase starts with creates, so
+ * the other verb identifies it. Packet loss is invisible in a log, so one failed node fits two testcases.
+ */
 function guessTestcases({ verbs, failed }: LoggedRun): readonly string[] {
-  const afterCreates = [...verbs].filter((verb) => verb !== 'create');
-  if (afterCreates.length > 0) return afterCreates.length === 1 ? afterCreates : [];
+  const otherVerbs = [...verbs].filter((verb) => verb !== 'create');
+  if (otherVerbs.length > 0) return otherVerbs.length === 1 ? otherVerbs : [];
   if (verbs.size > 0) return ['create'];
   if (failed.size === 0) return [];
   return failed.size === 1 ? ['singlefailure', 'msgdropsinglefailure'] : ['multifailure'];
 }
 
-/** The possible testcases of several runs, in their usual order. */
+/** Returns the union of the runs' possible testcases, in their standard order. */
 export function listPossibleTestcases(runs: readonly UnnamedRun[]): readonly string[] {
   return Object.keys(SUBJECTS).filter((testcase) =>
     runs.some(({ testcases }) => testcases.includes(testcase)),
@@ -59,15 +65,16 @@ export function listPossibleTestcases(runs: readonly UnnamedRun[]): readonly str
 }
 
 /**
- * Grades a testcase of a student whose logs are not named after it.
- * @param runs all runs of the student
- * @param assigned the testcases of the course
- * @returns none if each run belongs to another testcase
+ * Grades one testcase for a student who has no log named after it, using the runs whose content matches. An
+ * ambiguous match becomes a result with an error message.
+ * @param runs all unnamed runs of the student
+ * @param courseTestcases the testcases assigned in the course
+ * @returns at most one result; none if every run belongs to another testcase
  */
 export function judgeUnnamed(
   gradedTestcase: string,
   runs: readonly UnnamedRun[],
-  assigned: readonly string[],
+  courseTestcases: readonly string[],
   rules: GradingRules,
 ): readonly CourseLog[] {
   const matchingRuns = runs.filter(({ testcases }) => testcases.includes(gradedTestcase));
@@ -76,16 +83,16 @@ export function judgeUnnamed(
     const inconclusive = runs.find(({ testcases }) => testcases.length === 0);
     return inconclusive === undefined
       ? []
-      : [{ log: inconclusive.log, as: gradedTestcase, mistake: inconclusive.mistake }];
+      : [{ log: inconclusive.log, as: gradedTestcase, mistake: inconclusive.errorMessage }];
   }
   const { log, name } = firstRun;
-  const testcases = firstRun.testcases.filter((testcase) => assigned.includes(testcase));
-  const judged = matchingRuns.flatMap(
+  const testcases = firstRun.testcases.filter((testcase) => courseTestcases.includes(testcase));
+  const results = matchingRuns.flatMap(
     (candidate) => judgeCourseLog(candidate.log, gradedTestcase, rules, candidate.run) ?? [],
   );
-  // All assignments of these runs to testcases give the same points.
-  if (matchingRuns.length === testcases.length && new Set(judged.map(earnedPoints)).size === 1)
-    return judged.slice(0, 1);
+  // With one run per candidate testcase and equal scores, it does not matter which run is which.
+  if (matchingRuns.length === testcases.length && new Set(results.map(earnedPoints)).size === 1)
+    return results.slice(0, 1);
   if (testcases.length > 1)
     return [
       {

@@ -8,20 +8,21 @@ import type { FlightEvents } from '../../live/flight/read-events.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { mergeFlights } from './merge-flights.ts';
 
-/** The recorded events around a fault, for the player. Times: microseconds since 1970. */
+/** What the nodes of a real cluster recorded around a fault. */
 export interface RecordedIncident {
   readonly title: string;
+  /** Start of the time window, in Unix microseconds. */
   readonly from: number;
-  /** At least one. */
+  /** The events replayed from the nodes' flight records (their recorded inputs). Never empty. */
   readonly flights: readonly FlightEvents[];
   readonly faults: readonly NodeFault[];
-  /** What is missing in the records. */
+  /** Notes on gaps in the records. */
   readonly remarks: readonly string[];
 }
 
 /**
- * Describes an incident in the form in which the player shows runs. Since it was not planned, it has no
- * testcase and no verdicts.
+ * Converts an incident to the format that the browser player uses for simulated runs. A real incident has no
+ * scenario or verdicts, so placeholders stand in for them.
  */
 export function describeIncident({ title, from, flights, faults, remarks }: RecordedIncident): RecordedRun {
   const events = mergeFlights(flights, faults, from);
@@ -55,6 +56,7 @@ export function describeIncident({ title, from, flights, faults, remarks }: Reco
     digest: '',
   };
   const run = describeRecording(recording, '');
+  // Restore each node's seat (zone and weight), so that the player draws the ring correctly.
   const founders = flights.flatMap((flight) => flight.founders);
   const seats = scenario.hosts.map(
     ({ number }) => founders.find(({ id }) => id === number)?.seat ?? PLAIN_SEAT,

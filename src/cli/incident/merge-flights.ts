@@ -8,14 +8,14 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { hashMessage } from '../../trace/message.ts';
 
 const MICROS_PER_MS = 1_000;
-/** Largest difference between the clocks of processes on one machine. */
-const MAX_CLOCK_DIFFERENCE_MICROS = 5_000;
+/** Assumed upper bound on the clock skew between processes on one machine. */
+const MAX_CLOCK_SKEW_MICROS = 5_000;
 
 /**
- * Merges what the nodes of a cluster recorded into the events of one run, as the simulator records them: a tick is a
- * millisecond, and a message is received after it was sent, though the clocks of processes differ a little.
- * @param faults of processes, which no node can record
- * @param from the time of tick 0, in microseconds since 1970
+ * Merges the flight records (recorded events) of a real cluster's nodes into one trace, in the simulator's
+ * format. One tick is one millisecond, and every message is received after it was sent, despite clock skew.
+ * @param faults crashes and pauses, as seen by the controller, since a node cannot record its own
+ * @param from the time of tick 0, in Unix microseconds
  */
 export function mergeFlights(
   flights: readonly FlightEvents[],
@@ -30,7 +30,7 @@ export function mergeFlights(
   const laterHostEvents = hostEvents.filter(({ at }) => at > from);
   const events = mergeInCausalOrder([laterHostEvents, ...flights.map((flight) => flight.events)]);
   const merged = [...initialHostEvents, ...initialEvents.map((event) => ({ at: from, event })), ...events];
-  return numberRequests(
+  return renumberRequests(
     merged.map(({ at, event }) => ({
       ...event,
       tick: tick(Math.max(0, Math.floor((at - from) / MICROS_PER_MS))),
@@ -38,7 +38,9 @@ export function mergeFlights(
   );
 }
 
-/** Creates the events of the nodes' processes: when each began, was paused, and ended. */
+/**
+ * Creates the lifecycle events of each node's process (started, paused, resumed, crashed), sorted by time.
+ */
 function createHostEvents(
   flights: readonly FlightEvents[],
   faults: readonly NodeFault[],
@@ -60,7 +62,8 @@ function createHostEvents(
           kind === 'paused'
             ? (['host-paused', 'host-resumed'] as const)
             : (['host-crashed', 'host-started'] as const);
-        // A process runs before the controller knows that it is ready.
+        // Prefer the restart time in the node's own record: the controller only notices a restart once the
+        // node is ready.
         const restartedAt = starts.find((at) => kind === 'ended' && at > since * MICROS_PER_MS) ?? endOfFault;
         return [
           createEvent(stopKind, since * MICROS_PER_MS),
@@ -79,84 +82,95 @@ function createHostEvent(kind: HostChange, node: NodeId, at: number): FlightEven
   return { at, event: { kind, tick: tick(0), node } };
 }
 
-/** Merges events by time, but no message is received before it was sent, which is the happened-before relation. */
+/**
+ * K-way merge by timestamp that holds back a `received` event until its `sent` event has been emitted. If
+ * every stream is blocked, it takes the earliest event anyway. Timestamps are clamped so that they never
+ * decrease.
+ */
 function mergeInCausalOrder(streams: readonly (readonly FlightEvent[])[]): readonly FlightEvent[] {
-  const sendings = findSendings(streams.flat());
-  const mergedEvents = new Set<TraceEvent>();
+  const sendByReceive = matchSendsToReceives(streams.flat());
+  const emittedEvents = new Set<TraceEvent>();
   const merged: FlightEvent[] = [];
   const positions = streams.map(() => 0);
   for (;;) {
-    // Indices of streams. A stream is ready if its next event does not wait for the sending of its message.
+    // Stream indexes. A stream is ready unless its next event receives a message that has not been sent yet.
     let earliest: number | undefined;
     let earliestReady: number | undefined;
     for (let index = 0; index < streams.length; index += 1) {
       const nextEvent = streams[index]?.[positions[index] ?? 0];
       if (nextEvent === undefined) continue;
-      const isEarlierThan = (other: number | undefined): boolean =>
-        other === undefined || nextEvent.at < must(streams[other]?.[positions[other] ?? 0], 'an event').at;
+      const isEarlierThan = (otherIndex: number | undefined): boolean =>
+        otherIndex === undefined ||
+        nextEvent.at < must(streams[otherIndex]?.[positions[otherIndex] ?? 0], 'an event').at;
       if (isEarlierThan(earliest)) earliest = index;
-      const sent = sendings.get(nextEvent.event);
-      if ((sent === undefined || mergedEvents.has(sent)) && isEarlierThan(earliestReady))
+      const sendEvent = sendByReceive.get(nextEvent.event);
+      if ((sendEvent === undefined || emittedEvents.has(sendEvent)) && isEarlierThan(earliestReady))
         earliestReady = index;
     }
-    const next = earliestReady ?? earliest;
-    if (next === undefined) return merged;
-    const { at, event } = must(streams[next]?.[positions[next] ?? 0], 'an event');
-    const sent = sendings.get(event);
-    mergedEvents.add(event);
+    const streamIndex = earliestReady ?? earliest;
+    if (streamIndex === undefined) return merged;
+    const { at, event } = must(streams[streamIndex]?.[positions[streamIndex] ?? 0], 'an event');
+    const sendEvent = sendByReceive.get(event);
+    emittedEvents.add(event);
     merged.push({
       at: Math.max(at, merged.at(-1)?.at ?? 0),
-      // Both events get the same message object, by which pages match a reception with its sending.
-      event: event.kind === 'received' && sent?.kind === 'sent' ? { ...event, message: sent.message } : event,
+      // Share the message object, because the player matches sends to receives by identity.
+      event:
+        event.kind === 'received' && sendEvent?.kind === 'sent'
+          ? { ...event, message: sendEvent.message }
+          : event,
     });
-    positions[next] = (positions[next] ?? 0) + 1;
+    positions[streamIndex] = (positions[streamIndex] ?? 0) + 1;
   }
 }
 
-/** Finds for each message that was received the newest sending that it can come from. */
-function findSendings(events: readonly FlightEvent[]): ReadonlyMap<TraceEvent, TraceEvent> {
-  const sent = new Map<string, FlightEvent[]>();
+/** Maps each `received` event to the latest `sent` event that could have caused it. */
+function matchSendsToReceives(events: readonly FlightEvent[]): ReadonlyMap<TraceEvent, TraceEvent> {
+  const sendsByMessage = new Map<string, FlightEvent[]>();
   for (const flightEvent of events) {
     if (flightEvent.event.kind !== 'sent') continue;
     const { node, to, message } = flightEvent.event;
     const messageKey = `${node} ${to} ${hashMessage(message)}`;
-    const sameMessage = sent.get(messageKey);
-    if (sameMessage === undefined) sent.set(messageKey, [flightEvent]);
-    else sameMessage.push(flightEvent);
+    const sends = sendsByMessage.get(messageKey);
+    if (sends === undefined) sendsByMessage.set(messageKey, [flightEvent]);
+    else sends.push(flightEvent);
   }
-  const sendingOf = new Map<TraceEvent, TraceEvent>();
+  const sendByReceive = new Map<TraceEvent, TraceEvent>();
   for (const { at, event } of events) {
     if (event.kind !== 'received') continue;
     const { node, from, message } = event;
-    const sendings = sent.get(`${from} ${node} ${hashMessage(message)}`);
-    const sending = sendings?.findLast((candidate) => candidate.at <= at + MAX_CLOCK_DIFFERENCE_MICROS);
-    if (sending !== undefined) sendingOf.set(event, sending.event);
+    const candidates = sendsByMessage.get(`${from} ${node} ${hashMessage(message)}`);
+    const send = candidates?.findLast((candidate) => candidate.at <= at + MAX_CLOCK_SKEW_MICROS);
+    if (send !== undefined) sendByReceive.set(event, send.event);
   }
-  return sendingOf;
+  return sendByReceive;
 }
 
-/** Renumbers requests: each node counts its own from 1 on, but in a run the number of a request is unique. */
-function numberRequests(events: readonly TraceEvent[]): readonly TraceEvent[] {
-  const numbers = new Map<string, RequestId>();
+/**
+ * Makes request IDs unique across the trace, since each real node numbers its own from 1. Drops replies and
+ * notes whose request is not in the trace.
+ */
+function renumberRequests(events: readonly TraceEvent[]): readonly TraceEvent[] {
+  const requestIds = new Map<string, RequestId>();
   let requestCount = 0;
   return events.flatMap((event): readonly TraceEvent[] => {
     if (event.kind === 'requested') {
       requestCount += 1;
       const request = requestId(requestCount);
-      numbers.set(`${event.node} ${event.request}`, request);
-      // A replica records only the number that the coordinator gave the request, so its key has to identify it.
-      numbers.set(`${event.operation.key} ${event.request}`, request);
+      requestIds.set(`${event.node} ${event.request}`, request);
+      // A replica records the coordinator's request ID but not the coordinator, so also index by key.
+      requestIds.set(`${event.operation.key} ${event.request}`, request);
       return [{ ...event, request }];
     }
     if (event.kind === 'replied') {
-      const request = numbers.get(`${event.node} ${event.request}`);
+      const request = requestIds.get(`${event.node} ${event.request}`);
       return request === undefined ? [] : [{ ...event, request }];
     }
     if (event.kind !== 'noted') return [event];
     const { note } = event;
     if (note.kind !== 'operation-judged' && note.kind !== 'operation-decided') return [event];
     const nodeOrKey = note.kind === 'operation-decided' ? event.node : note.key;
-    const request = numbers.get(`${nodeOrKey} ${note.request}`);
+    const request = requestIds.get(`${nodeOrKey} ${note.request}`);
     return request === undefined ? [] : [{ ...event, note: { ...note, request } }];
   });
 }

@@ -8,22 +8,27 @@ import { out } from '../output.ts';
 import { badInput } from '../user-error.ts';
 import { describeIncident } from './describe-incident.ts';
 
-/** Number of events that a page can draw. A busy cluster has them within seconds. */
+/** The most events the player can draw. A busy cluster produces this many in seconds. */
 const MAX_EVENTS = 600_000;
 const MICROS_PER_MS = 1_000;
 
-/** Replays the flight records of a cluster around an incident, and prints the run as JSON for the player. @throws UserError */
-export async function printIncident(flight: string, incident: Incident): Promise<ExitStatus> {
+/**
+ * Implements the hidden `print-incident` command: replays the nodes' flight records (recorded inputs) in the
+ * time window around a fault, and prints the result as JSON for the browser player.
+ * @param flightPath the cluster's `--flight` path, from which each node's file name is derived
+ * @throws UserError if no node recorded that window
+ */
+export async function printIncident(flightPath: string, incident: Incident): Promise<ExitStatus> {
   const { node, faults } = incident;
   const from = incident.from * MICROS_PER_MS;
   const until = incident.until * MICROS_PER_MS;
   const allFlights = await useLiveBundle(async (live) =>
-    live.readFlights(flight, { from, until, maxEvents: MAX_EVENTS }),
+    live.readFlights(flightPath, { from, until, maxEvents: MAX_EVENTS }),
   );
   const flights = allFlights.filter(({ startedAt, endedAt }) => startedAt <= until && endedAt >= from);
   if (flights.length === 0)
     throw badInput(
-      `${flight}: no node recorded this time; a record ends at --flight-megabytes, and begins anew when its node is started twice`,
+      `${flightPath}: no node recorded this time; a record ends at --flight-megabytes, and begins anew when its node is started twice`,
     );
   const missingNodes = [...new Set(faults.map((fault) => fault.node_id))].filter((id) =>
     flights.every(({ node: recordedNode }) => recordedNode !== id),

@@ -3,19 +3,22 @@ import type { Incident } from '../../live/controller/incident.ts';
 import { Problem } from '../../live/rest/problem.ts';
 import { programFile, WORKER_FLAGS } from '../home.ts';
 
-/** Maximum size of a run as JSON. */
+/** Limit on the JSON that the child process may print. */
 const MAX_OUTPUT_BYTES = 500_000_000;
-/** Only one replay runs at a time: it takes a processor and memory that the nodes need. */
+/** Only one replay runs at a time, because it competes with the nodes for CPU and memory. */
 let isReplaying = false;
 
 /**
- * Replays an incident in a process of its own, since that takes seconds, in which a controller must supervise its nodes.
- * @returns the run as JSON for the player. Rejects with a Problem
+ * Replays the nodes' flight records around an incident (a fault in a real cluster), for the controller's
+ * dashboard. Runs in a child process, because it takes seconds and the controller must keep supervising its
+ * nodes.
+ * @returns the replayed run as JSON for the player
+ * @throws Problem if another replay is running or this one fails
  */
-export async function replayIncident(flight: string, incident: Incident): Promise<string> {
+export async function replayIncident(flightPath: string, incident: Incident): Promise<string> {
   if (isReplaying) throw new Problem(503, 'Busy', 'another fault is being replayed: try again in a moment');
   isReplaying = true;
-  const args = [...WORKER_FLAGS, programFile(), 'print-incident', flight, JSON.stringify(incident)];
+  const args = [...WORKER_FLAGS, programFile(), 'print-incident', flightPath, JSON.stringify(incident)];
   return new Promise<string>((resolve, reject) => {
     execFile(process.execPath, args, { maxBuffer: MAX_OUTPUT_BYTES }, (error, stdout, stderr) => {
       isReplaying = false;

@@ -22,8 +22,9 @@ import { waitForPorts } from './ports.ts';
 import { makeDataFolder, waitForStop } from './serve.ts';
 
 /**
- * Runs a whole cluster on this machine until it is stopped by a signal.
- * @param flags of every node; `data` holds a folder for each of them
+ * Implements the `cluster` command: starts a controller, which spawns and supervises one process per node,
+ * and runs until a signal arrives.
+ * @param flags the settings shared by all nodes; each node gets a subfolder of `data`
  * @throws UserError
  */
 export async function cluster(flags: Flags): Promise<ExitStatus> {
@@ -66,15 +67,16 @@ export async function cluster(flags: Flags): Promise<ExitStatus> {
     out.line(
       `starting ${workerCount} nodes${hint}, ${replicas} copies of each key, ${data ?? 'in memory'} …`,
     );
-    const isReady = controller.start().then(() => true);
-    if (await Promise.race([isReady, stopped.then(() => false)])) {
+    const started = controller.start().then(() => true);
+    if (await Promise.race([started, stopped.then(() => false)])) {
       const origin = `${tls === undefined ? 'http' : 'https'}://${host}:${port}`;
       const { workers } = controller.pool;
-      const requests = formatFirstRequests(configuration, [
+      const exampleRequests = formatFirstRequests(configuration, [
         workers[0]?.address ?? '',
         workers.at(-1)?.address ?? '',
       ]);
-      const table = await printReady(controller, origin, existsSync(join(site, 'live.html')), requests);
+      const hasDashboard = existsSync(join(site, 'live.html'));
+      const table = await printReady(controller, origin, hasDashboard, exampleRequests);
       const stopPrinting = printTableChanges(controller.pool, table);
       await stopped;
       stopPrinting();
@@ -88,36 +90,35 @@ export async function cluster(flags: Flags): Promise<ExitStatus> {
   }
 }
 
-/** Whether all nodes have started for the first time. */
-let hasStarted = false;
-
-/** @param event such as `is up`, which is printed for restarts only: the first table lists all nodes */
-function printWorkerEvent(worker: Worker, event: string): void {
-  if (hasStarted || event !== 'is up') out.line(`${formatTimeOfDay()}  n${worker.number} ${event}`);
-}
+/** Set once all nodes have come up for the first time. */
+let isStartupComplete = false;
 
 /**
- * Prints the state of the cluster, and commands to try. @param hasPage whether the dashboard was built.
- * @returns the printed table of nodes
+ * Logs a node's lifecycle event. Skips `is up` during startup, since the first table lists all nodes anyway.
  */
+function printWorkerEvent(worker: Worker, event: string): void {
+  if (isStartupComplete || event !== 'is up') out.line(`${formatTimeOfDay()}  n${worker.number} ${event}`);
+}
+
+/** Prints the node table, the URLs and some example requests, and returns the table's lines. */
 async function printReady(
   controller: Controller,
   origin: string,
-  hasPage: boolean,
-  requests: readonly string[],
+  hasDashboard: boolean,
+  exampleRequests: readonly string[],
 ): Promise<readonly string[]> {
-  hasStarted = true;
+  isStartupComplete = true;
   const table = await formatNodeTable(controller.pool);
   for (const line of table) out.line(`  ${line}`);
-  if (hasPage) out.line(`  see it  ${origin}/`);
+  if (hasDashboard) out.line(`  see it  ${origin}/`);
   out.line(`  controller  ${origin}/status`);
   out.line('  try');
-  for (const request of requests) out.line(`    ${request}`);
+  for (const request of exampleRequests) out.line(`    ${request}`);
   out.line('ready; Ctrl-C stops it');
   return table;
 }
 
-/** The local time as `14:05:09`. */
+/** Formats the local time, such as `14:05:09`. */
 function formatTimeOfDay(): string {
   return new Date().toTimeString().slice(0, 8);
 }

@@ -1,3 +1,4 @@
+/** Reads the settings of `serve` and `cluster` from flags, `ORRERY_*` environment variables and a config file. */
 import { readFileSync } from 'node:fs';
 import { isIPv6 } from 'node:net';
 import { parseDocument } from 'yaml';
@@ -13,16 +14,16 @@ import { badInput, badUsage } from '../user-error.ts';
 
 const ENVIRONMENT_PREFIX = 'ORRERY_';
 /**
- * Kubernetes sets variables with these names for each service. For a service named orrery,
- * `ORRERY_PORT=tcp://10.0.0.1:5000` is not ours.
+ * Matches the `NAME=value` variables that Kubernetes injects for each service. A service named orrery
+ * produces `ORRERY_PORT=tcp://10.0.0.1:5000`, which must not be read as a setting.
  */
 const KUBERNETES_VARIABLE =
   /_SERVICE_(HOST|PORT)(_\w+)?=|_PORT(_\d+_[A-Z]+)?=(tcp|udp|sctp):|_PORT_\d+_[A-Z]+_\w+=/;
 
-/** The flags of a node or cluster, with values as typed. */
+/** The unvalidated flags of `serve` or `cluster`. */
 export type Flags = Readonly<Record<string, unknown>>;
 
-/** Settings of the command `cluster` besides those of its nodes. A --config file may hold both. */
+/** Settings that only `cluster` has. A config file may mix them with node settings. */
 const CLUSTER_SETTINGS = ['nodes', 'host', 'port'] as const;
 const SETTING_NAMES: readonly string[] = [...Object.keys(SETTINGS), ...CLUSTER_SETTINGS];
 /** Maximum number of nodes that `cluster` starts on one machine. */
@@ -30,16 +31,19 @@ export const MAX_NODES = 64;
 const MAX_PORT = 65_535;
 
 /** A host name, an IPv4 address, or an IPv6 address in brackets, such as `[::1]`. */
-const HOST_FORM = /^(\[[0-9a-f:]+\]|[^\s:/@[\]]+)$/i;
+const HOST_PATTERN = /^(\[[0-9a-f:]+\]|[^\s:/@[\]]+)$/i;
 
-/** The number of nodes, and the address of their controller. The nodes use the ports after it. */
+/** The number of nodes, and the controller's address. The nodes listen on the following ports. */
 export interface ClusterSettings {
   readonly nodes: number;
   readonly host: string;
   readonly port: number;
 }
 
-/** @throws UserError */
+/**
+ * Reads the settings specific to `cluster`.
+ * @throws UserError
+ */
 export function readClusterSettings(flags: Flags, environment: NodeJS.ProcessEnv): ClusterSettings {
   const sources = listSources(flags, environment);
   const findSource = (name: keyof ClusterSettings) =>
@@ -54,14 +58,17 @@ export function readClusterSettings(flags: Flags, environment: NodeJS.ProcessEnv
   const hostSource = findSource('host');
   const address = String(hostSource?.values['host'] ?? '127.0.0.1');
   const host = isIPv6(address) ? `[${address}]` : address;
-  if (!HOST_FORM.test(host))
+  if (!HOST_PATTERN.test(host))
     throw badUsage(
       `${hostSource?.formatName('host')} is '${address}'; allowed: an address or a name of this machine`,
     );
   return { nodes, host, port: readInteger('port', 5_000, MAX_PORT - nodes) };
 }
 
-/** Reads the settings of one node. @throws UserError */
+/**
+ * Reads the settings of one node.
+ * @throws UserError
+ */
 export function readNodeSettings(flags: Flags, environment: NodeJS.ProcessEnv): Configuration {
   const sources = listSources(flags, environment).map(({ formatName, values }) => {
     const { nodes, host, port, ...nodeValues } = values;
@@ -74,14 +81,18 @@ export function readNodeSettings(flags: Flags, environment: NodeJS.ProcessEnv): 
   }
 }
 
-/** Flags override the environment, which overrides the file. */
+/** Lists the configuration sources in order of precedence: flags, environment, config file. */
 function listSources(
   { config, ...flags }: Flags,
   environment: NodeJS.ProcessEnv,
 ): readonly ConfigurationSource[] {
   const file =
     typeof config === 'string' ? config : readEnvironmentVariable(`${ENVIRONMENT_PREFIX}CONFIG`, environment);
-  return [readFlags(flags), readEnvironment(environment), ...(file === undefined ? [] : [readFile(file)])];
+  return [
+    readFlags(flags),
+    readEnvironment(environment),
+    ...(file === undefined ? [] : [readConfigFile(file)]),
+  ];
 }
 
 function readFlags(flags: Flags): ConfigurationSource {
@@ -91,20 +102,25 @@ function readFlags(flags: Flags): ConfigurationSource {
   return { formatName: (name) => `--${toKebabCase(name)}`, values: Object.fromEntries(knownFlags) };
 }
 
-/** `maxValueBytes` as `ORRERY_MAX_VALUE_BYTES`. */
+/** Converts `maxValueBytes` to `ORRERY_MAX_VALUE_BYTES`. */
 export function formatVariableName(name: string): string {
   return ENVIRONMENT_PREFIX + toKebabCase(name).replaceAll('-', '_').toUpperCase();
 }
 
-/** Ignores unknown variables, which may belong to other programs. @throws UserError for one that is probably misspelt */
+/**
+ * Reads the `ORRERY_*` variables. Unknown ones are ignored, since they may belong to other programs.
+ * @throws UserError if one looks like a misspelled setting
+ */
 function readEnvironment(environment: NodeJS.ProcessEnv): ConfigurationSource {
-  const names = new Map([...SETTING_NAMES, 'config'].map((name) => [formatVariableName(name), name]));
+  const settingsByVariable = new Map(
+    [...SETTING_NAMES, 'config'].map((name) => [formatVariableName(name), name]),
+  );
   const values: Record<string, string> = {};
   for (const variable of Object.keys(environment)) {
     const value = readEnvironmentVariable(variable, environment);
     if (value === undefined || !variable.startsWith(ENVIRONMENT_PREFIX)) continue;
     if (KUBERNETES_VARIABLE.test(`${variable}=${value}`)) continue;
-    const name = names.get(variable);
+    const name = settingsByVariable.get(variable);
     const suggestion =
       name === undefined
         ? findSimilarName(variable.slice(ENVIRONMENT_PREFIX.length), SETTING_NAMES)
@@ -116,8 +132,8 @@ function readEnvironment(environment: NodeJS.ProcessEnv): ConfigurationSource {
   return { formatName: formatVariableName, values };
 }
 
-/** Reads a file in YAML or JSON. Its names may be in kebab case, as flags are, or in camel case. */
-function readFile(path: string): ConfigurationSource {
+/** Reads a YAML or JSON config file. Keys may be in kebab case, like flags, or in camel case. */
+function readConfigFile(path: string): ConfigurationSource {
   let text: string;
   try {
     text = readFileSync(path, 'utf8');
@@ -126,7 +142,7 @@ function readFile(path: string): ConfigurationSource {
   }
   const document = parseDocument(text);
   const [error] = document.errors;
-  // Only the first line of the message: the others quote the file, which may hold a token.
+  // Keep only the first line: the rest quotes the file, which may contain a token.
   if (error !== undefined) throw badInput(`${path}: ${error.message.split('\n')[0]}`);
   const values: unknown = document.toJS();
   if (typeof values !== 'object' || values === null || Array.isArray(values))
@@ -140,7 +156,7 @@ function readFile(path: string): ConfigurationSource {
   };
 }
 
-/** `max-value-bytes` as `maxValueBytes`. */
+/** Converts `max-value-bytes` to `maxValueBytes`. */
 function toCamelCase(name: string): string {
   return name.replace(/-([a-z])/g, (_, letter: string) => letter.toUpperCase());
 }

@@ -4,5 +4,7 @@ import { replayRecord } from './replay-record.ts';
 import { serve } from './serve.ts';
 import { restoreStopped, snapshotStopped } from './stopped-nodes.ts';
 
-/** The functions of the bundle `live.cjs`, which `useLiveBundle` loads. */
+/**
+ * Entry point of `live.cjs`, the separate bundle with the code for real clusters. Loaded by `useLiveBundle`.
+ */
 export { cluster, readFlights, replayRecord, restoreStopped, serve, snapshotStopped };

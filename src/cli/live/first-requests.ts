@@ -2,8 +2,8 @@ import type { Configuration } from '../../live/configuration.ts';
 import { quote } from '../quote.ts';
 
 /**
- * Shell commands that write a key at one node and read it at another. They take the token from the environment, so that it
- * is not printed.
+ * Returns the example `curl` commands that `cluster` prints at startup: write a key on one node, and read it
+ * from another. They refer to `$ORRERY_TOKEN`, so that the token itself is never printed.
  */
 export function formatFirstRequests(
   { tlsCert, tlsCa, token }: Pick<Configuration, 'tlsCert' | 'tlsCa' | 'token'>,

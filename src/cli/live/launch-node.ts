@@ -12,14 +12,14 @@ import { err } from '../output.ts';
 import { describeSystemError, isSystemError } from '../system-error.ts';
 import { formatVariableName } from './configure.ts';
 
-/** Settings that all nodes of a cluster have in common. */
+/** Settings that have the same value on every node of a cluster. */
 const SHARED_SETTINGS = (Object.entries(SETTINGS) as readonly [keyof Configuration, NodeSetting][]).filter(
   ([, { scope }]) => scope === undefined,
 );
 
 /**
- * Returns the function by which a controller starts `serve` in a new process.
- * @param logFolder undefined: the nodes write no logs
+ * Returns the function that the controller calls to spawn a node, as a `serve` child process.
+ * @param logFolder where each node's stderr is written; `undefined` discards it
  */
 export function createNodeLauncher(
   configuration: Configuration,
@@ -29,28 +29,30 @@ export function createNodeLauncher(
   const sharedFlags = givenSettings.flatMap(([name, { isSecret }]) =>
     isSecret === true ? [] : [`--${toKebabCase(name)}=${configuration[name]}`],
   );
-  // Passed by the environment, since other users of the machine can read the arguments of a process.
+  // Secrets go in the environment, because other users on the machine can read a process's arguments.
   const secrets = givenSettings.flatMap(([name, { isSecret }]) =>
     isSecret === true ? [[formatVariableName(name), String(configuration[name])]] : [],
   );
-  return (nodeFlags, number) => {
-    const log = logFolder === undefined ? undefined : openLog(join(logFolder, `n${number}.log`));
-    const flight = createFlightFlags(configuration, number);
-    const flags = [...sharedFlags, ...flight, ...nodeFlags];
+  return (nodeFlags, nodeNumber) => {
+    const logFd = logFolder === undefined ? undefined : openLog(join(logFolder, `n${nodeNumber}.log`));
+    const flightFlags = createFlightFlags(configuration, nodeNumber);
+    const flags = [...sharedFlags, ...flightFlags, ...nodeFlags];
     const child = spawn(process.execPath, [...WORKER_FLAGS, programFile(), 'serve', ...flags], {
       env: { ...process.env, ...Object.fromEntries(secrets) },
-      stdio: ['ignore', 'ignore', log ?? 'ignore', 'ipc'],
+      stdio: ['ignore', 'ignore', logFd ?? 'ignore', 'ipc'],
     });
-    if (log !== undefined) closeSync(log);
+    if (logFd !== undefined) closeSync(logFd);
     return child;
   };
 }
 
-function createFlightFlags({ flight }: Configuration, number: number): readonly string[] {
-  return flight === undefined ? [] : ['--flight', formatRecordPath(flight, number)];
+function createFlightFlags({ flight }: Configuration, nodeNumber: number): readonly string[] {
+  return flight === undefined ? [] : ['--flight', formatRecordPath(flight, nodeNumber)];
 }
 
-/** A log that cannot be opened does not keep the node from starting. */
+/**
+ * Opens a log file for appending. On failure, warns and returns `undefined`, so that the node still starts.
+ */
 function openLog(path: string): number | undefined {
   try {
     return openSync(path, 'a');

@@ -5,8 +5,8 @@ import { convertUserErrors } from '../user-error.ts';
 import type * as Live from './entry.ts';
 
 /**
- * Calls code for real clusters. It is in a separate bundle, since servers and storage are large and simulated runs should
- * not load them.
+ * Loads `live.cjs` and calls `work` with its exports. The code for real clusters is a separate bundle, so
+ * that simulated runs do not pay for loading servers and storage engines.
  */
 export async function useLiveBundle<T>(work: (live: typeof Live) => Promise<T>): Promise<T> {
   const thisFile = fileURLToPath(import.meta.url);

@@ -4,14 +4,15 @@ import { out } from '../output.ts';
 
 const POLL_INTERVAL_MS = 1_000;
 
+/** The fields of the `/ring` response that the table shows. */
 interface Ring {
   readonly members: readonly { readonly node_id: number; readonly state: string; readonly share: number }[];
 }
 
 /**
- * Prints the table of nodes whenever it has changed.
- * @param initialTable the table that was printed last
- * @returns a function that stops it
+ * Polls the cluster's nodes, and reprints their table whenever it changes.
+ * @param initialTable the table that is already on screen
+ * @returns a function that stops polling
  */
 export function printTableChanges(pool: WorkerPool, initialTable: readonly string[]): () => void {
   let lastPrinted = initialTable;
@@ -33,15 +34,15 @@ export function printTableChanges(pool: WorkerPool, initialTable: readonly strin
   };
 }
 
-/** A table of all nodes with the state of their processes and their part of the ring. */
+/** Formats the table that `cluster` prints: each node's process state and share of the ring. */
 export async function formatNodeTable(pool: WorkerPool): Promise<readonly string[]> {
   const answer = await pool.requestFromAny('/ring');
   const { members } = answer?.status === 200 ? (JSON.parse(answer.body) as Ring) : { members: [] };
-  const head = ['node', 'id', 'address', 'pid', 'state', 'starts', 'ring', 'share'];
+  const header = ['node', 'id', 'address', 'pid', 'state', 'starts', 'ring', 'share'];
   const rows = pool.workers.map(({ number, node, address, pid, state, starts }) => {
     const member = members.find(({ node_id: id }) => id === node);
     const share = member === undefined ? undefined : `${(member.share * 100).toFixed(1)} %`;
     return [`n${number}`, node, address, pid, state, starts, member?.state, share];
   });
-  return formatTable([head, ...rows].map((row) => row.map((text) => ({ text: String(text ?? '–') }))));
+  return formatTable([header, ...rows].map((row) => row.map((text) => ({ text: String(text ?? '–') }))));
 }

@@ -3,25 +3,30 @@ import { ranges } from '../../lib/words.ts';
 import { isSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
 
-/** Time to wait for the nodes of a killed cluster, which exit by themselves, and hold their ports until then. */
+/**
+ * The nodes of a killed cluster exit on their own, but hold their ports until then. Wait this long for them.
+ */
 const TIMEOUT_MS = 2_000;
 const POLL_INTERVAL_MS = 100;
 
-/** Waits until all ports of a cluster are free. @throws UserError if they stay in use */
+/**
+ * Waits until all of `ports` can be bound, before `cluster` starts.
+ * @throws UserError if any stays unavailable
+ */
 export async function waitForPorts(host: string, ports: readonly number[]): Promise<void> {
   const deadline = performance.now() + TIMEOUT_MS;
   for (;;) {
-    const codes = await Promise.all(ports.map((port) => tryToListen(host, port)));
-    const refusedPorts = ports.filter((_, index) => codes[index] !== undefined);
-    if (refusedPorts.length === 0) return;
-    const code = codes.find((candidate) => candidate !== undefined);
+    const errorCodes = await Promise.all(ports.map((port) => tryToListen(host, port)));
+    const unavailablePorts = ports.filter((_, index) => errorCodes[index] !== undefined);
+    if (unavailablePorts.length === 0) return;
+    const code = errorCodes.find((candidate) => candidate !== undefined);
     if (code !== 'EADDRINUSE' || performance.now() > deadline)
-      throw badInput(`cannot listen on ${host}, port ${ranges(refusedPorts)}: ${formatAdvice(code)}`);
+      throw badInput(`cannot listen on ${host}, port ${ranges(unavailablePorts)}: ${formatAdvice(code)}`);
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
 }
 
-/** @returns the error code of the system, or undefined if the port is free */
+/** Binds a port and releases it again. Resolves to the error code, or to `undefined` if the port is free. */
 function tryToListen(host: string, port: number): Promise<string | undefined> {
   return new Promise((resolve, reject) => {
     const server = createServer();

@@ -12,10 +12,11 @@ import { describeSystemError, isSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
 
 /**
- * Replays the flight record of one incarnation of a node, and collects what checkers need.
- * @param onEvent receives all events of the node, with ticks since its start by its own clock
- * @returns undefined if there is no such file.
- * @throws UserError
+ * Replays a flight record, the file of all inputs to one incarnation (boot) of a real node, and collects what
+ * the checkers need. Used by `replay` and `torture`.
+ * @param onEvent receives every event, with ticks counted from the node's first input
+ * @returns `undefined` if the file does not exist
+ * @throws UserError if the record is unreadable or corrupt
  */
 export function replayRecord(
   path: string,
@@ -24,12 +25,12 @@ export function replayRecord(
   if (!existsSync(path)) return undefined;
   const notes: { readonly at: number; readonly note: Note }[] = [];
   const requests: ReplayedIncarnation['requests'][number][] = [];
-  let inputAt = 0;
+  let lastInputTime = 0;
   let firstTick = Number.POSITIVE_INFINITY;
   try {
     const replayed = replayFlight(path, {
       onInput: (input, at) => {
-        inputAt = at;
+        lastInputTime = at;
         firstTick = Math.min(firstTick, input.now);
         if (input.kind === 'requested')
           requests.push({ at, request: input.request, operation: input.operation });
@@ -39,10 +40,10 @@ export function replayRecord(
       onRareEvent: (event) => {
         if (event.kind !== 'noted') return;
         const { note } = event;
-        // Notes of custom protocols, which do not run on real nodes.
+        // These notes come from custom protocols, which never run on real nodes.
         if (note.kind === 'said' || note.kind === 'decided') return;
         if (note.kind === 'claim-held' || note.kind === 'claim-failed') return;
-        notes.push({ at: inputAt, note });
+        notes.push({ at: lastInputTime, note });
       },
       ...(onEvent === undefined
         ? {}
@@ -72,7 +73,9 @@ export function replayRecord(
   }
 }
 
-/** Lists the records and the members that the node knows at the end, as the simulator surveys its nodes. */
+/**
+ * Lists the node's final records and members, like the survey that the simulator takes at the end of a run.
+ */
 function surveyNode(node: Node | undefined): ReplayedIncarnation['survey'] {
   if (node === undefined || (node.hasLeft && node.heldKeys().length === 0)) return undefined;
   const records = node.heldKeys().flatMap((key: Key) => {

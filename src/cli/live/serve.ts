@@ -15,30 +15,31 @@ import { badInput, UserError } from '../user-error.ts';
 import type { Flags } from './configure.ts';
 import { readNodeSettings } from './configure.ts';
 
-/** Time for which a failed node still replies to health probes with the reason, before it exits. */
+/** How long a failed node keeps answering health probes with the reason, before it exits. */
 const FAILURE_VISIBLE_MS = 1_000;
-/** Timeout for stopping a node that is still starting. Short, since it has acknowledged no write. */
+/** Shutdown timeout for a node that is still starting. Short, because it has not acknowledged any writes. */
 const ABORT_TIMEOUT_MS = 1_500;
 /**
- * Timeout for pending requests and writes to disk at the end. Shorter than the time after which supervisors and `cluster` kill
- * a node.
+ * Shutdown timeout for draining requests and disk writes. Shorter than the grace period after which
+ * supervisors and `cluster` kill a node.
  */
 const STOP_TIMEOUT_MS = 7_000;
-/** The exit status that shells report for a process that SIGTERM ended. */
+/** The exit status that shells report for a process killed by SIGTERM. */
 const SIGTERM_STATUS = 128 + constants.signals.SIGTERM;
 
 /**
- * Runs one node until SIGINT, SIGTERM or a fatal error. The process then exits in any case, even with work
- * pending, since a supervisor can restart the node only after that.
- * @throws UserError, and internal errors
+ * Implements the `serve` command: runs one node until SIGINT, SIGTERM or a fatal error. The process then
+ * exits even if work is pending, because a supervisor cannot restart the node until it does.
+ * @throws UserError, or the unexpected error that crashed the node
  */
 export async function serve(flags: Flags): Promise<ExitStatus> {
   const configuration = readNodeSettings(flags, process.env);
   const stopped = waitForStop();
   const crashed = new Promise<Error>((resolve) => process.on('uncaughtException', resolve));
-  // At the limit of a file's size, a write should fail as on a full disk. By default this signal ends the process.
+  // By default, exceeding the file size limit kills the process. Make the write fail instead, as on a full
+  // disk.
   process.on('SIGXFSZ', () => {});
-  // Deprecation warnings of Node do not concern operators, and are no JSON like the log.
+  // Node's deprecation warnings are of no use to operators, and would break the JSON log.
   process.noDeprecation = true;
   const log = openLog(configuration.logLevel);
   let isUp = false;
@@ -55,7 +56,7 @@ export async function serve(flags: Flags): Promise<ExitStatus> {
   }
 }
 
-/** Serves until a signal, or until the node has left the ring. @throws the fatal error of the node */
+/** Serves until a signal arrives or the node has left the ring. Rejects if the node fails. */
 async function serveUntilStopped(
   server: RunningServer,
   log: Log,
@@ -66,13 +67,13 @@ async function serveUntilStopped(
   if (faultInjection !== undefined)
     process.on('message', (command) => faultInjection.apply(command as FaultCommand));
   process.send?.({ kind: 'listening', address: server.address, node: server.node.id });
-  const hasLeft = server.left.then(() => 'it has left the ring');
+  const leftRing = server.left.then(() => 'it has left the ring');
   const failed = Promise.race([server.failed, crashed]).then((error) => {
     log.error({ why: error.message }, 'the node cannot go on');
     server.node.fail(error);
     return rethrow(error);
   });
-  const reason = await Promise.race([stopped, failed, hasLeft]);
+  const reason = await Promise.race([stopped, failed, leftRing]);
   log.info({ because: reason }, 'stopping');
   exitWithin(STOP_TIMEOUT_MS, SIGTERM_STATUS);
   await Promise.race([server.close(), failed]);
@@ -83,12 +84,17 @@ function rethrow(error: Error): never {
   throw error;
 }
 
-/** @param status of the process; by default that of the command */
+/**
+ * Forces an exit after `ms` unless the process has ended by then. `status` defaults to `process.exitCode`.
+ */
 function exitWithin(ms: number, status?: number): void {
   setTimeout(() => process.exit(status ?? process.exitCode), ms).unref();
 }
 
-/** Opens the server; if that fails, sends the reason to the parent process. @throws ServeError, UserError */
+/**
+ * Opens the server. On failure, also sends the reason to the parent process, if any.
+ * @throws ServeError, UserError
+ */
 async function openOrNotifyParent(configuration: Configuration, log: Log): Promise<RunningServer> {
   try {
     if (configuration.data !== undefined) makeDataFolder(configuration.data);
@@ -100,7 +106,7 @@ async function openOrNotifyParent(configuration: Configuration, log: Log): Promi
   }
 }
 
-/** Whether another process holds the port or the data folder. It may be about to exit, so a retry can succeed. */
+/** Whether another process holds the port or data folder. It may be about to exit, so a retry can succeed. */
 function isInUse(error: Error): boolean {
   if (error instanceof StorageError) return error.kind === 'in-use';
   return isSystemError(error.cause) && error.cause.code === 'EADDRINUSE';
@@ -116,8 +122,8 @@ export function makeDataFolder(path: string): void {
 }
 
 /**
- * Resolves with the reason when this process should stop: on SIGINT or SIGTERM, or when the parent that started it with a
- * channel has exited. The channel does not keep this process running.
+ * Resolves with a reason when this process should stop: on SIGINT or SIGTERM, or when the IPC channel to its
+ * parent closes. The channel is unref'ed, so it does not keep the process alive.
  */
 export function waitForStop(): Promise<string> {
   return new Promise((resolve) => {

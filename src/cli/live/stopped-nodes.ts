@@ -13,12 +13,15 @@ import { quote } from '../quote.ts';
 import { describeSystemError, isSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
 
-/** Writes a snapshot from the data folders of stopped nodes. @throws UserError */
-export async function snapshotStopped(data: string, file: string): Promise<ExitStatus> {
-  const { records, nodes, corrupt } = await withUserErrors(data, () => readStoppedNodes(data));
+/**
+ * Implements `snapshot --data`: writes a snapshot from the data folders of stopped nodes.
+ * @throws UserError
+ */
+export async function snapshotStopped(dataFolder: string, file: string): Promise<ExitStatus> {
+  const { records, nodes, corrupt } = await withUserErrors(dataFolder, () => readStoppedNodes(dataFolder));
   const writer = new SnapshotWriter(file);
   const sortedRecords = records.toSorted((a, b) => (a.key < b.key ? -1 : 1));
-  // The value of a deleted key is null.
+  // A null value is a tombstone.
   for (const { key, value, expires } of sortedRecords)
     if (value !== null) writer.add({ key, value: JSON.parse(value), expires });
   writer.finish();
@@ -28,20 +31,23 @@ export async function snapshotStopped(data: string, file: string): Promise<ExitS
   return EXIT.holds;
 }
 
-/** Creates the data folder of a first node from a snapshot. @throws UserError */
+/**
+ * Implements `restore --data`: creates the data folder of a new cluster's first node from a snapshot.
+ * @throws UserError
+ */
 export async function restoreStopped(
-  data: string,
+  dataFolder: string,
   file: string,
   settings: Readonly<Record<string, unknown>>,
 ): Promise<ExitStatus> {
-  const keys = await verifySnapshot(file);
+  const keyCount = await verifySnapshot(file);
   const { cluster, storage } = readConfiguration([{ formatName: (name) => `--${name}`, values: settings }]);
-  makeFolder(data);
-  await withUserErrors(data, () =>
-    createFilledFolder(data, cluster, storage === 'memory' ? undefined : storage, readValues(file)),
+  makeFolder(dataFolder);
+  await withUserErrors(dataFolder, () =>
+    createFilledFolder(dataFolder, cluster, storage === 'memory' ? undefined : storage, readValues(file)),
   );
-  out.line(`${data}: ${count(keys, 'key')}; to begin a cluster with them:`);
-  out.line(`  ${applicationCommand()} serve --data ${quote(data)}`);
+  out.line(`${dataFolder}: ${count(keyCount, 'key')}; to begin a cluster with them:`);
+  out.line(`  ${applicationCommand()} serve --data ${quote(dataFolder)}`);
   return EXIT.holds;
 }
 
@@ -50,12 +56,12 @@ async function* readValues(file: string): AsyncGenerator<InitialValue> {
     yield { key, value: JSON.stringify(value), expires };
 }
 
-/** Turns errors about a data folder into those of a user. */
-async function withUserErrors<T>(data: string, work: () => Promise<T>): Promise<T> {
+/** Calls `work`, converting file system and storage errors to a `UserError`. */
+async function withUserErrors<T>(dataFolder: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
-    if (isSystemError(error)) throw badInput(`${data}: ${describeSystemError(error)}`);
+    if (isSystemError(error)) throw badInput(`${dataFolder}: ${describeSystemError(error)}`);
     throw error instanceof ServeError ? badInput(error.message) : error;
   }
 }

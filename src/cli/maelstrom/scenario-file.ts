@@ -4,11 +4,15 @@ import { parseInteger } from '../parse-number.ts';
 import { quote } from '../quote.ts';
 import { badUsage } from '../user-error.ts';
 
-/** The options of Maelstrom, as typed. */
+/**
+ * The flags of `maelstrom test`, which mirror those of Jepsen's Maelstrom. Numbers are still unparsed
+ * strings.
+ */
 export interface MaelstromOptions {
   readonly workload: MaelstromWorkload;
-  /** The program as typed, and its path from the scenario file. */
+  /** The program's path as the user typed it. */
   readonly bin: string;
+  /** The same path, relative to the scenario file. */
   readonly program: string;
   readonly args: readonly string[];
   readonly nodeCount: string;
@@ -30,14 +34,22 @@ export interface MaelstromOptions {
 const TICKS_PER_SECOND = 1000;
 const MAX_SECONDS = 10_000;
 
-/** Converts a test of Maelstrom to a scenario file. @throws UserError */
+/**
+ * Validates Maelstrom flags and converts them to the fields of an equivalent scenario file.
+ * @throws UserError
+ */
 export function createScenarioFile(options: MaelstromOptions): object {
   const { workload, bin, args, program, topology, nemesis, availability } = options;
   const nodes = parseInteger(options.nodeCount, '--node-count', 1, 1000);
   const rate = parseInteger(options.rate, '--rate', 0, 1_000_000);
   const clients = parseConcurrency(options.concurrency, nodes);
   const isolation = parseConsistencyModel(options.consistencyModels);
-  const interval = parseDecimal(options.nemesisInterval, '--nemesis-interval', 0.001, MAX_SECONDS);
+  const nemesisIntervalSeconds = parseDecimal(
+    options.nemesisInterval,
+    '--nemesis-interval',
+    0.001,
+    MAX_SECONDS,
+  );
   const isTransactional = workload.startsWith('txn-');
   return {
     title: `${workload} by ${[bin, ...args].join(' ')}`,
@@ -52,7 +64,7 @@ export function createScenarioFile(options: MaelstromOptions): object {
       rate,
       clients,
       ...(workload === 'broadcast' ? { topology } : {}),
-      ...(nemesis === undefined ? {} : { partitions: Math.ceil(TICKS_PER_SECOND * interval) }),
+      ...(nemesis === undefined ? {} : { partitions: Math.ceil(TICKS_PER_SECOND * nemesisIntervalSeconds) }),
       ...(isTransactional
         ? {
             keyCount: parseInteger(options.keyCount, '--key-count', 1, 1000),
@@ -70,7 +82,7 @@ export function createScenarioFile(options: MaelstromOptions): object {
   };
 }
 
-/** Parses the distribution of delays. A message takes at least one tick. */
+/** Converts the latency flags to a scenario's `latency` field. A message takes at least one tick. */
 function parseLatency({ latency, latencyDist }: MaelstromOptions): unknown {
   const mean = Math.max(1, parseInteger(latency, '--latency', 0, 100_000));
   if (latencyDist === 'exponential') return { mean };
@@ -83,13 +95,17 @@ function parseConsistencyModel(text: string): string {
   throw badUsage(`--consistency-models is '${text}'; allowed is one of ${ISOLATION_LEVELS.join(', ')}`);
 }
 
+/** Converts `total` or a fraction from 0 to 1 to the scenario's `availability` syntax. */
 function parseAvailability(text: string): string {
   if (text === 'total') return '100%';
   const share = parseDecimal(text, '--availability', 0, 1);
   return `${Math.round(share * 1_000_000)}/1000000`;
 }
 
-/** Parses a decimal number, as Maelstrom takes it. @throws UserError that names the flag */
+/**
+ * Parses a decimal number from `min` to `max`.
+ * @throws UserError naming the flag
+ */
 function parseDecimal(text: string, flag: string, min: number, max: number): number {
   const value = /^\d{1,9}(\.\d{1,9})?$/.test(text) ? Number(text) : Number.NaN;
   if (value >= min && value <= max) return value;

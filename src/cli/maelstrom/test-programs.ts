@@ -24,16 +24,19 @@ export interface MaelstromCommandOptions extends Omit<MaelstromOptions, 'program
   readonly colour: boolean | undefined;
 }
 
-/** Writes the test as a scenario file, which every other command takes, and runs it until it fails. */
+/**
+ * Implements `maelstrom test`. Saves the test as a scenario file, so that `explain` and `shrink` can use it,
+ * then runs it with consecutive seeds and stops at the first that does not pass.
+ */
 export async function runMaelstromTests(options: MaelstromCommandOptions): Promise<ExitStatus> {
   const firstSeed = parseSeed(options.seed);
-  const count = parseInteger(options.testCount, '--test-count', 1, 1_000_000);
+  const testCount = parseInteger(options.testCount, '--test-count', 1, 1_000_000);
   const file = join(options.out, 'maelstrom', `${options.workload}.yaml`);
   const program = formatProgramPath(dirname(file), options.bin);
   const text = printDocument(new Document(createScenarioFile({ ...options, program })));
   makeFolder(dirname(file));
   writeFileSync(file, text);
-  for (let seed = firstSeed; seed < firstSeed + count; seed += 1) {
+  for (let seed = firstSeed; seed < firstSeed + testCount; seed += 1) {
     const status = await run({
       paths: [file],
       seed,
@@ -52,7 +55,7 @@ export async function runMaelstromTests(options: MaelstromCommandOptions): Promi
   return EXIT.holds;
 }
 
-/** Prints the standard error of each node. */
+/** Prints what each node wrote to stderr. */
 function printLogs(folder: string): void {
   if (!existsSync(folder)) return;
   for (const name of readdirSync(folder).sort())
@@ -60,7 +63,10 @@ function printLogs(folder: string): void {
       out.line(`  ${basename(name, '.log')}  ${printable(line)}`);
 }
 
-/** Like Maelstrom, takes the program for a path, and never for a command to look up in PATH: `node.py` as `./node.py`. */
+/**
+ * Returns the program's path relative to `folder`, with a leading dot so that, as in Maelstrom, it is never
+ * looked up in PATH.
+ */
 function formatProgramPath(folder: string, program: string): string {
   const path = relative(resolve(folder), resolve(program));
   return path.startsWith('.') ? path : `./${path}`;

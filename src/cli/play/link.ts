@@ -1,18 +1,19 @@
 import { deflateRawSync } from 'node:zlib';
 
-/** The run that the page shows first. */
+/** Everything the browser player needs to reproduce a run. */
 export interface LinkedRun {
-  /** Name of the testcase file; its ending determines how the text is parsed. */
+  /** The testcase's file name. Its extension selects the parser. */
   readonly file: string;
+  /** The testcase file's content. */
   readonly text: string;
   readonly seed: number;
-  /** The digest of the saved run, which the page compares with that of its own run. */
+  /** The digest of a saved run, which the player compares with its own. */
   readonly digest: string | undefined;
-  /** Changes to the run: entries of `faults`, as the page writes them. */
+  /** Faults to add to the run, as entries of the scenario's `faults`. */
   readonly changes?: readonly object[];
 }
 
-/** Formats the fragment of a URL that holds a whole run. src/dashboard/link parses it. */
+/** Encodes a run as a URL fragment for the player. The parser is in src/dashboard/link. */
 export function formatFragment({ file, text, seed, digest, changes = [] }: LinkedRun): string {
   const fields = new URLSearchParams({
     v: '1',

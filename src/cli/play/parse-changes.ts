@@ -3,7 +3,11 @@ import { isChange } from '../../explore/recorded/change.ts';
 import { tryParseJson } from '../../lib/json.ts';
 import { badUsage } from '../user-error.ts';
 
-/** Parses changes to a run. Their fields are checked later, by the reader of scenarios. @throws UserError */
+/**
+ * Parses the JSON of `play --change`: one entry of a scenario's `faults`, or an array of them. The scenario
+ * reader validates their fields later.
+ * @throws UserError
+ */
 export function parseChanges(text: string): readonly Change[] {
   const parsed = tryParseJson(text);
   const changes: readonly unknown[] = Array.isArray(parsed) ? parsed : [parsed];

@@ -18,29 +18,32 @@ import { RunRoutes } from './run-routes.ts';
 import { findOrBuildSite } from './site.ts';
 
 export interface PlayOptions {
-  /** The folder of a run, or a testcase; undefined: the page chooses an example. */
+  /** A run's output folder, or a testcase file. If `undefined`, the player opens an example. */
   readonly target: string | undefined;
   readonly seed: number | undefined;
-  /** Changes to the run: entries of `faults` as scenario files have them. */
+  /** Faults to add to the run, as entries of the scenario's `faults`. */
   readonly changes: readonly Change[];
-  /** 0: any free port. */
+  /** 0 picks any free port. */
   readonly port: number;
 }
 
-/** The path from which the page loads the protocol of a run. */
+/** The URL path from which the player loads a run's custom protocol. */
 const PROTOCOL_PATH = '/protocol.js';
 
-/** Serves the player on loopback until a signal. @throws UserError, ScenarioError */
+/**
+ * Implements the `play` command: serves the browser player on loopback until SIGINT or SIGTERM. Most runs are
+ * passed in the URL fragment and simulated in the browser. Those that need Node are simulated here.
+ * @throws UserError, ScenarioError
+ */
 export async function playInBrowser({ target, seed, changes, port }: PlayOptions): Promise<ExitStatus> {
   const run = target === undefined ? undefined : openRun(target, seed);
-  const routes = run !== undefined && needsProcess(run) ? new RunRoutes(run, changes) : undefined;
-  const pagePath =
-    routes !== undefined ? 'recorded.html' : run === undefined ? '' : formatRunFragment(run, changes);
+  const routes = run !== undefined && needsNode(run) ? new RunRoutes(run, changes) : undefined;
+  const pagePath = choosePagePath(run, changes);
   const folder = findOrBuildSite();
   const server = createServer((request, response) => {
     if (routes?.handle(request, response)) return;
-    // Bundled for each request, so that a reload of the page shows changes of the protocol.
-    const protocol = request.url === PROTOCOL_PATH && run !== undefined ? readProtocol(run) : undefined;
+    // Rebundle on every request, so that reloading the page picks up edits to the protocol.
+    const protocol = request.url === PROTOCOL_PATH && run !== undefined ? tryBundleForPage(run) : undefined;
     if (protocol !== undefined) {
       response
         .writeHead(200, { 'content-type': 'text/javascript', 'cache-control': 'no-store' })
@@ -69,13 +72,22 @@ export async function playInBrowser({ target, seed, changes, port }: PlayOptions
   return EXIT.holds;
 }
 
-/** Whether a run must be simulated here: services and programs need Node, files and processes, which a page lacks. */
-function needsProcess({ scenario: { protocol } }: OpenedRun): boolean {
+function choosePagePath(run: OpenedRun | undefined, changes: readonly Change[]): string {
+  if (run === undefined) return '';
+  return needsNode(run) ? 'recorded.html' : formatRunFragment(run, changes);
+}
+
+/**
+ * Whether the run cannot be simulated in a browser. Services and external programs need files and processes.
+ */
+function needsNode({ scenario: { protocol } }: OpenedRun): boolean {
   return protocol?.file === SERVICES || protocol?.speaks !== undefined;
 }
 
-/** @returns undefined if the run has no custom protocol, or one with errors, which are printed */
-function readProtocol(run: OpenedRun): string | undefined {
+/**
+ * Bundles the run's custom protocol. Returns `undefined` if there is none, or after printing its build error.
+ */
+function tryBundleForPage(run: OpenedRun): string | undefined {
   try {
     return bundleForPage(run);
   } catch (error) {
@@ -90,18 +102,20 @@ function formatRunFragment({ file, scenario, saved }: OpenedRun, changes: readon
     file: formatTestcasePath(file),
     text: readTestcaseText(file),
     seed: scenario.seed,
-    // A changed run has another digest than the saved one.
+    // Changes alter the digest, so there is nothing to compare.
     digest: changes.length === 0 ? saved?.digest : undefined,
     changes,
   });
 }
 
-/** The path below `testcases/` or the name of the file, as in the list of the page. */
+/**
+ * Returns the name under which the player lists a testcase: its path below `testcases/`, or its file name.
+ */
 function formatTestcasePath(file: string): string {
   return testcaseName(file) + file.slice(file.lastIndexOf('.'));
 }
 
-/** Bundles the custom protocol of a run as a module for the page. */
+/** Bundles the run's custom protocol as an ES module for the player. */
 function bundleForPage({ file, scenario: { protocol } }: OpenedRun): string | undefined {
   if (protocol === undefined) return undefined;
   const bundle = bundleProtocol(file, protocol.file).replace(/\/\/# sourceMappingURL=.*/, '');

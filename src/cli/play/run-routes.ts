@@ -13,20 +13,21 @@ import type { OpenedRun } from '../testcase/open-run.ts';
 import { parseChanges } from './parse-changes.ts';
 
 /**
- * Routes for testcases that the page cannot simulate, since their services and programs must run in this
- * process.
+ * HTTP routes of `play` for testcases that the browser cannot simulate, because they use services or external
+ * programs. `GET /about.json` describes the testcase; `POST /run` simulates it here, and returns the recorded
+ * run.
  */
 export class RunRoutes {
   readonly #run: OpenedRun;
   readonly #changes: readonly Change[];
 
-  /** @param changes that the page applies when it opens */
+  /** @param changes the added faults that the page starts with */
   constructor(run: OpenedRun, changes: readonly Change[]) {
     this.#run = run;
     this.#changes = changes;
   }
 
-  /** @returns whether the request was one of these routes */
+  /** Handles the request and returns true, or returns false if it is not for one of these routes. */
   handle(request: IncomingMessage, response: ServerResponse): boolean {
     if (request.method === 'GET' && request.url === '/about.json') {
       const about = { name: this.#run.name, changes: this.#changes };
@@ -43,10 +44,10 @@ export class RunRoutes {
     try {
       const changes = parseChanges(await readText(request));
       const { scenario } = this.#run;
-      const changed =
+      const changedScenario =
         changes.length === 0 ? scenario : withoutExpectedViolations(changeScenario(scenario, changes));
       const json = await runInMacrotask(() =>
-        formatRecordedRun(describeRecording(recordRun(changed), formatScenario(changed))),
+        formatRecordedRun(describeRecording(recordRun(changedScenario), formatScenario(changedScenario))),
       );
       reply(response, 200, 'application/json', json);
     } catch (error) {
@@ -56,12 +57,12 @@ export class RunRoutes {
   }
 }
 
-/** Value of the `Host` header of a request to this server, with any port, since a tunnel may forward another one. */
+/** Matches a loopback `Host` header. Any port is allowed, since a tunnel may forward a different one. */
 const LOOPBACK_HOST = /^(127\.0\.0\.1|localhost|\[::1\])(:\d+)?$/;
 
 /**
- * Whether a request comes from the page of this server, the only one that may start programs. Pages of other sites can send
- * requests to loopback, too.
+ * Guards against CSRF and DNS rebinding. Any website can send requests to loopback, but only this server's
+ * own page may start programs.
  */
 function isFromThisPage({ headers }: IncomingMessage): boolean {
   const { host = '', origin } = headers;
@@ -69,6 +70,6 @@ function isFromThisPage({ headers }: IncomingMessage): boolean {
   return isJson && LOOPBACK_HOST.test(host) && origin === `http://${host}`;
 }
 
-function reply(response: ServerResponse, status: number, type: string, text: string): void {
-  response.writeHead(status, { 'content-type': type, 'cache-control': 'no-store' }).end(text);
+function reply(response: ServerResponse, status: number, contentType: string, text: string): void {
+  response.writeHead(status, { 'content-type': contentType, 'cache-control': 'no-store' }).end(text);
 }

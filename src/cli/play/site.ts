@@ -7,8 +7,9 @@ import { quote } from '../quote.ts';
 import { badInput } from '../user-error.ts';
 
 /**
- * Returns the folder of the built page. A checkout builds it if it is missing or outdated.
- * @throws UserError if it is missing and cannot be built
+ * Returns the folder with the browser player's static files. In a checkout, runs `make site` first if they
+ * are missing or stale.
+ * @throws UserError if they are missing and cannot be built
  */
 export function findOrBuildSite(): string {
   const home = homeFolder();
@@ -18,9 +19,9 @@ export function findOrBuildSite(): string {
     if (isBuilt) return site;
     throw badInput(`${site}: the page was not built; only a checkout can build it`);
   }
-  // `make -q` only asks whether anything has to be done.
+  // `make -q` builds nothing, and exits with 0 if the target is up to date.
   if (spawnSync('make', ['-q', 'site'], { cwd: home }).status === 0) return site;
-  // Scripts take the first line for the link, so a page that is only outdated is announced to people alone.
+  // Scripts expect the URL on the first line, so announce a mere rebuild only on a terminal.
   if (!isBuilt || process.stderr.isTTY) err.line('building the page …');
   const { status, stdout, stderr } = spawnSync('make', ['-s', 'site'], { cwd: home, encoding: 'utf8' });
   if (status === 0) return site;

@@ -1,4 +1,7 @@
-/** Bundles a custom protocol with esbuild, so that each simulated node can evaluate a copy of its own. */
+/**
+ * Bundles a custom protocol (user code that replaces the store) with esbuild, so that each simulated node can
+ * evaluate its own copy.
+ */
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -18,18 +21,18 @@ import { SHARED_PARTS, suggestAlternative } from './node-modules.ts';
 export const SOURCE_MAP_PREFIX = '//# sourceMappingURL=data:application/json;base64,';
 
 /**
- * The start of esbuild's helpers for async generators, such as `var __asyncGenerator = `. They are replaced by helpers with the
- * simulated `Promise`. Source: esbuild, internal/runtime.
+ * Matches the start of esbuild's runtime helpers for async generators, such as `var __asyncGenerator = `.
+ * They are replaced with versions that use the simulated `Promise`. See internal/runtime in esbuild.
  */
 const ASYNC_GENERATOR_HELPERS =
   /^var (__(asyncGenerator|yieldStar)\d*) = (?=\(__this, __arguments, generator\) =>|\(value\) =>)/gm;
 
-/** The globals and modules that the simulator provides instead of Node, by name. */
-function listSimulatedNames(): { readonly names: readonly string[]; readonly modules: readonly string[] } {
-  const virtual = createGlobals(new EventLoop(), globalThis);
+/** Lists the globals and modules that the simulator provides in place of Node's. */
+function listSimulatedNames(): { readonly globals: readonly string[]; readonly modules: readonly string[] } {
+  const simulated = createGlobals(new EventLoop(), globalThis);
   return {
-    names: Object.keys(createScope(virtual, {})),
-    modules: Object.keys({ ...SHARED_PARTS.modules, ...virtual.modules }).flatMap((name) => [
+    globals: Object.keys(createScope(simulated, {})),
+    modules: Object.keys({ ...SHARED_PARTS.modules, ...simulated.modules }).flatMap((name) => [
       name,
       `node:${name}`,
     ]),
@@ -37,15 +40,16 @@ function listSimulatedNames(): { readonly names: readonly string[]; readonly mod
 }
 
 /**
- * Bundles the protocol of a scenario with all its imports as one script. It can be written in JavaScript or
- * TypeScript, whose types are not checked.
- * @param testcase the file of the scenario
- * @param protocol as in the scenario: a path relative to its folder
- * @throws UserError with the first error in the code
+ * Bundles a protocol and its imports into one script. The source may be JavaScript or TypeScript; types are
+ * not checked.
+ * @param scenarioFile path of the scenario file
+ * @param protocol the scenario's `protocol` field: a path relative to that file, optionally with
+ * `#exportName`
+ * @throws UserError with the first build error
  */
-export function bundleProtocol(testcase: string, protocol: string): string {
+export function bundleProtocol(scenarioFile: string, protocol: string): string {
   const { file, name } = parseProtocolName(protocol);
-  const path = resolve(dirname(testcase), file);
+  const path = resolve(dirname(scenarioFile), file);
   if (!existsSync(path)) {
     const relativePath = relative('', path);
     throw badInput(
@@ -54,7 +58,7 @@ export function bundleProtocol(testcase: string, protocol: string): string {
   }
   const entry = findEntry(path, name);
   const { buildSync } = loadEsbuild(homeFolder(), "a protocol of one's own needs");
-  const { names, modules } = listSimulatedNames();
+  const { globals, modules } = listSimulatedNames();
   try {
     const { outputFiles } = buildSync({
       ...entry.input,
@@ -63,21 +67,22 @@ export function bundleProtocol(testcase: string, protocol: string): string {
       write: false,
       logLevel: 'silent',
       format: 'cjs',
-      // Packages use their version for browsers, which needs no files and sockets either.
+      // Prefer the browser builds of packages, which do not depend on files or sockets.
       platform: 'browser',
       external: [...modules, ...entry.external],
       target: 'node20',
-      // Async functions are compiled to generators, so that they use the simulated `Promise`.
+      // Compile async functions to generators, so that they use the simulated `Promise`.
       supported: {
         'async-await': false,
         'async-generator': false,
         'for-await': false,
         'dynamic-import': false,
       },
-      // The script is an expression: a function that evaluates the files again on each call.
-      banner: { js: `((scope) => { 'use strict'; ${entry.prelude} ((${names.join(', ')}) => {` },
+      // Wrap the code in a function that shadows the real globals, and evaluates the modules afresh on each
+      // call.
+      banner: { js: `((scope) => { 'use strict'; ${entry.prelude} ((${globals.join(', ')}) => {` },
       footer: {
-        js: `})(${names.map((name) => (name === 'require' ? entry.require : `scope.${name}`)).join(', ')}); })`,
+        js: `})(${globals.map((name) => (name === 'require' ? entry.require : `scope.${name}`)).join(', ')}); })`,
       },
       sourcemap: 'external',
       outfile: 'protocol.js',
@@ -92,12 +97,12 @@ export function bundleProtocol(testcase: string, protocol: string): string {
     const [firstError] = (error as Partial<Esbuild.BuildFailure>).errors ?? [];
     if (firstError === undefined) throw error;
     const { location, text } = firstError;
-    const place = location === null ? path : `${location.file}:${location.line}:${location.column + 1}`;
-    throw badInput(`${place}: ${addAlternative(text)}`);
+    const position = location === null ? path : `${location.file}:${location.line}:${location.column + 1}`;
+    throw badInput(`${position}: ${addAlternative(text)}`);
   }
 }
 
-/** Replaces helpers of the bundler within their lines, which keep their numbers for the source map. */
+/** Redirects esbuild's helpers to the simulator's. Adds no lines, so the source map stays valid. */
 function replaceHelpers(script: string): string {
   return script.replace(
     ASYNC_GENERATOR_HELPERS,
@@ -105,14 +110,16 @@ function replaceHelpers(script: string): string {
   );
 }
 
-/** Names the files by absolute paths, since debuggers look for breakpoints there. */
+/**
+ * Appends an inline source map with absolute file URLs, which debuggers need in order to resolve breakpoints.
+ */
 function appendSourceMap(script: string, map: string): string {
   const { sources, ...rest } = JSON.parse(map) as { readonly sources: readonly string[] };
-  const absolute = { ...rest, sources: sources.map((source) => pathToFileURL(source).href) };
-  return `${script}${SOURCE_MAP_PREFIX}${Buffer.from(JSON.stringify(absolute)).toString('base64')}\n`;
+  const absoluteMap = { ...rest, sources: sources.map((source) => pathToFileURL(source).href) };
+  return `${script}${SOURCE_MAP_PREFIX}${Buffer.from(JSON.stringify(absoluteMap)).toString('base64')}\n`;
 }
 
-/** Adds an alternative to the bundler's error about a module of Node. */
+/** If the build error is about a built-in Node module, rewrites it to suggest what to use instead. */
 function addAlternative(text: string): string {
   const [, name = ''] = /^Could not resolve "(.+)"$/.exec(text) ?? [];
   const alternative = suggestAlternative(name);

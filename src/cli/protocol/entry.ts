@@ -1,10 +1,13 @@
-/** Chooses what the bundler starts from: the file of a protocol, or a test file that declares one among its tests. */
+/**
+ * Chooses the esbuild entry point for a custom protocol: a module that exports it, or a test file that only
+ * declares it.
+ */
 import { readFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { dirname } from 'node:path';
 import type * as Esbuild from 'esbuild';
 
-/** Modules that test files import, besides those of Node. */
+/** Test runner modules that a test file may import. They are replaced with placeholders. */
 const TEST_RUNNERS = [
   '@jest/globals',
   '@playwright/test',
@@ -16,7 +19,7 @@ const TEST_RUNNERS = [
   'vitest',
 ];
 
-/** Globals that test runners define. */
+/** Globals defined by test runners. They are replaced with placeholders. */
 const TEST_GLOBALS = [
   'after',
   'afterAll',
@@ -37,34 +40,35 @@ const TEST_GLOBALS = [
   'xit',
 ];
 
-/** How the file of a protocol is passed to the bundler. */
+/** The bundler settings that depend on the kind of entry file. */
 export interface ProtocolEntry {
   readonly input: Pick<Esbuild.BuildOptions, 'entryPoints' | 'stdin'>;
-  /** Modules that are looked up when the file is evaluated, besides those that nodes have. */
+  /** Modules to leave unbundled, in addition to those that the simulator provides. */
   readonly external: readonly string[];
-  /** Code at the start of the bundle. */
+  /** Code to insert at the start of the bundle. */
   readonly prelude: string;
-  /** The function that replaces `require`. */
+  /** The expression that stands in for `require`. */
   readonly require: 'scope.require' | 'scope.require.orPlaceholder';
 }
 
 /**
- * Determines how to bundle the file of a protocol. A file that exports the protocol is used unchanged. A file that only
- * declares it is a test file: then an export is added, and its tests do nothing when nodes load it.
- * @param name name of the protocol
+ * Determines how to bundle a protocol's file. A file that exports the protocol is used as is. Otherwise it is
+ * assumed to be a test file: an export is appended, and the test runner is stubbed out so that its tests are
+ * no-ops.
+ * @param name the protocol's export name
  */
 export function findEntry(path: string, name: string): ProtocolEntry {
-  const text = name === 'default' ? undefined : readFileSync(path, 'utf8');
-  if (text === undefined || mayExport(text, name))
+  const source = name === 'default' ? undefined : readFileSync(path, 'utf8');
+  if (source === undefined || mayExport(source, name))
     return { input: { entryPoints: [path] }, external: [], prelude: '', require: 'scope.require' };
   return {
     input: {
       stdin: {
-        contents: `${text}\nexport { ${name} };\n`,
+        contents: `${source}\nexport { ${name} };\n`,
         resolveDir: dirname(path),
         sourcefile: path,
-        // Parsed as TypeScript, which drops the export if nothing with this name is declared. Then the protocol
-        // does not exist.
+        // The TypeScript loader drops the export if the name is not declared, so that this is later reported
+        // as a missing protocol, not as a build error.
         loader: /x$/.test(path) ? 'tsx' : 'ts',
       },
     },
@@ -76,9 +80,12 @@ export function findEntry(path: string, name: string): ProtocolEntry {
   };
 }
 
-/** Whether a text contains `export class Replica`, `export { Replica }`, `exports.Replica` or similar. */
-export function mayExport(text: string, name: string): boolean {
-  return [...text.matchAll(/\bexport\s*\{[^}]*|\bexport\b[^;{=(]*|\bexports\b[^;]*/g)].some(([part]) =>
+/**
+ * Heuristic: whether `source` contains something like `export class Name`, `export { Name }` or
+ * `exports.Name`.
+ */
+export function mayExport(source: string, name: string): boolean {
+  return [...source.matchAll(/\bexport\s*\{[^}]*|\bexport\b[^;{=(]*|\bexports\b[^;]*/g)].some(([part]) =>
     part.includes(name),
   );
 }

@@ -1,24 +1,29 @@
 import { SOMETIMES_PREFIX } from '../../hosted/globals/define-assertions.ts';
 
-/** The calls of `always` and `sometimes` in bundled code. */
+/** The `always` and `sometimes` assertions that a protocol or service contains. */
 export interface FoundAssertions {
-  /** For each text that is passed to `sometimes`, the note that nodes record when they reach it. */
+  /**
+   * One goal per `sometimes` name: the note that a node records on reaching it. A sweep reports goals that no
+   * run reaches.
+   */
   readonly goals: readonly string[];
   /** Whether the code may call `always`. */
   readonly hasAlways: boolean;
 }
 
 /**
- * A call such as `sometimes("a leader is elected")` or `(0, import_orrery.sometimes)("…")`. The bundler removes comments, and
- * chooses the quotes that need the fewest escapes.
+ * Matches a call such as `sometimes("a leader is elected")` or `(0, import_orrery.sometimes)("…")`, capturing
+ * the name in group 2. esbuild has stripped comments, and may use any kind of quote.
  */
-const GOAL = /\bsometimes\)?\((["'`])((?:\\.|(?!\1)[^\\\n])*)\1\)/g;
+const SOMETIMES_CALL = /\bsometimes\)?\((["'`])((?:\\.|(?!\1)[^\\\n])*)\1\)/g;
 
-/** Finds the calls of `always` and `sometimes` in a script that the bundler has written. */
+/** Scans an esbuild bundle for calls to `always` and `sometimes`. */
 export function findAssertions(script: string): FoundAssertions {
-  // Functions with these names can also come from other modules.
+  // Without this import, functions with these names belong to some other module.
   if (!script.includes('require("orrery-sim")')) return { goals: [], hasAlways: false };
-  const names = [...script.matchAll(GOAL)].flatMap(([, , name = '']) => (name.includes('${') ? [] : [name]));
+  const names = [...script.matchAll(SOMETIMES_CALL)].flatMap(([, , name = '']) =>
+    name.includes('${') ? [] : [name],
+  );
   return {
     goals: [...new Set(names.map((name) => `${SOMETIMES_PREFIX}${name.replace(/\\(.)/g, '$1')}`))],
     hasAlways: /\balways\b/.test(script),

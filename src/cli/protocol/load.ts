@@ -1,4 +1,7 @@
-/** Loads the bundle of a custom protocol into a sandbox (a realm of `node:vm`), in which it is deterministic. */
+/**
+ * Loads a bundled custom protocol into a sandbox (a `node:vm` context, or "realm") where it behaves
+ * deterministically.
+ */
 import { SourceMap } from 'node:module';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -14,18 +17,18 @@ import { SHARED_PARTS } from './node-modules.ts';
 import { endsInTime, findBusyPlace } from './watchdog.ts';
 
 /**
- * The end of a bundle's file name, which also appears in stacks. It starts with the path of the protocol's
- * file, since debuggers look for source maps there.
+ * Suffix of a bundle's file name, which identifies its stack frames. The name starts with the protocol's
+ * path, because debuggers look for source maps there.
  */
-const BUNDLE_ENDING = '.protocol-bundle';
+const BUNDLE_SUFFIX = '.protocol-bundle';
 
-/** Classes that are used with `instanceof`, for errors of `assert` and objects that the simulator creates. */
+/** Classes whose `instanceof` must also accept objects from the host realm, such as `assert` errors. */
 const INSTANCEOF_CLASSES = [Object, Function, Array, Error, TypeError, RangeError, SyntaxError];
 
-/** Removes what depends on the machine from the realm that it runs in. */
+/** Removes machine-dependent features from the realm it runs in, and returns that realm's global object. */
 type Seal = (hostSymbol: SymbolConstructor, hostClasses: readonly unknown[]) => Realm;
 
-/** Source of a `Seal`, since the function must be created in the new realm. */
+/** The source of a `Seal`. It is a string because the function has to be compiled inside the new realm. */
 const SEAL_SOURCE = `(hostSymbol, hostClasses) => {
   // Replaces methods whose results depend on the language settings of the machine.
   for (const { prototype } of [String, Number, Array, BigInt])
@@ -52,15 +55,16 @@ const SEAL_SOURCE = `(hostSymbol, hostClasses) => {
 }`;
 
 /**
- * Loads a bundled protocol in a realm without access to real time, randomness and objects shared by nodes.
- * @param protocol as in the scenario
- * @throws UserError if the bundle does not export the protocol
+ * Loads a bundled protocol into a realm with no access to real time, real randomness or state shared between
+ * nodes.
+ * @param protocol the scenario's `protocol` field
+ * @throws UserError if the bundle throws while loading, or does not export the protocol
  */
 export function loadProgram(bundle: string, protocol: string): ProtocolProgram {
   const { file, name } = parseProtocolName(protocol);
   const { readExports, ...program } = openBundle(bundle, name);
-  if (typeof getProtocol(evaluateExports(readExports, file, program.locateError), name) === 'function')
-    return program;
+  const exports = evaluateExports(readExports, file, program.locateError);
+  if (typeof getProtocol(exports, name) === 'function') return program;
   throw badInput(
     name === 'default'
       ? `${file} exports no function by default; it takes: export default (node) => ({ … })`
@@ -68,7 +72,7 @@ export function loadProgram(bundle: string, protocol: string): ProtocolProgram {
   );
 }
 
-/** @param name name of the protocol among the exports */
+/** Compiles a bundle in a new realm, without checking that it exports the protocol `name`. */
 export function openBundle(
   bundle: string,
   name: string,
@@ -79,12 +83,12 @@ export function openBundle(
   );
   const seal = new Script(SEAL_SOURCE, { filename: 'seal' }).runInContext(context) as Seal;
   const realm = seal(Symbol, INSTANCEOF_CLASSES);
-  const [, encoded = ''] = bundle.split(SOURCE_MAP_PREFIX);
-  const map = JSON.parse(Buffer.from(encoded, 'base64').toString()) as SourceMap['payload'];
-  const filename = `${map.sources.at(-1)}${BUNDLE_ENDING}`;
+  const [, encodedMap = ''] = bundle.split(SOURCE_MAP_PREFIX);
+  const map = JSON.parse(Buffer.from(encodedMap, 'base64').toString()) as SourceMap['payload'];
+  const filename = `${map.sources.at(-1)}${BUNDLE_SUFFIX}`;
   const evaluate = new Script(bundle, { filename }).runInContext(context) as Bundle;
   const sourceMap = new SourceMap(map);
-  const locateError = (error: unknown): string => findPlace(error, sourceMap);
+  const locateError = (error: unknown): string => findSourcePosition(error, sourceMap);
   return {
     ...createProgram(evaluate, name, realm, SHARED_PARTS),
     locateError,
@@ -97,7 +101,10 @@ export function openBundle(
   };
 }
 
-/** Evaluates the file of a protocol, which may throw an error meanwhile. @throws UserError */
+/**
+ * Evaluates the protocol's module.
+ * @throws UserError with the source position if its top-level code throws
+ */
 function evaluateExports(
   readExports: () => unknown,
   file: string,
@@ -107,19 +114,19 @@ function evaluateExports(
     return readExports();
   } catch (error) {
     const { message = String(error) } = (error ?? {}) as Partial<Error>;
-    const place = locateError(error);
-    throw badInput(`${place === '' ? file : place}: ${message}`);
+    const position = locateError(error);
+    throw badInput(`${position === '' ? file : position}: ${message}`);
   }
 }
 
 /**
- * The innermost position of a stack in the files of the protocol. Positions above it belong to the simulator,
- * which may have thrown the error.
+ * Returns the source position of the innermost stack frame inside the bundle, or '' if there is none. Frames
+ * above it belong to the simulator.
  */
-function findPlace(error: unknown, sourceMap: SourceMap): string {
+function findSourcePosition(error: unknown, sourceMap: SourceMap): string {
   const { stack = '' } = (error ?? {}) as Partial<Error>;
   for (const [, line, column] of `${stack}`.matchAll(/\.protocol-bundle:(\d+):(\d+)/g)) {
-    // Source maps count lines and columns from 0, stacks from 1.
+    // Source maps are 0-based, stack traces 1-based.
     const entry = sourceMap.findEntry(Number(line) - 1, Number(column) - 1);
     if ('originalSource' in entry)
       return `${relative('', fileURLToPath(entry.originalSource))}:${entry.originalLine + 1}:${entry.originalColumn + 1}`;

@@ -1,4 +1,7 @@
-/** Which built-in modules and globals of Node a custom protocol may use, and what to use in place of the others. */
+/**
+ * The Node globals and built-in modules that a custom protocol may use, and hints on what to use instead of
+ * the rest.
+ */
 import assert from 'node:assert';
 import buffer from 'node:buffer';
 import crypto from 'node:crypto';
@@ -11,10 +14,10 @@ import util from 'node:util';
 import type { RealEnvironment } from '../../hosted/protocol/create-program.ts';
 import { CustomProtocolError } from '../../hosted/protocol/custom-protocol-error.ts';
 
-/** Assertions that return promises. These would be real ones, which the simulator does not control. */
-const REFUSED_ASSERTIONS = ['rejects', 'doesNotReject'];
+/** These return real promises, which the simulator cannot schedule. */
+const ASYNC_ASSERTIONS = ['rejects', 'doesNotReject'];
 
-/** The parts of Node that do not depend on time, randomness or the machine. Protocols use them unchanged. */
+/** The parts of Node that do not depend on time, randomness or the machine, and are shared with protocols. */
 export const SHARED_PARTS: RealEnvironment = {
   globals: {
     atob,
@@ -24,7 +27,7 @@ export const SHARED_PARTS: RealEnvironment = {
     TextEncoder,
     URL,
     URLSearchParams,
-    // Shared with the simulator, so that `instanceof` works for bytes.
+    // Shared with the simulator, so that `instanceof` works on binary data across realms.
     ArrayBuffer,
     BigInt64Array,
     BigUint64Array,
@@ -58,7 +61,7 @@ export const SHARED_PARTS: RealEnvironment = {
     url,
     util: {
       ...util,
-      // Both would write to the terminal of the simulator.
+      // Both would write to the simulator's stderr.
       debuglog: () => () => {},
       deprecate: (wrapped: unknown) => wrapped,
       types: { ...util.types, isPromise },
@@ -66,15 +69,17 @@ export const SHARED_PARTS: RealEnvironment = {
   },
 };
 
+/** Copies the `assert` module, replacing its async assertions with functions that throw. */
 function withoutPromises(module: typeof assert | typeof assert.strict): object {
-  const refuse = (name: string) => () => {
+  const createThrowingStub = (name: string) => () => {
     throw new CustomProtocolError(`assert.${name} is not for nodes: catch what the promise rejects with`);
   };
-  const refused = Object.fromEntries(REFUSED_ASSERTIONS.map((name) => [name, refuse(name)]));
+  const stubs = Object.fromEntries(ASYNC_ASSERTIONS.map((name) => [name, createThrowingStub(name)]));
   const assertTruthy = (value: unknown, message?: string | Error) => module.ok(value, message);
-  return Object.assign(assertTruthy, module, refused, { strict: assertTruthy });
+  return Object.assign(assertTruthy, module, stubs, { strict: assertTruthy });
 }
 
+/** Unlike `util.types.isPromise`, this also recognizes simulated promises. */
 function isPromise(value: unknown): boolean {
   return Object.prototype.toString.call(value) === '[object Promise]';
 }
@@ -93,7 +98,9 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
   tls: NETWORK_HINT,
 };
 
-/** The alternative to a module of Node; `undefined` if there is none. */
+/**
+ * Suggests what to use instead of a built-in Node module. Returns `undefined` if `name` is not a built-in.
+ */
 export function suggestAlternative(name: string): string | undefined {
   if (!isBuiltin(name)) return undefined;
   const [root = ''] = name.replace(/^node:/, '').split('/');

@@ -4,19 +4,24 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import type { ProcessPlan } from '../../scenario/services.ts';
 import { SERVICES } from '../../scenario/services.ts';
 
-/** Changes the path of the protocol in a scenario that is moved to another file. */
-export function relocateProtocol(scenario: Scenario, from: string, to: string): Scenario {
+/**
+ * Rewrites the relative paths in a scenario (its protocol, program or services), so that they still resolve
+ * when the scenario in `fromFile` is saved as `toFile`.
+ */
+export function relocateProtocol(scenario: Scenario, fromFile: string, toFile: string): Scenario {
   const { protocol } = scenario;
   if (protocol === undefined) return scenario;
-  const oldFolder = resolve(dirname(from));
-  const newFolder = resolve(dirname(to));
+  const oldFolder = resolve(dirname(fromFile));
+  const newFolder = resolve(dirname(toFile));
+  // For an external program, `file` is a whole command line.
   if (protocol.speaks !== undefined)
     return { ...scenario, protocol: { ...protocol, file: moveCommand(protocol.file, oldFolder, newFolder) } };
-  const move = (file: string): string => relative(newFolder, resolve(oldFolder, file)).split(sep).join('/');
+  const rebase = (file: string): string => relative(newFolder, resolve(oldFolder, file)).split(sep).join('/');
   if (protocol.file !== SERVICES)
-    return { ...scenario, protocol: { ...protocol, file: move(protocol.file) } };
-  const moveProcess = (plan: ProcessPlan): ProcessPlan => {
-    if (plan.file !== undefined) return { ...plan, file: move(plan.file) };
+    return { ...scenario, protocol: { ...protocol, file: rebase(protocol.file) } };
+  const rebaseProcess = (plan: ProcessPlan): ProcessPlan => {
+    if (plan.file !== undefined) return { ...plan, file: rebase(plan.file) };
+    // A built-in server has no paths.
     if (plan.use !== undefined) return plan;
     const { command, prepare } = plan;
     return {
@@ -26,7 +31,7 @@ export function relocateProtocol(scenario: Scenario, from: string, to: string): 
     };
   };
   const hosts = scenario.hosts.map((host) =>
-    host.process === undefined ? host : { ...host, process: moveProcess(host.process) },
+    host.process === undefined ? host : { ...host, process: rebaseProcess(host.process) },
   );
   return { ...scenario, hosts };
 }

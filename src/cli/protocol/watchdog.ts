@@ -1,4 +1,4 @@
-/** Interrupts a custom protocol that loops forever, and finds the line of the loop. */
+/** Interrupts a custom protocol or service that loops forever, and finds the source line of the loop. */
 import { readFileSync } from 'node:fs';
 import type Inspector from 'node:inspector';
 import { createRequire } from 'node:module';
@@ -7,45 +7,50 @@ import { performance } from 'node:perf_hooks';
 import { createContext, Script } from 'node:vm';
 import { isSystemError } from '../system-error.ts';
 
-/** Time after which `work` must stop by itself if the outer limit applies. */
-const CHECK_INTERVAL_MS = 100;
-/** Highest factor by which other programs are assumed to slow this one down. */
+/**
+ * Soft limit: after this long, `isLate` tells `work` to return, so that only a stuck step hits the hard
+ * limit.
+ */
+const SOFT_LIMIT_MS = 100;
+/** Cap on the factor by which time limits are stretched on a busy machine. */
 const MAX_SLOWDOWN = 10;
-/** The load of a machine changes slowly, so an estimate is kept for this time. */
-const ESTIMATE_MS = 500;
-/** Long enough to see where a loop spends its time. */
+/** How long a slowdown estimate is cached. Machine load changes slowly. */
+const ESTIMATE_TTL_MS = 500;
+/** Profiling duration, long enough to see where a loop spends its time. */
 const PROFILE_MS = 300;
 const SAMPLE_MICROS = 1_000;
 const MICROS_PER_MS = 1_000;
-/** Profiles contain only line numbers. This column is always after the code of the line. */
+/**
+ * Profiles have no columns. This one is past the end of any line, so it maps to the line's last statement.
+ */
 const LAST_COLUMN = 10_000;
 
-/** Globals of WORK_SCRIPT. `vm` can only interrupt scripts, so a script calls the function to watch. */
+/** The context of `WORK_SCRIPT`. `vm` can only time out scripts, so a script calls the watched function. */
 const scriptGlobals: { work: () => void } = { work: () => {} };
 const WORK_SCRIPT = new Script('work()');
-let isWatched = false;
-/** The latest estimate, since a test needs one some thousand times per second. */
-let estimate = { until: 0, slowdown: 1 };
+let isWatchActive = false;
+/** Cached, because a test may need it thousands of times per second. */
+let cachedEstimate = { until: 0, slowdown: 1 };
 
 /**
- * Runs `work` with a time limit, which a thread of Node watches. A call within `work` has no limit of its own: that of the outer
- * call applies.
- * @param work stops by itself when it is late
- * @param limitMs time limit on an idle machine
- * @returns whether `work` ended by itself
+ * Runs `work` synchronously, and terminates it if it exceeds a time limit. Nested calls run under the outer
+ * limit.
+ * @param work should return soon after `isLate()` becomes true
+ * @param limitMs the limit on an idle machine; it is stretched under load
+ * @returns false if `work` was terminated
  */
 export function endsInTime(work: (isLate: () => boolean) => void, limitMs: number): boolean {
-  if (isWatched || isDebugged()) {
+  if (isWatchActive || isDebugged()) {
     work(() => false);
     return true;
   }
-  const lateAt = performance.now() + CHECK_INTERVAL_MS;
+  const lateAt = performance.now() + SOFT_LIMIT_MS;
   createContext(scriptGlobals);
-  isWatched = true;
+  isWatchActive = true;
   scriptGlobals.work = () => work(() => performance.now() > lateAt);
   try {
     WORK_SCRIPT.runInContext(scriptGlobals, {
-      timeout: Math.ceil(CHECK_INTERVAL_MS + limitMs * estimateSlowdown()),
+      timeout: Math.ceil(SOFT_LIMIT_MS + limitMs * estimateSlowdown()),
       displayErrors: false,
     });
     return true;
@@ -53,15 +58,15 @@ export function endsInTime(work: (isLate: () => boolean) => void, limitMs: numbe
     if (isSystemError(error) && error.code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return false;
     throw error;
   } finally {
-    isWatched = false;
+    isWatchActive = false;
     scriptGlobals.work = () => {};
   }
 }
 
-/** Time limits do not apply while a debugger is attached, since it may have stopped at a breakpoint. */
+/** Whether a debugger may be attached. Time limits are then off, since it may pause at a breakpoint. */
 function isDebugged(): boolean {
   const { execArgv, env } = process;
-  // Without options there is no debugger, and loading the inspector takes time.
+  // The inspector is slow to load, and without Node options it cannot be active.
   const mayHaveDebugger = execArgv.length > 0 || env['NODE_OPTIONS'] !== undefined;
   return mayHaveDebugger && loadInspector().url() !== undefined;
 }
@@ -70,21 +75,22 @@ function loadInspector(): typeof Inspector {
   return createRequire(import.meta.url)('node:inspector') as typeof Inspector;
 }
 
-/** Estimates by which factor other threads and programs slow this thread down. */
+/** Estimates the factor by which other threads and processes are slowing this thread down. */
 function estimateSlowdown(): number {
   const now = performance.now();
-  if (now < estimate.until) return estimate.slowdown;
+  if (now < cachedEstimate.until) return cachedEstimate.slowdown;
   const factor = Math.max(1, measureThreadSlowdown(), measureProcessSlowdown(now));
-  estimate = { until: now + ESTIMATE_MS, slowdown: Math.min(MAX_SLOWDOWN, factor) };
-  return estimate.slowdown;
+  cachedEstimate = { until: now + ESTIMATE_TTL_MS, slowdown: Math.min(MAX_SLOWDOWN, factor) };
+  return cachedEstimate.slowdown;
 }
 
-/** The time that this thread has run and the time that it has waited for a processor, when last read. */
+/** This thread's total CPU time and run queue wait time, as of the previous reading. */
 let lastSchedulerTimes = { ran: 0, waited: 0 };
 
 /**
- * The slowdown of this thread since the last call; 1 if the system does not report it. The time of the process would include
- * its other threads, such as those of a test runner. Source: Documentation/scheduler/sched-stats.rst of Linux.
+ * Measures this thread's slowdown since the previous call, or returns 1 if the OS does not report it.
+ * Per-process times would include other threads, such as a test runner's. See
+ * Documentation/scheduler/sched-stats.rst in Linux.
  */
 function measureThreadSlowdown(): number {
   try {
@@ -99,9 +105,8 @@ function measureThreadSlowdown(): number {
 }
 
 /**
- * The slowdown of this process, as the lower of two estimates. Both may be too high: this process may have waited for something
- * other than a processor, and the other processes may need less than their share. The load is the average of the last minute,
- * which Windows does not have.
+ * Estimates this process's slowdown as the lower of two upper bounds: wall time over CPU time, which also
+ * counts waiting for I/O, and the one-minute load average per core, which is 0 on Windows.
  */
 function measureProcessSlowdown(now: number): number {
   const { user, system } = process.cpuUsage();
@@ -110,10 +115,9 @@ function measureProcessSlowdown(now: number): number {
 }
 
 /**
- * Finds the position in a script where `work` spends its time, in the format of stacks; empty if it is outside
- * of the script.
- * @param script file name, or the common end of several names
- * @returns `undefined` if `work` ended
+ * Profiles `work` to find the line of `script` where it is stuck.
+ * @param script a file name, or a suffix shared by several
+ * @returns `file:line:column`; '' if it is stuck outside the script; `undefined` if `work` finished
  */
 export function findBusyPlace(script: string, work: () => void): string | undefined {
   const { Session } = loadInspector();
@@ -121,26 +125,28 @@ export function findBusyPlace(script: string, work: () => void): string | undefi
   session.connect();
   session.post('Profiler.enable');
   session.post('Profiler.setSamplingInterval', { interval: SAMPLE_MICROS });
-  // Discards optimized code, for which profiles have no line numbers. Source: V8, Coverage::SelectMode.
+  // Toggling coverage discards optimized code, which has no line numbers in profiles (V8,
+  // Coverage::SelectMode).
   session.post('Profiler.startPreciseCoverage', { callCount: true });
   session.post('Profiler.stopPreciseCoverage');
   session.post('Profiler.start');
   const hasEnded = endsInTime(work, PROFILE_MS);
-  let place = '';
+  let position = '';
   session.post('Profiler.stop', (error, { profile }) => {
-    if (error === null) place = findLatestPlace(profile, script);
+    if (error === null) position = findHottestLine(profile, script);
   });
   session.disconnect();
-  return hasEnded ? undefined : place;
+  return hasEnded ? undefined : position;
 }
 
-function findLatestPlace({ nodes, samples = [] }: Inspector.Profiler.Profile, script: string): string {
-  const byId = new Map(nodes.map((node) => [node.id, node]));
+/** Returns the hottest line of the most recently sampled function in `script`, or ''. */
+function findHottestLine({ nodes, samples = [] }: Inspector.Profiler.Profile, script: string): string {
+  const nodesById = new Map(nodes.map((node) => [node.id, node]));
   const latestNode = samples
-    .map((id) => byId.get(id))
+    .map((id) => nodesById.get(id))
     .findLast((node) => node?.callFrame.url.endsWith(script));
-  const [busiest] = latestNode?.positionTicks?.toSorted((a, b) => b.ticks - a.ticks) ?? [];
-  return latestNode === undefined || busiest === undefined
+  const [hottestLine] = latestNode?.positionTicks?.toSorted((a, b) => b.ticks - a.ticks) ?? [];
+  return latestNode === undefined || hottestLine === undefined
     ? ''
-    : `${latestNode.callFrame.url}:${busiest.line}:${LAST_COLUMN}`;
+    : `${latestNode.callFrame.url}:${hottestLine.line}:${LAST_COLUMN}`;
 }

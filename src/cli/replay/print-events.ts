@@ -1,11 +1,11 @@
-/** Prints the events of `replay`: one by one on a terminal, or all at once. */
+/** Output for the `replay` command: an interactive stepper on a terminal, or all events at once. */
 import type { Paint } from '../../report/terminal/paint.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { out } from '../output.ts';
 
 const HELP = 'enter: next event   t: next tick   s: state of the node   q: quit';
 
-/** Prints events one by one as keys are pressed, until the last one or `q`. */
+/** Prints events in response to key presses (see `HELP`), until the last event or `q`. */
 export async function stepThrough(
   events: readonly TraceEvent[],
   format: (event: TraceEvent) => string,
@@ -33,16 +33,16 @@ export async function stepThrough(
   }
 }
 
-/** Reads single keys, without waiting for the end of a line. */
+/** Yields key presses from stdin in raw mode, without waiting for Enter. */
 async function* readKeys(): AsyncGenerator<string> {
   const { stdin } = process;
   stdin.setRawMode(true);
   try {
     for await (const chunk of stdin) {
-      for (const letter of String(chunk)) {
-        // Ctrl-C and Ctrl-D, which raw mode does not handle.
-        if (letter === '\u0003' || letter === '\u0004') return;
-        yield letter;
+      for (const character of String(chunk)) {
+        // Ctrl-C and Ctrl-D, which arrive as plain characters in raw mode.
+        if (character === '\u0003' || character === '\u0004') return;
+        yield character;
       }
     }
   } finally {
@@ -51,19 +51,19 @@ async function* readKeys(): AsyncGenerator<string> {
   }
 }
 
-/** Lines for each system call, since one for each line would be slow. */
+/** Lines are batched, because one system call per line would be slow. */
 const LINES_PER_WRITE = 500;
 
-/** Prints all events, for an output that is not a terminal. */
+/** Prints all events at once, for non-interactive use. */
 export function printAll(
   events: readonly TraceEvent[],
   format: (event: TraceEvent) => string,
   paint: Paint,
 ): void {
-  for (let from = 0; from < events.length; from += LINES_PER_WRITE)
+  for (let start = 0; start < events.length; start += LINES_PER_WRITE)
     out.line(
       events
-        .slice(from, from + LINES_PER_WRITE)
+        .slice(start, start + LINES_PER_WRITE)
         .map(format)
         .join('\n'),
     );

@@ -21,8 +21,9 @@ export type FlightOptions = Omit<EventFilter, 'until'> & {
 };
 
 /**
- * Replays what a real node recorded in one incarnation, and prints its events; ticks are milliseconds since its start.
- * @returns `broken` if the replay differs from the record
+ * Implements `replay` for a flight record, the file of all inputs to one incarnation (boot) of a real node.
+ * Prints the resulting events, with ticks in milliseconds since the node started.
+ * @returns `EXIT.broken` if the replay diverges from the digests in the record
  */
 export async function replayFlight(options: FlightOptions, paint: Paint): Promise<ExitStatus> {
   const { target, node, until = Number.POSITIVE_INFINITY } = options;
@@ -37,13 +38,10 @@ export async function replayFlight(options: FlightOptions, paint: Paint): Promis
   if (node !== undefined && node !== replayed.node)
     throw badUsage(`--node is n${node}; allowed: n${replayed.node}, which wrote this record`);
   printAll(events, (event) => formatEventLine(event, TIMER_NAMES, paint), paint);
-  if (node !== undefined)
-    for (const line of formatNodeState(
-      createHostState(replayed),
-      replayed.endedAt - replayed.startedAt,
-      paint,
-    ))
-      out.line(line);
+  if (node !== undefined) {
+    const lastTick = replayed.endedAt - replayed.startedAt;
+    for (const line of formatNodeState(createHostState(replayed), lastTick, paint)) out.line(line);
+  }
   const { inputs, digest, checkedDigests, firstDifferenceAt, sent } = replayed;
   const title = `node ${replayed.node}, incarnation ${replayed.incarnation}`;
   out.line(
@@ -61,7 +59,7 @@ export async function replayFlight(options: FlightOptions, paint: Paint): Promis
   return EXIT.broken;
 }
 
-/** The state of the node after its last input. */
+/** Returns the node's state after its last input. */
 function createHostState({
   node,
   startedAt,

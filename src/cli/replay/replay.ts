@@ -30,26 +30,32 @@ import { printAll, stepThrough } from './print-events.ts';
 import { replayFlight } from './replay-flight.ts';
 
 export interface ReplayOptions {
+  /** A run's output folder, a testcase file, or a flight record. */
   readonly target: string;
   readonly seed: number | undefined;
   readonly from: number;
   readonly until: number | undefined;
-  /** Name or number of the node whose events and state to print. */
+  /** Name or number of a node. Only its events are printed, followed by its state. */
   readonly node: string | undefined;
   readonly kinds: readonly string[] | undefined;
   readonly key: string | undefined;
   readonly colour: boolean | undefined;
 }
 
-/** The largest signed integer of 32 bits. */
+/** The largest signed 32-bit integer. */
 const MAX_NODE_ID = 0x7fff_ffff;
-/** The ending of the files that `serve --flight` and torture runs write. */
-const FLIGHT_ENDING = '.rec';
+/**
+ * Extension of flight records, the recorded inputs of a real node, written by `serve --flight` and `torture`.
+ */
+const FLIGHT_RECORD_EXTENSION = '.rec';
 
-/** Prints the events of a run, on a terminal one by one, and the final state of the node in --node. */
+/**
+ * Implements the `replay` command: reruns a simulation and prints the events that match the filters,
+ * interactively on a terminal. With `--node`, also prints that node's final state.
+ */
 export async function replay(options: ReplayOptions): Promise<ExitStatus> {
   checkFilters(options);
-  if (options.target.endsWith(FLIGHT_ENDING)) {
+  if (options.target.endsWith(FLIGHT_RECORD_EXTENSION)) {
     const nodeId = options.node === undefined ? undefined : parseNode(options.node);
     return replayFlight({ ...options, node: nodeId }, await choosePaint(options.colour));
   }
@@ -65,19 +71,19 @@ export async function replay(options: ReplayOptions): Promise<ExitStatus> {
   const { events, lastTick } = replayed;
   let { error } = replayed;
   const formatNode = (requestedTick: number): readonly string[] => {
-    // The tick in which the protocol throws never ends, so that there is no state after it.
+    // If the protocol threw, that tick never completed, so use the state before it.
     const tick = Math.min(requestedTick, lastTick);
     if (node === undefined || tick < 0) return [];
     const state = InternalError.guard(command, () => findStateAt(tick, node, scenario));
     if (!(state instanceof CustomProtocolError)) return formatNodeState(state, tick, paint);
-    // The events are printed nevertheless, and then the first error.
+    // Defer the error, so that the events are still printed.
     error ??= state;
     return [];
   };
   const finalState = await runInMacrotask(() => formatNode(until));
   out.line(formatHeadline(name, scenario.title, scenario.seed, paint));
-  const nameHosts = createRenamer(scenario);
-  const format = (event: TraceEvent) => nameHosts(formatEventLine(event, TIMER_NAMES, paint));
+  const renameHosts = createRenamer(scenario);
+  const format = (event: TraceEvent) => renameHosts(formatEventLine(event, TIMER_NAMES, paint));
   if (process.stdin.isTTY === true && out.isTerminal) await stepThrough(events, format, formatNode, paint);
   else printAll(events, format, paint);
   for (const line of finalState) out.line(line);
@@ -98,35 +104,38 @@ function checkFilters({ from, until, kinds = [] }: ReplayOptions): void {
 
 interface SelectedEvents {
   readonly events: readonly TraceEvent[];
-  /** The error of a custom protocol that ended the run. */
+  /** Set if a custom protocol threw, which ended the run. */
   readonly error: CustomProtocolError | undefined;
   /** The last complete tick. */
   readonly lastTick: number;
 }
 
-function selectEvents(opened: OpenedRun, options: EventFilter): SelectedEvents {
+/** Simulates the run, and collects the events that match the filter. */
+function selectEvents(opened: OpenedRun, filter: EventFilter): SelectedEvents {
   const { scenario, saved } = opened;
   const events: TraceEvent[] = [];
-  const selection = new EventSelection(options);
+  const selection = new EventSelection(filter);
   let tick = 0;
   const onEvent = (event: TraceEvent): void => {
     tick = event.tick;
     if (selection.matches(event)) events.push(event);
   };
-  // The run can end at --until, unless its digest is needed to compare it with a saved run.
-  const isWhole = saved !== undefined || options.until >= scenario.endTick - 1;
-  const scenarioToRun = isWhole ? scenario : { ...scenario, endTick: options.until + 1, expectations: [] };
+  // Stop at --until, unless the full digest is needed for comparison with a saved run.
+  const needsFullRun = saved !== undefined || filter.until >= scenario.endTick - 1;
+  const scenarioToRun = needsFullRun
+    ? scenario
+    : { ...scenario, endTick: filter.until + 1, expectations: [] };
   const recorder = new Recorder({ onEvent });
   const error = catchProtocolError(() => simulate(scenarioToRun, recorder));
   warnIfRunDiffers(opened, `${recorder.digest}`);
-  return error === undefined || tick > options.until
-    ? { events, error: undefined, lastTick: options.until }
+  return error === undefined || tick > filter.until
+    ? { events, error: undefined, lastTick: filter.until }
     : { events, error, lastTick: tick - 1 };
 }
 
 /**
- * Simulates the run again up to a tick.
- * @returns the state of the node, or the error that the `state` function of its protocol threw, which does not end the run
+ * Reruns the simulation up to `tick`.
+ * @returns the node's state, or the error thrown by its protocol's `state` function
  */
 function findStateAt(tick: number, node: number, scenario: Scenario): HostState | CustomProtocolError {
   let state: HostState | undefined;
@@ -148,7 +157,10 @@ function catchProtocolError(run: () => void): CustomProtocolError | undefined {
   }
 }
 
-/** The node of `--node`, as output names it, or by its number. @throws UserError */
+/**
+ * Resolves `--node`, a host name or node number, to a number.
+ * @throws UserError
+ */
 function findNode(name: string, scenario: Scenario): number {
   const names = listHostNames(scenario);
   // Hosts are numbered from 1.
@@ -159,7 +171,10 @@ function findNode(name: string, scenario: Scenario): number {
   return parseNode(name);
 }
 
-/** Parses `3` or `n3`. A host that has lost its disk continues as a node whose number is above those of all hosts. */
+/**
+ * Parses `3` or `n3`. The number may exceed the host count, since a host that loses its disk comes back as a
+ * new node.
+ */
 function parseNode(name: string): number {
   return parseInteger(name.replace(/^n/, ''), '--node', 1, MAX_NODE_ID);
 }

@@ -4,7 +4,10 @@ import { join } from 'node:path';
 import type { PageParts } from '../../report/html/document.ts';
 import { homeFolder } from '../home.ts';
 
-/** Reads what all pages that this program writes have in common. */
+/**
+ * Returns what every generated HTML report needs: its inline script, and a hash function for its Content
+ * Security Policy.
+ */
 export function pageParts(): PageParts {
   return {
     script: readFileSync(join(homeFolder(), 'dist', 'report.js'), 'utf8').trimEnd(),

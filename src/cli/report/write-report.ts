@@ -1,4 +1,7 @@
-/** Writes `report.html`: one page with the verdicts of a run, its explanation and the player. */
+/**
+ * Writes `report.html`: a self-contained page with a run's verdicts, the explanation of its failure, and the
+ * player.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
@@ -35,27 +38,30 @@ import { pageParts } from './page-parts.ts';
 
 export interface RunReport {
   readonly testcase: Pick<Testcase, 'name' | 'file'>;
+  /** The command that reproduces the run. */
   readonly command: string;
-  /** The command that opens the run in the player; '' if nothing can simulate it. */
+  /** The command that opens the run in the player, or '' if it cannot be simulated. */
   readonly play: string;
   readonly recording: Recording;
-  /** Real processes ran it, and no simulation stores exactly what they did. */
+  /** True if the run used real processes, so that re-simulating it would not reproduce its state. */
   readonly isReal?: boolean;
+  /** The events that led to the failure, if the caller has already worked them out. */
   readonly story: Story | undefined;
+  /** How likely the failure was from each sampled tick on, as estimated by `explain`. */
   readonly odds: { readonly odds: readonly FailureOdds[]; readonly remark: string | undefined } | undefined;
 }
 
 const REPORT_FILE = 'report.html';
-/** Maximum number of events in a page. A browser would take seconds to open one with more. */
+/** Runs with more events get no player, since a browser would take seconds to open the page. */
 const MAX_EVENTS = 2_000_000;
 /**
- * Maximum number of look-ups, each of one key at one node after one tick, which take a few seconds in all. Beyond
- * it, only the keys of failures are followed.
+ * Budget for tracking stored records, in keys × hosts × ticks; a few seconds of work. Above it, only the keys
+ * involved in failures are tracked.
  */
 const MAX_LOOKUPS = 50_000_000;
 const MAX_FAILED_KEYS = 10;
 
-/** Writes `report.html` into a folder. @returns its path */
+/** Writes `report.html` to `folder`, and returns its path. */
 export function writeReport(folder: string, report: RunReport): string {
   const path = join(folder, REPORT_FILE);
   const page = formatPage(createContent(report, folder), pageParts());
@@ -71,11 +77,11 @@ function createContent(
   folder: string,
 ): ReportContent {
   const { scenario, events, judged, points, digest } = recording;
-  const isShown = events.length <= MAX_EVENTS;
-  const run = isShown ? describeWithRecords(recording, isReal) : undefined;
+  const hasPlayer = events.length <= MAX_EVENTS;
+  const run = hasPlayer ? describeWithRecords(recording, isReal) : undefined;
   const { findings, stories } = run ?? describeFindings(recording);
   const [firstFinding] = findings.findings;
-  const named = createRenamer(scenario);
+  const renameHosts = createRenamer(scenario);
   return {
     testcase: testcase.name,
     file: formatPathFromRun(testcase.file, folder),
@@ -89,14 +95,14 @@ function createContent(
     points: points === undefined ? '' : formatTotal(points),
     rows: [
       ...(points?.rows ?? []).map(createPointsRow),
-      ...judged.rows.map((row) => createClaimRow(row, named)),
+      ...judged.rows.map((row) => createClaimRow(row, renameHosts)),
     ],
     remarks: scenario.remarks,
     headline:
       firstFinding === undefined
         ? findings.survival
         : [firstFinding.what, firstFinding.why].filter(Boolean).join(': '),
-    story: story === undefined ? stories[0] : renameNodesInStory(story, named),
+    story: story === undefined ? stories[0] : renameNodesInStory(story, renameHosts),
     odds: odds === undefined ? undefined : { ...odds, rise: findSteepestRise(odds.odds) },
     command,
     play,
@@ -104,15 +110,18 @@ function createContent(
   };
 }
 
-/** Adds what the nodes of the store held, which their events do not say, and so takes another simulation. */
+/**
+ * Converts a recording for the player. For the built-in store, also adds each node's records over time, which
+ * takes another simulation because events do not include them.
+ */
 function describeWithRecords(recording: Recording, isReal: boolean): RecordedRun {
   const { scenario } = recording;
   const run = describeRecording(recording, isReal ? '' : formatScenario(scenario));
   if (isReal || scenario.protocol !== undefined) return run;
   const { keys } = run.playback;
   const isAffordable = keys.length * scenario.hosts.length * scenario.endTick <= MAX_LOOKUPS;
-  const failed = run.findings.findings.flatMap(({ key }) => key ?? []).slice(0, MAX_FAILED_KEYS);
-  return { ...run, stored: followRecords(scenario, isAffordable ? keys : [...new Set(failed)]) };
+  const failedKeys = run.findings.findings.flatMap(({ key }) => key ?? []).slice(0, MAX_FAILED_KEYS);
+  return { ...run, stored: followRecords(scenario, isAffordable ? keys : [...new Set(failedKeys)]) };
 }
 
 function compress(text: string): string {
@@ -121,19 +130,20 @@ function compress(text: string): string {
 
 function createPointsRow({ claim, points, earned, gradable, seen }: PointsRow): ReportRow {
   const met = gradable && earned === points;
-  const verdict = met ? 'holds' : gradable ? 'broken' : 'undecided';
+  const gradedVerdict = met ? 'holds' : 'broken';
+  const verdict = gradable ? gradedVerdict : 'undecided';
   const resultText = gradable ? count(earned, 'point') : verdict;
   return { claim, wanted: count(points, 'point'), found: resultText, verdict, met, seen, why: '' };
 }
 
 function createClaimRow(
   { checker, wanted, verdict, met, seen, witness }: JudgedRow,
-  named: (text: string) => string,
+  renameHosts: (text: string) => string,
 ): ReportRow {
-  return { claim: checker, wanted, found: verdict, verdict, met, seen, why: named(witness?.why ?? '') };
+  return { claim: checker, wanted, found: verdict, verdict, met, seen, why: renameHosts(witness?.why ?? '') };
 }
 
-/** Runs a testcase again, and writes `report.html` to the folder of the run. @returns its path */
+/** Reruns a testcase, writes `report.html` to the run's output folder, and returns its path. */
 export function runAndWriteReport(testcase: Testcase, seed: number, out: string, command: string): string {
   const recording = recordRun(testcase.build(seed));
   const row = chooseRowToExplain(recording.judged);

@@ -7,7 +7,8 @@ import { hostNumber } from '../../sim/identity.ts';
 import type { RareEvent } from '../../trace/event.ts';
 
 /**
- * Creates the lookups that `ActFormatter` needs for fault details that are in the scenario but not in the trace.
+ * Creates the lookups that `ActFormatter` uses to print acts (a scenario's scheduled faults and requests)
+ * with details that are in the scenario but not in the trace.
  */
 export function createActDetails(scenario: Scenario): ActDetails {
   return {

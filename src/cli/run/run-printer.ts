@@ -1,4 +1,7 @@
-/** What a run prints, for each kind of testcase. */
+/**
+ * Terminal output of `run` for the two kinds of testcase: classic `*.conf` files, which are graded by points,
+ * and scenarios, which are judged by checkers.
+ */
 
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,32 +19,31 @@ import { err } from '../output.ts';
 import { describeSystemError, isSystemError } from '../system-error.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 
-/** A finished run, with the folder of its files. */
+/** A finished run and its output folder. */
 export interface FinishedRun {
   readonly scenario: Scenario;
   readonly result: ScenarioResult;
   readonly folder: string;
-  /** The command that reproduces it. */
+  /** The command that reproduces the run. */
   readonly command: string;
 }
 
-/** Judges and prints one kind of testcase. */
+/** The parts of running a testcase that depend on its kind. */
 export interface RunPrinter {
-  /** Creates the judge of the scenario's claims; undefined for testcases that are judged by points only. */
+  /** Creates the judge that checks the scenario's expectations. `undefined` for classic testcases. */
   createJudge(scenario: Scenario): Judge | undefined;
-  /** The lines before the run. */
+  /** Formats the lines printed before the run starts. */
   formatHead(testcase: string, scenario: Scenario, paint: Paint): readonly string[];
-  /** The lines after the run. */
+  /** Formats the lines printed after the run ends. */
   formatResult(run: FinishedRun, paint: Paint): readonly string[];
-  /** For the summary of several runs: `40/40`, `5/6 claims met`. */
+  /** Formats the score shown in the summary of several runs, such as `40/40` or `5/6 claims met`. */
   formatScore(result: ScenarioResult): string;
 }
 
-const LOGS = ['dbg.log', 'stats.log', 'msgcount.log'];
+const CLASSIC_LOG_NAMES = ['dbg.log', 'stats.log', 'msgcount.log'];
 
 /** Prints a classic testcase with its points, and copies its logs to the working directory. */
 const classicPrinter: RunPrinter = {
-  // Classic testcases are judged by their points only.
   createJudge: () => undefined,
 
   formatHead: (testcase, { title, seed, remarks }, paint) =>
@@ -55,10 +57,13 @@ const classicPrinter: RunPrinter = {
   formatScore: ({ points }) => formatShare(must(points, 'points')),
 };
 
-/** @returns the names of those logs that could be written to the working directory */
+/**
+ * Copies the run's logs to the working directory, and returns the names of those copied. Warns about the
+ * rest.
+ */
 function copyLogs(folder: string): readonly string[] {
   const failures = new Map<string, string>();
-  for (const name of LOGS) {
+  for (const name of CLASSIC_LOG_NAMES) {
     try {
       copyFileSync(join(folder, name), name);
     } catch (error) {
@@ -68,7 +73,7 @@ function copyLogs(folder: string): readonly string[] {
   }
   const reasons = [...new Set(failures.values())].join(', ');
   if (failures.size > 0) err.line(`no ${list([...failures.keys()])} here: ${reasons}; see ${folder}`);
-  return LOGS.filter((name) => !failures.has(name));
+  return CLASSIC_LOG_NAMES.filter((name) => !failures.has(name));
 }
 
 /** Prints a scenario with the verdicts of its checkers. */

@@ -28,6 +28,7 @@ export interface RunPlan {
   readonly folder: string | undefined;
   /** Whether every event is written to `trace.ndjson`. */
   readonly trace: boolean;
+  /** Called for each low-volume event, such as a fault, request or reply, but not for packets and timers. */
   readonly onRareEvent?: (event: RareEvent) => void;
   /** Runs the scenario; by default in the simulator. */
   readonly execute?: (scenario: Scenario, listeners: RunListeners) => SimulatedRun;
@@ -97,15 +98,15 @@ export function runTestcase(plan: RunPlan): ScenarioResult {
     ...(callDurations === undefined ? {} : { calls: callDurations }),
     ...simulatedRun,
   };
-  folder?.finish(judgement === undefined ? formatClassicResult(result) : formatScenarioResult(result));
+  folder?.finish(judgement === undefined ? serializeClassicResult(result) : serializeScenarioResult(result));
   return result;
 }
 
-function formatClassicResult(result: ScenarioResult): string {
+function serializeClassicResult(result: ScenarioResult): string {
   return formatClassicJson({ ...result, points: must(result.points, 'points') });
 }
 
-function formatScenarioResult(result: ScenarioResult): string {
+function serializeScenarioResult(result: ScenarioResult): string {
   return formatScenarioJson(result, (event) => JSON.parse(formatTraceLine(event)) as unknown);
 }
 
@@ -115,6 +116,7 @@ interface RunFiles {
   readonly trace: LineBuffer | undefined;
 }
 
+/** Opens the output files that apply to this kind of run. */
 function openFiles(folder: RunFolder, { scenario, judge, trace: isTraced }: RunPlan): RunFiles {
   const hasRequests = scenario.acts.some(({ kind }) => kind === 'request');
   const dbgLog = scenario.grading === undefined ? undefined : folder.open('dbg.log');
@@ -142,6 +144,7 @@ class RequestCounter {
 
   add({ type, sloppy }: HistoryEvent): void {
     if (type === 'invoke') this.#requested += 1;
+    // A sloppy write was acknowledged to the client, although the history records its outcome as unknown.
     else if (type === 'ok' || sloppy === true) this.#ok += 1;
     else if (type === 'fail') this.#failed += 1;
   }

@@ -20,21 +20,25 @@ import { PRINTERS } from './run-printer.ts';
 import { runTestcase } from './run-testcase.ts';
 
 export interface RunOptions {
-  /** Testcase files and folders, as typed. */
+  /** Testcase files and folders, as given on the command line. */
   readonly paths: readonly string[];
-  /** undefined: that of each testcase. */
+  /** If `undefined`, each testcase uses its own seed. */
   readonly seed: number | undefined;
   readonly out: string;
   /** Whether to print failures only. */
   readonly quiet: boolean;
+  /** Whether to write every event to trace.ndjson. */
   readonly trace: boolean;
   /** Whether to write report.html for each run. */
   readonly report: boolean;
-  /** undefined: depends on terminal and environment. */
+  /** If `undefined`, decided by the terminal and environment. */
   readonly colour: boolean | undefined;
 }
 
-/** Runs testcases one after another. */
+/**
+ * Implements the default command: runs each testcase once, printing its faults and verdicts and writing its
+ * output files.
+ */
 export async function run(options: RunOptions): Promise<ExitStatus> {
   const testcases = loadTestcases(options.paths);
   const paint = await choosePaint(options.colour);
@@ -53,10 +57,10 @@ function runAll(testcases: readonly Testcase[], options: RunOptions, paint: Pain
     );
     if (options.quiet && result.verdict !== 'holds') err.line(`${result.verdict}: ${command}`);
     if (options.report) {
-      const page = InternalError.guard(command, () =>
+      const reportPath = InternalError.guard(command, () =>
         runAndWriteReport(testcase, seed, options.out, command),
       );
-      print(`  report  ${page}`);
+      print(`  report  ${reportPath}`);
     }
     if (testcases.length > 1) print('');
     results.push(result);
@@ -65,25 +69,26 @@ function runAll(testcases: readonly Testcase[], options: RunOptions, paint: Pain
   return chooseExitStatus(results);
 }
 
-interface PrintedRun {
+interface RunContext {
   readonly seed: number;
   readonly command: string;
   readonly options: RunOptions;
   readonly printer: RunPrinter;
 }
 
+/** Runs one testcase, printing its acts (faults and requests) as they happen, and then its result. */
 function runAndPrint(
   testcase: Testcase,
-  { seed, command, options, printer }: PrintedRun,
+  { seed, command, options, printer }: RunContext,
   print: (line: string) => void,
   paint: Paint,
 ): RunSummary {
   const scenario = testcase.build(seed);
   for (const line of printer.formatHead(testcase.name, scenario, paint)) print(line);
   const folder = join(options.out, testcase.name, `${seed}`);
-  const nameHosts = createRenamer(scenario);
-  const acts = new ActFormatter(createActDetails(scenario), paint);
-  const printAct = (line: string): void => print(nameHosts(line));
+  const renameHosts = createRenamer(scenario);
+  const actFormatter = new ActFormatter(createActDetails(scenario), paint);
+  const printRenamed = (line: string): void => print(renameHosts(line));
   const result = runTestcase({
     testcase,
     scenario,
@@ -91,15 +96,15 @@ function runAndPrint(
     folder,
     trace: options.trace,
     onRareEvent: (event) => {
-      if (!isOfService(event, scenario)) for (const line of acts.add(event)) printAct(line);
+      if (!isOfService(event, scenario)) for (const line of actFormatter.add(event)) printRenamed(line);
     },
   });
-  for (const line of acts.end()) printAct(line);
-  for (const line of printer.formatResult({ scenario, result, folder, command }, paint)) printAct(line);
+  for (const line of actFormatter.end()) printRenamed(line);
+  for (const line of printer.formatResult({ scenario, result, folder, command }, paint)) printRenamed(line);
   return { ...result, score: printer.formatScore(result) };
 }
 
-/** The exit status of the worst verdict. */
+/** Returns the exit status for the worst verdict. */
 function chooseExitStatus(results: readonly RunSummary[]): ExitStatus {
   if (results.some(({ verdict }) => verdict === 'broken')) return EXIT.broken;
   return results.some(({ verdict }) => verdict === 'undecided') ? EXIT.undecided : EXIT.holds;

@@ -9,15 +9,17 @@ import type { RareEvent, TraceEvent } from '../../trace/event.ts';
 import { LineBuffer } from '../../trace/line-buffer.ts';
 import { Recorder } from '../../trace/recorder.ts';
 
-/** Writes the next part of a file. */
+/** Appends a chunk of text to a file. */
 export type WriteChunk = (chunk: string) => void;
 
-/** Receivers of the logs and events of a run, while it runs. */
+/** Callbacks that receive a run's logs and events as they are produced. */
 export interface RunListeners {
   readonly dbgLog?: WriteChunk;
   readonly statsLog?: WriteChunk;
   readonly messageCountLog?: WriteChunk;
+  /** Called for low-volume events, such as faults, requests and replies. */
   readonly onRareEvent?: (event: RareEvent) => void;
+  /** Called for every event, including packets and timers. */
   readonly onEvent?: (event: TraceEvent) => void;
 }
 
@@ -26,12 +28,15 @@ export interface SimulatedRun {
   readonly messages: MessageCounts;
 }
 
-/** Simulates a scenario to its end. The listeners cannot influence the run. */
+/**
+ * Simulates a scenario to the end, producing only the logs that have a listener. Listeners cannot affect the
+ * run.
+ */
 export function simulateRun(scenario: Scenario, listeners: RunListeners): SimulatedRun {
   const { statsLog, messageCountLog, onEvent } = listeners;
   const dbgLog = listeners.dbgLog === undefined ? undefined : new DbgLog(listeners.dbgLog);
   const stats = statsLog === undefined ? undefined : new LineBuffer(statsLog);
-  const table = messageCountLog === undefined ? undefined : new MessageCount(scenario.hosts.length);
+  const messageCounts = messageCountLog === undefined ? undefined : new MessageCount(scenario.hosts.length);
   const recorder = new Recorder({
     onRareEvent: (event) => {
       dbgLog?.add(event);
@@ -40,7 +45,7 @@ export function simulateRun(scenario: Scenario, listeners: RunListeners): Simula
       listeners.onRareEvent?.(event);
     },
     ...(onEvent === undefined ? {} : { onEvent }),
-    ...(table === undefined ? {} : { reader: table }),
+    ...(messageCounts === undefined ? {} : { reader: messageCounts }),
   });
   try {
     simulate(scenario, recorder);
@@ -48,18 +53,18 @@ export function simulateRun(scenario: Scenario, listeners: RunListeners): Simula
     dbgLog?.end();
     stats?.flush();
   }
-  if (messageCountLog !== undefined && table !== undefined) {
+  if (messageCountLog !== undefined && messageCounts !== undefined) {
     recorder.digest.flush();
     const lines = new LineBuffer(messageCountLog);
-    // The buffer adds the newline that each chunk has already.
-    for (const chunk of table.chunks(scenario.endTick)) lines.add(chunk.slice(0, -1));
+    // Strip each chunk's trailing newline, since `LineBuffer` adds its own.
+    for (const chunk of messageCounts.chunks(scenario.endTick)) lines.add(chunk.slice(0, -1));
     lines.flush();
   }
   const { sentCount: sent, receivedCount: received } = recorder;
   return { digest: recorder.digest, messages: { sent, received, undelivered: sent - received } };
 }
 
-/** Simulates a scenario only for the digest of its run. */
+/** Simulates a scenario without any output, and returns the digest (hash) of its events. */
 export function computeDigest(scenario: Scenario): string {
   const recorder = new Recorder();
   simulate(scenario, recorder);

@@ -1,32 +1,37 @@
-/** An import such as `import http, { Agent } from "node:http";`. The bundler writes each import on lines of its own. */
+/**
+ * Matches an import such as `import http, { Agent } from "node:http";`. esbuild starts each on its own line.
+ */
 const IMPORT_STATEMENT = /^import (?:([^;"]+) from )?"([^"]+)";$/gm;
 const NOT_A_LINE_BREAK = /[^\n]/g;
-/** The exports of the bundle, such as `export { start };`. They are dropped, since a script has none. */
+/** Matches the bundle's exports, such as `export { start };`, which a script cannot have. */
 const EXPORT_STATEMENT = /^export \{[^}]*\};$/gm;
 
 /**
- * Wraps an ES module in an async function, so that a service with `await` at its top level can run as a script. A real module
- * would see the globals of Node instead of the simulated ones. All lines keep their numbers.
+ * Converts an ES module bundle to the body of a function, so that a service with top-level `await` can run as
+ * a script. A real module would see Node's globals instead of the simulated ones. Line numbers are preserved.
  */
-export function wrapInAsyncFunction(module: string): string {
+export function wrapInAsyncFunction(moduleSource: string): string {
   const imports: string[] = [];
-  const body = module
-    .replace(IMPORT_STATEMENT, (text, names: string | undefined, from: string) => {
-      imports.push(...createRequireStatements(names?.replace(/\s+/g, ' '), from));
+  const body = moduleSource
+    .replace(IMPORT_STATEMENT, (text, bindings: string | undefined, specifier: string) => {
+      imports.push(...createRequireStatements(bindings?.replace(/\s+/g, ' '), specifier));
       return text.replace(NOT_A_LINE_BREAK, '');
     })
     .replace(EXPORT_STATEMENT, (text) => text.replace(NOT_A_LINE_BREAK, ''));
   return `return (async () => { ${imports.join(' ')} ${body}\n})();`;
 }
 
-/** @param names such as `http, { Agent as Agent2 }` or `* as http` */
-function createRequireStatements(names: string | undefined, from: string): readonly string[] {
-  const call = `require(${JSON.stringify(from)})`;
-  if (names === undefined) return [`${call};`];
-  const [, list] = /\{(.*)\}/.exec(names) ?? [];
-  const defaultName = names.replace(/,?\s*\{.*\}/, '').replace(/^\* as /, '');
+/**
+ * Converts one import to `require` statements.
+ * @param bindings such as `http, { Agent as Agent2 }` or `* as http`; `undefined` for a side-effect import
+ */
+function createRequireStatements(bindings: string | undefined, specifier: string): readonly string[] {
+  const call = `require(${JSON.stringify(specifier)})`;
+  if (bindings === undefined) return [`${call};`];
+  const [, namedBindings] = /\{(.*)\}/.exec(bindings) ?? [];
+  const defaultName = bindings.replace(/,?\s*\{.*\}/, '').replace(/^\* as /, '');
   return [
     ...(defaultName === '' ? [] : [`const ${defaultName} = ${call};`]),
-    ...(list === undefined ? [] : [`const { ${list.replace(/ as /g, ': ')} } = ${call};`]),
+    ...(namedBindings === undefined ? [] : [`const { ${namedBindings.replace(/ as /g, ': ')} } = ${call};`]),
   ];
 }

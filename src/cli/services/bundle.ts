@@ -10,43 +10,43 @@ import { badInput } from '../user-error.ts';
 import { wrapInAsyncFunction } from './async-script.ts';
 import { refuseDecoratorMetadata } from './decorator-metadata.ts';
 
-/** The files of one service as a script, and where each of its lines comes from. */
+/** A service (an ordinary Node program to be simulated) bundled into one script. */
 export interface BundledService {
   readonly script: string;
   /** A source map as JSON. */
   readonly map: string;
-  /** Path of its main file; undefined for a server that comes with this program. */
+  /** Path of the entry file. `undefined` for a built-in server. */
   readonly path?: string;
-  /** The folder of its project, where a user would start it. */
+  /** The project root, where a user would start the service. */
   readonly folder?: string;
-  /** Folders `node_modules` outside of the project that hold some of its packages. */
+  /** `node_modules` folders outside the project that supply some of its packages. */
   readonly packages?: readonly string[];
 }
 
 /** The `#!` line of an executable script, which would be a syntax error inside a function. */
 const HASHBANG = /^#!.*/;
-/** Placeholders that the bundler writes for `import.meta.url`, `import.meta.dirname` and `import.meta.filename`. */
+/** Placeholders that esbuild substitutes for `import.meta.url`, `.dirname` and `.filename`. */
 const IMPORT_META_PLACEHOLDER = /\bimportMeta(Url|Dirname|Filename)\b/g;
 /**
- * The function by which the bundler applies the experimental decorators of TypeScript. It stands before the comment that
- * names the first file; a later one belongs to a package that was compiled in the same way.
+ * esbuild's helper for TypeScript's experimental decorators. It only counts before the first module comment;
+ * a later occurrence belongs to a package that was itself built with esbuild.
  */
 const DECORATOR_HELPER = 'var __decorateClass =';
 const NODE_MODULES_SEGMENT = `${sep}node_modules${sep}`;
 /**
- * The line with which the bundler begins each CommonJS file of a package, such as
- * `  "node_modules/ms/index.js"(exports, module) {`. The name in it is the path of the file.
+ * Matches the line that opens each CommonJS module in a bundle, such as `
+ * "node_modules/ms/index.js"(exports, module) {`. Group 2 is the module's path.
  */
 const COMMONJS_MODULE_HEAD = /^( {2}"([^"\n]+)"\((?:exports\d*|\.\.\.args)?(?:, module\d*)?\) \{)$/gm;
 
 /**
- * Bundles a service with everything that it imports, from its own files and from packages.
- * @param testcase path of the scenario file
- * @param file the main file of the service, relative to the folder of the scenario
- * @throws UserError with the first error in its code
+ * Bundles a service with all of its imports, including packages.
+ * @param scenarioFile path of the scenario file
+ * @param file the service's entry file, relative to the scenario's folder
+ * @throws UserError with the first build error
  */
-export function bundleService(testcase: string, file: string): BundledService {
-  const path = resolve(dirname(testcase), file);
+export function bundleService(scenarioFile: string, file: string): BundledService {
+  const path = resolve(dirname(scenarioFile), file);
   const folder = findProjectFolder(dirname(path));
   const { buildSync } = loadEsbuild(homeFolder(), 'services need');
   const build = (format: 'cjs' | 'esm', missingPackages: readonly string[]): BundledService => {
@@ -83,17 +83,22 @@ export function bundleService(testcase: string, file: string): BundledService {
       const code = insertModulePaths(findOutput('.js').replace(HASHBANG, ''), new Set(sources));
       return {
         script: insertFileNames(format === 'esm' ? wrapInAsyncFunction(code) : code, path),
-        map: createSourceMap(dirname(resolve(testcase)), findOutput('.map')),
+        map: createSourceMap(dirname(resolve(scenarioFile)), findOutput('.map')),
         path,
         folder,
         packages: findPackageFolders(folder, sources),
       };
     } catch (error) {
       const { errors = [] } = error as Partial<Esbuild.BuildFailure>;
-      const uninstalled = errors.flatMap(({ text }) => findMissingPackage(text) ?? []);
-      // A missing package is no error until the program requires it, so bundle again without these packages.
-      if (uninstalled.length > 0 && uninstalled.length === errors.length && missingPackages.length === 0)
-        return build(format, uninstalled);
+      const unresolvedPackages = errors.flatMap(({ text }) => findMissingPackage(text) ?? []);
+      // A missing package may be optional, so retry with it external. It only fails if the service requires
+      // it.
+      if (
+        unresolvedPackages.length > 0 &&
+        unresolvedPackages.length === errors.length &&
+        missingPackages.length === 0
+      )
+        return build(format, unresolvedPackages);
       if (format === 'cjs' && errors.some(({ text }) => text.startsWith('Top-level await')))
         return build('esm', missingPackages);
       throw toUserError(error, errors, path);
@@ -103,8 +108,8 @@ export function bundleService(testcase: string, file: string): BundledService {
 }
 
 /**
- * Makes the paths of a source map relative to the folder of the scenario: they appear in the trace, which
- * must be the same wherever that folder is.
+ * Makes a source map's paths relative to the scenario's folder. They appear in the trace, which must not
+ * depend on where that folder is.
  */
 function createSourceMap(folder: string, text: string): string {
   const map = JSON.parse(text) as { readonly sources: readonly string[] };
@@ -113,11 +118,10 @@ function createSourceMap(folder: string, text: string): string {
 }
 
 /**
- * Finds the folder with `package.json` above a folder, as npm does, but never that of a package. Without any,
- * returns the folder itself.
+ * Finds the nearest folder with a `package.json`, as npm does, ignoring anything inside `node_modules`. Falls
+ * back to the folder where the search started.
  */
 function findProjectFolder(serviceFolder: string): string {
-  // The part before `node_modules` is outside of all packages.
   const [start = serviceFolder] = serviceFolder.split(NODE_MODULES_SEGMENT);
   const findUpwards = (folder: string): string | undefined => {
     if (existsSync(join(folder, 'package.json'))) return folder;
@@ -126,25 +130,28 @@ function findProjectFolder(serviceFolder: string): string {
   return findUpwards(start) ?? start;
 }
 
-/** All files of a bundle, by their absolute paths. */
+/** Returns the absolute paths of all files in a source map. */
 function listSourceFiles(map: string): readonly string[] {
   const { sources } = JSON.parse(map) as { readonly sources: readonly string[] };
   return sources.map((source) => resolve(source));
 }
 
-/** The outermost folders `node_modules` that hold some of these files, without those in the folder of the project. */
+/**
+ * Returns the outermost `node_modules` folders that contain any of `sources`, except those inside the
+ * project.
+ */
 function findPackageFolders(projectFolder: string, sources: readonly string[]): readonly string[] {
   const packageFolders = sources.flatMap((path) => {
     const index = path.indexOf(NODE_MODULES_SEGMENT);
-    // Up to the separator at the end of the segment.
+    // Drop the trailing separator.
     return index === -1 ? [] : [path.slice(0, index + NODE_MODULES_SEGMENT.length - 1)];
   });
   return [...new Set(packageFolders)].filter((folder) => !folder.startsWith(`${projectFolder}${sep}`));
 }
 
 /**
- * The package that an error of the bundler reports as not installed; undefined for other errors, such as a
- * missing file of the user.
+ * If a build error is about a package that is not installed, returns its name. Returns `undefined` for other
+ * errors, including a missing local file.
  */
 function findMissingPackage(text: string): string | undefined {
   const [, name = '.'] = /^Could not resolve "([^"]+)"/.exec(text) ?? [];
@@ -154,14 +161,14 @@ function findMissingPackage(text: string): string | undefined {
 function toUserError(error: unknown, [firstMessage]: readonly Esbuild.Message[], path: string): unknown {
   if (firstMessage === undefined) return error;
   const { location, text } = firstMessage;
-  // The bundler counts columns from 0.
-  const place = location === null ? path : `${location.file}:${location.line}:${location.column + 1}`;
-  return badInput(`${place}: ${text}`);
+  // esbuild's columns are 0-based.
+  const position = location === null ? path : `${location.file}:${location.line}:${location.column + 1}`;
+  return badInput(`${position}: ${text}`);
 }
 
 /**
- * Replaces the placeholders for `import.meta` by the paths of their modules. The bundler begins each module
- * with a comment that holds its path.
+ * Replaces each `import.meta` placeholder with the path of its module, taken from the comment that esbuild
+ * writes at the start of each module.
  */
 function insertModulePaths(script: string, sources: ReadonlySet<string>): string {
   let file = '';
@@ -181,13 +188,12 @@ function insertModulePaths(script: string, sources: ReadonlySet<string>): string
 }
 
 /**
- * Defines `__filename` and `__dirname` in each file, since packages use them to find the files beside their
- * own.
+ * Defines `__filename` and `__dirname` in each module, since packages use them to find their own data files.
  */
 function insertFileNames(script: string, mainFile: string): string {
   const withFileNames = script.replace(COMMONJS_MODULE_HEAD, (line, head: string, name: string) => {
     const file = resolve(name);
-    // A name with a backslash is escaped, and does not resolve to the file.
+    // A path containing a backslash is escaped in the bundle, and would not resolve correctly.
     return name.includes('\\')
       ? line
       : `${head} const __filename = ${JSON.stringify(file)}, __dirname = ${JSON.stringify(dirname(file))};`;

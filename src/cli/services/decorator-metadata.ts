@@ -2,33 +2,37 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { badInput } from '../user-error.ts';
 
-/** A `tsconfig.json` may have comments, so it is searched and not parsed. A line that begins as a comment is skipped. */
-const SETTING = /^(?!\s*\/[/*]).*"emitDecoratorMetadata"\s*:\s*(true|false)/m;
-const EXTENDS = /^(?!\s*\/[/*]).*"extends"\s*:\s*"(\.[^"]*?)(?:\.json)?"/m;
+/**
+ * `tsconfig.json` may contain comments, so it is searched instead of parsed. Lines that start with a comment
+ * are skipped.
+ */
+const EMIT_METADATA_PATTERN = /^(?!\s*\/[/*]).*"emitDecoratorMetadata"\s*:\s*(true|false)/m;
+const EXTENDS_PATTERN = /^(?!\s*\/[/*]).*"extends"\s*:\s*"(\.[^"]*?)(?:\.json)?"/m;
 
 /**
- * Only the compiler of TypeScript knows the types that `emitDecoratorMetadata` records. Without them, dependency injection
- * silently passes `undefined`. Source: esbuild's documentation, "No type system".
- * @param path the main file of a service with decorators
- * @throws UserError if its `tsconfig.json` has that setting
+ * Rejects a service whose `tsconfig.json`, or a file it extends, enables `emitDecoratorMetadata`. esbuild
+ * cannot emit that metadata (see "No type system" in its docs), and without it dependency injection silently
+ * passes `undefined`.
+ * @param path the entry file of a service that uses decorators
+ * @throws UserError if the setting is on
  */
 export function refuseDecoratorMetadata(path: string): void {
-  const seen = new Set<string>();
-  for (let config = findConfig(dirname(path)); existsSync(config) && !seen.has(config); ) {
-    seen.add(config);
+  const visitedConfigs = new Set<string>();
+  for (let config = findConfig(dirname(path)); existsSync(config) && !visitedConfigs.has(config); ) {
+    visitedConfigs.add(config);
     const text = readFileSync(config, 'utf8');
-    const [, setting] = SETTING.exec(text) ?? [];
+    const [, setting] = EMIT_METADATA_PATTERN.exec(text) ?? [];
     if (setting === 'true')
       throw badInput(
         `${path}: its decorators need emitDecoratorMetadata, which only tsc has; compile the service, and name the compiled file`,
       );
-    const [, base] = EXTENDS.exec(text) ?? [];
+    const [, base] = EXTENDS_PATTERN.exec(text) ?? [];
     if (setting !== undefined || base === undefined) return;
     config = resolve(dirname(config), `${base}.json`);
   }
 }
 
-/** The nearest `tsconfig.json` above a folder; one that does not exist if there is none. */
+/** Returns the nearest `tsconfig.json` at or above `folder`, or a nonexistent path if there is none. */
 function findConfig(folder: string): string {
   const config = join(folder, 'tsconfig.json');
   return existsSync(config) || dirname(folder) === folder ? config : findConfig(dirname(folder));

@@ -1,3 +1,4 @@
+/** Bundles and loads a scenario's services: ordinary programs that run on the simulated network and clock. */
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { Script } from 'node:vm';
@@ -21,30 +22,31 @@ import type { BundledService } from './bundle.ts';
 import { bundleService } from './bundle.ts';
 import { SourcePlaces } from './source-places.ts';
 
-/**
- * Additional time for runs with native programs, which compute in real time and have timeouts of their own.
- */
+/** Extra time for runs with external programs, which compute in real time and have their own timeouts. */
 const COMMAND_TIMEOUT_MS = 60_000;
 
 /**
- * Bundles the programs of all services into one text, which is sent to workers and stored with the testcase.
+ * Bundles all services into one JSON string, which is stored with the testcase and sent to sweep workers.
  * @throws UserError
  */
-export function bundleServices(testcase: string, plans: readonly ProcessPlan[]): string {
-  const bundled = plans.map((plan) => [getProgramKey(plan), bundleProgram(testcase, plan)]);
-  return JSON.stringify(Object.fromEntries(bundled));
+export function bundleServices(scenarioFile: string, plans: readonly ProcessPlan[]): string {
+  const entries = plans.map((plan) => [getProgramKey(plan), bundleProgram(scenarioFile, plan)]);
+  return JSON.stringify(Object.fromEntries(entries));
 }
 
 function bundleProgram(
-  testcase: string,
+  scenarioFile: string,
   { file, use, command, prepare }: ProcessPlan,
 ): BundledService | BundledCommand {
   if (command !== undefined)
-    return { command, folder: resolve(dirname(testcase)), ...(prepare === undefined ? {} : { prepare }) };
-  return file === undefined ? readServer(use) : bundleService(testcase, file);
+    return { command, folder: resolve(dirname(scenarioFile)), ...(prepare === undefined ? {} : { prepare }) };
+  return file === undefined ? readServer(use) : bundleService(scenarioFile, file);
 }
 
-/** @throws UserError where there is no such program */
+/**
+ * Returns a function that starts an external program.
+ * @throws UserError if the program does not exist
+ */
 function prepareCommand({ command, folder, prepare }: BundledCommand): StartServer {
   try {
     const runner = new ServerRunner(command, folder, prepare);
@@ -54,30 +56,31 @@ function prepareCommand({ command, folder, prepare }: BundledCommand): StartServ
   }
 }
 
-/** A program in any language. */
+/** A service that is an external program, in any language. */
 interface BundledCommand {
   readonly command: string;
   /** Paths in the command are relative to this folder. */
   readonly folder: string;
+  /** A setup command that populates the host's folder. Each run gets a copy of that folder. */
   readonly prepare?: string;
 }
 
-/** Creates the program that runs bundled services on the simulated network and clock. */
-export function loadServices(text: string): ProtocolProgram {
+/** Compiles the output of `bundleServices` into a program for the simulator. */
+export function loadServices(bundlesJson: string): ProtocolProgram {
   const programs = Object.entries(
-    JSON.parse(text) as Readonly<Record<string, BundledService | BundledCommand>>,
+    JSON.parse(bundlesJson) as Readonly<Record<string, BundledService | BundledCommand>>,
   );
-  const bundled = programs.flatMap(([file, program]) =>
+  const nodeServices = programs.flatMap(([file, program]) =>
     'command' in program ? [] : [[file, program] as const],
   );
   const commands = programs.flatMap(([name, program]) =>
     'command' in program ? [[name, prepareCommand(program)] as const] : [],
   );
-  const places = new SourcePlaces(new Map(bundled.map(([file, { map }]) => [file, map])));
+  const places = new SourcePlaces(new Map(nodeServices.map(([file, { map }]) => [file, map])));
   const servicesProgram = createServicesProgram(
     new Map<string, ServiceBundle | StartServer>([
       ...commands,
-      ...bundled.map(([file, { script, path, folder, packages }]) => {
+      ...nodeServices.map(([file, { script, path, folder, packages }]) => {
         const serviceFolder =
           folder === undefined ? undefined : new ServiceFolder(folder, { program: path, packages });
         return [file, { evaluate: compile(file, script), serviceFolder }] as const;
@@ -85,7 +88,7 @@ export function loadServices(text: string): ProtocolProgram {
     ]),
     (error) => places.locateCaller(error),
   );
-  const assertions = bundled.map(([, { script }]) => findAssertions(script));
+  const assertions = nodeServices.map(([, { script }]) => findAssertions(script));
   const locateError = (error: unknown): string => places.locateError(error);
   const translate = (stack: string): string => places.translate(stack);
   return {
@@ -94,8 +97,8 @@ export function loadServices(text: string): ProtocolProgram {
     goals: [...new Set(assertions.flatMap(({ goals }) => goals))],
     hasAlways: assertions.some(({ hasAlways }) => hasAlways),
     locateEndlessLoop: (play) => {
-      const place = ServiceProcess.play(() => findBusyPlace(BUNDLE_SUFFIX, play), translate);
-      return place === undefined ? undefined : locateError({ stack: ` at ${place}` });
+      const position = ServiceProcess.play(() => findBusyPlace(BUNDLE_SUFFIX, play), translate);
+      return position === undefined ? undefined : locateError({ stack: ` at ${position}` });
     },
     runWithTimeLimit: (play, limitMs) =>
       ServiceProcess.play(
@@ -106,32 +109,33 @@ export function loadServices(text: string): ProtocolProgram {
 }
 
 /**
- * An assignment to a property of the global object. Other code may use it as a global variable then, which
- * takes a `with` statement and slower look-ups.
+ * Matches an assignment to a property of the global object. Other code may then read it as a global variable,
+ * which requires a slower `with` statement.
  */
 const GLOBAL_ASSIGNMENT = /\bglobal(?:This)?\.[\w$]+ = /;
-/** An indirect `eval`, as the bundler writes it. It must call the simulated `eval` instead of the real one. */
+/** An indirect `eval` as esbuild writes it. It has to be redirected to the simulated `eval`. */
 const INDIRECT_EVAL = '(0, eval)(';
 
+/** Wraps a bundle in a function that takes the simulated globals and `require`, and compiles it. */
 function compile(file: string, code: string): ServiceBundle['evaluate'] {
   const script = code.replaceAll(INDIRECT_EVAL, '(0, globalThis.eval)(');
-  const names = GLOBAL_ASSIGNMENT.test(script)
+  const globalsBinding = GLOBAL_ASSIGNMENT.test(script)
     ? 'with (globals)'
     : `const { ${findGlobals(script).join(', ')} } = globals;`;
-  const text = `((globals, require) => { const module = { exports: {} }; require.main = module; ${names}
+  const text = `((globals, require) => { const module = { exports: {} }; require.main = module; ${globalsBinding}
 (function (module, exports) { ${script}
 }).call(module.exports, module, module.exports); })`;
   return new Script(text, {
     filename: `${file}${BUNDLE_SUFFIX}`,
-    // The first line of the text is not one of the bundle.
+    // Do not count the wrapper's first line.
     lineOffset: -1,
   }).runInThisContext() as ServiceBundle['evaluate'];
 }
 
-/** The map of servers that come with this program: traces show positions in the user's own code only. */
+/** Built-in servers get an empty source map, so that traces only show positions in the user's code. */
 const EMPTY_SOURCE_MAP = JSON.stringify({ version: 3, sources: [], names: [], mappings: '' });
 
-/** A server that needs no file of the user, as `make` has bundled it. */
+/** Reads the prebuilt bundle of a built-in server. */
 export function readServer(name: ServerName): BundledService {
   const script = readFileSync(join(homeFolder(), 'dist', `${name}.cjs`), 'utf8');
   return { script: `const __filename = '/srv/${name}.cjs'; ${script}`, map: EMPTY_SOURCE_MAP };

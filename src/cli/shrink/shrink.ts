@@ -1,4 +1,6 @@
-/** What `shrink` does: reduces a failing run, and writes the result as a testcase. */
+/**
+ * The `shrink` command: reduces a failing run to a minimal scenario, and saves it as a regression testcase.
+ */
 import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isMissed } from '../../check/points/points-table.ts';
@@ -29,19 +31,19 @@ import { formatExplainHint, formatRunCommand, openRun, warnIfRunDiffers } from '
 import { badInput } from '../user-error.ts';
 
 export interface ShrinkRunOptions {
-  /** The folder of a run, or a testcase. */
+  /** A run's output folder, or a testcase file. */
   readonly target: string;
   readonly seed: number | undefined;
-  /** The file to write; undefined: one below testcases/regression/. */
+  /** The file to write. Default: a generated name in testcases/regression/. */
   readonly out: string | undefined;
-  /** The checker that must still fail; undefined: the first that fails against the claims. */
+  /** The checker that must keep failing. Default: the first one that fails unexpectedly. */
   readonly checker: string | undefined;
+  /** Maximum number of candidate runs. */
   readonly runs: number;
-  /** After this time, the smallest scenario so far is the result. */
+  /** Time limit, after which the smallest scenario so far is used. */
   readonly timeMs: number;
 }
 
-/** Shrinks a failing run, and writes the result as a testcase. */
 export async function shrinkRun(options: ShrinkRunOptions): Promise<ExitStatus> {
   const opened = openRun(options.target, options.seed);
   const { scenario } = opened;
@@ -52,8 +54,9 @@ export async function shrinkRun(options: ShrinkRunOptions): Promise<ExitStatus> 
 function shrinkOpened(opened: OpenedRun, options: ShrinkRunOptions): ExitStatus {
   const { name: testcase, scenario } = opened;
   const failures = findFailures(scenario);
-  const hasEnded = failures.every(({ row }) => row !== undefined);
-  if (opened.saved !== undefined && hasEnded) warnIfRunDiffers(opened, computeDigest(scenario));
+  // A failure without a checker row is an error that aborted the run, which then has no digest to compare.
+  const ranToCompletion = failures.every(({ row }) => row !== undefined);
+  if (opened.saved !== undefined && ranToCompletion) warnIfRunDiffers(opened, computeDigest(scenario));
   const failure = chooseFailure(failures, options.checker);
   if (failure === undefined) throw badInput(explainNoFailure(opened, options.checker));
   const origin = { testcase, seed: scenario.seed };
@@ -67,8 +70,8 @@ function shrinkOpened(opened: OpenedRun, options: ShrinkRunOptions): ExitStatus 
     runs: options.runs,
     isOver,
     onProgress: (_, size) => {
-      const leftMs = Math.max(0, options.timeMs - (performance.now() - startedAt));
-      progress.step(`runs at most, ${formatDuration(leftMs)} left at most; now ${formatSize(size)}`);
+      const remainingMs = Math.max(0, options.timeMs - (performance.now() - startedAt));
+      progress.step(`runs at most, ${formatDuration(remainingMs)} left at most; now ${formatSize(size)}`);
     },
   });
   progress.clear();
@@ -98,8 +101,8 @@ function explainNoFailure({ name, file, scenario }: OpenedRun, checker: string |
 }
 
 /**
- * Chooses the failure to shrink: by default the first broken claim or error of a custom protocol. A failure that the testcase
- * expects is chosen only by its checker.
+ * Chooses the failure to shrink: by default, the first unmet expectation or protocol error. A failure that
+ * the testcase expects can only be selected by naming its checker.
  */
 function chooseFailure(failures: readonly Failure[], checker: string | undefined): Failure | undefined {
   if (checker === undefined)
@@ -121,14 +124,17 @@ export interface ShrunkTestcase extends Shrunk {
   readonly text: string;
 }
 
-/** Finds the smallest scenario that fails in the same way as a run. @param path of the testcase file to be written */
+/**
+ * Finds the smallest scenario that fails in the same way as the given run.
+ * @param outputPath where the testcase will be saved, so that its relative paths resolve
+ */
 export function shrinkFailure(
   { file, name, scenario }: Pick<OpenedRun, 'file' | 'name' | 'scenario'>,
   { fingerprint }: Failure,
-  path: string,
+  outputPath: string,
   options: ShrinkOptions,
 ): ShrunkTestcase {
   const shrunk = must(shrink(scenario, fingerprint, options), 'the failure, the second time');
-  const relocated = { ...shrunk, scenario: relocateProtocol(shrunk.scenario, file, path) };
+  const relocated = { ...shrunk, scenario: relocateProtocol(shrunk.scenario, file, outputPath) };
   return { ...shrunk, text: formatRegression(relocated, { testcase: name, seed: scenario.seed }) };
 }

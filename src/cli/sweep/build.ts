@@ -1,4 +1,4 @@
-/** Identifies the build of this program, so that a sweep never mixes results of different ones. */
+/** Fingerprints this build of the program, so that a sweep never mixes results from different builds. */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -7,7 +7,10 @@ import { runSeed } from '../../sweep/run-seed.ts';
 import { programFile, version } from '../home.ts';
 import { prepareTestcase } from '../testcase/testcase.ts';
 
-/** A short run that uses most of the simulator. Machines that compute the same digest for it may share a sweep. */
+/**
+ * A short scenario that exercises most of the simulator. Two machines may share a sweep only if they get the
+ * same digest for it.
+ */
 const PROBE_TESTCASE = `
 title: a run by which two machines know each other
 cluster: { nodes: 5, tokens: 8, consistency: linearizable }
@@ -21,13 +24,13 @@ end: 1000
 expect: { register: linearizable }
 `;
 
-/** Identifies this program on this machine. */
+/** Returns the version, bundle hash and probe digest that queue workers compare before joining a sweep. */
 export function identifyBuild(): Build {
   const { digest } = runSeed(prepareTestcase({ file: 'probe.yaml', text: PROBE_TESTCASE }), 1);
   return { version, program: hashProgram(), digest, node: process.versions.node };
 }
 
-/** Hashes the program, since results of different programs must not be combined. */
+/** Returns a short SHA-256 hash of the main bundle. */
 export function hashProgram(): string {
   const bundle = join(dirname(programFile()), 'orrery.cjs');
   return createHash('sha256').update(readFileSync(bundle)).digest('hex').slice(0, 16);

@@ -1,4 +1,7 @@
-/** The flags of a sweep, and what follows from them: its name, and the commands that join and resume it. */
+/**
+ * The flags of the `sweep` command, and what is derived from them: the sweep's name, and the commands to join
+ * or resume it.
+ */
 import type { SeedRange } from '../../sweep/seed-range.ts';
 import { DEFAULT_OUT } from '../commands/flags.ts';
 import { applicationCommand } from '../home.ts';
@@ -7,46 +10,46 @@ import { testcaseName } from '../testcase/testcase-name.ts';
 import { formatPasswordNote, maskPassword } from './redis.ts';
 
 export interface SweepFlags {
-  /** Testcase files and folders of them, as typed. */
+  /** Testcase files and folders, as given on the command line. */
   readonly paths: readonly string[];
-  /** undefined: those of the journal, or `defaultSeeds`. */
+  /** If `undefined`, taken from the resumed journal or from `defaultSeeds`. */
   readonly seeds: SeedRange | undefined;
-  /** URL of Redis, to run on other machines; undefined: on this one. */
+  /** Redis URL for distributing the runs to other machines. If `undefined`, they run locally. */
   readonly queue: string | undefined;
   /** Number of worker processes on this machine. */
   readonly workers: number;
-  /** Time limit of the whole sweep. */
+  /** Time limit for the whole sweep. */
   readonly timeMs: number | undefined;
-  /** Timeout of a single run. */
+  /** Time limit for a single run. */
   readonly runTimeoutMs: number;
   readonly out: string;
   readonly resume: boolean;
   readonly shrink: boolean;
   readonly json: boolean;
+  /** Path of the JUnit XML report to write, if any. */
   readonly junit: string | undefined;
   readonly colour: boolean | undefined;
 }
 
-/** Limits for names of folders. */
+/** How many testcase names go into a sweep's name, and how long each may be. */
 const MAX_NAMES = 3;
-
 const MAX_NAME_LENGTH = 60;
 
-/** The name of a sweep, and of its folder in `out/sweep/`, from its testcases. */
+/** Derives the sweep's name, such as `read+quorum+2-more`, which is also its folder in `out/sweep/`. */
 export function formatSweepName(paths: readonly string[]): string {
   const names = paths
     .slice(0, MAX_NAMES)
     .map((path) => testcaseName(path).replaceAll('/', '-').slice(0, MAX_NAME_LENGTH));
-  const omitted = paths.length - names.length;
-  return [...names, ...(omitted > 0 ? [`${omitted}-more`] : [])].join('+');
+  const omittedCount = paths.length - names.length;
+  return [...names, ...(omittedCount > 0 ? [`${omittedCount}-more`] : [])].join('+');
 }
 
-/** The command that lets another machine work for a sweep. */
+/** Formats the command that joins another machine to the sweep. */
 export function formatWorkerCommand({ queue = '' }: SweepFlags): string {
   return `${applicationCommand()} worker --queue ${quote(maskPassword(queue))}${formatPasswordNote(queue)}`;
 }
 
-/** The command that resumes a sweep. */
+/** Formats the command that resumes the sweep. */
 export function formatResumeCommand(flags: SweepFlags): string {
   const { paths, queue, workers, timeMs, out, junit, json, seeds } = flags;
   const command = [

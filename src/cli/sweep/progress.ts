@@ -5,7 +5,10 @@ import { ERASE_LINE, err } from '../output.ts';
 const TERMINAL_INTERVAL_MS = 200;
 const LOG_INTERVAL_MS = 10_000;
 
-/** Prints the progress of a sweep: one line that is updated on a terminal, a new line every ten seconds elsewhere. */
+/**
+ * Prints the progress of a sweep to stderr: a self-updating line on a terminal, or else a new line every ten
+ * seconds.
+ */
 export class ProgressPrinter {
   readonly #isTerminal = err.isTerminal;
   readonly #timer: NodeJS.Timeout;
@@ -13,7 +16,7 @@ export class ProgressPrinter {
   readonly #timeMs: number | undefined;
   #firstProgress: SweepProgress | undefined;
   #lastProgress: SweepProgress | undefined;
-  #workers: number | undefined;
+  #workerCount: number | undefined;
 
   /** @param timeMs the time limit of the sweep, if it has one */
   constructor(timeMs: number | undefined) {
@@ -27,12 +30,12 @@ export class ProgressPrinter {
     this.#lastProgress = progress;
   }
 
-  /** @param processes the number that take batches from the queue at the moment */
-  updateWorkers(processes: number): void {
-    this.#workers = processes;
+  /** Sets the number of worker processes currently connected to the queue. */
+  updateWorkers(workerCount: number): void {
+    this.#workerCount = workerCount;
   }
 
-  /** The number of runs since this process started, without those of a resumed journal, and the time since. */
+  /** The runs completed and time elapsed in this process, excluding results loaded from a resumed journal. */
   get throughput(): { readonly runs: number; readonly millis: number } {
     const runs = (this.#lastProgress?.done ?? 0) - (this.#firstProgress?.done ?? 0);
     return { runs, millis: performance.now() - this.#startedAt };
@@ -47,7 +50,7 @@ export class ProgressPrinter {
     if (this.#lastProgress === undefined) return;
     const text = formatProgress(this.#lastProgress, this.throughput, {
       timeMs: this.#timeMs,
-      workers: this.#workers,
+      workers: this.#workerCount,
     });
     if (this.#isTerminal) err.write(`${ERASE_LINE}${text}`);
     else err.line(text);

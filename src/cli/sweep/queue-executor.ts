@@ -1,4 +1,6 @@
-/** The side of `sweep --queue` that starts a sweep: it puts batches into Redis, and collects their results. */
+/**
+ * The coordinating side of `sweep --queue`: submits batches of seeds to Redis, and collects their results.
+ */
 import { randomBytes } from 'node:crypto';
 import type { Executor } from '../../sweep/backlog.ts';
 import type { Journal, JournalHeader, StoredJournal } from '../../sweep/journal.ts';
@@ -9,33 +11,36 @@ import { identifyBuild } from './build.ts';
 import type { ProgressPrinter } from './progress.ts';
 import { readJournalIfValid } from './resume.ts';
 
-/** Creates a unique name. Every start of a sweep gets a new queue, even when it is resumed. */
+/** Creates a unique queue name. A resumed sweep gets a new queue too. */
 export function createQueueName(): string {
   return `sweep-${randomBytes(6).toString('hex')}`;
 }
 
-/** The name of the queue that the interrupted sweep in a folder used. */
+/** Returns the queue name recorded in the folder's journal by a previous sweep, if any. */
 export function readQueueName(folder: string): string | undefined {
   return readJournalIfValid(folder)?.header.queue;
 }
 
 /**
- * Moves results that workers finished after the interruption of a sweep from its queue into the journal, and deletes
- * that queue. Its remaining batches are queued again under another name.
+ * Cleans up after an interrupted sweep: copies the results that workers finished in the meantime from its
+ * queue to the journal, then deletes the queue. Unfinished batches are requeued later, under the new name.
+ * @returns `previous` plus the recovered results
  */
 export async function fetchQueuedResults(
   broker: Broker,
-  name: string,
+  queueName: string,
   journal: Journal,
   previous: StoredJournal | undefined,
 ): Promise<StoredJournal | undefined> {
-  const fetched = previous === undefined ? [] : await fetchStoredResults(broker, name);
-  for (const result of fetched) journal.add(result);
-  await deleteSweep(broker, name);
-  return previous === undefined ? undefined : { ...previous, results: [...previous.results, ...fetched] };
+  const recoveredResults = previous === undefined ? [] : await fetchStoredResults(broker, queueName);
+  for (const result of recoveredResults) journal.add(result);
+  await deleteSweep(broker, queueName);
+  return previous === undefined
+    ? undefined
+    : { ...previous, results: [...previous.results, ...recoveredResults] };
 }
 
-/** Runs a sweep on the machines that take batches from its queue. */
+/** Creates an executor that distributes batches to other machines through the Redis queue. */
 export function createQueueExecutor(
   broker: Broker,
   { queue = '', testcases }: JournalHeader,

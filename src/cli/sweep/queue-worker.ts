@@ -8,12 +8,17 @@ import { connectToRedis } from './redis.ts';
 import { spawnWorker } from './spawn-worker.ts';
 
 export interface WorkerFlags {
+  /** The Redis URL. */
   readonly queue: string;
   readonly workers: number;
+  /** How long this machine may stay silent before its batches are reassigned. */
   readonly leaseMs: number;
 }
 
-/** Works for sweeps of other machines until Ctrl-C. The first one lets current batches finish, a second one does not. */
+/**
+ * Implements the `worker` command: runs batches from the Redis queue until interrupted. The first Ctrl-C lets
+ * the current batches finish; a second exits immediately.
+ */
 export async function runWorkerCommand({ queue, workers, leaseMs }: WorkerFlags): Promise<ExitStatus> {
   const broker = await connectToRedis(queue);
   const build = identifyBuild();

@@ -1,4 +1,4 @@
-/** The URL in `--queue`: checks it, hides its password, and connects to it. */
+/** Helpers for the Redis URL given in `--queue`: validating it, masking its password, and connecting. */
 import { Broker, QueueError } from '../../sweep/queue/broker.ts';
 import { err } from '../output.ts';
 import { badInput, badUsage } from '../user-error.ts';
@@ -7,41 +7,43 @@ const ALLOWED_URLS =
   'allowed: redis://user:password@host:6379/database, or rediss:// for TLS; only the host is required';
 
 /**
- * Checks the URL of Redis, and returns it unchanged.
- * @throws UserError without the text of the URL, since any part of a malformed one may be the password
+ * Validates a Redis URL, and returns it unchanged.
+ * @throws UserError that does not quote the URL, since any part of a malformed one may be the password
  */
-export function checkQueueUrl(text: string): string {
-  const url = URL.canParse(text) ? new URL(text) : undefined;
+export function checkQueueUrl(queueUrl: string): string {
+  const url = URL.canParse(queueUrl) ? new URL(queueUrl) : undefined;
   if (url === undefined || !['redis:', 'rediss:'].includes(url.protocol) || url.hostname === '')
     throw badUsage(`--queue is not a URL of Redis; ${ALLOWED_URLS}`);
-  // A password with an unescaped `?` moves the `@` before the host into the query, as in `redis://user:90?41@host`.
+  // An unescaped `?` in the password pushes the `@` into the query, as in `redis://user:90?41@host`.
   if (!/^(\/\d*)?$/.test(url.pathname) || url.hash !== '' || url.search.includes('@'))
     throw badUsage(
       `--queue has something other than the number of a database after the host; ${ALLOWED_URLS}`,
     );
-  return text;
+  return queueUrl;
 }
 
-/** Replaces the password of a valid URL by `***`, for messages. */
-export function maskPassword(text: string): string {
-  const url = new URL(text);
-  if (url.password === '') return text;
+/** Replaces the password in a valid URL with `***`. */
+export function maskPassword(queueUrl: string): string {
+  const url = new URL(queueUrl);
+  if (url.password === '') return queueUrl;
   url.password = '***';
   return url.href;
 }
 
-/** Formats a shell comment that follows a printed command with a masked password. */
-export function formatPasswordNote(text: string): string {
-  return maskPassword(text) === text ? '' : '  # *** is the password of Redis';
+/** Returns a shell comment explaining the `***` in a printed command, or '' if the URL has no password. */
+export function formatPasswordNote(queueUrl: string): string {
+  return maskPassword(queueUrl) === queueUrl ? '' : '  # *** is the password of Redis';
 }
 
-/** Connects to Redis, and prints when the connection is lost or back. @throws UserError if it cannot connect */
+/**
+ * Connects to Redis, and logs later disconnects and reconnects.
+ * @throws UserError if the first attempt fails
+ */
 export async function connectToRedis(url: string): Promise<Broker> {
   try {
-    const broker: Broker = await Broker.connect(url, (isLost) =>
+    return await Broker.connect(url, (isLost) =>
       err.line(isLost ? 'lost the connection to Redis; reconnecting' : 'reconnected to Redis'),
     );
-    return broker;
   } catch (error) {
     if (error instanceof QueueError) throw badInput(error.message);
     throw error;

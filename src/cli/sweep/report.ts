@@ -7,13 +7,16 @@ import { formatRunCommand } from '../testcase/open-run.ts';
 import type { Testcase } from '../testcase/testcase.ts';
 import { isUnlimited } from './resume.ts';
 
-/** Adds to the summary of a sweep what its reader needs: names, files, commands and one verdict. */
+/**
+ * Builds the final report of a sweep by adding testcase names, reproduction commands and an overall verdict
+ * to its counts.
+ */
 export function createSweepReport(summary: SweepSummary, loadedTestcases: readonly Testcase[]): SweepReport {
   const { seeds, ended, left } = summary;
-  const testcases = summary.testcases.map((tally, number) => {
-    const { file, name } = must(loadedTestcases[number], `testcase ${number}`);
+  const testcases = summary.testcases.map((counts, index) => {
+    const { file, name } = must(loadedTestcases[index], `testcase ${index}`);
     const again = (seed: number): string => formatRunCommand(file, seed);
-    return { testcase: name, file, ...tally, again };
+    return { testcase: name, file, ...counts, again };
   });
   return {
     version,
@@ -26,15 +29,15 @@ export function createSweepReport(summary: SweepSummary, loadedTestcases: readon
   };
 }
 
-/** The worst verdict of all runs. A sweep that was stopped, or whose claims were vacuous, is undecided at best. */
+/**
+ * Returns the worst verdict of any run. A sweep is at best undecided if it was interrupted, if a testcase
+ * never ran, or if a check had nothing to judge under any seed.
+ */
 function summarizeVerdict({ testcases, ended }: SweepSummary): SweepReport['verdict'] {
   if (testcases.some(({ crashed }) => crashed > 0)) return 'crashed';
   if (testcases.some(({ broken }) => broken > 0)) return 'broken';
-  if (
-    testcases.some(
-      (testcase) => testcase.undecided > 0 || testcase.runs === 0 || testcase.unjudged.length > 0,
-    )
-  )
-    return 'undecided';
-  return ended === 'stopped' ? 'undecided' : 'holds';
+  const isInconclusive = testcases.some(
+    ({ undecided, runs, unjudged }) => undecided > 0 || runs === 0 || unjudged.length > 0,
+  );
+  return isInconclusive || ended === 'stopped' ? 'undecided' : 'holds';
 }

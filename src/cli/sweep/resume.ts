@@ -1,4 +1,7 @@
-/** Decides whether a sweep continues the journal in its folder or starts a new one, and with which seeds. */
+/**
+ * Decides whether a sweep resumes the journal (append-only results file) in its folder or starts over, and
+ * with which seeds.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { MAX_SEED } from '../../lib/random.ts';
@@ -10,26 +13,29 @@ import type { Testcase } from '../testcase/testcase.ts';
 import { badInput, badUsage } from '../user-error.ts';
 import { hashProgram } from './build.ts';
 
-/** The seeds for each testcase without --seeds and --time. */
+/** The seeds used when neither --seeds nor --time is given. */
 const DEFAULT_SEEDS: SeedRange = { from: 1, to: 1_000 };
 const UNLIMITED_SEEDS: SeedRange = { from: 1, to: MAX_SEED };
 
-/** The seeds of a sweep without --seeds. With a time limit, it runs as many as fit. */
+/** Returns the seeds to use without --seeds. With a time limit, as many are run as fit. */
 export function defaultSeeds(timeMs: number | undefined): SeedRange {
   return timeMs === undefined ? DEFAULT_SEEDS : UNLIMITED_SEEDS;
 }
 
-/** The summary always belongs to the journal in the same folder. */
+/** Returns the path of the summary, which is written next to the journal when a sweep ends. */
 export function summaryPath(folder: string): string {
   return join(folder, 'summary.json');
 }
 
-/** Whether only the time limit ends the sweep. */
+/** Whether the range is open-ended, so that only the time limit ends the sweep. */
 export function isUnlimited({ to }: SeedRange): boolean {
   return to === MAX_SEED;
 }
 
-/** Reads the journal that --resume continues, if there is one. @throws UserError if it cannot be read */
+/**
+ * Reads the journal for --resume, if there is one.
+ * @throws UserError if it is unreadable or invalid
+ */
 export function readJournalToResume(folder: string): StoredJournal | undefined {
   try {
     return readJournal(folder);
@@ -42,16 +48,16 @@ export function readJournalToResume(folder: string): StoredJournal | undefined {
 }
 
 /**
- * Creates the header of the journal of this sweep.
- * @throws UserError if the journal to resume belongs to another sweep, since its results would be wrong here
+ * Creates the journal header for this sweep.
+ * @throws UserError if `previous`, the journal being resumed, is from a different sweep
  */
 export function createHeader(
   { seeds, timeMs }: { readonly seeds: SeedRange | undefined; readonly timeMs: number | undefined },
-  loaded: readonly Testcase[],
+  loadedTestcases: readonly Testcase[],
   previous: StoredJournal | undefined,
 ): JournalHeader {
   const defaultRange = previous?.header.seeds ?? defaultSeeds(timeMs);
-  const testcases = loaded.map(({ source: { file, text } }) => ({ file, text }));
+  const testcases = loadedTestcases.map(({ source: { file, text } }) => ({ file, text }));
   const header: JournalHeader = {
     journal: 1,
     program: hashProgram(),
@@ -62,7 +68,7 @@ export function createHeader(
   return header;
 }
 
-/** Reads the journal of a folder; an invalid one counts as missing. */
+/** Reads the folder's journal. Returns `undefined` if it is missing or invalid. */
 export function readJournalIfValid(folder: string): StoredJournal | undefined {
   try {
     return readJournal(folder);
@@ -73,31 +79,30 @@ export function readJournalIfValid(folder: string): StoredJournal | undefined {
 }
 
 /**
- * Refuses to replace the results of an interrupted sweep that can be resumed.
- * @throws UserError
+ * Guards against overwriting an interrupted sweep that could be resumed.
+ * @throws UserError if the folder holds one
  */
 export function requireNoInterruptedSweep(folder: string, header: JournalHeader): void {
-  // The journal of a finished sweep is not read, since it may be long.
+  // Check the summary first, since a finished sweep's journal may be large.
   const previous = isFinished(folder) ? undefined : readJournalIfValid(folder);
-  if (
-    previous === undefined ||
-    previous.results.length === 0 ||
-    describeMismatch(previous.header, header) !== undefined
-  )
-    return;
+  const isResumable =
+    previous !== undefined &&
+    previous.results.length > 0 &&
+    describeMismatch(previous.header, header) === undefined;
+  if (!isResumable) return;
   const path = journalPath(folder);
   throw badInput(
     `${path}: belongs to an interrupted sweep; continue it with --resume, choose another folder with --out, or delete the file`,
   );
 }
 
-/** Whether the sweep in the folder did all its runs or reached its time limit. The summary is written last. */
+/** Whether the sweep in the folder completed all its runs or reached its time limit. */
 function isFinished(folder: string): boolean {
   const path = summaryPath(folder);
   return existsSync(path) && /"ended": "(finished|time)"/.test(readFileSync(path, 'utf8'));
 }
 
-/** @returns why a journal belongs to another sweep, or undefined if it does not */
+/** Returns why a journal is incompatible with the current sweep, or `undefined` if it is compatible. */
 function describeMismatch(previous: JournalHeader, current: JournalHeader): string | undefined {
   if (previous.journal !== current.journal || previous.program !== current.program)
     return 'was written by another version of this program';

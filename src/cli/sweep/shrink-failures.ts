@@ -1,4 +1,6 @@
-/** `sweep --shrink`: after a sweep, writes a small testcase for each kind of failure. */
+/**
+ * Implements `sweep --shrink`: after a sweep, writes a minimal testcase for each group of similar failures.
+ */
 import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseFingerprint } from '../../explore/fingerprint.ts';
@@ -13,16 +15,17 @@ import type { Testcase } from '../testcase/testcase.ts';
 import type { ShrinkRequest } from './shrink-in-worker.ts';
 import { shrinkInWorker } from './shrink-in-worker.ts';
 
-/** Maximum number of failures to shrink: it takes long, and nobody reads more. */
+/** Limit on the number of failure groups to shrink, since each is slow. */
 const MAX_FAILURES = 20;
-/** Maximum number of runs for shrinking one failure. */
+/** Limit on candidate runs while shrinking one failure. */
 const MAX_RUNS = 1_000;
 
 type ShrinkJob = Omit<ShrinkRequest, 'runs' | 'timeMs'>;
 
 /**
- * Shrinks the first run of each kind of failure, in separate processes.
- * @returns the files of shrunk testcases, including those of earlier sweeps
+ * Shrinks the first seed of each failure group, in parallel worker processes. Skips groups whose file already
+ * exists.
+ * @returns the paths of the shrunk testcases, including those left by an earlier sweep
  */
 export async function shrinkFailures(
   report: SweepReport,
@@ -32,25 +35,28 @@ export async function shrinkFailures(
 ): Promise<readonly string[]> {
   printMissedPoints(report);
   const jobs = planShrinking(report, testcases, folder);
-  const queue = jobs.filter(({ path }) => !existsSync(path));
-  const shrinkQueued = async (): Promise<void> => {
-    for (let job = queue.shift(); job !== undefined; job = queue.shift()) {
+  const pendingJobs = jobs.filter(({ path }) => !existsSync(path));
+  const drainPendingJobs = async (): Promise<void> => {
+    for (let job = pendingJobs.shift(); job !== undefined; job = pendingJobs.shift()) {
       const shrunk = await shrinkInWorker({ ...job, runs: MAX_RUNS, timeMs: runTimeoutMs }, runTimeoutMs);
       if (shrunk === undefined) continue;
       makeFolder(dirname(job.path));
       writeFileSync(job.path, shrunk.text);
     }
   };
-  await Promise.all(Array.from({ length: workers }, shrinkQueued));
+  await Promise.all(Array.from({ length: workers }, drainPendingJobs));
   return jobs.map(({ path }) => path).filter((path) => existsSync(path));
 }
 
-/** Prints how to explain the failures of classic testcases: missed points, which cannot be shrunk. */
+/**
+ * Classic testcases fail by missing points, which cannot be shrunk. Prints the `explain` command for them
+ * instead.
+ */
 function printMissedPoints({ testcases }: SweepReport): void {
   for (const { file, testcase, groups } of testcases) {
-    const missed = groups.find(({ kind }) => kind === 'broken');
-    if (missed === undefined || isScenarioFile(file)) continue;
-    const [seed = 0] = missed.seeds;
+    const brokenGroup = groups.find(({ kind }) => kind === 'broken');
+    if (brokenGroup === undefined || isScenarioFile(file)) continue;
+    const [seed = 0] = brokenGroup.seeds;
     err.line(`${testcase}: missed points cannot be shrunk; ${formatExplainHint(file, seed)}`);
   }
 }
@@ -61,8 +67,8 @@ function planShrinking(
   folder: string,
 ): readonly ShrinkJob[] {
   return report.testcases
-    .flatMap(({ testcase, groups }, number) => {
-      const { source, kind } = must(testcases[number], 'testcase', number);
+    .flatMap(({ testcase, groups }, index) => {
+      const { source, kind } = must(testcases[index], 'testcase', index);
       if (kind === 'classic') return [];
       return groups.filter(canShrink).map(({ failure, seeds: [seed = 0] }): ShrinkJob => {
         const { checker } = parseFingerprint(failure);
@@ -81,7 +87,8 @@ function planShrinking(
 }
 
 /**
- * Whether a group of failures can be shrunk. It cannot if the testcase expects a checker to fail, but it passes.
+ * Whether a failure group can be shrunk. A run that failed because an expected violation did not occur
+ * cannot.
  */
 export function canShrink({ kind, failure }: Pick<FailureGroup, 'kind' | 'failure'>): boolean {
   return kind === 'broken' && !['holds', 'linearizable'].includes(parseFingerprint(failure).reason);

@@ -1,4 +1,4 @@
-/** Shrinks a failing run in a worker process, which can be killed if a run never ends. */
+/** Shrinks a failing run in a worker process, which can be killed if a candidate run hangs. */
 import { findFailures } from '../../explore/failures.ts';
 import { parseFingerprint } from '../../explore/fingerprint.ts';
 import type { TestcaseText } from '../../sweep/worker.ts';
@@ -9,20 +9,20 @@ import { prepareTestcase } from '../testcase/testcase.ts';
 import type { SpawnOptions } from './spawn-worker.ts';
 import { spawnWorker } from './spawn-worker.ts';
 
-/** The run to shrink, and the limits for it. */
+/** Identifies the run to shrink, and limits the effort. */
 export interface ShrinkPlan {
   readonly seed: number;
-  /** The checker whose failure must remain; `protocol` for an error of a custom protocol. */
+  /** The checker that must keep failing, or `protocol` for an error thrown by a custom protocol. */
   readonly checker: string;
-  /** The file that the shrunk testcase will be written to. */
+  /** Where the caller will save the result. Paths inside the testcase are made relative to it. */
   readonly path: string;
-  /** Maximum number of runs. */
+  /** Maximum number of candidate runs. */
   readonly runs: number;
-  /** After this time, the smallest scenario so far is the result. */
+  /** Time limit, after which the smallest scenario so far is used. */
   readonly timeMs: number;
 }
 
-/** The message that tells a worker to shrink a run. */
+/** The IPC message that asks a worker to shrink a run. */
 export interface ShrinkRequest extends ShrinkPlan {
   readonly kind: 'shrink';
   readonly testcase: TestcaseText;
@@ -32,15 +32,18 @@ export interface ShrinkRequest extends ShrinkPlan {
 
 export type ShrinkResult = Pick<ShrunkTestcase, 'text' | 'runs' | 'isMinimal'>;
 
-/** Shrinks a run in a separate process. @returns undefined if the run does not fail this checker, or at the timeout */
+/**
+ * Shrinks a run in a new worker process. Returns `undefined` if the run does not fail the checker, or if the
+ * worker dies or exceeds `timeoutMs`.
+ */
 export async function shrinkInWorker(
   request: ShrinkRequest,
-  runTimeoutMs: number,
+  timeoutMs: number,
   options: SpawnOptions = {},
 ): Promise<ShrinkResult | undefined> {
   const worker = spawnWorker(options);
-  const timer = setTimeout(() => worker.kill('SIGKILL'), runTimeoutMs);
-  const report = await new Promise<ShrinkResult | null>((resolve) => {
+  const timer = setTimeout(() => worker.kill('SIGKILL'), timeoutMs);
+  const reply = await new Promise<ShrinkResult | null>((resolve) => {
     worker.once('message', (result) => resolve(result as ShrinkResult | null));
     worker.once('exit', () => resolve(null));
     worker.once('error', () => resolve(null));
@@ -48,15 +51,15 @@ export async function shrinkInWorker(
   });
   clearTimeout(timer);
   worker.kill('SIGKILL');
-  return report ?? undefined;
+  return reply ?? undefined;
 }
 
-/** Handles the request in the worker. JSON has no `undefined`, so the message for no result is null. */
+/** The worker's side of `shrinkInWorker`. Returns null for no result, since IPC messages are JSON. */
 export function handleShrinkRequest({ testcase, name, ...plan }: ShrinkRequest): ShrinkResult | null {
   return shrinkSeed({ ...prepareTestcase(testcase), name }, plan) ?? null;
 }
 
-/** Shrinks a run in this thread. @returns undefined if the run does not fail this checker */
+/** Shrinks a run in this thread. Returns `undefined` if the run does not fail the checker. */
 export function shrinkSeed(testcase: Testcase, plan: ShrinkPlan): ShrinkResult | undefined {
   const { seed, checker, path, runs, timeMs } = plan;
   const scenario = testcase.build(seed);
@@ -64,8 +67,8 @@ export function shrinkSeed(testcase: Testcase, plan: ShrinkPlan): ShrinkResult |
     ({ fingerprint }) => parseFingerprint(fingerprint).checker === checker,
   );
   if (failure === undefined) return undefined;
-  const endsAt = performance.now() + timeMs;
-  const isOver = (): boolean => performance.now() > endsAt;
+  const deadline = performance.now() + timeMs;
+  const isOver = (): boolean => performance.now() > deadline;
   const shrunk = shrinkFailure({ ...testcase, scenario }, failure, path, { runs, isOver });
   return { text: shrunk.text, runs: shrunk.runs, isMinimal: shrunk.isMinimal };
 }

@@ -7,13 +7,13 @@ import { programFile, WORKER_FLAGS } from '../home.ts';
 
 export interface SpawnOptions {
   readonly stderr?: 'inherit' | 'ignore' | undefined;
-  /** Kills the process. */
+  /** Aborting it kills the process. */
   readonly signal?: AbortSignal | undefined;
 }
 
 /**
- * Starts this program as a worker, with a channel to it. The worker exits when its standard input closes, which happens
- * however this process ends. It does not inherit flags of Node, such as those of a debugger or a test runner.
+ * Forks this program as a sweep worker with an IPC channel. The worker exits when its stdin closes, so it
+ * cannot outlive this process. It does not inherit Node flags, such as a debugger's or test runner's.
  */
 export function spawnWorker({ stderr = 'inherit', signal }: SpawnOptions = {}): ChildProcess {
   return fork(programFile(), ['sweep-worker'], {
@@ -24,14 +24,14 @@ export function spawnWorker({ stderr = 'inherit', signal }: SpawnOptions = {}): 
 }
 
 export interface LocalWorkerOptions {
-  /** Maximum number of processes; there are never more than runs. */
+  /** Maximum number of processes. Fewer are started if there are fewer runs. */
   readonly workers: number;
   /** A run that takes longer counts as crashed. */
   readonly runTimeoutMs: number;
   readonly stderr?: 'inherit' | 'ignore';
 }
 
-/** Runs a sweep in processes of this machine. */
+/** Creates an executor that runs a sweep's batches in worker processes on this machine. */
 export function createLocalExecutor(
   testcases: readonly { readonly source: TestcaseText }[],
   { workers, runTimeoutMs, stderr }: LocalWorkerOptions,

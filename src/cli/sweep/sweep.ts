@@ -40,7 +40,11 @@ function rejectCustomProtocolsOnQueue(testcases: readonly Testcase[], queue: str
     );
 }
 
-/** Runs testcases under many seeds in many processes, here or on many machines. */
+/**
+ * Implements the `sweep` command: runs testcases under many seeds, in local worker processes or on other
+ * machines through a Redis queue. Results are appended to a journal as they arrive, so that `--resume` can
+ * continue later.
+ */
 export async function sweepTestcases(flags: SweepFlags): Promise<ExitStatus> {
   const testcases = findTestcases(flags.paths, FOLDER_ENDINGS).map(loadTestcase);
   const paint = await choosePaint(flags.colour);
@@ -127,7 +131,7 @@ async function runSweep(
       previous: hasNoQueuedResults
         ? resumedJournal
         : await fetchQueuedResults(broker, previousQueue, journal, resumedJournal),
-      // With a queue, other processes run the batches.
+      // With a queue, the real count is only known once workers connect.
       workers: broker === undefined ? flags.workers : 1,
       executor:
         broker === undefined

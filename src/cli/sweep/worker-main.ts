@@ -10,15 +10,18 @@ import { badUsage } from '../user-error.ts';
 import type { ShrinkRequest, ShrinkResult } from './shrink-in-worker.ts';
 import { handleShrinkRequest } from './shrink-in-worker.ts';
 
-/** The worker process of `sweep` and `worker`: runs what it is asked to until its parent closes the channel. */
+/**
+ * Main function of a worker process spawned by `sweep` or `worker`: serves requests until the parent
+ * disconnects.
+ */
 export async function sweepWorker(): Promise<never> {
   const send = process.send?.bind(process);
   if (send === undefined) throw badUsage('sweep-worker is started by sweep only');
   exitWithParent();
-  // Ctrl-C signals all processes of a terminal, but only the parent decides when this one ends.
+  // Ctrl-C signals the whole process group, but the parent decides when workers stop.
   process.on('SIGINT', () => {});
   const channel = {
-    // Errors are ignored, since the end of the parent is noticed by `disconnect`.
+    // Ignore send errors: a dead parent is detected through `disconnect`.
     send: (report: WorkerReport | ShrinkResult | null) => void send(report, undefined, undefined, () => {}),
     onRequest: (handle: (request: WorkerRequest) => void) =>
       process.on('message', (request: WorkerRequest | ShrinkRequest) => {
@@ -28,22 +31,22 @@ export async function sweepWorker(): Promise<never> {
   };
   serveRequests(channel, (texts) => {
     const testcases = texts.map((text) => prepareTestcase(text));
-    return (number, seed) => runSeed(must(testcases[number], `testcase ${number}`), seed);
+    return (index, seed) => runSeed(must(testcases[index], `testcase ${index}`), seed);
   });
   await once(process, 'disconnect');
   process.exit(EXIT.holds);
 }
 
 /**
- * Kills this process when its standard input closes, which happens however the parent ends. A separate thread watches for that,
- * because an endless run blocks the main thread.
+ * Kills this process when its stdin closes, which happens no matter how the parent exits. The watch runs on a
+ * separate thread, because a hung run would block the main one.
  */
 function exitWithParent(): void {
-  const watchdog = `
+  const watchdogSource = `
     const { Socket } = require('node:net');
     const end = () => process.kill(process.pid, 'SIGKILL');
     const standardInput = 0;
     new Socket({ fd: standardInput }).on('error', end).on('close', end).resume();`;
-  // Without the environment, so that NODE_OPTIONS of a test runner does not load modules here.
-  new Worker(watchdog, { eval: true, env: {} }).unref();
+  // An empty environment keeps a test runner's NODE_OPTIONS from preloading modules in the thread.
+  new Worker(watchdogSource, { eval: true, env: {} }).unref();
 }

@@ -1,4 +1,4 @@
-/** Finds the testcase files that arguments name. */
+/** Expands command-line arguments to testcase files. */
 import { readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { compareText } from '../../lib/order.ts';
@@ -8,54 +8,58 @@ import { badInput } from '../user-error.ts';
 import { locateTestcase } from './examples.ts';
 
 /**
- * Lists the testcase files that arguments name, each once. A folder stands for all testcases below it, in byte order of
- * their paths. A path that does not exist is looked up among the examples.
- * @param endings of testcase files in folders
+ * Expands paths to a list of testcase files without duplicates. Folders are scanned recursively, in sorted
+ * order. A path that does not exist is looked up among the bundled examples.
+ * @param extensions the file extensions to look for in folders
  */
-export function findTestcases(paths: readonly string[], endings: readonly string[]): readonly string[] {
-  const byPath = new Map<string, string>();
+export function findTestcases(paths: readonly string[], extensions: readonly string[]): readonly string[] {
+  const filesByAbsolutePath = new Map<string, string>();
   for (const path of paths.map(locateTestcase)) {
-    for (const file of statKind(path, endings) === 'folder' ? listFilesBelow(path, endings) : [path]) {
-      if (!byPath.has(resolve(file))) byPath.set(resolve(file), file);
+    for (const file of statKind(path, extensions) === 'folder'
+      ? requireFilesBelow(path, extensions)
+      : [path]) {
+      if (!filesByAbsolutePath.has(resolve(file))) filesByAbsolutePath.set(resolve(file), file);
     }
   }
-  return [...byPath.values()];
+  return [...filesByAbsolutePath.values()];
 }
 
-/** @param endings for the message if there is no such path */
-function statKind(path: string, endings: readonly string[]): 'file' | 'folder' {
+/** @param extensions only used in the error message if the path does not exist */
+function statKind(path: string, extensions: readonly string[]): 'file' | 'folder' {
   return explainSystemError(
     () => (statSync(path).isDirectory() ? 'folder' : 'file'),
     (reason) =>
-      `${path}: ${reason}${suggestFile(path)}; allowed: a testcase file or a folder of ${formatWildcards(endings)} files`,
+      `${path}: ${reason}${suggestFile(path)}; allowed: a testcase file or a folder of ${formatWildcards(extensions)} files`,
   );
 }
 
-function listFilesBelow(folder: string, endings: readonly string[]): readonly string[] {
-  const files = readFilesBelow(folder, endings).sort(compareText);
+function requireFilesBelow(folder: string, extensions: readonly string[]): readonly string[] {
+  const files = listFilesBelow(folder, extensions).sort(compareText);
   if (files.length === 0)
-    throw badInput(`${folder}: no testcase in this folder; allowed: ${formatWildcards(endings)} files`);
+    throw badInput(`${folder}: no testcase in this folder; allowed: ${formatWildcards(extensions)} files`);
   return files;
 }
 
-function readFilesBelow(folder: string, endings: readonly string[]): string[] {
+function listFilesBelow(folder: string, extensions: readonly string[]): string[] {
   return explainSystemError(
     () =>
       readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
         const path = join(folder, entry.name);
-        // Installed packages have YAML files of their own.
-        if (entry.isDirectory()) return entry.name === 'node_modules' ? [] : readFilesBelow(path, endings);
-        return endings.some((ending) => entry.name.endsWith(ending)) ? [path] : [];
+        // Skip installed packages, which have unrelated YAML files.
+        if (entry.isDirectory()) return entry.name === 'node_modules' ? [] : listFilesBelow(path, extensions);
+        return extensions.some((extension) => entry.name.endsWith(extension)) ? [path] : [];
       }),
-    (reason) => `${folder}: ${reason}; allowed: a folder of ${formatWildcards(endings)} files`,
+    (reason) => `${folder}: ${reason}; allowed: a folder of ${formatWildcards(extensions)} files`,
   );
 }
 
-function formatWildcards(endings: readonly string[]): string {
-  return endings.map((ending) => `*${ending}`).join(', ');
+function formatWildcards(extensions: readonly string[]): string {
+  return extensions.map((extension) => `*${extension}`).join(', ');
 }
 
-/** Returns ` (did you mean …?)` if the folder of a missing path has a file with a similar name, or else an empty text. */
+/**
+ * Returns ` (did you mean …?)` if a file with a similar name is next to the missing `path`, and '' otherwise.
+ */
 export function suggestFile(path: string): string {
   const similarName = findSimilarName(basename(path), listNames(dirname(path)));
   return similarName === undefined

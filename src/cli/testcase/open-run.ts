@@ -1,4 +1,7 @@
-/** Opens the run that an argument names, and formats the command that reproduces a run. */
+/**
+ * Resolves the run argument of `explain`, `replay`, `shrink` and `play`, and formats the commands that
+ * reproduce a run.
+ */
 import { existsSync, statSync } from 'node:fs';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { applicationCommand, version } from '../home.ts';
@@ -10,21 +13,21 @@ import { suggestFile } from './find.ts';
 import { findTestcaseOfRun, readSavedRun } from './saved-run.ts';
 import { loadTestcase } from './testcase.ts';
 
-/** A run that can be reproduced: a testcase under a seed. */
+/** A reproducible run: a testcase built for one seed. */
 export interface OpenedRun {
   /** The testcase file. */
   readonly file: string;
   readonly name: string;
   readonly scenario: Scenario;
-  /** The saved run, if its folder was named and the seed is the same. */
+  /** Set if the run was opened from an output folder, and its seed was not overridden. */
   readonly saved: { readonly folder: string; readonly digest: string; readonly version: string } | undefined;
 }
 
 const ALLOWED_TARGETS = 'a testcase file, or the folder of a run with its result.json';
 
 /**
- * Finds a run by its testcase or by its folder.
- * @param seed undefined: that of the folder or of the testcase
+ * Opens a run from a testcase file or from an earlier run's output folder.
+ * @param seed overrides the seed of the folder or testcase
  * @throws UserError, ScenarioError
  */
 export function openRun(target: string, seed: number | undefined): OpenedRun {
@@ -50,24 +53,26 @@ function buildRun(file: string, seed: number | undefined, saved: OpenedRun['save
   return { file, name: testcase.name, scenario: testcase.build(seed ?? testcase.seed), saved };
 }
 
-/** Prints a warning if a run differs from the saved one. @param digest of the run as it is now */
+/** Prints a warning if `digest`, from rerunning, differs from the digest of the saved run. */
 export function warnIfRunDiffers({ file, saved }: OpenedRun, digest: string): void {
   if (saved === undefined || saved.digest === digest) return;
-  const program =
+  const programChange =
     saved.version === version
       ? 'or this program'
       : `or the program, from version ${saved.version} to ${version}`;
   err.line(
-    `this run differs from the saved one, with digest ${digest} instead of ${saved.digest}: ${file} has changed since, ${program}`,
+    `this run differs from the saved one, with digest ${digest} instead of ${saved.digest}: ${file} has changed since, ${programChange}`,
   );
 }
 
-/** Formats the command line that reproduces a run. @param command by default that which runs the testcase */
-export function formatRunCommand(file: string, seed: number, ...command: readonly string[]): string {
-  return [applicationCommand(), ...command, quotePath(shortenPath(file)), '--seed', seed].join(' ');
+/**
+ * Formats a command line for a run. Without a `subcommand` such as `explain`, it simply reruns the testcase.
+ */
+export function formatRunCommand(file: string, seed: number, ...subcommand: readonly string[]): string {
+  return [applicationCommand(), ...subcommand, quotePath(shortenPath(file)), '--seed', seed].join(' ');
 }
 
-/** The hint for missed points, which cannot be shrunk. */
+/** Formats a hint to use `explain`, for a run that missed points and so cannot be shrunk. */
 export function formatExplainHint(file: string, seed: number): string {
   return `to see which: ${formatRunCommand(file, seed, 'explain')}`;
 }

@@ -1,10 +1,16 @@
 import { readInChunks } from '../read-in-chunks.ts';
 import { badInput } from '../user-error.ts';
 
-/** Maximum size of a testcase, far above any real one, so that reading a wrong file or an endless device ends. */
+/**
+ * Size limit for a testcase, far above any real one. Guards against a wrong file or an endless device like
+ * /dev/stdin.
+ */
 export const MAX_CHARACTERS = 1 << 20;
 
-/** @throws UserError if the file cannot be read, is too long or is not text */
+/**
+ * Reads a testcase file.
+ * @throws UserError if it is unreadable, too long or not text
+ */
 export function readTestcaseText(file: string): string {
   let text = '';
   readInChunks(file, 'a testcase file that can be read', (chunk) => {

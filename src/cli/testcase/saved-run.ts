@@ -1,4 +1,4 @@
-/** Reads the folder of an earlier run, to find the testcase and seed that reproduce it. */
+/** Reads an earlier run's output folder, to find the testcase and seed that reproduce the run. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { TESTCASE_ENDINGS } from '../../scenario/read.ts';
@@ -8,34 +8,38 @@ import { examplesFolder } from './examples.ts';
 import { readTestcaseText } from './read-text.ts';
 import { TESTCASES_FOLDER } from './testcase-name.ts';
 
-/** A run whose files are in a folder. */
+/** The fields of `result.json` that identify a run. */
 export interface SavedRun {
+  /** The testcase's name. */
   readonly testcase: string;
-  /** Path from the folder; undefined for a testcase that comes with the program. */
+  /** The testcase's path, relative to the output folder. `undefined` for a bundled example. */
   readonly file: string | undefined;
   readonly seed: number;
   readonly digest: string;
   readonly version: string;
 }
 
-const ALLOWED = 'the unchanged folder of a run';
-/** `explain` writes only a report, which identifies its run in this element; see `formatPage`. */
-const RUN_IN_REPORT = /<meta name="orrery-run" content="([^"]*)">/;
+const EXPECTED_INPUT = 'the unchanged folder of a run';
+/** `explain` writes only report.html, where `formatPage` records the run in this element. */
+const RUN_META_TAG = /<meta name="orrery-run" content="([^"]*)">/;
 
-/** @returns undefined if the folder is not that of a run. @throws UserError if its files are damaged */
+/**
+ * Returns `undefined` if the folder is not a run's output folder.
+ * @throws UserError if its files are corrupt
+ */
 export function readSavedRun(folder: string): SavedRun | undefined {
-  const result = join(folder, 'result.json');
-  if (existsSync(result)) return parseSavedRun(readTestcaseText(result), result);
-  const report = join(folder, 'report.html');
-  const [, encodedRun] = existsSync(report) ? (RUN_IN_REPORT.exec(readPage(report)) ?? []) : [];
-  return encodedRun === undefined ? undefined : parseSavedRun(decodeURIComponent(encodedRun), report);
+  const resultPath = join(folder, 'result.json');
+  if (existsSync(resultPath)) return parseSavedRun(readTestcaseText(resultPath), resultPath);
+  const reportPath = join(folder, 'report.html');
+  const [, encodedRun] = existsSync(reportPath) ? (RUN_META_TAG.exec(readReport(reportPath)) ?? []) : [];
+  return encodedRun === undefined ? undefined : parseSavedRun(decodeURIComponent(encodedRun), reportPath);
 }
 
-/** Reads a page, which may be longer than `readTestcaseText` allows. */
-function readPage(path: string): string {
+/** Reads a report, which may exceed the size limit of `readTestcaseText`. */
+function readReport(path: string): string {
   return explainSystemError(
     () => readFileSync(path, 'latin1'),
-    (reason) => `${path}: ${reason}; allowed: ${ALLOWED}`,
+    (reason) => `${path}: ${reason}; allowed: ${EXPECTED_INPUT}`,
   );
 }
 
@@ -47,20 +51,21 @@ function parseSavedRun(text: string, path: string): SavedRun {
     if (!(error instanceof SyntaxError)) throw error;
   }
   if (isSavedRun(content)) return content;
-  throw badInput(`${path}: not the result of a run; allowed: ${ALLOWED}`);
+  throw badInput(`${path}: not the result of a run; allowed: ${EXPECTED_INPUT}`);
 }
 
 function isSavedRun(content: unknown): content is SavedRun {
   if (typeof content !== 'object' || content === null) return false;
   const { testcase, file, seed, digest, version } = content as Readonly<Record<string, unknown>>;
-  const hasTexts = typeof testcase === 'string' && typeof digest === 'string' && typeof version === 'string';
+  const hasStringFields =
+    typeof testcase === 'string' && typeof digest === 'string' && typeof version === 'string';
   if (file !== undefined && typeof file !== 'string') return false;
-  return hasTexts && typeof seed === 'number' && Number.isSafeInteger(seed) && seed >= 0;
+  return hasStringFields && typeof seed === 'number' && Number.isSafeInteger(seed) && seed >= 0;
 }
 
 /**
- * The path of a testcase as the files of a run hold it: relative to the folder of the run, so that both can be moved
- * together. Undefined for a testcase that comes with the program, which is found by its name.
+ * Returns the testcase path to store in a run's files. It is relative to the output folder, so that both can
+ * be moved together. Returns `undefined` for a bundled example, which is found by name.
  */
 export function formatPathFromRun(file: string, folder: string): string | undefined {
   const path = resolve(file);
@@ -68,13 +73,13 @@ export function formatPathFromRun(file: string, folder: string): string | undefi
   return relative(resolve(folder), path).split(sep).join('/');
 }
 
-/** Finds the testcase file of the run in a folder. @returns undefined if it no longer exists */
+/** Locates the testcase file of a saved run. Returns `undefined` if it no longer exists. */
 export function findTestcaseOfRun(
   folder: string,
   { testcase, file }: { readonly testcase: string; readonly file: string | undefined },
 ): string | undefined {
   if (file !== undefined) return [join(folder, file)].find(existsSync);
-  // Results without a path name only the testcase, which may also be below the working directory.
+  // Without a path, look the name up among the examples, and then in ./testcases.
   return [examplesFolder(), TESTCASES_FOLDER]
     .flatMap((parent) => TESTCASE_ENDINGS.map((ending) => join(parent, testcase + ending)))
     .find(existsSync);

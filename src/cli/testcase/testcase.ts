@@ -18,32 +18,35 @@ import { findTestcases } from './find.ts';
 import { readTestcaseText } from './read-text.ts';
 import { testcaseName } from './testcase-name.ts';
 
-/** A valid testcase. */
+/** A loaded and validated testcase. */
 export interface Testcase {
-  /** Its path as typed. */
+  /** The path as given by the user. */
   readonly file: string;
-  /** The name, which is also that of the folder for its results below the output folder. */
+  /** The name, which is also its subfolder in the output folder. */
   readonly name: string;
-  /** `classic`: graded from its logs. `scenario`: judged by the checkers that it names. */
+  /**
+   * `classic`: a `*.conf` file, graded by points from its logs. `scenario`: judged by the checkers it names.
+   */
   readonly kind: 'classic' | 'scenario';
-  /** The seed of a run without --seed. */
+  /** The default seed. */
   readonly seed: number;
+  /** Builds the scenario for one seed. */
   readonly build: (seed: number) => Scenario;
-  /** The data with which another process can run it: the text of the file, and the code of its custom protocol. */
+  /** Everything a worker process needs to load it: the file's text, and any bundled code. */
   readonly source: TestcaseText;
 }
 
 /**
- * Reads all testcases that arguments name, before any of them is run.
- * @throws UserError with the first error of each invalid file
+ * Loads all testcases in `paths` up front, so that errors are reported before anything runs.
+ * @throws UserError listing the first error of each invalid file
  */
 export function loadTestcases(
   paths: readonly string[],
-  endings: readonly string[] = FOLDER_ENDINGS,
+  extensions: readonly string[] = FOLDER_ENDINGS,
 ): readonly Testcase[] {
   const byName = new Map<string, Testcase>();
   const errors: string[] = [];
-  for (const file of findTestcases(paths, endings)) {
+  for (const file of findTestcases(paths, extensions)) {
     const testcase = loadOrCollectError(file, errors);
     if (testcase === undefined) continue;
     const conflicting = byName.get(testcase.name);
@@ -69,14 +72,18 @@ function loadOrCollectError(file: string, errors: string[]): Testcase | undefine
   }
 }
 
-/** Reads a single testcase. @throws UserError, ScenarioError */
+/**
+ * Reads and parses one testcase file.
+ * @throws UserError, ScenarioError
+ */
 export function loadTestcase(file: string): Testcase {
   return prepareTestcase({ file, text: readTestcaseText(file) });
 }
 
 /**
- * Parses a testcase whose file was read before, perhaps by another process.
- * @param inProcessProtocol a protocol to run instead of the file that the text names
+ * Parses a testcase from its text, and loads the code it refers to, bundling it unless `source` already has a
+ * bundle.
+ * @param inProcessProtocol a protocol to run instead of the file named in the text
  * @throws UserError, ScenarioError
  */
 export function prepareTestcase(source: TestcaseText, inProcessProtocol?: ProtocolProgram): Testcase {
@@ -91,27 +98,27 @@ export function prepareTestcase(source: TestcaseText, inProcessProtocol?: Protoc
   } = readTestcase(text, file, readScenarioFile);
   const testcase = { file, name: testcaseName(file), kind, seed, build, source } as const;
   if (command !== undefined) return { ...testcase, build: addProgramRunner(build, command, file) };
-  const withProtocol = (program: ProtocolProgram) => (runSeed: number) => {
+  const buildWithProgram = (program: ProtocolProgram) => (runSeed: number) => {
     const scenario = build(runSeed);
     return { ...scenario, protocol: { file: protocol ?? SERVICES, ...scenario.protocol, program } };
   };
   if (services !== undefined) {
     const program = source.program ?? bundleServices(file, services);
-    return { ...testcase, build: withProtocol(loadServices(program)), source: { file, text, program } };
+    return { ...testcase, build: buildWithProgram(loadServices(program)), source: { file, text, program } };
   }
   if (protocol === undefined) return testcase;
-  if (inProcessProtocol !== undefined) return { ...testcase, build: withProtocol(inProcessProtocol) };
+  if (inProcessProtocol !== undefined) return { ...testcase, build: buildWithProgram(inProcessProtocol) };
   const program = source.program ?? bundleProtocol(file, protocol);
   return {
     ...testcase,
-    build: withProtocol(loadProgram(program, protocol)),
+    build: buildWithProgram(loadProgram(program, protocol)),
     source: { file, text, program },
   };
 }
 
 /**
- * Adds the function that starts programs to scenarios whose hosts run them.
- * @param file the testcase: paths in the command are relative to its folder
+ * Wraps `build` for a testcase whose nodes are external programs, adding the runner that starts them.
+ * @param file the testcase file; paths in `command` are relative to its folder
  * @throws UserError if the program does not exist
  */
 function addProgramRunner(

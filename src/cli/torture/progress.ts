@@ -8,10 +8,13 @@ import { createActDetails } from '../run/act-details.ts';
 const TERMINAL_INTERVAL_MS = 200;
 const LOG_INTERVAL_MS = 10_000;
 
-/** Prints the faults of a torture run as they happen, and its progress. */
+/**
+ * Live output for a torture run (a scenario on real processes): prints faults as they happen, and a periodic
+ * line of request counts.
+ */
 export class TortureProgress {
   readonly #endTick: number;
-  readonly #acts: ActFormatter;
+  readonly #actFormatter: ActFormatter;
   readonly #isTerminal = err.isTerminal;
   readonly #startedAt = performance.now();
   readonly #timer: NodeJS.Timeout;
@@ -20,7 +23,7 @@ export class TortureProgress {
 
   constructor(scenario: Scenario, paint: Paint) {
     this.#endTick = scenario.endTick;
-    this.#acts = new ActFormatter(createActDetails(scenario), paint);
+    this.#actFormatter = new ActFormatter(createActDetails(scenario), paint);
     this.#timer = setInterval(
       () => this.#printProgress(),
       this.#isTerminal ? TERMINAL_INTERVAL_MS : LOG_INTERVAL_MS,
@@ -32,13 +35,13 @@ export class TortureProgress {
     if (event.kind === 'requested') this.#counts.asked += 1;
     else if (event.kind === 'replied') this.#counts[event.outcome.kind] += 1;
     else if (event.kind === 'gave-up') this.#counts.unknown += 1;
-    this.#printLines(this.#acts.add(event));
+    this.#printLines(this.#actFormatter.add(event));
   }
 
   end(): void {
     clearInterval(this.#timer);
     if (this.#isTerminal) err.write(ERASE_LINE);
-    this.#printLines(this.#acts.end());
+    this.#printLines(this.#actFormatter.end());
   }
 
   #printLines(lines: readonly string[]): void {

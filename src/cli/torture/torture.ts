@@ -1,4 +1,7 @@
-/** What `torture` does: runs a scenario on real processes, and reports it like a simulated run. */
+/**
+ * The `torture` command: runs a scenario against real node processes, then checks and reports it like a
+ * simulated run.
+ */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Judge } from '../../explore/judge.ts';
@@ -37,26 +40,30 @@ import { badInput } from '../user-error.ts';
 import { TortureProgress } from './progress.ts';
 
 export interface TortureFlags {
+  /** Path of the scenario file. */
   readonly target: string;
   readonly seed: number | undefined;
   readonly nodes: number | undefined;
-  /** Duration of the run in milliseconds; undefined: that of the scenario. */
+  /** Overrides the scenario's duration. */
   readonly timeMs: number | undefined;
   readonly storage: string;
   readonly out: string;
-  /** Whether data, logs and flight records are kept after a success too. */
+  /** Keep the nodes' data, logs and flight records even if the run passes. */
   readonly keep: boolean;
-  /** Whether to simulate the same run afterwards, and print both side by side. */
+  /** Also simulate the same scenario, and print a comparison. */
   readonly compare: boolean;
   readonly colour: boolean | undefined;
 }
 
-/** A folder of its own, so that no simulated run is overwritten. */
+/** Torture output goes in its own subfolder, so that it does not overwrite simulated runs. */
 const TORTURE_FOLDER = 'torture';
 const NODES_FOLDER = 'nodes';
 const INJECTED_FAULTS_FILE = 'played.yaml';
 
-/** Runs a scenario on real processes, and judges it like a simulated run. @throws UserError */
+/**
+ * Runs one scenario on real processes, and prints its verdicts.
+ * @throws UserError
+ */
 export async function torture(flags: TortureFlags): Promise<ExitStatus> {
   const testcase = loadTestcase(flags.target);
   const { seed = testcase.seed } = flags;
@@ -65,11 +72,8 @@ export async function torture(flags: TortureFlags): Promise<ExitStatus> {
   );
   const paint = await choosePaint(flags.colour);
   const { title, why, source, remarks } = scenario;
-  for (const line of formatScenarioHead(
-    { testcase: testcase.name, title, why, source, seed, remarks },
-    paint,
-  ))
-    out.line(line);
+  const heading = formatScenarioHead({ testcase: testcase.name, title, why, source, seed, remarks }, paint);
+  for (const line of heading) out.line(line);
   const outputFolder = join(flags.out, TORTURE_FOLDER);
   const nodesFolder = join(outputFolder, testcase.name, String(seed), NODES_FOLDER);
   const run = await runOnProcesses(scenario, nodesFolder, flags, paint);
@@ -86,7 +90,9 @@ export async function torture(flags: TortureFlags): Promise<ExitStatus> {
   return report.result.verdict === 'holds' && run.isComplete ? EXIT.holds : EXIT.undecided;
 }
 
-/** Runs several scenarios one after the other, each on real processes and in the simulator. */
+/**
+ * Implements `run --live`: runs each scenario on real processes and in the simulator, and compares the two.
+ */
 export async function tortureAll({
   paths,
   ...flags
@@ -140,7 +146,10 @@ async function runOnProcesses(
   }
 }
 
-/** Replays the record of every incarnation, which shows what the node logged and stored. One that never started has none. */
+/**
+ * Replays the flight record (recorded inputs) of each incarnation (boot) of each node, to recover its
+ * internal events and final state. An incarnation that failed to start has no record.
+ */
 function readFlights({ incarnations }: TortureResult): Promise<readonly FlightOfIncarnation[]> {
   return useLiveBundle(async (live) =>
     incarnations.flatMap((incarnation) => {
@@ -152,6 +161,7 @@ function readFlights({ incarnations }: TortureResult): Promise<readonly FlightOf
 
 interface ReportedRun {
   readonly result: ScenarioResult;
+  /** Failures outside the checkers: unexpected exits, and replays that diverged. */
   readonly problems: readonly string[];
   readonly measured: RunMeasurements;
 }
@@ -161,17 +171,18 @@ interface FinishedTorture {
   readonly scenario: Scenario;
   readonly run: TortureResult;
   readonly flights: readonly FlightOfIncarnation[];
-  /** The folder of all runs on real processes. */
+  /** The parent folder of all torture output. */
   readonly outputFolder: string;
   readonly command: string;
 }
 
+/** Merges the nodes' traces, runs the checkers on them, writes the output files and prints the result. */
 function reportRun(finished: FinishedTorture, paint: Paint): ReportedRun {
   const { testcase, run, flights, outputFolder, command } = finished;
   const scenario = { ...finished.scenario, endTick: run.endTick + 1 };
   const events = mergeTraces(run, flights);
   const execute = (_: Scenario, listeners: RunListeners): SimulatedRun =>
-    recordEvents(events, flights, listeners);
+    replayEvents(events, flights, listeners);
   const folder = join(outputFolder, testcase.name, String(scenario.seed));
   const judge = new Judge(scenario);
   const result = runTestcase({ testcase, scenario, judge, folder, trace: true, execute });
@@ -201,14 +212,14 @@ function reportRun(finished: FinishedTorture, paint: Paint): ReportedRun {
     odds: undefined,
   });
   writeFileSync(testcasePath, formatScenario(createSimulatedCopy(scenario, run, result)));
-  const inputs = flights.reduce((sum, { replayed }) => sum + replayed.inputs, 0);
+  const inputCount = flights.reduce((sum, { replayed }) => sum + replayed.inputs, 0);
   out.line(
-    `  replayed ${inputs} inputs of ${flights.length} node incarnations${problems.length === 0 ? ', with the same digests' : ''}`,
+    `  replayed ${inputCount} inputs of ${flights.length} node incarnations${problems.length === 0 ? ', with the same digests' : ''}`,
   );
   if (!run.isComplete) out.line(paint.bad('  stopped early: the verdicts cover the run until then'));
   for (const problem of problems) out.line(paint.bad(`  ${problem}`));
-  const simulate = `${applicationCommand()} ${quotePath(testcasePath)}`;
-  out.line(paint.faint(`  to simulate the same faults: ${simulate}`));
+  const simulateCommand = `${applicationCommand()} ${quotePath(testcasePath)}`;
+  out.line(paint.faint(`  to simulate the same faults: ${simulateCommand}`));
   const locations = { files: `all of it in ${folder}`, command };
   const clientLoad = { clients: scenario.workload?.clients ?? 0 };
   for (const line of formatScenarioResult(result, clientLoad, locations, paint)) out.line(line);
@@ -217,7 +228,10 @@ function reportRun(finished: FinishedTorture, paint: Paint): ReportedRun {
   return { result, problems, measured: measurer.end() };
 }
 
-/** Simulates the scenario that ran on real processes. A difference points to the model or to the runtime. */
+/**
+ * Simulates the same scenario, and prints both runs side by side. A difference points to a flaw in either the
+ * simulator's model or the real runtime.
+ */
 function compareWithSimulation(scenario: Scenario, { result, measured }: ReportedRun, paint: Paint): void {
   const measurer = new RunMeasurer();
   const { messages } = simulateRun(scenario, { onEvent: (event) => measurer.add(event) });
@@ -230,7 +244,10 @@ function compareWithSimulation(scenario: Scenario, { result, measured }: Reporte
   for (const line of formatComparison(runs, paint)) out.line(line);
 }
 
-/** Converts the faults of the real run to a testcase for the simulator. If it fails there too, it can be shrunk. */
+/**
+ * Builds a scenario from the faults that were actually injected. If it also fails in the simulator, it can be
+ * shrunk.
+ */
 function createSimulatedCopy(
   scenario: Scenario,
   { injected, endTick }: TortureResult,
@@ -250,7 +267,10 @@ function createSimulatedCopy(
 /** For each verdict of a run, whether it met its expectations. */
 const MET_BY_VERDICT = { holds: 'yes', broken: 'no', undecided: 'undecided' } as const;
 
-function recordEvents(
+/**
+ * Stands in for `simulateRun`: feeds the events of the real run to the listeners, and computes their digest.
+ */
+function replayEvents(
   events: readonly RareEvent[],
   flights: readonly FlightOfIncarnation[],
   listeners: RunListeners,
@@ -266,7 +286,7 @@ function recordEvents(
   return { digest: recorder.digest, messages: { sent, received, undelivered: sent - received } };
 }
 
-/** @throws UserError */
+/** Calls `plan`, converting a `TortureError` to a `UserError`. */
 function withUserErrors<T>(target: string, plan: () => T): T {
   try {
     return plan();

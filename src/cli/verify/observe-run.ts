@@ -9,7 +9,10 @@ import { out } from '../output.ts';
 import { loadTestcase } from '../testcase/testcase.ts';
 import { formatTraceLine } from '../trace-line.ts';
 
-/** Runs a testcase in the second process of `verify`, and prints its digests and events as one line of JSON. */
+/**
+ * Implements the hidden `witness` command, the second process of `verify`: prints an `ObservedRun` as one
+ * line of JSON.
+ */
 export async function printObservedRun(
   file: string,
   seed: number,
@@ -21,12 +24,15 @@ export async function printObservedRun(
   return EXIT.holds;
 }
 
-/** The digests of a run, and the events of one window. */
+/** A run's final digest and periodic checkpoint digests, plus the events in a requested window. */
 export interface ObservedRun extends RunDigests {
   readonly lines: readonly DigestedEvent[];
 }
 
-/** Runs a scenario, and keeps only its digests and the events of one window. */
+/**
+ * Simulates a scenario for comparison with another process. `window` is a range of event numbers, excluding
+ * `from`.
+ */
 export function observeRun(scenario: Scenario, window: EventRange | undefined): ObservedRun {
   const lines: DigestedEvent[] = [];
   const recorder: Recorder =

@@ -16,13 +16,17 @@ import { loadTestcase } from '../testcase/testcase.ts';
 import type { ObservedRun } from './observe-run.ts';
 import { observeRun } from './observe-run.ts';
 
-/** Time zone and language of the second process: 12:45 ahead of UTC, and Turkish, where the lower case of I is not i. */
+/**
+ * A deliberately unusual environment for the second process: a UTC+12:45 time zone, and Turkish, where the
+ * lowercase of I is not i.
+ */
 const OTHER_ENVIRONMENT = { TZ: 'Pacific/Chatham', LANG: 'tr_TR.UTF-8', LC_ALL: 'tr_TR.UTF-8' };
 const MAX_OUTPUT_BYTES = 1 << 28;
 
 /**
- * Runs a testcase here and in a second process. If the digests differ, it finds the first event that does.
- * @param requestedSeed the seed; undefined: that of the testcase
+ * Implements the `verify` command, a determinism check: runs a testcase in this process and in a second one,
+ * and shows the first differing event if their digests disagree.
+ * @param requestedSeed defaults to the testcase's seed
  */
 export async function verify(
   file: string,
@@ -34,7 +38,7 @@ export async function verify(
   const paint = await choosePaint(colour);
   const command = formatRunCommand(file, seed, 'verify');
   const verification = await runInMacrotask(() =>
-    InternalError.guard(command, () => compare(testcase, seed)),
+    InternalError.guard(command, () => compareProcesses(testcase, seed)),
   );
   const environment = `TZ=${OTHER_ENVIRONMENT.TZ} LC_ALL=${OTHER_ENVIRONMENT.LC_ALL}`;
   const lines = formatVerification(
@@ -46,18 +50,22 @@ export async function verify(
   return verification.window === undefined ? EXIT.holds : EXIT.broken;
 }
 
-function compare(testcase: Testcase, seed: number): Verification {
-  const ownRun = observeRun(testcase.build(seed), undefined);
-  const otherProcessRun = runInOtherProcess(testcase.file, seed, undefined);
-  const window = findDivergingRange(ownRun, otherProcessRun);
+/**
+ * Compares checkpoint digests to find a window where the runs diverge, then reruns both to collect that
+ * window's events.
+ */
+function compareProcesses(testcase: Testcase, seed: number): Verification {
+  const localRun = observeRun(testcase.build(seed), undefined);
+  const remoteRun = runInOtherProcess(testcase.file, seed, undefined);
+  const window = findDivergingRange(localRun, remoteRun);
   if (window === undefined)
-    return { here: ownRun, there: otherProcessRun, window, first: undefined, visible: undefined };
+    return { here: localRun, there: remoteRun, window, first: undefined, visible: undefined };
   const localEvents = observeRun(testcase.build(seed), window).lines;
   const remoteEvents = runInOtherProcess(testcase.file, seed, window).lines;
   const first = findDivergence(localEvents, remoteEvents);
   return {
-    here: ownRun,
-    there: otherProcessRun,
+    here: localRun,
+    there: remoteRun,
     window,
     first,
     visible: findVisibleDivergence(localEvents, remoteEvents),
