@@ -3,52 +3,54 @@ import { evaluateAlways, parseEventually, SOMETIMES_PREFIX } from '../hosted/glo
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 
 /**
- * The conditions `always`, `sometimes` and `eventually` for test functions. While protocols and services are
- * simulated, they get functions of their own. Everywhere else, such as in production, these functions do
- * nothing.
+ * The `always`, `sometimes` and `eventually` assertions, as used in a test function of `simulate`. Simulated
+ * protocols and services are given their own implementations. Anywhere else, such as in production, these
+ * functions are no-ops.
  */
 
-/** A run of `simulate` that conditions are reported to. */
+/** Receives the assertions made during one run of `simulate`. */
 export interface AssertionRecorder {
-  /** @param goal as nodes record it */
+  /** Called when a `sometimes` is reached. A goal is its name, prefixed with `SOMETIMES_PREFIX`. */
   recordGoal(goal: string): void;
-  /** A condition of `always` was evaluated and true. */
+  /** Called when an `always` condition is true. */
   recordPassed(): void;
-  /** @param error thrown if the condition has not come true when the run ends */
+  /**
+   * Registers an `eventually` condition. `error` is thrown if it has not become true by the end of the run.
+   */
   expectEventually(condition: () => unknown, error: Error): void;
 }
 
-/** Several tests may run at the same time. */
-const runs = new AsyncLocalStorage<AssertionRecorder>();
+/** The recorder of the current test. Async-local, because several tests may run concurrently. */
+const currentRecorder = new AsyncLocalStorage<AssertionRecorder>();
 
-/** Calls `callback` so that its conditions are reported to this run, even after an `await`. */
-export function withAssertions<T>(run: AssertionRecorder, callback: () => T): T {
-  return runs.run(run, callback);
+/** Calls `callback` and reports its assertions to `recorder`, including those made after an `await`. */
+export function withAssertions<T>(recorder: AssertionRecorder, callback: () => T): T {
+  return currentRecorder.run(recorder, callback);
 }
 
-/** Requires that a condition is true whenever this line is reached. Otherwise the run fails here. */
+/** Asserts that `condition` is true whenever this line is reached. Otherwise the run fails immediately. */
 export function always(name: string, condition: boolean): void {
-  const run = runs.getStore();
-  if (run === undefined) return;
+  const recorder = currentRecorder.getStore();
+  if (recorder === undefined) return;
   if (!evaluateAlways(name, condition))
     throw new CustomProtocolError(`always ${name}: the condition is false`);
-  run.recordPassed();
+  recorder.recordPassed();
 }
 
 /**
- * Marks a place that some run should reach. If no run of a sweep does, the sweep reports it, since it has
+ * Marks a line that at least one run should reach. A sweep in which no run reaches it fails, because it
  * tested less than intended.
  */
 export function sometimes(name: string): void {
-  runs.getStore()?.recordGoal(`${SOMETIMES_PREFIX}${name}`);
+  currentRecorder.getStore()?.recordGoal(`${SOMETIMES_PREFIX}${name}`);
 }
 
 /**
- * Requires that a condition comes true before the run ends. If a node calls this and then crashes, the
- * condition is dropped.
+ * Asserts that `condition` becomes true before the run ends. If a node calls this and later crashes, the
+ * assertion is dropped.
  */
 export function eventually(name: string, condition: () => boolean): void {
-  runs
+  currentRecorder
     .getStore()
     ?.expectEventually(
       parseEventually(name, condition),
@@ -57,21 +59,18 @@ export function eventually(name: string, condition: () => boolean): void {
 }
 
 /**
- * Finds `sometimes('name')`, also as compiled: `(0, library.sometimes)('name')`. Comments and other texts match
- * as a whole, so that calls within them are skipped.
+ * Matches `sometimes('name')` and its compiled form `(0, library.sometimes)('name')`, capturing the name in
+ * group 2. Also matches whole comments and string literals, so that calls inside them are skipped.
  */
-const SOMETIMES_OR_TEXT =
+const SOMETIMES_CALL_OR_SKIPPED_TEXT =
   /\/\/[^\n]*|\/\*[\s\S]*?\*\/|\bsometimes\)?\(\s*(["'`])((?:\\.|(?!\1)[^\\])*)\1|(["'`])(?:\\.|(?!\3)[^\\])*\3/g;
 
-/**
- * Finds the places that a test wants to reach in some run: the names that its source code passes to
- * `sometimes`.
- */
+/** Scans the source of a test function for `sometimes` calls, and returns the goals they declare. */
 export function findTestGoals(testFunction: unknown): readonly string[] {
-  const names = [...`${testFunction}`.matchAll(SOMETIMES_OR_TEXT)].flatMap(([, , name]) =>
+  const names = [...`${testFunction}`.matchAll(SOMETIMES_CALL_OR_SKIPPED_TEXT)].flatMap(([, , name]) =>
     name === undefined ? [] : [name],
   );
-  // A name with `${…}` is only known when it is reached.
+  // A name containing `${…}` is only known at run time.
   const literalNames = names.filter((name) => !name.includes('${'));
   return literalNames.map((name) => `${SOMETIMES_PREFIX}${name.replace(/\\(.)/g, '$1')}`);
 }

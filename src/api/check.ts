@@ -23,32 +23,34 @@ export type { IsolationLevel } from '../check/transactions/isolation.ts';
 export type { Json } from '../lib/json.ts';
 export { HistoryError };
 
-/** The verdict on a history. */
+/** The result of `checkHistory`. */
 export interface CheckResult {
   readonly verdict: 'holds' | 'broken' | 'undecided';
+  /** The consistency model that the history was checked against. */
   readonly model: ModelName;
   /** Number of operations. */
   readonly operations: number;
+  /** Number of distinct keys. */
   readonly keys: number;
-  /** Assumptions of the check, one sentence each. */
+  /** Assumptions the check made, one sentence each. */
   readonly notes: readonly string[];
-  /** The reason for any other verdict than `holds`, in one sentence. */
+  /** One-sentence reason, present unless the verdict is `holds`. */
   readonly why?: string;
-  /** Operations that contradict each other, with their lines; as few as could be found. */
+  /** The smallest set of contradictory operations found, with their line numbers. */
   readonly witness?: readonly ClientOperation[];
-  /** All of this as text, for the message of a failed test. */
+  /** Formats the result as text, for use as an assertion message. */
   explain(): string;
 }
 
 /**
- * Checks what clients saw of a system: whether its registers, stores, locks, queues, sets … behaved as
- * promised.
+ * Checks a recorded history of client operations against a consistency model (register, key-value store,
+ * lock, queue, set, and so on).
  *
  * @example
  * const result = checkHistory(readFileSync('history.edn'));
  * assert.equal(result.verdict, 'holds', result.explain());
- * @param history text or bytes in any format of `docs/histories.md`, or its events or operations as objects
- * @throws HistoryError with the line if it is not a valid history
+ * @param history text or bytes in any format of `docs/histories.md`, or an array of events or operations
+ * @throws HistoryError with the line number if the history is invalid
  */
 export function checkHistory(
   history: string | Uint8Array | readonly object[],
@@ -77,12 +79,12 @@ function readEvents(history: string | Uint8Array | readonly object[]): EventTabl
   if (typeof history !== 'string' && !ArrayBuffer.isView(history))
     throw badUsage(`history is ${String(history)}; allowed: a text, bytes or a list of objects`);
   const reader = new EventReader();
-  reader.push(typeof history === 'string' ? history.replace(/^\uFEFF/, '') : decode(history));
+  reader.push(typeof history === 'string' ? history.replace(/^\uFEFF/, '') : decodeText(history));
   reader.finish();
   return reader.table;
 }
 
-/** Each object counts as one line. */
+/** Builds an event table from objects. The 1-based index of each object serves as its line number. */
 function createEventTable(records: readonly object[]): EventTable {
   const table = new EventTable();
   for (const [index, record] of records.entries())
@@ -90,7 +92,7 @@ function createEventTable(records: readonly object[]): EventTable {
   return table;
 }
 
-function decode(bytes: Uint8Array): string {
+function decodeText(bytes: Uint8Array): string {
   const decoder = new TextFileDecoder();
   try {
     const text = decoder.write(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength));

@@ -1,4 +1,4 @@
-/** The text of `result.explain()`: why a run did not pass, short enough for the message of a failed test. */
+/** Builds the text of `result.explain()`: why a run did not pass, short enough for an assertion message. */
 import type { TraceWitness } from '../check/trace/witness.ts';
 import type { StoryLine } from '../explore/explain/line.ts';
 import type { Recording } from '../explore/explain/recording.ts';
@@ -12,30 +12,31 @@ import { PLAIN } from '../report/terminal/paint.ts';
 import { formatSteps, wrapText } from '../report/terminal/story.ts';
 import type { Check, RunResult } from './result.ts';
 
-/** More lines would hide the name of the test, or its stack. */
+/** Target length of an explanation. A longer one would push the test name or stack trace off the screen. */
 const MAX_LINES = 30;
 const MAX_CHECKS = 5;
 
 /**
- * Explains why a run did not pass, in about thirty lines without colour.
- * @param record repeats the run and returns all of its events
+ * Explains why a run did not pass, in about thirty lines of plain text.
+ * @param getRecording returns all events of the run; called lazily, because it repeats the run
  */
-export function explainRun(result: Omit<RunResult, 'explain'>, record: () => Recording): string {
+export function explainRun(result: Omit<RunResult, 'explain'>, getRecording: () => Recording): string {
   const { title, verdict, seed, command, passed, checks } = result;
-  const head = `${title}: ${verdict} with seed ${seed}`;
-  if (passed) return head;
-  // Only checks with the verdict of the run are explained: undecided checks do not matter if another one
+  const heading = `${title}: ${verdict} with seed ${seed}`;
+  if (passed) return heading;
+  // Explain only the checks that determined the verdict: undecided checks do not matter if another one
   // failed.
   const checksToExplain = checks.filter((check) => check.verdict === verdict);
   const omittedChecks = checksToExplain.length - MAX_CHECKS;
   const lines = [
-    head,
+    heading,
     ...checksToExplain.slice(0, MAX_CHECKS).flatMap((check) => wrapText(formatCheck(check), '  ', '    ')),
     ...(omittedChecks > 0 ? [`  … and ${count(omittedChecks, 'check')} more`] : []),
   ];
-  // Test runners append text to the last line, so an empty line follows the command, which people copy.
+  // Test runners append text to the last line. End with an empty line so the command can be copied cleanly.
   const footer = ['', `reproduce: ${command}`, ''];
-  const steps = verdict === 'failed' ? formatFailure(record(), MAX_LINES - lines.length - footer.length) : [];
+  const steps =
+    verdict === 'failed' ? formatFailure(getRecording(), MAX_LINES - lines.length - footer.length) : [];
   return [...lines, ...steps, ...footer].join('\n');
 }
 
@@ -47,65 +48,72 @@ function formatCheck({ name, expected, verdict, why }: Check): string {
     : `${name} should be ${expected}: ${why}`;
 }
 
-/** Formats what the failed check requires, and the few events that show the failure. Empty if no event does. */
-function formatFailure(recording: Recording, max: number): readonly string[] {
+/**
+ * Formats what the failed check requires and the events that violate it. Empty if there are no such events.
+ */
+function formatFailure(recording: Recording, maxLines: number): readonly string[] {
   const row = chooseRowToExplain(recording.judged);
   // `met`: the scenario expects this verdict, so there is nothing to explain.
   if (row?.witness === undefined || row.met) return [];
   const story = explainFailure(recording, row, row.witness);
-  const head = [
+  const heading = [
     '',
     ...wrapText(`${story.checker} demands: ${story.meaning}.`, '  ', '  '),
     ...story.conditions.flatMap((line) => wrapText(`– ${line}`, '  ', '    ')),
     '',
   ];
-  const steps = selectSteps(story, findWitnessIndexes(recording, row.witness), max - head.length);
-  return [...head, ...steps.map(createRenamer(recording.scenario))];
+  const steps = formatAbridgedStory(
+    story,
+    findWitnessIndexes(recording, row.witness),
+    maxLines - heading.length,
+  );
+  return [...heading, ...steps.map(createRenamer(recording.scenario))];
 }
 
-/** Formats only the events. */
-export function formatEvents(recording: Recording, row: JudgedRow, max: number): readonly string[] {
+/** Formats the events that lead to the failure of the check `row`, without a heading. */
+export function formatEvents(recording: Recording, row: JudgedRow, maxLines: number): readonly string[] {
   const { witness } = row;
   if (witness === undefined) return [];
-  const steps = selectSteps(
+  const steps = formatAbridgedStory(
     explainFailure(recording, row, witness),
     findWitnessIndexes(recording, witness),
-    max,
+    maxLines,
   );
   return steps.map(createRenamer(recording.scenario));
 }
 
-/** The indexes of the events that prove the failure. */
+/** Returns the indexes in the recording of the witness events, which prove the failure. */
 function findWitnessIndexes({ events }: Recording, witness: TraceWitness): ReadonlySet<number> {
   return new Set(witness.events.map((event) => events.indexOf(event)));
 }
 
 /**
- * Up to this number of lines, ordinary steps are shown: a missing step could hide the cause, while a long
- * message only hides what follows it.
+ * Steps of weight `plain` are kept up to this many lines. A missing step could hide the cause, which is worse
+ * than a long message.
  */
 const MAX_PLAIN_LINES = 60;
 
 /**
- * Omits steps if there are more than `max` lines: unimportant steps first, from the earliest on. Ordinary steps
- * are only omitted from very long explanations, and steps that prove the failure or caused it never.
+ * Formats the steps of a story, dropping steps from the start until it fits in `maxLines`. Steps of weight
+ * `slight` may always be dropped, `plain` steps only from very long stories. Steps that prove or cause the
+ * failure are always kept, so the result may exceed `maxLines`.
  */
-function selectSteps(
+function formatAbridgedStory(
   { lines: steps }: Story,
   witnessIndexes: ReadonlySet<number>,
-  max: number,
+  maxLines: number,
 ): readonly string[] {
-  const canOmit = ({ eventIndex, weight }: StoryLine, lines: number): boolean =>
+  const canOmit = ({ eventIndex, weight }: StoryLine, lineCount: number): boolean =>
     !witnessIndexes.has(eventIndex) &&
-    (weight === 'slight' || (weight === 'plain' && lines > MAX_PLAIN_LINES));
+    (weight === 'slight' || (weight === 'plain' && lineCount > MAX_PLAIN_LINES));
   for (let keptSteps = steps; ; ) {
-    const omitted = steps.length - keptSteps.length;
+    const omittedCount = steps.length - keptSteps.length;
     const lines = [
       ...formatSteps(keptSteps, PLAIN),
-      ...(omitted === 0 ? [] : [`  (${count(omitted, 'step')} left out)`]),
+      ...(omittedCount === 0 ? [] : [`  (${count(omittedCount, 'step')} left out)`]),
     ];
     const omittableIndex = keptSteps.findIndex((step) => canOmit(step, lines.length));
-    if (lines.length <= max || omittableIndex === -1) return lines;
+    if (lines.length <= maxLines || omittableIndex === -1) return lines;
     keptSteps = keptSteps.filter((_, index) => index !== omittableIndex);
   }
 }

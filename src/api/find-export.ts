@@ -8,20 +8,21 @@ import { mayExport } from '../cli/protocol/entry.ts';
 import { loadProgram, openBundle } from '../cli/protocol/load.ts';
 import type { ProtocolClass, ProtocolFunction } from './scenario.ts';
 
-/** A protocol that a file exports, with everything needed to run it in another process. */
+/** A custom protocol that was traced back to its source file, so that it can be loaded in another process. */
 export interface ExportedProtocol {
   readonly file: string;
   /** Name of the export. */
   readonly name: string;
-  /** JavaScript source of the file with all of its imports. */
+  /** The file bundled with all of its imports, as JavaScript source. */
   readonly bundle: string;
 }
 
 const cache = new WeakMap<object, ExportedProtocol | undefined>();
 
 /**
- * Finds the file that exports a function or class, so that each node can load its own copy of the file.
- * `undefined` if the function is not exported, or if its file needs something that nodes do not have.
+ * Finds the file that exports a protocol function or class, so that each simulated node can load its own copy
+ * of the module. Returns `undefined` if it is not exported, or if the file cannot be loaded in a simulated
+ * node; the caller then runs the function in the test's process.
  */
 export function findExport(definition: ProtocolFunction | ProtocolClass): ExportedProtocol | undefined {
   if (!cache.has(definition)) cache.set(definition, findInFile(definition));
@@ -29,14 +30,14 @@ export function findExport(definition: ProtocolFunction | ProtocolClass): Export
 }
 
 function findInFile(definition: ProtocolFunction | ProtocolClass): ExportedProtocol | undefined {
-  const file = definition.name === '' ? undefined : findFile(definition);
+  const file = definition.name === '' ? undefined : findDefiningFile(definition);
   if (file === undefined) return undefined;
   try {
     const sourceCode = readFileSync(file, 'utf8');
-    // A synchronous protocol that is not exported runs in the process of the test. An asynchronous one needs
-    // simulated promises, which only a file of its own code gets.
+    // A synchronous protocol that is not exported can run in the test's process. An async protocol needs
+    // simulated promises, so it has to be bundled even if it is not exported.
     if (!mayExport(sourceCode, definition.name))
-      return isAsync(definition) ? findDeclaration(file, sourceCode, definition.name) : undefined;
+      return looksAsync(definition) ? findDeclaration(file, sourceCode, definition.name) : undefined;
     const bundle = bundleProtocol(file, basename(file));
     const exports = Object.entries(openBundle(bundle, 'default').readExports() as object);
     const name = exports.find(
@@ -44,28 +45,28 @@ function findInFile(definition: ProtocolFunction | ProtocolClass): ExportedProto
     )?.[0];
     return name === undefined ? undefined : { file, name, bundle };
   } catch {
-    // In a test file that needs its test runner, the function is used directly. If that does not work, the
-    // error says so.
+    // The file cannot be loaded on its own, for example because it needs its test runner. Fall back to
+    // calling the function directly, which reports its own error if that fails too.
     return undefined;
   }
 }
 
 /**
- * Finds a protocol that a test file declares outside of all functions. Each node can load the file without its
- * tests.
+ * Finds a protocol that is declared, but not exported, at the top level of a test file. The bundle leaves out
+ * the file's tests.
  */
 function findDeclaration(file: string, sourceCode: string, name: string): ExportedProtocol | undefined {
   if (countDeclarations(sourceCode, name) !== 1) return undefined;
   const protocol = `${basename(file)}#${name}`;
   const bundle = bundleProtocol(file, protocol);
-  // Throws if the file does something that nodes cannot do, or declares the protocol within a function. Then
-  // the protocol needs a file of its own.
+  // Trial load. Throws if the file uses something unavailable to nodes, or if the declaration is not at the
+  // top level.
   loadProgram(bundle, protocol);
   return { file, name, bundle };
 }
 
-/** Whether the source code of a protocol shows asynchronous functions, such as `async`, `.then(` or `.sleep(`. */
-function isAsync(definition: object): boolean {
+/** Heuristic: whether the source of a protocol contains `async`, `await`, `.then(` or `.sleep(`. */
+function looksAsync(definition: object): boolean {
   return /\basync\b|\bawait\b|\.then\(|\.sleep\(/.test(`${definition}`);
 }
 
@@ -76,29 +77,30 @@ function countDeclarations(sourceCode: string, name: string): number {
 }
 
 /**
- * The inspector knows the file of each function, for debuggers. Source: V8's internal property
- * `[[FunctionLocation]]`.
+ * Returns the path of the file that defines a function, by reading V8's internal `[[FunctionLocation]]`
+ * property through the inspector. An in-process session answers synchronously.
  */
-function findFile(definition: object): string | undefined {
+function findDefiningFile(definition: object): string | undefined {
   const { console, Session } = createRequire(import.meta.url)('node:inspector') as typeof Inspector;
   const session = new Session();
-  const urls = new Map<string, string>();
+  const urlsByScriptId = new Map<string, string>();
   let objectId = '';
   let scriptId = '';
   session.connect();
   session.on('Runtime.consoleAPICalled', ({ params }) => {
     objectId = params.args[0]?.objectId ?? '';
   });
-  session.on('Debugger.scriptParsed', ({ params }) => urls.set(params.scriptId, params.url));
+  session.on('Debugger.scriptParsed', ({ params }) => urlsByScriptId.set(params.scriptId, params.url));
   session.post('Runtime.enable');
-  // The output of this console is only visible to debuggers.
+  // Logging to the inspector's console yields a remote object ID for the function. Only debuggers see it.
   console.debug(definition);
   session.post('Runtime.getProperties', { objectId, ownProperties: true }, (_, description) => {
     const location = description?.internalProperties?.find(({ name }) => name === '[[FunctionLocation]]');
     scriptId = (location?.value?.value as { readonly scriptId?: string } | undefined)?.scriptId ?? '';
   });
+  // Enabling the debugger emits `scriptParsed` for every loaded script.
   session.post('Debugger.enable');
   session.disconnect();
-  const url = urls.get(scriptId);
+  const url = urlsByScriptId.get(scriptId);
   return url?.startsWith('file:') ? fileURLToPath(url) : url;
 }

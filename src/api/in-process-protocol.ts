@@ -1,4 +1,7 @@
-/** A custom protocol that is a function within a test. It is not isolated, so its determinism has to be checked. */
+/**
+ * Support for custom protocols that are defined inline in a test. They are not sandboxed, so their
+ * determinism has to be verified.
+ */
 import { computeDigest } from '../cli/run/simulate-run.ts';
 import { badInput } from '../cli/user-error.ts';
 import { TIMER_NAMES } from '../core/timer.ts';
@@ -12,31 +15,33 @@ import type { Frame } from './stack-frames.ts';
 import { formatFrame, parseStack } from './stack-frames.ts';
 
 /**
- * Runs a protocol that is a function of this process, with everything that it uses. Breakpoints and coverage
- * work in it. `checkDeterministic` checks that it is deterministic.
+ * Wraps a protocol function or class so that it runs directly in this process, where breakpoints and coverage
+ * work. Callers should verify it with `checkDeterministic`.
  */
 export function createInProcessProgram(protocol: unknown): ProtocolProgram {
   return { start: (node) => startProtocol(protocol as Protocol | ProtocolClass, node), locateError };
 }
 
 /**
- * The innermost position of a stack that belongs to the protocol: between two positions of this program, or
- * above all of them.
+ * Returns the source location of the innermost stack frame in the protocol's code, or '' if there is none.
+ * Such a frame is outside this library, and is either the top frame or was called by the library.
  */
 function locateError(error: unknown): string {
-  const [ownFrame] = parseStack(new Error('here'));
+  const [libraryFrame] = parseStack(new Error('here'));
   const frames = parseStack(error);
-  const isOurs = ({ file }: Frame): boolean => file === ownFrame?.file;
+  const isLibraryFrame = ({ file }: Frame): boolean => file === libraryFrame?.file;
   const frame = frames.find(
-    (candidate, index) => !isOurs(candidate) && (index === 0 || frames.slice(index).some(isOurs)),
+    (candidate, index) =>
+      !isLibraryFrame(candidate) && (index === 0 || frames.slice(index).some(isLibraryFrame)),
   );
   return frame === undefined ? '' : formatFrame(frame);
 }
 
 /**
- * Repeats a run and compares the digests. A protocol that is defined in a test can use anything in its process,
- * so its runs can differ.
- * @param digest of the first run @throws UserError with the first event that differs
+ * Repeats a run and compares the digests. An inline protocol can reach the real clock or shared state, so two
+ * runs may differ.
+ * @param digest the digest of the first run
+ * @throws UserError showing the first event that differs
  */
 export function checkDeterministic(scenario: Scenario, digest: string): void {
   if (computeDigest(scenario) === digest) return;
@@ -48,7 +53,7 @@ export function checkDeterministic(scenario: Scenario, digest: string): void {
   );
 }
 
-/** The first difference between two more runs; empty if they are equal. */
+/** Runs the scenario twice more and describes the first differing event. Returns '' if there is none. */
 function describeFirstDifference(scenario: Scenario): string {
   const [firstRun, secondRun] = [recordRun(scenario).events, recordRun(scenario).events].map((events) =>
     events.map((event) => `tick ${event.tick}: ${formatEvent(event, TIMER_NAMES)}`),

@@ -1,4 +1,4 @@
-/** `orrery-sim`: runs scenarios in a test, and sweeps them over many seeds. */
+/** Public entry point of `orrery-sim`: runs simulated scenarios from a test, under one seed or many. */
 import type { ScenarioSource } from './open.ts';
 import type { RunResult } from './result.ts';
 import type { RunOptions } from './run.ts';
@@ -30,8 +30,8 @@ export { SweepError } from './sweep-error.ts';
  * @example
  * const result = await run('my-scenario.yaml', { seed: 7 });
  * assert.ok(result.passed, result.explain());
- * @param source a testcase file, or its content as an object, whose protocol can be a function
- * @throws if the scenario is invalid: the message contains file, line and column, or the field
+ * @param source the path or URL of a testcase file, or a scenario object
+ * @throws if the scenario is invalid; the message gives the file, line and column, or the field
  */
 export function run(source: ScenarioSource, options: RunOptions = {}): Promise<RunResult> {
   return runScenario(source, options);
@@ -42,15 +42,15 @@ export function run(source: ScenarioSource, options: RunOptions = {}): Promise<R
  *
  * @example
  * await sweep('my-scenario.yaml', { seeds: [1, 1000] });
- * @throws SweepError if a run did not pass: with the first failures, each reduced to a small scenario
+ * @throws SweepError if any run did not pass; it lists the failures, the first few shrunk to small scenarios
  */
 export function sweep(source: ScenarioSource, options: SweepOptions = {}): Promise<SweepSummary> {
   return sweepScenario(source, options);
 }
 
 /**
- * Runs a cluster under many seeds, together with a test function that sends requests as a client and injects
- * faults.
+ * Runs a test function against a simulated cluster, once per seed. The function acts as a client and can
+ * inject faults.
  *
  * @example
  * await simulate({ nodes: 5, protocol: Replica, faults: 'swarm' }, async ({ client }) => {

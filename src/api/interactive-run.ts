@@ -8,12 +8,14 @@ import type { RareEvent } from '../trace/event.ts';
 import { Recorder } from '../trace/recorder.ts';
 
 /**
- * The acts of a test are numbered from here, above those of any file, so that the random choices of the file's
- * acts do not change. Each act has a block of numbers.
+ * Acts added by the test are numbered from here, above those of any scenario file. An act's number keys its
+ * random choices, so this keeps the scenario's own acts unaffected.
  */
 const FIRST_ACT_NUMBER = 50_000_000;
+/** Each added act reserves a block of this many numbers. */
 const NUMBERS_PER_ACT = 1000;
 
+/** A pending wait of the test function. */
 interface Sleeper {
   /** Evaluated after each tick. */
   readonly isDue: () => boolean;
@@ -27,24 +29,26 @@ interface PendingCondition {
 }
 
 /**
- * A run with a test function. Simulated time does not pass while the function computes. Its actions become acts
- * of the scenario, so that the run can be repeated without the function.
+ * A simulation driven by the test function of `simulate`. Simulated time only advances while the function
+ * awaits it. Everything the function does is recorded as an act (a scheduled fault or request) of the
+ * scenario, so the run can be reproduced without the function.
  */
 export class InteractiveRun {
   readonly #scenario: Scenario;
-  /** The simulation reads each act when it is due. */
+  /** Sorted by tick and shared with the simulation, which reads each act only when it is due. */
   readonly #acts: Act[];
   readonly #simulation: ReturnType<typeof openSimulation>;
   readonly #sleepers = new Set<Sleeper>();
-  #addedActs = 0;
+  #addedActCount = 0;
   #pendingConditions: readonly PendingCondition[] = [];
-  #hasContinued = false;
-  /** The tick after the last one that began, also if it ended with an error. */
+  /** Set when the test function has been woken and must run before the next tick. */
+  #shouldYieldToTest = false;
+  /** One past the last tick that started, even if that tick threw. */
   #endTick = 1;
-  readonly #callbacks: (() => void)[] = [];
+  readonly #afterTickCallbacks: (() => void)[] = [];
   #isClosed = false;
 
-  /** @param onEvent called before the function continues */
+  /** @param onEvent called during a tick, before the test function resumes */
   constructor(scenario: Scenario, onEvent: (event: RareEvent) => void) {
     this.#scenario = scenario;
     this.#acts = [...scenario.acts];
@@ -58,13 +62,13 @@ export class InteractiveRun {
     return this.#simulation.world.now;
   }
 
-  /** How often a host has started; undefined while it is down. */
+  /** Returns the host's boot count, or `undefined` while it is down. */
   getIncarnation(host: number): number | undefined {
     const { state, boots } = this.#simulation.world.host(host);
     return state === 'up' || state === 'paused' ? boots : undefined;
   }
 
-  /** The run so far, as a scenario without the function. */
+  /** The run so far, as a scenario that reproduces it without the test function. */
   get recordedScenario(): Scenario {
     return this.#recordUntil(this.#endTick);
   }
@@ -79,27 +83,27 @@ export class InteractiveRun {
     };
   }
 
-  /** Adds an act to the next tick, after the acts of the scenario. */
-  addAct(action: (number: number) => Action): void {
+  /** Schedules an act for the upcoming tick, after the scenario's own acts for that tick. */
+  addAct(createAction: (number: number) => Action): void {
     this.#requireOpen();
     const { now } = this;
-    const number = FIRST_ACT_NUMBER + this.#addedActs * NUMBERS_PER_ACT;
-    this.#addedActs += 1;
+    const number = FIRST_ACT_NUMBER + this.#addedActCount * NUMBERS_PER_ACT;
+    this.#addedActCount += 1;
     const laterIndex = this.#acts.findIndex(({ at }) => at > now);
     this.#acts.splice(laterIndex === -1 ? this.#acts.length : laterIndex, 0, {
       at: now,
       number,
-      ...action(number),
+      ...createAction(number),
     });
   }
 
-  /** @returns a function that cancels the wait */
+  /** Calls `wake` after `ticks` ticks. Returns a function that cancels the wait. */
   wakeAfter(ticks: number, wake: () => void): () => void {
     const wakeTick = this.now + ticks;
     return this.wakeWhen(() => wakeTick <= this.now, wake);
   }
 
-  /** @returns a function that cancels the wait */
+  /** Calls `wake` after the first tick at which `isDue` is true. Returns a function that cancels the wait. */
   wakeWhen(isDue: () => boolean, wake: () => void): () => void {
     this.#requireOpen();
     const sleeper = { isDue, wake };
@@ -107,28 +111,32 @@ export class InteractiveRun {
     return () => this.#sleepers.delete(sleeper);
   }
 
-  /**
-   * Requires that a condition comes true before the run ends.
-   * @param error thrown otherwise
-   */
+  /** Makes `end` throw `error` unless `condition` becomes true before the run ends. */
   expectEventually(condition: () => unknown, error: Error): void {
     this.#pendingConditions = [...this.#pendingConditions, { condition, error }];
   }
 
-  /** Calls `callback` between the current tick and the next one, whose acts the actions of the test become. */
+  /**
+   * Defers `callback` to the end of the current tick, and yields to the test function before the next one.
+   */
   continueAfterTick(callback: () => void): void {
-    this.#hasContinued = true;
-    this.#callbacks.push(callback);
+    this.#shouldYieldToTest = true;
+    this.#afterTickCallbacks.push(callback);
   }
 
-  /** Advances time for as long as the function waits for it. @throws CustomProtocolError */
-  async play(isOver: () => boolean): Promise<void> {
+  /**
+   * Alternates between the test function and the simulation until `isTestDone` returns true.
+   * @throws CustomProtocolError if the protocol fails
+   * @throws UserError if the scenario ends while the test is still waiting
+   */
+  async play(isTestDone: () => boolean): Promise<void> {
     for (;;) {
       const isDone = await runInMacrotask(() => {
-        if (isOver()) return true;
-        this.#hasContinued = false;
-        // If nothing waits for simulated time, the function waits for something real, such as a file.
-        if (this.#sleepers.size > 0) this.#playUntil(() => this.#hasContinued || this.#simulation.isOver);
+        if (isTestDone()) return true;
+        this.#shouldYieldToTest = false;
+        // With no sleepers, the test is waiting for something real, such as a file, so time stands still.
+        if (this.#sleepers.size > 0)
+          this.#playUntil(() => this.#shouldYieldToTest || this.#simulation.isOver);
         return false;
       });
       if (isDone) return;
@@ -138,22 +146,24 @@ export class InteractiveRun {
   }
 
   /**
-   * Ends the run after the function has returned, with all checks of the final state.
+   * Ends the run after the test function has returned, and checks the final state and any `eventually`
+   * conditions.
    * @throws CustomProtocolError, UserError
    */
   end(): void {
-    const unsent = this.#acts.find((act) => act.kind === 'request' && act.at === this.now);
-    if (unsent?.kind === 'request' && unsent.number >= FIRST_ACT_NUMBER)
+    const unsentRequest = this.#acts.find((act) => act.kind === 'request' && act.at === this.now);
+    if (unsentRequest?.kind === 'request' && unsentRequest.number >= FIRST_ACT_NUMBER)
       throw badUsage(
-        `the test ended before its client asked anything: await client.${unsent.operation.kind}(…)`,
+        `the test ended before its client asked anything: await client.${unsentRequest.operation.kind}(…)`,
       );
+    // A run has at least one tick, even if the test never waited.
     this.#playUntil(() => this.now > 0);
     endSimulation(this.#simulation);
-    this.#removeFulfilled();
+    this.#dropFulfilledConditions();
     for (const { error } of this.#pendingConditions) throw error;
   }
 
-  /** Ends the run without checks. */
+  /** Releases the simulation without running any checks. */
   close(): void {
     this.#isClosed = true;
     closeSimulation(this.#simulation);
@@ -164,10 +174,10 @@ export class InteractiveRun {
       throw badUsage('this simulated cluster is gone, for its test is over: await all that the test does');
   }
 
-  #playUntil(isOver: () => boolean): void {
+  #playUntil(shouldStop: () => boolean): void {
     const program = this.#scenario.protocol?.program;
     if (program === undefined) {
-      while (!isOver()) this.#playTick();
+      while (!shouldStop()) this.#playTick();
       return;
     }
     const play = {
@@ -176,14 +186,15 @@ export class InteractiveRun {
       seed: this.#scenario.seed,
       playTick: () => this.#playTick(),
     };
-    // Repeats the run with its current acts to locate an endless loop. `endTick` is exclusive, and the tick with
-    // the loop is at most the next one.
-    if (findEndlessTick(play, isOver) === undefined) return;
+    // A tick exceeded its real-time limit. Replay the run so far, which throws with the location if there is
+    // an endless loop. That tick is at most the next one, and `endTick` is exclusive, hence the 2. If the
+    // replay succeeds, the machine was merely busy.
+    if (findEndlessTick(play, shouldStop) === undefined) return;
     simulate(this.#recordUntil(this.now + 2), new Recorder());
     throw badInput(`tick ${this.now}: ${MACHINE_BUSY}`);
   }
 
-  #removeFulfilled(): void {
+  #dropFulfilledConditions(): void {
     if (this.#pendingConditions.length > 0)
       this.#pendingConditions = this.#pendingConditions.filter(({ condition }) => !condition());
   }
@@ -191,13 +202,13 @@ export class InteractiveRun {
   #playTick(): void {
     this.#endTick = this.now + 1;
     this.#simulation.playTick();
-    this.#removeFulfilled();
+    this.#dropFulfilledConditions();
     for (const sleeper of this.#sleepers)
       if (sleeper.isDue()) {
         this.#sleepers.delete(sleeper);
-        this.#hasContinued = true;
+        this.#shouldYieldToTest = true;
         sleeper.wake();
       }
-    for (const wake of this.#callbacks.splice(0)) wake();
+    for (const callback of this.#afterTickCallbacks.splice(0)) callback();
   }
 }

@@ -1,4 +1,4 @@
-/** Turns what a caller passes as a scenario, a path, a URL or an object, into a testcase that can be run and saved. */
+/** Loads the scenario passed to a library function (a path, URL or object) as a runnable testcase. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -18,27 +18,31 @@ import { findExport } from './find-export.ts';
 import { createInProcessProgram } from './in-process-protocol.ts';
 import type { ProgramCommand, ProtocolClass, ProtocolFunction, Scenario } from './scenario.ts';
 
-/** A testcase file by its path or URL, or the content of such a file as an object. */
+/** The path or URL of a testcase file, or a scenario object with the same fields. */
 export type ScenarioSource = string | URL | Scenario;
 
-/** A valid scenario. */
+/** A loaded and validated scenario. */
 export interface OpenedScenario {
   readonly testcase: Testcase;
-  /** Whether it was read from a file, and not from an object. */
+  /** True if it was read from a file, false if it was passed as an object. */
   readonly isFile: boolean;
-  /** For an object, the folder to which paths are relative. */
+  /** Base folder for relative paths in a scenario object. */
   readonly folder: string;
-  /** A protocol that is a function of this process, and cannot be sent to other processes. */
+  /** Set if the protocol is an inline function or class, which cannot be sent to worker processes. */
   readonly inProcessProtocol: ProtocolFunction | ProtocolClass | undefined;
   /** Returns the command that reproduces a run. */
   readonly commandFor: (seed: number) => string;
 }
 
-/** The file name of scenarios that are objects. Its extension determines how their text is parsed. */
+/** Placeholder file name for a scenario object. The extension selects the parser. */
 export const DEFAULT_FILE_NAME = 'scenario.json';
 const MAX_NAME_LENGTH = 60;
 
-/** @param folder to which paths are relative @throws UserError, ScenarioError */
+/**
+ * Loads and validates a scenario.
+ * @param folder base folder for relative paths
+ * @throws UserError, ScenarioError
+ */
 export function openScenario(source: ScenarioSource, folder: string): OpenedScenario {
   if (typeof source === 'string') return openFile(isAbsolute(source) ? source : join(folder, source), folder);
   if (typeof source !== 'object' || source === null)
@@ -60,6 +64,7 @@ function openFile(file: string, folder: string): OpenedScenario {
   };
 }
 
+/** Serializes a scenario object to JSON, and loads it like a file with that content. */
 function openObject(scenario: Scenario, folder: string): OpenedScenario {
   const { protocol } = scenario;
   const exported = typeof protocol === 'function' ? findExport(protocol) : undefined;
@@ -82,7 +87,7 @@ function openObject(scenario: Scenario, folder: string): OpenedScenario {
       commandFor: (seed) => `run(scenario, { seed: ${seed} })`,
     };
   } catch (error) {
-    throw error instanceof ScenarioError && error.mistakes.length > 0 ? createMistakesError(error) : error;
+    throw error instanceof ScenarioError && error.mistakes.length > 0 ? createValidationError(error) : error;
   }
 }
 
@@ -90,7 +95,7 @@ function formatExportPath({ file, name }: ExportedProtocol, folder: string): str
   return `${relative(folder, file)}${name === 'default' ? '' : `#${name}`}`;
 }
 
-/** The protocol as a scenario file contains it: the path of its file, or the name of the function. */
+/** Returns the serializable form of the `protocol` field: a URL becomes a path, a function its name. */
 function formatProtocol(protocol: Scenario['protocol'], folder: string): string | ProgramCommand | undefined {
   if (typeof protocol === 'function') return protocol.name === '' ? 'protocol' : protocol.name;
   if (isUrl(protocol)) return relative(folder, fileURLToPath(protocol.href));
@@ -102,7 +107,7 @@ function formatProtocol(protocol: Scenario['protocol'], folder: string): string 
   return protocol;
 }
 
-/** @throws UserError if a value cannot be in a file, such as a Map */
+/** @throws UserError if a value is not representable in JSON, such as a Map */
 function stringifyScenario(fields: object): string {
   try {
     return stringify(fields);
@@ -113,47 +118,48 @@ function stringifyScenario(fields: object): string {
   }
 }
 
-/** Objects have no lines, so all errors are reported at once with their fields. */
-function createMistakesError({ mistakes }: ScenarioError): Error {
+/** Lists all validation errors by field path, since a scenario object has no line numbers. */
+function createValidationError({ mistakes }: ScenarioError): Error {
   const lines = mistakes.map(
     ({ path, problem, allowed }) => `  ${formatFieldPath(path)}: ${problem}; allowed: ${allowed}`,
   );
   return badInput(['this scenario cannot be run:', ...lines].join('\n'));
 }
 
-/** `faults[1].crash` */
+/** Formats a path such as `faults[1].crash`. */
 function formatFieldPath(path: readonly (string | number)[]): string {
   const steps = path.map((step) => (/^\d+$/.test(`${step}`) ? `[${step}]` : `.${step}`));
   return steps.join('').replace(/^\./, '') || 'the scenario';
 }
 
-/** The name of the folder for results. */
+/** Turns a title into a slug, used as the name of the output folder. */
 function createFolderName(title: string): string {
   const words = `${title}`.toLowerCase().match(/[a-z0-9]+/g) ?? ['scenario'];
   return words.join('-').slice(0, MAX_NAME_LENGTH);
 }
 
-/** Also recognizes URLs of other realms, which test runners use. */
+/** Duck-typed, because `instanceof` fails for URLs from the `vm` contexts that test runners use. */
 function isUrl(value: unknown): value is URL {
   return typeof value === 'object' && value !== null && 'href' in value && 'searchParams' in value;
 }
 
-/** `result.json` in the same folder has this name. */
+/** A scenario with this name would collide with `result.json` in the run folder. */
 const RESULT_NAME = 'result';
 
 /**
- * Saves a scenario that is an object to the folder of its run, so that the commands `explain`, `replay` and
- * `shrink` can read it. A scenario whose protocol is a function is not saved, since it would be incomplete.
+ * Saves a scenario object as a file in `runFolder`, so that the `explain`, `replay` and `shrink` commands can
+ * read it, and returns the scenario pointing at that file. No-op for a scenario file, and for an inline
+ * protocol, which cannot be serialized.
  */
 export function saveScenario(opened: OpenedScenario, runFolder: string): OpenedScenario {
   const { testcase, folder, inProcessProtocol, isFile } = opened;
   if (isFile || inProcessProtocol !== undefined) return opened;
-  // Named after the title, as the files that other commands write for it.
+  // Named after the title, like the files that other commands write for this scenario.
   const file = join(runFolder, testcase.name === RESULT_NAME ? DEFAULT_FILE_NAME : `${testcase.name}.json`);
   const { protocol, ...fields } = JSON.parse(testcase.source.text) as {
     readonly protocol?: string | ProgramCommand;
   };
-  const movedFields = protocol === undefined ? {} : { protocol: moveProtocol(folder, runFolder, protocol) };
+  const movedFields = protocol === undefined ? {} : { protocol: rebaseProtocol(folder, runFolder, protocol) };
   explainFailedWrite(file, 'out names another folder', () => {
     makeFolder(runFolder);
     writeFileSync(file, `${JSON.stringify({ ...fields, ...movedFields }, undefined, 2)}\n`);
@@ -161,12 +167,12 @@ export function saveScenario(opened: OpenedScenario, runFolder: string): OpenedS
   return { ...opened, testcase: { ...testcase, file }, commandFor: (seed) => formatRunCommand(file, seed) };
 }
 
-/** The protocol with its path relative to another folder. */
-function moveProtocol(
-  folder: string,
-  to: string,
+/** Rewrites the paths in `protocol` from relative to `fromFolder` to relative to `toFolder`. */
+function rebaseProtocol(
+  fromFolder: string,
+  toFolder: string,
   protocol: string | ProgramCommand,
 ): string | ProgramCommand {
-  if (typeof protocol === 'string') return relative(to, resolve(folder, protocol));
-  return { ...protocol, command: moveCommand(protocol.command, resolve(folder), resolve(to)) };
+  if (typeof protocol === 'string') return relative(toFolder, resolve(fromFolder, protocol));
+  return { ...protocol, command: moveCommand(protocol.command, resolve(fromFolder), resolve(toFolder)) };
 }

@@ -1,4 +1,4 @@
-/** Checks the options of the library's functions, since callers in JavaScript can pass anything. */
+/** Validates the options of the library's functions, since JavaScript callers can pass anything. */
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { badUsage } from '../cli/user-error.ts';
@@ -6,17 +6,14 @@ import { MAX_SEED } from '../lib/random.ts';
 import { findSimilarName } from '../lib/similar-name.ts';
 import type { SeedRange } from '../sweep/seed-range.ts';
 
-/**
- * Rejects unknown options, which would otherwise be ignored.
- * @param known all options by name
- */
-export function rejectUnknownOptions(options: object, known: Readonly<Record<string, true>>): void {
-  const names = Object.keys(known);
-  const unknown = Object.keys(options).find((name) => !names.includes(name));
-  if (unknown === undefined) return;
-  const similarName = findSimilarName(unknown, names);
+/** Throws a `UserError` for an unknown option, so that a typo is not silently ignored. */
+export function rejectUnknownOptions(options: object, allowedOptions: Readonly<Record<string, true>>): void {
+  const names = Object.keys(allowedOptions);
+  const unknownName = Object.keys(options).find((name) => !names.includes(name));
+  if (unknownName === undefined) return;
+  const similarName = findSimilarName(unknownName, names);
   const hint = similarName === undefined ? '' : ` (did you mean ${similarName}?)`;
-  throw badUsage(`there is no option ${unknown}${hint}; allowed: ${names.join(', ')}`);
+  throw badUsage(`there is no option ${unknownName}${hint}; allowed: ${names.join(', ')}`);
 }
 
 /** @throws UserError if an option is not an integer from `min` to `max` */
@@ -26,13 +23,16 @@ export function requireInteger(name: string, value: unknown, min: number, max: n
   throw badUsage(`${name} is ${givenText}; allowed: a whole number from ${min} to ${max}`);
 }
 
-/** The folder to which paths are relative, as a path below the working directory. */
+/** Returns the `folder` option, a path or file URL, as a path relative to the working directory. */
 export function resolveFolder({ folder = '' }: { readonly folder?: string | URL | undefined }): string {
   const path = `${folder}`;
   return relative('', path.startsWith('file:') ? fileURLToPath(path) : path);
 }
 
-/** Converts a number of seeds, or the first and the last seed, to a range. @throws UserError */
+/**
+ * Converts the `seeds` option, a count or a `[first, last]` pair, to a range.
+ * @throws UserError if it is invalid
+ */
 export function parseSeeds(seeds: number | readonly [number, number] | undefined): SeedRange | undefined {
   if (seeds === undefined) return undefined;
   if (typeof seeds !== 'number' && !(Array.isArray(seeds) && seeds.length === 2))

@@ -1,4 +1,4 @@
-/** The result of `run` as users of the library see it, and its conversion from the rows of the checkers. */
+/** The public result types of `run`, and their conversion from the checkers' internal results. */
 import type { HistoryEvent } from '../check/history/event.ts';
 import type { PointsRow } from '../check/points/points-table.ts';
 import { formatTraceLine } from '../cli/trace-line.ts';
@@ -6,7 +6,7 @@ import type { JudgedRow } from '../explore/judge.ts';
 import type { ScenarioResult } from '../report/result.ts';
 import type { TraceEvent } from '../trace/event.ts';
 
-/** `undecided`: nothing contradicts the check, but there was not enough to prove it. */
+/** `undecided` means that no violation was found, but there was too little evidence to pass. */
 export type Verdict = 'passed' | 'failed' | 'undecided';
 
 /** The result of one run. */
@@ -19,19 +19,17 @@ export interface RunResult {
   readonly title: string;
   /** The seed of the run. */
   readonly seed: number;
-  /** Sixteen hexadecimal digits over all events. Equal runs have equal digests. */
+  /** Hash of all events, as 16 hex digits. Identical runs have the same digest. */
   readonly digest: string;
-  /** The expectations of the scenario in their order, followed by the checks of every run. */
+  /** The scenario's expectations in order, followed by the checks that apply to every run. */
   readonly checks: readonly Check[];
   /** The command that reproduces the run. */
   readonly command: string;
-  /**
-   * Text for the message of an assertion: what failed, the few events that prove it, and how to reproduce them.
-   */
+  /** Returns an assertion message: what failed, the events that prove it, and how to reproduce the run. */
   explain(): string;
-  /** The operations of clients with their results, in order. Repeats the run. */
+  /** Returns the client operations and their results, in order. Repeats the run to collect them. */
   history(): readonly HistoryEvent[];
-  /** All events in order. Repeats the run. */
+  /** Returns all events, in order. Repeats the run to collect them. */
   events(): readonly RunEvent[];
 }
 
@@ -39,11 +37,9 @@ export interface RunResult {
 export interface Check {
   /** Name of the checker, such as `register`; `points: …` for graded runs. */
   readonly name: string;
-  /** The expectation of the scenario: `holds`, `broken`, or a model of `register` such as `linearizable`. */
+  /** What the scenario expects: `holds`, `broken`, or a `register` model such as `linearizable`. */
   readonly expected: string;
-  /**
-   * The verdict on the expectation: if the scenario expects a violation and there is one, the check has passed.
-   */
+  /** Whether the expectation was met. A check that expects a violation passes if it finds one. */
   readonly verdict: Verdict;
   /** The reason in one sentence. */
   readonly why: string;
@@ -60,12 +56,12 @@ export interface RunEvent {
 
 const VERDICTS = { holds: 'passed', broken: 'failed', undecided: 'undecided' } as const;
 
-/** Translates the verdict of a run to the words of the library. */
+/** Maps the internal verdict of a run to the public `Verdict`. */
 export function getVerdict({ verdict }: Pick<ScenarioResult, 'verdict'>): Verdict {
   return VERDICTS[verdict];
 }
 
-/** The checks of a run: its expectations, and its points if it is graded. */
+/** Lists the checks of a run: its expectations, then its grading criteria if it is graded. */
 export function listChecks({ rows, points }: Pick<ScenarioResult, 'rows' | 'points'>): readonly Check[] {
   return [...rows.map(createExpectationCheck), ...(points?.rows ?? []).map(createPointsCheck)];
 }
@@ -74,7 +70,7 @@ function createExpectationCheck({ checker, wanted, verdict, met, seen, witness }
   return {
     name: checker,
     expected: wanted,
-    verdict: met ? 'passed' : verdict === 'undecided' ? 'undecided' : 'failed',
+    verdict: decideVerdict({ isMet: met, isUndecided: !met && verdict === 'undecided' }),
     why: witness?.why ?? seen,
     witness: (witness?.events ?? []).map(toPlainEvent),
   };
@@ -84,13 +80,18 @@ function createPointsCheck({ claim, points, earned, gradable, seen }: PointsRow)
   return {
     name: `points: ${claim}`,
     expected: `${points}`,
-    verdict: !gradable ? 'undecided' : earned === points ? 'passed' : 'failed',
+    verdict: decideVerdict({ isMet: earned === points, isUndecided: !gradable }),
     why: seen,
     witness: [],
   };
 }
 
-/** Copies an event, so that the result shares no objects with the run. */
+function decideVerdict({ isMet, isUndecided }: { isMet: boolean; isUndecided: boolean }): Verdict {
+  if (isUndecided) return 'undecided';
+  return isMet ? 'passed' : 'failed';
+}
+
+/** Deep-copies an event into its `trace.ndjson` form, so that the result shares no objects with the run. */
 export function toPlainEvent(event: TraceEvent): RunEvent {
   return JSON.parse(formatTraceLine(event)) as RunEvent;
 }

@@ -1,4 +1,4 @@
-/** The function `run` of the library: one scenario under one seed. */
+/** Implements the library's `run`: simulates one scenario under one seed. */
 import { join } from 'node:path';
 import type { HistoryEvent } from '../check/history/event.ts';
 import { formatLeadUp } from '../cli/explain/lead-up.ts';
@@ -12,7 +12,7 @@ import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts
 import { simulate } from '../hosted/simulate.ts';
 import { MAX_SEED } from '../lib/random.ts';
 import { PLAIN } from '../report/terminal/paint.ts';
-import type { Scenario as BuiltScenario, Scenario } from '../scenario/scenario.ts';
+import type { Scenario as BuiltScenario } from '../scenario/scenario.ts';
 import { SERVICES } from '../scenario/services.ts';
 import { runInMacrotask } from '../sweep/run-in-macrotask.ts';
 import type { RareEvent } from '../trace/event.ts';
@@ -26,16 +26,14 @@ import type { RunResult } from './result.ts';
 import { getVerdict, listChecks, toPlainEvent } from './result.ts';
 
 export interface RunOptions {
-  /** The seed of all random choices. Default: the seed of the scenario, or 1. */
+  /** Seed for all random choices. Default: the scenario's seed, or 1. */
   readonly seed?: number | undefined;
   /**
-   * The folder to which the path of the scenario is relative; for an object, the path of its protocol. Default:
-   * the working directory.
+   * Base folder for the scenario's path or, for a scenario object, its protocol's path. Default: the working
+   * directory.
    */
   readonly folder?: string | URL | undefined;
-  /**
-   * Writes the files of the run below this folder, as the command line does. By default no files are written.
-   */
+  /** Folder to write the run's output files to, as the command line does. By default nothing is written. */
   readonly out?: string | undefined;
 }
 
@@ -46,34 +44,39 @@ export async function runScenario(source: ScenarioSource, options: RunOptions): 
   const openedSource = openScenario(source, resolveFolder(options));
   const { seed = openedSource.testcase.seed, out } = options;
   requireInteger('seed', seed, 0, MAX_SEED);
-  const folder = out === undefined ? undefined : join(out, openedSource.testcase.name, `${seed}`);
-  const opened = folder === undefined ? openedSource : saveScenario(openedSource, folder);
+  const runFolder = out === undefined ? undefined : join(out, openedSource.testcase.name, `${seed}`);
+  const opened = runFolder === undefined ? openedSource : saveScenario(openedSource, runFolder);
   const { testcase } = opened;
   const scenario = testcase.build(seed);
-  return runInMacrotask(() => runOpened(opened, scenario, folder));
+  return runInMacrotask(() => runOpened(opened, scenario, runFolder));
 }
 
-function runOpened(opened: OpenedScenario, scenario: BuiltScenario, folder: string | undefined): RunResult {
+function runOpened(
+  opened: OpenedScenario,
+  scenario: BuiltScenario,
+  runFolder: string | undefined,
+): RunResult {
   const { testcase } = opened;
   const { seed } = scenario;
   const judge = testcase.kind === 'scenario' ? new Judge(scenario) : undefined;
   const command = opened.commandFor(seed);
   const testcaseResult = withReproduction(scenario, command, () =>
-    runTestcase({ testcase, scenario, judge, folder, trace: false }),
+    runTestcase({ testcase, scenario, judge, folder: runFolder, trace: false }),
   );
   const digest = `${testcaseResult.digest}`;
   if (opened.inProcessProtocol !== undefined)
     withReproduction(scenario, command, () => checkDeterministic(scenario, digest));
   let recording: Recording | undefined;
-  const record = (): Recording => {
+  const getRecording = (): Recording => {
     recording ??= recordRun(scenario);
     return recording;
   };
   const verdict = getVerdict(testcaseResult);
-  // Services cannot be simulated while promises of the test are executed, and tests call these functions there.
+  // Services cannot be simulated from inside a promise callback, which is where a test would call `history()`
+  // or `events()`. So compute both eagerly.
   const isService = scenario.protocol?.file === SERVICES;
   const history = isService ? recordHistory(scenario) : undefined;
-  if (isService) record();
+  if (isService) getRecording();
   const result = {
     passed: verdict === 'passed',
     verdict,
@@ -83,12 +86,12 @@ function runOpened(opened: OpenedScenario, scenario: BuiltScenario, folder: stri
     checks: listChecks(testcaseResult),
     command,
     history: () => history ?? recordHistory(scenario),
-    events: () => record().events.map(toPlainEvent),
+    events: () => getRecording().events.map(toPlainEvent),
   };
-  return { ...result, explain: () => explainRun(result, record) };
+  return { ...result, explain: () => explainRun(result, getRecording) };
 }
 
-/** The history of the clients in a run. */
+/** Repeats a run to collect its client history. */
 function recordHistory(scenario: BuiltScenario): readonly HistoryEvent[] {
   const clients = new ClientHistory(chooseHistoryFamily(scenario));
   const history: HistoryEvent[] = [];
@@ -101,30 +104,29 @@ function recordHistory(scenario: BuiltScenario): readonly HistoryEvent[] {
 }
 
 /**
- * The error that users of `run` get if a protocol throws, or does something that protocols cannot do. Inside the
- * simulator that is a `CustomProtocolError`; this one adds the last events and the command that reproduces it.
- * `cause` is the error that the protocol has thrown.
+ * Thrown by `run` when a custom protocol throws or does something forbidden. Wraps the simulator's
+ * `CustomProtocolError`, adding the last events and the command that reproduces the run. `cause` is the
+ * protocol's original error.
  */
 class ProtocolError extends Error {
   override readonly name = 'ProtocolError';
 }
 
-/** More events would hide the stack of the error. */
+/** Number of events shown in a `ProtocolError`. More would bury the stack trace. */
 const MAX_EVENTS = 10;
 
 /**
- * Executes a part of a run. Errors are reported with the events that led to them, and with the command that
- * reproduces them.
+ * Calls `work`, adding the reproduction command to any error, and the preceding events to a protocol error.
  */
-function withReproduction<T>(scenario: Scenario, command: string, work: () => T): T {
+function withReproduction<T>(scenario: BuiltScenario, command: string, work: () => T): T {
   try {
     return InternalError.guard(command, work);
   } catch (error) {
     if (!(error instanceof CustomProtocolError)) throw error;
-    // If the simulator itself rejected something, the cause is a nested `CustomProtocolError` that only repeats the message.
+    // If the simulator itself raised the error, the cause only repeats the message, so omit it.
     const cause = error.cause instanceof CustomProtocolError ? {} : { cause: error.cause };
     const events = formatLeadUp(scenario, MAX_EVENTS, PLAIN);
-    const story = events.length === 0 ? [] : ['the last events that led to it:', ...events];
-    throw new ProtocolError([error.message, ...story, `reproduce: ${command}`].join('\n'), cause);
+    const eventLines = events.length === 0 ? [] : ['the last events that led to it:', ...events];
+    throw new ProtocolError([error.message, ...eventLines, `reproduce: ${command}`].join('\n'), cause);
   }
 }

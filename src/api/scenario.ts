@@ -2,20 +2,21 @@ import type { Handlers, NodeContext } from '../scenario/protocol.ts';
 import type { ScenarioFields } from './scenario-fields.ts';
 
 /**
- * A scenario as an object, with the fields of a scenario file. Its protocol can also be a function or a class.
+ * A scenario object. It has the fields of a scenario file, except that `protocol` may also be a function or
+ * class.
  */
 export interface Scenario extends ScenarioFields {
   /**
-   * What the hosts run instead of the store: a file, or a function or class that a file exports. It can be
-   * asynchronous; time and random numbers are simulated. A function that is defined within a test runs directly
-   * in the process of the test, and must be synchronous.
+   * Custom code to run on the hosts instead of the built-in store: a file, or a function or class exported
+   * from a file. It may be async; time and randomness are simulated. A function defined inside a test runs
+   * directly in the test's process and must be synchronous.
    */
   readonly protocol?: string | URL | ProtocolFunction | ProtocolClass | ProgramCommand;
 }
 
 /**
- * A program in any language that communicates by standard input and output. Paths in its command are relative
- * to the folder of the scenario.
+ * An external program, in any language, that communicates over stdin and stdout. Paths in `command` are
+ * relative to the scenario's folder.
  */
 export interface ProgramCommand {
   readonly command: string;
@@ -23,13 +24,14 @@ export interface ProgramCommand {
 }
 
 /**
- * A `Protocol` with any types of messages and entries. It is the type of a method, since only method parameters
- * are bivariant in TypeScript.
+ * A protocol function with any message and log entry types. Declared as a method type, because TypeScript
+ * checks method parameters bivariantly.
  */
 export type ProtocolFunction = { start(node: NodeContext): Handlers }['start'];
 
 /**
- * The same as a class. It is the type of a declared class, since constructor parameters are bivariant only there.
+ * The class equivalent of `ProtocolFunction`. Declared through a class, because only then does TypeScript
+ * check constructor parameters bivariantly.
  */
 export type ProtocolClass = typeof AnyProtocol;
 

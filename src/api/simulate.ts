@@ -1,4 +1,4 @@
-/** The function `simulate` of the library: a test function that drives a simulated cluster, under many seeds. */
+/** Implements the library's `simulate`: runs a test function against a simulated cluster, once per seed. */
 import { badUsage } from '../cli/user-error.ts';
 import { judge } from '../explore/judge.ts';
 import { formatFields } from '../scenario/format/scenario.ts';
@@ -14,19 +14,22 @@ import { runWithTest } from './simulated-world.ts';
 import { createSimulationError } from './simulation-error.ts';
 import { sweepScenario } from './sweep.ts';
 
-/** A cluster and its faults: the fields of a scenario, without those that the test function replaces. */
+/**
+ * Describes the cluster and its faults. These are the fields of a scenario, minus those the test function
+ * replaces.
+ */
 export interface SimulateOptions
   extends Omit<Partial<Scenario>, 'workload' | 'swarm' | 'seed' | 'faults' | 'grading' | 'maelstrom'> {
   /** Number of nodes. Default: 3. */
   readonly nodes?: number | undefined;
-  /** Number of seeds from 1 on, or the first and the last seed. Default: 100. */
+  /** A number of seeds starting at 1, or a `[first, last]` range. Default: 100. */
   readonly seeds?: number | readonly [first: number, last: number] | undefined;
   /**
-   * Faults in addition to those of the test. `swarm`: random faults for each seed, until tick 3000; with even seeds the test
-   * begins just before one of them.
+   * Faults in addition to those the test injects. `swarm` draws random faults for each seed, up to tick 3000;
+   * with even seeds, the test starts just before one of them.
    */
   readonly faults?: Scenario['faults'] | 'swarm';
-  /** The folder to which paths are relative, as for `run`. */
+  /** Base folder for relative paths, as in `run`. */
   readonly folder?: string | URL | undefined;
 }
 
@@ -52,10 +55,10 @@ const OPTIONS: Readonly<Record<keyof SimulateOptions, true>> = {
   expect: true,
   remarks: true,
 };
-/** How long before a fault a test may begin. */
+/** With swarm faults, the test starts at most this many ticks before a fault. */
 const MAX_LEAD_TICKS = 5;
 const DEFAULT_SEEDS = { from: 1, to: 100 };
-/** The last tick that a scenario can have. The run ends earlier, when the test function returns. */
+/** The largest allowed `end`. In practice the run ends earlier, when the test function returns. */
 const MAX_TICK = 100_000_000;
 
 export async function simulateSeeds(
@@ -70,20 +73,23 @@ export async function simulateSeeds(
     {
       title: 'A simulated cluster',
       end: MAX_TICK,
-      // The conditions that services assert are always checked.
+      // Assertions made by services are always checked.
       expect: fields.services === undefined ? {} : { always: 'holds' },
       ...fields,
       ...(fields.services === undefined ? { cluster: { nodes, ...fields.cluster } } : {}),
-      ...(faults === 'swarm' ? { swarm: true } : faults === undefined ? {} : { faults }),
+      ...toFaultFields(faults),
     },
     folder,
   );
   const { goals = [] } = testcase.build(from).protocol?.program ?? {};
+  // Both sets shrink as runs proceed: `sometimes` goals that no run has reached, and expected checkers that
+  // have had nothing to judge.
   const unreachedGoals = new Set([...goals, ...findTestGoals(testFunction)]);
   const vacuousCheckers = new Set(Object.keys(fields.expect ?? {}));
   for (let seed = from; seed <= to; seed += 1) {
-    const built = withoutStore(testcase.build(seed));
-    const run = await runWithTest(built, testFunction, faults === 'swarm' ? drawStartTick(built) : 0, {
+    const built = withoutStoreWorkload(testcase.build(seed));
+    const startTick = faults === 'swarm' ? drawStartTick(built) : 0;
+    const run = await runWithTest(built, testFunction, startTick, {
       recordGoal: (goal) => unreachedGoals.delete(goal),
       recordPassed: () => vacuousCheckers.delete('always'),
     });
@@ -102,13 +108,21 @@ export async function simulateSeeds(
     throw new Error(
       `nothing to judge in any run, though the test expects it: ${[...vacuousCheckers].join(', ')}`,
     );
-  // A single seed is usually run to examine a failure, and need not reach all places.
+  // A single seed is usually run to debug a failure, so it need not reach every goal.
   if (to > from && unreachedGoals.size > 0)
     throw new Error(`no run reached ${[...unreachedGoals].join(', ')}`);
   return { runs: to - from + 1 };
 }
 
-/** JavaScript code can pass anything. @throws UserError */
+function toFaultFields(faults: SimulateOptions['faults']): Partial<Scenario> {
+  if (faults === 'swarm') return { swarm: true };
+  return faults === undefined ? {} : { faults };
+}
+
+/**
+ * Validates the arguments, since JavaScript callers can pass anything.
+ * @throws UserError
+ */
 function requireArguments(options: unknown, testFunction: unknown): void {
   if (typeof options !== 'object' || options === null)
     throw badUsage(
@@ -127,24 +141,27 @@ function requireArguments(options: unknown, testFunction: unknown): void {
 }
 
 /**
- * The faults of a swarm lie far apart, and a short test would end before the first. So with every second seed the test begins
- * just before one of them begins or ends.
+ * Picks the tick at which the test function starts. Swarm faults are far apart, and a short test would finish
+ * before the first one, so with even seeds the test starts just before a fault begins or ends.
  */
 function drawStartTick({ seed, acts, endTick }: BuiltScenario): number {
-  // The test needs time of its own if it has set an end.
-  const moments = acts.map(({ at }) => at).filter((at) => at > MAX_LEAD_TICKS && at < endTick / 2);
-  if (seed % 2 === 1 || moments.length === 0) return 0;
-  const draws = new SwarmRandom(seed).forPart('test');
-  return draws.pick('fault', moments) - draws.integer('lead', { min: 0, max: MAX_LEAD_TICKS });
+  // If the test sets `end`, leave it at least half of the run.
+  const faultTicks = acts.map(({ at }) => at).filter((at) => at > MAX_LEAD_TICKS && at < endTick / 2);
+  if (seed % 2 === 1 || faultTicks.length === 0) return 0;
+  const random = new SwarmRandom(seed).forPart('test');
+  return random.pick('fault', faultTicks) - random.integer('lead', { min: 0, max: MAX_LEAD_TICKS });
 }
 
-/** Removes clients and settings of the store from a random scenario. */
-function withoutStore(scenario: BuiltScenario): BuiltScenario {
+/**
+ * Drops the generated workload, which the test function replaces, and the store settings if a custom protocol
+ * runs.
+ */
+function withoutStoreWorkload(scenario: BuiltScenario): BuiltScenario {
   const settings = scenario.protocol === undefined ? scenario.settings : {};
   return { ...scenario, settings, workload: undefined };
 }
 
-/** Sweeps the one seed that failed, whose error has the failed checks and the smallest scenario that fails in the same way. */
+/** Reruns a failed seed as a sweep, to get a `SweepError` with the failed checks and a shrunk scenario. */
 async function sweepFailingSeed(
   built: BuiltScenario,
   options: SimulateOptions,
@@ -157,7 +174,7 @@ async function sweepFailingSeed(
   );
 }
 
-/** The run without the test function, as an object with the fields of a scenario file. */
+/** Converts a recorded run to a scenario object that reproduces it without the test function. */
 function toScenarioObject(built: BuiltScenario, { protocol }: SimulateOptions): Scenario {
   const fields = JSON.parse(JSON.stringify(formatFields(built, false))) as Scenario;
   return protocol === undefined ? fields : { ...fields, protocol };

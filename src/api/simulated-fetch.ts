@@ -1,4 +1,7 @@
-/** `fetch` for tests. Each request becomes an operation of the scenario, so that the run can be repeated without the test. */
+/**
+ * The `fetch` that a test function uses to call simulated services. Each request is recorded as an operation
+ * of the scenario, so the run can be reproduced without the test.
+ */
 import type { Operation, OperationResult } from '../core/operation.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { formatHostNames } from '../scenario/services.ts';
@@ -6,13 +9,13 @@ import { DEFAULT_PORT, encodeHttpRequest } from '../services/http/external-reque
 import { DECOMPRESS } from '../services/http/fetch.ts';
 import type { ExternalResponse } from '../services/http/http-operation.ts';
 
-/** How `fetch` reaches the hosts of a run. */
+/** Connects `fetch` to the simulated hosts, which are identified by number. */
 export interface HostConnector {
   readonly isDown: (host: number) => boolean;
   readonly send: (operation: Operation, host: number) => Promise<OperationResult>;
 }
 
-/** A request with its whole body, which a redirect may send again. */
+/** A request with its body in memory, so that it can be resent after a redirect. */
 interface BufferedRequest {
   readonly url: URL;
   readonly method: string;
@@ -20,12 +23,15 @@ interface BufferedRequest {
   readonly body: Buffer;
 }
 
-/** Source of these three: the Fetch standard, "null body status", "redirect status" and "HTTP-redirect fetch". */
+// From the Fetch standard: "null body status", "redirect status" and "HTTP-redirect fetch".
 const BODILESS_STATUS_CODES = [101, 204, 205, 304];
 const REDIRECT_STATUS_CODES = [301, 302, 303, 307, 308];
 const MAX_REDIRECTS = 20;
 
-/** Sends requests to the hosts of a scenario by their names, or to the running hosts of a service in turn. */
+/**
+ * Creates a `fetch` that follows redirects. A URL's hostname is either a host (`shop2`) or a service
+ * (`shop`), whose running hosts are used round-robin.
+ */
 export function createSimulatedFetch(scenario: Scenario, connector: HostConnector): typeof fetch {
   const send = createSender(scenario, connector);
   return async (input, init) => {
@@ -51,27 +57,30 @@ export function createSimulatedFetch(scenario: Scenario, connector: HostConnecto
   };
 }
 
+/** Returns a function that sends one request, without following redirects. */
 function createSender(
   { hosts }: Scenario,
   connector: HostConnector,
 ): (request: BufferedRequest) => Promise<Response> {
-  const names = formatHostNames(hosts);
-  /** Number of requests by host name of the URL. */
+  const hostNames = formatHostNames(hosts);
+  /** Round-robin counter for each hostname. */
   const requestCounts = new Map<string, number>();
-  /** @param refused the hosts that have refused this request */
-  const send = async (request: BufferedRequest, refused: readonly number[] = []): Promise<Response> => {
+  /** @param refusingHosts hosts that already refused this request, and are skipped on retry */
+  const send = async (request: BufferedRequest, refusingHosts: readonly number[] = []): Promise<Response> => {
     const { url, method, headers, body } = request;
     const { hostname, pathname, search } = url;
-    const named = hosts.filter(
-      ({ process }, index) => process?.service === hostname || names[index] === hostname,
+    const matchingHosts = hosts.filter(
+      ({ process }, index) => process?.service === hostname || hostNames[index] === hostname,
     );
-    const running = named.filter(({ number }) => !connector.isDown(number) && !refused.includes(number));
-    const candidates = running.length > 0 ? running : named;
+    const runningHosts = matchingHosts.filter(
+      ({ number }) => !connector.isDown(number) && !refusingHosts.includes(number),
+    );
+    const candidates = runningHosts.length > 0 ? runningHosts : matchingHosts;
     const requestCount = requestCounts.get(hostname) ?? 0;
     requestCounts.set(hostname, requestCount + 1);
     const host = candidates[requestCount % candidates.length];
     if (host === undefined)
-      throw new TypeError(`there is no service or host ${hostname}; allowed: ${names.join(', ')}`);
+      throw new TypeError(`there is no service or host ${hostname}; allowed: ${hostNames.join(', ')}`);
     const servicePort = host.process?.port ?? DEFAULT_PORT;
     const port = Number(url.port || servicePort);
     const allHeaders = {
@@ -81,9 +90,10 @@ function createSender(
     const operation = encodeHttpRequest({ method, path: `${pathname}${search}`, headers: allHeaders, body });
     const result = await connector.send(operation as Operation, host.number);
     if (result.kind === 'ok') return toResponse(JSON.parse(result.value ?? '') as ExternalResponse);
-    const name = names[host.number - 1];
-    // A refused request has had no effect, so another host may get it.
-    if (result.kind === 'failed' && running.length > 1) return send(request, [...refused, host.number]);
+    const name = hostNames[host.number - 1];
+    // A refused request had no effect, so it is safe to retry on another host.
+    if (result.kind === 'failed' && runningHosts.length > 1)
+      return send(request, [...refusingHosts, host.number]);
     if (result.kind === 'failed')
       throw createFetchError(`nothing listens at port ${port} of ${name}`, 'ECONNREFUSED');
     if (connector.isDown(host.number)) throw createFetchError(`${name} is down`, 'ECONNRESET');
@@ -97,6 +107,7 @@ function createSender(
 
 function toResponse({ status, headers: rawHeaders, body }: ExternalResponse): Response {
   const headers = new Headers();
+  // `rawHeaders` alternates names and values.
   for (let index = 0; index < rawHeaders.length; index += 2)
     headers.append(rawHeaders[index] ?? '', rawHeaders[index + 1] ?? '');
   const bytes = Buffer.from(body, 'latin1');
@@ -107,7 +118,7 @@ function toResponse({ status, headers: rawHeaders, body }: ExternalResponse): Re
   });
 }
 
-/** Source: the Fetch standard, "HTTP-redirect fetch". */
+/** Builds the follow-up request for a redirect, per "HTTP-redirect fetch" in the Fetch standard. */
 function redirectRequest(request: BufferedRequest, status: number, location: string): BufferedRequest {
   const url = new URL(location, request.url);
   const headers = new Headers(request.headers);
@@ -118,7 +129,7 @@ function redirectRequest(request: BufferedRequest, status: number, location: str
   return { url, headers, method: 'GET', body: Buffer.alloc(0) };
 }
 
-/** The service does not notice that its client has given up. */
+/** Rejects when `signal` aborts. The request itself is not canceled, so the service does not notice. */
 function unlessAborted(response: Promise<Response>, signal: AbortSignal): Promise<Response> {
   return new Promise((resolve, reject) => {
     signal.addEventListener('abort', () => reject(signal.reason));

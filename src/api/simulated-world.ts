@@ -1,4 +1,7 @@
-/** What the test function of `simulate` gets: a client, a clock and faults. Each call becomes an act of the run. */
+/**
+ * The API given to the test function of `simulate`: a client, a clock and fault injection. Each call is
+ * recorded as an act (a scheduled request or fault) of the scenario.
+ */
 import { badUsage } from '../cli/user-error.ts';
 import type { Operation, OperationResult } from '../core/operation.ts';
 import { writtenValue } from '../core/operation.ts';
@@ -14,8 +17,8 @@ import { requireInteger } from './options.ts';
 import { createSimulatedFetch } from './simulated-fetch.ts';
 
 /**
- * The result of an operation. `failed`: it has not happened and never will. `unknown`: it may have happened, or
- * may still happen.
+ * The result of an operation. `failed` means that it definitely had no effect. `unknown` means that it may
+ * have taken effect, or still may.
  */
 export interface ClientAnswer {
   readonly kind: 'ok' | 'failed' | 'unknown';
@@ -25,20 +28,23 @@ export interface ClientAnswer {
   readonly reason?: string;
 }
 
-/** A client of the simulated cluster. It waits in simulated time. */
+/** A client of the simulated cluster. Its promises resolve in simulated time. */
 export interface SimulatedClient {
   read(key: string): Promise<ClientAnswer>;
   create(key: string, value: string): Promise<ClientAnswer>;
   update(key: string, value: string): Promise<ClientAnswer>;
   put(key: string, value: string): Promise<ClientAnswer>;
   delete(key: string): Promise<ClientAnswer>;
-  /** Writes `value` if the key has the value `expected`. `null` stands for an absent key in both parameters. */
+  /**
+   * Compare-and-set: writes `value` if the key's value is `expected`. In both parameters, `null` means
+   * absent.
+   */
   cas(key: string, expected: string | null, value: string | null): Promise<ClientAnswer>;
-  /** A client that sends requests only to this node. */
+  /** Returns a client that sends all requests to the given node. */
   at(node: number): SimulatedClient;
 }
 
-/** The number of a node, or the name of its host if it runs a service. */
+/** A node number or, for services, a host name. */
 export type NodeName = number | string;
 
 /** What a test can do in a simulated cluster. Time only advances while the test waits for it. */
@@ -56,50 +62,50 @@ export interface SimulatedWorld {
    * `http://shop2/buy`.
    */
   readonly fetch: typeof fetch;
-  /** The current time. Unit: ticks, which are milliseconds for asynchronous protocols. */
+  /** Returns the current time in ticks. For async protocols, a tick is one millisecond. */
   now(): number;
   /** Waits in simulated time. */
   sleep(ticks: number): Promise<void>;
   /** Crashes nodes. They lose everything that was not durable. */
   crash(...nodes: readonly NodeName[]): void;
-  /** Starts nodes again with their disks. */
+  /** Restarts nodes, keeping their disks. */
   restart(...nodes: readonly NodeName[]): void;
   /** Sends a signal to the processes of services, which exit unless they handle it. */
   signal(name: 'SIGTERM' | 'SIGINT' | 'SIGHUP' | 'SIGUSR2' | 'SIGKILL', ...nodes: readonly NodeName[]): void;
   /** Pauses nodes. Packets and timers wait until they continue. */
   pause(...nodes: readonly NodeName[]): void;
-  /** Continues paused nodes. */
+  /** Resumes paused nodes. */
   resume(...nodes: readonly NodeName[]): void;
   /**
-   * Divides the network: nodes only reach those of their own group. If one group is given, all other nodes form
-   * the second.
+   * Partitions the network so that nodes only reach their own group. If only one group is given, all other
+   * nodes form the second.
    */
   partition(...groups: readonly (readonly NodeName[])[]): void;
-  /** Ends all faults, and starts all crashed nodes. */
+  /** Ends all faults and restarts all crashed nodes. */
   heal(): void;
 }
 
-/** Timeout of clients. Unit: ticks. */
+/** How long `client` waits for a reply. */
 const REQUEST_TIMEOUT_TICKS = 1_000;
-/** How long `fetch` waits for a response. Unit: ticks. Source: undici, `headersTimeout`. */
+/** How long `fetch` waits for a response. Matches undici's `headersTimeout`. */
 const FETCH_TIMEOUT_TICKS = 300_000;
-/** The longest sleep: no run has more ticks. */
+/** Equal to the maximum length of a run. */
 const MAX_SLEEP_TICKS = 100_000_000;
 
-/** A run with a test function. */
+/** The outcome of `runWithTest`. */
 export interface TestRun {
-  /** The run as a scenario without the function. */
+  /** A scenario that reproduces the run without the test function. */
   readonly scenario: Scenario;
-  /** For checkers. Empty if the scenario expects nothing. */
+  /** Input for the checkers. Empty if the scenario has no expectations. */
   readonly events: readonly RareEvent[];
-  /** The error of the test function or the protocol. */
+  /** Set if the test function or the protocol threw. Boxed, because `undefined` can be thrown. */
   readonly thrown?: { readonly error: unknown };
 }
 
 /**
- * Executes a run together with `testFunction`.
- * @param startTick when the function is called
- * @param recorder receives the conditions of nodes and of the function, and the places that they reach
+ * Simulates one run driven by `testFunction`.
+ * @param startTick the tick at which the function is called
+ * @param recorder receives the `always` and `sometimes` assertions of the nodes and of the function
  */
 export async function runWithTest(
   scenario: Scenario,
@@ -109,20 +115,21 @@ export async function runWithTest(
 ): Promise<TestRun> {
   const events: RareEvent[] = [];
   const isJudged = scenario.expectations.length > 0;
-  const replies = new Map<number, (outcome: OperationResult) => void>();
+  /** Reply callbacks of in-flight requests, by request number. */
+  const replyHandlers = new Map<number, (outcome: OperationResult) => void>();
   const run = new InteractiveRun(scenario, (event: RareEvent) => {
     if (isJudged) events.push(event);
     if (event.kind === 'noted' && event.note.kind === 'said') recorder.recordGoal(event.note.text);
-    if (event.kind === 'replied') replies.get(event.request)?.(event.outcome);
+    if (event.kind === 'replied') replyHandlers.get(event.request)?.(event.outcome);
   });
-  let isOver = false;
+  let isTestDone = false;
   let thrown: { readonly error: unknown } | undefined;
   const assertions = {
     ...recorder,
     expectEventually: (condition: () => unknown, error: Error) => run.expectEventually(condition, error),
   };
   const testDone = withAssertions(assertions, async () => {
-    const world = createWorld(run, scenario, replies);
+    const world = createWorld(run, scenario, replyHandlers);
     if (startTick > 0) await world.sleep(startTick);
     return testFunction(world);
   })
@@ -130,10 +137,10 @@ export async function runWithTest(
       thrown = { error };
     })
     .finally(() => {
-      isOver = true;
+      isTestDone = true;
     });
   try {
-    await run.play(() => isOver);
+    await run.play(() => isTestDone);
     await testDone;
     if (thrown === undefined) await runInMacrotask(() => run.end());
   } catch (error) {
@@ -147,27 +154,28 @@ export async function runWithTest(
 function createWorld(
   run: InteractiveRun,
   scenario: Scenario,
-  replies: Map<number, (outcome: OperationResult) => void>,
+  replyHandlers: Map<number, (outcome: OperationResult) => void>,
 ): SimulatedWorld {
   const { hosts, seed } = scenario;
   const names = formatHostNames(hosts);
   const nodes = hosts.map(({ number }) => number);
   const isService = hosts[0]?.process !== undefined;
-  const getNumber = (node: NodeName): number => {
+  const toNodeNumber = (node: NodeName): number => {
     const number = isService && typeof node === 'string' ? names.indexOf(node) + 1 : (node as number);
     if (nodes.includes(number)) return number;
     const allowed = (isService ? names : nodes).join(', ');
     const hint = Array.isArray(node) ? ', not in a list' : '';
     throw badUsage(`there is no node ${JSON.stringify(node)}; allowed: ${allowed}${hint}`);
   };
-  const getNumbers = (hostNames: readonly NodeName[]): readonly number[] => hostNames.map(getNumber);
-  const getGroupNumbers = (group: readonly NodeName[]): readonly number[] =>
-    Array.isArray(group) ? group.map(getNumber) : (group as readonly number[]);
+  const toNodeNumbers = (hostNames: readonly NodeName[]): readonly number[] => hostNames.map(toNodeNumber);
+  // A group that is not an array is passed through, for `completeGroups` to reject.
+  const toGroupNumbers = (group: readonly NodeName[]): readonly number[] =>
+    Array.isArray(group) ? group.map(toNodeNumber) : (group as readonly number[]);
   const createHostFault =
     (kind: 'crash' | 'pause' | 'resume') =>
     (...hostNames: readonly NodeName[]): void =>
-      run.addAct(() => ({ kind, hosts: { kind: 'numbers', numbers: getNumbers(hostNames) } }));
-  const sendOperation = createOperationSender(run, replies);
+      run.addAct(() => ({ kind, hosts: { kind: 'numbers', numbers: toNodeNumbers(hostNames) } }));
+  const sendOperation = createOperationSender(run, replyHandlers);
   return {
     seed,
     nodes,
@@ -177,7 +185,7 @@ function createWorld(
           value: null,
           ...outcome,
         })),
-      getNumber,
+      toNodeNumber,
     ),
     hosts: names,
     fetch: createSimulatedFetch(scenario, {
@@ -190,10 +198,10 @@ function createWorld(
       await new Promise<void>((resolve) => void run.wakeAfter(ticks, resolve));
     },
     crash: createHostFault('crash'),
-    restart: (...numbers) =>
+    restart: (...hostNames) =>
       run.addAct(() => ({
         kind: 'restart',
-        hosts: { kind: 'numbers', numbers: getNumbers(numbers) },
+        hosts: { kind: 'numbers', numbers: toNodeNumbers(hostNames) },
         disk: { kind: 'kept' },
       })),
     signal: (name, ...hostNames) => {
@@ -204,7 +212,7 @@ function createWorld(
       run.addAct(() => ({
         kind: 'signal',
         name,
-        hosts: { kind: 'numbers', numbers: getNumbers(hostNames) },
+        hosts: { kind: 'numbers', numbers: toNodeNumbers(hostNames) },
       }));
     },
     pause: createHostFault('pause'),
@@ -215,7 +223,7 @@ function createWorld(
         fault,
         linkFault: {
           kind: 'partition',
-          groups: completeGroups(groups.map(getGroupNumbers), nodes),
+          groups: completeGroups(groups.map(toGroupNumbers), nodes),
           oneWay: false,
         },
       })),
@@ -223,7 +231,7 @@ function createWorld(
   };
 }
 
-/** Whether a client gives up. Evaluated after each tick. */
+/** Polled after each tick to see whether the client should stop waiting for a reply. */
 type HasGivenUp = () => boolean;
 
 function createTimeout(run: InteractiveRun, ticks: number): HasGivenUp {
@@ -231,28 +239,33 @@ function createTimeout(run: InteractiveRun, ticks: number): HasGivenUp {
   return () => run.now >= deadline;
 }
 
-/** A request over HTTP waits long, but not for a host that is down or has restarted since it got the request. */
+/**
+ * Gives up on an HTTP request when it times out, or when the host goes down or restarts after receiving it.
+ */
 function watchConnection(run: InteractiveRun, host: number): HasGivenUp {
-  const isLate = createTimeout(run, FETCH_TIMEOUT_TICKS);
-  let receiver: number | undefined;
+  const hasTimedOut = createTimeout(run, FETCH_TIMEOUT_TICKS);
+  let receivingIncarnation: number | undefined;
   return () => {
     const incarnation = run.getIncarnation(host);
-    receiver ??= incarnation;
-    return incarnation === undefined || incarnation !== receiver || isLate();
+    receivingIncarnation ??= incarnation;
+    return incarnation === undefined || incarnation !== receivingIncarnation || hasTimedOut();
   };
 }
 
-/** Sends an operation to one host, or if that is undefined to any. */
+/** Sends an operation to `host`, or to any running host if `host` is undefined. */
 type SendOperation = (
   operation: Operation,
   host: number | undefined,
   hasGivenUp: HasGivenUp,
 ) => Promise<OperationResult>;
 
-/** Each operation becomes an act of the scenario. Its result is passed on after the tick in which it arrives. */
+/**
+ * Creates a sender that schedules each operation as an act, and resolves at the end of the tick in which the
+ * reply arrives.
+ */
 function createOperationSender(
   run: InteractiveRun,
-  replies: Map<number, (result: OperationResult) => void>,
+  replyHandlers: Map<number, (result: OperationResult) => void>,
 ): SendOperation {
   let nextRequest = 0;
   return (operation, host, hasGivenUp) => {
@@ -264,16 +277,19 @@ function createOperationSender(
     return new Promise((resolve) => {
       const finish = (result: OperationResult): void => {
         cancelTimeout();
-        replies.delete(request);
+        replyHandlers.delete(request);
         run.continueAfterTick(() => resolve(result));
       };
       const cancelTimeout = run.wakeWhen(hasGivenUp, () => finish({ kind: 'unknown', reason: 'timeout' }));
-      replies.set(request, finish);
+      replyHandlers.set(request, finish);
     });
   };
 }
 
-/** @throws UserError if the groups divide nothing */
+/**
+ * Validates the groups of a partition. If there is only one, adds the remaining nodes as a second group.
+ * @throws UserError
+ */
 function completeGroups(
   groups: readonly (readonly number[])[],
   nodes: readonly number[],

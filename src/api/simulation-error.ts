@@ -12,13 +12,16 @@ import type { Scenario } from './scenario.ts';
 import { findCallerPosition } from './stack-frames.ts';
 import { formatCounterexample, SweepError } from './sweep-error.ts';
 
-/** A run of `simulate` failed. `cause` is the error of the test function, the protocol or a check. */
+/**
+ * Thrown by `simulate` when a run fails. `cause` is the error from the test function, the protocol or a
+ * check.
+ */
 export class SimulationError extends Error {
   override readonly name = 'SimulationError';
   readonly seed: number;
   /**
-   * The run without the test function, for `run` and `sweep`. It contains the actions of the test as faults and
-   * operations.
+   * A scenario that reproduces the run without the test function, for `run` and `sweep`. The test's actions
+   * appear in it as faults and operations.
    */
   readonly scenario: Scenario;
 
@@ -29,7 +32,11 @@ export class SimulationError extends Error {
   }
 }
 
-/** @param scenario the run as an object for `run` */
+/**
+ * Creates the error for a failed run, replaying the run to show the last events.
+ * @param built the recorded run in its internal form
+ * @param scenario the same run as a public scenario object
+ */
 export function createSimulationError(
   built: BuiltScenario,
   scenario: Scenario,
@@ -44,15 +51,12 @@ export function createSimulationError(
   return new SimulationError(lines.join('\n'), seed, scenario, cause);
 }
 
-/**
- * Failed checks are explained by the smallest scenario that fails in the same way, and all other errors by the
- * events before them.
- */
+/** Formats a failed check with its shrunk scenario, and any other error with the events that preceded it. */
 function formatCause(built: BuiltScenario, cause: unknown): readonly string[] {
   if (cause instanceof SweepError)
     return cause.failures.flatMap((failure) => [failure.why, ...formatCounterexample(failure)]);
   const { message = String(cause), cause: reason } = (cause ?? {}) as Partial<Error>;
-  // `fetch failed` says nothing without its cause.
+  // `fetch failed` is uninformative without its cause.
   const hasReason = cause instanceof TypeError && reason instanceof Error;
   const events =
     cause instanceof CustomProtocolError ? formatLeadUp(built, MAX_EVENTS, PLAIN) : formatLastEvents(built);
@@ -64,11 +68,13 @@ function formatCause(built: BuiltScenario, cause: unknown): readonly string[] {
   ];
 }
 
-/** More events would hide the stack of the error. */
+/**
+ * Limit on the activity events shown, and separately on the fault events. More would bury the stack trace.
+ */
 const MAX_EVENTS = 15;
-/** Every run has these events. */
+/** Events that occur in every run, and are not worth showing. */
 const ROUTINE_EVENTS: readonly RareEvent['kind'][] = ['host-created', 'surveyed'];
-/** The conditions under which nodes work. */
+/** Events that change the environment of the nodes, as opposed to client and node activity. */
 const FAULT_EVENTS: readonly RareEvent['kind'][] = [
   'fault-installed',
   'fault-removed',
@@ -81,30 +87,37 @@ const FAULT_EVENTS: readonly RareEvent['kind'][] = [
 function formatLastEvents(built: BuiltScenario): readonly string[] {
   const events: RareEvent[] = [];
   runUntilFailure(() => simulate(built, new Recorder({ onRareEvent: (event) => void events.push(event) })));
-  const unusual = events.filter((event) => !ROUTINE_EVENTS.includes(event.kind) && !repeatsOperation(event));
-  return formatEventLines(selectLast(unusual), built, PLAIN);
+  const notableEvents = events.filter(
+    (event) => !ROUTINE_EVENTS.includes(event.kind) && !repeatsOperation(event),
+  );
+  return formatEventLines(selectRecentEvents(notableEvents), built, PLAIN);
 }
 
-/** The last actions of clients and nodes, and the faults that were in force at some time between them. */
-function selectLast(events: readonly RareEvent[]): readonly RareEvent[] {
+/**
+ * Selects the most recent client and node activity, plus the faults that were active at any time during it.
+ */
+function selectRecentEvents(events: readonly RareEvent[]): readonly RareEvent[] {
   const activity = events.filter(({ kind }) => !FAULT_EVENTS.includes(kind)).slice(-MAX_EVENTS);
   const firstIndex = activity[0] === undefined ? 0 : events.indexOf(activity[0]);
-  /** The latest change of each link fault, and of the process, clock, disk and speed of each host. */
-  const inForce = new Map<string, RareEvent>();
+  /** Faults still active when that activity begins, keyed by link fault ID, or by kind of change and host. */
+  const activeFaults = new Map<string, RareEvent>();
   for (const event of events.slice(0, firstIndex)) {
-    if (event.kind === 'healed') inForce.clear();
-    else if (event.kind === 'fault-removed') inForce.delete(`${event.fault}`);
-    else if (event.kind === 'fault-installed') inForce.set(`${event.fault}`, event);
+    if (event.kind === 'healed') activeFaults.clear();
+    else if (event.kind === 'fault-removed') activeFaults.delete(`${event.fault}`);
+    else if (event.kind === 'fault-installed') activeFaults.set(`${event.fault}`, event);
     else if (event.kind === 'host-started' || event.kind === 'host-resumed')
-      inForce.delete(`process ${event.node}`);
+      activeFaults.delete(`process ${event.node}`);
     else if (event.kind === 'host-crashed' || event.kind === 'host-paused')
-      inForce.set(`process ${event.node}`, event);
+      activeFaults.set(`process ${event.node}`, event);
     else if (event.kind === 'noted' && findSignal(event) !== undefined)
-      inForce.set(`process ${event.node}`, event);
+      activeFaults.set(`process ${event.node}`, event);
     else if (FAULT_EVENTS.includes(event.kind))
-      inForce.set(`${event.kind} ${'node' in event ? event.node : ''}`, event);
+      activeFaults.set(`${event.kind} ${'node' in event ? event.node : ''}`, event);
   }
-  const later = events.slice(firstIndex).filter(({ kind }) => FAULT_EVENTS.includes(kind));
-  const chosen = new Set([...activity, ...[...inForce.values(), ...later].slice(-MAX_EVENTS)]);
-  return events.filter((event) => chosen.has(event));
+  const laterFaults = events.slice(firstIndex).filter(({ kind }) => FAULT_EVENTS.includes(kind));
+  const selectedEvents = new Set([
+    ...activity,
+    ...[...activeFaults.values(), ...laterFaults].slice(-MAX_EVENTS),
+  ]);
+  return events.filter((event) => selectedEvents.has(event));
 }

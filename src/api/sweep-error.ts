@@ -1,4 +1,4 @@
-/** The result of the library's `sweep`, and the error that reports its failures to a test runner. */
+/** The result types of the library's `sweep`, and the error that reports its failures to a test runner. */
 import { count } from '../lib/words.ts';
 import { wrapText } from '../report/terminal/story.ts';
 import { withoutDefaults } from '../scenario/format/format.ts';
@@ -11,9 +11,9 @@ export interface SweepSummary {
   readonly runs: number;
   /** Number of runs that did not pass. */
   readonly failed: number;
-  /** `time`: the time limit was reached before all seeds were run. */
+  /** `time` if the time limit was reached before all seeds were run. */
   readonly ended: 'finished' | 'time';
-  /** Sixteen hexadecimal digits over the digests of all runs. */
+  /** Combined digest of all runs, as 16 hex digits. */
   readonly digest: string;
 }
 
@@ -23,40 +23,44 @@ export interface SweepFailure {
   readonly why: string;
   /** Up to ten of the seeds, the smallest first. */
   readonly seeds: readonly number[];
-  /** Number of runs that failed in this way. For a claim that no run could judge, the number of all runs. */
+  /**
+   * Number of runs that failed in this way. For a check that had nothing to judge in any run, the total
+   * number of runs.
+   */
   readonly count: number;
-  /** The command that reproduces the first. */
+  /** The command that reproduces the first of `seeds`. */
   readonly command: string;
   /**
-   * The smallest scenario found that fails in the same way, for `run`; `undefined` if it could not be reduced.
+   * The smallest scenario found that fails in the same way, ready for `run`. `undefined` if it was not
+   * shrunk.
    */
   readonly shrunk: Scenario | undefined;
-  /** The same scenario as the text of a scenario file. */
+  /** `shrunk` as the text of a scenario file. */
   readonly text: string | undefined;
-  /** The few events that lead to the failure in this scenario, one per line. */
+  /** The events that lead to the failure in `shrunk`, one per line. */
   readonly story: string | undefined;
 }
 
 const MAX_SEEDS_SHOWN = 5;
-/** Comments that are not needed to run the scenario. */
+/** Matches the top-level scenario fields that are only documentation. */
 const DESCRIPTIVE_FIELD = /^(why|source|remarks):/;
 
 /**
- * A sweep in which not every run passed. The message describes the first failures; `failures` contains all of
- * them.
+ * Thrown by `sweep` when not every run passed. The message describes the first few failures; `failures` has
+ * all of them.
  */
 export class SweepError extends Error {
   override readonly name = 'SweepError';
   readonly summary: SweepSummary;
-  /** The worst first, then the most frequent. */
+  /** Sorted by severity, then by frequency. */
   readonly failures: readonly SweepFailure[];
 
   constructor(summary: SweepSummary, failures: readonly SweepFailure[]) {
     super(
       [
-        formatHead(summary),
+        formatHeadline(summary),
         ...failures.slice(0, MAX_FAILURES_SHOWN).map(formatFailure),
-        ...formatRest(failures),
+        ...formatOmittedFailures(failures),
       ].join('\n\n'),
     );
     this.summary = summary;
@@ -64,17 +68,17 @@ export class SweepError extends Error {
   }
 }
 
-/** Further kinds of failures are only counted, and not shrunk. */
+/** Number of failure groups that are shrunk and shown. The rest are only counted. */
 export const MAX_FAILURES_SHOWN = 3;
 
-function formatHead({ title, runs, failed }: SweepSummary): string {
+function formatHeadline({ title, runs, failed }: SweepSummary): string {
   if (runs === 0) return `${title}: undecided, because no run finished in time`;
   return failed === 0
     ? `${title}: undecided after ${count(runs, 'run')}`
     : `${title}: ${failed} of ${count(runs, 'run')} did not pass`;
 }
 
-function formatRest(failures: readonly SweepFailure[]): readonly string[] {
+function formatOmittedFailures(failures: readonly SweepFailure[]): readonly string[] {
   const omittedCount = failures.length - MAX_FAILURES_SHOWN;
   return omittedCount > 0 ? [`… and ${count(omittedCount, 'other kind')} of failures`] : [];
 }
@@ -100,7 +104,7 @@ export function formatCounterexample({ text, story }: SweepFailure): readonly st
   ];
 }
 
-/** The lines of a scenario file that describe its events. */
+/** Returns the lines of a scenario file, without default values and documentation fields. */
 function selectRelevantLines(text: string): readonly string[] {
   let isDescriptive = false;
   return withoutDefaults(text)

@@ -21,20 +21,23 @@ import type { SweepFailure } from './sweep-error.ts';
 import { MAX_FAILURES_SHOWN } from './sweep-error.ts';
 
 const MAX_SHRINK_RUNS = 1_000;
-/** Most lines of an explanation, since the message contains several. */
+/** Target length of each failure's event list. Short, because one message shows several failures. */
 const MAX_STORY_LINES = 12;
-/** Time limit in a separate process, which the test awaits. */
+/** Time limit for shrinking in a worker process. */
 const SHRINK_TIMEOUT_MS = 10_000;
-/** Time limit in the process of the test, which is blocked during this time. */
+/** Time limit for shrinking in the test's own process. Shorter, because it blocks the event loop. */
 const IN_PROCESS_SHRINK_TIMEOUT_MS = 2_000;
 
-/** The failures of a sweep, with the smallest scenario for the first kinds. */
+/**
+ * Converts the summary of a sweep to the public `SweepFailure` list: one entry per failure group, the first
+ * few with a shrunk scenario, followed by one per check that had nothing to judge in any run.
+ */
 export async function describeFailures(
   opened: OpenedScenario,
   { groups, unjudged: vacuousClaims, runs }: TestcaseSummary,
   signal: AbortSignal | undefined,
 ): Promise<readonly SweepFailure[]> {
-  const shrunk = await Promise.all(
+  const shrinkResults = await Promise.all(
     groups.map((group, index) =>
       index < MAX_FAILURES_SHOWN && canShrink(group) && opened.testcase.kind === 'scenario'
         ? shrinkGroup(opened, group, signal)
@@ -45,7 +48,7 @@ export async function describeFailures(
     ...groups.map((group, index): SweepFailure => {
       const { seeds, count, failure } = group;
       const [seed = 0] = seeds;
-      const text = shrunk[index]?.text;
+      const text = shrinkResults[index]?.text;
       const shrunkScenario = text === undefined ? undefined : parseScenarioText(text, opened);
       return {
         why: describeReason(opened, seed, failure),
@@ -74,7 +77,7 @@ export async function describeFailures(
   ]);
 }
 
-/** @returns `undefined` if nothing smaller was found in time */
+/** Shrinks the first seed of a failure group. Returns `undefined` if nothing smaller was found in time. */
 async function shrinkGroup(
   { testcase, folder, inProcessProtocol }: OpenedScenario,
   { failure, seeds: [seed = 0] }: FailureGroup,
@@ -87,15 +90,15 @@ async function shrinkGroup(
   const { source, name } = testcase;
   return shrinkInWorker(
     { ...plan, kind: 'shrink', testcase: source, name, timeMs: SHRINK_TIMEOUT_MS },
-    // A worker that does not stop by itself is killed after this time.
+    // Hard limit, for a worker that overruns its own time limit.
     2 * SHRINK_TIMEOUT_MS,
     { stderr: 'ignore', signal },
   );
 }
 
 /**
- * Describes the events that lead to the failure in a small scenario; for an error of a protocol, the last
- * events before it.
+ * Runs a shrunk scenario and formats the events that lead to its failure or, if the protocol throws, the last
+ * events before the error.
  */
 function describeEvents(shrunkScenario: Scenario, folder: string, checker: string): string | undefined {
   const { testcase } = openScenario(shrunkScenario, folder);
@@ -110,7 +113,10 @@ function describeEvents(shrunkScenario: Scenario, folder: string, checker: strin
   }
 }
 
-/** Failures are grouped without the numbers in their messages. This runs the seed again for the original message. */
+/**
+ * Returns a readable reason for a failure fingerprint. Fingerprints omit numbers so that similar failures
+ * group together, so for a protocol error this reruns the seed to get the original message.
+ */
 function describeReason({ testcase }: OpenedScenario, seed: number, failure: string): string {
   const { checker, reason } = parseFingerprint(failure);
   if (checker === 'crash' && reason === STUCK_WORKER) return 'a run did not end within the timeout';

@@ -1,4 +1,4 @@
-/** The function `sweep` of the library: one scenario under many seeds. */
+/** Implements the library's `sweep`: runs one scenario under many seeds. */
 import { availableParallelism } from 'node:os';
 import { parseDuration } from '../cli/parse-number.ts';
 import { computeDigest } from '../cli/run/simulate-run.ts';
@@ -21,31 +21,28 @@ import { describeFailures } from './sweep-failures.ts';
 
 export interface SweepOptions {
   /**
-   * The first and the last seed, or the number of seeds from 1 on. Default: 1000, or with `time` as many as it
-   * allows.
+   * A number of seeds starting at 1, or a `[first, last]` range. Default: 1000 or, if `time` is set, as many
+   * as fit.
    */
   readonly seeds?: number | readonly [first: number, last: number] | undefined;
-  /** Number of processes that share the runs. Default: one per core. */
+  /** Number of worker processes. Default: one per core. */
   readonly workers?: number | undefined;
-  /**
-   * Ends the sweep after this time even if seeds are left: milliseconds, or a text such as `90s`, `10m` or
-   * `8h`.
-   */
+  /** Time limit for the whole sweep: milliseconds, or a string such as `90s`, `10m` or `8h`. */
   readonly time?: number | string | undefined;
-  /** A run that takes longer than this counts as failed. Unit: milliseconds. Default: one minute. */
+  /** Time limit for one run, in milliseconds. A slower run counts as failed. Default: one minute. */
   readonly timeout?: number | undefined;
-  /** The folder to which paths are relative, as for `run`. */
+  /** Base folder for relative paths, as in `run`. */
   readonly folder?: string | URL | undefined;
-  /** Ends the sweep immediately. The promise is then rejected with the reason of the signal. */
+  /** Aborts the sweep, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
-  /** Called while the sweep runs. */
+  /** Called periodically while the sweep runs. */
   readonly onProgress?: ((progress: SweepProgress) => void) | undefined;
 }
 
 export interface SweepProgress {
   /** Number of finished runs. */
   readonly done: number;
-  /** Number of planned runs. The name is that of the first release. */
+  /** Number of planned runs. */
   readonly wanted: number;
   /** Number of runs that did not pass. */
   readonly failed: number;
@@ -53,7 +50,7 @@ export interface SweepProgress {
 
 const DEFAULT_RUN_TIMEOUT_MS = 60_000;
 const MAX_WORKERS = 1024;
-/** The longest delay that a timer of Node supports. */
+/** The longest delay that `setTimeout` supports. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 const OPTIONS: Readonly<Record<keyof SweepOptions, true>> = {
   seeds: true,
@@ -98,7 +95,6 @@ export async function sweepScenario(source: ScenarioSource, options: SweepOption
   signal?.throwIfAborted();
   const testcaseSummary = must(testcases[0], 'summary');
   const { title } = testcase.build(seeds.from);
-  // `held` is the name in saved sweeps.
   const { runs, held: passed, digest } = testcaseSummary;
   const summary = {
     title,
@@ -113,13 +109,16 @@ export async function sweepScenario(source: ScenarioSource, options: SweepOption
   return summary;
 }
 
-/** Rejects a nondeterministic protocol before the sweep starts. @throws UserError */
+/**
+ * Rejects a nondeterministic protocol before the sweep starts.
+ * @throws UserError
+ */
 function requireDeterministic({ testcase }: OpenedScenario, seed: number): void {
   const scenario = testcase.build(seed);
   try {
     checkDeterministic(scenario, computeDigest(scenario));
   } catch (error) {
-    // An error of the protocol is a normal failure, which the sweep counts.
+    // A protocol error is an ordinary failure, which the sweep itself will report.
     if (!(error instanceof CustomProtocolError)) throw error;
   }
 }
@@ -131,24 +130,24 @@ function parseTimeLimit({ time }: SweepOptions): number | undefined {
 }
 
 /**
- * Runs a sweep in this thread, since functions cannot be sent to other processes. Other work of the event loop
- * can run after each report.
+ * Creates an executor that runs all batches on this thread, for inline protocols, which cannot be sent to
+ * worker processes. It yields to the event loop after each progress report.
  */
 function createInThreadExecutor(run: RunSeed): Executor {
   return (backlog, onResult) => {
-    let isOver = false;
+    let isStopped = false;
     const runAll = async (): Promise<void> => {
-      for (let next = backlog.take(); next !== undefined; next = isOver ? undefined : backlog.take())
+      for (let next = backlog.take(); next !== undefined; next = isStopped ? undefined : backlog.take())
         await runBatch(next.batch, run, {
           send: (report) => {
-            if (report.kind === 'ran' && !isOver) onResult(report.result, report.millis);
+            if (report.kind === 'ran' && !isStopped) onResult(report.result, report.millis);
           },
         });
     };
     return {
       ended: runAll(),
       stop: () => {
-        isOver = true;
+        isStopped = true;
       },
     };
   };
