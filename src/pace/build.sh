@@ -1,6 +1,6 @@
 #!/bin/sh
-# Builds the tracer: build.sh FILE. It is one static file, so that it runs wherever Linux does. With musl (musl-gcc) it is smaller
-# than with glibc, and its licence asks for no more than ours.
+# Usage: build.sh FILE. Builds the tracer as a static executable, so that it runs on any Linux. Prefers musl (musl-gcc), which
+# gives a smaller file than glibc and has a permissive license.
 set -e
 here=$(dirname "$0")
 out=$1
@@ -14,5 +14,5 @@ cc $flags -fPIC -ffreestanding -fno-stack-protector -fcf-protection=none -fno-as
   -nostdlib -shared -Wl,--hash-style=both,--build-id=none,-soname=linux-vdso.so.1,-T,"$here/vdso/layout.lds" \
   -o "$temporary/vdso.so" "$here/vdso/clock.c"
 $compiler -static -s -DVDSO="\"$temporary/vdso.so\"" -o "$temporary/pace" "$here"/tracer/*.c
-# Whoever runs the old one keeps it.
+# Replace the file instead of writing into it, since the old tracer may still be running.
 mv "$temporary/pace" "$out"

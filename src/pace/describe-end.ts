@@ -6,7 +6,7 @@ const MIB = 1024 * 1024;
 const ENOENT = 2;
 const EACCES = 13;
 
-/** Describes how a program ended for the user, such as `exit status 1`. */
+/** Turns the tracer's final reply into a message about how the program ended, such as `exit status 1`. */
 export function describeEnd({ kind, number }: TracerReply, { command, limits }: ProgramPlan): string {
   switch (kind) {
     case 'exit':

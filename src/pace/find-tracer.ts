@@ -1,10 +1,13 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-/** The path of the tracer. `make` builds it beside this code, and the package contains it. */
+/** `make` builds the tracer next to the compiled code, and the npm package ships it there. */
 const TRACER_PATH = fileURLToPath(new URL('./pace', import.meta.url));
 
-/** @returns the path of the tracer; undefined if this machine cannot run it */
+/**
+ * Returns the path of the tracer, the executable that runs other programs in virtual time, or undefined if
+ * this machine cannot run it.
+ */
 export function findTracer(): string | undefined {
   return process.platform === 'linux' && process.arch === 'x64' && existsSync(TRACER_PATH)
     ? TRACER_PATH

@@ -1,32 +1,34 @@
-/** A command with its files, environment and limits. */
+/**
+ * Everything needed to start an external program as a simulated node: command, files, environment and limits.
+ */
 export interface ProgramPlan {
   /** A path, or a name that is searched in PATH. */
   readonly command: string;
   readonly args: readonly string[];
   /** The working directory. It must exist. */
   readonly folder: string;
-  /** All environment variables. */
+  /** The complete environment. Nothing is inherited from the simulator. */
   readonly environment: Readonly<Record<string, string>>;
-  /** The file to which its standard error is appended. */
+  /** The file that standard error is appended to. */
   readonly errorFile: string;
-  /** The random seed, 32 bits. Only a traced program follows it. */
+  /** The 32-bit random seed. Only a program that runs under the tracer takes its random bytes from it. */
   readonly seed: number;
   readonly limits: ProgramLimits;
 }
 
-/** A program that has a simulated network. */
+/** The plan of a program that is attached to the simulated network. */
 export interface NetworkedPlan extends ProgramPlan {
-  /** The address of its host on that network, such as `10.0.0.1`. */
+  /** The IP address of the program's host, such as `10.0.0.1`. */
   readonly address: string;
-  /** The names of all hosts of that network, in the format of `/etc/hosts`. */
+  /** The content of the program's `/etc/hosts`, which lists all simulated hosts. */
   readonly names: string;
 }
 
 /** A program that exceeds a limit is killed. */
 export interface ProgramLimits {
-  /** Resident memory of all its processes. */
+  /** The resident memory of all of the program's processes together. */
   readonly memoryBytes: number;
-  /** Standard output of one step, and the size of the file of its standard error. */
+  /** Applies to the standard output of one step, and to the size of the standard error file. */
   readonly outputBytes: number;
   /** Real time that one step may take. */
   readonly stepMs: number;

@@ -2,30 +2,35 @@ import { spawn } from 'node:child_process';
 import type { NetworkedPlan, ProgramPlan } from './program-plan.ts';
 import { TracerPipes } from './tracer-pipes.ts';
 
-/** The time on the clock of every program at the start of a run: 2020-01-01, in nanoseconds since 1970. */
+/** The wall-clock time that programs see at the start of a run: 2020-01-01, in nanoseconds since 1970. */
 const START_TIME_NS = '1577836800000000000';
 const EMPTY = Buffer.alloc(0);
 
-/** A process that starts a tracer for each program. It ends with this thread. */
+/**
+ * Client of the fork server (`tracer/main.c`) that starts one tracer per program. The server dies with this
+ * thread.
+ */
 class TracerSpawner {
   readonly #pid: number;
   readonly #pipes: TracerPipes;
 
-  constructor(tracer: string) {
-    const child = spawn(tracer, [`${process.pid}`], { stdio: 'ignore' });
-    // Reported below. The event would come only after the simulation, and an error without a listener ends the process.
+  constructor(tracerPath: string) {
+    const child = spawn(tracerPath, [`${process.pid}`], { stdio: 'ignore' });
+    // A failed spawn is reported below. The `error` event arrives only after the simulation, and would crash
+    // the process without a listener.
     child.on('error', () => undefined);
     child.unref();
-    if (child.pid === undefined) throw new Error(`${tracer} does not start`);
+    if (child.pid === undefined) throw new Error(`${tracerPath} does not start`);
     this.#pid = child.pid;
     this.#pipes = new TracerPipes(child.pid);
   }
 
-  /** @returns the pipes of a new tracer */
+  /** Starts a tracer for the program, and returns the pipes to it. */
   start(plan: ProgramPlan | NetworkedPlan): TracerPipes {
     const { address, names } = 'address' in plan ? plan : { address: '', names: '' };
     const { command, args, folder, environment, errorFile, seed, limits } = plan;
     const variables = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
+    // The order of the fields must match `enum field` in `tracer/program.c`.
     const values = [
       seed,
       START_TIME_NS,
@@ -40,6 +45,7 @@ class TracerSpawner {
     this.#pipes.order(0, Buffer.from(fields.map((field) => `${field}\0`).join('')));
     if (this.#pipes.read().kind !== 'ready') throw new Error('the process that starts tracers has ended');
     const pipes = new TracerPipes(this.#pid);
+    // An empty order tells the server that the new pipes are open, so it can close its copies.
     this.#pipes.order(0, EMPTY);
     return pipes;
   }
@@ -47,9 +53,13 @@ class TracerSpawner {
 
 let spawner: TracerSpawner | undefined;
 
-/** Starts a program with a tracer of its own. @param tracer the path of the tracer @throws Error if the tracer does not start */
-export function startTracer(tracer: string, plan: ProgramPlan | NetworkedPlan): TracerPipes {
-  spawner ??= new TracerSpawner(tracer);
+/**
+ * Starts a program under its own tracer, which runs it in virtual time.
+ * @param tracerPath from `findTracer`
+ * @throws Error if the tracer does not start
+ */
+export function startTracer(tracerPath: string, plan: ProgramPlan | NetworkedPlan): TracerPipes {
+  spawner ??= new TracerSpawner(tracerPath);
   try {
     return spawner.start(plan);
   } catch (error) {

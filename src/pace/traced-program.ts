@@ -3,69 +3,76 @@ import type { ProgramPlan } from './program-plan.ts';
 import { startTracer } from './start-tracer.ts';
 import type { TracerPipes, TracerReply } from './tracer-pipes.ts';
 
-/** The result of letting a program run. */
+/** The result of one step, in which a program runs until it blocks. */
 export interface ProgramStep {
-  /** The complete lines that it wrote to its standard output in this step, without line breaks. */
+  /** The complete lines written to standard output in this step, without line breaks. */
   readonly lines: readonly string[];
-  /** When it continues without input, on the same clock as `now`; undefined if it waits only for input, or has ended. */
+  /**
+   * The virtual time at which the program must run next; undefined if it waits only for input or has ended.
+   */
   readonly wakeAt: number | undefined;
-  /** How it ended, for the user, such as `exit status 1` or `more than 1024 MiB of memory`; undefined while it runs. */
+  /** Set once the program has ended: a message such as `exit status 1` or `more than 1024 MiB of memory`. */
   readonly ended?: string;
 }
 
 /**
- * A program that communicates over standard input and output. The caller controls its clock, sleeps, randomness and threads. It runs
- * only after `begin` and during `run`. A program that fails or does not start makes no method throw: `run` returns how it ended.
+ * A program that communicates over standard input and output and runs in virtual time, under the ptrace-based
+ * tracer in `tracer/`. The program runs only after `begin` and during `run`. Methods do not throw if it
+ * crashes or fails to start; `run` reports how it ended instead.
  */
 export class TracedProgram {
   readonly #plan: ProgramPlan;
   #tracer: TracerPipes | undefined;
   #hasStarted = false;
-  /** Whether it was ordered to continue, and the reply has not been read. */
+  /** Whether a step is in flight: its order was sent to the tracer, and the reply has not been read. */
   #isRunning = false;
   #input: string[] = [];
-  /** The beginning of a line whose end was not written yet. */
+  /** Output after the last line break. */
   #partialLine = Buffer.alloc(0);
-  #ended: string | undefined;
+  #endReason: string | undefined;
 
-  /** @param tracer the path of the tracer, from `findTracer` */
-  constructor(tracer: string, plan: ProgramPlan) {
+  /** @param tracerPath from `findTracer` */
+  constructor(tracerPath: string, plan: ProgramPlan) {
     this.#plan = plan;
     try {
-      this.#tracer = startTracer(tracer, plan);
+      this.#tracer = startTracer(tracerPath, plan);
     } catch (error) {
-      this.#ended = `it could not be traced: ${error instanceof Error ? error.message : error}`;
+      this.#endReason = `it could not be traced: ${error instanceof Error ? error.message : error}`;
     }
   }
 
-  /** Writes a line to the standard input. The program can read it in the next `run`. @param line without a line break */
+  /** Queues a line for standard input, to be delivered in the next step. A line break is appended. */
   write(line: string): void {
     this.#input.push(line, '\n');
   }
 
-  /** Lets the program continue while the caller does something else. The caller then calls `run` with the same `now`. */
+  /**
+   * Starts a step without waiting for it, so programs can run in parallel. Call `run` with the same `now`
+   * next.
+   */
   begin(now: number): void {
     if (!this.#isRunning) this.#sendOrder(now);
   }
 
   /**
-   * Lets the program continue until it waits for input or for a later time.
-   * @param now virtual time since the start of the run, in nanoseconds; never less than in the call before
+   * Runs the program until it blocks on input or sleeps.
+   * @param now virtual nanoseconds since the start of the run; must not decrease between calls
    */
   run(now: number): ProgramStep {
-    if (this.#tracer === undefined) return { lines: [], wakeAt: undefined, ended: this.#ended ?? 'killed' };
+    if (this.#tracer === undefined)
+      return { lines: [], wakeAt: undefined, ended: this.#endReason ?? 'killed' };
     if (!this.#isRunning) this.#sendOrder(now);
     const reply = this.#readReply(this.#tracer);
     this.#isRunning = false;
     if (reply.kind !== 'wait') return this.#finish(reply);
     const lines = this.#takeLines(reply.output);
     if (this.#input.length === 0) return { lines, wakeAt: reply.number < 0 ? undefined : reply.number };
-    // This input was written after `begin`, so the program has not got it yet.
+    // Input was queued after `begin`, so run another step to deliver it.
     const next = this.run(now);
     return { ...next, lines: [...lines, ...next.lines] };
   }
 
-  /** Reads the reply to the latest order. Before the first one, the tracer sends another, which says that the program has started. */
+  /** Reads the reply to the latest order. The first call also consumes the tracer's startup reply. */
   #readReply(tracer: TracerPipes): TracerReply {
     if (this.#hasStarted) return tracer.read();
     this.#hasStarted = true;
@@ -79,9 +86,9 @@ export class TracedProgram {
     this.#isRunning = true;
   }
 
-  /** Kills the program and its child processes, after the end of a step in progress. Repeated calls have no effect. */
+  /** Kills the program and its child processes, after any step in flight has finished. Idempotent. */
   kill(): void {
-    // Otherwise it would depend on the speed of the machine how far the program gets with writing its files.
+    // Finish the step first. Otherwise, what the program has written to its files would depend on timing.
     if (this.#isRunning && this.#tracer !== undefined) this.#readReply(this.#tracer);
     this.#isRunning = false;
     this.#tracer?.close();
@@ -89,9 +96,9 @@ export class TracedProgram {
   }
 
   #finish(reply: TracerReply): ProgramStep {
-    this.#ended = describeEnd(reply, this.#plan);
+    this.#endReason = describeEnd(reply, this.#plan);
     this.kill();
-    return { lines: this.#takeLines(reply.output), wakeAt: undefined, ended: this.#ended };
+    return { lines: this.#takeLines(reply.output), wakeAt: undefined, ended: this.#endReason };
   }
 
   #takeLines(output: Buffer): readonly string[] {

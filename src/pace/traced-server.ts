@@ -3,7 +3,9 @@ import type { NetworkedPlan } from './program-plan.ts';
 import { startTracer } from './start-tracer.ts';
 import type { TracerPipes } from './tracer-pipes.ts';
 
-/** An event on a connection of a program. `tracer/connections.c` defines `number` and `bytes` for each kind. */
+/**
+ * An event on one of a program's sockets. `tracer/connections.c` defines `number` and `bytes` for each kind.
+ */
 export interface NetworkRecord<Kind extends string> {
   readonly kind: Kind;
   readonly connection: number;
@@ -16,71 +18,79 @@ export type FromProgram = NetworkRecord<
   'listen' | 'unlisten' | 'connect' | 'data' | 'end' | 'reset' | 'full' | 'output'
 >;
 
-/** The result of letting a server run. */
+/** The result of one step, in which a server runs until it blocks. */
 export interface ServerStep {
   readonly records: readonly FromProgram[];
-  /** When it continues by itself, on the same clock as `now`; undefined if it waits only for the network, or has ended. */
+  /**
+   * The virtual time at which the server must run next; undefined if it waits only for the network or has
+   * ended.
+   */
   readonly wakeAt: number | undefined;
-  /** How it ended, for the user; undefined while it runs. */
+  /** Set once the server has ended: a message such as `exit status 1`. */
   readonly ended?: string;
 }
 
 /**
- * A program whose sockets are on a simulated network. The caller controls its clock, sleeps, randomness and threads. It runs only during
- * `run`, and never reaches a real network.
+ * A program, such as a database server, that runs in virtual time under the ptrace-based tracer in `tracer/`,
+ * with its sockets on the simulated network. It runs only during `run`, and never reaches a real network.
  */
 export class TracedServer {
   readonly #plan: NetworkedPlan;
   #tracer: TracerPipes | undefined;
   #hasStarted = false;
 
-  /** @param tracer the path of the tracer, from `findTracer` @throws Error if the tracer does not start */
-  constructor(tracer: string, plan: NetworkedPlan) {
+  /**
+   * @param tracerPath from `findTracer`
+   * @throws Error if the tracer does not start
+   */
+  constructor(tracerPath: string, plan: NetworkedPlan) {
     this.#plan = plan;
-    this.#tracer = startTracer(tracer, plan);
+    this.#tracer = startTracer(tracerPath, plan);
   }
 
   /**
-   * Lets the program continue until it waits for the network or for a later time.
-   * @param now virtual time since the start of the run, in nanoseconds; never less than in the call before
+   * Delivers network events, then runs the program until it blocks on the network or sleeps.
+   * @param now virtual nanoseconds since the start of the run; must not decrease between calls
    */
   run(now: number, records: readonly ToProgram[]): ServerStep {
     const tracer = this.#tracer;
     if (tracer === undefined) return { records: [], wakeAt: undefined, ended: 'killed' };
-    const start = this.#hasStarted ? undefined : tracer.read();
+    // Before the first order, the tracer sends a reply that says whether the program has started.
+    let reply = this.#hasStarted ? undefined : tracer.read();
     this.#hasStarted = true;
-    if (start === undefined || start.kind === 'wait')
+    if (reply === undefined || reply.kind === 'wait') {
       tracer.order(now, Buffer.concat(records.map(formatRecord)));
-    const reply = start === undefined || start.kind === 'wait' ? tracer.read() : start;
+      reply = tracer.read();
+    }
     const step = { records: parseRecords(reply.output) };
     if (reply.kind === 'wait') return { ...step, wakeAt: reply.number < 0 ? undefined : reply.number };
     this.kill();
     return { ...step, wakeAt: undefined, ended: describeEnd(reply, this.#plan) };
   }
 
-  /** Kills the program and its child processes. Repeated calls have no effect. */
+  /** Kills the program and its child processes. Idempotent. */
   kill(): void {
     this.#tracer?.close();
     this.#tracer = undefined;
   }
 }
 
-/** `KIND CONNECTION NUMBER SIZE`, a line break, and `SIZE` bytes. */
+/** Serializes a record as the line `KIND CONNECTION NUMBER SIZE`, followed by `SIZE` bytes. */
 function formatRecord({ kind, connection, number, bytes }: ToProgram): Buffer {
   return Buffer.concat([Buffer.from(`${kind} ${connection} ${number} ${bytes.length}\n`), bytes]);
 }
 
-function parseRecords(text: Buffer): readonly FromProgram[] {
+function parseRecords(output: Buffer): readonly FromProgram[] {
   const records: FromProgram[] = [];
-  for (let offset = 0; offset < text.length; ) {
-    const end = text.indexOf('\n', offset);
-    const [kind, connection, number, size] = text.toString('latin1', offset, end).split(' ');
-    offset = end + 1 + Number(size);
+  for (let offset = 0; offset < output.length; ) {
+    const headerEnd = output.indexOf('\n', offset);
+    const [kind, connection, number, size] = output.toString('latin1', offset, headerEnd).split(' ');
+    offset = headerEnd + 1 + Number(size);
     records.push({
       kind: kind as FromProgram['kind'],
       connection: Number(connection),
       number: Number(number),
-      bytes: text.subarray(end + 1, offset),
+      bytes: output.subarray(headerEnd + 1, offset),
     });
   }
   return records;

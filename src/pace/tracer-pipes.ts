@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
 
-/** The file descriptors at which the tracer has its ends of the pipes; see `orders.c`. */
+/** The tracer publishes the pipes under these file descriptors; see `tracer/orders.c`. */
 const ORDERS_FD = 100;
 const REPLIES_FD = 101;
 /** How long to wait for the tracer to create its pipes. */
@@ -8,11 +8,14 @@ const START_TIMEOUT_MS = 10_000;
 const LINE_FEED = 10;
 const EMPTY = Buffer.alloc(0);
 
-/** Never changes: a wait for it is a sleep. */
-const cell = new Int32Array(new SharedArrayBuffer(4));
-const chunk = Buffer.alloc(65536);
+/** Never notified, so `Atomics.wait` on it is a synchronous sleep. */
+const sleepCell = new Int32Array(new SharedArrayBuffer(4));
+const readBuffer = Buffer.alloc(65536);
 
-/** A reply of the tracer: its kind, a number, and the output of the program since the last reply. `describeEnd` lists the kinds. */
+/**
+ * A reply from the tracer, with the program's output since the previous reply. If `kind` is `wait`, `number`
+ * is the time at which the program must run next, or -1. `describeEnd` lists the other kinds.
+ */
 export interface TracerReply {
   readonly kind: string;
   readonly number: number;
@@ -20,26 +23,28 @@ export interface TracerReply {
 }
 
 /**
- * Sends orders to a tracer and reads its replies, synchronously. Node cannot read synchronously from the pipes that it creates for a
- * child. So the tracer creates these, and they are opened through `/proc`.
+ * A synchronous connection to a tracer process. An "order" tells the tracer to run its program for one step.
+ * Node cannot read synchronously from the pipes it creates for a child, so the tracer creates the pipes, and
+ * this class opens them through `/proc`.
  */
 export class TracerPipes {
   readonly #replies: number;
   readonly #orders: number;
-  /** Bytes after the last reply. The tracer may send the next reply before it is read. */
+  /** Bytes that were read past the end of the previous reply. */
   #unparsed: Buffer = EMPTY;
   #isClosed = false;
 
-  /** @param pid the id of the tracer. Its pipes may not exist yet */
+  /** Blocks until the tracer with this process id has created its pipes. */
   constructor(pid: number) {
     this.#replies = openWhenReady(`/proc/${pid}/fd/${REPLIES_FD}`, 'r');
     this.#orders = openWhenReady(`/proc/${pid}/fd/${ORDERS_FD}`, 'w');
   }
 
+  /** Sends an order with the current virtual time, in nanoseconds, and the input for the program. */
   order(now: number, input: string | Buffer): void {
-    const head = `${now} ${Buffer.byteLength(input)}\n`;
+    const header = `${now} ${Buffer.byteLength(input)}\n`;
     const order =
-      typeof input === 'string' ? Buffer.from(head + input) : Buffer.concat([Buffer.from(head), input]);
+      typeof input === 'string' ? Buffer.from(header + input) : Buffer.concat([Buffer.from(header), input]);
     try {
       for (let written = 0; written < order.length; ) written += writeSync(this.#orders, order, written);
     } catch (error) {
@@ -48,6 +53,7 @@ export class TracerPipes {
     }
   }
 
+  /** Blocks until the next reply is complete. Returns a reply of kind `lost` if the tracer has died. */
   read(): TracerReply {
     let bytes = this.#unparsed.length === 0 ? this.#readChunk() : this.#unparsed;
     while (!bytes.includes(LINE_FEED)) bytes = Buffer.concat([bytes, this.#readChunk()]);
@@ -60,9 +66,9 @@ export class TracerPipes {
       parts.push(part);
       length += part.length;
     }
-    const whole = parts.length === 1 ? bytes : Buffer.concat(parts);
-    this.#unparsed = whole.subarray(end);
-    return { kind, number: Number(number), output: whole.subarray(start, end) };
+    const received = parts.length === 1 ? bytes : Buffer.concat(parts);
+    this.#unparsed = received.subarray(end);
+    return { kind, number: Number(number), output: received.subarray(start, end) };
   }
 
   /** Closes the pipes. The tracer then kills its program and ends. */
@@ -74,13 +80,13 @@ export class TracerPipes {
   }
 
   #readChunk(): Buffer {
-    const size = readSync(this.#replies, chunk);
-    // The tracer has ended.
-    return size === 0 ? Buffer.from('lost 0 0\n') : Buffer.from(chunk.subarray(0, size));
+    const size = readSync(this.#replies, readBuffer);
+    // End of file: the tracer has died.
+    return size === 0 ? Buffer.from('lost 0 0\n') : Buffer.from(readBuffer.subarray(0, size));
   }
 }
 
-/** Opens a file as soon as it exists. @throws Error after START_TIMEOUT_MS */
+/** Opens a file, retrying until it exists. Throws after `START_TIMEOUT_MS`. */
 function openWhenReady(path: string, flags: string): number {
   for (const deadline = Date.now() + START_TIMEOUT_MS; ; ) {
     try {
@@ -88,6 +94,6 @@ function openWhenReady(path: string, flags: string): number {
     } catch (error) {
       if (Date.now() > deadline) throw error;
     }
-    Atomics.wait(cell, 0, 0, 0.1);
+    Atomics.wait(sleepCell, 0, 0, 0.1);
   }
 }

@@ -1,4 +1,7 @@
-/** Which system calls are intercepted, and which are refused. All others go straight to the kernel. */
+/**
+ * The tables of intercepted and stubbed system calls, and the seccomp filter that is built from them. All
+ * other calls go straight to the kernel.
+ */
 #include "tracer.h"
 
 #include <errno.h>
@@ -19,7 +22,7 @@ const struct call calls[CALLS] = {
   [SYS_time] = { get_seconds },
   [SYS_getrusage] = { get_usage },
   [SYS_times] = { get_times },
-  [SYS_sysinfo] = { get_system },
+  [SYS_sysinfo] = { get_sysinfo },
   // Sleeps and timers
   [SYS_nanosleep] = { sleep_relative },
   [SYS_clock_nanosleep] = { sleep_on_clock },
@@ -50,7 +53,7 @@ const struct call calls[CALLS] = {
   [SYS_sched_getaffinity] = { get_affinity },
   // Randomness
   [SYS_getrandom] = { get_random },
-  // Names of processes and threads
+  // Process and thread ids
   [SYS_getpid] = { get_process_id },
   [SYS_gettid] = { get_thread_id },
   [SYS_getppid] = { get_parent_id },
@@ -67,7 +70,7 @@ const struct call calls[CALLS] = {
   [SYS_setpgid] = { translate_ids, leave_with_id },
   [SYS_getpgid] = { translate_ids, leave_with_id },
   [SYS_getsid] = { translate_ids, leave_with_id },
-  // What may block in the kernel
+  // Calls that may block in the kernel
   [SYS_read] = { enter_read },
   [SYS_write] = { enter_write },
   [SYS_writev] = { enter_writev },
@@ -81,7 +84,7 @@ const struct call calls[CALLS] = {
   [SYS_flock] = { enter_blocking },
   [SYS_pause] = { enter_blocking },
   [SYS_rt_sigsuspend] = { enter_blocking },
-  // The network, where there is one
+  // Sockets, for programs with a simulated network
   [SYS_socket] = { enter_socket, leave_socket, true },
   [SYS_bind] = { enter_bind, leave_bind, true },
   [SYS_listen] = { enter_listen, NULL, true },
@@ -90,7 +93,7 @@ const struct call calls[CALLS] = {
   [SYS_getpeername] = { get_peer_address, NULL, true },
   [SYS_getsockopt] = { get_option, NULL, true },
   [SYS_setsockopt] = { set_option, NULL, true },
-  // What a server finds on its machine
+  // Files, shared memory and users that a server sees
   [SYS_open] = { enter_open, leave_as_is, true },
   [SYS_openat] = { enter_open, leave_as_is, true },
   [SYS_unlink] = { enter_unlink, NULL, true },
@@ -108,78 +111,81 @@ const struct call calls[CALLS] = {
   [SYS_statx] = { stop_at_exit, leave_status, true },
 };
 
-struct refusal {
+/** A system call that the filter skips. It fails with `error`, or succeeds if `error` is 0. */
+struct stub {
   int call, error;
 };
 
-/** Each has an older call that programs fall back to, or an answer that they are prepared for. */
-static const struct refusal refusals[] = {
-  // Asks for what `clone` does, in memory that a filter cannot read.
+/** Programs either fall back to an older call or are prepared for the result. */
+static const struct stub stubs[] = {
+  // Takes its arguments in memory, which a filter cannot read. C libraries fall back to `clone`.
   { SYS_clone3, ENOSYS },
-  // The kernel would work beside the threads, or wait for more than one futex.
+  // These would do work in the background, or wait on several futexes.
   { SYS_io_uring_setup, ENOSYS },
   { 449 /* futex_waitv, which older headers lack */, ENOSYS },
-  // Tells on which processor a thread runs.
+  // Exposes the CPU that a thread runs on.
   { SYS_rseq, ENOSYS },
   { SYS_ptrace, EPERM },
-  // Done at once: what a program has written outlives it anyway, since the machine itself does not crash.
+  // No-ops: the real machine does not crash, so written data survives the program anyway.
   { SYS_fsync, 0 },
   { SYS_fdatasync, 0 },
   { SYS_sync_file_range, 0 },
   { SYS_syncfs, 0 },
   { SYS_sync, 0 },
-  // Without a simulated network: the real one is nobody's to test.
+  // Reached only without a simulated network. Keeps the program off the real one.
   { SYS_connect, ENETUNREACH },
   { SYS_bind, EADDRNOTAVAIL },
 };
 
-static struct sock_filter program[2 * CALLS + 64];
-static unsigned short length;
+static struct sock_filter instructions[2 * CALLS + 64];
+static unsigned short instruction_count;
 
-static void add(uint16_t code, uint32_t value, uint8_t yes, uint8_t no) {
-  program[length++] = (struct sock_filter){ code, yes, no, value };
+static void emit(uint16_t code, uint32_t value, uint8_t jump_if_true, uint8_t jump_if_false) {
+  instructions[instruction_count++] = (struct sock_filter){ code, jump_if_true, jump_if_false, value };
 }
 
 static void add_rule(uint32_t call, uint32_t action) {
-  add(BPF_JMP | BPF_JEQ | BPF_K, call, 0, 1);
-  add(BPF_RET | BPF_K, action, 0, 0);
+  emit(BPF_JMP | BPF_JEQ | BPF_K, call, 0, 1);
+  emit(BPF_RET | BPF_K, action, 0, 0);
 }
 
-/** socket(family, …): those between processes of the program, and those of the simulated network. */
+/**
+ * socket(family, …): allows AF_UNIX, intercepts AF_INET if there is a simulated network, and refuses the
+ * rest.
+ */
 static void add_socket_rule(void) {
-  uint32_t internet = own_address == 0 ? SECCOMP_RET_ERRNO | EAFNOSUPPORT : SECCOMP_RET_TRACE;
-  add(BPF_JMP | BPF_JEQ | BPF_K, SYS_socket, 0, 6);
-  add(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[0]), 0, 0);
+  uint32_t inet_action = own_address == 0 ? SECCOMP_RET_ERRNO | EAFNOSUPPORT : SECCOMP_RET_TRACE;
+  emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_socket, 0, 6);
+  emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[0]), 0, 0);
   add_rule(AF_UNIX, SECCOMP_RET_ALLOW);
-  add_rule(AF_INET, internet);
-  add(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EAFNOSUPPORT, 0, 0);
+  add_rule(AF_INET, inet_action);
+  emit(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EAFNOSUPPORT, 0, 0);
 }
 
-/** write(1, …) goes into a pipe that is emptied after each step, and more often where that takes long. */
+/** Intercepts write(2), except to standard output: that is a pipe, which the tracer drains itself. */
 static void add_output_rule(void) {
-  add(BPF_JMP | BPF_JEQ | BPF_K, SYS_write, 0, 4);
-  add(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[0]), 0, 0);
+  emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_write, 0, 4);
+  emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[0]), 0, 0);
   add_rule(STDOUT_FILENO, SECCOMP_RET_ALLOW);
-  add(BPF_RET | BPF_K, SECCOMP_RET_TRACE, 0, 0);
+  emit(BPF_RET | BPF_K, SECCOMP_RET_TRACE, 0, 0);
 }
 
-/** Has the kernel tell the tracer of these calls; see seccomp(2). It holds for all that the program starts. */
 void install_filter(void) {
-  const uint32_t x32 = 0x40000000;
-  add(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, arch), 0, 0);
-  add(BPF_JMP | BPF_JEQ | BPF_K, AUDIT_ARCH_X86_64, 1, 0);
-  add(BPF_RET | BPF_K, SECCOMP_RET_KILL_PROCESS, 0, 0);
-  add(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr), 0, 0);
-  add(BPF_JMP | BPF_JGE | BPF_K, x32, 0, 1);
-  add(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS, 0, 0);
+  const uint32_t x32_syscall_bit = 0x40000000;
+  emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, arch), 0, 0);
+  emit(BPF_JMP | BPF_JEQ | BPF_K, AUDIT_ARCH_X86_64, 1, 0);
+  emit(BPF_RET | BPF_K, SECCOMP_RET_KILL_PROCESS, 0, 0);
+  emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr), 0, 0);
+  emit(BPF_JMP | BPF_JGE | BPF_K, x32_syscall_bit, 0, 1);
+  emit(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS, 0, 0);
   add_output_rule();
   add_socket_rule();
   for (uint32_t call = 0; call < CALLS; call++)
     if (calls[call].enter != NULL && (own_address != 0 || !calls[call].needs_network)) add_rule(call, SECCOMP_RET_TRACE);
-  for (size_t i = 0; i < sizeof refusals / sizeof *refusals; i++)
-    add_rule(refusals[i].call, SECCOMP_RET_ERRNO | refusals[i].error);
-  add(BPF_RET | BPF_K, SECCOMP_RET_ALLOW, 0, 0);
-  struct sock_fprog filter = { length, program };
+  for (size_t i = 0; i < sizeof stubs / sizeof *stubs; i++)
+    add_rule(stubs[i].call, SECCOMP_RET_ERRNO | stubs[i].error);
+  emit(BPF_RET | BPF_K, SECCOMP_RET_ALLOW, 0, 0);
+  struct sock_fprog filter = { instruction_count, instructions };
   if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0 || syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, 0, &filter) != 0) {
     perror("seccomp");
     _exit(126);

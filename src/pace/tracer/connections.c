@@ -1,19 +1,27 @@
 /**
- * Connections of a program: passes bytes between its socket pairs and the simulator. Orders and answers contain records, each a
- * line `WORD CONNECTION NUMBER SIZE` with SIZE bytes after it.
+ * Moves data between the program's socket pairs and the simulator. Orders and replies carry a list of records.
+ * Each record is a line `KIND CONNECTION NUMBER SIZE`, followed by SIZE bytes.
  *
- * | order  | number      | bytes                    | answer  | number         | bytes       |
- * | ------ | ----------- | ------------------------ | ------- | -------------- | ----------- |
- * | accept | own port    | the peer's address, port | listen  | port           |             |
- * | open   | own port    |                          | unlisten | port          |             |
- * | data   |             | from the peer            | connect | the peer's port | its address |
- * | end    |             |                          | data    |                | to the peer |
- * | reset  | error       |                          | end     | 1 where nobody reads any more |  |
- * | sent   | bytes that the network took |          | reset   |                |             |
- * |        |             |                          | full    | 1, or 0 once there is room |     |
- * |        |             |                          | output  |                | standard output |
+ * | in an order | NUMBER                        | bytes                   |
+ * | ----------- | ----------------------------- | ----------------------- |
+ * | accept      | local port                    | remote address and port |
+ * | open        | local port                    |                         |
+ * | data        |                               | received data           |
+ * | end         |                               |                         |
+ * | reset       | errno                         |                         |
+ * | sent        | bytes accepted by the network |                         |
  *
- * The simulator gives odd numbers to connections, the tracer even ones.
+ * | in a reply       | NUMBER                                     | bytes           |
+ * | ---------------- | ------------------------------------------ | --------------- |
+ * | listen, unlisten | local port                                 |                 |
+ * | connect          | remote port                                | remote address  |
+ * | data             |                                            | data to send    |
+ * | end              | 1 if closed, 0 if only shut down to write  |                 |
+ * | reset            |                                            |                 |
+ * | full             | 1 if input is backed up, 0 once it drained |                 |
+ * | output           |                                            | standard output |
+ *
+ * The simulator assigns odd connection ids, and the tracer even ones.
  */
 #define _GNU_SOURCE
 #include "tracer.h"
@@ -37,22 +45,23 @@ static struct socket sockets[MAX_SOCKETS];
 static int used_sockets;
 
 struct socket *add_socket(void) {
-  static int last;
-  struct socket *free = NULL;
+  static int last_id;
+  struct socket *slot = NULL;
   for (int i = 0; i < used_sockets; i++) {
-    struct socket *one = &sockets[i];
-    if (one->stage != UNUSED && one->stage != FAILED) continue;
+    struct socket *candidate = &sockets[i];
+    if (candidate->stage != UNUSED && candidate->stage != FAILED) continue;
     // A failed connection is kept as long as possible, since the program may ask for its error.
-    if (free == NULL || one->stage < free->stage || (one->stage == free->stage && one->id < free->id)) free = one;
+    bool is_older = slot != NULL && candidate->stage == slot->stage && candidate->id < slot->id;
+    if (slot == NULL || candidate->stage < slot->stage || is_older) slot = candidate;
   }
-  if ((free == NULL || free->stage == FAILED) && used_sockets < MAX_SOCKETS) free = &sockets[used_sockets++];
-  if (free == NULL) end_program("sockets", MAX_SOCKETS);
-  *free = (struct socket){ .stage = NEW, .id = last += 2, .room = WINDOW, .input = free->input };
-  free->input.size = 0;
-  return free;
+  if ((slot == NULL || slot->stage == FAILED) && used_sockets < MAX_SOCKETS) slot = &sockets[used_sockets++];
+  if (slot == NULL) end_program("sockets", MAX_SOCKETS);
+  *slot = (struct socket){ .stage = NEW, .id = last_id += 2, .send_window = WINDOW, .input = slot->input };
+  slot->input.size = 0;
+  return slot;
 }
 
-static void forget(struct socket *socket) {
+static void release_socket(struct socket *socket) {
   if (socket->end > 0) close(socket->end);
   socket->end = 0;
   socket->stage = UNUSED;
@@ -66,25 +75,24 @@ struct socket *socket_of(uint64_t inode) {
 
 struct socket *find_server(int port) {
   for (int i = 0; i < used_sockets; i++)
-    if (sockets[i].stage == LISTENING && ntohs(sockets[i].here.sin_port) == port) return &sockets[i];
+    if (sockets[i].stage == LISTENING && ntohs(sockets[i].local.sin_port) == port) return &sockets[i];
   return NULL;
 }
 
-int free_port(void) {
-  static int next = FIRST_PORT;
-  while (find_server(next) != NULL) next++;
-  return next++;
+int allocate_port(void) {
+  static int next_port = FIRST_PORT;
+  while (find_server(next_port) != NULL) next_port++;
+  return next_port++;
 }
 
-/** Finds the oldest connection that was not accepted yet. */
 struct socket *find_arrived(const struct socket *server) {
-  struct socket *first = NULL;
+  struct socket *oldest = NULL;
   for (int i = 0; i < used_sockets; i++) {
-    struct socket *one = &sockets[i];
-    if (one->stage != ARRIVED || one->here.sin_port != server->here.sin_port) continue;
-    if (first == NULL || one->id < first->id) first = one;
+    struct socket *candidate = &sockets[i];
+    if (candidate->stage != ARRIVED || candidate->local.sin_port != server->local.sin_port) continue;
+    if (oldest == NULL || candidate->id < oldest->id) oldest = candidate;
   }
-  return first;
+  return oldest;
 }
 
 int take_error(struct socket *socket) {
@@ -98,11 +106,14 @@ void request_connection(struct socket *socket, struct sockaddr_in peer) {
   inet_ntop(AF_INET, &peer.sin_addr, text, sizeof text);
   memcpy(add_record("connect", socket->id, ntohs(peer.sin_port), strlen(text)), text, strlen(text));
   socket->stage = CONNECTING;
-  socket->there = peer;
-  socket->here.sin_addr.s_addr = own_address;
+  socket->remote = peer;
+  socket->local.sin_addr.s_addr = own_address;
 }
 
-/** @param address of the peer, a blank, its port, and a line end */
+/**
+ * Queues an incoming connection, and writes a byte to the listening socket so that it polls as readable.
+ * @param address the remote address and port, as in "10.0.0.2 32768\n"
+ */
 static void accept_peer(int id, int port, char *address) {
   char byte = 0, *peer_port = strchr(address, ' ');
   *peer_port++ = 0;
@@ -114,22 +125,25 @@ static void accept_peer(int id, int port, char *address) {
   struct socket *socket = add_socket();
   socket->stage = ARRIVED;
   socket->id = id;
-  socket->here = (struct sockaddr_in){ .sin_port = htons(port), .sin_addr.s_addr = own_address };
-  socket->there = (struct sockaddr_in){ .sin_port = htons(atoi(peer_port)), .sin_addr.s_addr = inet_addr(address) };
+  socket->local = (struct sockaddr_in){ .sin_port = htons(port), .sin_addr.s_addr = own_address };
+  socket->remote = (struct sockaddr_in){ .sin_port = htons(atoi(peer_port)), .sin_addr.s_addr = inet_addr(address) };
 }
 
-/** The peer has answered: the pair is emptied of what kept the program from writing. */
+/** Completes a connect: drains the filler with which `enter_connect` made the socket unwritable. */
 static void open_connection(struct socket *socket, int port) {
   char filler[65536];
   while (read(socket->end, filler, sizeof filler) > 0) continue;
-  socket->here.sin_port = htons(port);
+  socket->local.sin_port = htons(port);
   socket->stage = OPEN;
 }
 
-/** A pair whose end is closed with something unread is reset for the program, see unix(7): so there must be something. */
+/**
+ * Closing a Unix socket with unread data resets its peer. So this sends a byte from the program's end, then
+ * closes the tracer's end without reading it.
+ */
 static void reset_connection(struct socket *socket, int error) {
   struct thread *owner = find_thread(socket->process);
-  int file = owner == NULL || socket->stage != OPEN ? 0 : borrow_file(owner, socket->descriptor);
+  int file = owner == NULL || socket->stage != OPEN ? 0 : duplicate_descriptor(owner, socket->descriptor);
   char byte = 0;
   if (file != 0) {
     struct stat found;
@@ -142,52 +156,52 @@ static void reset_connection(struct socket *socket, int error) {
   socket->stage = socket->stage == ARRIVED ? UNUSED : FAILED;
 }
 
-static void obey(const char *word, int id, int64_t number, char *bytes, size_t size) {
-  if (strcmp(word, "accept") == 0) return accept_peer(id, (int)number, bytes);
+static void apply_record(const char *kind, int id, int64_t number, char *bytes, size_t size) {
+  if (strcmp(kind, "accept") == 0) return accept_peer(id, (int)number, bytes);
   struct socket *socket = NULL;
   for (int i = 0; i < used_sockets && socket == NULL; i++)
     if (sockets[i].id == id && sockets[i].stage > LISTENING) socket = &sockets[i];
-  // It has been closed in the meantime, and the simulator knows soon.
+  // The program has closed the socket in the meantime. The simulator will learn that from the reply.
   if (socket == NULL) return;
-  if (strcmp(word, "data") == 0) memcpy(extend(&socket->input, size), bytes, size);
-  else if (strcmp(word, "open") == 0) open_connection(socket, (int)number);
-  else if (strcmp(word, "end") == 0) socket->input_ends = true;
-  else if (strcmp(word, "reset") == 0) reset_connection(socket, (int)number);
-  else if (strcmp(word, "sent") == 0) socket->room += number;
+  if (strcmp(kind, "data") == 0) memcpy(extend(&socket->input, size), bytes, size);
+  else if (strcmp(kind, "open") == 0) open_connection(socket, (int)number);
+  else if (strcmp(kind, "end") == 0) socket->is_eof_pending = true;
+  else if (strcmp(kind, "reset") == 0) reset_connection(socket, (int)number);
+  else if (strcmp(kind, "sent") == 0) socket->send_window += number;
 }
 
-void obey_records(char *bytes, size_t size) {
+void apply_records(char *bytes, size_t size) {
   for (char *end = bytes + size; bytes < end;) {
-    char *word = bytes, *rest = strchr(bytes, ' ');
+    char *kind = bytes, *rest = strchr(bytes, ' ');
     *rest = 0;
     int id = (int)strtol(rest + 1, &rest, 10);
     int64_t number = strtoll(rest, &rest, 10);
     size_t count = strtoull(rest, &rest, 10);
-    obey(word, id, number, rest + 1, count);
+    apply_record(kind, id, number, rest + 1, count);
     bytes = rest + 1 + count;
     progress++;
   }
 }
 
-/** @returns whether the program got anything */
-static bool bring_input(struct socket *socket) {
-  if (socket->input.size == 0 && !socket->input_ends) return false;
-  ssize_t taken = socket->input.size == 0 ? 0 : send(socket->end, socket->input.bytes, socket->input.size, MSG_NOSIGNAL);
-  // Nobody reads any more: the end of the output says so.
-  if (taken < 0 && errno != EAGAIN) taken = socket->input.size;
-  if (taken > 0) {
-    socket->input.size -= taken;
-    memmove(socket->input.bytes, socket->input.bytes + taken, socket->input.size);
+/** Writes buffered input to the socket pair. Returns whether the program got data or end of file. */
+static bool deliver_input(struct socket *socket) {
+  if (socket->input.size == 0 && !socket->is_eof_pending) return false;
+  ssize_t sent = socket->input.size == 0 ? 0 : send(socket->end, socket->input.bytes, socket->input.size, MSG_NOSIGNAL);
+  // The program no longer reads, so drop the input. `collect_output` reports the close.
+  if (sent < 0 && errno != EAGAIN) sent = socket->input.size;
+  if (sent > 0) {
+    socket->input.size -= sent;
+    memmove(socket->input.bytes, socket->input.bytes + sent, socket->input.size);
   }
   bool is_full = socket->input.size > 0;
   if (is_full != socket->is_full) add_record("full", socket->id, is_full, 0);
   socket->is_full = is_full;
-  if (!is_full && socket->input_ends) {
+  if (!is_full && socket->is_eof_pending) {
     shutdown(socket->end, SHUT_WR);
-    socket->input_ends = false;
+    socket->is_eof_pending = false;
     return true;
   }
-  return taken > 0;
+  return sent > 0;
 }
 
 /** Whether the program has closed the socket, and not only shut down its writing side. */
@@ -198,42 +212,43 @@ static bool is_closed(struct socket *socket) {
 
 static void end_output(struct socket *socket, bool was_reset) {
   bool closed = was_reset || is_closed(socket);
-  if (socket->stage == LISTENING) add_record("unlisten", socket->id, ntohs(socket->here.sin_port), 0);
+  if (socket->stage == LISTENING) add_record("unlisten", socket->id, ntohs(socket->local.sin_port), 0);
   else if (was_reset) add_record("reset", socket->id, 0, 0);
-  else if (socket->stage != NEW && (closed || !socket->has_ended)) add_record("end", socket->id, closed, 0);
-  socket->has_ended = true;
-  if (closed) forget(socket);
+  else if (socket->stage != NEW && (closed || !socket->has_output_ended)) add_record("end", socket->id, closed, 0);
+  socket->has_output_ended = true;
+  if (closed) release_socket(socket);
 }
 
-/** @returns whether anything came */
-static bool take_output(struct socket *socket) {
+/** Adds what the program wrote to the reply, up to the send window. Returns whether there was any data. */
+static bool collect_output(struct socket *socket) {
   char bytes[65536];
-  bool came = false;
-  if (socket->stage == CONNECTING || socket->has_ended) {
+  bool has_read = false;
+  if (socket->stage == CONNECTING || socket->has_output_ended) {
     if (is_closed(socket)) end_output(socket, false);
     return false;
   }
-  while (socket->room > 0) {
-    ssize_t size = read(socket->end, bytes, socket->room < (int64_t)sizeof bytes ? (size_t)socket->room : sizeof bytes);
+  while (socket->send_window > 0) {
+    size_t max_size = socket->send_window < (int64_t)sizeof bytes ? (size_t)socket->send_window : sizeof bytes;
+    ssize_t size = read(socket->end, bytes, max_size);
     if (size < 0 && errno == EAGAIN) break;
     if (size <= 0) {
       end_output(socket, size < 0);
       break;
     }
     memcpy(add_record("data", socket->id, 0, size), bytes, size);
-    socket->room -= size;
-    came = true;
+    socket->send_window -= size;
+    has_read = true;
   }
-  return came;
+  return has_read;
 }
 
-bool carry_bytes(void) {
-  bool carried = false;
+bool transfer_socket_data(void) {
+  bool has_moved = false;
   for (int i = 0; i < used_sockets; i++) {
     if (sockets[i].end <= 0) continue;
-    if (sockets[i].stage == OPEN && bring_input(&sockets[i])) carried = true;
-    if (take_output(&sockets[i])) carried = true;
+    if (sockets[i].stage == OPEN && deliver_input(&sockets[i])) has_moved = true;
+    if (collect_output(&sockets[i])) has_moved = true;
   }
-  if (carried) progress++;
-  return carried;
+  if (has_moved) progress++;
+  return has_moved;
 }

@@ -1,4 +1,7 @@
-/** Virtual ids of processes and threads, which follow from the seed. The program sees only these, and system calls accept them. */
+/**
+ * Virtual process and thread ids, and the system calls that take or return them: wait, kill, exit and others.
+ * The ids are derived from the seed, and the program never sees the real ones.
+ */
 #include "tracer.h"
 
 #include <errno.h>
@@ -11,113 +14,124 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-/** Virtual ids are larger than all real ones (proc_pid_max in proc(5)), so that they cannot be confused. */
+/** Virtual ids are above the kernel's maximum (pid_max in proc(5)), so they never collide with real ids. */
 enum { FIRST_ID = 1 << 23 };
+enum { MAX_RECENT_IDS = 4096 };
 
-/** The latest ids. They outlive their process, since its parent may still wait for it. */
+/**
+ * A ring buffer of recent assignments. An entry outlives its process, since the parent may still wait for it.
+ */
 static struct {
   pid_t tid;
   int id;
-} given[4096];
+} recent_ids[MAX_RECENT_IDS];
 
 int new_id(pid_t tid) {
-  static int last, count;
-  if (last == 0) last = FIRST_ID + draw(IDS) % (1 << 18) * 1024;
-  given[count++ % 4096] = (typeof(*given)){ tid, ++last };
-  return last;
+  static int last_id, count;
+  if (last_id == 0) last_id = FIRST_ID + next_random(IDS) % (1 << 18) * 1024;
+  recent_ids[count++ % MAX_RECENT_IDS] = (typeof(*recent_ids)){ tid, ++last_id };
+  return last_id;
 }
 
 int id_of(pid_t tid) {
   struct thread *thread = find_thread(tid);
   if (thread != NULL) return thread->id;
   int id = tid;
-  for (int i = 0; i < 4096; i++)
-    if (given[i].tid == tid && given[i].id > id) id = given[i].id;
+  for (int i = 0; i < MAX_RECENT_IDS; i++)
+    if (recent_ids[i].tid == tid && recent_ids[i].id > id) id = recent_ids[i].id;
   return id;
 }
 
 pid_t tid_of(int id) {
   for (int i = 0; i < used_threads; i++)
     if (threads[i].tid != 0 && threads[i].id == id) return threads[i].tid;
-  for (int i = 0; i < 4096; i++)
-    if (given[i].id == id) return given[i].tid;
+  for (int i = 0; i < MAX_RECENT_IDS; i++)
+    if (recent_ids[i].id == id) return recent_ids[i].tid;
   return id;
 }
 
-enum next get_process_id(struct thread *thread) {
-  return answer(thread, id_of(thread->process));
+enum action get_process_id(struct thread *thread) {
+  return finish_call(thread, id_of(thread->process));
 }
 
-enum next get_thread_id(struct thread *thread) {
-  return answer(thread, thread->id);
+enum action get_thread_id(struct thread *thread) {
+  return finish_call(thread, thread->id);
 }
 
-enum next get_parent_id(struct thread *thread) {
-  return answer(thread, thread->parent == 0 ? 1 : id_of(thread->parent));
+enum action get_parent_id(struct thread *thread) {
+  return finish_call(thread, thread->parent == 0 ? 1 : id_of(thread->parent));
 }
 
-enum next stop_at_exit(struct thread *) {
-  return STOPS_AT_EXIT;
+enum action stop_at_exit(struct thread *) {
+  return STOP_AT_EXIT;
 }
 
-/** Restores the registers of the program. */
-enum next leave_as_is(struct thread *thread, int64_t result) {
-  return answer(thread, result);
+/** Returns the kernel's result, and restores the registers that the entry handler changed. */
+enum action leave_as_is(struct thread *thread, int64_t result) {
+  return finish_call(thread, result);
 }
 
-/** Files that lock something name their owners, and a server asks whether they are there: it must not break the lock of a real one. */
-static bool asks_for_real_process(const struct thread *thread) {
-  bool is_question = own_address != 0 && thread->call.rsi == 0;
-  return is_question && (kill((pid_t)thread->call.rdi, 0) == 0 || errno == EPERM);
+/**
+ * Whether the call is `kill(pid, 0)` for a live process outside the simulation. Servers probe the owner of a
+ * lock file this way, and must not conclude that the lock of a real server is stale.
+ */
+static bool probes_real_process(const struct thread *thread) {
+  bool is_probe = own_address != 0 && thread->call.rsi == 0;
+  return is_probe && (kill((pid_t)thread->call.rdi, 0) == 0 || errno == EPERM);
 }
 
-/** A program signals itself and its children, and nobody else on the machine; 0 is its own group. */
-enum next enter_kill(struct thread *thread) {
+/** kill, tkill and tgkill: a program may signal only traced processes. A target of 0 is its own group. */
+enum action enter_kill(struct thread *thread) {
   int target = (int)thread->call.rdi;
   struct thread *found = target == 0 ? thread : find_thread(tid_of(target < 0 ? -target : target));
-  if (found == NULL) return answer(thread, asks_for_real_process(thread) ? 0 : -ESRCH);
-  bool is_taken = thread->call.orig_rax == SYS_kill && target > 0 && put_into_signal_file(found->process, (int)thread->call.rsi);
-  return is_taken ? answer(thread, 0) : translate_ids(thread);
+  if (found == NULL) return finish_call(thread, probes_real_process(thread) ? 0 : -ESRCH);
+  bool targets_process = thread->call.orig_rax == SYS_kill && target > 0;
+  bool went_to_signalfd = targets_process && put_into_signal_file(found->process, (int)thread->call.rsi);
+  return went_to_signalfd ? finish_call(thread, 0) : translate_ids(thread);
 }
 
-/** Executes a call that names a process or a thread in its first or second argument. */
-enum next translate_ids(struct thread *thread) {
+/** Runs a call after replacing the virtual ids in its arguments with real ones. Negative ids are groups. */
+enum action translate_ids(struct thread *thread) {
   struct user_regs_struct call = thread->call;
-  int group = (int)call.rdi < 0 ? -1 : 1;
-  call.rdi = group * tid_of(group * (int)call.rdi);
+  int sign = (int)call.rdi < 0 ? -1 : 1;
+  call.rdi = sign * tid_of(sign * (int)call.rdi);
   if (call.orig_rax == SYS_tgkill || call.orig_rax == SYS_waitid || call.orig_rax == SYS_setpgid)
     call.rsi = tid_of((int)call.rsi);
-  // The kernel does not wait for children: `leave_wait` does.
+  // Never block in the kernel. `leave_wait` parks the thread instead.
   if (call.orig_rax == SYS_wait4) call.rdx |= WNOHANG;
   if (call.orig_rax == SYS_waitid) call.r10 |= WNOHANG;
   ptrace(PTRACE_SETREGS, thread->tid, 0, &call);
-  return STOPS_AT_EXIT;
+  return STOP_AT_EXIT;
 }
 
-/** After wait4(process, status, options, usage) or waitid(type, process, info, options, usage): asks again once others have run. */
-enum next leave_wait(struct thread *thread, int64_t result) {
+/**
+ * Exit of wait4(process, status, options, usage) or waitid(type, process, info, options, usage). If no child
+ * has changed state, parks the thread and retries after other threads have run.
+ */
+enum action leave_wait(struct thread *thread, int64_t result) {
   pid_t process = 0;
   bool is_wait4 = thread->call.orig_rax == SYS_wait4;
   int options = (int)(is_wait4 ? thread->call.rdx : thread->call.r10);
   if (!is_wait4) read_memory(thread->tid, thread->call.rdx + offsetof(siginfo_t, si_pid), &process, sizeof process);
   if (result != 0 || process != 0 || options & WNOHANG) return leave_with_id(thread, result);
   park(thread, NEVER, 0);
-  thread->wait.repeats = true;
-  return STAYS;
+  thread->wait.should_retry = true;
+  return STAY_STOPPED;
 }
 
-enum next leave_with_id(struct thread *thread, int64_t result) {
+/** Replaces the real id that a call returns with the virtual id. */
+enum action leave_with_id(struct thread *thread, int64_t result) {
   pid_t process;
   uint64_t field = thread->call.rdx + offsetof(siginfo_t, si_pid);
   if (thread->call.orig_rax == SYS_waitid && result == 0 && read_memory(thread->tid, field, &process, sizeof process)) {
     int id = process == 0 ? 0 : id_of(process);
     write_memory(thread->tid, field, &id, sizeof id);
   }
-  return answer(thread, result > 0 ? id_of((pid_t)result) : result);
+  return finish_call(thread, result > 0 ? id_of((pid_t)result) : result);
 }
 
 /** Whether `signal` will run a handler of the thread, or end its process. */
-static bool is_heard(struct thread *thread, int signal) {
+static bool will_handle_signal(struct thread *thread, int signal) {
   uint64_t blocked = 0, caught = 0, ignored = 0, bit = 1ull << (signal - 1);
   ptrace(PTRACE_GETSIGMASK, thread->tid, sizeof blocked, &blocked);
   char path[64], text[4096];
@@ -132,14 +146,15 @@ static bool is_heard(struct thread *thread, int signal) {
   return !(blocked & bit) && !(ignored & bit) && (caught & bit || !ignored_by_default);
 }
 
+/** Wakes the thread if it is parked and will handle `signal`. Returns whether it will handle the signal. */
 static bool interrupt_wait(struct thread *thread, int signal) {
-  if (thread->tid == 0 || thread->state == ENDED_EARLY || !is_heard(thread, signal)) return false;
+  if (thread->tid == 0 || thread->state == ENDED_EARLY || !will_handle_signal(thread, signal)) return false;
   if (thread->state == WAITING && thread->vfork_child == 0) {
     // A thread that blocks in the kernel is still in its call, which the signal interrupts or restarts.
     if (thread->may_block) {
       thread->state = READY;
     } else {
-      write_rest(thread);
+      write_remaining_time(thread);
       wake_thread(thread, -EINTR);
     }
   }
@@ -151,15 +166,15 @@ void signal_thread(pid_t tid, int signal) {
   if (thread != NULL) interrupt_wait(thread, signal);
 }
 
-/** One thread is enough, and it is the first: the kernel gives it to any. */
+/** A signal to a process may go to any of its threads, so this wakes the first one that will handle it. */
 void signal_process(pid_t process, int signal) {
   put_into_signal_file(process, signal);
   for (int i = 0; i < used_threads; i++)
     if (threads[i].process == process && interrupt_wait(&threads[i], signal)) return;
 }
 
-/** After kill, tkill or tgkill */
-enum next leave_signal(struct thread *thread, int64_t result) {
+/** Exit of kill, tkill or tgkill: wakes the receiver. */
+enum action leave_signal(struct thread *thread, int64_t result) {
   struct user_regs_struct *call = &thread->call;
   int signal = (int)(call->orig_rax == SYS_tgkill ? call->rdx : call->rsi);
   if (result == 0 && signal > 0 && signal <= 64) {
@@ -169,28 +184,29 @@ enum next leave_signal(struct thread *thread, int64_t result) {
       else interrupt_wait(target, signal);
     }
   }
-  return answer(thread, result);
+  return finish_call(thread, result);
 }
 
-/** sched_getaffinity(thread, size, mask): one processor, since one thread runs at a time */
-enum next get_affinity(struct thread *thread) {
+/** sched_getaffinity(thread, size, mask): reports a single CPU, since one thread runs at a time. */
+enum action get_affinity(struct thread *thread) {
   uint64_t mask = 1;
-  if (thread->call.rsi < sizeof mask) return answer(thread, -EINVAL);
-  return answer(thread, write_memory(thread->tid, thread->call.rdx, &mask, sizeof mask) ? (int64_t)sizeof mask : -EFAULT);
+  if (thread->call.rsi < sizeof mask) return finish_call(thread, -EINVAL);
+  bool written = write_memory(thread->tid, thread->call.rdx, &mask, sizeof mask);
+  return finish_call(thread, written ? (int64_t)sizeof mask : -EFAULT);
 }
 
-/** A first thread that ends is reported only with the last of its process: it is not waited for. */
-enum next enter_exit(struct thread *thread) {
+/** exit(status): the kernel reports a main thread's exit only after its siblings', so do not wait for it. */
+enum action enter_exit(struct thread *thread) {
   bool alone = true;
   for (int i = 0; i < used_threads; i++)
     if (threads[i].tid != 0 && &threads[i] != thread && threads[i].process == thread->process) alone = false;
-  if (thread->tid != thread->process || alone) return GOES_ON;
+  if (thread->tid != thread->process || alone) return CONTINUE;
   ptrace(PTRACE_CONT, thread->tid, 0, 0);
   thread->state = ENDED_EARLY;
-  return STAYS;
+  return STAY_STOPPED;
 }
 
-enum next enter_exit_group(struct thread *thread) {
+enum action enter_exit_group(struct thread *thread) {
   expect_end(thread->process);
-  return GOES_ON;
+  return CONTINUE;
 }

@@ -1,6 +1,7 @@
 /**
- * What a program finds in its memory when it starts: a clock that it reads without a system call, and random bytes.
- * The kernel maps the first (vdso(7)) and leads to both by the auxiliary vector (getauxval(3)). Here the clock is ours.
+ * Patches a program after execve. The kernel passes the vDSO (vdso(7)) and 16 random bytes through the
+ * auxiliary vector (getauxval(3)). This file replaces both: with a vDSO that reads virtual time, and with
+ * seeded bytes.
  */
 #define _GNU_SOURCE
 #include "tracer.h"
@@ -19,87 +20,89 @@
 
 #include "../vdso/place.h"
 
-/** The code of ../vdso, linked for its place. */
+/** Embeds the shared object built from ../vdso, which is linked to run at CODE_ADDRESS. */
 __asm__(".section .rodata\n.balign 4096\nimage_start: .incbin \"" VDSO "\"\nimage_end: .byte 0\n.text");
 extern const char image_start[], image_end[];
 
-static int image;
+/** A memory file with the shared clock in its first page, followed by the vDSO. */
+static int image_fd;
 
 void create_clock(nanoseconds epoch) {
   size_t size = image_end - image_start;
-  image = memfd_create("clock", MFD_CLOEXEC);
-  if (ftruncate(image, CLOCK_SIZE) == 0 && pwrite(image, image_start, size, CLOCK_SIZE) == (ssize_t)size)
-    virtual_clock = mmap(NULL, CLOCK_SIZE, PROT_READ | PROT_WRITE, MAP_SHARED, image, 0);
+  image_fd = memfd_create("clock", MFD_CLOEXEC);
+  if (ftruncate(image_fd, CLOCK_SIZE) == 0 && pwrite(image_fd, image_start, size, CLOCK_SIZE) == (ssize_t)size)
+    virtual_clock = mmap(NULL, CLOCK_SIZE, PROT_READ | PROT_WRITE, MAP_SHARED, image_fd, 0);
   if (virtual_clock == NULL || virtual_clock == MAP_FAILED) end_program("memory", 0);
   virtual_clock->epoch = epoch;
 }
 
-/** Lets the thread go on to its next stop. The timer of `check_limits` may interrupt the wait. */
-static void step_on(struct thread *thread, int how) {
+/** Resumes the thread with a ptrace request and waits until it stops. SIGALRM may interrupt the wait. */
+static void run_to_next_stop(struct thread *thread, int request) {
   int status;
-  ptrace(how, thread->tid, 0, 0);
+  ptrace(request, thread->tid, 0, 0);
   while (waitpid(thread->tid, &status, __WALL) < 0 && errno == EINTR) continue;
 }
 
-int64_t call_from(struct thread *thread, int number, uint64_t a, uint64_t b, uint64_t c, uint64_t d, uint64_t e, uint64_t f) {
+int64_t inject_call(struct thread *thread, int number, uint64_t a, uint64_t b, uint64_t c, uint64_t d, uint64_t e, uint64_t f) {
   struct user_regs_struct before, call;
   ptrace(PTRACE_GETREGS, thread->tid, 0, &before);
   long code = ptrace(PTRACE_PEEKTEXT, thread->tid, before.rip, 0);
+  // Temporarily overwrite the next instruction with `syscall` (0f 05), and single-step it.
   ptrace(PTRACE_POKETEXT, thread->tid, before.rip, (code & ~0xffffl) | 0x050f);
   call = before;
   call.orig_rax = -1;
   call.rax = number;
   call.rdi = a, call.rsi = b, call.rdx = c, call.r10 = d, call.r8 = e, call.r9 = f;
   ptrace(PTRACE_SETREGS, thread->tid, 0, &call);
-  step_on(thread, PTRACE_SINGLESTEP);
+  run_to_next_stop(thread, PTRACE_SINGLESTEP);
   ptrace(PTRACE_GETREGS, thread->tid, 0, &call);
   ptrace(PTRACE_POKETEXT, thread->tid, before.rip, code);
   ptrace(PTRACE_SETREGS, thread->tid, 0, &before);
   return call.rax;
 }
 
-/** Returns whether the program can read the clock by itself. */
+/** Maps the clock page and the vDSO into the program. Returns false on failure. */
 static bool map_clock(struct thread *thread) {
   struct user_regs_struct registers;
   ptrace(PTRACE_GETREGS, thread->tid, 0, &registers);
   char path[64] = { 0 };
-  snprintf(path, sizeof path, "/proc/%d/fd/%d", getpid(), image);
-  uint64_t below = registers.rsp - 512;
-  write_memory(thread->tid, below, path, sizeof path);
-  int64_t file = call_from(thread, SYS_open, below, O_RDWR, 0, 0, 0, 0);
+  snprintf(path, sizeof path, "/proc/%d/fd/%d", getpid(), image_fd);
+  uint64_t path_address = registers.rsp - 512;
+  write_memory(thread->tid, path_address, path, sizeof path);
+  int64_t file = inject_call(thread, SYS_open, path_address, O_RDWR, 0, 0, 0, 0);
   if (file < 0) return false;
   uint64_t size = image_end - image_start;
   const int fixed = MAP_FIXED_NOREPLACE;
-  int64_t clock = call_from(thread, SYS_mmap, CLOCK_PLACE, CLOCK_SIZE, PROT_READ | PROT_WRITE, MAP_SHARED | fixed, file, 0);
-  int64_t code = call_from(thread, SYS_mmap, CODE_PLACE, size, PROT_READ | PROT_EXEC, MAP_PRIVATE | fixed, file, CLOCK_SIZE);
-  call_from(thread, SYS_close, file, 0, 0, 0, 0, 0);
-  return clock == CLOCK_PLACE && code == CODE_PLACE;
+  int64_t clock = inject_call(thread, SYS_mmap, CLOCK_ADDRESS, CLOCK_SIZE, PROT_READ | PROT_WRITE, MAP_SHARED | fixed, file, 0);
+  int64_t code = inject_call(thread, SYS_mmap, CODE_ADDRESS, size, PROT_READ | PROT_EXEC, MAP_PRIVATE | fixed, file, CLOCK_SIZE);
+  inject_call(thread, SYS_close, file, 0, 0, 0, 0, 0);
+  return clock == CLOCK_ADDRESS && code == CODE_ADDRESS;
 }
 
-/** The auxiliary vector stands above the arguments and the environment, each of which ends with 0. */
-static uint64_t find_vector(struct thread *thread) {
+/** Finds the auxiliary vector. The initial stack holds argc, argv, NULL, envp, NULL, and then the vector. */
+static uint64_t find_auxv(struct thread *thread) {
   struct user_regs_struct registers;
   ptrace(PTRACE_GETREGS, thread->tid, 0, &registers);
-  uint64_t count = 0, pointer = 1, place = registers.rsp;
-  read_memory(thread->tid, place, &count, sizeof count);
-  for (place += (count + 2) * 8; pointer != 0; place += 8)
-    if (!read_memory(thread->tid, place, &pointer, sizeof pointer)) return 0;
-  return place;
+  uint64_t argc = 0, pointer = 1, address = registers.rsp;
+  read_memory(thread->tid, address, &argc, sizeof argc);
+  for (address += (argc + 2) * 8; pointer != 0; address += 8)
+    if (!read_memory(thread->tid, address, &pointer, sizeof pointer)) return 0;
+  return address;
 }
 
 void prepare_program(struct thread *thread) {
-  // From the event in the middle of execve to its return.
-  step_on(thread, PTRACE_SYSCALL);
-  // The counter of the processor is a clock, too: reading it becomes a fault, which `stops.c` answers.
-  call_from(thread, SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV, 0, 0, 0, 0);
+  // Advance from the exec event to the return of execve.
+  run_to_next_stop(thread, PTRACE_SYSCALL);
+  // The time stamp counter is a clock too. Make rdtsc fault, so that stops.c can emulate it.
+  inject_call(thread, SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV, 0, 0, 0, 0);
   bool mapped = map_clock(thread);
   Elf64_auxv_t entry;
-  for (uint64_t place = find_vector(thread); place != 0; place += sizeof entry) {
-    if (!read_memory(thread->tid, place, &entry, sizeof entry) || entry.a_type == AT_NULL) return;
+  for (uint64_t address = find_auxv(thread); address != 0; address += sizeof entry) {
+    if (!read_memory(thread->tid, address, &entry, sizeof entry) || entry.a_type == AT_NULL) return;
     if (entry.a_type == AT_RANDOM) fill_randomly(thread, entry.a_un.a_val, 16);
     if (entry.a_type != AT_SYSINFO_EHDR) continue;
-    // Without a clock of its own the program makes a system call, which is slower and says the same.
-    entry = mapped ? (Elf64_auxv_t){ AT_SYSINFO_EHDR, { CODE_PLACE } } : (Elf64_auxv_t){ AT_IGNORE, { 0 } };
-    write_memory(thread->tid, place, &entry, sizeof entry);
+    // Without a vDSO the program falls back to system calls, which are slower but return the same time.
+    entry = mapped ? (Elf64_auxv_t){ AT_SYSINFO_EHDR, { CODE_ADDRESS } } : (Elf64_auxv_t){ AT_IGNORE, { 0 } };
+    write_memory(thread->tid, address, &entry, sizeof entry);
   }
 }

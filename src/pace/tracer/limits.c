@@ -1,4 +1,4 @@
-/** What a program may use of the real world: memory, output and time. */
+/** Enforces the limits on real resources: memory, output, and the real time that a step may take. */
 #include "tracer.h"
 
 #include <signal.h>
@@ -9,10 +9,13 @@
 
 struct limits limits;
 static nanoseconds step_begin;
-/** Processor time of all processes when the step was first checked; -1 before. */
-static nanoseconds first_used;
-/** On a busy machine a step may take so many times its limit, as long as the program hardly gets to run. */
+/** The CPU time of all processes at the first check of this step; -1 until then. */
+static nanoseconds initial_cpu_time;
+/**
+ * A step may overrun its time limit by this factor if the program got little CPU time, as on a busy machine.
+ */
 enum { BUSY_FACTOR = 3 };
+enum { CHECK_INTERVAL_MICROSECONDS = 50000 };
 
 static nanoseconds real_time(void) {
   struct timespec now;
@@ -22,12 +25,14 @@ static nanoseconds real_time(void) {
 
 static bool is_checking;
 
+/** Does nothing. The signal only has to interrupt the tracer's blocking call. */
 static void on_alarm(int signal) {
   (void)signal;
 }
 
 static void set_checks(bool on) {
-  const struct itimerval interval = { { 0, on ? 50000 : 0 }, { 0, on ? 50000 : 0 } };
+  const struct timeval period = { 0, on ? CHECK_INTERVAL_MICROSECONDS : 0 };
+  const struct itimerval interval = { period, period };
   is_checking = on;
   setitimer(ITIMER_REAL, &interval, NULL);
 }
@@ -36,7 +41,7 @@ void begin_step(void) {
   const struct sigaction action = { .sa_handler = on_alarm };
   if (step_begin == 0) sigaction(SIGALRM, &action, NULL);
   step_begin = real_time();
-  first_used = -1;
+  initial_cpu_time = -1;
   if (!is_checking) set_checks(true);
 }
 
@@ -44,8 +49,11 @@ void stop_checks(void) {
   set_checks(false);
 }
 
-/** Resident memory: its own, and what it shares, the most of which counts for all processes. See /proc/pid/statm in proc(5). */
-static uint64_t memory_of(pid_t process, uint64_t *most_shared) {
+/**
+ * Returns the private resident bytes of a process, and raises `*max_shared` to its shared bytes, so that
+ * shared memory is counted only once. See /proc/pid/statm in proc(5).
+ */
+static uint64_t private_memory_of(pid_t process, uint64_t *max_shared) {
   char path[64];
   unsigned long pages = 0, shared = 0;
   snprintf(path, sizeof path, "/proc/%d/statm", process);
@@ -53,32 +61,32 @@ static uint64_t memory_of(pid_t process, uint64_t *most_shared) {
   if (file == NULL) return 0;
   if (fscanf(file, "%*u %lu %lu", &pages, &shared) != 2) pages = shared = 0;
   fclose(file);
-  const uint64_t size = sysconf(_SC_PAGESIZE);
-  if (shared * size > *most_shared) *most_shared = shared * size;
-  return (pages - shared) * size;
+  const uint64_t page_size = sysconf(_SC_PAGESIZE);
+  if (shared * page_size > *max_shared) *max_shared = shared * page_size;
+  return (pages - shared) * page_size;
 }
 
 /** See clock_getcpuclockid(3). */
 static nanoseconds processor_time_of(pid_t process) {
   clockid_t clock;
-  struct timespec used;
-  if (clock_getcpuclockid(process, &clock) != 0 || clock_gettime(clock, &used) != 0) return 0;
-  return used.tv_sec * SECOND + used.tv_nsec;
+  struct timespec cpu_time;
+  if (clock_getcpuclockid(process, &clock) != 0 || clock_gettime(clock, &cpu_time) != 0) return 0;
+  return cpu_time.tv_sec * SECOND + cpu_time.tv_nsec;
 }
 
 void check_limits(void) {
-  if (is_abandoned()) _exit(0);
+  if (is_simulator_gone()) _exit(0);
   unblock_output();
   uint64_t memory = 0, shared = 0;
-  nanoseconds used = 0;
+  nanoseconds cpu_time = 0;
   for (int i = 0; i < used_threads; i++)
     if (threads[i].tid != 0 && threads[i].tid == threads[i].process) {
-      memory += memory_of(threads[i].process, &shared);
-      used += processor_time_of(threads[i].process);
+      memory += private_memory_of(threads[i].process, &shared);
+      cpu_time += processor_time_of(threads[i].process);
     }
   if (memory + shared > limits.memory) end_program("memory", limits.memory);
-  if (first_used < 0) first_used = used;
-  const nanoseconds taken = real_time() - step_begin;
-  const bool is_busy = used - first_used > limits.step / 2;
-  if (taken > limits.step * (is_busy ? 1 : BUSY_FACTOR)) end_program("time", limits.step);
+  if (initial_cpu_time < 0) initial_cpu_time = cpu_time;
+  const nanoseconds elapsed = real_time() - step_begin;
+  const bool is_cpu_bound = cpu_time - initial_cpu_time > limits.step / 2;
+  if (elapsed > limits.step * (is_cpu_bound ? 1 : BUSY_FACTOR)) end_program("time", limits.step);
 }

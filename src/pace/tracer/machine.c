@@ -1,7 +1,7 @@
 /**
- * Files of proc(5) and sysfs(5) that tell how busy the machine is, where its memory goes, or how it is set up: a program that reads them
- * would differ from run to run, or from machine to machine. It gets texts of ours, with the same numbers as getrusage(2) and sysinfo(2)
- * give it in clock.c.
+ * Fakes the files in proc(5) and sysfs(5) that report load, memory usage or kernel settings. Their real
+ * content would differ between runs and machines. The numbers match those that clock.c reports for
+ * getrusage(2) and sysinfo(2).
  */
 #define _GNU_SOURCE
 #include "tracer.h"
@@ -14,10 +14,10 @@
 #include <time.h>
 #include <unistd.h>
 
-/** Resident and mapped memory of every process. Unit: pages. */
-enum { RESIDENT = 16384, MAPPED = 262144 };
+/** The resident and mapped memory reported for every process. */
+enum { RESIDENT_PAGES = 16384, MAPPED_PAGES = 262144 };
 
-/** Settings of the kernel that servers look at when they start. With these values none has a complaint to log. */
+/** Kernel settings that servers check at startup, with values that trigger no warnings. */
 static const struct {
   const char *path, *text;
 } settings[] = {
@@ -27,41 +27,46 @@ static const struct {
   { "/sys/devices/system/clocksource/clocksource0/current_clocksource", "tsc\n" },
 };
 
-bool is_of_machine(const struct stat *file) {
-  static dev_t processes, devices;
+bool is_machine_file(const struct stat *file) {
+  static dev_t proc_device, sys_device;
   struct stat root;
-  if (processes == 0 && stat("/proc", &root) == 0) processes = root.st_dev;
-  if (devices == 0 && stat("/sys", &root) == 0) devices = root.st_dev;
-  return (file->st_dev == processes || file->st_dev == devices) && S_ISREG(file->st_mode);
+  if (proc_device == 0 && stat("/proc", &root) == 0) proc_device = root.st_dev;
+  if (sys_device == 0 && stat("/sys", &root) == 0) sys_device = root.st_dev;
+  return (file->st_dev == proc_device || file->st_dev == sys_device) && S_ISREG(file->st_mode);
 }
 
-/** @returns how long the text is, -1 for files that are none of `settings` */
-static int write_kernel_setting(const char *path, char *text, size_t room) {
+/** Returns the length of the text, or -1 if `path` is not in `settings`. */
+static int format_kernel_setting(const char *path, char *text, size_t capacity) {
   for (size_t i = 0; i < sizeof settings / sizeof *settings; i++)
-    if (strcmp(path, settings[i].path) == 0) return snprintf(text, room, "%s", settings[i].text);
+    if (strcmp(path, settings[i].path) == 0) return snprintf(text, capacity, "%s", settings[i].text);
   return -1;
 }
 
-/** @param id of a process or thread, as the program knows it @returns how long the text is, -1 for files that stay as they are */
-static int write_text(const char *name, int id, char *text, size_t room) {
+/**
+ * Formats the fake content of a /proc file. Returns its length, or -1 if the file is not faked.
+ * @param id the virtual id of the process or thread that the file describes, or 0 for a global file
+ */
+static int format_proc_file(const char *name, int id, char *text, size_t capacity) {
   nanoseconds now = virtual_clock->now;
-  if (strcmp(name, "stat") == 0 && id == 0) return snprintf(text, room, "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\n");
+  if (strcmp(name, "stat") == 0 && id == 0)
+    return snprintf(text, capacity, "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\n");
   if (strcmp(name, "stat") == 0)
-    return snprintf(text, room, "%d (program) R 1 %d %d 0 -1 0 0 0 0 0 %ld 0 0 0 20 0 1 0 0 %ld %d 18446744073709551615\n", id, id, id,
-                    now / (SECOND / 100), (long)MAPPED * 4096, RESIDENT);
-  if (strcmp(name, "statm") == 0) return snprintf(text, room, "%d %d 0 0 0 %d 0\n", MAPPED, RESIDENT, RESIDENT);
-  if (strcmp(name, "loadavg") == 0) return snprintf(text, room, "0.00 0.00 0.00 1/1 1\n");
-  if (strcmp(name, "uptime") == 0) return snprintf(text, room, "%ld.00 0.00\n", read_clock(CLOCK_MONOTONIC) / SECOND);
+    return snprintf(text, capacity, "%d (program) R 1 %d %d 0 -1 0 0 0 0 0 %ld 0 0 0 20 0 1 0 0 %ld %d 18446744073709551615\n", id, id, id,
+                    now / (SECOND / 100), (long)MAPPED_PAGES * 4096, RESIDENT_PAGES);
+  if (strcmp(name, "statm") == 0)
+    return snprintf(text, capacity, "%d %d 0 0 0 %d 0\n", MAPPED_PAGES, RESIDENT_PAGES, RESIDENT_PAGES);
+  if (strcmp(name, "loadavg") == 0) return snprintf(text, capacity, "0.00 0.00 0.00 1/1 1\n");
+  if (strcmp(name, "uptime") == 0) return snprintf(text, capacity, "%ld.00 0.00\n", read_clock(CLOCK_MONOTONIC) / SECOND);
   if (strcmp(name, "smaps") == 0 || strcmp(name, "smaps_rollup") == 0) return 0;
   if (strcmp(name, "meminfo") != 0) return -1;
   struct sysinfo info;
   sysinfo(&info);
   unsigned long total = info.totalram * info.mem_unit / 1024;
-  return snprintf(text, room, "MemTotal: %lu kB\nMemFree: %lu kB\nMemAvailable: %lu kB\n", total, total / 2, total / 2);
+  return snprintf(text, capacity, "MemTotal: %lu kB\nMemFree: %lu kB\nMemAvailable: %lu kB\n", total, total / 2, total / 2);
 }
 
-/** read(file, buffer, size) */
-enum next read_machine(struct thread *thread) {
+/** read(file, buffer, size) on a file in /proc or /sys. */
+enum action read_machine_file(struct thread *thread) {
   char link[64], path[256], text[1024];
   snprintf(link, sizeof link, "/proc/%d/fd/%d", thread->tid, (int)thread->call.rdi);
   ssize_t length = readlink(link, path, sizeof path - 1);
@@ -69,14 +74,15 @@ enum next read_machine(struct thread *thread) {
   int process = 0;
   const char *task = strstr(path, "/task/"), *name = strrchr(path, '/');
   if (sscanf(path, "/proc/%d", &process) == 1 && task != NULL) sscanf(task, "/task/%d", &process);
-  int size = write_kernel_setting(path, text, sizeof text);
+  int size = format_kernel_setting(path, text, sizeof text);
   if (size < 0 && name != NULL && strncmp(path, "/proc/", 6) == 0)
-    size = write_text(name + 1, process == 0 ? 0 : id_of(process), text, sizeof text);
-  int file = size < 0 ? 0 : borrow_file(thread, (int)thread->call.rdi);
-  if (file == 0) return GOES_ON;
-  off_t place = lseek(file, 0, SEEK_CUR);
-  size_t left = place < size ? size - place : 0, part = left < thread->call.rdx ? left : thread->call.rdx;
-  lseek(file, place + (off_t)part, SEEK_SET);
+    size = format_proc_file(name + 1, process == 0 ? 0 : id_of(process), text, sizeof text);
+  int file = size < 0 ? 0 : duplicate_descriptor(thread, (int)thread->call.rdi);
+  if (file == 0) return CONTINUE;
+  off_t offset = lseek(file, 0, SEEK_CUR);
+  size_t left = offset < size ? size - offset : 0, part = left < thread->call.rdx ? left : thread->call.rdx;
+  lseek(file, offset + (off_t)part, SEEK_SET);
   close(file);
-  return answer(thread, write_memory(thread->tid, thread->call.rsi, text + place, part) || part == 0 ? (int64_t)part : -EFAULT);
+  bool written = write_memory(thread->tid, thread->call.rsi, text + offset, part) || part == 0;
+  return finish_call(thread, written ? (int64_t)part : -EFAULT);
 }

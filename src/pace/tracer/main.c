@@ -1,9 +1,11 @@
 /**
- * pace PARENT: starts tracers for the process that has started it, PARENT, each for one program. That is quicker than if the parent
- * did so: it is small, and a fork copies the tables of all memory.
+ * Usage: pace PARENT
  *
- * An order brings what is known of the program (see program.c). The answer says that the ends of its pipes can be opened, by the same
- * names as those of this process before. An empty order says that they were.
+ * A fork server that starts one tracer per program on behalf of the simulator, whose process id is PARENT.
+ * Forking this small process is much faster than forking the simulator.
+ *
+ * Each order describes a program (see `read_request` in program.c). After the reply, the simulator opens the
+ * new tracer's pipes through /proc, and then sends an empty order so that this process closes its copies.
  */
 #define _GNU_SOURCE
 #include "tracer.h"
@@ -15,54 +17,54 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
-/** Dies with the thread that has started it, which may have ended already. */
-static void follow_parent(pid_t parent) {
+/** Arranges for this process to die with its parent, and exits if the parent is already gone. */
+static void die_with_parent(pid_t parent) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (getppid() != parent) _exit(0);
 }
 
 static void start_tracer(char *request, size_t size) {
-  int orders[2], answers[2];
+  int orders[2], replies[2];
   pid_t parent = getpid();
-  if (pipe2(orders, O_CLOEXEC) != 0 || pipe2(answers, O_CLOEXEC) != 0) _exit(1);
+  if (pipe2(orders, O_CLOEXEC) != 0 || pipe2(replies, O_CLOEXEC) != 0) _exit(1);
   pid_t child = fork();
   if (child == 0) {
-    follow_parent(parent);
+    die_with_parent(parent);
     signal(SIGCHLD, SIG_DFL);
     close(orders[1]);
-    close(answers[0]);
-    use_orders(orders[0], answers[1]);
+    close(replies[0]);
+    use_pipes(orders[0], replies[1]);
     trace_program(request, size);
   }
   close(orders[0]);
-  close(answers[1]);
-  name_ends(orders[1], answers[0]);
+  close(replies[1]);
+  publish_pipes(orders[1], replies[0]);
 }
 
-int main(int count, char **arguments) {
-  if (count != 2) {
+int main(int argc, char **argv) {
+  if (argc != 2) {
     fprintf(stderr, "usage: pace PARENT\nOrrery runs programs in virtual time with it.\n");
     return 2;
   }
-  simulator = atoi(arguments[1]);
-  follow_parent(simulator);
+  simulator = atoi(argv[1]);
+  die_with_parent(simulator);
   signal(SIGPIPE, SIG_IGN);
-  // Nobody waits for the tracers.
+  // Have the kernel reap the tracers.
   signal(SIGCHLD, SIG_IGN);
-  int orders[2], answers[2];
-  if (pipe2(orders, O_CLOEXEC) != 0 || pipe2(answers, O_CLOEXEC) != 0) return 1;
-  use_orders(orders[0], answers[1]);
-  name_ends(orders[1], answers[0]);
+  int orders[2], replies[2];
+  if (pipe2(orders, O_CLOEXEC) != 0 || pipe2(replies, O_CLOEXEC) != 0) return 1;
+  use_pipes(orders[0], replies[1]);
+  publish_pipes(orders[1], replies[0]);
   nanoseconds now;
-  while (take_order(&now)) {
+  while (read_order(&now)) {
     size_t size;
     char *request = take_input(&size);
     if (size == 0) {
-      close_names();
+      close_published_pipes();
       continue;
     }
     start_tracer(request, size);
-    write_answer("ready 0 0\n", 10);
+    write_reply("ready 0 0\n", 10);
   }
   return 0;
 }

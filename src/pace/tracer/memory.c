@@ -1,4 +1,4 @@
-/** Memory of the program. */
+/** Reads and writes the memory of the traced program. */
 #define _GNU_SOURCE
 #include "tracer.h"
 
@@ -6,27 +6,27 @@
 #include <sys/uio.h>
 
 bool read_memory(pid_t tid, uint64_t address, void *to, size_t size) {
-  struct iovec here = { to, size }, there = { (void *)address, size };
-  return process_vm_readv(tid, &here, 1, &there, 1, 0) == (ssize_t)size;
+  struct iovec local = { to, size }, remote = { (void *)address, size };
+  return process_vm_readv(tid, &local, 1, &remote, 1, 0) == (ssize_t)size;
 }
 
 bool write_memory(pid_t tid, uint64_t address, const void *from, size_t size) {
-  struct iovec here = { (void *)from, size }, there = { (void *)address, size };
-  return process_vm_writev(tid, &here, 1, &there, 1, 0) == (ssize_t)size;
+  struct iovec local = { (void *)from, size }, remote = { (void *)address, size };
+  return process_vm_writev(tid, &local, 1, &remote, 1, 0) == (ssize_t)size;
 }
 
-size_t read_text(pid_t tid, uint64_t address, char *to, size_t room) {
+size_t read_string(pid_t tid, uint64_t address, char *to, size_t capacity) {
   const size_t PAGE = 4096;
-  for (size_t size = 0; size < room;) {
-    // The next page may not be there.
+  for (size_t size = 0; size < capacity;) {
+    // Read page by page, since the next page may not be mapped.
     size_t part = PAGE - (address + size) % PAGE;
-    if (part > room - size) part = room - size;
-    if (!read_memory(tid, address + size, to + size, part)) return room;
+    if (part > capacity - size) part = capacity - size;
+    if (!read_memory(tid, address + size, to + size, part)) return capacity;
     const char *end = memchr(to + size, 0, part);
     if (end != NULL) return end - to;
     size += part;
   }
-  return room;
+  return capacity;
 }
 
 uint64_t below_stack(const struct thread *thread) {

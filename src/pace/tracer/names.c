@@ -1,7 +1,7 @@
 /**
- * Files by which programs of one machine find each other. A program finds the hosts of the simulated network in /etc/hosts, see hosts(5),
- * and no others. Shared memory has names in /dev/shm, see shm_overview(7), and sockets have theirs anywhere, see unix(7): those
- * of a program are its own. So runs do not meet, none leaves anything behind, and no server of the machine is disturbed.
+ * A private namespace for the paths through which programs on one machine find each other: /etc/hosts, shared
+ * memory in /dev/shm, and Unix sockets. Files are backed by memory, and sockets get abstract addresses. This
+ * way concurrent runs cannot interfere with each other or with real servers, and leave nothing behind.
  */
 #define _GNU_SOURCE
 #include "tracer.h"
@@ -17,14 +17,14 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-enum { MAX_NAMES = 1024, LONGEST = 256 };
+enum { MAX_NAMES = 1024, MAX_PATH_SIZE = 256 };
 
 static struct {
-  /** Empty where the slot is free. */
-  char path[LONGEST];
-  /** What it holds, in memory; 0 where it names a socket. */
+  /** Empty if the slot is free. */
+  char path[MAX_PATH_SIZE];
+  /** The memory file with the content, or 0 for a socket. */
   int file;
-  /** Of a socket: its real name, which begins with 0, and how long that is. */
+  /** For a socket: its real, abstract address (which starts with NUL), and the length of that address. */
   char socket[8];
   socklen_t socket_size;
 } names[MAX_NAMES];
@@ -36,68 +36,68 @@ static int find_name(const char *path) {
 }
 
 static int add_name(const char *path, int file) {
-  int free = find_name("");
-  if (free < 0 || file < 0) return -1;
-  strcpy(names[free].path, path);
-  names[free].file = file;
-  return free;
+  int slot = find_name("");
+  if (slot < 0 || file < 0) return -1;
+  strcpy(names[slot].path, path);
+  names[slot].file = file;
+  return slot;
 }
 
 void create_names(const char *hosts) {
-  const char *files[][2] = { { "/etc/hosts", hosts }, { "/etc/passwd", USERS } };
+  const char *files[][2] = { { "/etc/hosts", hosts }, { "/etc/passwd", PASSWD_FILE } };
   for (int i = 0; i < 2; i++) {
     int file = memfd_create("names", MFD_CLOEXEC);
     if (write(file, files[i][1], strlen(files[i][1])) < 0 || add_name(files[i][0], file) < 0) end_program("memory", 0);
   }
 }
 
-/** Of a file that is to be in memory. PostgreSQL locks the name of its socket by a file beside it. */
-static bool is_shared(const char *path) {
+/** Whether a file must be kept in memory: shared memory, or the lock file next to PostgreSQL's socket. */
+static bool is_virtual_path(const char *path) {
   const char *name = strrchr(path, '/');
   return strncmp(path, "/dev/shm/", 9) == 0 || (name != NULL && strncmp(name, "/.s.PGSQL.", 10) == 0);
 }
 
-/** @returns an empty text for paths that are too long */
+/** Reads a path into a static buffer. Returns "" if it is too long or unreadable. */
 static const char *read_path(struct thread *thread, uint64_t address) {
-  static char path[LONGEST];
-  size_t size = read_text(thread->tid, address, path, sizeof path);
+  static char path[MAX_PATH_SIZE];
+  size_t size = read_string(thread->tid, address, path, sizeof path);
   if (size == sizeof path) path[0] = 0;
   return path;
 }
 
 /** open(path, flags, …) and openat(folder, path, flags, …) */
-enum next enter_open(struct thread *thread) {
+enum action enter_open(struct thread *thread) {
   bool is_open = thread->call.orig_rax == SYS_open;
   const char *path = read_path(thread, is_open ? thread->call.rdi : thread->call.rsi);
   int flags = (int)(is_open ? thread->call.rsi : thread->call.rdx);
-  if (path[0] != '/') return GOES_ON;
+  if (path[0] != '/') return CONTINUE;
   int name = find_name(path);
   if (name < 0) {
-    if (!is_shared(path)) return GOES_ON;
-    if (!(flags & O_CREAT)) return answer(thread, -ENOENT);
+    if (!is_virtual_path(path)) return CONTINUE;
+    if (!(flags & O_CREAT)) return finish_call(thread, -ENOENT);
     name = add_name(path, memfd_create("shared", MFD_CLOEXEC));
-    if (name < 0) return answer(thread, -ENOSPC);
+    if (name < 0) return finish_call(thread, -ENOSPC);
   } else if (flags & O_CREAT && flags & O_EXCL) {
-    return answer(thread, -EEXIST);
+    return finish_call(thread, -EEXIST);
   }
-  if (names[name].file == 0) return answer(thread, -ENXIO);
+  if (names[name].file == 0) return finish_call(thread, -ENXIO);
   return open_for_program(thread, names[name].file, flags & ~(O_CREAT | O_EXCL | O_NOFOLLOW));
 }
 
 /** unlink(path) */
-enum next enter_unlink(struct thread *thread) {
+enum action enter_unlink(struct thread *thread) {
   const char *path = read_path(thread, thread->call.rdi);
   int name = path[0] == 0 ? -1 : find_name(path);
-  if (name < 0) return is_shared(path) ? answer(thread, -ENOENT) : GOES_ON;
+  if (name < 0) return is_virtual_path(path) ? finish_call(thread, -ENOENT) : CONTINUE;
   if (names[name].file != 0) close(names[name].file);
   names[name].path[0] = 0;
-  return answer(thread, 0);
+  return finish_call(thread, 0);
 }
 
 /** chmod(path, mode) */
-enum next enter_chmod(struct thread *thread) {
+enum action enter_chmod(struct thread *thread) {
   const char *path = read_path(thread, thread->call.rdi);
-  return path[0] == 0 || find_name(path) < 0 ? GOES_ON : answer(thread, 0);
+  return path[0] == 0 || find_name(path) < 0 ? CONTINUE : finish_call(thread, 0);
 }
 
 static bool read_local_address(struct thread *thread, struct sockaddr_un *address) {
@@ -106,40 +106,44 @@ static bool read_local_address(struct thread *thread, struct sockaddr_un *addres
   return read_memory(thread->tid, thread->call.rsi, address, size) && address->sun_family == AF_UNIX;
 }
 
-/** bind(socket, address, length): the kernel chooses a name that nobody else has; see "Autobind feature" in unix(7). */
-enum next bind_local(struct thread *thread) {
+/**
+ * bind(socket, address, length): drops the path, so that the kernel picks a unique abstract address
+ * ("Autobind feature" in unix(7)). `leave_bind` then maps the path to that address.
+ */
+enum action bind_local(struct thread *thread) {
   struct sockaddr_un address;
-  if (!read_local_address(thread, &address)) return answer(thread, -EINVAL);
-  if (address.sun_path[0] != 0 && find_name(address.sun_path) >= 0) return answer(thread, -EADDRINUSE);
+  if (!read_local_address(thread, &address)) return finish_call(thread, -EINVAL);
+  if (address.sun_path[0] != 0 && find_name(address.sun_path) >= 0) return finish_call(thread, -EADDRINUSE);
   struct user_regs_struct call = thread->call;
   call.rdx = sizeof address.sun_family;
   ptrace(PTRACE_SETREGS, thread->tid, 0, &call);
-  return STOPS_AT_EXIT;
+  return STOP_AT_EXIT;
 }
 
-enum next leave_bind(struct thread *thread, int64_t result) {
+enum action leave_bind(struct thread *thread, int64_t result) {
   struct sockaddr_un address, chosen;
   socklen_t size = sizeof chosen;
-  if (result != 0 || !read_local_address(thread, &address) || address.sun_path[0] == 0) return answer(thread, result);
-  int file = borrow_file(thread, (int)thread->call.rdi), name = add_name(address.sun_path, 0);
+  if (result != 0 || !read_local_address(thread, &address) || address.sun_path[0] == 0)
+    return finish_call(thread, result);
+  int file = duplicate_descriptor(thread, (int)thread->call.rdi), name = add_name(address.sun_path, 0);
   if (name < 0 || getsockname(file, (struct sockaddr *)&chosen, &size) != 0) end_program("network", errno);
   close(file);
   names[name].socket_size = size - sizeof chosen.sun_family;
   memcpy(names[name].socket, chosen.sun_path, names[name].socket_size);
-  return answer(thread, result);
+  return finish_call(thread, result);
 }
 
-/** connect(socket, address, length) */
-enum next connect_local(struct thread *thread) {
+/** connect(socket, address, length): replaces the path with the abstract address that it maps to. */
+enum action connect_local(struct thread *thread) {
   struct sockaddr_un address;
-  if (!read_local_address(thread, &address) || address.sun_path[0] == 0) return answer(thread, -ECONNREFUSED);
+  if (!read_local_address(thread, &address) || address.sun_path[0] == 0) return finish_call(thread, -ECONNREFUSED);
   int name = find_name(address.sun_path);
-  if (name < 0 || names[name].file != 0) return answer(thread, name < 0 ? -ENOENT : -ECONNREFUSED);
+  if (name < 0 || names[name].file != 0) return finish_call(thread, name < 0 ? -ENOENT : -ECONNREFUSED);
   memcpy(address.sun_path, names[name].socket, names[name].socket_size);
   struct user_regs_struct call = thread->call;
   call.rsi = below_stack(thread);
   call.rdx = sizeof address.sun_family + names[name].socket_size;
   write_memory(thread->tid, call.rsi, &address, call.rdx);
   ptrace(PTRACE_SETREGS, thread->tid, 0, &call);
-  return STOPS_AT_EXIT;
+  return STOP_AT_EXIT;
 }

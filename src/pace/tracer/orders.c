@@ -1,9 +1,11 @@
 /**
- * Orders and answers. The simulator opens the other ends of both pipes by their names, /proc/…/fd/100 and 101.
+ * The protocol between the simulator and the tracer. It uses two pipes, which the simulator opens as
+ * /proc/…/fd/100 and 101.
  *
- * An order is a line `NOW SIZE`, with SIZE bytes for the program after it. The answer is a line `WORD NUMBER SIZE`, with SIZE bytes
- * that the program has written: `wait` and when it goes on by itself, -1 for never, or how it ended. An answer `wait 0 0` comes
- * before the first order, once the program has been started.
+ * An order tells the tracer to run the program for one step. It is a line `NOW SIZE`, followed by SIZE bytes
+ * of input. A reply is a line `KIND NUMBER SIZE`, followed by SIZE bytes of output. If KIND is `wait`, NUMBER
+ * is the time at which the program must run next, or -1 for never. Any other KIND says how the program ended.
+ * Once the program has started, the tracer sends an initial `wait 0 0`.
  */
 #define _GNU_SOURCE
 #include "tracer.h"
@@ -16,65 +18,66 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { ORDERS = 100, ANSWERS = 101 };
-static int orders, answers;
+enum { ORDERS_FD = 100, REPLIES_FD = 101 };
+static int orders, replies;
 
-void use_orders(int from, int to) {
+void use_pipes(int from, int to) {
   if (orders != 0) close(orders);
-  if (answers != 0) close(answers);
+  if (replies != 0) close(replies);
   orders = from;
-  answers = to;
+  replies = to;
 }
 
-/** The second name says that both are there. */
-void name_ends(int orders_end, int answers_end) {
-  if (dup3(orders_end, ORDERS, O_CLOEXEC) < 0 || dup3(answers_end, ANSWERS, O_CLOEXEC) < 0) _exit(1);
+/** The reply pipe is published last, so its presence tells the simulator that both are ready. */
+void publish_pipes(int orders_end, int replies_end) {
+  if (dup3(orders_end, ORDERS_FD, O_CLOEXEC) < 0 || dup3(replies_end, REPLIES_FD, O_CLOEXEC) < 0) _exit(1);
   close(orders_end);
-  close(answers_end);
+  close(replies_end);
 }
 
-void close_names(void) {
-  close(ORDERS);
-  close(ANSWERS);
+void close_published_pipes(void) {
+  close(ORDERS_FD);
+  close(REPLIES_FD);
 }
 
-bool is_abandoned(void) {
-  struct pollfd other = { orders, 0, 0 };
-  return poll(&other, 1, 0) > 0 && other.revents & POLLHUP;
+bool is_simulator_gone(void) {
+  struct pollfd order_pipe = { orders, 0, 0 };
+  return poll(&order_pipe, 1, 0) > 0 && order_pipe.revents & POLLHUP;
 }
 
-static char bytes[65536];
-static size_t size;
+/** Bytes that were read from the order pipe and are not parsed yet. */
+static char unparsed[65536];
+static size_t unparsed_size;
 
 static bool read_more(void) {
   for (;;) {
-    ssize_t more = read(orders, bytes + size, sizeof bytes - size);
+    ssize_t more = read(orders, unparsed + unparsed_size, sizeof unparsed - unparsed_size);
     if (more < 0 && errno == EINTR) {
-      // Nothing runs for so long that there is nothing to check.
+      // The tracer is idle between steps, so there are no limits to check.
       stop_checks();
       continue;
     }
     if (more <= 0) return false;
-    size += more;
+    unparsed_size += more;
     return true;
   }
 }
 
-static void drop(size_t taken) {
-  size -= taken;
-  memmove(bytes, bytes + taken, size);
+static void drop(size_t count) {
+  unparsed_size -= count;
+  memmove(unparsed, unparsed + count, unparsed_size);
 }
 
-bool take_order(nanoseconds *now) {
+bool read_order(nanoseconds *now) {
   char *end;
-  while ((end = memchr(bytes, '\n', size)) == NULL)
+  while ((end = memchr(unparsed, '\n', unparsed_size)) == NULL)
     if (!read_more()) return false;
-  *now = strtoll(bytes, &end, 10);
+  *now = strtoll(unparsed, &end, 10);
   size_t left = strtoull(end, &end, 10);
-  drop(end + 1 - bytes);
+  drop(end + 1 - unparsed);
   for (;;) {
-    size_t part = size < left ? size : left;
-    add_input(bytes, part);
+    size_t part = unparsed_size < left ? unparsed_size : left;
+    add_input(unparsed, part);
     drop(part);
     left -= part;
     if (left == 0) return true;
@@ -82,12 +85,12 @@ bool take_order(nanoseconds *now) {
   }
 }
 
-void write_answer(const char *from, size_t count) {
+void write_reply(const char *from, size_t count) {
   while (count > 0) {
-    ssize_t taken = write(answers, from, count);
-    if (taken < 0 && errno == EINTR) continue;
-    if (taken <= 0) _exit(0);
-    from += taken;
-    count -= taken;
+    ssize_t written = write(replies, from, count);
+    if (written < 0 && errno == EINTR) continue;
+    if (written <= 0) _exit(0);
+    from += written;
+    count -= written;
   }
 }

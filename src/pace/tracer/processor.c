@@ -1,6 +1,6 @@
 /**
- * Simulator, tracer and program take turns: each waits while another runs. On one processor none of them has to be woken from afar, which
- * would take longer than most of their turns.
+ * Keeps the tracer and the program on the simulator's CPU. The three never run at the same time, and waking a
+ * process on another CPU would take longer than a typical step.
  */
 #define _GNU_SOURCE
 #include "tracer.h"
@@ -12,12 +12,12 @@
 #include <string.h>
 #include <unistd.h>
 
-/** Turns after which the simulator may have moved. */
-enum { TURNS = 64 };
+/** How often to check whether the simulator has moved to another CPU. */
+enum { STEPS_PER_CHECK = 64 };
 
 pid_t simulator;
 
-/** The processor on which the simulator ran last: field 39 of /proc/pid/stat, see proc(5). */
+/** Returns the CPU that the simulator last ran on (field 39 of /proc/pid/stat), or -1. */
 static int processor_of_simulator(void) {
   static int file;
   char path[64], text[512];
@@ -25,19 +25,19 @@ static int processor_of_simulator(void) {
   if (file == 0) file = open(path, O_RDONLY | O_CLOEXEC);
   ssize_t size = pread(file, text, sizeof text - 1, 0);
   text[size > 0 ? size : 0] = 0;
-  // The name before the third field may hold blanks.
+  // Field 2, the command name, may contain spaces, so start counting after it.
   char *field = strrchr(text, ')');
   for (int i = 2; i < 39 && field != NULL; i++) field = strchr(field + 1, ' ');
   return field == NULL ? -1 : atoi(field);
 }
 
-void share_processor(void) {
-  static int turns, last = -1;
-  // Not in the first turn, in which other programs start, too.
-  if (turns++ % TURNS != 1) return;
+void pin_to_simulator_cpu(void) {
+  static int steps, last_processor = -1;
+  // Skip the first step, so that programs can start in parallel.
+  if (steps++ % STEPS_PER_CHECK != 1) return;
   int processor = processor_of_simulator();
-  if (processor < 0 || processor == last) return;
-  last = processor;
+  if (processor < 0 || processor == last_processor) return;
+  last_processor = processor;
   cpu_set_t set;
   CPU_ZERO(&set);
   CPU_SET(processor, &set);

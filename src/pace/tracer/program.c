@@ -1,4 +1,4 @@
-/** Starts the program, and runs it step by step. */
+/** The tracer's main loop: starts the program, then runs one step for each order from the simulator. */
 #define _GNU_SOURCE
 #include "tracer.h"
 
@@ -16,47 +16,48 @@
 #include <unistd.h>
 
 /** How far the clock of the program may run ahead of the simulation within one step. */
-static const nanoseconds LEAD = 100000;
+static const nanoseconds MAX_LEAD = 100000;
 
-static int failure[2];
+/** Carries errno from the child to the tracer if execvp fails. */
+static int exec_error_pipe[2];
 
 _Noreturn void end_program(const char *reason, int64_t detail) {
   int error;
-  // Only who could not be started has left a word.
-  if (read(failure[0], &error, sizeof error) == sizeof error) {
+  // The pipe has data only if execvp failed.
+  if (read(exec_error_pipe[0], &error, sizeof error) == sizeof error) {
     reason = "start";
     detail = error;
   }
-  send_answer(reason, detail);
-  // The kernel kills all that is traced (PTRACE_O_EXITKILL).
+  send_reply(reason, detail);
+  // The kernel kills all tracees (PTRACE_O_EXITKILL).
   _exit(0);
 }
 
-static void offer_to_die(void) {
+static void raise_oom_score(void) {
   // If the machine runs out of memory, the kernel should kill this program first; see proc_pid_oom_score_adj(5).
   int file = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
   if (file >= 0 && write(file, "1000", 4) == 4) close(file);
 }
 
-/** Runs in the new process until it executes the program. */
+/** Runs in the forked child: waits until it is traced, sets up the process, and executes the program. */
 static _Noreturn void become_program(char **command, int gate) {
   char byte;
-  // The pipe carries no data. It ends when the tracer is ready, or has ended.
+  // `gate` carries no data. The read returns when the tracer has attached or died.
   while (read(gate, &byte, 1) < 0 && errno == EINTR) continue;
-  // A session of its own, so that its signals reach no other process.
+  // Start a new session, so that signals to the process group stay within the program.
   setsid();
-  take_streams();
-  struct rlimit none = { 0, 0 }, stack = { 8 << 20, 8 << 20 };
-  setrlimit(RLIMIT_CORE, &none);
+  attach_streams();
+  struct rlimit no_core = { 0, 0 }, stack = { 8 << 20, 8 << 20 };
+  setrlimit(RLIMIT_CORE, &no_core);
   setrlimit(RLIMIT_STACK, &stack);
-  // Addresses are the same in each run, and so is all that a program orders by them.
+  // Disable address randomization, since behavior may depend on the order of pointers.
   personality(ADDR_NO_RANDOMIZE);
   signal(SIGPIPE, SIG_DFL);
-  offer_to_die();
+  raise_oom_score();
   install_filter();
   execvp(command[0], command);
   int error = errno;
-  if (write(failure[1], &error, sizeof error) < 0) _exit(126);
+  if (write(exec_error_pipe[1], &error, sizeof error) < 0) _exit(126);
   _exit(127);
 }
 
@@ -64,7 +65,7 @@ static void start_program(char **command) {
   int gate[2];
   create_streams();
   pid_t parent = getpid();
-  if (pipe2(gate, O_CLOEXEC) != 0 || pipe2(failure, O_CLOEXEC | O_NONBLOCK) != 0) end_program("start", errno);
+  if (pipe2(gate, O_CLOEXEC) != 0 || pipe2(exec_error_pipe, O_CLOEXEC | O_NONBLOCK) != 0) end_program("start", errno);
   pid_t child = fork();
   if (child < 0) end_program("start", errno);
   if (child == 0) {
@@ -87,62 +88,76 @@ static void start_program(char **command) {
   await_start(first);
 }
 
-/**
- * Strings that end with 0: the working directory, the file for its standard error, seed, epoch (what its clock shows at the start, in
- * nanoseconds since 1970), the limits (memory and output in bytes, the real time of a step in nanoseconds), its address in the simulated
- * network, or nothing where it has none, the names of its hosts as in /etc/hosts, the number of variables of the environment, these, the command, and its arguments.
- */
+/** The fields of a start request, as written by start-tracer.ts. Each is a NUL-terminated string. */
+enum field {
+  WORKING_DIRECTORY,
+  STDERR_PATH,
+  SEED,
+  /** The wall-clock time at the start of the run, in nanoseconds since 1970. */
+  EPOCH,
+  MEMORY_LIMIT,
+  OUTPUT_LIMIT,
+  STEP_LIMIT,
+  /** Empty if the program has no simulated network. */
+  IP_ADDRESS,
+  HOSTS_FILE,
+  VARIABLE_COUNT,
+  /** The environment variables are followed by the command and its arguments. */
+  FIRST_VARIABLE,
+};
+
+/** Configures the tracer from a start request, and returns the program's argv. */
 static char **read_request(char *request, size_t size) {
   size_t count = 0;
   for (size_t i = 0; i < size; i++) count += request[i] == 0;
   char **fields = calloc(2 * count + 2, sizeof *fields), **command = fields + count + 1;
   for (size_t i = 0; i < count; i++, request += strlen(request) + 1) fields[i] = request;
-  own_address = *fields[7] == 0 ? 0 : inet_addr(fields[7]);
-  if (own_address != 0) create_names(fields[8]);
-  size_t variables = strtoull(fields[9], NULL, 10);
-  environ = calloc(variables + 1, sizeof *environ);
-  memcpy(environ, fields + 10, variables * sizeof *environ);
-  memcpy(command, fields + 10 + variables, (count - 10 - variables) * sizeof *command);
-  seed_randomness(strtoull(fields[2], NULL, 10));
-  create_clock(strtoll(fields[3], NULL, 10));
-  limits.memory = strtoull(fields[4], NULL, 10);
-  limits.output = strtoull(fields[5], NULL, 10);
-  limits.step = strtoll(fields[6], NULL, 10);
-  int errors = open(fields[1], O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
-  if (errors < 0 || dup2(errors, 2) < 0 || chdir(fields[0]) != 0) end_program("place", errno);
+  own_address = *fields[IP_ADDRESS] == 0 ? 0 : inet_addr(fields[IP_ADDRESS]);
+  if (own_address != 0) create_names(fields[HOSTS_FILE]);
+  size_t variable_count = strtoull(fields[VARIABLE_COUNT], NULL, 10);
+  environ = calloc(variable_count + 1, sizeof *environ);
+  memcpy(environ, fields + FIRST_VARIABLE, variable_count * sizeof *environ);
+  memcpy(command, fields + FIRST_VARIABLE + variable_count, (count - FIRST_VARIABLE - variable_count) * sizeof *command);
+  seed_randomness(strtoull(fields[SEED], NULL, 10));
+  create_clock(strtoll(fields[EPOCH], NULL, 10));
+  limits.memory = strtoull(fields[MEMORY_LIMIT], NULL, 10);
+  limits.output = strtoull(fields[OUTPUT_LIMIT], NULL, 10);
+  limits.step = strtoll(fields[STEP_LIMIT], NULL, 10);
+  int errors = open(fields[STDERR_PATH], O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
+  if (errors < 0 || dup2(errors, STDERR_FILENO) < 0 || chdir(fields[WORKING_DIRECTORY]) != 0) end_program("place", errno);
   return command;
 }
 
-/** What came with an order. @returns whether the program got anything */
-static bool bring_all(void) {
-  bool emptied = empty_output();
-  return (own_address == 0 ? feed_input() : carry_bytes()) || emptied;
+/** Delivers pending input and collects output. Returns true if that may have unblocked a thread. */
+static bool transfer_io(void) {
+  bool was_output_full = empty_output();
+  return (own_address == 0 ? feed_input() : transfer_socket_data()) || was_output_full;
 }
 
 _Noreturn void trace_program(char *request, size_t size) {
   char **command = read_request(request, size);
-  virtual_clock->limit = LEAD;
+  virtual_clock->limit = MAX_LEAD;
   begin_step();
   start_program(command);
-  send_answer("wait", 0);
+  send_reply("wait", 0);
   nanoseconds now;
-  while (take_order(&now)) {
+  while (read_order(&now)) {
     if (now > virtual_clock->now) virtual_clock->now = now;
-    virtual_clock->limit = now + LEAD;
+    virtual_clock->limit = now + MAX_LEAD;
     begin_step();
-    share_processor();
-    nanoseconds due;
+    pin_to_simulator_cpu();
+    nanoseconds deadline;
     if (own_address != 0) {
-      size_t records;
-      char *bytes = take_input(&records);
-      obey_records(bytes, records);
+      size_t payload_size;
+      char *bytes = take_input(&payload_size);
+      apply_records(bytes, payload_size);
     }
     do {
-      bring_all();
-      due = run_until_idle();
-    } while (bring_all());
-    send_answer("wait", due == NEVER ? -1 : due);
+      transfer_io();
+      deadline = run_until_idle();
+    } while (transfer_io());
+    send_reply("wait", deadline == NEVER ? -1 : deadline);
   }
-  // The kernel kills all that is traced (PTRACE_O_EXITKILL).
+  // The kernel kills all tracees (PTRACE_O_EXITKILL).
   _exit(0);
 }

@@ -1,4 +1,7 @@
-/** Shared memory of System V, see sysvipc(7): its names hold for the whole machine, and it outlives who made it. */
+/**
+ * System V shared memory (sysvipc(7)). Keys are global to the machine and segments outlive their creator, so
+ * these handlers make each segment private and temporary.
+ */
 #define _GNU_SOURCE
 #include "tracer.h"
 
@@ -6,18 +9,24 @@
 #include <sys/shm.h>
 #include <sys/syscall.h>
 
-/** shmget(key, size, flags): who knows the number of the segment shares it, and nobody finds it by its key. */
-enum next create_segment(struct thread *thread) {
+/**
+ * shmget(key, size, flags): replaces the key with IPC_PRIVATE, so the segment is reachable only by its id.
+ */
+enum action create_segment(struct thread *thread) {
   struct user_regs_struct call = thread->call;
   call.rdi = IPC_PRIVATE;
   ptrace(PTRACE_SETREGS, thread->tid, 0, &call);
-  return STOPS_AT_EXIT;
+  return STOP_AT_EXIT;
 }
 
-/** After shmat(segment, …): it is gone with the last process that has it. Others may still attach it by its number, see shmctl(2). */
-enum next leave_attach(struct thread *thread, int64_t result) {
-  answer(thread, result);
-  if (result < 0 && result > -4096) return GOES_ON;
-  call_from(thread, SYS_shmctl, thread->call.rdi, IPC_RMID, 0, 0, 0, 0);
-  return GOES_ON;
+/**
+ * Exit of shmat(id, …): marks the segment for removal after its last detach. Linux still lets other processes
+ * attach it by id; see shmctl(2).
+ */
+enum action leave_attach(struct thread *thread, int64_t result) {
+  finish_call(thread, result);
+  // Results from -4095 to -1 are errors. Anything else is an address.
+  if (result < 0 && result > -4096) return CONTINUE;
+  inject_call(thread, SYS_shmctl, thread->call.rdi, IPC_RMID, 0, 0, 0, 0);
+  return CONTINUE;
 }

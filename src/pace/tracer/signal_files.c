@@ -1,6 +1,6 @@
 /**
- * `signalfd`: a pipe of the tracer's, from which the program reads the signals that come to it. The kernel's own file shows each process
- * its own signals, so the tracer could not ask whether there are any.
+ * Emulates signalfd(2) with a pipe that the tracer writes signals to. A real signalfd reports the signals of
+ * the process that polls it, so the tracer could not check whether it is ready for the program.
  */
 #define _GNU_SOURCE
 #include "tracer.h"
@@ -16,38 +16,39 @@
 enum { MAX_SIGNAL_FILES = 1024 };
 static struct {
   pid_t process;
-  /** A bit for each signal, the lowest for 1. */
+  /** The signal mask: bit 0 is signal 1. */
   uint64_t signals;
   uint64_t inode;
   int pipe[2];
 } files[MAX_SIGNAL_FILES];
-static int count;
+static int used_slots;
 
-/** A slot whose process has ended is free. */
-static int free_slot(void) {
-  for (int i = 0; i < count; i++) {
+/** Returns a free slot, reusing those of exited processes, or -1 if there is none. */
+static int allocate_slot(void) {
+  for (int i = 0; i < used_slots; i++) {
     if (find_thread(files[i].process) != NULL) continue;
     close(files[i].pipe[0]);
     close(files[i].pipe[1]);
     return i;
   }
-  return count < MAX_SIGNAL_FILES ? count++ : -1;
+  return used_slots < MAX_SIGNAL_FILES ? used_slots++ : -1;
 }
 
-/** signalfd4(file, signals, size, flags): -1 asks for a new file, any other for other signals. */
-enum next create_signal_file(struct thread *thread) {
+/** signalfd4(file, mask, size, flags): creates a signalfd if `file` is -1, and otherwise changes its mask. */
+enum action create_signal_file(struct thread *thread) {
   uint64_t signals;
   struct stat file;
-  if (!read_memory(thread->tid, thread->call.rsi, &signals, sizeof signals)) return answer(thread, -EFAULT);
+  if (!read_memory(thread->tid, thread->call.rsi, &signals, sizeof signals)) return finish_call(thread, -EFAULT);
   if ((int)thread->call.rdi != -1) {
-    if (!find_file(thread, (int)thread->call.rdi, &file)) return answer(thread, -EBADF);
-    for (int i = 0; i < count; i++)
+    if (!stat_descriptor(thread, (int)thread->call.rdi, &file)) return finish_call(thread, -EBADF);
+    for (int i = 0; i < used_slots; i++)
       if (files[i].inode == file.st_ino) files[i].signals = signals;
-    return answer(thread, (int)thread->call.rdi);
+    return finish_call(thread, (int)thread->call.rdi);
   }
-  int slot = free_slot();
-  if (slot < 0) return answer(thread, -EMFILE);
-  if (pipe2(files[slot].pipe, O_CLOEXEC | O_NONBLOCK) != 0 || fstat(files[slot].pipe[0], &file) != 0) return answer(thread, -EMFILE);
+  int slot = allocate_slot();
+  if (slot < 0) return finish_call(thread, -EMFILE);
+  if (pipe2(files[slot].pipe, O_CLOEXEC | O_NONBLOCK) != 0 || fstat(files[slot].pipe[0], &file) != 0)
+    return finish_call(thread, -EMFILE);
   files[slot].process = thread->process;
   files[slot].signals = signals;
   files[slot].inode = file.st_ino;
@@ -56,13 +57,13 @@ enum next create_signal_file(struct thread *thread) {
 
 bool put_into_signal_file(pid_t process, int signal) {
   uint64_t blocked = 0, bit = signal > 0 ? 1ull << (signal - 1) : 0;
-  for (int i = 0; i < count; i++) {
+  for (int i = 0; i < used_slots; i++) {
     if (files[i].process != process || !(files[i].signals & bit)) continue;
     ptrace(PTRACE_GETSIGMASK, process, sizeof blocked, &blocked);
     if (!(blocked & bit)) continue;
-    struct signalfd_siginfo information = { .ssi_signo = signal, .ssi_code = SI_USER };
-    // In a full pipe there are enough of them.
-    if (write(files[i].pipe[1], &information, sizeof information) < 0 && errno != EAGAIN) end_program("lost", errno);
+    struct signalfd_siginfo info = { .ssi_signo = signal, .ssi_code = SI_USER };
+    // If the pipe is full, drop the signal: the reader has plenty pending.
+    if (write(files[i].pipe[1], &info, sizeof info) < 0 && errno != EAGAIN) end_program("lost", errno);
     return true;
   }
   return false;

@@ -1,4 +1,4 @@
-/** Handles the stops of a thread, as ptrace(2) reports them, until it waits, ends or yields. */
+/** Handles a thread's ptrace(2) stops (system calls, forks, signals) until it blocks, yields or exits. */
 #define _GNU_SOURCE
 #include "tracer.h"
 
@@ -14,35 +14,39 @@
 #include <time.h>
 #include <unistd.h>
 
-/** The virtual duration of a system call. Without one, a thread that polls a clock in a loop would never see time pass. */
+/** The virtual duration of a system call. Not 0, so that a loop that polls a clock sees time pass. */
 static const nanoseconds CALL_TIME = 100;
+/** A thread that sleeps in an unexpected call counts as blocked after this many consecutive checks. */
+enum { ASLEEP_CHECKS_UNTIL_BLOCKED = 4 };
+/** `wait_for_stop` polls this many times before it starts to sleep between polls. */
+enum { MAX_SPINS = 50 };
 
 bool has_run;
 
 /** Whether the first process has executed the program. */
 static bool has_started;
 
-static void resume(struct thread *thread, int how, int signal) {
+static void resume(struct thread *thread, int request, int signal) {
   thread->state = RUNNING;
   has_run = true;
-  ptrace(how, thread->tid, 0, (void *)(long)signal);
+  ptrace(request, thread->tid, 0, (void *)(long)signal);
 }
 
-static enum next enter_call(struct thread *thread) {
+static enum action enter_call(struct thread *thread) {
   ptrace(PTRACE_GETREGS, thread->tid, 0, &thread->call);
-  // A repeated call takes no time, since the tracer decides how often it is repeated.
-  if (!thread->again) virtual_clock->now += CALL_TIME;
+  // Retries take no virtual time, since their number is an artifact of the tracer.
+  if (!thread->is_retry) virtual_clock->now += CALL_TIME;
   if (virtual_clock->now > virtual_clock->limit) {
     repeat_call(thread);
     thread->state = READY;
-    return STAYS;
+    return STAY_STOPPED;
   }
-  if (!thread->again) progress++;
+  if (!thread->is_retry) progress++;
   uint64_t number = thread->call.orig_rax;
   thread->may_block = false;
-  enum next next = number < CALLS && calls[number].enter != NULL ? calls[number].enter(thread) : GOES_ON;
-  if (next == GOES_ON) thread->again = false;
-  return next;
+  enum action action = number < CALLS && calls[number].enter != NULL ? calls[number].enter(thread) : CONTINUE;
+  if (action == CONTINUE) thread->is_retry = false;
+  return action;
 }
 
 /** Whether a call was interrupted and the kernel will restart it: -512 is ERESTARTSYS, -516 is ERESTART_RESTARTBLOCK. */
@@ -51,32 +55,33 @@ static bool is_restart(int64_t result) {
 }
 
 /**
- * Parks a thread that blocks in the kernel until another thread has run. The first time it repeats its call at once: the kernel may have
- * waited for something else, such as a disk.
+ * Parks a thread that blocked in the kernel until another thread has run. The first time, the call is retried
+ * immediately, since the kernel may have been waiting for something unrelated, such as the disk.
  */
-static enum next wait_in_kernel(struct thread *thread) {
+static enum action wait_in_kernel(struct thread *thread) {
   park(thread, NEVER, 0);
-  thread->wait.repeats = true;
-  if (thread->tried != progress) thread->wait.seen = 0;
-  thread->tried = progress;
-  return STAYS;
+  thread->wait.should_retry = true;
+  if (thread->blocked_progress != progress) thread->wait.seen_progress = 0;
+  thread->blocked_progress = progress;
+  return STAY_STOPPED;
 }
 
-static enum next leave_call(struct thread *thread, bool interrupted) {
+static enum action leave_call(struct thread *thread, bool interrupted) {
   struct user_regs_struct registers;
   ptrace(PTRACE_GETREGS, thread->tid, 0, &registers);
   int64_t result = registers.rax;
   uint64_t number = thread->call.orig_rax;
-  if (!is_restart(result)) return number < CALLS && calls[number].leave != NULL ? calls[number].leave(thread, result) : GOES_ON;
+  leave_handler *leave = number < CALLS ? calls[number].leave : NULL;
+  if (!is_restart(result)) return leave != NULL ? leave(thread, result) : CONTINUE;
   // Restores the original arguments, which a handler may have replaced.
   registers = thread->call;
   registers.rax = result;
   ptrace(PTRACE_SETREGS, thread->tid, 0, &registers);
-  return interrupted ? wait_in_kernel(thread) : GOES_ON;
+  return interrupted ? wait_in_kernel(thread) : CONTINUE;
 }
 
-/** Adds a new thread or process. It stops before its first instruction, and that stop may be reported before this one of its creator. */
-static enum next add_child(struct thread *thread, bool shares_memory) {
+/** Registers a new thread or process. Its initial stop may be reported before the creator's clone event. */
+static enum action add_child(struct thread *thread, bool shares_memory) {
   unsigned long tid;
   ptrace(PTRACE_GETREGS, thread->tid, 0, &thread->call);
   ptrace(PTRACE_GETEVENTMSG, thread->tid, 0, &tid);
@@ -88,20 +93,24 @@ static enum next add_child(struct thread *thread, bool shares_memory) {
   bool same_process = access(path, F_OK) == 0;
   child->process = same_process ? thread->process : child->tid;
   child->parent = same_process ? thread->parent : thread->process;
-  // The kernel has written the real id for both. They must see the virtual one.
+  // The kernel stores the real id for the parent and for the child. Overwrite both with the virtual id.
   if (thread->call.orig_rax == SYS_clone && thread->call.rdi & CLONE_PARENT_SETTID)
     write_memory(thread->tid, thread->call.rdx, &child->id, sizeof child->id);
-  if (thread->call.orig_rax == SYS_clone && thread->call.rdi & CLONE_CHILD_SETTID) child->id_place = thread->call.r10;
-  if (!shares_memory) return STOPS_AT_EXIT;
-  // The kernel suspends it until the child has its own memory. Then it stops at the exit of its call.
+  if (thread->call.orig_rax == SYS_clone && thread->call.rdi & CLONE_CHILD_SETTID) child->id_address = thread->call.r10;
+  if (!shares_memory) return STOP_AT_EXIT;
+  // vfork: the kernel suspends the parent until the child exits or calls execve. The parent then stops at the
+  // exit of its call.
   resume(thread, PTRACE_SYSCALL, 0);
   thread->vfork_child = child->tid;
   thread->state = WAITING;
   return park(thread, NEVER, 0);
 }
 
-/** Emulates the instructions rdtsc and rdtscp, which `prepare_program` has made fault. @returns false for any other instruction */
-static bool read_counter(struct thread *thread) {
+/**
+ * Emulates rdtsc and rdtscp, which `prepare_program` set up to fault. Returns false for any other
+ * instruction.
+ */
+static bool emulate_rdtsc(struct thread *thread) {
   struct user_regs_struct registers;
   uint8_t code[3] = { 0 };
   ptrace(PTRACE_GETREGS, thread->tid, 0, &registers);
@@ -127,65 +136,68 @@ static void release_parent(pid_t child) {
 }
 
 /** Handles execve(2): the calling thread gets the id of its process, and all other threads have ended. */
-static enum next start_program(struct thread *thread) {
-  unsigned long former;
-  ptrace(PTRACE_GETEVENTMSG, thread->tid, 0, &former);
-  struct thread *other = find_thread((pid_t)former);
-  if (other != NULL && other != thread) remove_thread(other);
+static enum action handle_exec(struct thread *thread) {
+  unsigned long former_tid;
+  ptrace(PTRACE_GETEVENTMSG, thread->tid, 0, &former_tid);
+  struct thread *caller = find_thread((pid_t)former_tid);
+  if (caller != NULL && caller != thread) remove_thread(caller);
   if (current->tid == 0) current = thread;
   thread->state = RUNNING;
-  thread->again = thread->may_block = false;
+  thread->is_retry = thread->may_block = false;
   release_parent(thread->tid);
   prepare_program(thread);
-  if (has_started) return GOES_ON;
+  if (has_started) return CONTINUE;
   has_started = true;
   thread->state = READY;
-  return STAYS;
+  return STAY_STOPPED;
 }
 
-/** Handles the stop of a new thread, or after PTRACE_INTERRUPT. If its call has returned in the meantime, the thread continues. */
-static enum next stop_thread(struct thread *thread) {
+/**
+ * Handles a new thread's first stop, or the stop after PTRACE_INTERRUPT. If the interrupted call has returned
+ * in the meantime, the thread just continues.
+ */
+static enum action handle_event_stop(struct thread *thread) {
   struct user_regs_struct registers;
   ptrace(PTRACE_GETREGS, thread->tid, 0, &registers);
-  return is_restart(registers.rax) ? wait_in_kernel(thread) : GOES_ON;
+  return is_restart(registers.rax) ? wait_in_kernel(thread) : CONTINUE;
 }
 
-static enum next handle_stop(struct thread *thread, int status, int *signal) {
+static enum action handle_stop(struct thread *thread, int status, int *signal) {
   // Any stop replaces the one that PTRACE_INTERRUPT would cause.
   bool interrupted = thread->interrupted;
   thread->interrupted = false;
-  thread->sleeps = 0;
+  thread->asleep_checks = 0;
   thread->vfork_child = 0;
   switch (status >> 16) {
     case PTRACE_EVENT_SECCOMP:
       return enter_call(thread);
     case PTRACE_EVENT_EXEC:
-      return start_program(thread);
+      return handle_exec(thread);
     case PTRACE_EVENT_CLONE:
     case PTRACE_EVENT_FORK:
       return add_child(thread, false);
     case PTRACE_EVENT_VFORK:
       return add_child(thread, true);
     case PTRACE_EVENT_STOP:
-      return stop_thread(thread);
+      return handle_event_stop(thread);
   }
+  // With PTRACE_O_TRACESYSGOOD, bit 0x80 marks a system call stop.
   if (WSTOPSIG(status) == (SIGTRAP | 0x80)) return leave_call(thread, interrupted);
-  if (WSTOPSIG(status) == SIGSEGV && read_counter(thread)) return GOES_ON;
-  thread->again = false;
+  if (WSTOPSIG(status) == SIGSEGV && emulate_rdtsc(thread)) return CONTINUE;
+  thread->is_retry = false;
   *signal = WSTOPSIG(status);
-  return GOES_ON;
+  return CONTINUE;
 }
 
-/** Expects the end of all threads of a process, and waits for each. */
 void expect_end(pid_t process) {
   for (int i = 0; i < used_threads; i++)
     if (threads[i].tid != 0 && threads[i].process == process) threads[i].state = RUNNING;
 }
 
-static bool is_first_left_alone(struct thread *first) {
+static bool is_only_exited_leader_left(struct thread *leader) {
   for (int i = 0; i < used_threads; i++)
-    if (threads[i].tid != 0 && &threads[i] != first && threads[i].process == first->process) return false;
-  return first->state == ENDED_EARLY;
+    if (threads[i].tid != 0 && &threads[i] != leader && threads[i].process == leader->process) return false;
+  return leader->state == ENDED_EARLY;
 }
 
 static void end_thread(pid_t tid, int status) {
@@ -205,61 +217,64 @@ static void end_thread(pid_t tid, int status) {
     return;
   }
   // A signal that ends one thread ends all of its process.
-  struct thread *first = find_thread(process);
-  if (WIFSIGNALED(status) || (first != NULL && is_first_left_alone(first))) expect_end(process);
+  struct thread *leader = find_thread(process);
+  if (WIFSIGNALED(status) || (leader != NULL && is_only_exited_leader_left(leader))) expect_end(process);
   else wake_changed_futexes(process);
 }
 
 /** Whether the thread is in interruptible sleep (state S); see /proc/pid/stat in proc(5). */
 static bool is_asleep(struct thread *thread) {
   char path[64], text[256];
-  if (thread->stat == 0) {
+  if (thread->stat_fd == 0) {
     snprintf(path, sizeof path, "/proc/%d/task/%d/stat", thread->process, thread->tid);
-    thread->stat = open(path, O_RDONLY | O_CLOEXEC);
+    thread->stat_fd = open(path, O_RDONLY | O_CLOEXEC);
   }
-  ssize_t size = pread(thread->stat, text, sizeof text - 1, 0);
+  ssize_t size = pread(thread->stat_fd, text, sizeof text - 1, 0);
   if (size <= 0) return false;
   text[size] = 0;
   const char *name_end = strrchr(text, ')');
   return name_end != NULL && name_end[2] == 'S';
 }
 
-/** Whether it is still in the latest intercepted call, by the number and address of the call; see /proc/pid/syscall. */
+/** Whether the thread is still in its latest intercepted call, according to /proc/pid/syscall. */
 static bool is_in_call(struct thread *thread) {
   char path[64];
   long number = -1;
-  unsigned long place = 0;
+  unsigned long instruction_pointer = 0;
   snprintf(path, sizeof path, "/proc/%d/task/%d/syscall", thread->process, thread->tid);
   FILE *file = fopen(path, "re");
   if (file == NULL) return false;
-  int count = fscanf(file, "%ld %*s %*s %*s %*s %*s %*s %*s %lx", &number, &place);
+  int count = fscanf(file, "%ld %*s %*s %*s %*s %*s %*s %*s %lx", &number, &instruction_pointer);
   fclose(file);
-  return count == 2 && number == (long)thread->call.orig_rax && place == thread->call.rip;
+  return count == 2 && number == (long)thread->call.orig_rax && instruction_pointer == thread->call.rip;
 }
 
-/** Stops a thread that sleeps in the kernel. In a call that is not known to block, four consecutive checks must find it asleep. */
-static void interrupt_if_asleep(struct thread *thread, bool is_check) {
+/** Interrupts a thread that is blocked in the kernel, so that another thread can run. */
+static void interrupt_if_asleep(struct thread *thread, bool is_periodic_check) {
   if (thread->state != RUNNING || thread->interrupted || !is_asleep(thread)) return;
-  bool is_known = thread->may_block && is_in_call(thread);
-  if (!is_known && (!is_check || ++thread->sleeps < 4)) return;
+  bool is_expected = thread->may_block && is_in_call(thread);
+  if (!is_expected && (!is_periodic_check || ++thread->asleep_checks < ASLEEP_CHECKS_UNTIL_BLOCKED)) return;
   thread->interrupted = thread->may_block = true;
   ptrace(PTRACE_INTERRUPT, thread->tid, 0, 0);
 }
 
-/** Waits for the next stop or end of a thread. Only one thread runs, so if that one sleeps in the kernel, nothing would wake it. */
+/**
+ * Waits until a thread stops or exits. Meanwhile, watches for the running thread blocking in the kernel: no
+ * other thread runs, so nothing would ever wake it.
+ */
 static pid_t wait_for_stop(int *status) {
-  for (int looks = 0;; looks++) {
-    bool watched = current->tid != 0 && current->state == RUNNING && current->may_block && !current->interrupted;
-    pid_t tid = waitpid(-1, status, __WALL | (watched ? WNOHANG : 0));
+  for (int polls = 0;; polls++) {
+    bool must_poll = current->tid != 0 && current->state == RUNNING && current->may_block && !current->interrupted;
+    pid_t tid = waitpid(-1, status, __WALL | (must_poll ? WNOHANG : 0));
     if (tid > 0) return tid;
     if (tid < 0 && errno != EINTR) end_program("lost", errno);
-    bool is_check = tid < 0;
+    bool is_periodic_check = tid < 0;
     struct timespec pause = { 0, 500 * MICROSECOND };
-    if (tid == 0 && looks > 50) is_check = nanosleep(&pause, NULL) != 0;
-    // Tracer and program share a processor.
+    if (tid == 0 && polls > MAX_SPINS) is_periodic_check = nanosleep(&pause, NULL) != 0;
+    // Let the program run: it shares a CPU with the tracer.
     else if (tid == 0) sched_yield();
-    if (is_check) check_limits();
-    if (is_check || looks > 0) interrupt_if_asleep(current, is_check);
+    if (is_periodic_check) check_limits();
+    if (is_periodic_check || polls > 0) interrupt_if_asleep(current, is_periodic_check);
   }
 }
 
@@ -269,7 +284,7 @@ static bool is_any_running(void) {
   return false;
 }
 
-static void follow_threads(void) {
+static void handle_stops(void) {
   while (is_any_running()) {
     int status, signal = 0;
     pid_t tid = wait_for_stop(&status);
@@ -279,25 +294,25 @@ static void follow_threads(void) {
     }
     struct thread *stopped = find_thread(tid);
     if (stopped == NULL) stopped = add_thread(tid);
-    enum next next = handle_stop(stopped, status, &signal);
-    if (next == STOPS_AT_EXIT) resume(stopped, PTRACE_SYSCALL, signal);
-    else if (next == GOES_ON && stopped == current) resume(stopped, PTRACE_CONT, signal);
-    else if (next == GOES_ON) stopped->state = READY;
+    enum action action = handle_stop(stopped, status, &signal);
+    if (action == STOP_AT_EXIT) resume(stopped, PTRACE_SYSCALL, signal);
+    else if (action == CONTINUE && stopped == current) resume(stopped, PTRACE_CONT, signal);
+    else if (action == CONTINUE) stopped->state = READY;
     else if (stopped->state == RUNNING) stopped->state = WAITING;
   }
 }
 
 void run_thread(struct thread *thread) {
   current = thread;
-  if (thread->id_place != 0) write_memory(thread->tid, thread->id_place, &thread->id, sizeof thread->id);
-  thread->id_place = 0;
+  if (thread->id_address != 0) write_memory(thread->tid, thread->id_address, &thread->id, sizeof thread->id);
+  thread->id_address = 0;
   resume(thread, PTRACE_CONT, 0);
-  follow_threads();
+  handle_stops();
 }
 
 void await_start(struct thread *first) {
   // The new process runs until its first stop, which may have happened already.
   current = first;
-  follow_threads();
+  handle_stops();
   while (!has_started) run_thread(first);
 }

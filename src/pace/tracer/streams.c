@@ -1,4 +1,4 @@
-/** Standard input and output of the program, and what was written since the last answer. */
+/** The program's standard input and output, and the buffer in which the next reply is assembled. */
 #define _GNU_SOURCE
 #include "tracer.h"
 
@@ -11,18 +11,21 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/** Bytes that fit into the pipe of the output: as many as everybody may have, see pipe(7), or fewer where there are many pipes. */
-static size_t output_room;
+/**
+ * The size of the output pipe: 1 MiB, the default maximum for ordinary users (pipe(7)), or less if the kernel
+ * refuses.
+ */
+static size_t output_pipe_size;
 
 static int input[2], output[2];
 static ino_t input_inode, output_inode, errors_inode;
 
-static struct buffer to_read, written;
+static struct buffer pending_input, pending_output;
 
 char *extend(struct buffer *buffer, size_t size) {
-  if (buffer->size + size > buffer->room) {
-    buffer->room = 2 * (buffer->size + size);
-    buffer->bytes = realloc(buffer->bytes, buffer->room);
+  if (buffer->size + size > buffer->capacity) {
+    buffer->capacity = 2 * (buffer->size + size);
+    buffer->bytes = realloc(buffer->bytes, buffer->capacity);
     if (buffer->bytes == NULL) end_program("output", limits.output);
   }
   buffer->size += size;
@@ -40,42 +43,42 @@ void create_streams(void) {
   fcntl(input[1], F_SETFL, O_NONBLOCK);
   fcntl(output[0], F_SETFL, O_NONBLOCK);
   fcntl(output[0], F_SETPIPE_SZ, 1 << 20);
-  output_room = fcntl(output[0], F_GETPIPE_SZ);
+  output_pipe_size = fcntl(output[0], F_GETPIPE_SZ);
 }
 
-void take_streams(void) {
+void attach_streams(void) {
   dup2(input[0], 0);
   dup2(output[1], 1);
 }
 
-bool is_input(uint64_t inode) {
+bool is_stdin(uint64_t inode) {
   return inode == input_inode;
 }
 
-bool is_output(uint64_t inode) {
+bool is_stdout(uint64_t inode) {
   return inode == output_inode;
 }
 
-bool is_errors(uint64_t inode) {
+bool is_stderr(uint64_t inode) {
   return inode == errors_inode;
 }
 
 void add_input(const char *bytes, size_t size) {
-  memcpy(extend(&to_read, size), bytes, size);
+  memcpy(extend(&pending_input, size), bytes, size);
 }
 
 char *take_input(size_t *size) {
-  *size = to_read.size;
-  to_read.size = 0;
-  return to_read.bytes;
+  *size = pending_input.size;
+  pending_input.size = 0;
+  return pending_input.bytes;
 }
 
 bool feed_input(void) {
-  if (to_read.size == 0) return false;
-  ssize_t taken = write(input[1], to_read.bytes, to_read.size);
-  if (taken <= 0) return false;
-  to_read.size -= taken;
-  memmove(to_read.bytes, to_read.bytes + taken, to_read.size);
+  if (pending_input.size == 0) return false;
+  ssize_t written_size = write(input[1], pending_input.bytes, pending_input.size);
+  if (written_size <= 0) return false;
+  pending_input.size -= written_size;
+  memmove(pending_input.bytes, pending_input.bytes + written_size, pending_input.size);
   progress++;
   return true;
 }
@@ -85,28 +88,28 @@ bool has_input(void) {
   return ioctl(input[1], FIONREAD, &size) == 0 && size > 0;
 }
 
-enum next read_input(struct thread *thread) {
-  if (thread->call.rdx == 0 || has_input()) return GOES_ON;
-  // The program shares this flag with the end that it was given.
-  if (fcntl(input[0], F_GETFL) & O_NONBLOCK) return idle(thread, -EAGAIN);
+enum action read_input(struct thread *thread) {
+  if (thread->call.rdx == 0 || has_input()) return CONTINUE;
+  // The program's descriptor shares its file status flags with `input[0]`.
+  if (fcntl(input[0], F_GETFL) & O_NONBLOCK) return park_briefly(thread, -EAGAIN);
   park(thread, NEVER, 0);
   thread->wait.input = true;
-  return STAYS;
+  return STAY_STOPPED;
 }
 
-/** Room for standard output, which is a record among others where the program has a network. */
+/** Reserves space for standard output in the reply. With a network, the output is wrapped in a record. */
 static char *extend_output(size_t size) {
-  return own_address == 0 ? extend(&written, size) : add_record("output", 0, 0, size);
+  return own_address == 0 ? extend(&pending_output, size) : add_record("output", 0, 0, size);
 }
 
-char *add_record(const char *word, int connection, int64_t number, size_t size) {
-  char head[64];
-  int length = snprintf(head, sizeof head, "%s %d %ld %zu\n", word, connection, number, size);
-  memcpy(extend(&written, length), head, length);
-  return extend(&written, size);
+char *add_record(const char *kind, int connection, int64_t number, size_t size) {
+  char header[64];
+  int length = snprintf(header, sizeof header, "%s %d %ld %zu\n", kind, connection, number, size);
+  memcpy(extend(&pending_output, length), header, length);
+  return extend(&pending_output, size);
 }
 
-/** Takes what reached the pipe by calls that are not intercepted, such as `sendfile`. */
+/** Collects the output that went through the pipe rather than through an intercepted call. */
 static void drain_output(void) {
   char bytes[65536];
   ssize_t size = has_run ? sizeof bytes : 0;
@@ -120,40 +123,40 @@ static void drain_output(void) {
 void unblock_output(void) {
   if (output[1] == 0 || fcntl(output[1], F_GETFL) & O_NONBLOCK) return;
   drain_output();
-  // It still does.
+  // The thread is still running, so more output may follow.
   has_run = true;
-  if (written.size > limits.output) end_program("output", limits.output);
+  if (pending_output.size > limits.output) end_program("output", limits.output);
 }
 
 bool empty_output(void) {
-  size_t before = written.size;
+  size_t before = pending_output.size;
   drain_output();
-  if (written.size > limits.output) end_program("output", limits.output);
-  // Else nobody can have waited for room.
-  if (written.size - before < output_room / 2) return false;
+  if (pending_output.size > limits.output) end_program("output", limits.output);
+  // The pipe was less than half full, so no writer can have been waiting.
+  if (pending_output.size - before < output_pipe_size / 2) return false;
   progress++;
   return true;
 }
 
 void add_output(pid_t tid, uint64_t address, uint64_t size) {
   drain_output();
-  if (written.size + size > limits.output) end_program("output", limits.output);
+  if (pending_output.size + size > limits.output) end_program("output", limits.output);
   read_memory(tid, address, extend_output(size), size);
 }
 
-void send_answer(const char *word, int64_t number) {
-  char head[64];
+void send_reply(const char *kind, int64_t number) {
+  char header[64];
   drain_output();
-  if (written.size > limits.output) written.size = limits.output;
-  int size = snprintf(head, sizeof head, "%s %ld %zu\n", word, number, written.size);
-  // One write where that is possible: the reader wakes once.
-  if (written.size > 0) {
-    extend(&written, size);
-    memmove(written.bytes + size, written.bytes, written.size - size);
-    memcpy(written.bytes, head, size);
-    write_answer(written.bytes, written.size);
+  if (pending_output.size > limits.output) pending_output.size = limits.output;
+  int size = snprintf(header, sizeof header, "%s %ld %zu\n", kind, number, pending_output.size);
+  // Prepend the header and send everything in one write, so that the simulator wakes only once.
+  if (pending_output.size > 0) {
+    extend(&pending_output, size);
+    memmove(pending_output.bytes + size, pending_output.bytes, pending_output.size - size);
+    memcpy(pending_output.bytes, header, size);
+    write_reply(pending_output.bytes, pending_output.size);
   } else {
-    write_answer(head, size);
+    write_reply(header, size);
   }
-  written.size = 0;
+  pending_output.size = 0;
 }

@@ -23,29 +23,28 @@ struct thread *add_thread(pid_t tid) {
   return thread;
 }
 
-static void return_file(struct thread *thread) {
+static void close_awaited_file(struct thread *thread) {
   if (thread->wait.file > 0) close(thread->wait.file);
   thread->wait.file = 0;
 }
 
 void remove_thread(struct thread *thread) {
-  if (thread->stat > 0) close(thread->stat);
+  if (thread->stat_fd > 0) close(thread->stat_fd);
   if (thread->pidfd > 0) close(thread->pidfd);
-  return_file(thread);
+  close_awaited_file(thread);
   thread->tid = 0;
 }
 
-/** Returns `result` from the call that the thread is in, without executing it. */
-enum next answer(struct thread *thread, int64_t result) {
+enum action finish_call(struct thread *thread, int64_t result) {
   struct user_regs_struct registers = thread->call;
   registers.orig_rax = -1;
   registers.rax = result;
   ptrace(PTRACE_SETREGS, thread->tid, 0, &registers);
-  thread->again = false;
-  return GOES_ON;
+  thread->is_retry = false;
+  return CONTINUE;
 }
 
-/** Leaves the call, and has the thread make it again when it goes on: a system call instruction is two bytes long. */
+/** The `syscall` instruction is two bytes long, so moving `rip` back by 2 executes it again. */
 void repeat_call(struct thread *thread) {
   struct user_regs_struct registers = thread->call;
   registers.rax = registers.orig_rax;
@@ -54,20 +53,20 @@ void repeat_call(struct thread *thread) {
   ptrace(PTRACE_SETREGS, thread->tid, 0, &registers);
 }
 
-enum next park(struct thread *thread, nanoseconds due, int64_t late) {
-  static uint64_t parked;
-  thread->wait.due = due;
-  thread->wait.late = late;
+enum action park(struct thread *thread, nanoseconds deadline, int64_t timeout_result) {
+  static uint64_t next_sequence;
+  thread->wait.deadline = deadline;
+  thread->wait.timeout_result = timeout_result;
   thread->wait.futex = 0;
-  thread->wait.repeats = thread->wait.input = false;
-  thread->wait.seen = progress;
-  thread->wait.since = parked++;
-  return STAYS;
+  thread->wait.should_retry = thread->wait.input = false;
+  thread->wait.seen_progress = progress;
+  thread->wait.sequence = next_sequence++;
+  return STAY_STOPPED;
 }
 
 void wake_thread(struct thread *thread, int64_t result) {
-  return_file(thread);
-  answer(thread, result);
+  close_awaited_file(thread);
+  finish_call(thread, result);
   thread->state = READY;
 }
 
@@ -75,50 +74,50 @@ static bool can_run(struct thread *thread) {
   if (thread->tid == 0) return false;
   if (thread->state == READY) return true;
   if (thread->state != WAITING) return false;
-  if (thread->wait.seen == progress) return false;
+  if (thread->wait.seen_progress == progress) return false;
   if (thread->wait.input) return has_input();
-  if (thread->wait.file == 0) return thread->wait.repeats;
+  if (thread->wait.file == 0) return thread->wait.should_retry;
   if (is_ready(thread->wait.file, thread->wait.events)) return true;
-  thread->wait.seen = progress;
+  thread->wait.seen_progress = progress;
   return false;
 }
 
-/** Chooses the next thread at random, each with the same probability. */
+/** Picks a runnable thread uniformly at random (reservoir sampling), or returns NULL if there is none. */
 static struct thread *choose_thread(void) {
   struct thread *chosen = NULL;
   uint64_t candidates = 0;
   for (int i = 0; i < used_threads; i++)
-    if (can_run(&threads[i]) && (candidates++ == 0 || draw(ORDER) % candidates == 0)) chosen = &threads[i];
+    if (can_run(&threads[i]) && (candidates++ == 0 || next_random(SCHEDULE) % candidates == 0)) chosen = &threads[i];
   return chosen;
 }
 
 static nanoseconds next_deadline(void) {
   nanoseconds next = next_timer();
   for (int i = 0; i < used_threads; i++)
-    if (threads[i].tid != 0 && threads[i].state == WAITING && threads[i].wait.due < next) next = threads[i].wait.due;
+    if (threads[i].tid != 0 && threads[i].state == WAITING && threads[i].wait.deadline < next) next = threads[i].wait.deadline;
   return next;
 }
 
-static void end_waits(void) {
+static void expire_deadlines(void) {
   fire_timers();
   for (int i = 0; i < used_threads; i++) {
     struct thread *thread = &threads[i];
-    if (thread->tid != 0 && thread->state == WAITING && thread->wait.due <= virtual_clock->now)
-      wake_thread(thread, thread->wait.late);
+    if (thread->tid != 0 && thread->state == WAITING && thread->wait.deadline <= virtual_clock->now)
+      wake_thread(thread, thread->wait.timeout_result);
   }
 }
 
-/** Continues a thread whose awaited event may have happened. */
-static void end_wait(struct thread *thread) {
+/** Prepares a parked thread to retry its call, because the awaited event may have happened. */
+static void prepare_to_resume(struct thread *thread) {
   if (thread->wait.input || thread->wait.file > 0) {
-    // It stands before its call, which the kernel now has something for.
-    return_file(thread);
-    thread->vain = 0;
+    // The thread is still stopped at the entry of its call, which can now complete without blocking.
+    close_awaited_file(thread);
+    thread->idle_polls = 0;
     return;
   }
-  thread->again = true;
-  thread->wait.seen = progress;
-  // The kernel makes a call again that it has broken off.
+  thread->is_retry = true;
+  thread->wait.seen_progress = progress;
+  // A call that was interrupted in the kernel is restarted by the kernel itself.
   if (!thread->may_block) repeat_call(thread);
 }
 
@@ -126,14 +125,14 @@ nanoseconds run_until_idle(void) {
   while (virtual_clock->now <= virtual_clock->limit) {
     struct thread *thread = choose_thread();
     if (thread != NULL) {
-      if (thread->state == WAITING) end_wait(thread);
+      if (thread->state == WAITING) prepare_to_resume(thread);
       run_thread(thread);
       continue;
     }
-    nanoseconds due = next_deadline();
-    if (due > virtual_clock->limit) return due;
-    if (due > virtual_clock->now) virtual_clock->now = due;
-    end_waits();
+    nanoseconds deadline = next_deadline();
+    if (deadline > virtual_clock->limit) return deadline;
+    if (deadline > virtual_clock->now) virtual_clock->now = deadline;
+    expire_deadlines();
   }
   return virtual_clock->now;
 }

@@ -9,11 +9,11 @@
 #include <time.h>
 #include <unistd.h>
 
-/** The signal says that it comes from a timer, and which, as the kernel's would. */
-static void send_signal(struct timer *timer, uint64_t times) {
+/** Sends the timer's signal, with the `siginfo_t` that a kernel timer would set. */
+static void send_signal(struct timer *timer, uint64_t expirations) {
   siginfo_t info = { .si_signo = timer->signal, .si_code = SI_TIMER };
   info.si_timerid = timer->number;
-  info.si_overrun = (int)times - 1;
+  info.si_overrun = (int)expirations - 1;
   info.si_value.sival_ptr = (void *)timer->value;
   if (timer->signal == 0) return;
   if (timer->tid == 0) {
@@ -25,14 +25,16 @@ static void send_signal(struct timer *timer, uint64_t times) {
   }
 }
 
-static void send_alarm(struct timer *timer, uint64_t times) {
-  send_signal(timer, times);
+/** A separate function, because the callback's address distinguishes alarms from POSIX timers. */
+static void send_alarm(struct timer *timer, uint64_t expirations) {
+  send_signal(timer, expirations);
 }
 
 static bool is_alarm_of(const struct timer *timer, uint64_t process) {
   return timer->expire == send_alarm && timer->process == (pid_t)process;
 }
 
+/** Returns the process's ITIMER_REAL timer, creating it on first use. */
 static struct timer *alarm_of(struct thread *thread) {
   struct timer *timer = find_timer(is_alarm_of, thread->process);
   if (timer == NULL) timer = add_timer(send_alarm);
@@ -43,25 +45,25 @@ static struct timer *alarm_of(struct thread *thread) {
 }
 
 /** alarm(seconds) */
-enum next set_alarm(struct thread *thread) {
+enum action set_alarm(struct thread *thread) {
   struct timer *timer = alarm_of(thread);
   nanoseconds left = time_left(timer);
   set_timer(timer, (uint32_t)thread->call.rdi * SECOND, 0);
-  return answer(thread, (left + SECOND - 1) / SECOND);
+  return finish_call(thread, (left + SECOND - 1) / SECOND);
 }
 
 static struct timeval as_timeval(nanoseconds time) {
   return (struct timeval){ time / SECOND, time % SECOND / MICROSECOND };
 }
 
-static enum next reply_interval(struct thread *thread, uint64_t address, nanoseconds left, nanoseconds interval) {
+static enum action reply_interval(struct thread *thread, uint64_t address, nanoseconds left, nanoseconds interval) {
   struct itimerval value = { as_timeval(interval), as_timeval(left) };
   bool written = address == 0 || write_memory(thread->tid, address, &value, sizeof value);
-  return answer(thread, written ? 0 : -EFAULT);
+  return finish_call(thread, written ? 0 : -EFAULT);
 }
 
-/** setitimer(which, new, old): those that count processor time never expire. */
-enum next set_interval(struct thread *thread) {
+/** setitimer(which, new, old). Timers that count CPU time never expire. */
+enum action set_interval(struct thread *thread) {
   if (thread->call.rdi != ITIMER_REAL) return reply_interval(thread, thread->call.rdx, 0, 0);
   struct timer *timer = alarm_of(thread);
   nanoseconds left = time_left(timer), interval = timer->interval;
@@ -73,30 +75,30 @@ enum next set_interval(struct thread *thread) {
 }
 
 /** getitimer(which, value) */
-enum next get_interval(struct thread *thread) {
+enum action get_interval(struct thread *thread) {
   if (thread->call.rdi != ITIMER_REAL) return reply_interval(thread, thread->call.rsi, 0, 0);
   struct timer *timer = alarm_of(thread);
   return reply_interval(thread, thread->call.rsi, time_left(timer), timer->interval);
 }
 
 /** timer_create(clock, event, timer) */
-enum next create_timer(struct thread *thread) {
-  // As the kernel lays out `sigevent`; C libraries hide the last field.
+enum action create_timer(struct thread *thread) {
+  // The kernel's `struct sigevent`. C libraries do not expose the `tid` field.
   struct {
     uint64_t value;
     int signal, notify, tid, rest[11];
   } event = { .signal = SIGALRM, .notify = SIGEV_SIGNAL };
   if (thread->call.rsi != 0 && !read_memory(thread->tid, thread->call.rsi, &event, sizeof event))
-    return answer(thread, -EFAULT);
+    return finish_call(thread, -EFAULT);
   struct timer *timer = add_timer(send_signal);
-  if (timer == NULL) return answer(thread, -EAGAIN);
+  if (timer == NULL) return finish_call(thread, -EAGAIN);
   timer->clock = (int)thread->call.rdi;
   timer->process = thread->process;
   timer->signal = event.notify == SIGEV_NONE ? 0 : event.signal;
   timer->value = thread->call.rsi == 0 ? (uint64_t)timer->number : event.value;
   if (event.notify == SIGEV_THREAD_ID) timer->tid = tid_of(event.tid);
   bool written = write_memory(thread->tid, thread->call.rdx, &timer->number, sizeof timer->number);
-  return answer(thread, written ? 0 : -EFAULT);
+  return finish_call(thread, written ? 0 : -EFAULT);
 }
 
 static bool has_number(const struct timer *timer, uint64_t number) {
@@ -104,24 +106,24 @@ static bool has_number(const struct timer *timer, uint64_t number) {
 }
 
 /** timer_settime(timer, flags, new, old) */
-enum next start_timer(struct thread *thread) {
+enum action start_timer(struct thread *thread) {
   struct timer *timer = find_timer(has_number, thread->call.rdi);
-  if (timer == NULL) return answer(thread, -EINVAL);
-  if (!write_setting(thread, thread->call.r10, timer)) return answer(thread, -EFAULT);
-  read_setting(thread, timer, thread->call.rsi & TIMER_ABSTIME);
-  return answer(thread, 0);
+  if (timer == NULL) return finish_call(thread, -EINVAL);
+  if (!write_itimerspec(thread, thread->call.r10, timer)) return finish_call(thread, -EFAULT);
+  arm_from_itimerspec(thread, timer, thread->call.rsi & TIMER_ABSTIME);
+  return finish_call(thread, 0);
 }
 
 /** timer_gettime(timer, value) */
-enum next get_timer(struct thread *thread) {
+enum action get_timer(struct thread *thread) {
   struct timer *timer = find_timer(has_number, thread->call.rdi);
-  if (timer == NULL) return answer(thread, -EINVAL);
-  return answer(thread, write_setting(thread, thread->call.rsi, timer) ? 0 : -EFAULT);
+  if (timer == NULL) return finish_call(thread, -EINVAL);
+  return finish_call(thread, write_itimerspec(thread, thread->call.rsi, timer) ? 0 : -EFAULT);
 }
 
 /** timer_delete(timer) */
-enum next delete_timer(struct thread *thread) {
+enum action delete_timer(struct thread *thread) {
   struct timer *timer = find_timer(has_number, thread->call.rdi);
   if (timer != NULL) timer->expire = NULL;
-  return answer(thread, timer == NULL ? -EINVAL : 0);
+  return finish_call(thread, timer == NULL ? -EINVAL : 0);
 }

@@ -1,4 +1,6 @@
-/** Timers that run beside the threads, by virtual time. What they do when they expire is in timer_files.c and timer_signals.c. */
+/**
+ * The table of virtual-time timers. timer_files.c and timer_signals.c define what happens when they expire.
+ */
 #include "tracer.h"
 
 #include <sys/time.h>
@@ -6,63 +8,63 @@
 
 enum { MAX_TIMERS = 1024 };
 static struct timer timers[MAX_TIMERS];
-static int count;
+static int used_timers;
 
 struct timer *add_timer(void (*expire)(struct timer *, uint64_t)) {
   for (int i = 0; i < MAX_TIMERS; i++) {
     if (timers[i].expire != NULL) continue;
-    if (i >= count) count = i + 1;
-    timers[i] = (struct timer){ .number = i, .due = NEVER, .expire = expire };
+    if (i >= used_timers) used_timers = i + 1;
+    timers[i] = (struct timer){ .number = i, .deadline = NEVER, .expire = expire };
     return &timers[i];
   }
   return NULL;
 }
 
 struct timer *find_timer(bool (*matches)(const struct timer *, uint64_t), uint64_t key) {
-  for (int i = 0; i < count; i++)
+  for (int i = 0; i < used_timers; i++)
     if (timers[i].expire != NULL && matches(&timers[i], key)) return &timers[i];
   return NULL;
 }
 
 nanoseconds next_timer(void) {
   nanoseconds next = NEVER;
-  for (int i = 0; i < count; i++)
-    if (timers[i].expire != NULL && timers[i].due < next) next = timers[i].due;
+  for (int i = 0; i < used_timers; i++)
+    if (timers[i].expire != NULL && timers[i].deadline < next) next = timers[i].deadline;
   return next;
 }
 
 void fire_timers(void) {
-  for (int i = 0; i < count; i++) {
+  for (int i = 0; i < used_timers; i++) {
     struct timer *timer = &timers[i];
-    if (timer->expire == NULL || timer->due > virtual_clock->now) continue;
-    uint64_t times = timer->interval > 0 ? 1 + (virtual_clock->now - timer->due) / timer->interval : 1;
-    timer->due = timer->interval > 0 ? timer->due + (nanoseconds)times * timer->interval : NEVER;
+    if (timer->expire == NULL || timer->deadline > virtual_clock->now) continue;
+    uint64_t expirations = timer->interval > 0 ? 1 + (virtual_clock->now - timer->deadline) / timer->interval : 1;
+    timer->deadline = timer->interval > 0 ? timer->deadline + (nanoseconds)expirations * timer->interval : NEVER;
     progress++;
-    timer->expire(timer, times);
+    timer->expire(timer, expirations);
   }
 }
 
 nanoseconds time_left(const struct timer *timer) {
-  return timer->due == NEVER ? 0 : timer->due - virtual_clock->now;
+  return timer->deadline == NEVER ? 0 : timer->deadline - virtual_clock->now;
 }
 
-void set_timer(struct timer *timer, nanoseconds first, nanoseconds interval) {
+void set_timer(struct timer *timer, nanoseconds delay, nanoseconds interval) {
   timer->interval = interval;
-  timer->due = first == 0 ? NEVER : virtual_clock->now + first;
+  timer->deadline = delay == 0 ? NEVER : virtual_clock->now + delay;
 }
 
-bool write_setting(struct thread *thread, uint64_t address, const struct timer *timer) {
+bool write_itimerspec(struct thread *thread, uint64_t address, const struct timer *timer) {
   nanoseconds left = time_left(timer), interval = timer->interval;
-  struct itimerspec old = { { interval / SECOND, interval % SECOND }, { left / SECOND, left % SECOND } };
-  return address == 0 || write_memory(thread->tid, address, &old, sizeof old);
+  struct itimerspec setting = { { interval / SECOND, interval % SECOND }, { left / SECOND, left % SECOND } };
+  return address == 0 || write_memory(thread->tid, address, &setting, sizeof setting);
 }
 
-void read_setting(struct thread *thread, struct timer *timer, bool absolute) {
-  nanoseconds first = read_timespec(thread, thread->call.rdx + sizeof(struct timespec));
-  if (absolute && first > 0) {
-    first -= read_clock(timer->clock);
-    // What is past is due at once.
-    if (first <= 0) first = 1;
+void arm_from_itimerspec(struct thread *thread, struct timer *timer, bool absolute) {
+  nanoseconds delay = read_timespec(thread, thread->call.rdx + sizeof(struct timespec));
+  if (absolute && delay > 0) {
+    delay -= read_clock(timer->clock);
+    // A time in the past expires immediately. A delay of 0 would disarm the timer.
+    if (delay <= 0) delay = 1;
   }
-  set_timer(timer, first, read_timespec(thread, thread->call.rdx));
+  set_timer(timer, delay, read_timespec(thread, thread->call.rdx));
 }

@@ -1,6 +1,10 @@
 /**
- * The tracer runs a program in virtual time. It intercepts the system calls that read clocks or random numbers or synchronize threads, and
- * lets one thread run at a time. Each source file begins with its purpose; README.md gives an overview.
+ * Shared declarations of the tracer, which runs a program in virtual time under ptrace(2). The tracer
+ * intercepts the system calls that read clocks, get random bytes or synchronize threads, and runs one thread
+ * at a time. README.md gives an overview.
+ *
+ * The simulator drives the tracer in steps: it sends an "order" (the current time, plus input), and the
+ * tracer runs the program until all threads wait, then sends a reply with the output.
  */
 #pragma once
 #include <netinet/in.h>
@@ -14,345 +18,375 @@ typedef int64_t nanoseconds;
 static const nanoseconds SECOND = 1000000000, MILLISECOND = 1000000, MICROSECOND = 1000, NEVER = INT64_MAX;
 
 enum state {
-  /** The kernel executes it until its next stop. */
+  /** Executing until its next ptrace stop. */
   RUNNING,
-  /** Stopped, and can continue when the scheduler chooses it. */
+  /** Stopped and runnable, waiting for the scheduler to pick it. */
   READY,
   /** Stopped in a system call that cannot return yet. */
   WAITING,
-  /** A main thread that has ended before the others. The kernel reports its end together with the last of them. */
+  /** A main thread that exited before its siblings. The kernel reports its exit only after theirs. */
   ENDED_EARLY,
 };
 
 struct thread {
-  /** The real ids of the kernel; 0 marks an unused slot. */
+  /** Real kernel ids. A `tid` of 0 marks an unused slot. */
   pid_t tid, process, parent;
   /** The virtual thread id that the program sees. */
   int id;
   enum state state;
   /** The registers at the entry of the latest intercepted system call. */
   struct user_regs_struct call;
-  /** Whether the kernel executes a call that may block. The thread is then checked until it stops again. */
+  /** Whether the current call may block in the kernel. If so, the tracer polls the thread until it stops. */
   bool may_block;
-  /** Whether it blocks in the kernel, and was sent PTRACE_INTERRUPT. */
+  /** Whether the thread blocked in the kernel and was sent PTRACE_INTERRUPT. */
   bool interrupted;
-  /** The number of consecutive checks that have found it asleep. */
-  int sleeps;
-  /** The value of `progress` when it was last found blocked in the kernel. */
-  uint64_t tried;
-  /** Whether it repeats the same call, so that the deadline in `wait` is still valid. */
-  bool again;
-  /** The number of consecutive calls that found nothing to do. A thread that polls in a loop counts as waiting. */
-  int vain;
-  /** The child of vfork(2) that uses its memory until it ends or executes another program. */
+  /** The number of consecutive checks that found the thread asleep. */
+  int asleep_checks;
+  /** The value of `progress` when the thread was last found blocked in the kernel. */
+  uint64_t blocked_progress;
+  /** Whether the current call is a retry, in which case the deadline in `wait` still applies. */
+  bool is_retry;
+  /** The number of consecutive polls that found nothing. Used to detect busy-waiting. */
+  int idle_polls;
+  /** The vfork(2) child that borrows this thread's memory until it exits or calls execve. */
   pid_t vfork_child;
-  /** The address to which its own id is written at its start, or 0. */
-  uint64_t id_place;
-  /** File descriptors of `/proc/…/stat` and of pidfd_open(2) for its process, or 0. */
-  int stat, pidfd;
+  /** Where to write the virtual id before the thread first runs (CLONE_CHILD_SETTID), or 0. */
+  uint64_t id_address;
+  /** Cached descriptors of `/proc/…/stat` and of the process (pidfd_open(2)); 0 until opened. */
+  int stat_fd, pidfd;
+  /** What the thread is blocked on while its state is WAITING. */
   struct {
-    /** The deadline, at which the call returns `late`. */
-    nanoseconds due;
-    int64_t late;
-    /** The address of the futex, or 0. Only a wake with a common bit in `mask` counts. */
+    /** At `deadline`, the call returns `timeout_result`. */
+    nanoseconds deadline;
+    int64_t timeout_result;
+    /** The address of the futex, or 0. A wake applies only if its bitset overlaps `mask`. */
     uint64_t futex;
     uint32_t mask;
     bool shared;
-    /** The tracer's own descriptor of the file, or 0, and the awaited events of poll(2). */
+    /** The tracer's duplicate of the awaited descriptor, or 0, and the poll(2) events to wait for. */
     int file;
     short events;
-    /** Whether the call is repeated after another thread has run, since the tracer does not know who waits for a file. */
-    bool repeats;
+    /** Whether to retry the call after any progress, because the tracer cannot tell when it will succeed. */
+    bool should_retry;
     /** Whether the call reads standard input. */
     bool input;
-    /** The value of `progress` at its latest attempt. */
-    uint64_t seen;
-    /** The start of the wait, to wake waiters in their order. */
-    uint64_t since;
-    /** The sets of `select`, which the kernel empties. */
+    /** The value of `progress` at the latest attempt. */
+    uint64_t seen_progress;
+    /** Increases with each wait, so that futex waiters wake in FIFO order. */
+    uint64_t sequence;
+    /** A copy of the fd sets of `select`, which the kernel clears when nothing is ready. */
     uint8_t sets[3][128];
   } wait;
 };
 
 struct stat;
 
+/** A thread that polls this many times in a row without a result is treated as busy-waiting. */
+enum { MAX_IDLE_POLLS = 32 };
+
 enum { MAX_THREADS = 1024 };
 extern struct thread threads[MAX_THREADS];
-/** The number of slots that were ever used. */
+/** The high-water mark of `threads`. */
 extern int used_threads;
-/** The thread that runs now. */
+/** The thread that the scheduler picked last. */
 extern struct thread *current;
 /** Counts events that may have changed the readiness of a file. */
 extern uint64_t progress;
 
-/** How a thread continues after a stop. */
-enum next { GOES_ON, STOPS_AT_EXIT, STAYS };
-/** Functions that handle the entry of a system call, and its exit with `result`. */
-typedef enum next handler(struct thread *);
-typedef enum next leaver(struct thread *, int64_t result);
+/** How to resume a thread after a stop: run freely, run until its system call returns, or not at all. */
+enum action { CONTINUE, STOP_AT_EXIT, STAY_STOPPED };
+/** Handlers for the entry of a system call, and for its exit with `result`. */
+typedef enum action enter_handler(struct thread *);
+typedef enum action leave_handler(struct thread *, int64_t result);
 
 /* threads.c */
 struct thread *find_thread(pid_t tid);
 struct thread *add_thread(pid_t tid);
 void remove_thread(struct thread *thread);
-enum next answer(struct thread *thread, int64_t result);
+/** Makes the thread's current system call return `result`. At entry, this also skips the call. */
+enum action finish_call(struct thread *thread, int64_t result);
+/** Rewinds the thread so that it makes its current system call again when resumed. */
 void repeat_call(struct thread *thread);
-enum next park(struct thread *thread, nanoseconds due, int64_t late);
-/** Ends the wait of a thread, whose call returns `result`. */
+/** Blocks the thread in virtual time. Unless woken, its call returns `timeout_result` at `deadline`. */
+enum action park(struct thread *thread, nanoseconds deadline, int64_t timeout_result);
+/** Makes a parked thread runnable, with `result` as the return value of its call. */
 void wake_thread(struct thread *thread, int64_t result);
-/** Lets threads run, one at a time, until all wait for input or for a time after `limit`. @returns the earliest deadline */
+/**
+ * Runs threads one at a time until all are blocked or the step's time limit is reached.
+ * @returns the virtual time at which the program must run next, or NEVER
+ */
 nanoseconds run_until_idle(void);
 
 /* stops.c */
 /** Whether any thread has run since the output was last read. */
 extern bool has_run;
+/** Resumes a thread and handles ptrace stops until no thread is running. */
 void run_thread(struct thread *thread);
-/** Runs a new process until it has executed the program, and stops it before its first instruction. */
+/** Runs the new process up to its execve, and stops it before the program's first instruction. */
 void await_start(struct thread *first);
-/** Expects the end of all threads of a process, and waits for each. */
+/** Marks all threads of a dying process as running, so that the tracer waits for each of them to exit. */
 void expect_end(pid_t process);
 
 /* calls.c */
 struct call {
-  handler *enter;
-  leaver *leave;
-  /** Whether it is intercepted only for programs with a simulated network. */
+  enter_handler *enter;
+  leave_handler *leave;
+  /** Whether the call is intercepted only for programs with a simulated network. */
   bool needs_network;
 };
 enum { CALLS = 512 };
 extern const struct call calls[CALLS];
+/** Installs the seccomp(2) filter that reports calls to the tracer. Child processes inherit it. */
 void install_filter(void);
 
 /* clock.c */
-/** Shared with the program, whose `clock_gettime` reads and advances it without a system call; see ../vdso/clock.c. */
+/**
+ * Shared with the program, whose `clock_gettime` reads and advances it without a system call (see
+ * ../vdso/clock.c). `limit` ends the current step, and `epoch` is the wall-clock time at which `now` was 0.
+ */
 struct clock {
   nanoseconds now, limit, epoch;
 };
 extern struct clock *virtual_clock;
 nanoseconds read_clock(int clock);
 nanoseconds read_timespec(struct thread *thread, uint64_t address);
-handler get_clock, get_time_of_day, get_seconds, get_usage, get_times, get_system, sleep_relative, sleep_on_clock, yield;
-/** Writes the remaining time of an interrupted sleep to the memory of its thread. */
-void write_rest(struct thread *thread);
-/** Parks a thread that polls in a loop, so that virtual time can pass. */
-enum next idle(struct thread *thread, int64_t late);
+enter_handler get_clock, get_time_of_day, get_seconds, get_usage, get_times, get_sysinfo;
+enter_handler sleep_relative, sleep_on_clock, yield;
+/** Writes the unslept time of an interrupted sleep to the `remaining` argument of the call. */
+void write_remaining_time(struct thread *thread);
+/** Briefly parks a busy-waiting thread, so that virtual time can advance. */
+enum action park_briefly(struct thread *thread, int64_t timeout_result);
 
 /* polls.c */
-handler enter_poll, enter_epoll;
-leaver leave_poll;
+enter_handler enter_poll, enter_epoll;
+leave_handler leave_poll;
 bool is_ready(int file, short events);
 /** Delays a call on a file until poll(2) reports one of `events`, so that it never blocks in the kernel. */
-enum next wait_for_file(struct thread *thread, short events);
-/** Duplicates a descriptor of the program for the tracer, see pidfd_getfd(2). @returns 0 if that is not allowed */
-int borrow_file(struct thread *thread, int descriptor);
+enum action wait_for_file(struct thread *thread, short events);
+/** Duplicates a program's descriptor with pidfd_getfd(2). The caller closes it. Returns 0 on failure. */
+int duplicate_descriptor(struct thread *thread, int descriptor);
 
 /* futex.c */
-handler enter_futex;
+enter_handler enter_futex;
+/** Called when a thread exits: wakes the waiters whose futex word has changed. */
 void wake_changed_futexes(pid_t process);
 
 /* files.c */
-/** Reads the status of an open file of the program. @returns whether there is one */
-bool find_file(struct thread *thread, int descriptor, struct stat *file);
-/** Replaces the call of a thread by one that opens a file of the tracer. */
-enum next open_for_program(struct thread *thread, int file, int flags);
-handler enter_read, enter_write, enter_writev, enter_receive, enter_send, enter_blocking;
+/** Like fstat(2), for a descriptor of the program. Returns false if it is not open. */
+bool stat_descriptor(struct thread *thread, int descriptor, struct stat *file);
+/** Replaces the thread's call with an open(2) of one of the tracer's descriptors, through /proc. */
+enum action open_for_program(struct thread *thread, int file, int flags);
+enter_handler enter_read, enter_write, enter_writev, enter_receive, enter_send, enter_blocking;
 
 /* machine.c */
-/** Whether a file may contain data on the machine, as those of /proc do. */
-bool is_of_machine(const struct stat *file);
-handler read_machine;
+/** Whether a file is a regular file in /proc or /sys, and so may expose the state of the real machine. */
+bool is_machine_file(const struct stat *file);
+enter_handler read_machine_file;
 
 /* randomness.c */
-enum stream { BYTES, ORDER, IDS };
+enum stream { BYTES, SCHEDULE, IDS };
 void seed_randomness(uint64_t seed);
-uint64_t draw(enum stream stream);
+/** Returns the next 64 random bits of a stream. */
+uint64_t next_random(enum stream stream);
 void fill_randomly(struct thread *thread, uint64_t address, uint64_t size);
-handler get_random;
+enter_handler get_random;
 
 /* ids.c */
+/** Assigns a virtual id to a new process or thread. */
 int new_id(pid_t tid);
-/** The virtual id of a process or thread, which the program sees. */
+/** Maps a real id to the virtual id that the program sees. Unknown ids map to themselves. */
 int id_of(pid_t tid);
-handler get_process_id, get_thread_id, get_parent_id, get_affinity;
-handler translate_ids, enter_kill, stop_at_exit, enter_exit, enter_exit_group;
-leaver leave_as_is, leave_with_id, leave_wait, leave_signal;
-/** The real id for a virtual one. */
+enter_handler get_process_id, get_thread_id, get_parent_id, get_affinity;
+enter_handler translate_ids, enter_kill, stop_at_exit, enter_exit, enter_exit_group;
+leave_handler leave_as_is, leave_with_id, leave_wait, leave_signal;
+/** Maps a virtual id to the real id. Unknown ids map to themselves. */
 pid_t tid_of(int id);
-/** Interrupts the waits of threads that receive a signal. */
+/** Call these after sending a signal. They wake the parked thread that will receive it. */
 void signal_process(pid_t process, int signal);
 void signal_thread(pid_t tid, int signal);
 
 /* timers.c */
 struct timer {
   int number, clock;
-  nanoseconds due, interval;
+  nanoseconds deadline, interval;
   /** Called with the number of expirations; NULL marks an unused slot. */
-  void (*expire)(struct timer *, uint64_t times);
+  void (*expire)(struct timer *, uint64_t expirations);
   /** For a timer file: its pipe, and the inode that identifies it. */
   int pipe[2];
   uint64_t inode;
-  /** For a timer that sends a signal: the receiver, the signal and its value. A `tid` of 0 means any thread of the process. */
+  /** For a signal timer: the receiver, the signal and its value. A `tid` of 0 means any thread. */
   pid_t process, tid;
   int signal;
   uint64_t value;
 };
 struct timer *add_timer(void (*expire)(struct timer *, uint64_t));
 struct timer *find_timer(bool (*matches)(const struct timer *, uint64_t), uint64_t key);
-/** Starts a timer that expires after `first`, and then at each interval. A `first` of 0 stops it. */
-void set_timer(struct timer *timer, nanoseconds first, nanoseconds interval);
+/** Starts a timer that expires after `delay`, and then at each interval. A `delay` of 0 stops it. */
+void set_timer(struct timer *timer, nanoseconds delay, nanoseconds interval);
 nanoseconds time_left(const struct timer *timer);
-/** `itimerspec` of the program: written to `address`, unless that is 0, and read from the third argument of the call. */
-bool write_setting(struct thread *thread, uint64_t address, const struct timer *timer);
-void read_setting(struct thread *thread, struct timer *timer, bool absolute);
+/** Writes the timer's `itimerspec` to `address` in the program, unless `address` is 0. */
+bool write_itimerspec(struct thread *thread, uint64_t address, const struct timer *timer);
+/** Arms the timer from the `itimerspec` in the third argument of the thread's call. */
+void arm_from_itimerspec(struct thread *thread, struct timer *timer, bool absolute);
 nanoseconds next_timer(void);
 void fire_timers(void);
 
 /* timer_files.c, timer_signals.c */
-handler create_timer_file, set_timer_file, get_timer_file;
-handler set_alarm, set_interval, get_interval, create_timer, start_timer, get_timer, delete_timer;
+enter_handler create_timer_file, set_timer_file, get_timer_file;
+enter_handler set_alarm, set_interval, get_interval, create_timer, start_timer, get_timer, delete_timer;
 
 /* image.c */
 void create_clock(nanoseconds epoch);
-/** Installs the virtual clock in a program that was just started, and random bytes that follow from the seed. */
+/** Called after execve. Maps the virtual clock into the program, and seeds its AT_RANDOM bytes. */
 void prepare_program(struct thread *thread);
-/** Lets a stopped thread execute one system call, which the filter must not intercept. */
-int64_t call_from(struct thread *thread, int number, uint64_t a, uint64_t b, uint64_t c, uint64_t d, uint64_t e, uint64_t f);
+/** Makes a stopped thread execute a system call. The call must be one that the filter lets through. */
+int64_t inject_call(struct thread *thread, int number, uint64_t a, uint64_t b, uint64_t c, uint64_t d, uint64_t e, uint64_t f);
 
 /* memory.c */
 bool read_memory(pid_t tid, uint64_t address, void *to, size_t size);
 bool write_memory(pid_t tid, uint64_t address, const void *from, size_t size);
-/** Reads a text that ends with 0. @returns its length; `room` if it is longer or cannot be read */
-size_t read_text(pid_t tid, uint64_t address, char *to, size_t room);
-/** An address to which the kernel may write in the memory of a program: below its stack and the red zone. */
+/** Reads a NUL-terminated string and returns its length, or `capacity` if it is too long or unreadable. */
+size_t read_string(pid_t tid, uint64_t address, char *to, size_t capacity);
+/** Returns an address for scratch data in the program: below the thread's stack and its red zone. */
 uint64_t below_stack(const struct thread *thread);
 
 /* limits.c */
 struct limits {
-  /** Limits of resident memory of all processes, of standard output in one step, and of the real time of a step. Units: bytes, nanoseconds. */
+  /** In bytes: the resident memory of all processes together, and the standard output of one step. */
   uint64_t memory, output;
+  /** The real time that one step may take. */
   nanoseconds step;
 };
 extern struct limits limits;
-/** Starts the real time of a step. A timer signal then interrupts waits regularly, to check the limits. */
+/** Starts timing a step. From then on, SIGALRM periodically interrupts the tracer to check the limits. */
 void begin_step(void);
 void stop_checks(void);
-/** Ends a program that has exceeded a limit. Ends the tracer if the simulator has ended. */
+/** Kills the program if it has exceeded a limit, and exits if the simulator is gone. */
 void check_limits(void);
 
 /* streams.c */
 struct buffer {
   char *bytes;
-  size_t size, room;
+  size_t size, capacity;
 };
-/** Extends a buffer by `size` bytes. @returns the first of them */
+/** Grows a buffer by `size` bytes, and returns a pointer to the new bytes. */
 char *extend(struct buffer *buffer, size_t size);
-/** Adds a record to the next answer. @returns the address to which the caller writes its `size` bytes */
-char *add_record(const char *word, int connection, int64_t number, size_t size);
-/** Makes the pipes, and gives their other ends to the program as its standard input and output. */
+/** Appends a record to the next reply. The caller must write `size` bytes to the returned address. */
+char *add_record(const char *kind, int connection, int64_t number, size_t size);
+/** Creates the pipes for the program's standard input and output. */
 void create_streams(void);
-void take_streams(void);
+/** Called in the child: connects its standard input and output to the pipes. */
+void attach_streams(void);
 void add_input(const char *bytes, size_t size);
-/** Returns the bytes of the latest order, if they are not input of a program. */
+/** Returns and clears the buffered order payload. Used when the payload is not standard input. */
 char *take_input(size_t *size);
-/** Writes input to the program, as far as its pipe has space. @returns whether anything was written */
+/** Writes as much buffered input as fits into the program's pipe. Returns whether anything was written. */
 bool feed_input(void);
 bool has_input(void);
-/** Lets a thread make its read(file, buffer, size) of standard input once there is some. */
-handler read_input;
-bool is_input(uint64_t inode);
-bool is_output(uint64_t inode);
-bool is_errors(uint64_t inode);
+/** Handles a read(2) of standard input: parks the thread until input is available. */
+enter_handler read_input;
+bool is_stdin(uint64_t inode);
+bool is_stdout(uint64_t inode);
+bool is_stderr(uint64_t inode);
 /**
- * Makes room for a thread that blocks in a write. One that does not block would see when this happens, in real time: it gets room at the
- * end of a step.
+ * Drains the output pipe in mid-step, in case a thread is blocked writing to it. No-op if the pipe is
+ * non-blocking, because the program could then observe the real time at which it was drained.
  */
 void unblock_output(void);
-/** Reads the output of the program. @returns whether the program may have waited for space in the pipe */
+/** Drains the output pipe. Returns true if it was so full that a writer may have been waiting. */
 bool empty_output(void);
 void add_output(pid_t tid, uint64_t address, uint64_t size);
-/** Answers the latest order with a word, a number, and the output of the program since the last answer. */
-void send_answer(const char *word, int64_t number);
+/** Replies to the latest order with a kind, a number, and the program's output since the last reply. */
+void send_reply(const char *kind, int64_t number);
 
 /* sockets.c */
-handler enter_socket, enter_bind, enter_listen, enter_accept, enter_connect;
-handler get_own_address, get_peer_address, get_option, set_option;
-leaver leave_socket, leave_accept;
+enter_handler enter_socket, enter_bind, enter_listen, enter_accept, enter_connect;
+enter_handler get_own_address, get_peer_address, get_option, set_option;
+leave_handler leave_socket, leave_accept;
 
 /* names.c */
-/** @param hosts text of /etc/hosts */
+/** Creates the virtual /etc/hosts, with the content `hosts`, and the virtual /etc/passwd. */
 void create_names(const char *hosts);
-handler enter_open, enter_unlink, enter_chmod, bind_local, connect_local;
-leaver leave_bind;
+enter_handler enter_open, enter_unlink, enter_chmod, bind_local, connect_local;
+leave_handler leave_bind;
 
 /* segments.c */
-handler create_segment;
-leaver leave_attach;
+enter_handler create_segment;
+leave_handler leave_attach;
 
 /* users.c */
-/** Text of /etc/passwd */
-extern const char USERS[];
-handler get_user;
-leaver leave_status;
+/** The content of the virtual /etc/passwd. */
+extern const char PASSWD_FILE[];
+enter_handler get_user;
+leave_handler leave_status;
 
 /* signal_files.c */
-handler create_signal_file;
-/** Writes a signal to the signal file of a process. @returns false if the process has none for this signal */
+enter_handler create_signal_file;
+/** Delivers a signal to a process's signalfd. Returns false if no signalfd accepts the signal. */
 bool put_into_signal_file(pid_t process, int signal);
 
 /* connections.c */
 enum stage { UNUSED, NEW, LISTENING, ARRIVED, CONNECTING, OPEN, FAILED };
-/** A socket of the program, or a connection that it is still to accept. */
+/** A socket of the program, or an incoming connection that it has not accepted yet (ARRIVED). */
 struct socket {
   enum stage stage;
-  /** Names its connection in orders and answers. */
+  /** Identifies the connection in orders and replies. */
   int id;
-  /** The program's end of the pair, and where it was made. */
+  /** The program's end of the socket pair: its inode, and the process and descriptor that first held it. */
   uint64_t inode;
   pid_t process;
   int descriptor;
-  /** The tracer's end. */
+  /** The tracer's end of the socket pair, or 0. */
   int end;
-  struct sockaddr_in here, there;
-  /** Why it has failed, until the program asks. */
+  struct sockaddr_in local, remote;
+  /** The pending error (SO_ERROR), cleared when the program reads it. */
   int error;
-  /** What the program has no room for yet. */
+  /** Received bytes that do not fit into the socket pair yet. */
   struct buffer input;
-  bool is_full, input_ends, has_ended;
-  /** Bytes that the network still takes. */
-  int64_t room;
+  /** Whether the simulator was told that `input` is backed up. */
+  bool is_full;
+  /** Whether to signal end of file to the program once `input` is empty. */
+  bool is_eof_pending;
+  /** Whether the program has shut down its writing side. */
+  bool has_output_ended;
+  /** How many more bytes may be sent before the simulator acknowledges some. */
+  int64_t send_window;
 };
-/** Of the program, in the order of the network; 0 where it has no network. */
+/** The program's simulated IPv4 address in network byte order, or 0 if it has no network. */
 extern uint32_t own_address;
 struct socket *add_socket(void);
 struct socket *socket_of(uint64_t inode);
-/** Who listens at a port. */
+/** Returns the socket that listens on a port, or NULL. */
 struct socket *find_server(int port);
+/** Returns the oldest connection that `server` has not accepted yet, or NULL. */
 struct socket *find_arrived(const struct socket *server);
-int free_port(void);
+int allocate_port(void);
 int take_error(struct socket *socket);
 void request_connection(struct socket *socket, struct sockaddr_in peer);
-void obey_records(char *bytes, size_t size);
-/** Carries bytes between the program and the simulator; false where there were none. */
-bool carry_bytes(void);
+/** Applies the network records in the payload of an order. */
+void apply_records(char *bytes, size_t size);
+/** Moves pending data between the socket pairs and the simulator. Returns whether any was moved. */
+bool transfer_socket_data(void);
 
 /* orders.c */
-void use_orders(int from, int to);
-/** Lets the simulator open the other ends, until `close_names`. */
-void name_ends(int orders_end, int answers_end);
-void close_names(void);
-/** Waits for an order, and takes what it brings for the program; false when nobody is left to give one. */
-bool take_order(nanoseconds *now);
-/** Whether nobody is left to give orders. */
-bool is_abandoned(void);
-void write_answer(const char *from, size_t count);
+/** Switches to new pipes for reading orders and writing replies, closing the previous ones. */
+void use_pipes(int from, int to);
+/** Moves the simulator's ends of the pipes to well-known descriptors, where it opens them through /proc. */
+void publish_pipes(int orders_end, int replies_end);
+void close_published_pipes(void);
+/** Blocks until an order arrives and buffers its payload. Returns false if the simulator closed the pipe. */
+bool read_order(nanoseconds *now);
+/** Whether the simulator has closed its end of the order pipe. */
+bool is_simulator_gone(void);
+void write_reply(const char *from, size_t count);
 
 /* processor.c */
-/** The process that gives orders. */
+/** The id of the simulator's process. */
 extern pid_t simulator;
-/** Lets all threads run where the simulator does. */
-void share_processor(void);
+/** Pins the tracer and all threads to the CPU that the simulator runs on. */
+void pin_to_simulator_cpu(void);
 
 /* program.c */
 _Noreturn void trace_program(char *request, size_t size);
-/** Ends the program and the tracer, and says why. */
+/** Replies with the reason why the program ended, then exits, which kills the program. */
 _Noreturn void end_program(const char *reason, int64_t detail);

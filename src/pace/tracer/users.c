@@ -1,6 +1,7 @@
 /**
- * Whose a program is: it sees itself as one ordinary user, and its files as theirs, whoever runs the simulation. Some servers refuse to
- * run as root, which users of containers are, and others say who runs them. For the kernel nothing changes.
+ * Makes the program see a fixed non-root user as itself and as the owner of its files, no matter who runs the
+ * simulation. Some servers refuse to run as root, which is common in containers, and others print the user
+ * name. The real credentials do not change.
  */
 #include "tracer.h"
 
@@ -10,35 +11,38 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-/** In place of /etc/passwd; see passwd(5). */
-const char USERS[] = "root:x:0:0:root:/root:/bin/sh\n"
+/** The format is that of passwd(5). */
+const char PASSWD_FILE[] = "root:x:0:0:root:/root:/bin/sh\n"
                      "user:x:1000:1000:user:/:/bin/sh\n"
                      "nobody:x:65534:65534:nobody:/:/bin/sh\n";
-enum { USER = 1000 };
+enum { VIRTUAL_USER_ID = 1000 };
 
 /** getuid(), geteuid(), getgid() and getegid() */
-enum next get_user(struct thread *thread) {
-  return answer(thread, USER);
+enum action get_user(struct thread *thread) {
+  return finish_call(thread, VIRTUAL_USER_ID);
 }
 
-/** Of the one who runs the simulation, who is the owner of what the program makes. */
-static void write_owner(struct thread *thread, uint64_t user_place, uint64_t group_place) {
-  const uint32_t seen = USER;
+/** In a stat result, replaces the real user and group of the simulation with the virtual ones. */
+static void replace_owner(struct thread *thread, uint64_t user_address, uint64_t group_address) {
+  const uint32_t virtual_id = VIRTUAL_USER_ID;
   uint32_t user, group;
-  if (read_memory(thread->tid, user_place, &user, sizeof user) && user == geteuid())
-    write_memory(thread->tid, user_place, &seen, sizeof seen);
-  if (read_memory(thread->tid, group_place, &group, sizeof group) && group == getegid())
-    write_memory(thread->tid, group_place, &seen, sizeof seen);
+  if (read_memory(thread->tid, user_address, &user, sizeof user) && user == geteuid())
+    write_memory(thread->tid, user_address, &virtual_id, sizeof virtual_id);
+  if (read_memory(thread->tid, group_address, &group, sizeof group) && group == getegid())
+    write_memory(thread->tid, group_address, &virtual_id, sizeof virtual_id);
 }
 
-/** After stat(path, status), lstat, fstat, newfstatat(folder, path, status, flags), or statx(folder, path, flags, mask, status) */
-enum next leave_status(struct thread *thread, int64_t result) {
+/**
+ * Exit of stat(path, status), lstat, fstat, newfstatat(folder, path, status, flags) or statx(folder, path,
+ * flags, mask, status).
+ */
+enum action leave_status(struct thread *thread, int64_t result) {
   const struct user_regs_struct *call = &thread->call;
   if (result == 0 && call->orig_rax == SYS_statx) {
-    write_owner(thread, call->r8 + offsetof(struct statx, stx_uid), call->r8 + offsetof(struct statx, stx_gid));
+    replace_owner(thread, call->r8 + offsetof(struct statx, stx_uid), call->r8 + offsetof(struct statx, stx_gid));
   } else if (result == 0) {
     uint64_t status = call->orig_rax == SYS_newfstatat ? call->rdx : call->rsi;
-    write_owner(thread, status + offsetof(struct stat, st_uid), status + offsetof(struct stat, st_gid));
+    replace_owner(thread, status + offsetof(struct stat, st_uid), status + offsetof(struct stat, st_gid));
   }
-  return answer(thread, result);
+  return finish_call(thread, result);
 }

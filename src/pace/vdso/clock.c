@@ -1,7 +1,8 @@
 /**
- * Runs inside the program, in place of the kernel's vDSO: reads virtual time out of memory that it shares with the tracer.
- * Each look takes a little time, or who waits for a moment by looking at the clock would wait for ever. Past `limit` the
- * kernel is called, and so the tracer, which lets the rest of the world catch up.
+ * A replacement for the kernel's vDSO. It runs inside the program, and reads virtual time from a page shared
+ * with the tracer. Each read advances the clock slightly, so that a loop that polls the clock terminates.
+ * Once the clock reaches `limit`, a real system call hands control to the tracer, so the simulation can catch
+ * up.
  */
 #include <stdint.h>
 #include <sys/syscall.h>
@@ -10,13 +11,14 @@
 
 #include "place.h"
 
-enum { LOOK = 100, SECOND = 1000000000 };
+enum { READ_NANOSECONDS = 100, SECOND = 1000000000 };
 
-/** As in tracer.h */
+/** Must match `struct clock` in tracer.h. */
 struct clock {
   int64_t now, limit, epoch;
 };
-static volatile struct clock *const virtual_clock = (struct clock *)CLOCK_PLACE;
+static volatile struct clock *const virtual_clock = (struct clock *)CLOCK_ADDRESS;
+/** Must match UPTIME in tracer/clock.c. */
 static const int64_t uptime = 1000000000000;
 
 static long call_kernel(long number, long a, long b) {
@@ -25,8 +27,9 @@ static long call_kernel(long number, long a, long b) {
   return result;
 }
 
-static int look(int64_t *now) {
-  *now = virtual_clock->now + LOOK;
+/** Advances the clock and stores the new time in `*now`. Returns 0 instead if that would pass the limit. */
+static int advance_clock(int64_t *now) {
+  *now = virtual_clock->now + READ_NANOSECONDS;
   if (*now > virtual_clock->limit) return 0;
   virtual_clock->now = *now;
   return 1;
@@ -34,10 +37,11 @@ static int look(int64_t *now) {
 
 int __vdso_clock_gettime(int clock, struct timespec *time) {
   int64_t now;
-  int of_day = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
-  int running = clock == CLOCK_MONOTONIC || clock == CLOCK_MONOTONIC_RAW || clock == CLOCK_MONOTONIC_COARSE || clock == CLOCK_BOOTTIME;
-  if ((!of_day && !running) || !look(&now)) return call_kernel(SYS_clock_gettime, clock, (long)time);
-  now += of_day ? virtual_clock->epoch : uptime;
+  int is_wall_clock = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
+  int is_monotonic = clock == CLOCK_MONOTONIC || clock == CLOCK_MONOTONIC_RAW || clock == CLOCK_MONOTONIC_COARSE ||
+                     clock == CLOCK_BOOTTIME;
+  if ((!is_wall_clock && !is_monotonic) || !advance_clock(&now)) return call_kernel(SYS_clock_gettime, clock, (long)time);
+  now += is_wall_clock ? virtual_clock->epoch : uptime;
   time->tv_sec = now / SECOND;
   time->tv_nsec = now % SECOND;
   return 0;
@@ -45,7 +49,7 @@ int __vdso_clock_gettime(int clock, struct timespec *time) {
 
 int __vdso_gettimeofday(struct timeval *time, void *zone) {
   int64_t now;
-  if (zone != 0 || time == 0 || !look(&now)) return call_kernel(SYS_gettimeofday, (long)time, (long)zone);
+  if (zone != 0 || time == 0 || !advance_clock(&now)) return call_kernel(SYS_gettimeofday, (long)time, (long)zone);
   now += virtual_clock->epoch;
   time->tv_sec = now / SECOND;
   time->tv_usec = now % SECOND / 1000;
@@ -56,7 +60,7 @@ long __vdso_time(long *seconds) {
   return call_kernel(SYS_time, (long)seconds, 0);
 }
 
-/** One thread runs at a time, on one processor. */
+/** Always reports CPU 0, since one thread runs at a time. */
 int __vdso_getcpu(unsigned *processor, unsigned *node) {
   if (processor) *processor = 0;
   if (node) *node = 0;

@@ -1,4 +1,4 @@
-/* One segment that can be mapped as it is, and read where it lies: as the kernel's own (arch/x86/entry/vdso). */
+/* A single segment that can be mapped without relocation, like the kernel's vDSO (arch/x86/entry/vdso). */
 SECTIONS {
   . = 0x101000 + SIZEOF_HEADERS;
   .hash : { *(.hash) } :text

@@ -1,6 +1,9 @@
-/** Where the clock lies in the memory of every program: below all that linkers and the kernel choose. */
+/**
+ * The fixed addresses of the clock page and the vDSO in each program, below anything linkers or the kernel
+ * use.
+ */
 #pragma once
 
-#define CLOCK_PLACE 0x100000
+#define CLOCK_ADDRESS 0x100000
 #define CLOCK_SIZE 4096
-#define CODE_PLACE 0x101000
+#define CODE_ADDRESS 0x101000
