@@ -1,27 +1,36 @@
-/** The command line of a program in a scenario: its words, and the paths among them. */
+/** Splits, resolves and quotes the command lines that scenarios give for external programs. */
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { ProgramError } from './program-error.ts';
 
+/** A run of double-quoted strings, single-quoted strings, escaped characters and ordinary characters. */
+const SHELL_WORD = /(?:"(?:[^"\\]|\\.)*"|'[^']*'|\\.|[^\s"'\\])+/g;
+
 /**
- * Splits a command into words as a shell does: at blanks that are neither quoted nor escaped. `run 'a b' c\ d` has three words.
- * @throws ProgramError if it has none, or a quote is not closed
+ * Splits a command into words like a shell, honoring quotes and backslashes: `run 'a b' c\ d` has three
+ * words.
+ * @throws ProgramError if the command is empty or has an unclosed quote
  */
 export function splitCommand(command: string): readonly string[] {
-  const words = [...command.matchAll(/(?:"(?:[^"\\]|\\.)*"|'[^']*'|\\.|[^\s"'\\])+/g)];
-  const unmatched = words.reduce((left, [word]) => left.replace(word, ''), command);
+  const words = [...command.matchAll(SHELL_WORD)];
+  const unmatched = words.reduce((rest, [word]) => rest.replace(word, ''), command);
   if (words.length === 0 || /\S/.test(unmatched))
     throw new ProgramError(`${JSON.stringify(command)} is no command; allowed: a program and its arguments`);
-  return words.map(([word]) =>
-    word.replaceAll(
-      /"((?:[^"\\]|\\.)*)"|'([^']*)'|\\(.)/g,
-      (_, double?: string, single?: string, escaped?: string) =>
-        double !== undefined ? double.replaceAll(/\\(["\\$`])/g, '$1') : (single ?? escaped ?? ''),
-    ),
+  return words.map(([word]) => unquoteWord(word));
+}
+
+function unquoteWord(word: string): string {
+  return word.replaceAll(
+    /"((?:[^"\\]|\\.)*)"|'([^']*)'|\\(.)/g,
+    (_, doubleQuoted?: string, singleQuoted?: string, escaped?: string) =>
+      doubleQuoted?.replaceAll(/\\(["\\$`])/g, '$1') ?? singleQuoted ?? escaped ?? '',
   );
 }
 
-/** Makes the words that name files below a folder absolute paths, since the program runs in another folder. */
+/**
+ * Resolves the words that are paths against `folder`, because the program runs in a different directory. The
+ * first word is a path if it contains a slash, and an argument is a path if that file exists.
+ */
 export function resolveWords(words: readonly string[], folder: string): readonly string[] {
   return words.map((word, index) => {
     const path = resolve(folder, word);
@@ -38,17 +47,17 @@ export function moveCommand(command: string, from: string, to: string): string {
   return words
     .map((word, index) => {
       const path = paths[index] ?? word;
-      return quoteWord(path === word ? word : addDot(relative(to, path)));
+      return quoteWord(path === word ? word : addDotSlash(relative(to, path)));
     })
     .join(' ');
 }
 
-/** Without a slash, a shell would search the program in PATH. */
-function addDot(path: string): string {
+/** Prefixes `./`, since a program name without a slash would be looked up in PATH. */
+function addDotSlash(path: string): string {
   return path.startsWith('..') ? path : `./${path}`;
 }
 
-/** Quotes a word for a shell, if it needs that. */
+/** Quotes a word for the shell, unless it has only safe characters. */
 export function quoteWord(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }

@@ -1,21 +1,24 @@
-/** Where programs are looked up, and the environment variables that they get. */
+/** Finds the executables of external programs, and builds their environment variables. */
 import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { ProgramError } from './program-error.ts';
 
-/** Debian keeps the servers of PostgreSQL out of PATH, in a folder for each version. */
-const POSTGRESQL = '/usr/lib/postgresql';
+/** Debian installs the PostgreSQL servers outside PATH, in one subfolder per version. */
+const POSTGRESQL_ROOT = '/usr/lib/postgresql';
 
 /** Returns PATH, extended by the folder of the newest installed PostgreSQL. */
 function searchPath(): string {
-  const versions = existsSync(POSTGRESQL) ? readdirSync(POSTGRESQL) : [];
+  const versions = existsSync(POSTGRESQL_ROOT) ? readdirSync(POSTGRESQL_ROOT) : [];
   const newest = versions.toSorted((a, b) => Number(b) - Number(a)).slice(0, 1);
-  return [process.env['PATH'] ?? '', ...newest.map((version) => join(POSTGRESQL, version, 'bin'))].join(
-    delimiter,
-  );
+  const postgresFolders = newest.map((version) => join(POSTGRESQL_ROOT, version, 'bin'));
+  return [process.env['PATH'] ?? '', ...postgresFolders].join(delimiter);
 }
 
-/** Finds the executable file of a program. @throws ProgramError if there is none */
+/**
+ * Returns the path of a program's executable.
+ * @param command the full command line, for the error message
+ * @throws ProgramError if the program is missing or not executable
+ */
 export function findProgram(program: string, command: string): string {
   const isPath = program.includes('/');
   const folders = isPath ? [''] : searchPath().split(delimiter);
@@ -37,13 +40,13 @@ function isExecutable(path: string): boolean {
 }
 
 /**
- * Creates the environment of a program. It is the same on each machine, except for PATH and HOME, where programs find their toolchains.
- * Other variables of this process are left out, since a run could depend on them.
- * @param own variables that the scenario sets
+ * Builds a program's environment. Only PATH and HOME are inherited, so that programs can find their
+ * toolchains. Any other inherited variable could make a run differ between machines.
+ * @param overrides variables set by the scenario
  */
 export function createEnvironment(
   seed: number,
-  own: Readonly<Record<string, string>> = {},
+  overrides: Readonly<Record<string, string>> = {},
 ): Readonly<Record<string, string>> {
   const { PATH = '', HOME = '/' } = process.env;
   return {
@@ -54,20 +57,20 @@ export function createEnvironment(
     PYTHONHASHSEED: `${seed}`,
     // Otherwise the first run would write compiled files, and later runs would skip that work.
     PYTHONDONTWRITEBYTECODE: '1',
-    ...own,
+    ...overrides,
   };
 }
 
 /**
- * Clears the bits 4 (the cycle counter, RDTSC) and 62 (RDRAND) of the processor features that OpenSSL sees. It would mix both into its
- * random numbers, and not every machine lets a tracer intercept them. Source: OPENSSL_ia32cap(3)
+ * Hides the CPU features RDTSC (bit 4) and RDRAND (bit 62) from OpenSSL. It would mix both into its random
+ * numbers, and the tracer cannot intercept them on every machine. Source: OPENSSL_ia32cap(3).
  */
 const OPENSSL_ia32cap = '~0x4000000000000010';
 
-/** Creates the environment of a server. @param own variables that the scenario sets */
+/** Like `createEnvironment`, with an extended PATH and deterministic OpenSSL for servers. */
 export function serverEnvironment(
   seed: number,
-  own: Readonly<Record<string, string>> = {},
+  overrides: Readonly<Record<string, string>> = {},
 ): Readonly<Record<string, string>> {
-  return createEnvironment(seed, { PATH: searchPath(), OPENSSL_ia32cap, ...own });
+  return createEnvironment(seed, { PATH: searchPath(), OPENSSL_ia32cap, ...overrides });
 }

@@ -5,11 +5,14 @@ import { join } from 'node:path';
 import { quoteWord } from './command-words.ts';
 
 /**
- * Reads commands from a pipe until the writing process has ended, also by SIGKILL. Then it kills all programs and their child
- * processes. Each program leads a session, so its process id is also the id of its process group. The system does not reuse the id
- * before `forget` has waited for the process. A program that is just starting has no session yet, so its process is killed first.
+ * The preamble of the launcher shell. The shell reads commands from a pipe, so it exits when this process
+ * dies, even by SIGKILL. Its EXIT trap then kills all programs and their children.
+ *
+ * Each program is a session leader, so its pid is also its process group id. The pid cannot be reused until
+ * `forget` has reaped it. The trap kills the pid as well as the group, since a starting program has no group
+ * yet.
  */
-const SCRIPT = `
+const SHELL_PREAMBLE = `
 programs=' '
 forget() { wait "$1" 2>/dev/null; programs="\${programs%% $1 *} \${programs#* $1 }"; }
 trap 'for program in $programs; do kill -s KILL "$program" "-$program" 2>/dev/null; done; cd / && rm -rf "$folder"' EXIT
@@ -19,13 +22,13 @@ trap 'for program in $programs; do kill -s KILL "$program" "-$program" 2>/dev/nu
 const PIPE_BATCH = 16;
 
 /**
- * A shell that starts the programs of this process, and kills them when this process has ended. This process cannot start them itself:
- * Node reports the exit of a child through the event loop, which is blocked during a simulation. How a program ended is read from `/proc`.
+ * A helper shell that starts untraced programs, and kills them when this process exits. Node cannot manage
+ * them directly, because it reports child exits through the event loop, which a simulation blocks.
  */
 export class Launcher {
-  /** Holds the pipes and files of the programs. It is removed when this process ends. */
+  /** A temporary folder for the programs' pipes and files. Removed when this process exits. */
   readonly folder = mkdtempSync(join(tmpdir(), 'orrery-programs-'));
-  readonly #commands: number;
+  readonly #commandsFd: number;
   readonly #unusedPipes: string[] = [];
   #pipeCount = 0;
 
@@ -34,9 +37,9 @@ export class Launcher {
     // Opening one end of a named pipe blocks until the other is open, so both are opened first.
     const bothEnds = openSync(path, constants.O_RDWR);
     const input = openSync(path, constants.O_RDONLY);
-    this.#commands = openSync(path, constants.O_WRONLY);
-    // Written before the shell starts. If this process ends from here on, the shell still cleans up.
-    this.run(`folder=${quoteWord(this.folder)}${SCRIPT}`);
+    this.#commandsFd = openSync(path, constants.O_WRONLY);
+    // Queue the preamble before the shell starts, so that it cleans up even if this process dies right away.
+    this.run(`folder=${quoteWord(this.folder)}${SHELL_PREAMBLE}`);
     const shell = spawn('/bin/sh', [], {
       stdio: [input, 'ignore', 'ignore'],
       cwd: this.folder,
@@ -47,11 +50,14 @@ export class Launcher {
     closeSync(input);
   }
 
-  /** Returns the path of a new pipe. Pipes are not reused: a killed program may still read from its pipe for a moment. */
+  /**
+   * Returns the path of a fresh named pipe. Pipes are never reused, since a killed program may briefly keep
+   * reading.
+   */
   takePipe(): string {
     if (this.#unusedPipes.length === 0) {
-      const paths = Array.from({ length: PIPE_BATCH }, (_, nth) =>
-        join(this.folder, `pipe${this.#pipeCount + nth}`),
+      const paths = Array.from({ length: PIPE_BATCH }, (_, index) =>
+        join(this.folder, `pipe${this.#pipeCount + index}`),
       );
       execFileSync('mkfifo', paths);
       this.#pipeCount += PIPE_BATCH;
@@ -60,23 +66,23 @@ export class Launcher {
     return this.#unusedPipes.pop() ?? this.takePipe();
   }
 
-  /** Runs lines of a shell script. They must not block, since later lines would wait for them. */
+  /** Sends script lines to the shell. They must not block, or later commands would be held up. */
   run(lines: string): void {
     const bytes = Buffer.from(`${lines}\n`);
-    for (let written = 0; written < bytes.length; ) written += writeSync(this.#commands, bytes, written);
+    for (let written = 0; written < bytes.length; ) written += writeSync(this.#commandsFd, bytes, written);
   }
 
   /** Ends the shell and all programs. */
   close(): void {
-    closeSync(this.#commands);
+    closeSync(this.#commandsFd);
     rmSync(this.folder, { recursive: true, force: true });
   }
 }
 
-let shared: Launcher | undefined;
+let sharedLauncher: Launcher | undefined;
 
 /** Returns the launcher that all programs of this process share. */
 export function getLauncher(): Launcher {
-  shared ??= new Launcher();
-  return shared;
+  sharedLauncher ??= new Launcher();
+  return sharedLauncher;
 }

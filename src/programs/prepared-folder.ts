@@ -39,7 +39,7 @@ export function getPreparedFolder(
   return folder;
 }
 
-/** A folder that a command has filled, in virtual time. Each host starts with a copy of it. */
+/** A template folder, filled once by running a command in virtual time. Each host starts with a copy. */
 export class PreparedFolder {
   readonly #argv: readonly string[];
   readonly #tracer: string;

@@ -1,41 +1,45 @@
 import { closeSync, fstatSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import { ThreadWatch } from './thread-watch.ts';
 
-/** A process with its threads. */
+/** A process and its threads. */
 interface WatchedProcess {
   readonly pid: number;
-  /** The file descriptor of `/proc/PID/task`. */
-  readonly tasks: number;
-  /** The number of links to that folder, which changes with the number of threads. */
-  links: number;
+  /** An open descriptor of `/proc/PID/task`. */
+  readonly taskFolderFd: number;
+  /** The link count of that directory, which changes with the number of threads. */
+  linkCount: number;
   readonly threads: Map<number, ThreadWatch>;
 }
 
 /**
- * Detects when a program, with all its threads and child processes, waits for input from outside.
+ * Detects through `/proc` when a program, including all its threads and child processes, is blocked on input.
+ * Used by `WatchedProgram` to find the end of a step.
  *
- * The states of several threads cannot be read at the same moment. So `isWaiting` reads in this order: how long each thread has run;
- * that no thread is new; that each one sleeps; and that none has run since the first reading. A thread that is woken has to run before
- * it sleeps again. So if none has run, all were asleep at the same time, and none of them could wake another.
+ * The threads cannot be inspected atomically, so `isWaiting` samples their run times, checks that no thread
+ * is new and that all are asleep, and samples the run times again. If no thread ran in between, all were
+ * asleep at the same moment, and none of them can wake another.
  */
 export class ProcessWatch {
-  readonly #program: number;
+  readonly #mainPid: number;
   readonly #processes = new Map<number, WatchedProcess>();
 
-  constructor(program: number) {
-    this.#program = program;
-    this.#add(program);
+  constructor(mainPid: number) {
+    this.#mainPid = mainPid;
+    this.#add(mainPid);
   }
 
   /** Whether the program can continue only after new input. */
   isWaiting(): boolean {
-    this.#hasAnyRun();
-    return !this.#hasChanged() && this.#areAllAsleep() && !this.#hasAnyRun();
+    // Take the first sample of the run times.
+    this.#hasAnyThreadRun();
+    return !this.#refresh() && this.#areAllAsleep() && !this.#hasAnyThreadRun();
   }
 
-  /** Whether the main process has ended. Its child processes may still run. */
+  /**
+   * Whether the main process has exited (it is gone, a zombie or dead). Its children may still be running.
+   */
   hasEnded(): boolean {
-    const state = this.#processes.get(this.#program)?.threads.get(this.#program)?.state() ?? '';
+    const state = this.#processes.get(this.#mainPid)?.threads.get(this.#mainPid)?.state() ?? '';
     return state === '' || state === 'Z' || state === 'X';
   }
 
@@ -49,7 +53,7 @@ export class ProcessWatch {
   }
 
   /** Whether any thread has run since the previous call. */
-  #hasAnyRun(): boolean {
+  #hasAnyThreadRun(): boolean {
     let hasRun = false;
     for (const { threads } of this.#processes.values())
       for (const thread of threads.values()) if (thread.hasRunSinceLastCheck()) hasRun = true;
@@ -62,14 +66,14 @@ export class ProcessWatch {
     return true;
   }
 
-  /** Adds new threads and processes, and removes ended ones. @returns whether there were any */
-  #hasChanged(): boolean {
+  /** Starts watching new threads and processes, and drops exited ones. Returns whether anything changed. */
+  #refresh(): boolean {
     let hasChanged = false;
     for (const watched of [...this.#processes.values()]) {
-      const links = countLinks(watched.tasks);
-      if (links !== watched.links) {
+      const linkCount = countLinks(watched.taskFolderFd);
+      if (linkCount !== watched.linkCount) {
         hasChanged = true;
-        watched.links = links;
+        watched.linkCount = linkCount;
         if (!this.#readThreads(watched)) this.#remove(watched.pid);
       }
       for (const thread of watched.threads.values()) {
@@ -83,14 +87,19 @@ export class ProcessWatch {
 
   #add(pid: number): void {
     if (this.#processes.has(pid)) return;
-    let tasks: number;
+    let taskFolderFd: number;
     try {
-      tasks = openSync(`/proc/${pid}/task`, 'r');
+      taskFolderFd = openSync(`/proc/${pid}/task`, 'r');
     } catch {
       // The process has ended.
       return;
     }
-    const watched: WatchedProcess = { pid, tasks, links: countLinks(tasks), threads: new Map() };
+    const watched: WatchedProcess = {
+      pid,
+      taskFolderFd,
+      linkCount: countLinks(taskFolderFd),
+      threads: new Map(),
+    };
     this.#processes.set(pid, watched);
     this.#readThreads(watched);
   }
@@ -99,45 +108,48 @@ export class ProcessWatch {
     const watched = this.#processes.get(pid);
     if (watched === undefined) return;
     this.#processes.delete(pid);
-    closeSync(watched.tasks);
+    closeSync(watched.taskFolderFd);
     for (const thread of watched.threads.values()) thread.close();
   }
 
-  /** @returns whether the process is still there */
+  /** Updates the threads of a process from `/proc`. Returns false if the process is gone. */
   #readThreads({ pid, threads }: WatchedProcess): boolean {
-    let present: ReadonlySet<number>;
+    let liveThreadIds: ReadonlySet<number>;
     try {
-      present = new Set(readdirSync(`/proc/${pid}/task`).map(Number));
+      liveThreadIds = new Set(readdirSync(`/proc/${pid}/task`).map(Number));
     } catch {
       return false;
     }
-    for (const [thread, watch] of threads)
-      if (!present.has(thread)) {
+    for (const [threadId, watch] of threads)
+      if (!liveThreadIds.has(threadId)) {
         watch.close();
-        threads.delete(thread);
+        threads.delete(threadId);
       }
-    for (const thread of present) {
-      if (threads.has(thread)) continue;
+    for (const threadId of liveThreadIds) {
+      if (threads.has(threadId)) continue;
       try {
-        threads.set(thread, new ThreadWatch(pid, thread));
+        threads.set(threadId, new ThreadWatch(pid, threadId));
       } catch {
-        // The thread has ended since. The next call of `isWaiting` notices it.
+        // The thread has just exited. The next `isWaiting` call will notice.
       }
     }
     return true;
   }
 }
 
-/** @returns -1 if the process has ended */
-function countLinks(folder: number): number {
+/** Returns the link count of a `/proc` directory, or -1 if its process is gone. */
+function countLinks(fd: number): number {
   try {
-    return fstatSync(folder).nlink;
+    return fstatSync(fd).nlink;
   } catch {
     return -1;
   }
 }
 
-/** System calls that block, by number, with the index of their timeout argument. Source: syscall_64.tbl of Linux, and syscalls(2). */
+/**
+ * Maps the number of a blocking system call to the index of its timeout argument. Source: syscall_64.tbl in
+ * Linux.
+ */
 const TIMEOUT_ARGUMENTS: ReadonlyMap<number, number> = new Map([
   [7, 2], // poll
   [23, 4], // select
@@ -151,25 +163,26 @@ const TIMEOUT_ARGUMENTS: ReadonlyMap<number, number> = new Map([
   [441, 3], // epoll_pwait2
 ]);
 /**
- * Calls whose timeout is a number of milliseconds, with −1 for no timeout. The other calls have a pointer, with 0 for no timeout.
+ * Calls whose timeout is in milliseconds, with -1 for none. The others take a pointer, with NULL for none.
  */
 const MILLISECOND_TIMEOUTS: ReadonlySet<number> = new Set([7, 232, 281]);
 
 /**
- * Whether the main thread of a program is blocked in a system call with a timeout. Other threads are ignored, since
- * runtimes use timers of their own there. False if the system does not tell.
+ * Whether a program's main thread is blocked in a system call with a timeout. Other threads are ignored,
+ * since language runtimes run their own timers there. Returns false if `/proc` does not provide the
+ * information.
  */
-export function waitsForTime(program: number): boolean {
+export function waitsForTime(pid: number): boolean {
   if (process.arch !== 'x64') return false;
   let call: string;
   try {
-    call = readFileSync(`/proc/${program}/syscall`, 'latin1');
+    call = readFileSync(`/proc/${pid}/syscall`, 'latin1');
   } catch {
     return false;
   }
   const [number = '', ...args] = call.split(' ');
-  const argument = TIMEOUT_ARGUMENTS.get(Number(number));
-  if (argument === undefined || number === '') return false;
-  const timeout = BigInt(args[argument] ?? '0x0');
+  const timeoutIndex = TIMEOUT_ARGUMENTS.get(Number(number));
+  if (timeoutIndex === undefined || number === '') return false;
+  const timeout = BigInt(args[timeoutIndex] ?? '0x0');
   return MILLISECOND_TIMEOUTS.has(Number(number)) ? BigInt.asIntN(32, timeout) >= 0n : timeout !== 0n;
 }

@@ -1,4 +1,4 @@
-/** A user's program that cannot be started, or a command that is invalid. The message says what to do. */
+/** Thrown when a user's command is invalid or its program cannot start. The message says how to fix it. */
 export class ProgramError extends Error {
   override readonly name = 'ProgramError';
 }

@@ -18,39 +18,43 @@ import { getLauncher } from './launcher.ts';
 import { WatchedProgram } from './watched-program.ts';
 
 const MIB = 1024 * 1024;
-/** The limits of every program. One that exceeds them is killed. */
+/** The resource limits for all programs. A program that exceeds one is killed. */
 export const LIMITS: ProgramLimits = { memoryBytes: 1024 * MIB, outputBytes: 256 * MIB, stepMs: 20_000 };
 /** The number of lines of standard error that an error message quotes. */
 const MAX_ERROR_LINES = 12;
 const LOG_EXTENSION = '.log';
 
-/** Starts a program. It may already run before the first call of `run`. @throws ProgramError if it cannot be started */
+/**
+ * Starts a program, which may begin running before the first `run` call. Throws `ProgramError` on failure.
+ */
 type StartProgram = (plan: ProgramPlan) => SteppedProgram;
 
-/** The number of runners so far, for the names of their folders. */
+/** Used to give each runner a unique folder name. */
 let runnerCount = 0;
 
-/** Starts the nodes of a run from one command. */
+/**
+ * Runs an external command as the nodes of a simulation, with one process, working folder and log per node.
+ */
 export class CommandRunner implements ProgramRunner {
-  readonly #words: readonly string[];
+  readonly #argv: readonly string[];
   readonly #start: StartProgram;
-  readonly #folder: string;
-  readonly #running: SteppedProgram[] = [];
+  readonly #folderName: string;
+  readonly #programs: SteppedProgram[] = [];
   #logFolder: string | undefined;
 
   /**
-   * @param folder the folder to which relative paths in the command refer
+   * @param folder the base for relative paths in the command
    * @throws ProgramError if there is no such program
    */
   constructor(command: string, folder: string, start: StartProgram = startProgram) {
-    this.#words = resolveWords(splitCommand(command), folder);
+    this.#argv = resolveWords(splitCommand(command), folder);
     this.#start = start;
-    findProgram(this.#words[0] ?? '', command);
+    findProgram(this.#argv[0] ?? '', command);
     runnerCount += 1;
-    this.#folder = `runner${runnerCount}`;
+    this.#folderName = `runner${runnerCount}`;
   }
 
-  /** Copies the standard error of each node to a folder when a run ends. */
+  /** Requests that each node's standard error be copied to `folder` when a run ends. */
   saveLogs(folder: string): void {
     this.#logFolder = folder;
   }
@@ -59,7 +63,7 @@ export class CommandRunner implements ProgramRunner {
     const folder = join(this.#runFolder, node);
     if (!keepsFolder) rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
-    const [command = '', ...args] = this.#words;
+    const [command = '', ...args] = this.#argv;
     const errorFile = this.#errorFile(node);
     // Creates the file, also for a node that writes nothing.
     appendFileSync(errorFile, '');
@@ -72,7 +76,7 @@ export class CommandRunner implements ProgramRunner {
       seed,
       limits: LIMITS,
     });
-    this.#running.push(program);
+    this.#programs.push(program);
     return program;
   }
 
@@ -83,35 +87,35 @@ export class CommandRunner implements ProgramRunner {
   }
 
   end(): void {
-    for (const program of this.#running.splice(0)) program.kill();
-    if (this.#logFolder !== undefined) this.#saveLogs(this.#logFolder);
+    for (const program of this.#programs.splice(0)) program.kill();
+    if (this.#logFolder !== undefined) this.#copyLogs(this.#logFolder);
     rmSync(this.#runFolder, { recursive: true, force: true });
   }
 
   get #runFolder(): string {
-    return join(getLauncher().folder, this.#folder);
+    return join(getLauncher().folder, this.#folderName);
   }
 
   #errorFile(node: string): string {
     return join(this.#runFolder, `${node}${LOG_EXTENSION}`);
   }
 
-  #saveLogs(to: string): void {
+  #copyLogs(destination: string): void {
     if (!existsSync(this.#runFolder)) return;
-    mkdirSync(to, { recursive: true });
+    mkdirSync(destination, { recursive: true });
     for (const name of readdirSync(this.#runFolder))
-      if (name.endsWith(LOG_EXTENSION)) copyFileSync(join(this.#runFolder, name), join(to, name));
+      if (name.endsWith(LOG_EXTENSION)) copyFileSync(join(this.#runFolder, name), join(destination, name));
   }
 }
 
-/** Returns the last lines of a standard error, for an error message. */
+/** Returns the tail of a program's error output, for quoting in an error message. */
 export function lastLines(text: string): string {
   return text.trimEnd().split('\n').slice(-MAX_ERROR_LINES).join('\n');
 }
 
 /**
- * Starts a program with the tracer, if there is one for this machine. The simulation then controls its clock, sleeps, randomness and
- * threads. Without a tracer the program is only watched.
+ * Starts a program under the tracer, which gives it virtual time and seeded randomness. On machines without a
+ * tracer, falls back to running it on the real clock.
  */
 const startProgram: StartProgram = (plan) => {
   const tracer = findTracer();

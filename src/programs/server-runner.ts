@@ -11,69 +11,74 @@ import { getPreparedFolder } from './prepared-folder.ts';
 import { ProgramError } from './program-error.ts';
 import { LIMITS, lastLines } from './program-runner.ts';
 
-/** How to start the server of a host. */
+/** The options for starting a server on a simulated host. */
 export interface ServerStart {
-  /** Identifies the host of a run: the same object at each of its starts. */
+  /** Identifies the host. Pass the same object on every restart to get the same folder. */
   readonly hostKey: object;
-  /** Whether the files from before a restart are kept. */
+  /** Whether to keep the files from the host's previous start. */
   readonly keepsFiles: boolean;
   /** The address of the host, such as `10.0.0.1`. */
   readonly address: string;
-  /** The names of all hosts, in the form of `/etc/hosts`. */
+  /** The content of the server's `/etc/hosts`. */
   readonly hostsFile: string;
   readonly environment: Readonly<Record<string, string>>;
   readonly seed: number;
 }
 
-/** The number of folders so far, for their names. */
+/** Used to give each folder a unique name. */
 let folderCount = 0;
 
 /**
- * Returns the path of a new folder. All names have the same length: a program stores its path in memory, so another length would move its
- * other data, and with it the addresses on which a run may depend.
+ * Returns an unused folder path. All paths have the same length: a program keeps its path in memory, so a
+ * different length would shift its other addresses, which can change the run.
  */
-function newFolder(): string {
+function nextFolderPath(): string {
   folderCount += 1;
-  return join(getLauncher().folder, `host${`${folderCount}`.padStart(8, '0')}`);
+  const suffix = `${folderCount}`.padStart(8, '0');
+  return join(getLauncher().folder, `host${suffix}`);
 }
 
-/** Starts programs of one command on the simulated network, each in a folder of its host. */
+/** Runs a service's command, such as a database server, on simulated hosts. Each host has its own folder. */
 export class ServerRunner {
-  readonly #words: readonly string[];
-  readonly #tracer: string;
-  readonly #prepared: PreparedFolder | undefined;
+  readonly #argv: readonly string[];
+  readonly #tracerPath: string;
+  readonly #preparedFolder: PreparedFolder | undefined;
   /** The folder of each host, by its `hostKey`. */
   readonly #folders = new WeakMap<object, string>();
 
   /**
-   * @param folder the folder to which relative paths in the commands refer
+   * @param folder the base for relative paths in the commands
    * @param prepare a command that fills the folder of a host before its first start
    * @throws ProgramError if there is no such program, or no tracer for this machine
    */
   constructor(command: string, folder: string, prepare?: string) {
     const [program = '', ...args] = resolveWords(splitCommand(command), folder);
-    // An absolute path, since some programs print their own path. It must not depend on the folder of the host.
-    this.#words = [findProgram(program, command), ...args];
-    const tracer = findTracer();
-    if (tracer === undefined)
+    // Use an absolute path. Some programs print their own path, which must not depend on the host's folder.
+    this.#argv = [findProgram(program, command), ...args];
+    const tracerPath = findTracer();
+    if (tracerPath === undefined)
       throw new ProgramError(
         `${command}: there is no tracer for this machine, which a service with a command needs: use Linux on x86-64`,
       );
-    this.#tracer = tracer;
+    this.#tracerPath = tracerPath;
     if (prepare !== undefined)
-      this.#prepared = getPreparedFolder(resolveWords(splitCommand(prepare), folder), tracer, newFolder);
+      this.#preparedFolder = getPreparedFolder(
+        resolveWords(splitCommand(prepare), folder),
+        tracerPath,
+        nextFolderPath,
+      );
   }
 
   start({ hostKey, keepsFiles, address, hostsFile, environment, seed }: ServerStart): StartedServer {
-    const folder = this.#folders.get(hostKey) ?? newFolder();
+    const folder = this.#folders.get(hostKey) ?? nextFolderPath();
     this.#folders.set(hostKey, folder);
     if (!keepsFiles) {
       rmSync(folder, { recursive: true, force: true });
-      if (this.#prepared === undefined) mkdirSync(folder);
-      else this.#prepared.copy(folder);
+      if (this.#preparedFolder === undefined) mkdirSync(folder);
+      else this.#preparedFolder.copy(folder);
     }
-    const [command = '', ...args] = this.#words;
-    const program = new TracedServer(this.#tracer, {
+    const [command = '', ...args] = this.#argv;
+    const program = new TracedServer(this.#tracerPath, {
       command,
       args,
       folder,
@@ -88,7 +93,7 @@ export class ServerRunner {
   }
 }
 
-/** A program that runs on a host, and its files. */
+/** A running server, together with its folder and error log. */
 class StartedServer {
   readonly #program: TracedServer;
   readonly #folder: string;

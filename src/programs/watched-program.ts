@@ -18,65 +18,63 @@ import type { Launcher } from './launcher.ts';
 import { getLauncher } from './launcher.ts';
 import { ProcessWatch, waitsForTime } from './process-watch.ts';
 
-/** The first step may take this many times as long as others, since some languages compile the program first. */
-const START_FACTOR = 3;
-/** The number of checks before the first pause, since most steps take only microseconds. */
+/** The first step gets a longer timeout, since some languages compile the program at startup. */
+const FIRST_STEP_TIMEOUT_FACTOR = 3;
+/** How many times to poll before sleeping between polls. Most steps take only microseconds. */
 const CHECKS_WITHOUT_PAUSE = 20;
-/** After so many checks, again and again, it is checked whether the program waits with a timeout. */
+/** Within a long step, every nth poll also checks whether the program is in a timed wait. */
 const CHECKS_PER_TIMEOUT_CHECK = 10;
 const MIN_PAUSE_MS = 0.05;
 const MAX_PAUSE_MS = 2;
-/** The output file is truncated after so many bytes have been read from it. */
+/** The output file is truncated once this many bytes have been read from it. */
 const TRUNCATE_AFTER_BYTES = 4 * 1024 * 1024;
 
 /**
- * The first so many steps are checked for a wait with a timeout, and later every so many steps one. Programs mostly set timers at their
- * start, and a check takes as long as a short step.
+ * The first n steps end with a check for a timed wait, and after that every nth step. The check costs as much
+ * as a short step, and most programs set their timers at startup.
  */
 const TIMEOUT_CHECK_STEPS = 50;
-const WAITS_FOR_TIME =
+const TIMED_WAIT_MESSAGE =
   'it waits for a time (a timer, a sleep or a timeout), and there is no tracer here that gives it that of the simulation';
 
-const chunk = Buffer.alloc(1024 * 1024);
-/** The number of programs so far, for the names of their output files. */
+const readBuffer = Buffer.alloc(1024 * 1024);
+/** Used to give each output file a unique name. */
 let programCount = 0;
 
 /**
- * A program that runs freely and is watched through `/proc`: a step ends when all of its threads wait. Its clock and its randomness are
- * those of the machine.
+ * The fallback for machines without the tracer: a program that runs freely, with the real clock and real
+ * randomness. A step ends when `/proc` shows that all of its threads are blocked.
  */
 export class WatchedProgram implements SteppedProgram {
   readonly #plan: ProgramPlan;
   readonly #launcher: Launcher = getLauncher();
-  readonly #pipe: string;
+  readonly #inputPath: string;
   readonly #outputPath: string;
-  readonly #input: number;
-  /** A file instead of a pipe: a write to it never blocks, and neither does a read. */
-  readonly #output: number;
+  readonly #inputFd: number;
+  /** A regular file rather than a pipe, so that neither writes nor reads block. */
+  readonly #outputFd: number;
   #watch: ProcessWatch | undefined;
   /** The process id; undefined until it has started. */
   #pid: number | undefined;
-  /** Input that the pipe has not taken yet. */
+  /** Input that did not fit into the pipe yet. */
   #pendingInput = '';
-  /** The number of bytes that were read from the output file. */
-  #readBytes = 0;
-  /** The beginning of a line whose end was not read yet. */
+  #readOffset = 0;
+  /** Output after the last line break. */
   #partialLine = '';
-  #ended: string | undefined;
+  #endReason: string | undefined;
   #isClosed = false;
-  #steps = 0;
-  /** Whether it was killed for exceeding a limit. Its last output is not read, since it may not fit into memory. */
-  #isStopped = false;
-  /** Whether `begin` has written input for the next `run`. */
-  #hasBegun = false;
+  #stepCount = 0;
+  /** If set, the remaining output is not read, since it may not fit into memory. */
+  #wasKilledForLimit = false;
+  #hasWrittenInBegin = false;
 
   constructor(plan: ProgramPlan) {
     this.#plan = plan;
     programCount += 1;
-    this.#pipe = this.#launcher.takePipe();
+    this.#inputPath = this.#launcher.takePipe();
     this.#outputPath = join(this.#launcher.folder, `output${programCount}`);
-    this.#input = openSync(this.#pipe, constants.O_RDWR | constants.O_NONBLOCK);
-    this.#output = openSync(this.#outputPath, 'w+');
+    this.#inputFd = openSync(this.#inputPath, constants.O_RDWR | constants.O_NONBLOCK);
+    this.#outputFd = openSync(this.#outputPath, 'w+');
     this.#launcher.run(this.#startScript());
   }
 
@@ -85,88 +83,98 @@ export class WatchedProgram implements SteppedProgram {
   }
 
   begin(): void {
-    this.#hasBegun = this.#writeInput();
+    this.#hasWrittenInBegin = this.#writeInput();
   }
 
   run(): ProgramStep {
-    if (this.#ended === undefined) this.#ended = this.#runStep();
+    if (this.#endReason === undefined) this.#endReason = this.#runStep();
     const lines = this.#readLines();
-    return this.#ended === undefined
+    return this.#endReason === undefined
       ? { lines, wakeAt: undefined }
-      : { lines, wakeAt: undefined, ended: this.#ended };
+      : { lines, wakeAt: undefined, ended: this.#endReason };
   }
 
   kill(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    this.#ended ??= 'killed';
+    this.#endReason ??= 'killed';
     const pid = this.#waitForStart(Date.now() + this.#plan.limits.stepMs);
     if (pid !== undefined) {
-      endSession(pid);
+      killProcessGroup(pid);
       this.#launcher.run(`forget ${pid}`);
     }
     this.#watch?.close();
-    closeSync(this.#input);
-    closeSync(this.#output);
-    for (const path of [this.#pipe, this.#outputPath]) rmSync(path, { force: true });
+    closeSync(this.#inputFd);
+    closeSync(this.#outputFd);
+    for (const path of [this.#inputPath, this.#outputPath]) rmSync(path, { force: true });
   }
 
-  /** The script prints the process id as the first line of output. `exec` keeps that id for the program. */
+  /**
+   * Builds the shell command that starts the program. It prints its pid as the first line, and `exec` keeps
+   * that pid.
+   */
   #startScript(): string {
     const { command, args, folder, environment, errorFile } = this.#plan;
     const variables = Object.entries(environment).map(([name, value]) => quoteWord(`${name}=${value}`));
-    const words = [command, ...args].map(quoteWord).join(' ');
-    const start = `cd ${quoteWord(folder)} && echo $$ && exec env -i ${variables.join(' ')} ${words}`;
-    const files = `<${quoteWord(this.#pipe)} >>${quoteWord(this.#outputPath)} 2>>${quoteWord(errorFile)}`;
-    return `setsid /bin/sh -c ${quoteWord(start)} ${files} & programs="$programs$! "`;
+    const commandLine = [command, ...args].map(quoteWord).join(' ');
+    const start = `cd ${quoteWord(folder)} && echo $$ && exec env -i ${variables.join(' ')} ${commandLine}`;
+    const redirections = `<${quoteWord(this.#inputPath)} >>${quoteWord(this.#outputPath)} 2>>${quoteWord(errorFile)}`;
+    return `setsid /bin/sh -c ${quoteWord(start)} ${redirections} & programs="$programs$! "`;
   }
 
-  /** @returns how it ended, if it did */
+  /**
+   * Feeds the pending input and waits until the program blocks. Returns how it ended, or undefined if it is
+   * alive.
+   */
   #runStep(): string | undefined {
     const isFirst = this.#pid === undefined;
-    const timeoutMs = this.#plan.limits.stepMs * (isFirst ? START_FACTOR : 1);
+    const timeoutMs = this.#plan.limits.stepMs * (isFirst ? FIRST_STEP_TIMEOUT_FACTOR : 1);
     const deadline = Date.now() + timeoutMs;
     const pid = this.#waitForStart(deadline);
     if (pid === undefined) return 'it did not start in time';
     this.#watch ??= new ProcessWatch(pid);
     for (;;) {
-      const isWritten = this.#hasBegun || this.#writeInput();
-      this.#hasBegun = false;
-      const end = this.#waitForEndOfStep(this.#watch, pid, deadline);
-      if (end !== undefined) return end;
-      if (this.#pendingInput === '' || !isWritten) return this.#checkTime(pid);
+      const hasWritten = this.#hasWrittenInBegin || this.#writeInput();
+      this.#hasWrittenInBegin = false;
+      const endReason = this.#waitForEndOfStep(this.#watch, pid, deadline);
+      if (endReason !== undefined) return endReason;
+      if (this.#pendingInput === '' || !hasWritten) return this.#checkForTimedWait(pid);
     }
   }
 
-  /** Stops a program that waits with a timeout, since it would follow the real clock and not that of the simulation. */
-  #checkTime(pid: number): string | undefined {
-    this.#steps += 1;
-    if (this.#steps > TIMEOUT_CHECK_STEPS && this.#steps % TIMEOUT_CHECK_STEPS !== 0) return undefined;
-    return waitsForTime(pid) ? this.#stop(pid, WAITS_FOR_TIME) : undefined;
+  /**
+   * Kills a program that is in a timed wait, since it would follow the real clock instead of the simulated
+   * one.
+   */
+  #checkForTimedWait(pid: number): string | undefined {
+    this.#stepCount += 1;
+    if (this.#stepCount > TIMEOUT_CHECK_STEPS && this.#stepCount % TIMEOUT_CHECK_STEPS !== 0)
+      return undefined;
+    return waitsForTime(pid) ? this.#stop(pid, TIMED_WAIT_MESSAGE) : undefined;
   }
 
-  /** Waits until the program has printed its process id. @returns undefined if it did not in time */
+  /** Waits for the program to print its pid. Returns the pid, or undefined after the deadline. */
   #waitForStart(deadline: number): number | undefined {
     for (let pauseMs = MIN_PAUSE_MS; this.#pid === undefined; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
-      const read = readSync(this.#output, chunk, 0, 32, 0);
-      const text = chunk.toString('latin1', 0, read);
+      const byteCount = readSync(this.#outputFd, readBuffer, 0, 32, 0);
+      const text = readBuffer.toString('latin1', 0, byteCount);
       const end = text.indexOf('\n');
       if (end !== -1) {
         this.#pid = Number(text.slice(0, end));
-        this.#readBytes = end + 1;
+        this.#readOffset = end + 1;
       } else if (Date.now() > deadline) return undefined;
       else pause(pauseMs);
     }
     return this.#pid;
   }
 
-  /** Writes the pending input, as far as there is space in the pipe. @returns whether anything was written */
+  /** Writes as much pending input as fits into the pipe. Returns whether anything was written. */
   #writeInput(): boolean {
     if (this.#pendingInput === '') return false;
     const bytes = Buffer.from(this.#pendingInput);
     let written = 0;
     try {
-      while (written < bytes.length) written += writeSync(this.#input, bytes, written);
+      while (written < bytes.length) written += writeSync(this.#inputFd, bytes, written);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error;
     }
@@ -174,6 +182,7 @@ export class WatchedProgram implements SteppedProgram {
     return written > 0;
   }
 
+  /** Polls with backoff until the program blocks. Returns how it ended, or undefined if it is alive. */
   #waitForEndOfStep(watch: ProcessWatch, pid: number, deadline: number): string | undefined {
     let pauseMs = MIN_PAUSE_MS;
     for (let checks = 1; ; checks += 1) {
@@ -184,7 +193,7 @@ export class WatchedProgram implements SteppedProgram {
       if (exceededLimit !== undefined) return this.#stop(pid, exceededLimit);
       // A program that sleeps for short times in a loop may never be seen waiting.
       if (checks % CHECKS_PER_TIMEOUT_CHECK === 0 && waitsForTime(pid))
-        return this.#stop(pid, WAITS_FOR_TIME);
+        return this.#stop(pid, TIMED_WAIT_MESSAGE);
       if (Date.now() > deadline)
         return this.#stop(
           pid,
@@ -195,19 +204,19 @@ export class WatchedProgram implements SteppedProgram {
     }
   }
 
-  /** Kills the program. @returns the reason */
+  /** Kills the program and returns `reason`. */
   #stop(pid: number, reason: string): string {
-    endSession(pid);
-    this.#isStopped = true;
+    killProcessGroup(pid);
+    this.#wasKilledForLimit = true;
     return reason;
   }
 
-  /** @returns a description of the exceeded limit; undefined if there is none */
+  /** Returns a description of the limit that the program exceeds, if any. */
   #findExceededLimit(watch: ProcessWatch): string | undefined {
     const { memoryBytes, outputBytes } = this.#plan.limits;
     const usedBytes = watch.processes().reduce((sum, id) => sum + readResidentBytes(id), 0);
     if (usedBytes > memoryBytes) return `more than ${formatMebibytes(memoryBytes)} of memory`;
-    const unreadBytes = fstatSync(this.#output).size - this.#readBytes;
+    const unreadBytes = fstatSync(this.#outputFd).size - this.#readOffset;
     const errorBytes = statSync(this.#plan.errorFile, { throwIfNoEntry: false })?.size ?? 0;
     return unreadBytes > outputBytes || errorBytes > outputBytes
       ? `more than ${formatMebibytes(outputBytes)} of output`
@@ -215,18 +224,18 @@ export class WatchedProgram implements SteppedProgram {
   }
 
   #readLines(): readonly string[] {
-    if (this.#isClosed || this.#isStopped) return [];
+    if (this.#isClosed || this.#wasKilledForLimit) return [];
     for (;;) {
-      const read = readSync(this.#output, chunk, 0, chunk.length, this.#readBytes);
-      if (read === 0) break;
-      this.#readBytes += read;
-      this.#partialLine += chunk.toString('utf8', 0, read);
-      if (read < chunk.length) break;
+      const byteCount = readSync(this.#outputFd, readBuffer, 0, readBuffer.length, this.#readOffset);
+      if (byteCount === 0) break;
+      this.#readOffset += byteCount;
+      this.#partialLine += readBuffer.toString('utf8', 0, byteCount);
+      if (byteCount < readBuffer.length) break;
     }
-    if (this.#readBytes > TRUNCATE_AFTER_BYTES) {
+    if (this.#readOffset > TRUNCATE_AFTER_BYTES) {
       // The program appends, so it continues at the new end of the file.
-      ftruncateSync(this.#output);
-      this.#readBytes = 0;
+      ftruncateSync(this.#outputFd);
+      this.#readOffset = 0;
     }
     if (!this.#partialLine.includes('\n')) return [];
     const lines = this.#partialLine.split('\n');
@@ -235,7 +244,7 @@ export class WatchedProgram implements SteppedProgram {
   }
 }
 
-function endSession(pid: number): void {
+function killProcessGroup(pid: number): void {
   try {
     process.kill(-pid, 'SIGKILL');
   } catch {
@@ -269,10 +278,10 @@ function describeExit(pid: number): string {
   return signal === 0 ? `exit status ${status >> 8}` : `signal ${signal}`;
 }
 
-/** Never changes, so that a wait for it is a sleep. */
-const cell = new Int32Array(new SharedArrayBuffer(4));
+/** Never notified, so `Atomics.wait` on it is a synchronous sleep. */
+const sleepCell = new Int32Array(new SharedArrayBuffer(4));
 
-/** Blocks this thread for some milliseconds. */
+/** Blocks this thread for `ms` milliseconds. */
 export function pause(ms: number): void {
-  Atomics.wait(cell, 0, 0, ms);
+  Atomics.wait(sleepCell, 0, 0, ms);
 }
