@@ -15,20 +15,23 @@ import { ServiceProcess } from './process/service-process.ts';
 import type { Segment } from './tcp/segment.ts';
 import { TcpStack } from './tcp/tcp-stack.ts';
 
+/** A Node service, bundled so that it can run in the simulator. */
 export interface ServiceBundle {
-  /** The files of a service as one function, which evaluates them again for each process. */
+  /** Runs the service's code from scratch. Called once per process, so processes share no module state. */
   readonly evaluate: (globals: Globals, require: (name: string) => unknown) => void;
   /**
-   * The folder with the code and data of the service; undefined for a server that needs no file of the user.
+   * The folder with the service's code and data; undefined for a built-in server, which has no user files.
    */
   readonly serviceFolder: ServiceFolder | undefined;
 }
 
 /**
- * Creates the program of simulated hosts that run services: each host runs one process of the service in its
- * plan.
- * @param bundles by `getProgramKey` of a plan; for a program in any language, the function that starts it
- * @param locateError returns the position of an error in a file of the user; empty if there is none
+ * The entry point of this folder: creates the hooks through which the simulator starts, steps, signals and
+ * discards hosts that run services. Each host runs one process of the service that the scenario assigns to
+ * it.
+ * @param bundles keyed by `getProgramKey`; an external program has a `StartServer` function instead of a
+ * bundle
+ * @param locateError returns where in the user's code an error was created, or an empty string
  */
 export function createServicesProgram(
   bundles: ReadonlyMap<string, ServiceBundle | StartServer>,
@@ -40,8 +43,8 @@ export function createServicesProgram(
   let currentRuntime: NodeRuntime | undefined;
   const start = (node: NodeContext, hosts: readonly ServiceHost[]): Handlers => {
     const runtime = must(currentRuntime, 'an acting node');
-    const program = getProgramKey(must(hosts[node.id - 1]?.process, 'process of host', node.id));
-    const bundle = must(bundles.get(program), 'bundle of', program);
+    const programKey = getProgramKey(must(hosts[node.id - 1]?.process, 'process of host', node.id));
+    const bundle = must(bundles.get(programKey), 'bundle of', programKey);
     const serviceFolder = typeof bundle === 'function' ? undefined : bundle.serviceFolder;
     const process = new ServiceProcess(node, runtime, { hosts, serviceFolder, locateError });
     processes.set(runtime, process);
@@ -88,8 +91,8 @@ export function createServicesProgram(
 }
 
 /**
- * Files of a program survive a crash as long as its host keeps its disk: an entry on the simulated disk marks
- * that.
+ * Starts an external program. Its real files should survive a crash only if the host keeps its simulated
+ * disk, so a marker entry on that disk tracks whether to keep them.
  */
 function startServer(start: StartServer, process: ServiceProcess): ServerProgram {
   const { node, loop, plan, name } = process;
@@ -105,6 +108,7 @@ function startServer(start: StartServer, process: ServiceProcess): ServerProgram
       ...plan.env,
       ...(plan.port === undefined ? {} : { PORT: `${plan.port}` }),
     },
+    // Combine two 16-bit halves into a 32-bit seed.
     seed: node.random(0x1_0000) * 0x1_0000 + node.random(0x1_0000),
   });
 }

@@ -5,21 +5,20 @@ import type { TcpStack } from '../tcp/tcp-stack.ts';
 import type { ProgramInput, ProgramOutput, ServerProgram } from './server-program.ts';
 
 const NANOSECONDS_PER_TICK = 1_000_000;
-/** Limit for steps of the program within one tick of the simulator. More are taken for an endless loop. */
-const MAX_STEPS_PER_TICK = 10_000;
 /**
- * How long Linux repeats the first packet of a connection before it gives up. Source: tcp(7), tcp_syn_retries.
+ * A program that needs more steps than this within one simulator tick is assumed to be in an endless loop.
  */
+const MAX_STEPS_PER_TICK = 10_000;
+/** How long Linux retries a connection attempt before it times out. Source: tcp(7), tcp_syn_retries. */
 const CONNECT_TIMEOUT_MS = 127_000;
 /**
- * If more bytes than this are unsent, the program is run as soon as some of them are sent, since it may wait
- * for that.
+ * With this many unsent bytes the program may be blocked on a write, so it is woken as soon as some are sent.
  */
 const LARGE_BACKLOG_BYTES = 64 * 1024;
 /** Source: errno(3). */
 const ERRNO = { ECONNRESET: 104, ETIMEDOUT: 110, ECONNREFUSED: 111 } as const;
 const NO_BYTES = new Uint8Array();
-/** Ignores the events of a connection until the program has been registered as its user. */
+/** A placeholder listener for a new connection, until `#register` provides the real one. */
 const IGNORE_EVENTS: ConnectionUser = {
   onOpen: () => {},
   onData: () => true,
@@ -34,8 +33,8 @@ interface OpenConnection {
 }
 
 /**
- * Runs a program in any language on a simulated host. Its sockets are connections of the host's simulated TCP
- * stack.
+ * Runs a service that is an external program, such as a database server, on a simulated host. It steps the
+ * program in virtual time, and bridges the program's sockets to the host's simulated TCP stack.
  */
 export class CommandProcess {
   readonly #process: ServiceProcess;
@@ -43,16 +42,13 @@ export class CommandProcess {
   readonly #program: ServerProgram;
   readonly #connections = new Map<number, OpenConnection>();
   #pendingInputs: ProgramInput[] = [];
-  /**
-   * The last number given to an accepted connection. These numbers are odd; the program numbers its own
-   * connections.
-   */
+  /** Accepted connections get odd ids. Those that the program opens itself have even ids. */
   #lastAcceptedId = -1;
   #isScheduled = false;
-  #stopTimer: (() => void) | undefined;
-  /** The latest time that the program was run at. Unit: nanoseconds. */
+  #stopWakeTimer: (() => void) | undefined;
+  /** The virtual time of the program's latest step, in nanoseconds. */
   #programTime = 0;
-  /** The beginning of an output line whose end has not been written yet. */
+  /** Output after the last line break. */
   #partialLine = '';
 
   constructor(process: ServiceProcess, stack: TcpStack, program: ServerProgram) {
@@ -74,10 +70,10 @@ export class CommandProcess {
     });
   }
 
-  /** Runs the program repeatedly until it waits for input, or for a time after the current tick. */
+  /** Steps the program until it blocks on input or sleeps past the current tick. */
   #run(): void {
-    this.#stopTimer?.();
-    this.#stopTimer = undefined;
+    this.#stopWakeTimer?.();
+    this.#stopWakeTimer = undefined;
     const { now } = this.#process;
     const tickEnd = (now + 1) * NANOSECONDS_PER_TICK;
     this.#programTime = Math.max(this.#programTime, now * NANOSECONDS_PER_TICK);
@@ -89,9 +85,8 @@ export class CommandProcess {
       if (ended !== undefined) return this.#handleEnd(ended);
       if (wakeAt === undefined) return;
       if (wakeAt >= tickEnd) {
-        this.#stopTimer = this.#process.startTimer(Math.floor(wakeAt / NANOSECONDS_PER_TICK) - now, () =>
-          this.#run(),
-        );
+        const delayTicks = Math.floor(wakeAt / NANOSECONDS_PER_TICK) - now;
+        this.#stopWakeTimer = this.#process.startTimer(delayTicks, () => this.#run());
         return;
       }
       this.#programTime = Math.max(this.#programTime, wakeAt);
@@ -102,9 +97,8 @@ export class CommandProcess {
   #handleEnd(reason: string): void {
     if (reason === 'exit status 0') this.#process.exit(0);
     const errorOutput = this.#program.lastErrorOutput();
-    throw new Error(
-      `it ended: ${reason}${errorOutput === '' ? '' : `\nIt wrote last to its standard error:\n${errorOutput}`}`,
-    );
+    const details = errorOutput === '' ? '' : `\nIt wrote last to its standard error:\n${errorOutput}`;
+    throw new Error(`it ended: ${reason}${details}`);
   }
 
   #handleOutput(record: ProgramOutput): void {
@@ -136,12 +130,14 @@ export class CommandProcess {
     } else if (kind === 'full') {
       entry.isPaused = number === 1;
       if (!entry.isPaused) connection.read();
-    } else {
-      if (kind === 'reset') connection.reset();
-      else if (number === 1) connection.close();
-      else connection.end();
-      if (kind === 'reset' || number === 1) this.#connections.delete(id);
-    }
+    } else if (kind === 'reset') {
+      connection.reset();
+      this.#connections.delete(id);
+    } else if (number === 1) {
+      // The program closed the socket, rather than only shutting down its writing side.
+      connection.close();
+      this.#connections.delete(id);
+    } else connection.end();
   }
 
   #handleSent(id: number, entry: OpenConnection, size: number): void {
@@ -164,9 +160,9 @@ export class CommandProcess {
   }
 
   /**
-   * Many servers accept only clients of their own machine unless they are configured, so clients of other
-   * services appear as 127.0.0.1. Hosts of the same service see each other's real addresses, since they may
-   * have to find each other.
+   * Returns the client address that the program sees. Many servers accept only local clients by default, so
+   * clients from other services appear as 127.0.0.1. Hosts of the same service see each other's real
+   * addresses, which they may need for clustering.
    */
   #peerAddress(host: number): string {
     const { hosts, plan } = this.#process;
@@ -175,7 +171,7 @@ export class CommandProcess {
 
   #connect(id: number, address: string, port: number): void {
     const [host] = findHosts(this.#process, address);
-    // No host has this address, so packets to it are lost, and the attempt to connect times out.
+    // No host has this address, so its packets are lost and the attempt times out.
     if (host === undefined)
       return void this.#process.startTimer(CONNECT_TIMEOUT_MS, () =>
         this.#sendInput('reset', id, ERRNO.ETIMEDOUT),

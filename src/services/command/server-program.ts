@@ -1,5 +1,5 @@
 /**
- * An event on a connection, or an output of the program. Program and simulator identify connections by numbers.
+ * A socket event or a piece of output, exchanged with an external program. `connection` is a connection id.
  */
 export interface NetworkRecord<Kind extends string> {
   readonly kind: Kind;
@@ -36,7 +36,10 @@ export type ProgramOutput = NetworkRecord<
   'listen' | 'unlisten' | 'connect' | 'data' | 'end' | 'reset' | 'full' | 'output'
 >;
 
-/** A program in any language whose sockets are simulated. It only runs during a call of `run`. */
+/**
+ * An external program that runs in virtual time with simulated sockets, and only during calls to `run`.
+ * Implemented in `programs/server-runner.ts`.
+ */
 export interface ServerProgram {
   /**
    * Runs the program until it waits for input or for a later time.
@@ -47,12 +50,12 @@ export interface ServerProgram {
     records: readonly ProgramInput[],
   ): {
     readonly records: readonly ProgramOutput[];
-    /** When the program continues without input, in nanoseconds; undefined if it only waits for input. */
+    /** When the program must run next, in nanoseconds; undefined if it waits only for input. */
     readonly wakeAt: number | undefined;
-    /** How the program ended, for people, such as `exit status 1`; undefined while it runs. */
+    /** Set once the program has ended: a message such as `exit status 1`. */
     readonly ended?: string;
   };
-  /** The last output to standard error; empty if there was none. */
+  /** Returns the last lines of standard error, or an empty string. */
   lastErrorOutput(): string;
   /** Kills the program and all processes that it has started. */
   kill(): void;
@@ -61,15 +64,15 @@ export interface ServerProgram {
 }
 
 export interface ServerOptions {
-  /** Identifies the host: the same object at each of its starts, and no other host or run has it. */
+  /** Identifies the host within its run. The same object is passed on every restart. */
   readonly hostKey: object;
-  /** Whether the program finds the files that it wrote before its host restarted. */
+  /** Whether to keep the files that the program wrote before its host restarted. */
   readonly keepsFiles: boolean;
   readonly address: string;
-  /** The names of all hosts, in the format of `/etc/hosts`. */
+  /** The content of the program's `/etc/hosts`. */
   readonly hostsFile: string;
   readonly environment: Readonly<Record<string, string>>;
-  /** Seed of 32 bits for all random numbers of the program. */
+  /** The 32-bit seed for the program's random numbers. */
   readonly seed: number;
 }
 

@@ -1,9 +1,10 @@
+/** Parses the arguments of the simulated `fs` functions, throwing the same errors as Node. */
 import { constants } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 
-/** The flags of `open` by name, as bits of `fs.constants`. */
 const { O_APPEND, O_CREAT, O_EXCL, O_RDONLY, O_RDWR, O_TRUNC, O_WRONLY } = constants;
+/** Maps the string flags of `open` to their bit masks. */
 const FLAGS: Readonly<Record<string, number>> = {
   r: O_RDONLY,
   'r+': O_RDWR,
@@ -26,14 +27,11 @@ function createInvalidValueError(message: string): Error {
   return Object.assign(new TypeError(message), { code: 'ERR_INVALID_ARG_VALUE' });
 }
 
-/** Returns a path as text, relative or absolute as given. */
+/** Converts a path argument (string, buffer or file URL) to a string, without resolving it. */
 export function parsePath(value: unknown, name = 'path'): string {
-  const path =
-    value instanceof URL
-      ? fileURLToPath(value)
-      : value instanceof Uint8Array
-        ? `${Buffer.from(value)}`
-        : value;
+  let path = value;
+  if (value instanceof URL) path = fileURLToPath(value);
+  else if (value instanceof Uint8Array) path = Buffer.from(value).toString();
   if (typeof path !== 'string')
     throw createInvalidTypeError(name, 'of type string or an instance of Buffer or URL', value);
   if (path.includes('\0'))
@@ -52,7 +50,7 @@ export function parseFlags(value: unknown): number {
   throw createInvalidValueError(`The argument 'flags' is invalid. Received ${inspect(value)}`);
 }
 
-/** The options of a call. An encoding can be given in place of the object. */
+/** The options of the `fs` functions. Callers may pass just an encoding instead. */
 export interface FileOptions {
   readonly encoding?: BufferEncoding | 'buffer' | null;
   readonly flag?: string | number;
@@ -74,7 +72,7 @@ export function parseOptions(value: unknown): FileOptions {
   return options as FileOptions;
 }
 
-/** Returns the data of a write as bytes. */
+/** Converts a string or a view to bytes. For a view, the result shares its memory. */
 export function parseData(data: unknown, encoding?: unknown): Uint8Array {
   if (typeof data === 'string')
     return Buffer.from(data, typeof encoding === 'string' ? (encoding as BufferEncoding) : 'utf8');

@@ -1,16 +1,17 @@
+/** Derives the callback and promise variants of the simulated `fs` functions from their synchronous variants. */
 import { promisify } from 'node:util';
 import { parseCallback } from './arguments.ts';
 
-/** A function of `fs` in its synchronous variant, from which the callback and promise variants are derived. */
+/** An `fs` function, with its arguments still unchecked. */
 export type FileCall = (...args: readonly unknown[]) => unknown;
 export type FileCalls = Readonly<Record<string, FileCall>>;
 
-/** Executes a call later, as a thread of Node would. */
+/** Schedules a callback to run later, imitating Node's thread pool. */
 export type RunInPool = (callback: () => void) => void;
 
 /**
- * The callback variant: `readFile(path, callback)`.
- * @param toCallbackArguments converts the result to the arguments of the callback
+ * Wraps a synchronous function in callback style, as in `readFile(path, callback)`.
+ * @param toCallbackArguments converts the result to the callback's arguments after `error`
  */
 export function withCallback(
   call: FileCall,
@@ -32,7 +33,7 @@ export function withCallback(
   };
 }
 
-/** The promise variant: `await readFile(path)`. */
+/** Wraps a synchronous function in promise style, as in `await readFile(path)`. */
 export function withPromise(
   call: FileCall,
   pool: RunInPool,
@@ -50,25 +51,24 @@ export function withPromise(
 }
 
 /**
- * Removes the stack of an error. In Node, errors of calls in the thread pool have none, and frames of the
- * simulator must not be visible to services.
+ * Strips the stack frames from a system error. Node's thread pool errors have none either, and services must
+ * not see the simulator's frames.
  */
 function withoutStack(error: unknown): unknown {
   if (error instanceof Error && 'code' in error) error.stack = `${error}`;
   return error;
 }
 
-/** `exists` passes its result as the first argument of the callback, which gets no error. */
+/** Creates `fs.exists`, whose callback takes only the result, with no error argument. */
 export function createExists(exists: FileCall, pool: RunInPool): FileCall {
   const existsWithCallback: FileCall = (path, callback) => {
     const onDone = parseCallback(callback);
-    // Errors of the callback are not caught here.
     pool(() => (onDone as FileCall)(exists(path)));
   };
   return Object.assign(existsWithCallback, { [promisify.custom]: withPromise(exists, pool) });
 }
 
-/** Applies a conversion to each function, and keeps the names. */
+/** Applies `convert` to each function in a record. */
 export function mapCalls<T>(calls: FileCalls, convert: (call: FileCall) => T): Readonly<Record<string, T>> {
   return Object.fromEntries(Object.entries(calls).map(([name, call]) => [name, convert(call)]));
 }

@@ -2,23 +2,23 @@ import { FileSystemError } from './file-error.ts';
 import type { FileTree } from './file-tree.ts';
 import { StoredFile } from './stored-file.ts';
 
-/** An entry of the simulated disk: one change of the files of a host. */
+/** A record in the host's simulated disk log. The file tree is rebuilt from these records after a crash. */
 export type DiskEntry =
-  /** Changes nothing. When this entry is durable, so are all before it. */
+  /** A barrier with no effect of its own. Once it is durable, so are all earlier entries. */
   { readonly kind: 'synced' } | FileChange;
 
-/** `time`: milliseconds since 1970. */
+/** `time` is in milliseconds since 1970. */
 type FileChange = { readonly path: string; readonly time: number } & (
   | { readonly kind: 'file' | 'folder' | 'removed' }
   | { readonly kind: 'moved'; readonly to: string }
   | { readonly kind: 'resized'; readonly size: number }
-  /** `bytes` in base64. */
+  /** `at` is the file offset, and `bytes` is base64. */
   | { readonly kind: 'written'; readonly at: number; readonly bytes: string }
 );
 
 /**
- * Repeats a saved change after a restart of the host.
- * @param entry undefined if its entry was lost; later changes that depend on it are then ignored
+ * Replays a saved entry after a restart. A change is skipped if it depends on an entry that was lost.
+ * @param entry undefined if the entry was lost
  */
 export function restoreEntry(tree: FileTree, entry: DiskEntry | undefined): void {
   if (entry === undefined || entry.kind === 'synced') return;
@@ -46,7 +46,7 @@ function applyChange(tree: FileTree, change: FileChange): void {
       if (!(file instanceof StoredFile)) return;
       if (change.kind === 'resized') file.resize(change.size, time);
       else file.write(change.at, Buffer.from(change.bytes, 'base64'), time);
-      // The content comes from the disk, so it does not have to be written again.
+      // This data is already on disk, so mark it as saved.
       file.takeUnsaved();
       return;
     }

@@ -1,4 +1,4 @@
-/** Number and message of each error, as in Node on Linux. */
+/** The errno and message for each error code, as Node reports them on Linux. */
 const ERRORS = {
   ENOENT: [-2, 'no such file or directory'],
   EBADF: [-9, 'bad file descriptor'],
@@ -14,7 +14,7 @@ const ERRORS = {
 
 export type FileErrorCode = keyof typeof ERRORS;
 
-/** An error of the simulated file system. `runSystemCall` converts it to the error that a service gets. */
+/** An internal error of the simulated file system. `runSystemCall` converts it to a Node-style error. */
 export class FileSystemError extends Error {
   readonly code: FileErrorCode;
 
@@ -24,13 +24,16 @@ export class FileSystemError extends Error {
   }
 }
 
-/** The paths of a call, as given by the service. */
+/** The path arguments of a call, as the service passed them. */
 interface CallPaths {
   readonly path?: string;
   readonly dest?: string;
 }
 
-/** Executes a system call. @throws Error in the form of Node: `ENOENT: no such file or directory, open 'x'` */
+/**
+ * Runs `callback`, and rethrows a `FileSystemError` in Node's format, such as `ENOENT: no such file or
+ * directory, open 'x'`.
+ */
 export function runSystemCall<T>(syscall: string, paths: CallPaths, callback: () => T): T {
   try {
     return callback();
@@ -38,8 +41,9 @@ export function runSystemCall<T>(syscall: string, paths: CallPaths, callback: ()
     if (!(error instanceof FileSystemError)) throw error;
     const [errno, text] = ERRORS[error.code];
     const { path, dest } = paths;
-    const pathText = `${path === undefined ? '' : ` '${path}'`}${dest === undefined ? '' : ` -> '${dest}'`}`;
-    const message = `${error.code}: ${text}, ${syscall}${pathText}`;
+    const pathText = path === undefined ? '' : ` '${path}'`;
+    const destText = dest === undefined ? '' : ` -> '${dest}'`;
+    const message = `${error.code}: ${text}, ${syscall}${pathText}${destText}`;
     throw Object.assign(new Error(message), { errno, code: error.code, syscall, ...paths });
   }
 }

@@ -1,15 +1,15 @@
 import type { createStreams } from './streams.ts';
 import type { Transfer } from './transfer.ts';
 
-/** The functions of the module `fs` that file handles use. */
+/** The parts of the simulated `fs` module that a file handle delegates to. */
 interface HandleModule {
-  /** Functions of `fs` by name, in their promise variant. */
+  /** The promise variants of the `fs` functions, by name. */
   readonly calls: Readonly<Record<string, (...args: readonly unknown[]) => Promise<unknown>>>;
   readonly sync: (fd: number) => Promise<void>;
   readonly streams: ReturnType<typeof createStreams>;
 }
 
-/** An open file, the result of `open` in `fs/promises`. */
+/** The simulated counterpart of Node's `FileHandle`, returned by `open` in `fs/promises`. */
 export class FileHandle {
   readonly #module: HandleModule;
   /** The file descriptor; -1 after `close`. */

@@ -5,7 +5,10 @@ import { Folder } from './folder.ts';
 import { StoredFile } from './stored-file.ts';
 import type { TreeEntry } from './tree-entry.ts';
 
-/** All files of one host. Paths are absolute, without `.` and `..`. Invalid operations throw a FileSystemError. */
+/**
+ * The in-memory directory tree of one simulated host. Paths must be absolute and normalized. Invalid
+ * operations throw `FileSystemError`. Durability is handled by `HostFiles`.
+ */
 export class FileTree {
   readonly root: Folder;
 
@@ -24,12 +27,12 @@ export class FileTree {
     return node;
   }
 
-  /** Like `find`, but returns undefined if only the last part of the path does not exist. */
+  /** Like `find`, but returns undefined if the parent folder exists and the entry does not. */
   findIfPresent(path: string): TreeNode | undefined {
     return path === '/' ? this.root : this.#findParent(path).get(posix.basename(path));
   }
 
-  /** The path of a file or folder; undefined if it has been deleted. */
+  /** Returns the current path of a file or folder, or undefined if it has been deleted. */
   getPath(node: TreeNode): string | undefined {
     const names: string[] = [];
     let entry: Pick<TreeEntry, 'folder' | 'name'> = node;
@@ -54,7 +57,7 @@ export class FileTree {
     folder.changedAt = now;
   }
 
-  /** Moves a file or folder, and replaces a file or an empty folder at the new path. */
+  /** Moves a file or folder like rename(2), replacing an existing file or empty folder at `to`. */
   move(from: string, to: string, now: number): void {
     const node = this.find(from);
     const existing = this.findIfPresent(to);

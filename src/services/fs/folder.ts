@@ -3,18 +3,18 @@ import { TreeEntry } from './tree-entry.ts';
 
 export type TreeNode = StoredFile | Folder;
 
-/** A folder, with its entries by name. */
+/** A directory in the simulated file system. */
 export class Folder extends TreeEntry {
   readonly #entries = new Map<string, TreeNode>();
-  #load: (() => readonly (readonly [string, TreeNode])[]) | undefined;
+  #loadEntries: (() => readonly (readonly [string, TreeNode])[]) | undefined;
 
-  /** @param load returns the initial entries; called when they are first needed */
-  constructor(changedAt: number, load?: () => readonly (readonly [string, TreeNode])[]) {
+  /** @param loadEntries returns the initial entries; called lazily, on first access */
+  constructor(changedAt: number, loadEntries?: () => readonly (readonly [string, TreeNode])[]) {
     super(changedAt);
-    this.#load = load;
+    this.#loadEntries = loadEntries;
   }
 
-  /** Sorted by code units. */
+  /** The entry names, sorted by UTF-16 code units. */
   get names(): readonly string[] {
     return [...this.#getEntries().keys()].sort();
   }
@@ -23,7 +23,7 @@ export class Folder extends TreeEntry {
     return this.#getEntries().get(name);
   }
 
-  /** Replaces an entry of the same name. */
+  /** Adds an entry, replacing any with the same name. */
   set(name: string, node: TreeNode): void {
     this.delete(name);
     this.#attach(name, node);
@@ -37,8 +37,8 @@ export class Folder extends TreeEntry {
   }
 
   #getEntries(): Map<string, TreeNode> {
-    const initialEntries = this.#load?.() ?? [];
-    this.#load = undefined;
+    const initialEntries = this.#loadEntries?.() ?? [];
+    this.#loadEntries = undefined;
     for (const [name, node] of initialEntries) this.#attach(name, node);
     return this.#entries;
   }

@@ -16,7 +16,10 @@ import { runInPool } from './thread-pool.ts';
 import type { Transfer } from './transfer.ts';
 import { readFromArguments, writeFromArguments } from './transfer.ts';
 
-/** Creates the module `fs` of one process, on the simulated files of its host. */
+/**
+ * Creates the `fs` module for one process, backed by its host's simulated file system. Most functions are
+ * written once, synchronously, and their callback and promise variants are derived from that.
+ */
 export function createFs({ process, requireBuiltin }: ModuleContext): object {
   const files = new HostFiles(process);
   const openFiles = new OpenFiles(files, (descriptor, bytes) => {
@@ -24,7 +27,7 @@ export function createFs({ process, requireBuiltin }: ModuleContext): object {
     (descriptor === 1 ? stdout : stderr).write(`${Buffer.from(bytes)}`);
   });
   const pool: RunInPool = (callback) => runInPool(process, callback);
-  const pathCalls = createPathCalls(files, openFiles, (below) => process.node.random(below));
+  const pathCalls = createPathCalls(files, openFiles, (limit) => process.node.random(limit));
   const calls = { ...pathCalls, ...createDescriptorCalls(openFiles) };
   const transfers = createTransfers(openFiles);
   const exists = createExistsSync(pathCalls);
@@ -64,8 +67,8 @@ export function createFs({ process, requireBuiltin }: ModuleContext): object {
   const module = withUnsupported(
     fs,
     {
-      ...nameSync(calls),
-      ...nameSync(mapCalls(transfers, returnCount)),
+      ...addSyncSuffix(calls),
+      ...addSyncSuffix(mapCalls(transfers, returnCount)),
       ...callbacks,
       ...streams,
       existsSync: exists,
@@ -83,7 +86,7 @@ export function createFs({ process, requireBuiltin }: ModuleContext): object {
   return module;
 }
 
-/** `existsSync`, which never throws: a path that cannot be accessed does not exist. */
+/** Creates `existsSync`, which returns false instead of throwing. */
 function createExistsSync(pathCalls: FileCalls): FileCall {
   return (path) => {
     try {
@@ -110,12 +113,11 @@ interface UnsupportedModule extends Readonly<Record<string, unknown>> {
   readonly promises: Readonly<Record<string, unknown>>;
 }
 
-/** Appends `Sync` to the names of functions. */
-function nameSync(calls: FileCalls): FileCalls {
+function addSyncSuffix(calls: FileCalls): FileCalls {
   return Object.fromEntries(Object.entries(calls).map(([name, call]) => [`${name}Sync`, call]));
 }
 
-/** `readSync` and `writeSync` return only the number of bytes. */
+/** Adapts a read or write to return only the byte count, as `readSync` and `writeSync` do. */
 function returnCount(call: FileCall): FileCall {
   return (...args) => (call(...args) as Transfer).count;
 }
@@ -137,8 +139,8 @@ function createTransfers(openFiles: OpenFiles): Readonly<Record<'read' | 'write'
 }
 
 /**
- * The callback gets the number of bytes and the data; the function returned by `promisify` gets one object with
- * both.
+ * Creates `fs.read` or `fs.write`. The callback gets `(error, count, buffer)`, and the promisified form
+ * resolves to `{ [countName]: count, buffer }`.
  */
 function createTransferWithCallback(call: FileCall, pool: RunInPool, countName: string): FileCall {
   const transfer = withCallback(call, pool, (result) => {
@@ -152,7 +154,7 @@ function createTransferWithCallback(call: FileCall, pool: RunInPool, countName: 
   return Object.assign(transfer, { [promisify.custom]: withResultObject });
 }
 
-/** Functions of `fs/promises` also accept a file handle in place of a path. */
+/** Lets a function accept a `FileHandle` in place of a path, as those of `fs/promises` do. */
 function acceptHandles(call: FileCall): FileCall {
   return (file, ...args) => call(file instanceof FileHandle ? file.fd : file, ...args);
 }

@@ -14,17 +14,15 @@ import { StoredFile } from './stored-file.ts';
 export const WORKING_DIRECTORY = '/srv';
 
 /**
- * Times after which the operating system writes to the disk by itself: names and lengths first, contents much
- * later. Unit: milliseconds.
- * Source: Linux, Documentation/admin-guide/ext4.rst, `commit` and `noauto_da_alloc`; mm/page-writeback.c,
- * `dirty_expire_interval`.
+ * How long the simulated kernel waits before it flushes metadata and file contents without an `fsync`.
+ * Source: Linux, Documentation/admin-guide/ext4.rst (`commit`, `noauto_da_alloc`), and mm/page-writeback.c
+ * (`dirty_expire_interval`).
  */
-const NAMES_DELAY_MS = 5000;
+const METADATA_DELAY_MS = 5000;
 const CONTENTS_DELAY_MS = 30_000;
 
 /**
- * Limit for all bytes that a host writes in a run. The simulator stores all of them, including those that were
- * overwritten.
+ * Limits the total bytes that a host may write, since the simulator stores even those that were overwritten.
  */
 const MAX_WRITTEN_BYTES = 256 * 1024 * 1024;
 
@@ -32,19 +30,21 @@ const MAX_WRITTEN_BYTES = 256 * 1024 * 1024;
 const BLOCK_BYTES = 4096;
 
 /**
- * The files of one host as its process sees them, and the part of them that survives a crash. Names and lengths
- * reach the disk in their order and before any content that is written later. So a file that was renamed
- * without `fsync` can be empty after a crash.
+ * The file system of one simulated host, with a model of the page cache. Changes apply to `tree` at once, but
+ * survive a crash only after they are flushed to the simulated disk.
+ *
+ * Metadata (creating, renaming, removing, truncating) is flushed in order, and sooner than file contents. As
+ * on a real file system, a file that is written and renamed without `fsync` can be empty after a crash.
  */
 export class HostFiles {
   readonly tree: FileTree;
   readonly #process: ServiceProcess;
-  #unsavedNames: DiskEntry[] = [];
+  #unsavedMetadata: DiskEntry[] = [];
   readonly #unsavedFiles = new Set<StoredFile>();
-  /** Number of bytes written since the disk was new. */
+  /** Total bytes written to this disk, including before restarts. */
   #writtenBytes = 0;
-  /** Functions that stop the pending timers; undefined if there is none. */
-  #stopNamesTimer: (() => void) | undefined;
+  /** Cancel the pending flush timers. Undefined while no flush is scheduled. */
+  #stopMetadataTimer: (() => void) | undefined;
   #stopContentsTimer: (() => void) | undefined;
 
   constructor(process: ServiceProcess) {
@@ -52,21 +52,20 @@ export class HostFiles {
     const { serviceFolder, node } = process;
     this.tree = new FileTree(EPOCH_MS);
     this.tree.root.set(WORKING_DIRECTORY.slice(1), createRealFolder(serviceFolder, ''));
-    // Programs know the real path of their folder from `__dirname`, and may create files beside it.
+    // Programs see their real folder in `__dirname`, and may create files next to it.
     for (const folder of ['/tmp', posix.dirname(serviceFolder?.path ?? WORKING_DIRECTORY)])
       this.#addFolders(folder);
-    for (const packages of serviceFolder?.packages ?? [])
-      this.#addFolders(posix.dirname(packages.path)).set(
-        posix.basename(packages.path),
-        createRealFolder(packages, ''),
-      );
+    for (const packages of serviceFolder?.packages ?? []) {
+      const parent = this.#addFolders(posix.dirname(packages.path));
+      parent.set(posix.basename(packages.path), createRealFolder(packages, ''));
+    }
     for (const change of node.saved as readonly (DiskEntry | undefined)[]) {
       restoreEntry(this.tree, change);
       if (change?.kind === 'written') this.#writtenBytes += Buffer.byteLength(change.bytes, 'base64');
     }
   }
 
-  /** The absolute path for a path given by the service. */
+  /** Makes a path absolute, and maps paths inside the service's real folder to the working directory. */
   resolve(path: string): string {
     const absolutePath = posix.resolve(WORKING_DIRECTORY, path);
     const serviceFolder = this.#process.serviceFolder?.path ?? WORKING_DIRECTORY;
@@ -78,27 +77,27 @@ export class HostFiles {
   add(path: string, kind: 'file' | 'folder'): TreeNode {
     const time = this.#process.wallClock;
     const node = this.tree.add(path, kind, time);
-    this.#addUnsaved({ kind, path, time });
+    this.#queueMetadata({ kind, path, time });
     return node;
   }
 
   remove(path: string): void {
     const time = this.#process.wallClock;
     this.tree.remove(path, time);
-    this.#addUnsaved({ kind: 'removed', path, time });
+    this.#queueMetadata({ kind: 'removed', path, time });
   }
 
   move(path: string, to: string): void {
     const time = this.#process.wallClock;
     this.tree.move(path, to, time);
-    this.#addUnsaved({ kind: 'moved', path, to, time });
+    this.#queueMetadata({ kind: 'moved', path, to, time });
   }
 
   resize(file: StoredFile, size: number): void {
     const time = this.#process.wallClock;
     file.resize(size, time);
     const path = this.tree.getPath(file);
-    if (path !== undefined) this.#addUnsaved({ kind: 'resized', path, size, time });
+    if (path !== undefined) this.#queueMetadata({ kind: 'resized', path, size, time });
   }
 
   write(file: StoredFile, offset: number, bytes: Uint8Array): void {
@@ -111,8 +110,8 @@ export class HostFiles {
   }
 
   /**
-   * Calls `callback` when a file, and the names of all files, are durable. More than one block is written in two
-   * parts, whose sizes depend on the seed: a crash between them leaves a torn write.
+   * Implements `fsync`: calls `callback` once the file's contents and all metadata are durable. More than one
+   * block is flushed in two parts, split at a random block, so that a crash in between leaves a torn write.
    */
   sync(node: TreeNode, callback: () => void): void {
     const blocks = node instanceof StoredFile ? Math.ceil(node.unsavedBytes / BLOCK_BYTES) : 0;
@@ -121,16 +120,16 @@ export class HostFiles {
     this.#saveFile(node, () => this.#saveFile(node, callback), firstPartBytes);
   }
 
-  #addUnsaved(change: DiskEntry): void {
-    this.#unsavedNames.push(change);
-    this.#stopNamesTimer ??= this.#process.startSystemTimer(NAMES_DELAY_MS, () => this.#saveNames());
+  #queueMetadata(change: DiskEntry): void {
+    this.#unsavedMetadata.push(change);
+    this.#stopMetadataTimer ??= this.#process.startSystemTimer(METADATA_DELAY_MS, () => this.#saveMetadata());
   }
 
-  #saveNames(): void {
-    this.#stopNamesTimer?.();
-    this.#stopNamesTimer = undefined;
-    for (const change of this.#unsavedNames) this.#save(change);
-    this.#unsavedNames = [];
+  #saveMetadata(): void {
+    this.#stopMetadataTimer?.();
+    this.#stopMetadataTimer = undefined;
+    for (const change of this.#unsavedMetadata) this.#save(change);
+    this.#unsavedMetadata = [];
   }
 
   #saveContents(): void {
@@ -138,9 +137,9 @@ export class HostFiles {
     for (const file of this.#unsavedFiles) this.sync(file, () => {});
   }
 
-  /** Writes all names, and then up to `maxBytes` bytes of a file under its current path. */
+  /** Flushes all metadata, then up to `maxBytes` of the file's unsaved contents under its current path. */
   #saveFile(node: TreeNode, callback: () => void, maxBytes?: number): void {
-    this.#saveNames();
+    this.#saveMetadata();
     const path = this.tree.getPath(node);
     const unsaved = node instanceof StoredFile ? node.takeUnsaved(maxBytes) : undefined;
     if (node instanceof StoredFile && node.unsavedBytes === 0) this.#unsavedFiles.delete(node);
@@ -148,7 +147,7 @@ export class HostFiles {
       const bytes = unsaved.bytes.toString('base64');
       this.#save({ kind: 'written', path, at: unsaved.at, bytes, time: node.changedAt });
     }
-    // Entries become durable in order, so this one comes last.
+    // Entries become durable in order, so this barrier completes after all of the above.
     this.#process.node.save({ kind: 'synced' }, callback);
   }
 
@@ -156,7 +155,7 @@ export class HostFiles {
     this.#process.node.save(change, undefined);
   }
 
-  /** Adds a folder and all folders above it that do not exist. */
+  /** Creates a folder and any missing parents, in memory only. */
   #addFolders(path: string): Folder {
     if (path === '/') return this.tree.root;
     const parent = this.#addFolders(posix.dirname(path));
@@ -169,7 +168,7 @@ export class HostFiles {
   }
 }
 
-/** A folder of the real file system, whose files seem to have been created before the run. */
+/** Mirrors a real folder lazily. Its entries get the start of the run as their timestamp. */
 function createRealFolder(serviceFolder: ServiceFolder | undefined, path: string): Folder {
   return new Folder(EPOCH_MS, () =>
     (serviceFolder?.list(path) ?? []).map(({ name, isFolder }) => {

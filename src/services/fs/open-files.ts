@@ -5,10 +5,10 @@ import type { TreeNode } from './folder.ts';
 import { Folder } from './folder.ts';
 import type { HostFiles } from './host-files.ts';
 
-/** The lower numbers are standard input, output and error. */
+/** Descriptors 0 to 2 are standard input, output and error. */
 const FIRST_DESCRIPTOR = 3;
 /** Paths of standard output and standard error, with their descriptors. */
-const OUTPUTS = new Map([
+const OUTPUT_DESCRIPTORS = new Map([
   ['/dev/stdout', 1],
   ['/dev/stderr', 2],
 ]);
@@ -31,13 +31,13 @@ interface OpenFile {
   position: number;
 }
 
-/** The open files of a process, by their descriptors. */
+/** The file descriptor table of a simulated process, with the system calls that operate on descriptors. */
 export class OpenFiles {
   readonly #files: HostFiles;
   readonly #print: (descriptor: number, bytes: Uint8Array) => void;
-  readonly #open = new Map<number, OpenFile>();
+  readonly #byDescriptor = new Map<number, OpenFile>();
 
-  /** @param print writes to standard output or standard error of the process */
+  /** @param print writes to the process's standard output (descriptor 1) or standard error (2) */
   constructor(files: HostFiles, print: (descriptor: number, bytes: Uint8Array) => void) {
     this.#files = files;
     this.#print = print;
@@ -45,13 +45,13 @@ export class OpenFiles {
 
   open(path: string, flagsArgument: unknown = 'r'): number {
     const flags = parseFlags(flagsArgument);
-    const output = OUTPUTS.get(path);
+    const output = OUTPUT_DESCRIPTORS.get(path);
     if (output !== undefined) return output;
     const node = runSystemCall('open', { path }, () => this.#findOrCreate(this.#files.resolve(path), flags));
     const access = flags & O_ACCMODE;
     let descriptor = FIRST_DESCRIPTOR;
-    while (this.#open.has(descriptor)) descriptor += 1;
-    this.#open.set(descriptor, {
+    while (this.#byDescriptor.has(descriptor)) descriptor += 1;
+    this.#byDescriptor.set(descriptor, {
       node,
       canRead: access !== O_WRONLY,
       canWrite: access !== O_RDONLY,
@@ -64,12 +64,13 @@ export class OpenFiles {
   close(descriptor: number): void {
     if (isOutput(descriptor)) return;
     this.get(descriptor, 'close');
-    this.#open.delete(descriptor);
+    this.#byDescriptor.delete(descriptor);
   }
 
+  /** Returns an open file. Throws EBADF, attributed to `syscall`, if the descriptor is not open. */
   get(descriptor: number, syscall: string): OpenFile {
     return runSystemCall(syscall, {}, () => {
-      const file = this.#open.get(descriptor);
+      const file = this.#byDescriptor.get(descriptor);
       if (file === undefined) throw new FileSystemError('EBADF');
       return file;
     });
@@ -77,7 +78,7 @@ export class OpenFiles {
 
   /**
    * Reads up to `length` bytes.
-   * @param position null to continue at the current position of the file
+   * @param position null to read from the current position and advance it
    */
   read(descriptor: number, length: number, position: number | null): Buffer {
     const file = this.get(descriptor, 'read');
@@ -124,7 +125,7 @@ export class OpenFiles {
   }
 }
 
-/** Standard output and error are never closed, since other code may still print. */
+/** Whether a descriptor is standard output or standard error, which stay open even after `close`. */
 function isOutput(descriptor: number): boolean {
-  return [...OUTPUTS.values()].includes(descriptor);
+  return [...OUTPUT_DESCRIPTORS.values()].includes(descriptor);
 }

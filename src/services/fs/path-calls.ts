@@ -10,25 +10,25 @@ import type { HostFiles } from './host-files.ts';
 import type { OpenFiles } from './open-files.ts';
 import { Dirent, Stats } from './stats.ts';
 
-/** The random suffix that `mkdtemp` appends to a name. */
+/** `mkdtemp` appends a random suffix made of these characters. */
 const SUFFIX_CHARACTERS = 'abcdefghijklmnopqrstuvwxyz0123456789';
 const SUFFIX_LENGTH = 6;
 
 /**
- * The functions of `fs` that take a path, each in its synchronous variant. The callback and promise variants
- * are derived from these.
+ * Implements the `fs` functions that take a path, such as `stat`, `readFile` and `mkdir`, on the simulated
+ * file system. All are synchronous; `createFs` derives the callback and promise variants.
  */
 export function createPathCalls(
   files: HostFiles,
   openFiles: OpenFiles,
-  random: (below: number) => number,
+  random: (limit: number) => number,
 ): FileCalls {
   const { tree } = files;
   const find = (path: string): TreeNode => tree.find(files.resolve(path));
-  const stat =
+  const createStat =
     (syscall: string): FileCall =>
-    (name, options) => {
-      const path = parsePath(name);
+    (pathArgument, options) => {
+      const path = parsePath(pathArgument);
       const { bigint, throwIfNoEntry } = parseOptions(options);
       if (bigint) throw new Error(`fs.${syscall} with bigint is not simulated: leave bigint out`);
       try {
@@ -42,35 +42,35 @@ export function createPathCalls(
   return {
     ...createContentCalls(openFiles),
     ...createFolderCalls(files, random),
-    stat: stat('stat'),
-    lstat: stat('lstat'),
-    access: (name, mode = constants.F_OK) => {
-      const path = parsePath(name);
+    stat: createStat('stat'),
+    lstat: createStat('lstat'),
+    access: (pathArgument, mode = constants.F_OK) => {
+      const path = parsePath(pathArgument);
       runSystemCall('access', { path }, () => {
-        const asksForExecution = (Number(mode) & constants.X_OK) !== 0;
+        const checksExecute = (Number(mode) & constants.X_OK) !== 0;
         // No simulated file is executable.
-        if (!(find(path) instanceof Folder) && asksForExecution) throw new FileSystemError('EACCES');
+        if (!(find(path) instanceof Folder) && checksExecute) throw new FileSystemError('EACCES');
       });
     },
-    realpath: (name) => {
-      const path = parsePath(name);
+    realpath: (pathArgument) => {
+      const path = parsePath(pathArgument);
       return runSystemCall('realpath', { path }, () => tree.getPath(find(path)));
     },
     rename: (from, to) => {
       const paths = { path: parsePath(from, 'oldPath'), dest: parsePath(to, 'newPath') };
       runSystemCall('rename', paths, () => files.move(files.resolve(paths.path), files.resolve(paths.dest)));
     },
-    unlink: (name) => {
-      const path = parsePath(name);
+    unlink: (pathArgument) => {
+      const path = parsePath(pathArgument);
       runSystemCall('unlink', { path }, () => {
         if (find(path) instanceof Folder) throw new FileSystemError('EISDIR');
         files.remove(files.resolve(path));
       });
     },
-    rm: (name, options) => {
-      const path = parsePath(name);
+    rm: (pathArgument, options) => {
+      const path = parsePath(pathArgument);
       const { force = false, recursive = false } = parseOptions(options);
-      if (force && stat('lstat')(path, { throwIfNoEntry: false }) === undefined) return;
+      if (force && createStat('lstat')(path, { throwIfNoEntry: false }) === undefined) return;
       const node = runSystemCall('lstat', { path }, () => find(path));
       if (node instanceof Folder && !recursive) throw createFolderError(path);
       runSystemCall('rm', { path }, () => files.remove(files.resolve(path)));
@@ -78,13 +78,16 @@ export function createPathCalls(
   };
 }
 
-/** Source: Node's lib/internal/fs/utils.js, `validateRmOptions`. */
+/**
+ * The error for `rm` on a folder without `recursive`. Source: `validateRmOptions` in Node's
+ * lib/internal/fs/utils.js.
+ */
 function createFolderError(path: string): Error {
   const message = `Path is a directory: rm returned EISDIR (is a directory) ${path}`;
   return Object.assign(new Error(message), { code: 'ERR_FS_EISDIR', errno: 21, syscall: 'rm', path });
 }
 
-/** The functions that read or write a whole file, given by its path or its descriptor. */
+/** Implements the functions that read or write a whole file, given by path or descriptor. */
 function createContentCalls(openFiles: OpenFiles): FileCalls {
   const withFile = <T>(file: unknown, flag: unknown, callback: (descriptor: number) => T): T => {
     if (typeof file === 'number') return callback(file);
@@ -95,14 +98,14 @@ function createContentCalls(openFiles: OpenFiles): FileCalls {
       openFiles.close(descriptor);
     }
   };
-  const write =
-    (flag: string): FileCall =>
+  const createWriteFile =
+    (defaultFlag: string): FileCall =>
     (file, data, optionsArgument) => {
       const options = parseOptions(optionsArgument);
       if (options.flush)
         throw new Error('fs.writeFile with flush is not simulated: open the file, write, and await sync()');
       const bytes = parseData(data, options.encoding);
-      withFile(file, options.flag ?? flag, (descriptor) => openFiles.write(descriptor, bytes, null));
+      withFile(file, options.flag ?? defaultFlag, (descriptor) => openFiles.write(descriptor, bytes, null));
     };
   const readFile: FileCall = (file, options) => {
     const { encoding, flag = 'r' } = parseOptions(options);
@@ -113,23 +116,26 @@ function createContentCalls(openFiles: OpenFiles): FileCalls {
   };
   return {
     readFile,
-    writeFile: write('w'),
-    appendFile: write('a'),
+    writeFile: createWriteFile('w'),
+    appendFile: createWriteFile('a'),
     copyFile: (from, to, mode = 0) => {
       const paths = { path: parsePath(from, 'src'), dest: parsePath(to, 'dest') };
       runSystemCall('copyfile', paths, () => {
-        const bytes = withoutPaths(() => readFile(paths.path));
-        const isNew = (Number(mode) & constants.COPYFILE_EXCL) !== 0;
-        withoutPaths(() => write(isNew ? 'wx' : 'w')(paths.dest, bytes));
+        const bytes = unwrapErrors(() => readFile(paths.path));
+        const isExclusive = (Number(mode) & constants.COPYFILE_EXCL) !== 0;
+        unwrapErrors(() => createWriteFile(isExclusive ? 'wx' : 'w')(paths.dest, bytes));
       });
     },
-    truncate: (name, size = 0) =>
-      withFile(parsePath(name), 'r+', (descriptor) => openFiles.truncate(descriptor, Number(size))),
+    truncate: (pathArgument, size = 0) =>
+      withFile(parsePath(pathArgument), 'r+', (descriptor) => openFiles.truncate(descriptor, Number(size))),
   };
 }
 
-/** Executes a nested call. The outer call reports its error with paths of its own. */
-function withoutPaths<T>(callback: () => T): T {
+/**
+ * Runs a nested call and turns its error back into a `FileSystemError`, so the outer call can report its own
+ * paths.
+ */
+function unwrapErrors<T>(callback: () => T): T {
   try {
     return callback();
   } catch (error) {
@@ -142,14 +148,14 @@ function decode(bytes: Buffer, encoding: FileOptions['encoding']): Buffer | stri
   return typeof encoding === 'string' && encoding !== 'buffer' ? bytes.toString(encoding) : bytes;
 }
 
-function createFolderCalls(files: HostFiles, random: (below: number) => number): FileCalls {
+function createFolderCalls(files: HostFiles, random: (limit: number) => number): FileCalls {
   const { tree } = files;
   const findFolder = (path: string): Folder => {
     const node = tree.find(files.resolve(path));
     if (!(node instanceof Folder)) throw new FileSystemError('ENOTDIR');
     return node;
   };
-  /** @returns the first folder that was created; undefined if all existed */
+  /** Like `mkdir -p`. Returns the first folder that it created, or undefined if all existed. */
   const addWithParents = (path: string): string | undefined => {
     if (path === '/') return undefined;
     const firstCreated = addWithParents(posix.dirname(path));
@@ -167,8 +173,8 @@ function createFolderCalls(files: HostFiles, random: (below: number) => number):
       return [new Dirent(name, path, node), ...descendants];
     });
   return {
-    mkdir: (name, options) => {
-      const path = parsePath(name);
+    mkdir: (pathArgument, options) => {
+      const path = parsePath(pathArgument);
       const { recursive } = typeof options === 'object' ? parseOptions(options) : {};
       return runSystemCall('mkdir', { path }, () => {
         const absolutePath = files.resolve(path);
@@ -188,8 +194,8 @@ function createFolderCalls(files: HostFiles, random: (below: number) => number):
       runSystemCall('mkdtemp', { path: `${prefix}XXXXXX` }, () => files.add(files.resolve(path), 'folder'));
       return path;
     },
-    readdir: (name, options) => {
-      const path = parsePath(name);
+    readdir: (pathArgument, options) => {
+      const path = parsePath(pathArgument);
       const { recursive = false, withFileTypes, encoding } = parseOptions(options);
       if (encoding === 'buffer')
         throw new Error('fs.readdir of buffers is not simulated: read names as text');
@@ -198,8 +204,8 @@ function createFolderCalls(files: HostFiles, random: (below: number) => number):
         ? entries
         : entries.map((entry) => posix.relative(path, posix.join(entry.parentPath, entry.name)));
     },
-    rmdir: (name) => {
-      const path = parsePath(name);
+    rmdir: (pathArgument) => {
+      const path = parsePath(pathArgument);
       runSystemCall('rmdir', { path }, () => {
         if (findFolder(path).names.length > 0) throw new FileSystemError('ENOTEMPTY');
         files.remove(files.resolve(path));

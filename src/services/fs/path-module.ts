@@ -2,8 +2,8 @@ import { posix } from 'node:path';
 import { WORKING_DIRECTORY } from './host-files.ts';
 
 /**
- * Creates the module `path`. Relative paths start at the working directory of the service, not at that of the
- * simulator.
+ * Creates the `path` module, resolving relative paths against the service's working directory, not the
+ * simulator's.
  */
 export function createPath(): object {
   const resolve = (...parts: readonly string[]): string => posix.resolve(WORKING_DIRECTORY, ...parts);

@@ -14,15 +14,15 @@ interface CodeLocation {
 }
 
 /**
- * The real folder of a service, with its code, templates and data. It is read-only, and each file is read only
- * once, so that all runs find the same content. Symbolic links are left out, since they may lead elsewhere; so
- * are sockets and devices.
+ * A cached, read-only view of the real folder with a service's code and data. Simulated hosts start with its
+ * files. Each file is read at most once, so all runs see the same content. Symbolic links, which could point
+ * outside the folder, are skipped, as are sockets and devices.
  */
 export class ServiceFolder {
   readonly path: string;
-  /** Absolute path of the file that Node would start. */
+  /** The absolute path of the service's entry file. */
   readonly program: string;
-  /** Folders of packages outside of this folder, since packages may read files of their own. */
+  /** Package folders outside this folder. They are exposed too, since packages may read their own files. */
   readonly packages: readonly ServiceFolder[];
   readonly #createdAt = Date.now();
   readonly #folders = new Map<string, readonly FolderEntry[]>();
@@ -35,8 +35,8 @@ export class ServiceFolder {
   }
 
   /**
-   * Lists a folder in an order that does not depend on the machine.
-   * @param folder relative to this one, such as `views/mail`
+   * Lists a subfolder, sorted by name so that the order is the same on every machine.
+   * @param folder a relative path, such as `views/mail`
    */
   list(folder: string): readonly FolderEntry[] {
     const cached = this.#folders.get(folder);
@@ -53,8 +53,8 @@ export class ServiceFolder {
   }
 
   /**
-   * Reads a file. The result is shared, so callers must not modify it. @throws Error if the file has changed
-   * since the run began
+   * Reads a file. The buffer is cached, so callers must not modify it.
+   * @throws Error if the file changed on disk between the start of the run and its first read
    */
   read(file: string): Buffer {
     const cached = this.#files.get(file);

@@ -4,10 +4,7 @@ import { Folder } from './folder.ts';
 
 const BLOCK_BYTES = 4096;
 
-/**
- * The methods of `Stats` and `Dirent` that return the type of an entry. The simulated file system has only
- * files and folders.
- */
+/** The type checks shared by `Stats` and `Dirent`. The simulated file system has only files and folders. */
 class EntryType {
   readonly #isFolder: boolean;
 
@@ -38,9 +35,13 @@ class EntryType {
   }
 }
 
+/** The simulated `fs.Stats`. All four timestamps are the time of the last change. */
 export class Stats extends EntryType {
   readonly dev = 1;
-  /** 0 stands for unknown. Programs that compare files by their numbers must not consider all of them equal. */
+  /**
+   * 0 means unknown. With any other constant, programs that compare inodes would take all files for the same
+   * one.
+   */
   readonly ino = 0;
   readonly mode: number;
   readonly nlink = 1;
@@ -64,7 +65,7 @@ export class Stats extends EntryType {
     const isFolder = node instanceof Folder;
     this.mode = isFolder ? constants.S_IFDIR | 0o755 : constants.S_IFREG | 0o644;
     this.size = isFolder ? BLOCK_BYTES : node.size;
-    // Unit: 512 bytes, for any block size.
+    // `blocks` counts 512-byte units, regardless of `blksize`.
     this.blocks = Math.ceil(this.size / BLOCK_BYTES) * (BLOCK_BYTES / 512);
     const time = node.changedAt;
     this.atimeMs = time;
@@ -78,7 +79,7 @@ export class Stats extends EntryType {
   }
 }
 
-/** An entry of a folder, the result of `readdir` with `withFileTypes`. */
+/** The simulated `fs.Dirent`, returned by `readdir` with `withFileTypes`. */
 export class Dirent extends EntryType {
   readonly name: string;
   readonly parentPath: string;

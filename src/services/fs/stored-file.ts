@@ -1,21 +1,21 @@
 import { FileSystemError } from './file-error.ts';
 import { TreeEntry } from './tree-entry.ts';
 
-/** Size limit of a file, since files are kept in the memory of the simulator. Unit: bytes. */
+/** The maximum file size. Files are kept in the simulator's memory. */
 export const MAX_FILE_BYTES = 64 * 1024 * 1024;
 
-/** The content of a file, and the range of it that has not been written to the disk yet. */
+/** A file in the simulated file system: its contents, and the dirty range that a crash would lose. */
 export class StoredFile extends TreeEntry {
-  /** Range of bytes that are not on the disk yet. */
+  /** A single range that covers all bytes not yet flushed to the simulated disk. */
   #unsavedRange: { readonly from: number; readonly to: number } | undefined;
   #load: (() => Buffer) | undefined;
   /** May be longer than the file, to leave room for growth. */
   #bytes: Buffer = Buffer.alloc(0);
   #size = 0;
-  /** Whether the buffer belongs to the loader. It is copied before the first write. */
-  #isLoadedBuffer = false;
+  /** Whether `#bytes` is the shared buffer that `load` returned, which must be copied before a write. */
+  #isSharedBuffer = false;
 
-  /** @param load returns the initial content, which is not modified; called when the content is first needed */
+  /** @param load returns the initial contents; called lazily, and its buffer is never modified */
   constructor(changedAt: number, load?: () => Buffer) {
     super(changedAt);
     this.#load = load;
@@ -26,21 +26,21 @@ export class StoredFile extends TreeEntry {
     return this.#size;
   }
 
-  /** Returns a copy of the bytes from `from` up to `to`, which is not included. */
+  /** Returns a copy of the bytes in `[from, to)`, clamped to the file size. */
   read(from = 0, to = this.size): Buffer {
     this.#loadContent();
     return Buffer.from(this.#bytes.subarray(Math.min(from, this.#size), Math.min(to, this.#size)));
   }
 
-  write(at: number, bytes: Uint8Array, now: number): void {
-    const end = at + bytes.length;
+  write(offset: number, bytes: Uint8Array, now: number): void {
+    const end = offset + bytes.length;
     if (bytes.length === 0) return;
     const size = this.size;
     if (end > size) this.#grow(end);
     this.#ensureCapacity(Math.max(end, size));
-    this.#bytes.set(bytes, at);
-    const { from, to } = this.#unsavedRange ?? { from: at, to: end };
-    this.#unsavedRange = { from: Math.min(from, at), to: Math.max(to, end) };
+    this.#bytes.set(bytes, offset);
+    const { from, to } = this.#unsavedRange ?? { from: offset, to: end };
+    this.#unsavedRange = { from: Math.min(from, offset), to: Math.max(to, end) };
     this.changedAt = now;
   }
 
@@ -53,16 +53,18 @@ export class StoredFile extends TreeEntry {
     this.changedAt = now;
   }
 
-  /** Number of bytes in the range that is not on the disk yet. */
+  /** The length of the dirty range. */
   get unsavedBytes(): number {
     return this.#unsavedRange === undefined ? 0 : this.#unsavedRange.to - this.#unsavedRange.from;
   }
 
-  /** Returns up to `max` bytes that are not on the disk yet, and marks them as written. */
-  takeUnsaved(max = this.unsavedBytes): { readonly at: number; readonly bytes: Buffer } | undefined {
+  /**
+   * Returns up to `maxBytes` from the start of the dirty range, with their offset, and marks them as saved.
+   */
+  takeUnsaved(maxBytes = this.unsavedBytes): { readonly at: number; readonly bytes: Buffer } | undefined {
     if (this.#unsavedRange === undefined) return undefined;
     const { from, to } = this.#unsavedRange;
-    const end = Math.min(to, from + max);
+    const end = Math.min(to, from + maxBytes);
     this.#unsavedRange = end < to ? { from: end, to } : undefined;
     return { at: from, bytes: this.read(from, end) };
   }
@@ -73,7 +75,7 @@ export class StoredFile extends TreeEntry {
     this.#bytes = load();
     this.#size = this.#bytes.length;
     this.#load = undefined;
-    this.#isLoadedBuffer = true;
+    this.#isSharedBuffer = true;
   }
 
   /** Extends the file with zeros. */
@@ -85,10 +87,10 @@ export class StoredFile extends TreeEntry {
   }
 
   #ensureCapacity(size: number): void {
-    if (!this.#isLoadedBuffer && size <= this.#bytes.length) return;
+    if (!this.#isSharedBuffer && size <= this.#bytes.length) return;
     const newBuffer = Buffer.alloc(Math.max(size, Math.min(2 * this.#size, MAX_FILE_BYTES)));
     newBuffer.set(this.#bytes.subarray(0, this.#size));
     this.#bytes = newBuffer;
-    this.#isLoadedBuffer = false;
+    this.#isSharedBuffer = false;
   }
 }

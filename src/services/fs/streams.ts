@@ -1,21 +1,22 @@
 import fs from 'node:fs';
 import { makeCallable } from '../modules/process-class.ts';
 
-/** The types of Node do not declare these constructors. */
+/** Node's type declarations omit these constructors. */
 type StreamClass = new (path: string, options?: object | string) => object;
 
 /**
- * Node's own file streams, on simulated files.
- * @param calls the functions `open`, `read`, `write` and `close` that they use
+ * Creates `ReadStream` and `WriteStream` for the simulated `fs`. They are Node's own classes, redirected
+ * through their `fs` option.
+ * @param calls the callback variants of `open`, `read`, `write` and `close`
  */
 export function createStreams(calls: object): Readonly<Record<'ReadStream' | 'WriteStream', StreamClass>> {
-  const define = (stream: unknown): StreamClass =>
+  const createSubclass = (baseClass: unknown): StreamClass =>
     makeCallable(
-      class extends (stream as StreamClass) {
+      class extends (baseClass as StreamClass) {
         constructor(path: string, options?: object | string) {
           super(path, { fs: calls, ...(typeof options === 'string' ? { encoding: options } : options) });
         }
       },
     );
-  return { ReadStream: define(fs.ReadStream), WriteStream: define(fs.WriteStream) };
+  return { ReadStream: createSubclass(fs.ReadStream), WriteStream: createSubclass(fs.WriteStream) };
 }

@@ -1,3 +1,4 @@
+/** Implements the argument overloads of `fs.read` and `fs.write`. */
 import { parseData } from './arguments.ts';
 import type { OpenFiles } from './open-files.ts';
 
@@ -8,13 +9,15 @@ interface TransferOptions {
   readonly position?: number | bigint | null;
 }
 
-/** The result of `read` or `write`. */
+/** The result of a read or write: the byte count, and the caller's buffer or string. */
 export interface Transfer {
   readonly count: number;
   readonly data: unknown;
 }
 
-/** `read(fd, buffer, offset, length, position)`, or the same values as an object. */
+/**
+ * Handles `read(fd, buffer, offset, length, position)`, `read(fd, buffer, options)` and `read(fd, options)`.
+ */
 export function readFromArguments(
   openFiles: OpenFiles,
   descriptor: number,
@@ -24,8 +27,8 @@ export function readFromArguments(
   const isBuffer = ArrayBuffer.isView(first);
   const options = (isBuffer ? second : first) as TransferOptions | number | null | undefined;
   const namedOptions = typeof options === 'object' && options !== null ? options : undefined;
-  const data = isBuffer ? first : (namedOptions?.buffer ?? Buffer.alloc(DEFAULT_BYTES));
-  const { offset, length, position } = namedOptions ?? parseRange(args.slice(1));
+  const data = isBuffer ? first : (namedOptions?.buffer ?? Buffer.alloc(DEFAULT_BUFFER_BYTES));
+  const { offset, length, position } = namedOptions ?? toOptions(args.slice(1));
   const target = parseData(data);
   const start = offset ?? 0;
   const count = length ?? target.length - start;
@@ -37,8 +40,8 @@ export function readFromArguments(
 }
 
 /**
- * `write(fd, buffer, offset, length, position)`, the same values as an object, or `write(fd, text, position,
- * encoding)`.
+ * Handles `write(fd, buffer, offset, length, position)`, `write(fd, buffer, options)` and `write(fd, string,
+ * position, encoding)`.
  */
 export function writeFromArguments(
   openFiles: OpenFiles,
@@ -52,8 +55,8 @@ export function writeFromArguments(
     return { count: bytes.length, data };
   }
   const source = parseData(data);
-  const isNamed = typeof second === 'object' && second !== null;
-  const { offset, length, position } = isNamed ? (second as TransferOptions) : parseRange(args.slice(1));
+  const hasOptions = typeof second === 'object' && second !== null;
+  const { offset, length, position } = hasOptions ? (second as TransferOptions) : toOptions(args.slice(1));
   const start = offset ?? 0;
   const count = length ?? source.length - start;
   if (start < 0 || count < 0 || start + count > source.length)
@@ -62,14 +65,14 @@ export function writeFromArguments(
   return { count, data };
 }
 
-/** Size of the buffer that is created if none is given. */
-const DEFAULT_BYTES = 16_384;
+/** The size of the buffer that `read` allocates if the caller passes none. */
+const DEFAULT_BUFFER_BYTES = 16_384;
 
-function parseRange([offset, length, position]: readonly unknown[]): TransferOptions {
+function toOptions([offset, length, position]: readonly unknown[]): TransferOptions {
   return { offset, length, position } as TransferOptions;
 }
 
-/** Null continues at the current position of the file, and so do invalid positions. */
+/** Returns null, meaning the current file position, for a missing or negative position. */
 function parsePosition(position: TransferOptions['position']): number | null {
   const index = typeof position === 'bigint' ? Number(position) : position;
   return typeof index === 'number' && index >= 0 ? index : null;

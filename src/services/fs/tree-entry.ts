@@ -1,4 +1,4 @@
-/** The parent folder of an entry. An interface, since `Folder` itself is an entry. */
+/** The part of `Folder` that its entries need. Declared here to avoid an import cycle. */
 interface ParentFolder {
   readonly folder: ParentFolder | undefined;
   readonly name: string;
@@ -6,14 +6,14 @@ interface ParentFolder {
   delete(name: string): void;
 }
 
-/** The common properties of files and folders. */
+/** The base class of files and folders in the simulated file system. */
 export class TreeEntry {
   /**
-   * Undefined for the root and for deleted entries. A process that has a deleted file open can still use it.
+   * The parent folder. Undefined for the root, and for a deleted entry, which may still be open in a process.
    */
   folder: ParentFolder | undefined;
   name = '';
-  /** Time of the last change. Unit: milliseconds since 1970. */
+  /** The time of the last change, in milliseconds since 1970. */
   changedAt: number;
 
   constructor(changedAt: number) {

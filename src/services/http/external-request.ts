@@ -1,4 +1,8 @@
-/** Requests of clients outside of the hosts, such as a test or a workload. In a scenario they are operations on keys. */
+/**
+ * Delivers requests from outside the simulated hosts, such as from a test or a workload, to a service over
+ * HTTP. The simulator's clients know only key-value operations, so an operation either maps to a simple
+ * request (`read k0` is `GET /k0`) or carries a whole HTTP request in its key.
+ */
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage, request as requestOverHttp } from 'node:http';
 import type { Answer, ClientRequest } from '../../scenario/protocol.ts';
@@ -8,12 +12,12 @@ import { BOUNDARY } from './fetch.ts';
 import type { ExternalResponse } from './http-operation.ts';
 import { formatRequestLine, HTTP_KEY } from './http-operation.ts';
 
-/** The port of a service whose plan names none. */
+/** The port of a service that does not configure one. */
 export const DEFAULT_PORT = 80;
-/** How long a request waits for a process that has never listened at its port, as a load balancer would. */
+/** How long a request waits for a starting service to listen, as a load balancer would. */
 const START_TIMEOUT_MS = 10_000;
 
-/** Marks a value that holds bytes as base64. The service does not see this header. */
+/** An internal header that marks the body as base64. It is removed before the service sees the request. */
 const ENCODING_HEADER = 'orrery-body-encoding';
 const TIMEOUT = { kind: 'unknown', reason: 'timeout' } as const;
 const UNAVAILABLE = { kind: 'failed', reason: 'unavailable' } as const;
@@ -21,38 +25,48 @@ const UNAVAILABLE = { kind: 'failed', reason: 'unavailable' } as const;
 interface HttpRequest {
   readonly method: string;
   readonly path: string;
-  /** `host` may name another port than that of the service. */
+  /** The `host` header may name a port other than the service's default. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Buffer;
 }
 
-/** Converts a request to a `put`, whose key has the method, the path and the headers, and whose value is the body. */
+/**
+ * Encodes an HTTP request as a `put` operation: the key holds the method, path and headers, and the value the
+ * body.
+ */
 export function encodeHttpRequest({ method, path, headers, body }: HttpRequest): ClientRequest {
   const [boundary] = headers['content-type']?.match(BOUNDARY) ?? [];
-  // Forms get the same separator in each run.
-  const fixBoundary = (text: string): string =>
+  // Zero the random digits of a multipart boundary, so that the request is the same in every run.
+  const normalizeBoundary = (text: string): string =>
     boundary === undefined ? text : text.replaceAll(boundary, boundary.replace(/\d/g, '0'));
-  const bytes = Buffer.from(fixBoundary(body.toString('latin1')), 'latin1');
+  const bytes = Buffer.from(normalizeBoundary(body.toString('latin1')), 'latin1');
   const encoding = isUtf8(bytes) ? 'utf8' : 'base64';
   const allHeaders = encoding === 'utf8' ? headers : { ...headers, [ENCODING_HEADER]: encoding };
-  const lines = Object.entries(allHeaders).map(([name, value]) => `\n${name}: ${fixBoundary(value)}`);
+  const headerLines = Object.entries(allHeaders).map(
+    ([name, value]) => `\n${name}: ${normalizeBoundary(value)}`,
+  );
   return {
     kind: 'put',
-    key: `${method.toUpperCase()} ${path}${lines.join('')}`,
+    key: `${method.toUpperCase()} ${path}${headerLines.join('')}`,
     value: bytes.toString(encoding),
   };
 }
 
+/** The service that receives a request. */
+interface RequestTarget {
+  readonly process: ServiceProcess;
+  readonly stack: TcpStack;
+  /** `http.request` of the service's own process. */
+  readonly request: typeof requestOverHttp;
+}
+
 /**
- * Sends a request to a service. It starts on the host of the service itself, so that none of its packets is lost.
- * @param reply only its first call counts
+ * Sends an operation to a service as an HTTP request. The connection is local to the service's host, so none
+ * of its packets are lost.
+ * @param reply may be called more than once; only the first call counts
  */
 export function sendExternalRequest(
-  {
-    process,
-    stack,
-    request,
-  }: { readonly process: ServiceProcess; readonly stack: TcpStack; readonly request: typeof requestOverHttp },
+  { process, stack, request }: RequestTarget,
   operation: ClientRequest,
   reply: (answer: Answer) => void,
 ): void {
@@ -60,9 +74,9 @@ export function sendExternalRequest(
   if (httpRequest === undefined || process.hasExited) return reply(UNAVAILABLE);
   const { method, path, body } = httpRequest;
   const { service, port: servicePort = DEFAULT_PORT } = process.plan;
-  // Node's client would send the body of a DELETE without its length.
-  const length = body.length === 0 ? {} : { 'content-length': body.length };
-  const headers = { host: `${service}:${servicePort}`, ...length, ...httpRequest.headers };
+  // Node's client would not add a length to the body of a DELETE.
+  const lengthHeader = body.length === 0 ? {} : { 'content-length': body.length };
+  const headers = { host: `${service}:${servicePort}`, ...lengthHeader, ...httpRequest.headers };
   const port = Number(URL.parse(`http://${headers.host}`)?.port || servicePort);
   const onExit = (): void => reply(TIMEOUT);
   const finish = (answer: Answer): void => {
@@ -78,7 +92,8 @@ export function sendExternalRequest(
       response.on('error', () => finish(TIMEOUT));
       readBody(response, (text) => finish(toAnswer(operation, response, text)));
     });
-    // If the service does not listen, the request has had no effect.
+    // A refused connection means that the request had no effect. After any other error, the outcome is
+    // unknown.
     clientRequest.on('error', ({ code }: NodeJS.ErrnoException) => {
       process.note(`replies to ${line} → ${code}`);
       finish(code === 'ECONNREFUSED' ? UNAVAILABLE : TIMEOUT);
@@ -86,28 +101,28 @@ export function sendExternalRequest(
     clientRequest.end(body);
   };
   process.exitListeners.add(onExit);
-  // The clients of a workload have timeouts of their own, and repeat what was refused.
+  // Only whole HTTP requests wait for the server. Workload clients have their own timeouts and retries.
   if (HTTP_KEY.test(operation.key)) stack.waitForServer(port, START_TIMEOUT_MS, send);
   else send();
 }
 
 /**
- * Converts an operation on a key to an HTTP request: `read k0` to GET /k0, and a write to PUT /k0. Undefined
- * for compare-and-set, which HTTP does not have.
+ * Converts an operation to an HTTP request: decodes one from `encodeHttpRequest`, or maps a read, write or
+ * delete to GET, PUT or DELETE. Returns undefined for compare-and-set, which has no HTTP equivalent.
  */
 function toHttpRequest(operation: ClientRequest): HttpRequest | undefined {
   const { kind, key } = operation;
   const text = 'value' in operation ? (operation.value ?? '') : '';
-  const [, method, path = '', lines = ''] = HTTP_KEY.exec(key) ?? [];
+  const [, method, path = '', headerLines = ''] = HTTP_KEY.exec(key) ?? [];
   if (method !== undefined) {
-    const pairs = lines.split('\n').flatMap((line) => {
+    const pairs = headerLines.split('\n').flatMap((line) => {
       const [, name = '', value = ''] = /^([^:]+): ?(.*)$/.exec(line) ?? [];
       return name === '' ? [] : [[name.toLowerCase(), value] as const];
     });
     const { [ENCODING_HEADER]: encoding, ...headers } = Object.fromEntries(pairs);
-    const type = text === '' ? {} : { 'content-type': 'application/json' };
+    const defaultHeaders = text === '' ? {} : { 'content-type': 'application/json' };
     const body = Buffer.from(text, encoding === 'base64' ? encoding : 'utf8');
-    return { method, path, headers: { ...type, ...headers }, body };
+    return { method, path, headers: { ...defaultHeaders, ...headers }, body };
   }
   const common = { path: `/${encodeURIComponent(key)}`, headers: {}, body: Buffer.from(text) };
   if (kind === 'read') return { ...common, method: 'GET' };

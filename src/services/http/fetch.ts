@@ -20,20 +20,30 @@ interface DispatchHandler {
   onError(error: Error): void;
 }
 
-type Request = (url: URL, options: RequestOptions) => ClientRequest;
+type RequestFunction = (url: URL, options: RequestOptions) => ClientRequest;
 
-/** Responses are decompressed here, since `fetch` would use real threads. */
+/** Decompressors by content encoding. Node's `fetch` would decompress in real threads. */
 export const DECOMPRESS: Readonly<Record<string, (bytes: Buffer) => Buffer>> = {
   br: brotliDecompressSync,
   deflate: inflateSync,
   gzip: gunzipSync,
 };
 
-/** The separator between parts of a form. `fetch` creates it with real random numbers, so it is replaced. */
+/**
+ * Matches the multipart boundary that `fetch` generates. It comes from real randomness, so it must be
+ * replaced.
+ */
 export const BOUNDARY = /----formdata-undici-\d+/g;
 
-/** Creates `fetch` for one process: Node's own function, with requests over the simulated network. */
-export function createFetch(process: ServiceProcess, http: Request, https: Request): typeof fetch {
+/**
+ * Creates `fetch` for a simulated process: Node's own, with a dispatcher that sends over the simulated
+ * network.
+ */
+export function createFetch(
+  process: ServiceProcess,
+  http: RequestFunction,
+  https: RequestFunction,
+): typeof fetch {
   const dispatch = (options: DispatchOptions, handler: DispatchHandler): boolean => {
     const url = new URL(options.path, options.origin);
     const boundary = `----formdata-undici-0${process.node.random(1 << 20)}`;
@@ -46,10 +56,10 @@ export function createFetch(process: ServiceProcess, http: Request, https: Reque
         ? { ...headers, 'content-type': replaceBoundary(headers['content-type'] ?? '') }
         : { ...options.headers },
     });
-    let isOver = false;
+    let isFinished = false;
     const fail = (error: Error): void => {
-      if (isOver) return;
-      isOver = true;
+      if (isFinished) return;
+      isFinished = true;
       request.destroy();
       handler.onError(error);
     };
@@ -57,21 +67,21 @@ export function createFetch(process: ServiceProcess, http: Request, https: Reque
     request.on('error', fail);
     request.on('response', (response) => {
       response.on('error', fail);
-      receive(response, handler, () => {
-        isOver = true;
+      forwardResponse(response, handler, () => {
+        isFinished = true;
       });
     });
     const convertChunk = (chunk: Uint8Array): Buffer =>
       isForm
         ? Buffer.from(replaceBoundary(Buffer.from(chunk).toString('latin1')), 'latin1')
         : Buffer.from(chunk);
-    send(request, options.body, convertChunk).catch(fail);
+    writeBody(request, options.body, convertChunk).catch(fail);
     return true;
   };
   return (input, init) => fetch(input, { ...init, dispatcher: { dispatch } } as object);
 }
 
-async function send(
+async function writeBody(
   request: ClientRequest,
   body: DispatchOptions['body'],
   convertChunk: (chunk: Uint8Array) => Buffer,
@@ -81,15 +91,17 @@ async function send(
   request.end();
 }
 
-function receive(response: IncomingMessage, handler: DispatchHandler, onEnd: () => void): void {
+/** Passes a response to undici's handler. A compressed body is buffered, and passed on decompressed. */
+function forwardResponse(response: IncomingMessage, handler: DispatchHandler, onEnd: () => void): void {
   const decompress = DECOMPRESS[response.headers['content-encoding'] ?? ''];
-  const names = response.rawHeaders.flatMap((name, index, all) =>
+  // `rawHeaders` alternates names and values. Drop the headers that describe the compressed body.
+  const rawHeaders = response.rawHeaders.flatMap((name, index, all) =>
     index % 2 === 1 || (decompress !== undefined && /^content-(encoding|length)$/i.test(name))
       ? []
       : [Buffer.from(name), Buffer.from(all[index + 1] ?? '', 'latin1')],
   );
   const { statusCode = 0, statusMessage = '' } = response;
-  handler.onHeaders(statusCode, names, () => response.resume(), statusMessage);
+  handler.onHeaders(statusCode, rawHeaders, () => response.resume(), statusMessage);
   const chunks: Buffer[] = [];
   response.on('data', (chunk: Buffer) => {
     if (decompress !== undefined) chunks.push(chunk);

@@ -8,14 +8,14 @@ import { defineLazily } from '../process/define-lazily.ts';
 import { ServiceProcess } from '../process/service-process.ts';
 
 type Arguments = readonly unknown[];
-/** The response that a socket is sending, an internal property of Node. Source: lib/_http_server.js. */
+/** `_httpMessage` is Node's internal reference to the response in progress. Source: lib/_http_server.js. */
 interface BusySocket {
   readonly _httpMessage?: object | null;
 }
 
 let lastDate = { second: Number.NaN, text: '' };
 
-/** Formats the `Date` header. The text is kept, since it is the same for a second. */
+/** Formats the `Date` header, caching the result for the current second. */
 function formatDate(ms: number): string {
   const second = Math.floor(ms / 1_000);
   if (second !== lastDate.second) lastDate = { second, text: new Date(ms).toUTCString() };
@@ -23,7 +23,7 @@ function formatDate(ms: number): string {
 }
 
 class SimulatedResponse extends http.ServerResponse {
-  /** Sets the `Date` header by the simulated clock. */
+  /** Sets the `Date` header from the simulated clock. */
   override writeHead(...args: Arguments): this {
     if (this.sendDate && !this.headersSent && !this.hasHeader('date'))
       this.setHeader('Date', formatDate(ServiceProcess.running.wallClock));
@@ -47,7 +47,7 @@ export class HttpsAgent extends HttpAgent {
   }
 }
 
-/** `http.Server` with the port and the sockets of a simulated server. */
+/** Node's `http.Server`, with the methods of `SimulatedServer` in place of those of `net.Server`. */
 class HttpServer extends http.Server {
   readonly sockets = new Set<SimulatedSocket>();
   port: number | undefined = undefined;
@@ -63,8 +63,9 @@ class HttpServer extends http.Server {
   }
 }
 
-const { constructor: _, ...inherited } = Object.getOwnPropertyDescriptors(SimulatedServer.prototype);
-Object.defineProperties(HttpServer.prototype, inherited);
+// A class cannot extend both servers, so copy the simulated server's methods onto the prototype.
+const { constructor: _, ...serverMethods } = Object.getOwnPropertyDescriptors(SimulatedServer.prototype);
+Object.defineProperties(HttpServer.prototype, serverMethods);
 Object.assign(HttpServer.prototype, {
   closeIdleConnections,
   closeAllConnections(this: HttpServer): void {
@@ -82,14 +83,14 @@ function closeIdleConnections(this: HttpServer): void {
     if (!(socket as BusySocket)._httpMessage && socket.bytesRead > 0) socket.destroy();
 }
 
-/** Creates the module `http` or `https` of one process: Node's own, on simulated sockets. */
+/** Creates the `http` or `https` module of a simulated process: Node's own, running on simulated sockets. */
 export function createHttp(SchemeAgent: typeof HttpAgent): object {
   const globalAgent = new SchemeAgent({ keepAlive: true, timeout: 5_000 });
   const ServerResponse = new ProcessClass(
     SimulatedResponse,
     () => class ServerResponse extends SimulatedResponse {},
   );
-  /** Makes servers create their responses with the class of this process. */
+  /** Adds this process's `ServerResponse` class to the arguments of a server constructor. */
   const withResponseClass = (args: Arguments): Arguments => {
     const [first, ...rest] = args;
     const responseClass = { ServerResponse: ServerResponse.current };
@@ -138,16 +139,19 @@ export function createHttp(SchemeAgent: typeof HttpAgent): object {
     request,
     get,
   };
-  for (const [name, one] of Object.entries(classes)) defineLazily(module, name, () => one.exported);
+  for (const [name, processClass] of Object.entries(classes))
+    defineLazily(module, name, () => processClass.exported);
   return module;
 }
 
-/** Uses the simulated agent if the program names none. Source: lib/_http_client.js, `_defaultAgent`. */
+/**
+ * Adds `agent` as the default agent to a request's arguments. Source: `_defaultAgent` in lib/_http_client.js.
+ */
 function withAgent(args: Arguments, agent: http.Agent): Arguments {
   const isUrl = typeof args[0] === 'string' || args[0] instanceof URL;
   const otherArguments = isUrl ? args.slice(1) : args;
   const [options] = otherArguments;
-  const callback = otherArguments.filter((argument) => typeof argument === 'function');
+  const callbacks = otherArguments.filter((argument) => typeof argument === 'function');
   const givenOptions = typeof options === 'object' && options !== null ? options : {};
-  return [...(isUrl ? [args[0]] : []), { _defaultAgent: agent, ...givenOptions }, ...callback];
+  return [...(isUrl ? [args[0]] : []), { _defaultAgent: agent, ...givenOptions }, ...callbacks];
 }

@@ -1,18 +1,24 @@
-/** Operations of a scenario that are whole HTTP requests, and how they read in messages. */
+/**
+ * The format in which a client operation carries a whole HTTP request, and how such requests appear in the
+ * trace.
+ */
 
-/** A key can contain a whole HTTP request: `POST /buy`, followed by one line for each header. */
+/**
+ * Matches a key that holds an HTTP request: `POST /buy`, then one line per header. Captures these three
+ * parts.
+ */
 export const HTTP_KEY = /^([A-Z-]+) (\/[^\n]*)(?:\n([\s\S]*))?$/;
-/** The notes of a process about a request from outside of the hosts: `gets GET /`, and `replies to GET / → 200`. */
+/** Matches the trace lines about external requests: `gets GET /` and `replies to GET / → 200`. */
 export const EXTERNAL_NOTE = /^(?:gets|replies to) [A-Z-]+ \//;
-/** Longest part of a path that is shown in the trace. */
+/** Paths are truncated to this length in the trace. */
 export const MAX_PATH_LENGTH = 80;
 
-/** The value of a reply to a key with a whole request, as JSON. */
+/** An HTTP response. Serialized as JSON, it is the result of an operation whose key matches `HTTP_KEY`. */
 export interface ExternalResponse {
   readonly status: number;
-  /** Names and values in turn, as in `rawHeaders` of Node. */
+  /** Alternating names and values, like Node's `rawHeaders`. */
   readonly headers: readonly string[];
-  /** Bytes as Latin-1. */
+  /** One Latin-1 character per byte. */
   readonly body: string;
 }
 

@@ -1,18 +1,18 @@
-/** Headers of HTTP/2 by name. Names that begin with a colon contain method, path and status. */
+/** HTTP/2 headers by name, including pseudo-headers such as `:method` and `:status`. */
 export type Headers = Readonly<Record<string, string | number | readonly string[]>>;
 
 /**
- * A message between two sessions. Frames have the meaning of HTTP/2 but are encoded as JSON, since both sides
- * are always simulated. Source: RFC 9113, section 6.
+ * A frame of the simulated HTTP/2. Frames follow RFC 9113, section 6, in meaning only: both peers are always
+ * simulated, so the wire format is just length-prefixed JSON.
  */
 export interface Frame {
   readonly kind: 'settings' | 'headers' | 'data' | 'trailers' | 'end' | 'reset' | 'ping' | 'pong' | 'goaway';
-  /** 0 for frames of the session itself. */
+  /** The stream id, or 0 for frames that concern the whole session. */
   readonly stream: number;
   readonly headers?: Headers;
   /** Whether the sender ends the stream with this frame. */
   readonly isLast?: boolean;
-  /** Bytes as Latin-1. */
+  /** The payload, one Latin-1 character per byte. */
   readonly data?: string;
   /** Error code that ends a stream or session. */
   readonly code?: number;
@@ -20,26 +20,30 @@ export interface Frame {
 
 const LENGTH_BYTES = 4;
 
-/** Headers as the receiver gets them: all values are texts, except for the status. */
+/**
+ * Converts headers to their received form: lowercase names and string values, except for a numeric `:status`.
+ */
 export function normalizeHeaders(headers: Headers): Headers {
   return Object.fromEntries(
     Object.entries(headers)
       .filter(([, value]) => value !== undefined)
-      .map(([name, value]) => [
-        name.toLowerCase(),
-        name === ':status' ? Number(value) : Array.isArray(value) ? value.map(String) : String(value),
-      ]),
+      .map(([name, value]) => [name.toLowerCase(), normalizeValue(name, value)]),
   );
 }
 
-export function writeFrame(frame: Frame): Buffer {
-  const text = Buffer.from(JSON.stringify(frame));
-  const length = Buffer.alloc(LENGTH_BYTES);
-  length.writeUInt32BE(text.length);
-  return Buffer.concat([length, text]);
+function normalizeValue(name: string, value: Headers[string]): Headers[string] {
+  if (name === ':status') return Number(value);
+  return Array.isArray(value) ? value.map(String) : String(value);
 }
 
-/** Decodes frames from the pieces in which they arrive. */
+export function encodeFrame(frame: Frame): Buffer {
+  const json = Buffer.from(JSON.stringify(frame));
+  const length = Buffer.alloc(LENGTH_BYTES);
+  length.writeUInt32BE(json.length);
+  return Buffer.concat([length, json]);
+}
+
+/** Reassembles frames from the chunks of a byte stream. */
 export class FrameReader {
   #unreadBytes = Buffer.alloc(0);
 

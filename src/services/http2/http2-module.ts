@@ -10,7 +10,10 @@ interface ConnectOptions {
   readonly createConnection?: (authority: URL, options: object) => SimulatedSocket;
 }
 
-/** Creates the module `http2` of one process, with sessions and streams but without its compatibility API. */
+/**
+ * Creates the `http2` module of a simulated process. It supports the core API of sessions and streams, but
+ * not the request/response compatibility API.
+ */
 export function createHttp2({ process }: ModuleContext): object {
   const connect = (authority: string | URL, ...otherArguments: readonly unknown[]): Session => {
     const options = otherArguments.find((argument) => typeof argument === 'object' && argument !== null) as
@@ -20,9 +23,10 @@ export function createHttp2({ process }: ModuleContext): object {
       | (() => void)
       | undefined;
     const url = new URL(authority);
-    const port = url.port === '' ? (url.protocol === 'https:' ? 443 : 80) : Number(url.port);
+    const defaultPort = url.protocol === 'https:' ? 443 : 80;
+    const port = url.port === '' ? defaultPort : Number(url.port);
     const socket = options?.createConnection?.(url, options) ?? connectSocket({ host: url.hostname, port });
-    const session = new Session(process, socket, false);
+    const session = new Session(process, socket, 'client');
     if (callback !== undefined) session.once('connect', callback);
     return session;
   };
@@ -50,7 +54,7 @@ class Http2Server extends SimulatedServer {
   constructor() {
     super({ allowHalfOpen: true });
     this.on('connection', (socket: SimulatedSocket) => {
-      const session = new Session(currentNetwork().process, socket, true);
+      const session = new Session(currentNetwork().process, socket, 'server');
       session.on('stream', (...args: unknown[]) => this.emit('stream', ...args));
       session.on('error', (error: Error) => this.emit('sessionError', error, session));
       this.emit('session', session);

@@ -3,14 +3,14 @@ import { constants, getDefaultSettings } from 'node:http2';
 import type { SimulatedSocket } from '../net/socket.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import type { Frame, Headers } from './frame.ts';
-import { FrameReader, normalizeHeaders, writeFrame } from './frame.ts';
+import { encodeFrame, FrameReader, normalizeHeaders } from './frame.ts';
 import { SessionStream } from './stream.ts';
 
 type OnPing = (error: Error | null, duration: number, payload: Buffer) => void;
 
 const DEFAULT_WINDOW_BYTES = 65_535;
 
-/** `Http2Session`: the streams that share one connection. */
+/** The simulated `Http2Session`: multiplexes streams over one socket. There is no HTTP/2 flow control. */
 export class Session extends EventEmitter {
   readonly socket: SimulatedSocket;
   readonly type: number;
@@ -28,14 +28,15 @@ export class Session extends EventEmitter {
   readonly #process: ServiceProcess;
   readonly #reader = new FrameReader();
   readonly #streams = new Map<number, SessionStream>();
-  readonly #pings: { readonly at: number; readonly answer: OnPing }[] = [];
-  #nextStream = 1;
+  readonly #pendingPings: { readonly sentAt: number; readonly callback: OnPing }[] = [];
+  /** Client streams have odd ids. */
+  #nextStreamId = 1;
 
-  constructor(process: ServiceProcess, socket: SimulatedSocket, isServer: boolean) {
+  constructor(process: ServiceProcess, socket: SimulatedSocket, role: 'client' | 'server') {
     super();
     this.#process = process;
     this.socket = socket;
-    this.type = isServer ? constants.NGHTTP2_SESSION_SERVER : constants.NGHTTP2_SESSION_CLIENT;
+    this.type = role === 'server' ? constants.NGHTTP2_SESSION_SERVER : constants.NGHTTP2_SESSION_CLIENT;
     socket.on('data', (bytes: Buffer) => {
       for (const frame of this.#reader.read(bytes)) this.#receive(frame);
     });
@@ -52,7 +53,7 @@ export class Session extends EventEmitter {
 
   send(frame: Frame, done?: () => void): void {
     if (!this.socket.writable) done?.();
-    else this.socket.write(writeFrame(frame), done);
+    else this.socket.write(encodeFrame(frame), done);
   }
 
   request(headers: Headers, { endStream = false }: { readonly endStream?: boolean } = {}): SessionStream {
@@ -60,22 +61,22 @@ export class Session extends EventEmitter {
       throw Object.assign(new Error('The session has been destroyed'), {
         code: 'ERR_HTTP2_INVALID_SESSION',
       });
-    const stream = this.#open(this.#nextStream);
-    this.#nextStream += 2;
+    const stream = this.#open(this.#nextStreamId);
+    this.#nextStreamId += 2;
     const defaults = { ':method': 'GET', ':path': '/', ':scheme': 'http' };
     this.send({ kind: 'headers', stream: stream.id, headers: { ...defaults, ...headers } });
     if (endStream) stream.end();
     return stream;
   }
 
-  removeStream(stream: number): void {
-    this.#streams.delete(stream);
+  removeStream(streamId: number): void {
+    this.#streams.delete(streamId);
     if (this.closed && this.#streams.size === 0) this.destroy();
   }
 
   ping(payload: Buffer | OnPing, callback?: OnPing): boolean {
     if (this.destroyed) return false;
-    this.#pings.push({ at: this.#process.now, answer: callback ?? (payload as OnPing) });
+    this.#pendingPings.push({ sentAt: this.#process.now, callback: callback ?? (payload as OnPing) });
     this.send({ kind: 'ping', stream: 0 });
     return true;
   }
@@ -105,6 +106,7 @@ export class Session extends EventEmitter {
     });
   }
 
+  // These methods are no-ops in the simulator.
   settings(): void {}
   setLocalWindowSize(): void {}
   setTimeout(): this {
@@ -124,8 +126,8 @@ export class Session extends EventEmitter {
     if (kind === 'settings') this.emit('remoteSettings', this.remoteSettings);
     else if (kind === 'ping') this.send({ kind: 'pong', stream: 0 });
     else if (kind === 'pong') {
-      const ping = this.#pings.shift();
-      ping?.answer(null, this.#process.now - ping.at, Buffer.alloc(8));
+      const ping = this.#pendingPings.shift();
+      ping?.callback(null, this.#process.now - ping.sentAt, Buffer.alloc(8));
     } else if (kind === 'goaway') {
       this.emit('goaway', code, 0, Buffer.alloc(0));
       this.close();

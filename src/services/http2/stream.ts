@@ -10,15 +10,15 @@ interface RespondOptions {
   readonly waitForTrailers?: boolean;
 }
 
-/** The functions of a session that its streams use. */
+/** The part of `Session` that its streams use. */
 export interface StreamSession {
   readonly connecting: boolean;
   send(frame: Frame, done?: () => void): void;
   /** Called when the stream is closed. */
-  removeStream(stream: number): void;
+  removeStream(streamId: number): void;
 }
 
-/** `Http2Stream`: one request and its response. */
+/** The simulated `Http2Stream`: one request and its response, on either the client or the server. */
 export class SessionStream extends Duplex {
   readonly id: number;
   readonly session: StreamSession;
@@ -27,6 +27,7 @@ export class SessionStream extends Duplex {
   headersSent = false;
   readonly pushAllowed = false;
   #waitsForTrailers = false;
+  /** Whether the peer needs no `end` frame, because another frame has already ended the stream. */
   #hasEnded = false;
 
   constructor(session: StreamSession, id: number) {
@@ -62,7 +63,7 @@ export class SessionStream extends Duplex {
     return this;
   }
 
-  /** Ends both directions immediately. */
+  /** Resets the stream, ending both directions immediately. */
   close(code: number = NGHTTP2_NO_ERROR, callback?: () => void): void {
     if (callback !== undefined) this.once('close', callback);
     if (this.destroyed) return;
@@ -75,19 +76,19 @@ export class SessionStream extends Duplex {
   }
 
   receive({ kind, headers = {}, data = '', code = NGHTTP2_CANCEL, isLast }: Frame): void {
-    const received = normalizeHeaders(headers);
-    if (kind === 'headers') this.emit('response', received, isLast ? NGHTTP2_FLAG_END_STREAM : 0);
+    const receivedHeaders = normalizeHeaders(headers);
+    if (kind === 'headers') this.emit('response', receivedHeaders, isLast ? NGHTTP2_FLAG_END_STREAM : 0);
     else if (kind === 'data') this.push(Buffer.from(data, 'latin1'));
-    else if (kind === 'trailers') this.emit('trailers', received, NGHTTP2_FLAG_END_STREAM);
+    else if (kind === 'trailers') this.emit('trailers', receivedHeaders, NGHTTP2_FLAG_END_STREAM);
     if (kind === 'end' || kind === 'trailers' || isLast) {
       this.push(null);
-      // As in Node, so that `end` is also emitted for a paused stream that has no more data.
+      // As in Node, trigger `end` even if the stream is paused.
       this.read(0);
     }
     if (kind === 'reset') this.abort(code);
   }
 
-  /** Called when the other side has reset the stream, or is gone. */
+  /** Called when the peer resets the stream or the session is destroyed. */
   abort(code: number): void {
     if (this.destroyed) return;
     this.rstCode = code;

@@ -1,4 +1,7 @@
-/** Modules that are Node's own, except for the functions that would see the process of the simulator. */
+/**
+ * Built-in modules for services that are mostly Node's own, minus the parts that would expose the real
+ * process.
+ */
 import { posix } from 'node:path';
 import tty from 'node:tty';
 import url from 'node:url';
@@ -10,21 +13,20 @@ import { MEMORY_USAGE } from '../process/process-object.ts';
 import type { ModuleContext } from './module-context.ts';
 import { createUnsupportedModule, withUnsupported } from './unsupported-module.ts';
 
-/** Unit: bytes. */
-const HEAP_LIMIT = 2e9;
+const HEAP_LIMIT_BYTES = 2e9;
 
-/** A module with the names of a real one, in which all but the supported functions refuse to be used. */
-function restrict({ process }: ModuleContext, name: string, real: object, supported: object): object {
+/** Returns a module with the same exports as `realModule`. Those not in `supported` throw when used. */
+function restrict({ process }: ModuleContext, name: string, realModule: object, supported: object): object {
   const unsupported = createUnsupportedModule(name, ({ message }) => process.note(message));
-  return withUnsupported(real, supported, unsupported);
+  return withUnsupported(realModule, supported, unsupported);
 }
 
-/** A service has no terminal. */
+/** Creates `tty`. A service never has a terminal. */
 export function createTty(context: ModuleContext): object {
   return restrict(context, 'tty', tty, { isatty: () => false });
 }
 
-/** A service has only its main thread. */
+/** Creates `worker_threads`. A service has only its main thread. */
 export function createWorkerThreads(context: ModuleContext): object {
   return restrict(context, 'worker_threads', workerThreads, {
     isMainThread: true,
@@ -37,7 +39,7 @@ export function createWorkerThreads(context: ModuleContext): object {
   });
 }
 
-/** The heap of a service has a constant size. */
+/** Creates `v8`, with real serialization and constant heap statistics. */
 export function createV8(context: ModuleContext): object {
   const { serialize, deserialize, Serializer, Deserializer, DefaultSerializer, DefaultDeserializer } = v8;
   return restrict(context, 'v8', v8, {
@@ -53,22 +55,22 @@ export function createV8(context: ModuleContext): object {
     getHeapStatistics: () => ({
       total_heap_size: MEMORY_USAGE.heapTotal,
       total_physical_size: MEMORY_USAGE.heapTotal,
-      total_available_size: HEAP_LIMIT - MEMORY_USAGE.heapUsed,
+      total_available_size: HEAP_LIMIT_BYTES - MEMORY_USAGE.heapUsed,
       used_heap_size: MEMORY_USAGE.heapUsed,
-      heap_size_limit: HEAP_LIMIT,
+      heap_size_limit: HEAP_LIMIT_BYTES,
       external_memory: MEMORY_USAGE.external,
     }),
   });
 }
 
-/** Relative paths start at the working directory of the service. */
+/** Creates `url`, resolving relative paths against the service's working directory. */
 export function createUrl(): object {
   const pathToFileURL = (path: string): URL =>
     url.pathToFileURL(posix.isAbsolute(path) ? path : posix.join(WORKING_DIRECTORY, path));
   return { ...url, pathToFileURL };
 }
 
-/** Arguments, environment and output are those of the service. */
+/** Creates `util`, using the service's arguments, environment and output. */
 export function createUtil({ process, requireBuiltin }: ModuleContext): object {
   const getProcess = () => requireBuiltin('process') as NodeJS.Process;
   const debuglog = (section: string) => {
@@ -104,8 +106,10 @@ export function createUtil({ process, requireBuiltin }: ModuleContext): object {
     log: (...args: unknown[]) => process.note(util.format(...args)),
     parseArgs: (config?: util.ParseArgsConfig) =>
       util.parseArgs({ ...config, args: config?.args ?? getProcess().argv.slice(2) }),
-    // Without a terminal, a text has styles only if the caller insists.
-    styleText: (...args: Parameters<typeof util.styleText>) =>
-      args[2]?.validateStream === false ? util.styleText(...args) : args[1],
+    // There is no terminal, so styles apply only with `validateStream: false`.
+    styleText: (...args: Parameters<typeof util.styleText>) => {
+      const [, text, options] = args;
+      return options?.validateStream === false ? util.styleText(...args) : text;
+    },
   };
 }

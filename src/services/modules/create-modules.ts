@@ -10,14 +10,14 @@ import { SIMULATED_MODULES } from './simulated-modules.ts';
 import { requireUnchanged } from './unchanged-modules.ts';
 import { createUnsupportedModule } from './unsupported-module.ts';
 
-/** The HTTP parser of a socket uses memory outside of V8, which is only released when the parser is closed. */
+/** Node attaches an HTTP parser to a socket. It holds native memory until it is closed explicitly. */
 interface ParsedSocket extends SimulatedSocket {
   readonly parser?: { close(): void } | null;
 }
 
 /**
- * Creates the globals and the built-in modules of one process. Each module is created when it is first
- * required.
+ * Creates the globals and the `require` for built-in modules of one simulated process. Modules are created
+ * lazily. Each is either simulated, Node's own, or a stub that throws when used.
  */
 export function createModules(serviceProcess: ServiceProcess, stack: TcpStack): ModuleContext {
   const modules = new Map<string, unknown>();

@@ -1,15 +1,12 @@
 import type { Globals } from '../../hosted/globals/create-globals.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 
-/** The parts of a process that its simulated modules can use. */
+/** What a simulated built-in module gets from the process that requires it. */
 export interface ModuleContext {
   readonly process: ServiceProcess;
   /** The global object of the process. */
   readonly globals: Globals;
-  /**
-   * Returns another module of the same process.
-   * @param name without `node:`
-   */
+  /** Returns another built-in module of the same process, such as `'net'`. */
   readonly requireBuiltin: (name: string) => unknown;
 }
 

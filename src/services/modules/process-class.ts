@@ -1,12 +1,12 @@
 type Class = abstract new (...args: never[]) => object;
 
 /**
- * A class that all processes share until a program accesses it. Then its process gets a subclass, so that
- * changes by the program stay within the process. Processes that do not need a subclass get none, since V8
- * optimizes the objects of each class separately.
+ * A copy-on-access class. All simulated processes share one class until a service gets hold of it, for
+ * example as `net.Socket`. That process then gets its own subclass, so that patches to the prototype do not
+ * leak into other processes. Subclasses are created lazily because V8 optimizes each class separately.
  */
 export class ProcessClass<T extends Class> {
-  /** The class of all further objects of the process. */
+  /** The class to instantiate for this process: the shared class, or its subclass once that exists. */
   current: T;
   readonly #createSubclass: () => T;
   #exported: T | undefined;
@@ -16,7 +16,7 @@ export class ProcessClass<T extends Class> {
     this.#createSubclass = createSubclass;
   }
 
-  /** The class as the program gets it. */
+  /** The class to hand to the service. Creates the subclass on first access. */
   get exported(): T {
     if (this.#exported !== undefined) return this.#exported;
     this.current = this.#createSubclass();
@@ -26,15 +26,15 @@ export class ProcessClass<T extends Class> {
 }
 
 /**
- * Makes a class callable without `new`, as the classes of Node are. Older programs also call them as the
- * constructor of a subclass.
+ * Makes a class callable without `new`, like Node's function-style classes. This also supports old-style
+ * inheritance, as in `Server.call(this)`.
  */
-export function makeCallable<T extends abstract new (...args: never[]) => object>(define: T): T {
-  return new Proxy(define, {
+export function makeCallable<T extends Class>(targetClass: T): T {
+  return new Proxy(targetClass, {
     apply: (_, self: unknown, args: unknown[]) => {
-      const instance = Reflect.construct(define, args) as object;
-      if (!(self instanceof define)) return instance;
-      // `Server.call(this)`: copies the new object's properties to the existing one.
+      const instance = Reflect.construct(targetClass, args) as object;
+      if (!(self instanceof targetClass)) return instance;
+      // Called as a super constructor: copy the new instance's properties onto `this`.
       Object.defineProperties(self, Object.getOwnPropertyDescriptors(instance));
       return undefined;
     },

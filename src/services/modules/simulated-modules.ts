@@ -20,7 +20,8 @@ import { createVm } from './vm-module.ts';
 import { createZlib } from './zlib-module.ts';
 
 /**
- * Built-in modules that use the clock, the network, random numbers or the machine. To add one, add a line here.
+ * Factories for the built-in modules that services get in place of Node's, because the real ones use the
+ * clock, the network, randomness or the machine. Register new simulated modules here.
  */
 export const SIMULATED_MODULES: Readonly<Record<string, ModuleFactory>> = {
   console: ({ process }) => createConsole(process),
@@ -54,8 +55,8 @@ export const SIMULATED_MODULES: Readonly<Record<string, ModuleFactory>> = {
 };
 
 /**
- * The module `orrery-sim` of a service. A failed condition of `always` is reported to the checker `always`, and
- * the service continues.
+ * Creates the `orrery-sim` module, with the assertions that services can make. A failed `always` is recorded
+ * for the run's verdict and does not throw.
  */
 function createAssertionsModule({ process }: ModuleContext): object {
   const { sometimes, eventually } = defineAssertions(process.loop);
@@ -66,6 +67,7 @@ function createAssertionsModule({ process }: ModuleContext): object {
   return { always, sometimes, eventually };
 }
 
+/** Creates an `os` module that describes the same small Linux machine everywhere. */
 function createOs({ process }: ModuleContext): object {
   const address = { address: getAddress(process.node.id), family: 'IPv4', internal: false };
   return {

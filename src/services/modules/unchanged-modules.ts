@@ -1,9 +1,7 @@
 import { createRequire } from 'node:module';
 
-/**
- * Modules of Node that use no clock, random numbers or resources of the machine. Services get the real ones.
- */
-const UNCHANGED = new Set([
+/** Built-in modules that use no clock, randomness or machine resources, so services can use the real ones. */
+const UNCHANGED_MODULES = new Set([
   'assert',
   'assert/strict',
   'async_hooks',
@@ -22,9 +20,9 @@ const UNCHANGED = new Set([
   'util/types',
 ]);
 
-const requireOfNode = createRequire(import.meta.url);
+const nodeRequire = createRequire(import.meta.url);
 
-/** Undefined if the module has to be simulated. */
+/** Returns Node's own module if it is safe to use in a simulation, and undefined otherwise. */
 export function requireUnchanged(name: string): unknown {
-  return UNCHANGED.has(name) ? requireOfNode(`node:${name}`) : undefined;
+  return UNCHANGED_MODULES.has(name) ? nodeRequire(`node:${name}`) : undefined;
 }

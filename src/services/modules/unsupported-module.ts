@@ -1,5 +1,6 @@
 import { createStandIn } from '../../hosted/globals/stand-in.ts';
 
+/** The advice to include in the error message, by module or function. */
 const ALTERNATIVES: Readonly<Record<string, string>> = {
   'crypto.subtle': 'use the functions of node:crypto, such as createHmac',
   child_process: 'run the other program as a service of its own',
@@ -16,49 +17,51 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Creates a replacement for a built-in module that is not simulated. Programs can require it, refer to its
- * functions and extend its classes. Calling or constructing any of them throws an error that says what to use
- * instead.
+ * Creates a stub for a built-in module that is not simulated. Services can require it, access any member and
+ * extend its classes. Calling or constructing a member throws an error that suggests an alternative.
+ * @param onUse called with the error before it is thrown
  */
 export function createUnsupportedModule(name: string, onUse: (error: Error) => void): object {
   const [root = name] = name.split('/');
   const defaultAdvice = ALTERNATIVES[root] ?? 'leave it out where NODE_ENV is test';
-  const createPart = (path: string): object => {
-    const refuse = (): never => {
+  const createStub = (path: string): object => {
+    const throwUnsupported = (): never => {
       const error = new Error(`${path} is not simulated: ${ALTERNATIVES[path] ?? defaultAdvice}`);
       onUse(error);
       throw error;
     };
-    const parts = new Map<string, object>();
+    const members = new Map<string, object>();
     const get = (target: object, key: string | symbol): unknown => {
       if (typeof key === 'symbol' || key === 'prototype') return Reflect.get(target, key);
       if (key === 'then' || key === '__esModule' || key === 'default') return undefined;
-      const part = parts.get(key) ?? createPart(`${path}.${key}`);
-      parts.set(key, part);
-      return part;
+      const member = members.get(key) ?? createStub(`${path}.${key}`);
+      members.set(key, member);
+      return member;
     };
-    return createStandIn({ get, use: refuse });
+    return createStandIn({ get, use: throwUnsupported });
   };
-  return createPart(name);
+  return createStub(name);
 }
 
 /**
- * A module with all names of the real one: the simulated functions, and for all others placeholders that throw
- * when they are used. A placeholder is created when it is first accessed.
+ * Returns a module with all export names of `realModule`. Those missing from `simulated` are looked up lazily
+ * in `unsupported`, a stub from `createUnsupportedModule`.
  */
 export function withUnsupported(
-  module: object,
+  realModule: object,
   simulated: object,
   unsupported: object,
 ): Readonly<Record<string, unknown>> {
-  const complete = { ...simulated };
-  for (const name of Object.keys(module).filter((functionName) => !Object.hasOwn(simulated, functionName)))
-    Object.defineProperty(complete, name, {
+  const result = { ...simulated };
+  for (const name of Object.keys(realModule).filter(
+    (functionName) => !Object.hasOwn(simulated, functionName),
+  ))
+    Object.defineProperty(result, name, {
       configurable: true,
       enumerable: true,
       get: () => Reflect.get(unsupported, name),
-      // Some packages replace functions of the module.
-      set: (value: unknown) => Object.defineProperty(complete, name, { value, writable: true }),
+      // Some packages monkey-patch the module.
+      set: (value: unknown) => Object.defineProperty(result, name, { value, writable: true }),
     });
-  return complete;
+  return result;
 }

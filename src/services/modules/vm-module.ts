@@ -9,7 +9,10 @@ import type { ModuleContext } from './module-context.ts';
 
 type Options = object | string | undefined;
 
-/** Creates the module `vm` of one process. Its scripts use the clock and the random numbers of the process. */
+/**
+ * Creates the `vm` module of a simulated process. Scripts see the process's virtual clock and seeded
+ * randomness.
+ */
 export function createVm({ process: { loop }, globals }: ModuleContext): object {
   const createContext = (sandbox: object = {}, options?: vm.CreateContextOptions): vm.Context => {
     if (vm.isContext(sandbox)) return sandbox;
@@ -24,7 +27,7 @@ export function createVm({ process: { loop }, globals }: ModuleContext): object 
       Intl: globals['Intl'],
       WeakRef: StrongRef,
     };
-    // Not enumerable, so that programs do not find them when they list the sandbox.
+    // Not enumerable, so that they do not show up when a program lists the sandbox's keys.
     for (const [name, value] of Object.entries(simulatedGlobals))
       if (!Object.hasOwn(sandbox, name))
         Object.defineProperty(sandbox, name, { value, writable: true, configurable: true });
@@ -74,7 +77,7 @@ export function createVm({ process: { loop }, globals }: ModuleContext): object 
   };
 }
 
-/** A timeout would use the real clock. An endless loop ends the run. */
+/** Drops the options that depend on real time or signals. The simulator detects endless loops itself. */
 function withoutTimeout(options: Options): vm.RunningScriptOptions {
   if (typeof options !== 'object') return {};
   const { timeout: _, breakOnSigint: __, ...rest } = options as vm.RunningScriptOptions;

@@ -6,7 +6,7 @@ import type { ServiceProcess } from '../process/service-process.ts';
 type Compress = (bytes: Buffer, options?: object) => Buffer;
 type Callback = (error: unknown, bytes?: Buffer) => void;
 
-/** Classes of streams, with the functions that process whole buffers in the same way. */
+/** Maps each stream class to the function that does the same for a whole buffer. */
 const STREAMS: Readonly<Record<string, string>> = {
   BrotliCompress: 'brotliCompress',
   BrotliDecompress: 'brotliDecompress',
@@ -20,16 +20,19 @@ const STREAMS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Creates the module `zlib` of one process. Node compresses in threads, whose timing is random; here a stream
- * produces its output when all input has been written.
+ * Creates the `zlib` module of a simulated process. Node compresses in threads, with nondeterministic timing.
+ * Here everything uses the synchronous functions, so a stream buffers its input and emits all output at the
+ * end.
  */
 export function createZlib(process: ServiceProcess): object {
-  const real = zlib as object as Readonly<Record<string, unknown>>;
+  const nodeZlib = zlib as object as Readonly<Record<string, unknown>>;
   const entries = Object.entries(STREAMS).flatMap(([name, functionName]) => {
-    const compress = real[`${functionName}Sync`] as Compress;
+    const compress = nodeZlib[`${functionName}Sync`] as Compress;
     const compressLater = (bytes: Buffer, ...rest: readonly (object | Callback)[]): void => {
       const callback = rest.at(-1) as Callback;
-      process.addImmediate(() => attempt(() => compress(bytes, rest.length > 1 ? rest[0] : {}), callback));
+      process.addImmediate(() =>
+        callWithResult(() => compress(bytes, rest.length > 1 ? rest[0] : {}), callback),
+      );
     };
     class Stream extends Transform {
       bytesWritten = 0;
@@ -48,7 +51,7 @@ export function createZlib(process: ServiceProcess): object {
       }
 
       override _flush(done: TransformCallback): void {
-        attempt(() => compress(Buffer.concat(this.#chunks), this.#options), done as Callback);
+        callWithResult(() => compress(Buffer.concat(this.#chunks), this.#options), done as Callback);
       }
 
       flush(...rest: readonly unknown[]): void {
@@ -70,7 +73,7 @@ export function createZlib(process: ServiceProcess): object {
   return { ...zlib, ...(Object.fromEntries(entries) as object) };
 }
 
-function attempt(compress: () => Buffer, callback: Callback): void {
+function callWithResult(compress: () => Buffer, callback: Callback): void {
   let bytes: Buffer;
   try {
     bytes = compress();

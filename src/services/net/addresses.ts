@@ -1,14 +1,18 @@
+/** IP addresses and name resolution on the simulated network. Hosts are identified by numbers from 1. */
 import { isIP } from 'node:net';
 import type { ServiceProcess } from '../process/service-process.ts';
 
 const LOOPBACK = new Set(['localhost', '127.0.0.1', '::1', '0.0.0.0', '::']);
 
-/** The address of a host: 10.0.0.1 for host 1. */
+/** Returns a host's IP address: 10.0.0.1 for host 1. */
 export function getAddress(host: number): string {
   return `10.${(host >> 16) & 0xff}.${(host >> 8) & 0xff}.${host & 0xff}`;
 }
 
-/** The hosts with a name or an address: one for `shop2`, and all hosts of the service for `shop`. */
+/**
+ * Returns the hosts that match a host name (`shop2`), a service name (`shop`, all its hosts) or an IP
+ * address.
+ */
 export function findHosts({ names, hosts, node }: ServiceProcess, name: string): readonly number[] {
   if (LOOPBACK.has(name) || name === '') return [node.id];
   const requested = name.toLowerCase();
@@ -23,18 +27,18 @@ export function findHosts({ names, hosts, node }: ServiceProcess, name: string):
 }
 
 /**
- * The addresses for a name, like `lookup` of `dns`. An address is returned unchanged. Any host of a service may be
- * the first, as with round-robin DNS.
+ * Resolves a name to IP addresses, like `dns.lookup`. An IP address resolves to itself. The addresses of a
+ * service are rotated at random, as with round-robin DNS.
  */
 export function resolveName(process: ServiceProcess, name: string): readonly string[] {
   if (isIP(name) !== 0) return [name];
   if (name === 'localhost') return ['127.0.0.1'];
   const addresses = findHosts(process, name).map(getAddress);
-  const first = addresses.length > 1 ? process.node.random(addresses.length) : 0;
-  return [...addresses.slice(first), ...addresses.slice(0, first)];
+  const rotation = addresses.length > 1 ? process.node.random(addresses.length) : 0;
+  return [...addresses.slice(rotation), ...addresses.slice(0, rotation)];
 }
 
-/** The names of all hosts and services, in the format of `/etc/hosts`. */
+/** Formats an `/etc/hosts` file that lists all hosts and services. */
 export function formatHostsFile({ names, hosts }: ServiceProcess): string {
   const lines = hosts.map(({ number, process }, index) =>
     [getAddress(number), names[index], process?.service].join(' '),

@@ -5,22 +5,25 @@ import { findHosts } from './addresses.ts';
 import type { ErrorCode } from './system-error.ts';
 import { createSystemError } from './system-error.ts';
 
-/** How long Linux repeats the first packet of a connection before it gives up. Source: tcp(7), tcp_syn_retries. */
+/** How long Linux retries a connection attempt before it times out. Source: tcp(7), tcp_syn_retries. */
 const CONNECT_TIMEOUT_MS = 127_000;
-/** How long Node waits for one address while others are left. Source: net.md, `autoSelectFamilyAttemptTimeout`. */
+/**
+ * How long Node waits before it tries the next address. Source: `autoSelectFamilyAttemptTimeout` in Node's
+ * docs.
+ */
 export const ATTEMPT_TIMEOUT_MS = 250;
 
 export interface ConnectTarget {
-  /** In the order in which they are tried; at least one. */
+  /** The addresses to try, in order. Must not be empty. */
   readonly addresses: readonly string[];
   readonly port: number;
   readonly attemptTimeoutMs: number;
 }
 
 /**
- * Connects to the first of several addresses that accepts, as Node does with `autoSelectFamily`.
- * Source: lib/net.js, `internalConnectMultiple`.
- * @returns a function that gives up
+ * Tries each address in turn until one accepts, as Node does with `autoSelectFamily`. Used by
+ * `socket.connect`. Source: `internalConnectMultiple` in Node's lib/net.js.
+ * @returns a function that cancels the attempt in progress
  */
 export function connectToAny(
   process: ServiceProcess,
@@ -31,7 +34,7 @@ export function connectToAny(
   const errors: Error[] = [];
   let connection: Connection | undefined;
   let stopTimer: (() => void) | undefined;
-  const giveUp = (): void => {
+  const cancel = (): void => {
     stopTimer?.();
     connection?.close();
     connection = undefined;
@@ -39,20 +42,20 @@ export function connectToAny(
   const attempt = (address: string): void => {
     const nextAddress = addresses[errors.length + 1];
     const onError = (code: ErrorCode): void => {
-      giveUp();
+      cancel();
       const error = createSystemError(code, 'connect', { address, port });
       errors.push(error);
       if (nextAddress !== undefined) attempt(nextAddress);
-      else onResult(errors.length === 1 ? error : aggregate(errors));
+      else onResult(errors.length === 1 ? error : createAggregateError(errors));
     };
     const onOpen = (): void => {
       stopTimer?.();
-      const opened = connection;
+      const openConnection = connection;
       connection = undefined;
-      if (opened !== undefined) onResult(opened);
+      if (openConnection !== undefined) onResult(openConnection);
     };
     const [host] = findHosts(process, address);
-    // Packets to an address that no host has are lost.
+    // If no host has this address, its packets are lost, and only the timer below ends the attempt.
     if (host !== undefined)
       connection = stack.connect(host, port, { onOpen, onError, onData: () => true, onEnd: () => {} });
     const timeoutMs = nextAddress === undefined ? CONNECT_TIMEOUT_MS : attemptTimeoutMs;
@@ -60,10 +63,10 @@ export function connectToAny(
       stopTimer = process.startTimer(timeoutMs, () => onError('ETIMEDOUT'));
   };
   attempt(addresses[0] ?? '');
-  return giveUp;
+  return cancel;
 }
 
-/** Node's error for several failed addresses has the code of the first. */
-function aggregate(errors: readonly NodeJS.ErrnoException[]): Error {
+/** Combines the errors of all addresses. As in Node, the result has the first error's code. */
+function createAggregateError(errors: readonly NodeJS.ErrnoException[]): Error {
   return Object.assign(new AggregateError(errors), { code: errors[0]?.code });
 }

@@ -8,23 +8,29 @@ interface LookupOptions {
   readonly all?: boolean;
 }
 
-/** Creates the module `dns` of one process, which resolves the names of hosts and services in the scenario. */
+/**
+ * Creates the `dns` module of a simulated process. It resolves only the scenario's host and service names.
+ */
 export function createDns(process: ServiceProcess): object {
-  const find = (name: string, syscall: string): readonly string[] => {
+  const resolveOrThrow = (name: string, syscall: string): readonly string[] => {
     const addresses = resolveName(process, name);
     if (addresses.length === 0) throw createSystemError('ENOTFOUND', syscall, { hostname: name });
     return addresses;
   };
   const lookup = async (name: string, options?: LookupOptions | number): Promise<unknown> => {
-    const addresses = find(name, 'getaddrinfo').map((address) => ({ address, family: 4 }));
+    const addresses = resolveOrThrow(name, 'getaddrinfo').map((address) => ({ address, family: 4 }));
     return typeof options === 'object' && options.all === true ? addresses : addresses[0];
   };
-  const resolve4 = async (name: string): Promise<readonly string[]> => find(name, 'queryA');
-  const withCallback = (name: string, options: LookupOptions | Callback, last?: Callback): void => {
-    const callback = last ?? (options as Callback);
+  const resolve4 = async (name: string): Promise<readonly string[]> => resolveOrThrow(name, 'queryA');
+  const lookupWithCallback = (
+    name: string,
+    options: LookupOptions | Callback,
+    lastArgument?: Callback,
+  ): void => {
+    const callback = lastArgument ?? (options as Callback);
     process.addImmediate(() => {
       try {
-        const addresses = find(name, 'getaddrinfo').map((address) => ({ address, family: 4 }));
+        const addresses = resolveOrThrow(name, 'getaddrinfo').map((address) => ({ address, family: 4 }));
         if (typeof options === 'object' && options?.all === true) callback(null, addresses);
         else callback(null, addresses[0]?.address, 4);
       } catch (error) {
@@ -34,16 +40,16 @@ export function createDns(process: ServiceProcess): object {
   };
   const reverse = async (address: string): Promise<readonly string[]> => {
     const [host] = findHosts(process, address);
-    const name = process.hosts.findIndex(({ number }) => number === host);
-    if (name === -1) throw createSystemError('ENOTFOUND', 'getHostByAddr', { hostname: address });
-    return [process.names[name] ?? ''];
+    const hostIndex = process.hosts.findIndex(({ number }) => number === host);
+    if (hostIndex === -1) throw createSystemError('ENOTFOUND', 'getHostByAddr', { hostname: address });
+    return [process.names[hostIndex] ?? ''];
   };
   const reverseWithCallback = (address: string, callback: Callback): void => {
     reverse(address).then((names) => callback(null, names), callback);
   };
   const resolveWithCallback = (name: string, ...rest: unknown[]): void => {
     const callback = rest.at(-1) as Callback;
-    resolve4(name).then((all) => callback(null, all), callback);
+    resolve4(name).then((addresses) => callback(null, addresses), callback);
   };
   const promises = { lookup, resolve: resolve4, resolve4, reverse };
   class Resolver {
@@ -54,7 +60,7 @@ export function createDns(process: ServiceProcess): object {
     cancel(): void {}
   }
   return {
-    lookup: withCallback,
+    lookup: lookupWithCallback,
     resolve: resolveWithCallback,
     resolve4: resolveWithCallback,
     reverse: reverseWithCallback,

@@ -13,7 +13,7 @@ export interface NetModule {
   readonly createServer: (...args: ConstructorParameters<typeof SimulatedServer>) => SimulatedServer;
 }
 
-/** Creates the module `net` of one process. */
+/** Creates the `net` module of a simulated process, whose sockets and servers use the simulated network. */
 export function createNet(): NetModule {
   const Server = new ProcessClass(SimulatedServer, () => class Server extends SimulatedServer {});
   const module = {
@@ -41,7 +41,7 @@ export function createSocketClass(): ProcessClass<typeof SimulatedSocket> {
   return new ProcessClass(SimulatedSocket, () => class Socket extends SimulatedSocket {});
 }
 
-/** `net.connect` */
+/** Implements `net.connect` for the process that is currently running. */
 export function connect(...args: unknown[]): SimulatedSocket {
   const [first] = args;
   const options = typeof first === 'object' && first !== null ? (first as ConnectOptions) : {};

@@ -14,8 +14,8 @@ interface ListenOptions {
 }
 
 /**
- * `net.Server` on the simulated network. Its methods are also used for `http.Server`, so it has no private
- * fields.
+ * `net.Server` on the simulated network. It cannot have private fields, because its methods are copied onto
+ * the simulated `http.Server`.
  */
 export class SimulatedServer extends EventEmitter {
   readonly sockets = new Set<SimulatedSocket>();
@@ -24,9 +24,9 @@ export class SimulatedServer extends EventEmitter {
 
   constructor(options?: SocketOptions | OnConnection, callback?: OnConnection) {
     super();
-    const accept = typeof options === 'function' ? options : callback;
+    const onConnection = typeof options === 'function' ? options : callback;
     if (typeof options === 'object') this.allowHalfOpen = options.allowHalfOpen === true;
-    if (accept !== undefined) this.on('connection', accept);
+    if (onConnection !== undefined) this.on('connection', onConnection);
   }
 
   get listening(): boolean {
@@ -35,23 +35,26 @@ export class SimulatedServer extends EventEmitter {
 
   listen(...args: unknown[]): this {
     const { process, stack } = currentNetwork();
-    const callback = args.findLast((word) => typeof word === 'function') as Callback | undefined;
+    const callback = args.findLast((argument) => typeof argument === 'function') as Callback | undefined;
     if (callback !== undefined) this.once('listening', callback);
-    const { port, path, signal } = parseListen(args[0]);
+    const { port, path, signal } = parseListenOptions(args[0]);
     if (path !== undefined) throw new Error('sockets of files are not simulated; listen at a port');
     if (this.port !== undefined) throw createAlreadyListeningError();
-    const requested = Number(port ?? 0);
-    this.port = stack.listen(requested, (connection) => this.accept(connection));
-    const isTaken = this.port === undefined;
+    const requestedPort = Number(port ?? 0);
+    this.port = stack.listen(requestedPort, (connection) => this.accept(connection));
+    const isPortInUse = this.port === undefined;
     process.addImmediate(() => {
-      if (isTaken)
-        this.emit('error', createSystemError('EADDRINUSE', 'listen', { address: '::', port: requested }));
+      if (isPortInUse)
+        this.emit('error', createSystemError('EADDRINUSE', 'listen', { address: '::', port: requestedPort }));
       else this.emit('listening');
     });
     signal?.addEventListener('abort', () => this.close());
     return this;
   }
 
+  /**
+   * Handles an incoming connection: creates its socket and emits `connection` once the handshake completes.
+   */
   accept(connection: Connection): ConnectionUser {
     const onOpen = (): void => {
       const socket = SimulatedSocket.accept(connection, { allowHalfOpen: this.allowHalfOpen });
@@ -80,6 +83,7 @@ export class SimulatedServer extends EventEmitter {
     return this;
   }
 
+  /** Emits `close` if the server has stopped listening and has no sockets left. */
   closeIfDone(): void {
     if (this.port === undefined && this.sockets.size === 0)
       currentNetwork().process.addImmediate(() => this.emit('close'));
@@ -103,7 +107,7 @@ export class SimulatedServer extends EventEmitter {
   }
 }
 
-function parseListen(first: unknown): ListenOptions {
+function parseListenOptions(first: unknown): ListenOptions {
   if (typeof first === 'object' && first !== null) return first;
   if (typeof first === 'string' && Number.isNaN(Number(first))) return { path: first };
   return typeof first === 'number' || typeof first === 'string' ? { port: first } : {};

@@ -25,13 +25,16 @@ export interface ConnectOptions extends SocketOptions {
   readonly autoSelectFamilyAttemptTimeout?: number;
   readonly keepAlive?: boolean;
   readonly keepAliveInitialDelay?: number;
-  /** No option of Node. False if the requests are not those of the process, and must not be recorded as such. */
+  /**
+   * Not a Node option. False keeps HTTP requests out of the trace, for those sent on behalf of external
+   * clients.
+   */
   readonly isTraced?: boolean;
 }
 
 type Callback = (...args: unknown[]) => void;
 
-/** The network of one process, which all of its sockets share. */
+/** The networking state that all sockets of one simulated process share. */
 export interface Network {
   /** All open sockets. */
   readonly sockets: Set<SimulatedSocket>;
@@ -46,12 +49,15 @@ export function registerNetwork(network: Network): void {
   networks.set(network.process, network);
 }
 
-/** The network of the process whose code is running. */
+/** Returns the network of the process whose step is executing. */
 export function currentNetwork(): Network {
   return must(networks.get(ServiceProcess.running), 'a network of the process');
 }
 
-/** `net.Socket` on the simulated network. */
+/**
+ * `net.Socket` on the simulated network: a duplex stream over a simulated TCP `Connection`. Node's real
+ * `http` module and third-party clients run on top of it.
+ */
 export class SimulatedSocket extends Duplex implements ConnectionUser {
   connecting = false;
   pending = true;
@@ -67,12 +73,12 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
   #connection: Connection | undefined;
   #stopConnecting: (() => void) | undefined;
   #stopTimeout: (() => void) | undefined;
-  /** Idle time after which the peer is probed; undefined if it never is. */
+  /** The idle time before keep-alive probes start; undefined if keep-alive is off. */
   #keepAliveMs: number | undefined;
-  /** Executes the first write, or the end, when the connection is open. */
-  #whenOpen: (() => void) | undefined;
-  /** The socket whose connection this one continues with TLS. */
-  #plain: SimulatedSocket | undefined;
+  /** A write or `end` that is deferred until the connection opens. */
+  #deferredWrite: (() => void) | undefined;
+  /** For a TLS socket, the plain socket that it was upgraded from. */
+  #plainSocket: SimulatedSocket | undefined;
   #httpTrace: HttpTrace | undefined;
 
   constructor(options: SocketOptions = {}) {
@@ -97,25 +103,28 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
   }
 
   connect(...args: unknown[]): this {
-    const { options, callback } = parseConnect(args);
+    const { options, callback } = parseConnectArguments(args);
     if (callback !== undefined) this.once('connect', callback);
     if (typeof options.path === 'string')
       throw new Error('sockets of files are not simulated; connect to a port of a service');
     const { process, stack } = this.#network;
-    const name = options.host ?? 'localhost';
+    const hostname = options.host ?? 'localhost';
     const port = Number(options.port);
     if (!Number.isInteger(port) || port < 0 || port > MAX_PORT) throw createBadPortError(options.port);
     this.connecting = true;
     if (options.timeout !== undefined) this.setTimeout(options.timeout);
     if (options.keepAlive === true) this.setKeepAlive(true, options.keepAliveInitialDelay);
-    const addresses = resolveName(process, name).slice(0, options.autoSelectFamily === false ? 1 : undefined);
+    const addresses = resolveName(process, hostname).slice(
+      0,
+      options.autoSelectFamily === false ? 1 : undefined,
+    );
     const { autoSelectFamilyAttemptTimeout: attemptTimeoutMs = ATTEMPT_TIMEOUT_MS } = options;
-    // Node resolves names in a thread, so the result never comes immediately.
+    // Node resolves names in its thread pool, so connecting is always asynchronous.
     process.addImmediate(() => {
       if (this.destroyed) return;
       if (addresses.length === 0)
-        return void this.destroy(createSystemError('ENOTFOUND', 'getaddrinfo', { hostname: name }));
-      if (addresses[0] !== name) this.emit('lookup', null, addresses[0], 4, name);
+        return void this.destroy(createSystemError('ENOTFOUND', 'getaddrinfo', { hostname }));
+      if (addresses[0] !== hostname) this.emit('lookup', null, addresses[0], 4, hostname);
       this.#stopConnecting = connectToAny(process, stack, { addresses, port, attemptTimeoutMs }, (result) => {
         if (result instanceof Error) return void this.destroy(result);
         if (options.isTraced !== false) this.#httpTrace = new HttpTrace(process, result.remote);
@@ -128,23 +137,25 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
     return this;
   }
 
-  /** Continues the connection of another socket, which receives nothing from then on. */
-  takeOver(other: SimulatedSocket): void {
-    const connection = other.#connection;
-    if (connection === undefined || other.destroyed) return void this.destroy();
-    this.#plain = other;
-    this.#httpTrace = other.#httpTrace;
-    this.#keepAliveMs = other.#keepAliveMs;
+  /**
+   * Takes over another socket's connection and unread data, for a TLS upgrade. `source` gets no more data.
+   */
+  takeOver(source: SimulatedSocket): void {
+    const connection = source.#connection;
+    if (connection === undefined || source.destroyed) return void this.destroy();
+    this.#plainSocket = source;
+    this.#httpTrace = source.#httpTrace;
+    this.#keepAliveMs = source.#keepAliveMs;
     this.#attach(connection);
-    other.removeAllListeners('data');
-    if (other.readableLength > 0) this.push(other.read());
+    source.removeAllListeners('data');
+    if (source.readableLength > 0) this.push(source.read());
     this.#continueWriting();
   }
 
   #continueWriting(): void {
-    const pending = this.#whenOpen;
-    this.#whenOpen = undefined;
-    pending?.();
+    const write = this.#deferredWrite;
+    this.#deferredWrite = undefined;
+    write?.();
   }
 
   onData(bytes: Buffer): boolean {
@@ -156,7 +167,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
 
   onEnd(): void {
     this.push(null);
-    // As in Node, so that `end` is emitted even if nobody reads and no data is left.
+    // As in Node, trigger `end` even if nothing is reading the stream.
     if (this.readableLength === 0) this.read(0);
   }
 
@@ -170,7 +181,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
 
   override _write(chunk: Buffer | string, encoding: BufferEncoding, done: () => void): void {
     if (this.connecting) {
-      this.#whenOpen = () => this._write(chunk, encoding, done);
+      this.#deferredWrite = () => this._write(chunk, encoding, done);
       return;
     }
     const bytes = typeof chunk === 'string' ? Buffer.from(chunk, encoding) : Buffer.from(chunk);
@@ -189,7 +200,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
 
   override _final(done: () => void): void {
     if (this.connecting) {
-      this.#whenOpen = () => this._final(done);
+      this.#deferredWrite = () => this._final(done);
       return;
     }
     if (this.#connection === undefined) done();
@@ -229,7 +240,10 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
     return this;
   }
 
-  /** @param delayMs counts in whole seconds; without any, the default of the system applies */
+  /**
+   * `delayMs` is rounded down to whole seconds. If that gives 0, the previous value or the system default
+   * applies.
+   */
   setKeepAlive(isEnabled = false, delayMs = 0): this {
     const idleMs = 1_000 * Math.floor(delayMs / 1_000) || (this.#keepAliveMs ?? DEFAULT_KEEP_ALIVE_MS);
     this.#keepAliveMs = isEnabled ? idleMs : undefined;
@@ -238,8 +252,8 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
   }
 
   #restartTimeout(): void {
-    // Activity counts for the socket below, too. Source: lib/net.js, `_unrefTimer`.
-    if (this.#plain !== undefined) this.#plain.#restartTimeout();
+    // Activity also resets the underlying socket's timeout. Source: `_unrefTimer` in Node's lib/net.js.
+    if (this.#plainSocket !== undefined) this.#plainSocket.#restartTimeout();
     if (this.timeout <= 0) return;
     this.#stopTimeout?.();
     this.#stopTimeout = this.#network.process.startTimer(Math.max(1, Math.trunc(this.timeout)), () => {
@@ -264,8 +278,8 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
 
   get readyState(): string {
     if (this.connecting) return 'opening';
-    if (this.readable && this.writable) return 'open';
-    return this.readable ? 'readOnly' : this.writable ? 'writeOnly' : 'closed';
+    if (this.readable) return this.writable ? 'open' : 'readOnly';
+    return this.writable ? 'writeOnly' : 'closed';
   }
 
   get bufferSize(): number {
@@ -278,7 +292,7 @@ export class SimulatedSocket extends Duplex implements ConnectionUser {
       : { address: this.localAddress, family: 'IPv4', port: this.localPort };
   }
 
-  // Options of real sockets that change nothing in the simulator.
+  // These methods are no-ops in the simulator.
 
   setNoDelay(): this {
     return this;
@@ -305,11 +319,11 @@ function createBadPortError(port: unknown): Error {
 /**
  * Parses the arguments of `connect`: options, or a port and an optional host, followed by an optional callback.
  */
-function parseConnect(args: readonly unknown[]): {
+function parseConnectArguments(args: readonly unknown[]): {
   readonly options: ConnectOptions;
   readonly callback: Callback | undefined;
 } {
-  // Some functions of Node pass all arguments as one list.
+  // Node's internals sometimes pass the arguments as a single array.
   const argumentList = Array.isArray(args[0]) ? (args[0] as unknown[]) : args;
   const [first, second] = argumentList;
   const callback = argumentList.findLast((argument) => typeof argument === 'function') as

@@ -1,4 +1,4 @@
-/** Numbers of errors on Linux. Source: errno(3); uv.h for name resolution. */
+/** The `errno` values that Node reports on Linux. Source: errno(3), and uv.h for ENOTFOUND. */
 const ERRNO = {
   ENOTFOUND: -3008,
   EPIPE: -32,
@@ -10,15 +10,15 @@ const ERRNO = {
 
 export type ErrorCode = keyof typeof ERRNO;
 
-/** Creates the error of a failed system call in the form of Node: `connect ECONNREFUSED 10.0.0.1:8080`. */
+/** Creates a network error in Node's format, such as `connect ECONNREFUSED 10.0.0.1:8080`. */
 export function createSystemError(
   code: ErrorCode,
   syscall: string,
-  about: { readonly address?: string; readonly port?: number; readonly hostname?: string } = {},
+  details: { readonly address?: string; readonly port?: number; readonly hostname?: string } = {},
 ): Error {
-  const { address, port, hostname } = about;
+  const { address, port, hostname } = details;
   const target = hostname ?? (address === undefined ? undefined : `${address}:${port}`);
-  const why = code === 'EADDRINUSE' ? ': address already in use' : '';
-  const message = `${syscall} ${code}${why}${target === undefined ? '' : ` ${target}`}`;
-  return Object.assign(new Error(message), { errno: ERRNO[code], code, syscall, ...about });
+  const explanation = code === 'EADDRINUSE' ? ': address already in use' : '';
+  const message = `${syscall} ${code}${explanation}${target === undefined ? '' : ` ${target}`}`;
+  return Object.assign(new Error(message), { errno: ERRNO[code], code, syscall, ...details });
 }

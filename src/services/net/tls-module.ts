@@ -1,4 +1,7 @@
-/** The module `tls`. Nothing is encrypted, since nothing can read data on the simulated network. */
+/**
+ * The simulated `tls` module. There is no handshake or encryption: secure sockets are plain sockets in
+ * disguise.
+ */
 import { PassThrough } from 'node:stream';
 import { makeCallable } from '../modules/process-class.ts';
 import { defineLazily } from '../process/define-lazily.ts';
@@ -7,7 +10,7 @@ import { connect } from './net-module.ts';
 import { SimulatedServer } from './server.ts';
 import { currentNetwork, SimulatedSocket } from './socket.ts';
 
-/** What a socket has after its handshake. */
+/** The members that a `TLSSocket` has after a successful handshake. */
 const SECURE_MEMBERS = {
   encrypted: true,
   authorized: true,
@@ -19,40 +22,43 @@ const SECURE_MEMBERS = {
   isSessionReused: () => false,
 };
 
-/** `tls.connect`: a new connection, or with the option `socket` one that exists, as for STARTTLS. */
+/**
+ * Implements `tls.connect`. Opens a new connection, or upgrades the one in the `socket` option, as for
+ * STARTTLS.
+ */
 export function connectSecurely(...args: unknown[]): SimulatedSocket {
-  const { socket: plain } = (args.find((word) => typeof word === 'object') ?? {}) as {
+  const { socket: plainSocket } = (args.find((argument) => typeof argument === 'object') ?? {}) as {
     readonly socket?: unknown;
   };
-  const socket = plain
-    ? upgrade(new (currentNetwork().Socket.current)(), plain)
-    : connect(...args.filter((word) => typeof word !== 'function'));
-  const callback = args.find((word) => typeof word === 'function');
+  const socket = plainSocket
+    ? upgrade(new (currentNetwork().Socket.current)(), plainSocket)
+    : connect(...args.filter((argument) => typeof argument !== 'function'));
+  const callback = args.find((argument) => typeof argument === 'function');
   if (callback !== undefined) socket.once('secureConnect', callback as () => void);
-  socket.once(plain ? 'secure' : 'connect', () => socket.emit('secureConnect'));
+  socket.once(plainSocket ? 'secure' : 'connect', () => socket.emit('secureConnect'));
   return Object.assign(socket, SECURE_MEMBERS);
 }
 
-/** Lets a secure socket continue the connection of a plain one. */
-function upgrade(secure: SimulatedSocket, plain: unknown): SimulatedSocket {
-  if (!(plain instanceof SimulatedSocket))
+/** Moves a plain socket's connection to a secure socket, once it is connected. */
+function upgrade(secureSocket: SimulatedSocket, plainSocket: unknown): SimulatedSocket {
+  if (!(plainSocket instanceof SimulatedSocket))
     throw new Error('TLS over a stream that is no socket is not simulated: pass a socket of net');
   const takeOver = (): void => {
-    secure.takeOver(plain);
-    currentNetwork().process.addImmediate(() => secure.emit('secure'));
+    secureSocket.takeOver(plainSocket);
+    currentNetwork().process.addImmediate(() => secureSocket.emit('secure'));
   };
-  secure.connecting = true;
-  plain.on('error', (error) => secure.destroy(error)).on('close', () => secure.destroy());
-  secure.on('close', () => plain.destroy());
-  if (plain.pending) plain.once('connect', takeOver);
+  secureSocket.connecting = true;
+  plainSocket.on('error', (error) => secureSocket.destroy(error)).on('close', () => secureSocket.destroy());
+  secureSocket.on('close', () => plainSocket.destroy());
+  if (plainSocket.pending) plainSocket.once('connect', takeOver);
   else takeOver();
-  return secure;
+  return secureSocket;
 }
 
 class TlsServer extends SimulatedServer {
   constructor(...args: unknown[]) {
     super(typeof args[0] === 'object' ? { ...args[0] } : {});
-    const callback = args.find((word) => typeof word === 'function');
+    const callback = args.find((argument) => typeof argument === 'function');
     if (callback !== undefined) this.on('secureConnection', callback as () => void);
     this.on('connection', (socket) => this.emit('secureConnection', Object.assign(socket, SECURE_MEMBERS)));
   }
@@ -60,7 +66,7 @@ class TlsServer extends SimulatedServer {
   setSecureContext(): void {}
 }
 
-/** Creates the module `tls` of one process. */
+/** Creates the `tls` module of a simulated process. */
 export function createTls(net: NetModule): object {
   const module = {
     connect: connectSecurely,
@@ -74,13 +80,13 @@ export function createTls(net: NetModule): object {
   defineLazily(module, 'Server', () => makeCallable(class Server extends TlsServer {}));
   defineLazily(module, 'TLSSocket', () => {
     class TLSSocket extends net.Socket {
-      /** Some packages read this internal property of a new socket to get the class of Node that wraps streams. */
+      /** Some packages read this internal property to get at Node's stream wrapper class. */
       readonly _handle = { _parentWrap: new PassThrough() };
 
-      constructor(plain?: unknown) {
+      constructor(plainSocket?: unknown) {
         super();
         Object.assign(this, SECURE_MEMBERS);
-        if (plain instanceof SimulatedSocket) upgrade(this, plain);
+        if (plainSocket instanceof SimulatedSocket) upgrade(this, plainSocket);
       }
     }
     return makeCallable(TLSSocket);

@@ -1,7 +1,10 @@
 import { format } from 'node:util';
 import type { ServiceProcess } from './service-process.ts';
 
-/** Creates `console` of a service. Printed lines are recorded in the trace. */
+/**
+ * Creates the `console` of a simulated process. Its output goes to the simulation's trace, not to the
+ * terminal.
+ */
 export function createConsole(service: ServiceProcess): object {
   const counts = new Map<string, number>();
   const print = (...args: unknown[]): void => service.note(format(...args));

@@ -6,18 +6,21 @@ import { createSubtleCrypto } from './subtle-crypto.ts';
 type Callback = (error: unknown, ...results: unknown[]) => void;
 type Compute = (...args: unknown[]) => unknown;
 
-/** Functions that Node computes in a thread, with their synchronous variants. */
-const SYNCHRONOUS = {
+/** Maps functions that Node runs in its thread pool to their synchronous variants. */
+const SYNC_VARIANTS = {
   hkdf: 'hkdfSync',
   pbkdf2: 'pbkdf2Sync',
   scrypt: 'scryptSync',
 } as const;
 
-/** Creates the module `crypto` of one process: Node's own, with random bytes from the seed. */
+/**
+ * Creates the `crypto` module of a simulated process: Node's own, with seeded random bytes and no thread
+ * pool.
+ */
 export function createCrypto(process: ServiceProcess): object {
   const { getRandomValues, randomUUID } = defineCrypto(process.loop);
-  /** Computes the result immediately, and calls a callback after the current step. */
-  const later =
+  /** Wraps `compute` so that, given a trailing callback, it passes the result to that in an immediate. */
+  const withOptionalCallback =
     (compute: Compute): Compute =>
     (...args) => {
       const callback = args.at(-1);
@@ -26,38 +29,39 @@ export function createCrypto(process: ServiceProcess): object {
       process.addImmediate(() => (callback as Callback)(null, result));
       return undefined;
     };
-  const bytes = (size: unknown): Buffer => getRandomValues(Buffer.alloc(Number(size)));
-  const fill = (view: unknown, offset?: unknown, size?: unknown): unknown => {
+  const randomBytes = (size: unknown): Buffer => getRandomValues(Buffer.alloc(Number(size)));
+  const randomFill = (view: unknown, offset?: unknown, size?: unknown): unknown => {
     const { buffer, byteOffset, byteLength } = view as ArrayBufferView;
     const from = Number(offset ?? 0);
     getRandomValues(new Uint8Array(buffer, byteOffset + from, Number(size ?? byteLength - from)));
     return view;
   };
-  const integer = (first: unknown, second?: unknown): number => {
+  const randomInt = (first: unknown, second?: unknown): number => {
     const [from, to] = second === undefined ? [0, Number(first)] : [Number(first), Number(second)];
-    return from + Math.floor((bytes(6).readUIntBE(0, 6) / 2 ** 48) * (to - from));
+    const fraction = randomBytes(6).readUIntBE(0, 6) / 2 ** 48;
+    return from + Math.floor(fraction * (to - from));
   };
-  const real = crypto as object as Readonly<Record<string, Compute>>;
-  const waiting = Object.entries(SYNCHRONOUS).map(([name, instead]) => [
+  const nodeCrypto = crypto as object as Readonly<Record<string, Compute>>;
+  const asyncFunctions = Object.entries(SYNC_VARIANTS).map(([name, syncName]) => [
     name,
-    later((...args) => real[instead]?.(...args)),
+    withOptionalCallback((...args) => nodeCrypto[syncName]?.(...args)),
   ]);
-  const web = Object.create(crypto.webcrypto, {
+  const webCrypto = Object.create(crypto.webcrypto, {
     getRandomValues: { value: getRandomValues },
     randomUUID: { value: randomUUID },
     subtle: { value: createSubtleCrypto(process) },
   });
   return {
     ...crypto,
-    ...Object.fromEntries(waiting),
+    ...Object.fromEntries(asyncFunctions),
     getRandomValues,
     randomUUID,
-    randomBytes: later(bytes),
-    pseudoRandomBytes: later(bytes),
-    randomFillSync: fill,
-    randomFill: later(fill),
-    randomInt: later(integer),
-    subtle: web.subtle,
-    webcrypto: web,
+    randomBytes: withOptionalCallback(randomBytes),
+    pseudoRandomBytes: withOptionalCallback(randomBytes),
+    randomFillSync: randomFill,
+    randomFill: withOptionalCallback(randomFill),
+    randomInt: withOptionalCallback(randomInt),
+    subtle: webCrypto.subtle,
+    webcrypto: webCrypto,
   };
 }

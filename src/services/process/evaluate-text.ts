@@ -1,28 +1,29 @@
+/** `Function` and `eval` for services, so that code compiled at run time also sees the simulated globals. */
 import type { Globals } from '../../hosted/globals/create-globals.ts';
 
-type Outer = (...globals: readonly unknown[]) => object;
+/** A compiled wrapper that takes the values of the globals, and returns the user's function. */
+type Wrapper = (...globals: readonly unknown[]) => object;
 
 /** A common way to find the global object: `Function('return this')()`. */
 const RETURNS_GLOBAL = /^\s*return this;?\s*$/;
-/** Limit for compiled texts that are kept. Each process compiles the same ones when it starts. */
-const MAX_COMPILED = 1_000;
-const compiled = new Map<string, Outer>();
+/** Wrappers are cached because every process of a service compiles the same sources at startup. */
+const MAX_CACHED_WRAPPERS = 1_000;
+const wrapperCache = new Map<string, Wrapper>();
 
 /**
- * Creates `Function` for the code of a service. Functions that are created from text, as template engines do,
- * also use the simulated globals.
- * @param findGlobals returns the simulated globals that a text names
+ * Creates a service's `Function` constructor, as used by template engines.
+ * @param findGlobals returns the names of the simulated globals that the source code mentions
  */
 export function createFunctionConstructor(
   globals: Globals,
-  findGlobals: (text: string) => readonly string[],
+  findGlobals: (source: string) => readonly string[],
 ): FunctionConstructor {
   const createFunction = (args: readonly unknown[]): object => {
     const body = `${args.at(-1) ?? ''}`;
     if (RETURNS_GLOBAL.test(body)) return () => globals;
-    const text = `return function anonymous(${args.slice(0, -1).join(',')}\n) {\n${body}\n}`;
-    const names = findGlobals(text);
-    return compile(names, text)(...names.map((name) => globals[name]));
+    const source = `return function anonymous(${args.slice(0, -1).join(',')}\n) {\n${body}\n}`;
+    const names = findGlobals(source);
+    return compile(names, source)(...names.map((name) => globals[name]));
   };
   return new Proxy(Function, {
     apply: (_, __, args) => createFunction(args),
@@ -30,26 +31,23 @@ export function createFunctionConstructor(
   });
 }
 
-function compile(names: readonly string[], text: string): Outer {
-  const cached = compiled.get(text);
+function compile(names: readonly string[], source: string): Wrapper {
+  const cached = wrapperCache.get(source);
   if (cached !== undefined) return cached;
-  const outer = Reflect.construct(Function, [...names, text]) as Outer;
-  if (compiled.size >= MAX_COMPILED) compiled.clear();
-  compiled.set(text, outer);
-  return outer;
+  const wrapper = Reflect.construct(Function, [...names, source]) as Wrapper;
+  if (wrapperCache.size >= MAX_CACHED_WRAPPERS) wrapperCache.clear();
+  wrapperCache.set(source, wrapper);
+  return wrapper;
 }
 
-/**
- * `with` makes the properties of an object available as variables. It is only allowed outside of strict mode.
- */
+/** Built with `new Function` because `with` is not allowed in strict mode. */
 const evaluate = new Function('with (arguments[0]) return eval(arguments[1])') as (
   globals: Globals,
   code: string,
 ) => unknown;
 
 /**
- * Runs a script like an indirect `eval`, with the globals of a process. Its declarations stay within the
- * script.
+ * Runs a script like an indirect `eval`, but with a process's globals. Declarations stay local to the script.
  */
 export function evaluateWithGlobals(globals: Globals, code: unknown): unknown {
   return typeof code === 'string' ? Reflect.apply(evaluate, globals, [globals, code]) : code;

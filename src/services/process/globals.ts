@@ -13,8 +13,8 @@ import type { TimersModule } from './timers.ts';
 type RequireBuiltin = (name: string) => unknown;
 
 /**
- * The standard globals of Node. Services do not see globals that other code has added to this process, nor
- * values that Node stores under symbols, such as the real dispatcher of `fetch`.
+ * The prototype of every service's global object. It forwards to the globals that existed when this module
+ * was loaded. Later additions stay hidden, as do symbol keys such as the real dispatcher of `fetch`.
  */
 const STANDARD_GLOBALS = Object.defineProperties(
   {},
@@ -23,7 +23,7 @@ const STANDARD_GLOBALS = Object.defineProperties(
       name,
       {
         get: () => Reflect.get(globalThis, name),
-        // An assignment by one process does not affect the others.
+        // Shadow the property, so that an assignment in one process does not affect the others.
         set(this: object, value: unknown) {
           Object.defineProperty(this, name, { value, writable: true, configurable: true });
         },
@@ -32,12 +32,11 @@ const STANDARD_GLOBALS = Object.defineProperties(
   ),
 );
 
-// Within `with`, code that calls `eval` must still have access to its own variables.
+// Hide `eval` from `with`, so that a direct `eval` can still see its caller's local variables.
 Object.defineProperty(STANDARD_GLOBALS, Symbol.unscopables, { value: { eval: true } });
 
 /**
- * Globals that depend on the real event loop, network or disk. They are undefined, so that programs do without
- * them.
+ * Globals that need the real event loop, network or disk. They are undefined, so feature checks fall back.
  */
 const UNDEFINED_GLOBALS = {
   BroadcastChannel: undefined,
@@ -51,16 +50,17 @@ const UNDEFINED_GLOBALS = {
 };
 
 /** Creates a global for one process. */
-type CreateGlobal = (process: ServiceProcess, builtin: RequireBuiltin) => unknown;
+type CreateGlobal = (process: ServiceProcess, requireBuiltin: RequireBuiltin) => unknown;
 
 const fromTimers =
   (name: keyof TimersModule): CreateGlobal =>
-  (_, builtin) =>
-    (builtin('timers') as TimersModule)[name];
+  (_, requireBuiltin) =>
+    (requireBuiltin('timers') as TimersModule)[name];
 
-/** The simulated globals of services. Node's own globals are not changed. */
+/** Factories for the globals that services get in place of Node's. The real globals are never patched. */
 const SIMULATED_GLOBALS: Readonly<Record<string, CreateGlobal>> = {
-  AbortSignal: (_, builtin) => createAbortSignal((builtin('timers') as TimersModule).setTimeout),
+  AbortSignal: (_, requireBuiltin) =>
+    createAbortSignal((requireBuiltin('timers') as TimersModule).setTimeout),
   Date: ({ loop }) => localizeDate(defineDate(loop, globalThis)),
   FinalizationRegistry: () => InertFinalizationRegistry,
   Intl: (process) => createIntl(() => process.wallClock),
@@ -70,52 +70,64 @@ const SIMULATED_GLOBALS: Readonly<Record<string, CreateGlobal>> = {
   clearImmediate: fromTimers('clearImmediate'),
   clearInterval: fromTimers('clearInterval'),
   clearTimeout: fromTimers('clearTimeout'),
-  console: (_, builtin) => builtin('console'),
-  crypto: (_, builtin) => (builtin('crypto') as { readonly webcrypto: object }).webcrypto,
-  fetch: (process, builtin) =>
-    createFetch(process, createLazyRequest(builtin, 'http'), createLazyRequest(builtin, 'https')),
-  performance: (_, builtin) => (builtin('perf_hooks') as { readonly performance: object }).performance,
-  process: (_, builtin) => builtin('process'),
+  console: (_, requireBuiltin) => requireBuiltin('console'),
+  crypto: (_, requireBuiltin) => (requireBuiltin('crypto') as { readonly webcrypto: object }).webcrypto,
+  fetch: (process, requireBuiltin) =>
+    createFetch(
+      process,
+      createLazyRequest(requireBuiltin, 'http'),
+      createLazyRequest(requireBuiltin, 'https'),
+    ),
+  performance: (_, requireBuiltin) =>
+    (requireBuiltin('perf_hooks') as { readonly performance: object }).performance,
+  process: (_, requireBuiltin) => requireBuiltin('process'),
   queueMicrotask: fromTimers('queueMicrotask'),
   setImmediate: fromTimers('setImmediate'),
   setInterval: fromTimers('setInterval'),
   setTimeout: fromTimers('setTimeout'),
 };
 
-/** The globals of services that differ from those of Node. */
+/** The names of all globals that differ from Node's. */
 const SERVICE_GLOBALS: readonly string[] = [
-  ...[...Object.keys(UNDEFINED_GLOBALS), ...Object.keys(SIMULATED_GLOBALS)],
-  ...['Function', 'global', 'globalThis'],
+  ...Object.keys(UNDEFINED_GLOBALS),
+  ...Object.keys(SIMULATED_GLOBALS),
+  'Function',
+  'global',
+  'globalThis',
 ];
 const CALLS_EVAL = /\beval\(/;
 
 /**
- * The simulated globals that a text names. Only these are passed to it, since each is created when it is first
- * read, and most programs use few.
+ * Returns the names of the simulated globals that `source` mentions. Passing only those to the code avoids
+ * creating the others, which are lazy.
  */
-export function findGlobals(text: string): readonly string[] {
-  // The evaluated text may name any of them.
-  if (CALLS_EVAL.test(text)) return SERVICE_GLOBALS;
-  const named = new Set(text.match(/[\w$]+/g));
-  return SERVICE_GLOBALS.filter((name) => named.has(name));
+export function findGlobals(source: string): readonly string[] {
+  // Evaluated code could use any of them.
+  if (CALLS_EVAL.test(source)) return SERVICE_GLOBALS;
+  const identifiers = new Set(source.match(/[\w$]+/g));
+  return SERVICE_GLOBALS.filter((name) => identifiers.has(name));
 }
 
-/** Creates the global object of a process. */
-export function createServiceGlobals(process: ServiceProcess, builtin: RequireBuiltin): Globals {
+/**
+ * Creates the `globalThis` of a simulated process, with virtual time, seeded randomness and the simulated
+ * network.
+ */
+export function createServiceGlobals(process: ServiceProcess, requireBuiltin: RequireBuiltin): Globals {
   const globals = Object.create(STANDARD_GLOBALS) as Globals;
-  for (const [name, make] of Object.entries(SIMULATED_GLOBALS))
-    defineLazily(globals, name, () => make(process, builtin));
+  for (const [name, createGlobal] of Object.entries(SIMULATED_GLOBALS))
+    defineLazily(globals, name, () => createGlobal(process, requireBuiltin));
   defineLazily(globals, 'eval', () => (code: unknown) => evaluateWithGlobals(globals, code));
   defineLazily(globals, 'Function', () => createFunctionConstructor(globals, findGlobals));
   return Object.assign(globals, UNDEFINED_GLOBALS, { globalThis: globals, global: globals });
 }
 
-/** The module is created at the first request, since few programs use both schemes. */
-function createLazyRequest(builtin: RequireBuiltin, scheme: string): typeof request {
+/** Defers loading `http` or `https` until the first request, since few programs use both. */
+function createLazyRequest(requireBuiltin: RequireBuiltin, scheme: string): typeof request {
   return (...args: unknown[]) =>
-    (builtin(scheme) as { readonly request: typeof request }).request(...(args as [string]));
+    (requireBuiltin(scheme) as { readonly request: typeof request }).request(...(args as [string]));
 }
 
+/** Creates an `AbortSignal` class whose `timeout` uses the simulated clock. */
 function createAbortSignal(setTimeout: (callback: () => void, ms: number) => unknown): typeof AbortSignal {
   const timeout = (ms: number): AbortSignal => {
     const controller = new AbortController();
@@ -128,23 +140,26 @@ function createAbortSignal(setTimeout: (callback: () => void, ms: number) => unk
   });
 }
 
-/** The part of `WebAssembly` that is replaced. The types of Node do not declare it. */
+/** The part of `WebAssembly` that is used here. Node's type declarations omit it. */
 interface Wasm {
   readonly Module: new (bytes: unknown) => object;
   readonly Instance: new (module: object, imports: unknown) => object;
 }
 
 /**
- * Creates `WebAssembly` with functions that compile immediately. The real ones use threads, whose timing is
- * random.
+ * Creates a `WebAssembly` that compiles synchronously. The real one uses threads, with nondeterministic
+ * timing.
  */
 function createWebAssembly(): object {
-  const real = (globalThis as object as { readonly WebAssembly: Wasm }).WebAssembly;
-  const compile = async (bytes: unknown): Promise<object> => new real.Module(bytes);
+  const nodeWasm = (globalThis as object as { readonly WebAssembly: Wasm }).WebAssembly;
+  const compile = async (bytes: unknown): Promise<object> => new nodeWasm.Module(bytes);
   const instantiate = async (source: unknown, imports: unknown): Promise<object> => {
-    if (source instanceof real.Module) return new real.Instance(source, imports);
-    const module = new real.Module(source);
-    return { module, instance: new real.Instance(module, imports) };
+    if (source instanceof nodeWasm.Module) return new nodeWasm.Instance(source, imports);
+    const module = new nodeWasm.Module(source);
+    return { module, instance: new nodeWasm.Instance(module, imports) };
   };
-  return Object.create(real, { compile: { value: compile }, instantiate: { value: instantiate } }) as object;
+  return Object.create(nodeWasm, {
+    compile: { value: compile },
+    instantiate: { value: instantiate },
+  }) as object;
 }

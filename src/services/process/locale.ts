@@ -1,15 +1,13 @@
+/** Gives services a fixed locale and time zone, so that formatting and sorting are the same on every machine. */
 import type { Realm } from '../../hosted/globals/realm.ts';
 
-/** The locale and time zone of all simulated hosts, independent of the machine. */
 const LOCALE = 'en-US';
 const TIME_ZONE = 'UTC';
 
 type Method = (this: unknown, ...args: readonly unknown[]) => unknown;
 type Formatter = new (...args: readonly unknown[]) => object;
 
-/**
- * Methods that use the default locale of the machine, each with the position of its argument for another one.
- */
+/** Methods that default to the machine's locale, as `[class, method, index of the locale argument]`. */
 const LOCALE_METHODS = [
   ['Number', 'toLocaleString', 0],
   ['BigInt', 'toLocaleString', 0],
@@ -18,33 +16,33 @@ const LOCALE_METHODS = [
   ['String', 'toLocaleUpperCase', 0],
 ] as const;
 
-/** Calls `play` while the default locale is that of the simulated hosts. */
-export function withServiceLocale<T>(play: () => T): T {
-  // Replacing the methods makes V8 discard compiled code, so this is only done on machines with another locale.
-  if (new Intl.Collator().resolvedOptions().locale === LOCALE) return play();
+/** Runs `callback` with the built-in locale methods defaulting to `LOCALE`. */
+export function withServiceLocale<T>(callback: () => T): T {
+  // Patching the prototypes makes V8 discard optimized code, so skip it if the locale already matches.
+  if (new Intl.Collator().resolvedOptions().locale === LOCALE) return callback();
   const restore = replaceLocaleMethods(globalThis);
   try {
-    return play();
+    return callback();
   } finally {
     restore();
   }
 }
 
-/** @returns a function that restores the methods of the realm */
+/** Patches the locale methods on a global object's prototypes. Returns a function that undoes the patch. */
 export function replaceLocaleMethods(realm: object): () => void {
-  const replaced = LOCALE_METHODS.map(([type, name, index]) => {
+  const restoreFunctions = LOCALE_METHODS.map(([type, name, index]) => {
     const { prototype } = Reflect.get(realm, type) as { readonly prototype: object };
-    const value = Reflect.get(prototype, name) as Method;
+    const originalMethod = Reflect.get(prototype, name) as Method;
     const methodWithLocale: Method = function (...args) {
-      return Reflect.apply(value, this, args[index] === undefined ? withLocale(args, index) : args);
+      return Reflect.apply(originalMethod, this, args[index] === undefined ? withLocale(args, index) : args);
     };
     const define = (method: Method): void =>
       void Object.defineProperty(prototype, name, { value: method, writable: true, configurable: true });
     define(methodWithLocale);
-    return () => define(value);
+    return () => define(originalMethod);
   });
   return () => {
-    for (const restore of replaced) restore();
+    for (const restore of restoreFunctions) restore();
   };
 }
 
@@ -52,19 +50,21 @@ function withLocale(args: readonly unknown[], index: number): readonly unknown[]
   return [...args.slice(0, index), LOCALE, ...args.slice(index + 1)];
 }
 
-/** Changes the locale methods of a simulated `Date` to the locale and time zone of the hosts. */
-export function localizeDate(define: Realm['Date']): Realm['Date'] {
+/** Makes the `toLocale…` methods of a simulated `Date` class default to the fixed locale and time zone. */
+export function localizeDate(DateClass: Realm['Date']): Realm['Date'] {
   for (const name of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'] as const) {
-    const format = define.prototype[name] as Method;
+    const format = DateClass.prototype[name] as Method;
     const value: Method = function (locales = LOCALE, options = undefined) {
       return Reflect.apply(format, this, [locales, withTimeZone(options)]);
     };
-    Object.defineProperty(define.prototype, name, { value, writable: true, configurable: true });
+    Object.defineProperty(DateClass.prototype, name, { value, writable: true, configurable: true });
   }
-  return define;
+  return DateClass;
 }
 
-/** Creates `Intl` with the locale, the time zone and the clock of a host. */
+/**
+ * Creates an `Intl` that defaults to the fixed locale and time zone, and takes the current time from `now`.
+ */
 export function createIntl(now: () => number): object {
   class DateTimeFormat extends Intl.DateTimeFormat {
     constructor(locales?: string, options?: object) {
@@ -85,8 +85,8 @@ export function createIntl(now: () => number): object {
       return (date = now()) => format(date);
     },
   });
-  const ownFormatters = { ...listFormatters(Intl), DateTimeFormat: DateTimeFormat as object as Formatter };
-  const properties = Object.entries(ownFormatters).map(([name, formatter]) => [
+  const formatters = { ...listFormatters(Intl), DateTimeFormat: DateTimeFormat as object as Formatter };
+  const properties = Object.entries(formatters).map(([name, formatter]) => [
     name,
     { value: withDefaultLocale(formatter), writable: true, configurable: true },
   ]);
@@ -100,7 +100,7 @@ function listFormatters(intl: object): Readonly<Record<string, Formatter>> {
   );
 }
 
-/** Sets the default locale of a class of `Intl`. These classes can also be called without `new`. */
+/** Wraps an `Intl` class so that it defaults to `LOCALE`, whether or not it is called with `new`. */
 function withDefaultLocale(formatter: Formatter): Formatter {
   const construct = (args: readonly unknown[], target: Formatter): object =>
     Reflect.construct(formatter, [args[0] ?? LOCALE, ...args.slice(1)], target) as object;

@@ -2,19 +2,19 @@ import { EPOCH_MS } from '../../hosted/globals/define-date.ts';
 import type { ServiceProcess } from './service-process.ts';
 
 /**
- * Creates the module `perf_hooks` of one process, on the clock of its host. Measurements of Node itself are
- * always 0.
+ * Creates the `perf_hooks` module of a simulated process. `performance.now()` follows the host's virtual
+ * clock; marks, observers and histograms are stubs.
  */
 export function createPerfHooks(process: ServiceProcess): object {
-  const silent = (): void => {};
+  const noop = (): void => {};
   const performance = {
     now: () => process.now,
     timeOrigin: EPOCH_MS,
-    mark: silent,
-    measure: silent,
-    clearMarks: silent,
-    clearMeasures: silent,
-    markResourceTiming: silent,
+    mark: noop,
+    measure: noop,
+    clearMarks: noop,
+    clearMeasures: noop,
+    markResourceTiming: noop,
     getEntries: () => [],
     getEntriesByName: () => [],
     getEntriesByType: () => [],
@@ -23,9 +23,9 @@ export function createPerfHooks(process: ServiceProcess): object {
     toJSON: () => ({ timeOrigin: EPOCH_MS }),
   };
   const histogram = {
-    enable: silent,
-    disable: silent,
-    reset: silent,
+    enable: noop,
+    disable: noop,
+    reset: noop,
     min: 0,
     max: 0,
     mean: 0,

@@ -3,18 +3,18 @@ import { Readable, Writable } from 'node:stream';
 import { defineLazily } from './define-lazily.ts';
 import type { ServiceProcess } from './service-process.ts';
 
-/** A real process has run for a while when its code starts. */
-const STARTED_MS = 25;
-/** What every process reports of its memory. Unit: bytes. */
+/** The uptime when a service's code starts. It is not 0 in a real process either. */
+const INITIAL_UPTIME_MS = 25;
+/** The constant memory usage that every process reports, in bytes. */
 export const MEMORY_USAGE = { rss: 1e8, heapTotal: 6e7, heapUsed: 5e7, external: 1e6, arrayBuffers: 1e5 };
 
-/** Creates the global `process` of a service. */
+/** Creates the `process` global that a service's code sees, backed by the simulated process. */
 export function createProcessObject(process: ServiceProcess): object {
   const { plan, name, node, emitter } = process;
-  const real = globalThis.process;
-  const elapsed = () => STARTED_MS + process.now;
+  const realProcess = globalThis.process;
+  const getUptimeMs = () => INITIAL_UPTIME_MS + process.now;
   const hrtime = (since?: readonly [number, number]): readonly [number, number] => {
-    const ms = elapsed() - (since === undefined ? 0 : since[0] * 1e3 + since[1] / 1e6);
+    const ms = getUptimeMs() - (since === undefined ? 0 : since[0] * 1e3 + since[1] / 1e6);
     return [Math.floor(ms / 1e3), Math.round((ms % 1e3) * 1e6)];
   };
   const pid = FIRST_PID + node.id;
@@ -23,7 +23,7 @@ export function createProcessObject(process: ServiceProcess): object {
     argv: ['/usr/bin/node', process.serviceFolder?.program ?? '/srv/server', ...(plan.args ?? [])],
     argv0: 'node',
     arch: 'x64',
-    config: real.config,
+    config: realProcess.config,
     env: {
       NODE_ENV: 'test',
       HOSTNAME: name,
@@ -33,14 +33,14 @@ export function createProcessObject(process: ServiceProcess): object {
     execArgv: [],
     execPath: '/usr/bin/node',
     exitCode: undefined as number | undefined,
-    features: real.features,
+    features: realProcess.features,
     pid,
     platform: 'linux',
     ppid: 1,
-    release: real.release,
+    release: realProcess.release,
     title: 'node',
-    version: real.version,
-    versions: real.versions,
+    version: realProcess.version,
+    versions: realProcess.versions,
     stdout: createOutput(process, 1),
     stderr: createOutput(process, 2),
     abort: () => process.signal('SIGKILL'),
@@ -53,22 +53,22 @@ export function createProcessObject(process: ServiceProcess): object {
     geteuid: () => 1000,
     getgid: () => 1000,
     getuid: () => 1000,
-    hrtime: Object.assign(hrtime, { bigint: () => BigInt(elapsed()) * 1_000_000n }),
+    hrtime: Object.assign(hrtime, { bigint: () => BigInt(getUptimeMs()) * 1_000_000n }),
     kill: (target: number, signal: string | number = 'SIGTERM') => {
       if (target !== pid)
         throw new Error(`process ${target} is not simulated; a service sends signals to itself only`);
       if (signal === 0) return true;
       const signalName = parseSignal(signal);
-      // Listeners are called by the event loop.
+      // As in Node, signal listeners run asynchronously.
       if (emitter.listenerCount(signalName) > 0) process.addImmediate(() => process.signal(signalName));
       else process.signal(signalName);
       return true;
     },
     memoryUsage: Object.assign(() => ({ ...MEMORY_USAGE }), { rss: () => MEMORY_USAGE.rss }),
-    nextTick: real.nextTick,
+    nextTick: realProcess.nextTick,
     resourceUsage: () => ({ maxRSS: 100_000 }),
     umask: () => 0o22,
-    uptime: () => elapsed() / 1e3,
+    uptime: () => getUptimeMs() / 1e3,
   });
   defineLazily(processObject, 'stdin', createInput);
   return Object.defineProperty(processObject, Symbol.toStringTag, { value: 'process' });
@@ -76,7 +76,7 @@ export function createProcessObject(process: ServiceProcess): object {
 
 const FIRST_PID = 100;
 
-/** @param signal its name or its number */
+/** Returns the name of a signal that is given by name or number. */
 function parseSignal(signal: string | number): NodeJS.Signals {
   const [name] = Object.entries(constants.signals).find((entry) => entry.includes(signal)) ?? [];
   if (name === undefined)
@@ -84,13 +84,13 @@ function parseSignal(signal: string | number): NodeJS.Signals {
   return name as NodeJS.Signals;
 }
 
-/** Creates `stdin`, which ends immediately. */
+/** Creates an empty `stdin`. */
 function createInput(): Readable {
   const input = new Readable({ read: () => void input.push(null) });
   return Object.assign(input, { fd: 0, isTTY: false });
 }
 
-/** Creates `stdout` or `stderr`. Written lines are recorded in the trace. */
+/** Creates `stdout` or `stderr`. Whatever is written goes to the simulation's trace. */
 function createOutput(process: ServiceProcess, fd: number): Writable {
   const output = new Writable({
     decodeStrings: false,

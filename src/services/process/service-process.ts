@@ -12,57 +12,62 @@ import { formatHostNames } from '../../scenario/services.ts';
 import type { ServiceFolder } from '../fs/service-folder.ts';
 import { withServiceLocale } from './locale.ts';
 import { withServiceStacks } from './stack.ts';
-import { handlingRejections, runWithJobs } from './turn.ts';
+import { runWithJobs, withRejectionHandler } from './turn.ts';
 
 /**
- * Limit for rounds of `setImmediate` within one tick. Later ones run in the next tick, so that an endless loop
- * of them takes simulated time.
+ * The maximum rounds of `setImmediate` per step. The rest are deferred to the next tick, so that an endless
+ * chain of immediates lets simulated time advance.
  */
 const MAX_IMMEDIATE_ROUNDS = 100;
 
-/** Signals that end no process of Node. Source: signal(7), and Node's process.md, "Signal events". */
+/**
+ * Signals that do not terminate a Node process by default. Source: signal(7), and "Signal events" in Node's
+ * docs.
+ */
 const HARMLESS_SIGNALS = ['SIGCHLD', 'SIGCONT', 'SIGPIPE', 'SIGURG', 'SIGUSR1', 'SIGWINCH'];
 
 /** Thrown by `process.exit` to stop the running code. */
-const EXIT_SIGNAL = new Error('the process has exited');
+const EXIT_SENTINEL = new Error('the process has exited');
 
-/**
- * The process whose step is being executed. There is only one, since no code of a process runs between its
- * steps.
- */
-let running: ServiceProcess | undefined;
+/** The process whose step is executing. Service code runs only within steps, so there is at most one. */
+let currentProcess: ServiceProcess | undefined;
 
 interface ProcessOptions {
   readonly hosts: readonly ServiceHost[];
-  /** The folder with the code of the service; undefined for a server that needs no file of the user. */
+  /** The folder with the service's code; undefined for a built-in server, which has no user files. */
   readonly serviceFolder: ServiceFolder | undefined;
-  /** Returns the position of an error in a file of the user; empty if there is none. */
+  /** Returns where in the user's code an error was created, or an empty string. */
   readonly locateError: (error: Error) => string;
 }
 
-/** One process of a service, from its start until it exits or its host crashes. */
+/**
+ * A simulated Node process, from its start until it exits or its host crashes. The simulator drives it in
+ * steps: each step handles one event, such as a packet or a timer, and then drains the ticks, promise jobs
+ * and immediates that follow. The simulated built-in modules use it for time, timers, packets and the trace.
+ */
 export class ServiceProcess {
   readonly node: NodeContext;
   readonly plan: ProcessPlan;
-  /** Names of all hosts, in the order of their numbers. */
+  /** The names of all hosts, indexed by host number minus 1. */
   readonly names: readonly string[];
   readonly hosts: readonly ServiceHost[];
   readonly serviceFolder: ServiceFolder | undefined;
-  /** Jobs of the process, and access to the clock, timers and random numbers of its host. */
+  /** Gives the shared simulated globals access to the host's clock, timers and random numbers. */
   readonly loop = new EventLoop();
-  /** The global `process` of its code, which emits events such as `exit`. */
+  /** The base of the service's `process` global. Emits `exit`, signals and uncaught errors. */
   readonly emitter = new EventEmitter();
-  readonly #context = new AsyncResource('ServiceProcess');
+  readonly #asyncContext = new AsyncResource('ServiceProcess');
   #isExiting = false;
   #immediates: (() => void)[] = [];
+  /** The uncaught error of the current step. Boxed, since any value can be thrown, even undefined. */
   #failure: { readonly error: unknown } | undefined;
   /** Undefined while the process runs. */
   exitCode: number | undefined;
-  /** Called after each step, for packets that are sent once per step. */
+  /** Called at the end of each step. The TCP stack sends its acknowledgements then. */
   onStepEnd: () => void = () => {};
-  /** Called when the process will execute no more steps. */
+  /** Called when the simulator discards the process, to release its resources. */
   onDiscard: () => void = () => {};
-  /** Called when the process exits, so that the operating system can close its connections. */
+  /** Called when the process exits, for example to close its connections. */
   readonly exitListeners = new Set<() => void>();
 
   readonly #locateError: (error: Error) => string;
@@ -89,7 +94,7 @@ export class ServiceProcess {
     return this.loop.node.now;
   }
 
-  /** Time on the clock of the host. Unit: milliseconds since 1970. */
+  /** The host's wall-clock time, in milliseconds since 1970. */
   get wallClock(): number {
     return EPOCH_MS + this.now;
   }
@@ -99,17 +104,17 @@ export class ServiceProcess {
   }
 
   /**
-   * Executes one event of the process or of its operating system, and all jobs that follow from it. @throws the
-   * error that ends the process
+   * Runs `callback`, then all ticks, promise jobs and immediates that follow from it.
+   * @throws any uncaught error that the service has no listener for
    */
   step(callback: () => void): void {
-    const previousProcess = running;
-    running = this;
+    const previousProcess = currentProcess;
+    currentProcess = this;
     try {
-      this.#context.runInAsyncScope(() => this.#runJobs(callback));
+      this.#asyncContext.runInAsyncScope(() => this.#runJobs(callback));
       this.onStepEnd();
     } finally {
-      running = previousProcess;
+      currentProcess = previousProcess;
     }
     const failure = this.#failure;
     this.#failure = undefined;
@@ -120,7 +125,7 @@ export class ServiceProcess {
     const onError = (error: unknown): void => this.#handleUncaught(error);
     runWithJobs(callback, onError);
     for (let round = 0; this.#immediates.length > 0 && !this.hasExited; round += 1) {
-      // The step of this timer executes the remaining ones.
+      // An empty timer triggers a step in the next tick, which runs the remaining immediates.
       if (round === MAX_IMMEDIATE_ROUNDS) return void this.startTimer(1, () => {});
       const dueImmediates = this.#immediates;
       this.#immediates = [];
@@ -132,22 +137,16 @@ export class ServiceProcess {
     this.#immediates.push(callback);
   }
 
-  /**
-   * Starts a timer that has no effect once the process has exited.
-   * @returns a function that stops the timer
-   */
+  /** Starts a timer that is ignored if the process has exited by then. Returns a function that cancels it. */
   startTimer(ms: number, callback: () => void): () => void {
     return this.startSystemTimer(ms, () => {
       if (!this.hasExited) callback();
     });
   }
 
-  /**
-   * Starts a timer of the operating system, which continues after the process has exited.
-   * @returns a function that stops the timer
-   */
+  /** Like `startTimer`, but for the simulated kernel: the timer fires even after the process has exited. */
   startSystemTimer(ms: number, callback: () => void): () => void {
-    if (this.#isOver) return () => {};
+    if (this.#isOutsideStep) return () => {};
     const { node } = this.loop;
     let timer: number | undefined = node.startTimer('system', ms, () => {
       timer = undefined;
@@ -159,29 +158,27 @@ export class ServiceProcess {
     };
   }
 
+  /** Writes a line to the simulation's trace. */
   note(text: string): void {
-    if (!this.#isOver && !this.hasExited) this.node.note(text);
+    if (!this.#isOutsideStep && !this.hasExited) this.node.note(text);
   }
 
   send(to: number, message: unknown): void {
-    if (!this.#isOver) this.node.send(to, message);
+    if (!this.#isOutsideStep) this.node.send(to, message);
   }
 
-  /**
-   * Whether the run has ended. Promises of the process can still continue after that, and must have no effect.
-   */
-  get #isOver(): boolean {
-    return running !== this;
+  /** True when promises of the process settle after the run has ended. They must then have no effect. */
+  get #isOutsideStep(): boolean {
+    return currentProcess !== this;
   }
 
-  /** The current position in the code of the user; empty if a package runs by itself. */
+  /** Returns the innermost position in the user's code on the stack, or '' if only packages are on it. */
   findUserPosition(): string {
     return this.#locateError(new Error());
   }
 
   /**
-   * Records what the code of the user waits for, with its position, since other events follow before it
-   * continues.
+   * Notes in the trace where the user's code starts to wait, since other events may interleave at that point.
    */
   recordWait(activity: string): void {
     const position = this.findUserPosition();
@@ -196,12 +193,12 @@ export class ServiceProcess {
     return this.#end(code, `exits with code ${code}`);
   }
 
-  /** Delivers a signal. It ends the process, without the event `exit`, unless that has a listener for it. */
+  /** Delivers a signal. Without a listener, a fatal signal ends the process and emits no `exit` event. */
   signal(name: NodeJS.Signals): void {
     const number = constants.signals[name];
     if (name !== 'SIGKILL' && this.emitter.emit(name, name, number)) return;
     if (HARMLESS_SIGNALS.includes(name)) return;
-    // The code is what a shell would report.
+    // Shells report death by a signal as 128 plus the signal number.
     this.#end(128 + number, `is ended by ${name}`);
   }
 
@@ -211,40 +208,44 @@ export class ServiceProcess {
       this.exitCode = code;
       for (const listener of this.exitListeners) listener();
     }
-    throw EXIT_SIGNAL;
+    throw EXIT_SENTINEL;
   }
 
-  /** Handles an uncaught error: emits an event for the process, or ends the process if it has no listener. */
+  /**
+   * Emits an uncaught error on the service's `process`. If nothing listens, the current step fails with it.
+   */
   #handleUncaught(
     error: unknown,
     event: 'uncaughtException' | 'unhandledRejection' = 'uncaughtException',
   ): void {
-    if (error === EXIT_SIGNAL || this.hasExited || this.#failure !== undefined) return;
+    if (error === EXIT_SENTINEL || this.hasExited || this.#failure !== undefined) return;
     if (this.emitter.emit(event, error, event)) return;
     if (event === 'unhandledRejection' && this.emitter.emit('uncaughtException', error, event)) return;
     this.#failure = { error };
   }
 
   /**
-   * Executes a part of a run. The part may be interrupted because of an endless loop.
-   * @param translateStack replaces positions in bundles by those in the user's files
+   * Runs part of a simulation with the process-wide settings that services need (locale, stack format and
+   * rejection handler), and restores them afterward.
+   * @param translateStack maps bundle positions to positions in the user's files
    */
-  static play<T>(play: () => T, translateStack: (stack: string) => string): T {
-    const playWithStacks = (): T => withServiceStacks(play, translateStack);
+  static play<T>(callback: () => T, translateStack: (stack: string) => string): T {
+    const runWithStacks = (): T => withServiceStacks(callback, translateStack);
     try {
-      return withServiceLocale(() => handlingRejections(playWithStacks, ServiceProcess.#handleRejection));
+      return withServiceLocale(() => withRejectionHandler(runWithStacks, ServiceProcess.#handleRejection));
     } finally {
-      running = undefined;
+      currentProcess = undefined;
     }
   }
 
   static #handleRejection(reason: unknown): void {
-    if (running === undefined) throw new CustomProtocolError(`a promise was rejected: ${String(reason)}`);
-    running.#handleUncaught(reason, 'unhandledRejection');
+    if (currentProcess === undefined)
+      throw new CustomProtocolError(`a promise was rejected: ${String(reason)}`);
+    currentProcess.#handleUncaught(reason, 'unhandledRejection');
   }
 
-  /** The process whose step is being executed. */
+  /** The process whose step is executing. Throws outside a step. */
   static get running(): ServiceProcess {
-    return must(running, 'a running process');
+    return must(currentProcess, 'a running process');
   }
 }

@@ -1,11 +1,10 @@
 import { InvariantError } from '../../lib/assert.ts';
 
-/** Ending of the file names that bundled services have in stacks. */
+/** The file name suffix that identifies a service's bundle in stack traces. */
 export const BUNDLE_SUFFIX = '.service-bundle';
 
 /**
- * Stacks of asynchronous functions begin with frames of the simulator. With Node's default of 10 frames, the
- * functions of the service would be missing.
+ * Simulator frames can fill Node's default limit of 10, which would leave no room for the service's frames.
  */
 const MAX_FRAMES = 50;
 
@@ -15,31 +14,30 @@ interface Frame {
 }
 
 /**
- * Calls `play` while stacks contain only the code of services. Services may send stacks to their clients, and
- * the paths of the simulator depend on the machine.
- * @param translate replaces positions in bundles by those in the user's files
+ * Runs `callback` with stack traces filtered to the frames of services. A service may send a stack to its
+ * clients, and the simulator's paths would make that differ between machines.
+ * @param translate maps bundle positions to positions in the user's files
  */
-export function withServiceStacks<T>(play: () => T, translate: (stack: string) => string): T {
+export function withServiceStacks<T>(callback: () => T, translate: (stack: string) => string): T {
   const { prepareStackTrace, stackTraceLimit } = Error;
   Error.stackTraceLimit = MAX_FRAMES;
   Error.prepareStackTrace = (error: Error, frames: readonly Frame[]): string => {
     const serviceFrames = frames.filter((frame) => frame.getFileName()?.endsWith(BUNDLE_SUFFIX));
-    // Errors of the simulated system have a code, and are meant for the service. Any other error without a
-    // frame of the service may be a bug of the simulator, and keeps its frames.
+    // Simulated system errors have a `code` and are meant for the service. Any other error without a service
+    // frame may be a simulator bug, so it keeps its full stack.
     const isForService = serviceFrames.length > 0 || 'code' in error;
     const shownFrames = isForService && !(error instanceof InvariantError) ? serviceFrames : frames;
-    return formatHead(error) + translate(shownFrames.map((frame) => `\n    at ${frame}`).join(''));
+    return formatHeadline(error) + translate(shownFrames.map((frame) => `\n    at ${frame}`).join(''));
   };
   try {
-    return play();
+    return callback();
   } finally {
-    // Restores the values of other code; `prepareStackTrace` is undefined by default.
     Error.prepareStackTrace = prepareStackTrace;
     Error.stackTraceLimit = stackTraceLimit;
   }
 }
 
-function formatHead(error: unknown): string {
+function formatHeadline(error: unknown): string {
   try {
     return String(error);
   } catch {

@@ -13,7 +13,7 @@ interface Pbkdf2Parameters {
   readonly iterations: number;
 }
 
-/** A key that was imported from its bytes, with the members of a `CryptoKey` (W3C Web Cryptography API, §13). */
+/** A `CryptoKey` imported from raw bytes. Source: W3C Web Cryptography API, §13. */
 class SecretKey {
   readonly type = 'secret';
   readonly algorithm: { readonly name: string; readonly hash?: { readonly name: string } };
@@ -39,8 +39,8 @@ class SecretKey {
 }
 
 /**
- * Creates `crypto.subtle`. Node computes it in threads, whose timing is random. Here digests, HMACs and keys from
- * passwords are computed immediately, and all else throws an error.
+ * Creates `crypto.subtle` for a simulated process. Node's own uses threads, with nondeterministic timing.
+ * This one computes digests, HMAC and PBKDF2 synchronously, and throws for everything else.
  */
 export function createSubtleCrypto(process: ServiceProcess): object {
   const unsupported = createUnsupportedModule('crypto.subtle', ({ message }) =>
@@ -71,7 +71,8 @@ export function createSubtleCrypto(process: ServiceProcess): object {
 
     verify: async (algorithm: Algorithm, key: unknown, signature: Bytes, data: Bytes) => {
       if (!(key instanceof SecretKey)) return unsupported['verify']?.(algorithm, key, signature, data);
-      const [expected, given] = [computeHmac(key, data), toBytes(signature)];
+      const expected = computeHmac(key, data);
+      const given = toBytes(signature);
       return expected.length === given.length && timingSafeEqual(expected, given);
     },
 
@@ -102,7 +103,7 @@ function getName(algorithm: Algorithm): string {
   return typeof algorithm === 'string' ? algorithm : algorithm.name;
 }
 
-/** `sha256` for `SHA-256`. */
+/** Converts a Web Crypto hash name to Node's: `SHA-256` becomes `sha256`. */
 function toNodeName(algorithm: Algorithm): string {
   return getName(algorithm).toLowerCase().replace('-', '');
 }

@@ -11,39 +11,39 @@ export interface TimersModule extends Timers {
 }
 
 /**
- * Creates the module `timers` of one process, on the clock of its host. Callbacks keep the asynchronous context
- * in which they were set.
+ * Creates the `timers` module of a simulated process, on its host's virtual clock. Callbacks run in the async
+ * context that scheduled them, so `AsyncLocalStorage` works.
  */
 export function createTimers(process: ServiceProcess): TimersModule {
-  const stops = new Map<number, () => void>();
-  let started = 0;
+  const stopFunctions = new Map<number, () => void>();
+  let lastTimerId = 0;
   const loop: TimerLoop = {
     node: {
-      startTimer: (name, after, callback) => {
-        started += 1;
-        const timer = started;
+      startTimer: (name, delayMs, callback) => {
+        lastTimerId += 1;
+        const timerId = lastTimerId;
         const run = keepContext(callback, name);
-        const stopTimer = process.startTimer(after, () => {
-          stops.delete(timer);
+        const stopTimer = process.startTimer(delayMs, () => {
+          stopFunctions.delete(timerId);
           run();
         });
-        stops.set(timer, stopTimer);
-        return timer;
+        stopFunctions.set(timerId, stopTimer);
+        return timerId;
       },
-      stopTimer: (timer) => {
-        stops.get(timer)?.();
-        stops.delete(timer);
+      stopTimer: (timerId) => {
+        stopFunctions.get(timerId)?.();
+        stopFunctions.delete(timerId);
       },
     },
     addImmediate: (callback) => process.addImmediate(keepContext(callback, 'Immediate')),
     addJob: (callback) => void Promise.resolve().then(callback),
   };
-  const defined = defineTimers(loop);
+  const baseTimers = defineTimers(loop);
   const timers: Timers = {
-    ...defined,
+    ...baseTimers,
     setTimeout: (...args) => {
       process.recordWait('waits');
-      return defined.setTimeout(...args);
+      return baseTimers.setTimeout(...args);
     },
   };
   const promises = defineTimerPromises(globalThis, Promise as object as typeof NodePromise, timers);

@@ -1,25 +1,22 @@
+/** Drains Node's tick and promise queues synchronously, which lets the simulator run async service code in steps. */
 import { AsyncResource, executionAsyncId } from 'node:async_hooks';
 
 /**
- * Executes all pending ticks and jobs of promises. Node calls this after each callback of its event loop, and
- * the simulator after each event of a process. Source: Node's lib/internal/process/task_queues.js,
- * `runNextTicks`.
+ * Runs all pending `nextTick` callbacks and promise jobs, as Node does after each event loop callback.
+ * Source: `runNextTicks` in Node's lib/internal/process/task_queues.js.
  */
 const runTicks = (process as object as { readonly _tickCallback: () => void })._tickCallback;
 
-/**
- * Calls `work`, and then executes all ticks and jobs of promises that follow. Each error is passed to
- * `onError`, and the other jobs continue.
- */
+/** Calls `work`, then drains the ticks and promise jobs. Errors go to `onError`, and draining continues. */
 export function runWithJobs(work: () => void, onError: (error: unknown) => void): void {
   let next = work;
-  for (let context = executionAsyncId(); ; context = executionAsyncId()) {
+  for (let asyncId = executionAsyncId(); ; asyncId = executionAsyncId()) {
     try {
       next();
       runTicks();
       return;
     } catch (error) {
-      if (executionAsyncId() !== context) clearContexts(error);
+      if (executionAsyncId() !== asyncId) clearContexts(error);
       onError(error);
       next = () => {};
     }
@@ -27,8 +24,9 @@ export function runWithJobs(work: () => void, onError: (error: unknown) => void)
 }
 
 /**
- * Binds a callback to the current asynchronous context, as `AsyncResource.bind` does at several times the cost.
- * @param type the name of the resource for `async_hooks`
+ * Binds a callback to the current async context. Equivalent to `AsyncResource.bind`, but several times
+ * faster.
+ * @param type the resource type reported to `async_hooks`
  */
 export function keepContext(callback: () => void, type: string): () => void {
   const resource = new AsyncResource(type);
@@ -36,9 +34,9 @@ export function keepContext(callback: () => void, type: string): () => void {
 }
 
 /**
- * A tick that throws does not restore its asynchronous context, and Node ends a process whose contexts do not
- * match. Node's own handler of uncaught exceptions clears them. Source: Node's
- * lib/internal/process/execution.js, `createOnGlobalUncaughtException`.
+ * Resets Node's async context stack. A tick that throws leaves its context on that stack, and Node aborts on
+ * the mismatch. The only way to clear it is Node's own uncaught exception handler. Source:
+ * `createOnGlobalUncaughtException` in Node's lib/internal/process/execution.js.
  */
 function clearContexts(error: unknown): void {
   const { _fatalException: handle } = process as object as {
@@ -52,38 +50,38 @@ function clearContexts(error: unknown): void {
 }
 
 /**
- * Calls `play`. Unhandled rejections are passed to `onRejection`, and not to the listeners of this process.
- * @throws Error if it is called within a job of a promise, since other jobs would have to wait for that one
+ * Runs `callback`, sending unhandled rejections to `onRejection` instead of the real process's listeners.
+ * @throws Error if called from a promise job, where the job queue cannot be drained
  */
-export function handlingRejections<T>(play: () => T, onRejection: (reason: unknown) => void): T {
-  let canSettle = false;
+export function withRejectionHandler<T>(callback: () => T, onRejection: (reason: unknown) => void): T {
+  let didJobRun = false;
   void Promise.resolve().then(() => {
-    canSettle = true;
+    didJobRun = true;
   });
   runTicks();
-  if (!canSettle) throw new Error('services are simulated from within a promise');
-  const context = executionAsyncId();
-  const result = withListener('unhandledRejection', onRejection, play);
-  // Code that was interrupted in an endless loop has not restored its contexts either.
-  if (executionAsyncId() !== context) clearContexts(undefined);
+  if (!didJobRun) throw new Error('services are simulated from within a promise');
+  const asyncId = executionAsyncId();
+  const result = withListener('unhandledRejection', onRejection, callback);
+  // Code that was terminated in an endless loop also leaves its contexts behind.
+  if (executionAsyncId() !== asyncId) clearContexts(undefined);
   return result;
 }
 
 /**
- * Calls `play` with this listener in place of all others. No other code of this process runs meanwhile, so the
- * others miss no event.
+ * Runs `callback` with `listener` as the only listener for `event` on the real process. The call is
+ * synchronous, so the other listeners miss none of their events.
  */
 function withListener<T>(
   event: 'uncaughtException' | 'unhandledRejection',
   listener: (reason: unknown) => void,
-  play: () => T,
+  callback: () => T,
 ): T {
   const emitter: NodeJS.EventEmitter = process;
   const otherListeners = emitter.rawListeners(event) as (() => void)[];
   emitter.removeAllListeners(event);
   emitter.on(event, listener);
   try {
-    return play();
+    return callback();
   } finally {
     emitter.removeListener(event, listener);
     for (const listener of otherListeners) emitter.on(event, listener);

@@ -5,20 +5,22 @@ import { ErrorReply } from './protocol/reply.ts';
 import { ProtocolError, RequestParser } from './protocol/request-parser.ts';
 import type { Redis } from './redis.ts';
 
-/** Replies are sent when they reach this length. Unit: characters. */
+/** Buffered replies are flushed before they exceed this many bytes. */
 const MAX_OUTPUT_LENGTH = 1024 * 1024;
 
-/** The connection of one client: reads requests from its socket and writes replies. */
+/**
+ * Connects a client's socket to the Redis server: parses and executes its requests, and writes the replies.
+ */
 export class Connection implements ClientConnection {
   readonly address: string;
   readonly #redis: Redis;
   readonly #socket: Socket;
   readonly #client: Client;
   readonly #parser = new RequestParser();
-  readonly #limit = new OutputLimit();
-  /** Replies that have not been sent. Replies to requests that arrived together are sent together. */
+  readonly #outputLimit = new OutputLimit();
+  /** Buffered replies. The replies to pipelined requests are sent in one write. */
   #output = '';
-  #isProceeding = false;
+  #isProcessing = false;
   #isClosing = false;
 
   constructor(redis: Redis, socket: Socket) {
@@ -29,9 +31,9 @@ export class Connection implements ClientConnection {
     socket.setNoDelay(true);
     socket.on('data', (chunk: Buffer) => {
       this.#parser.add(chunk);
-      this.proceed();
+      this.processRequests();
     });
-    // 'close' follows each error, and is handled below.
+    // Every error is followed by 'close', which does the cleanup.
     socket.on('error', () => {});
     socket.on('close', () => {
       this.#isClosing = true;
@@ -39,9 +41,10 @@ export class Connection implements ClientConnection {
     });
   }
 
-  proceed(): void {
-    if (this.#isProceeding) return;
-    this.#isProceeding = true;
+  /** Executes buffered requests until none is complete, the client blocks, or the connection closes. */
+  processRequests(): void {
+    if (this.#isProcessing) return;
+    this.#isProcessing = true;
     try {
       while (!this.#client.isWaiting && !this.#isClosing) {
         const request = this.#parser.next();
@@ -53,7 +56,7 @@ export class Connection implements ClientConnection {
       this.#client.send(new ErrorReply(`ERR Protocol error: ${error.message}`));
       this.close();
     } finally {
-      this.#isProceeding = false;
+      this.#isProcessing = false;
     }
     this.#flush();
   }
@@ -62,7 +65,7 @@ export class Connection implements ClientConnection {
     if (this.#isClosing) return;
     if (this.#output.length + text.length > MAX_OUTPUT_LENGTH) this.#flush();
     this.#output += text;
-    if (!this.#isProceeding) this.#flush();
+    if (!this.#isProcessing) this.#flush();
   }
 
   close(): void {
@@ -75,7 +78,10 @@ export class Connection implements ClientConnection {
     if (this.#output === '') return;
     this.#socket.write(Buffer.from(this.#output, 'latin1'));
     this.#output = '';
-    if (this.#client.subscriptions > 0 && this.#limit.isExceeded(this.#socket.writableLength, Date.now()))
+    if (
+      this.#client.subscriptionCount > 0 &&
+      this.#outputLimit.isExceeded(this.#socket.writableLength, Date.now())
+    )
       this.#socket.destroy();
   }
 }

@@ -10,7 +10,7 @@ export type RedisOptions = {
   readonly onCommand?: CommandListener;
 };
 
-/** Creates a small Redis server with its data in memory. Call `listen` to start it. */
+/** Creates an in-memory Redis server for services under test. Call `listen` to start it. */
 export function createRedis({ password, onCommand }: RedisOptions = {}): Server {
   const redis = new Redis(password, onCommand);
   return createServer((socket) => new Connection(redis, socket));

@@ -15,10 +15,13 @@ import { ErrorReply, Status } from './protocol/reply.ts';
 
 const QUEUED = new Status('QUEUED');
 
-/** Called with each executed command and its reply. */
+/** Called after each command is executed. */
 export type CommandListener = (client: Client, request: CommandRequest, reply: Reply) => void;
 
-/** A server without its sockets: executes the requests of clients one after the other. */
+/**
+ * The core of the simulated Redis server, independent of sockets. Validates each request, then executes it,
+ * queues it in a transaction, or blocks the client.
+ */
 export class Redis implements ServerState {
   readonly password: string | undefined;
   readonly startedAt = Date.now();
@@ -27,9 +30,9 @@ export class Redis implements ServerState {
   readonly pubSub = new PubSub();
   readonly watchers = new KeyIndex<Client>();
   readonly keyspace = new Keyspace((db, key) => this.#handleChange(db, key));
-  readonly #waiting = new WaitingClients((client, request) => this.#run(client, request));
+  readonly #waitingClients = new WaitingClients((client, request) => this.#run(client, request));
   readonly #onCommand: CommandListener | undefined;
-  #lastId = 0;
+  #lastClientId = 0;
 
   constructor(password: string | undefined, onCommand?: CommandListener) {
     this.password = password;
@@ -37,25 +40,30 @@ export class Redis implements ServerState {
   }
 
   connect(connection: ClientConnection): Client {
-    this.#lastId += 1;
-    const client = new Client(this.#lastId, connection, this.keyspace.select(0), this.password === undefined);
+    this.#lastClientId += 1;
+    const client = new Client(
+      this.#lastClientId,
+      connection,
+      this.keyspace.select(0),
+      this.password === undefined,
+    );
     this.clients.set(client.id, client);
     return client;
   }
 
   disconnect(client: Client): void {
     this.clients.delete(client.id);
-    this.#waiting.remove(client);
+    this.#waitingClients.remove(client);
     this.pubSub.unsubscribeAll(client);
     for (const { db, key } of client.watched) this.watchers.delete(db, key, client);
   }
 
-  /** Executes a request, and sends the reply when there is one. */
+  /** Executes a request and sends its reply. For a command that blocks, the reply is sent later. */
   execute(client: Client, args: readonly string[]): void {
     this.keyspace.clock.now = Date.now();
     const request = this.#checkRequest(client, args);
     if (request instanceof ErrorReply) {
-      if (client.transaction !== undefined) client.transaction.isFaulty = true;
+      if (client.transaction !== undefined) client.transaction.isAborted = true;
       client.send(request);
       return;
     }
@@ -68,18 +76,18 @@ export class Redis implements ServerState {
       return;
     }
     const reply = this.#run(client, request);
-    if (reply instanceof Blocked) this.#waiting.add(client, request, reply);
+    if (reply instanceof Blocked) this.#waitingClients.add(client, request, reply);
     else client.send(reply);
-    this.#waiting.serve();
+    this.#waitingClients.serve();
   }
 
   #run(client: Client, request: CommandRequest): Reply | Blocked {
-    const reply = this.#replyTo(client, request);
+    const reply = this.#runCatchingErrors(client, request);
     if (!(reply instanceof Blocked)) this.#onCommand?.(client, request, reply);
     return reply;
   }
 
-  #replyTo(client: Client, { name, command, args }: CommandRequest): Reply | Blocked {
+  #runCatchingErrors(client: Client, { name, command, args }: CommandRequest): Reply | Blocked {
     const { now } = this.keyspace.clock;
     try {
       return command.run({ db: client.db, client, server: this, name, now }, args);
@@ -89,14 +97,14 @@ export class Redis implements ServerState {
     }
   }
 
-  /** Checks whether a client may send this request now. */
+  /** Looks up the command, and checks that the client may run it in its current state. */
   #checkRequest(client: Client, args: readonly string[]): CommandRequest | ErrorReply {
     const request = findCommand(this.commands, args);
     if (request instanceof ErrorReply) return request;
     const { name, command } = request;
     if (!client.isAuthenticated && !command.flags.includes('no_auth'))
       return new ErrorReply('NOAUTH Authentication required.');
-    if (client.subscriptions > 0 && client.version === 2 && !command.flags.includes('pubsub'))
+    if (client.subscriptionCount > 0 && client.version === 2 && !command.flags.includes('pubsub'))
       return new ErrorReply(
         `ERR Can't execute '${name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`,
       );
@@ -104,7 +112,7 @@ export class Redis implements ServerState {
   }
 
   #handleChange(db: Database, key: string): void {
-    for (const client of this.watchers.get(db, key)) client.isWatchBroken = true;
-    this.#waiting.keyChanged(db, key);
+    for (const client of this.watchers.get(db, key)) client.hasWatchedKeyChanged = true;
+    this.#waitingClients.keyChanged(db, key);
   }
 }

@@ -1,10 +1,7 @@
 import type { ServiceProcess } from '../process/service-process.ts';
 import type { Segment } from './segment.ts';
 
-/**
- * Receives the events of a connection: usually a socket. A connection has no user after the process has closed
- * it.
- */
+/** The listener for a connection's events, usually a socket. */
 export interface ConnectionUser {
   onOpen?(): void;
   /** @returns false to pause the connection until `read` is called */
@@ -14,17 +11,19 @@ export interface ConnectionUser {
 }
 
 /**
- * Retransmission as in Linux: 6 times while a connection is opened, and 15 times for data. Source: tcp(7),
- * tcp_syn_retries and tcp_retries2.
+ * Retransmission limits as in Linux: 6 retries for the handshake and 15 for data, with exponential backoff.
+ * Source: tcp(7), tcp_syn_retries and tcp_retries2.
  */
 const OPENING_RETRIES = { firstDelayMs: 1_000, attempts: 7 };
 const DATA_RETRIES = { firstDelayMs: 200, attempts: 16 };
 const MAX_RETRY_DELAY_MS = 120_000;
-/** Unanswered keep-alive probes, and the time between them. Source: Node's net.md, `socket.setKeepAlive`. */
+/**
+ * How many keep-alive probes may go unanswered, and their spacing. Source: Node's `socket.setKeepAlive` docs.
+ */
 const KEEP_ALIVE = { probes: 10, intervalMs: 1_000 };
-/** Limit for segments that were sent and not acknowledged. */
+/** The send window, in segments. */
 const MAX_UNACKNOWLEDGED = 32;
-/** Limit for segments that wait until the user reads them. */
+/** The size of the receive buffer, in segments. */
 const MAX_UNREAD = 32;
 
 interface OutgoingSegment {
@@ -35,32 +34,35 @@ interface OutgoingSegment {
 }
 
 /**
- * One end of a TCP connection in the simulated operating system. It delivers data in order, retransmits lost
- * segments, and can outlive the socket and its process.
+ * One end of a simulated TCP connection. It delivers data in order over the lossy simulated network, with
+ * retransmission and flow control. Like a kernel's connection, it can outlive its socket and its process.
  */
 export class Connection {
+  /** Undefined after the process has closed the socket. */
   user: ConnectionUser | undefined;
+  /** The number of the remote host. */
   readonly remote: number;
   readonly remotePort: number;
   readonly localPort: number;
   readonly #process: ServiceProcess;
   readonly #head: Pick<Segment, 'id' | 'fromClient' | 'port'>;
-  /** Segments that were sent but not acknowledged, followed by those that have not been sent. */
+  /** The in-flight segments, followed by those that are not sent yet. */
   #outbox: OutgoingSegment[] = [];
-  #unacknowledged = 0;
+  /** How many segments at the start of the outbox are in flight. */
+  #inFlightCount = 0;
   #nextSeq = 0;
   #nextExpectedSeq = 0;
   readonly #outOfOrder = new Map<number, Segment>();
-  #unread: Segment[] = [];
+  #unreadSegments: Segment[] = [];
   #isReading = true;
   #isPeerPaused = false;
   #isOpen = false;
-  /** Whether the last segment of this end has been queued. */
+  /** Whether the `end` segment has been queued. */
   #hasEnded = false;
   #isClosed = false;
   #mustAcknowledge = false;
-  #retries = 0;
-  #stopTimer: (() => void) | undefined;
+  #retryCount = 0;
+  #stopRetryTimer: (() => void) | undefined;
   #keepAliveMs: number | undefined;
   #stopKeepAliveTimer: (() => void) | undefined;
   /** Whether a segment has arrived since the keep-alive timer was started. */
@@ -75,16 +77,17 @@ export class Connection {
     this.remote = options.remote;
     this.remotePort = options.remotePort;
     this.localPort = options.localPort;
-    // A server has already received the opening segment of the client.
+    // The server side is created in response to the client's `open` segment, which has number 0.
     this.#nextExpectedSeq = options.head.fromClient ? 0 : 1;
     this.#queue('open');
   }
 
+  /** The fields that identify this connection in every segment that it sends. */
   get head(): Pick<Segment, 'id' | 'fromClient' | 'port'> {
     return this.#head;
   }
 
-  /** @param onSent called when the operating system has taken the bytes */
+  /** Queues data. `onSent` is called when it is first transmitted, not when it is acknowledged. */
   write(bytes: Buffer, onSent: () => void): void {
     this.#queue('data', onSent, bytes.toString('latin1'));
   }
@@ -93,23 +96,23 @@ export class Connection {
     this.#queue('end', onSent);
   }
 
-  /** The user can receive more data. */
+  /** Resumes delivery after `onData` returned false. */
   read(): void {
     if (this.#isReading) return;
     this.#isReading = true;
-    const unread = this.#unread;
-    this.#unread = [];
-    for (const segment of unread) this.#deliver(segment);
-    if (unread.length >= MAX_UNREAD) this.#send('ack');
+    const unreadSegments = this.#unreadSegments;
+    this.#unreadSegments = [];
+    for (const segment of unreadSegments) this.#deliver(segment);
+    if (unreadSegments.length >= MAX_UNREAD) this.#send('ack');
   }
 
-  /** The process has closed its socket. */
+  /** Called when the process closes its socket. As in real TCP, unread data turns the close into a reset. */
   close(): void {
     this.user = undefined;
     if (this.#isClosed) return;
     this.setKeepAlive(undefined);
     if (!this.#isOpen && this.#head.fromClient) this.#dispose();
-    else if (this.#unread.length > 0) this.reset();
+    else if (this.#unreadSegments.length > 0) this.reset();
     else this.end();
   }
 
@@ -130,43 +133,41 @@ export class Connection {
     this.#handleAcknowledgement(segment);
     if (segment.seq === undefined) return;
     this.#mustAcknowledge = true;
-    if (segment.seq < this.#nextExpectedSeq || this.#unread.length >= MAX_UNREAD) return;
+    if (segment.seq < this.#nextExpectedSeq || this.#unreadSegments.length >= MAX_UNREAD) return;
     this.#outOfOrder.set(segment.seq, segment);
-    for (
-      let next = this.#outOfOrder.get(this.#nextExpectedSeq);
-      next;
-      next = this.#outOfOrder.get(this.#nextExpectedSeq)
-    ) {
+    for (;;) {
+      const next = this.#outOfOrder.get(this.#nextExpectedSeq);
+      if (next === undefined) return;
       this.#outOfOrder.delete(this.#nextExpectedSeq);
       this.#nextExpectedSeq += 1;
       this.#handleSegment(next);
     }
   }
 
-  /** @param idleMs the peer is probed after a period of this length without any segment; undefined: never */
+  /** Probes the peer after `idleMs` without any incoming segment. Undefined turns keep-alive off. */
   setKeepAlive(idleMs: number | undefined): void {
     if (idleMs === this.#keepAliveMs) return;
     this.#keepAliveMs = idleMs;
     this.#stopKeepAliveTimer?.();
-    if (idleMs !== undefined && !this.#isClosed) this.#watchPeer(idleMs, 0);
+    if (idleMs !== undefined && !this.#isClosed) this.#startKeepAliveTimer(idleMs, 0);
   }
 
-  #watchPeer(idleMs: number, sentProbes: number): void {
+  #startKeepAliveTimer(idleMs: number, sentProbes: number): void {
     this.#hasReceived = false;
     this.#stopKeepAliveTimer = this.#process.startTimer(
       sentProbes === 0 ? idleMs : KEEP_ALIVE.intervalMs,
       () => {
-        // Unacknowledged segments have a timeout of their own.
-        if (this.#hasReceived || this.#outbox.length > 0) return this.#watchPeer(idleMs, 0);
+        // In-flight segments are covered by the retransmission timeout instead.
+        if (this.#hasReceived || this.#outbox.length > 0) return this.#startKeepAliveTimer(idleMs, 0);
         if (sentProbes === KEEP_ALIVE.probes) return this.#fail('ETIMEDOUT');
         // A probe repeats a sequence number, which the peer must acknowledge. Source: RFC 9293, 3.8.4.
         this.#send('ack', this.#nextSeq - 1);
-        this.#watchPeer(idleMs, sentProbes + 1);
+        this.#startKeepAliveTimer(idleMs, sentProbes + 1);
       },
     );
   }
 
-  /** Acknowledges received segments, unless another segment of this step has done so. */
+  /** Sends a bare acknowledgement, unless one was already piggybacked on another segment in this step. */
   sendAcknowledgement(): void {
     if (this.#mustAcknowledge) this.#send('ack');
   }
@@ -174,12 +175,12 @@ export class Connection {
   #handleSegment(segment: Segment): void {
     if (segment.kind === 'open') this.#open();
     else if (this.user !== undefined) this.#deliver(segment);
-    // No user is left to read the data.
+    // The socket is closed, so nothing can read the data.
     else if (segment.kind === 'data') this.reset();
   }
 
   #deliver(segment: Segment): void {
-    if (!this.#isReading) this.#unread.push(segment);
+    if (!this.#isReading) this.#unreadSegments.push(segment);
     else if (segment.kind === 'end') this.user?.onEnd();
     else this.#isReading = this.user?.onData(Buffer.from(segment.data ?? '', 'latin1')) ?? true;
   }
@@ -198,19 +199,19 @@ export class Connection {
   }
 
   /**
-   * Sends as many segments as the window allows. A client sends only the first one until the connection is
-   * open.
+   * Sends as many queued segments as the window allows. A client holds back data until the handshake
+   * completes.
    */
   #sendQueued(): void {
     const windowSize = this.#isOpen || !this.#head.fromClient ? MAX_UNACKNOWLEDGED : 1;
-    while (this.#unacknowledged < Math.min(windowSize, this.#outbox.length) && !this.#isPeerPaused) {
-      const next = this.#outbox[this.#unacknowledged];
-      this.#unacknowledged += 1;
+    while (this.#inFlightCount < Math.min(windowSize, this.#outbox.length) && !this.#isPeerPaused) {
+      const next = this.#outbox[this.#inFlightCount];
+      this.#inFlightCount += 1;
       if (next === undefined) return;
       this.#send(next.kind, next.seq, next.data);
       this.#reportSent(next);
     }
-    if (this.#stopTimer === undefined && this.#outbox.length > 0) this.#startRetryTimer();
+    if (this.#stopRetryTimer === undefined && this.#outbox.length > 0) this.#startRetryTimer();
   }
 
   #reportSent({ onSent }: OutgoingSegment): void {
@@ -221,36 +222,36 @@ export class Connection {
     const previousLength = this.#outbox.length;
     while (this.#outbox[0] !== undefined && this.#outbox[0].seq < ack) {
       this.#outbox.shift();
-      this.#unacknowledged -= 1;
+      this.#inFlightCount -= 1;
     }
     if (!this.#isOpen && !this.#head.fromClient && ack > 0) this.#open();
     const wasFull = this.#isPeerPaused;
     this.#isPeerPaused = isFull === true;
     if (this.#outbox.length === previousLength && wasFull === this.#isPeerPaused) return;
-    this.#retries = 0;
-    this.#stopTimer?.();
-    this.#stopTimer = undefined;
+    this.#retryCount = 0;
+    this.#stopRetryTimer?.();
+    this.#stopRetryTimer = undefined;
     this.#sendQueued();
   }
 
   #startRetryTimer(): void {
     const { firstDelayMs } = this.#isOpen ? DATA_RETRIES : OPENING_RETRIES;
-    this.#stopTimer = this.#process.startSystemTimer(
-      Math.min(firstDelayMs * 2 ** this.#retries, MAX_RETRY_DELAY_MS),
+    this.#stopRetryTimer = this.#process.startSystemTimer(
+      Math.min(firstDelayMs * 2 ** this.#retryCount, MAX_RETRY_DELAY_MS),
       () => this.#retry(),
     );
   }
 
   #retry(): void {
-    this.#stopTimer = undefined;
+    this.#stopRetryTimer = undefined;
     const [first] = this.#outbox;
     if (this.#isClosed || first === undefined) return;
-    // A peer whose buffer is full still replies, so retransmission continues without a limit.
-    if (!this.#isPeerPaused) this.#retries += 1;
-    if (this.#retries >= (this.#isOpen ? DATA_RETRIES : OPENING_RETRIES).attempts)
+    // A peer with a full buffer is still alive, so these retries do not count toward the limit.
+    if (!this.#isPeerPaused) this.#retryCount += 1;
+    if (this.#retryCount >= (this.#isOpen ? DATA_RETRIES : OPENING_RETRIES).attempts)
       return this.#fail('ETIMEDOUT');
-    if (this.#unacknowledged === 0) {
-      this.#unacknowledged = 1;
+    if (this.#inFlightCount === 0) {
+      this.#inFlightCount = 1;
       this.#reportSent(first);
     }
     this.#send(first.kind, first.seq, first.data);
@@ -260,7 +261,7 @@ export class Connection {
   #send(kind: Segment['kind'], seq?: number, data?: string): void {
     this.#mustAcknowledge = false;
     const { id, fromClient, port } = this.#head;
-    const isFull = this.#unread.length >= MAX_UNREAD ? true : undefined;
+    const isFull = this.#unreadSegments.length >= MAX_UNREAD ? true : undefined;
     const segment: Segment = { id, fromClient, port, kind, seq, ack: this.#nextExpectedSeq, data, isFull };
     this.#process.send(this.remote, segment);
   }
@@ -275,7 +276,7 @@ export class Connection {
     this.#mustAcknowledge = false;
     this.#outbox = [];
     this.setKeepAlive(undefined);
-    this.#stopTimer?.();
-    this.#stopTimer = undefined;
+    this.#stopRetryTimer?.();
+    this.#stopRetryTimer = undefined;
   }
 }

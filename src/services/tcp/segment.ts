@@ -1,23 +1,25 @@
 /**
- * A packet of a connection between two hosts. Sequence numbers count segments, not bytes: each write is one
- * segment, and opening and ending a connection take a number as well.
+ * A packet of the simulated TCP. Unlike in real TCP, sequence numbers count segments rather than bytes: each
+ * write takes one number, as do opening and ending the connection.
  */
 export interface Segment {
   /**
-   * Identifies the connection: the port of the client, and a random number that distinguishes it from
-   * connections before a restart.
+   * The connection id, `clientPort.nonce`. The nonce tells it apart from connections made before a restart.
    */
   readonly id: string;
   /** Whether the client has sent this segment. */
   readonly fromClient: boolean;
+  /** The server's port. */
   readonly port: number;
   /** The sequence number; undefined if the segment only acknowledges others. */
   readonly seq?: number | undefined;
   /** The next sequence number that the sender expects. */
   readonly ack: number;
   readonly kind: 'open' | 'data' | 'end' | 'ack' | 'reset';
-  /** Bytes as Latin-1. */
+  /** The payload, one Latin-1 character per byte. */
   readonly data?: string | undefined;
-  /** The buffer of the sender is full. The peer must wait for a segment without this field. */
+  /**
+   * Set while the sender's receive buffer is full. The peer pauses until it gets a segment without this flag.
+   */
   readonly isFull?: true | undefined;
 }

@@ -3,56 +3,62 @@ import type { ConnectionUser } from './connection.ts';
 import { Connection } from './connection.ts';
 import type { Segment } from './segment.ts';
 
-/** Accepts a new connection of a server. */
+/** Called for each incoming connection. Returns the listener for the connection's events. */
 export type Accept = (connection: Connection) => ConnectionUser;
 
-/** Ports for outgoing connections. Source: Linux, ip_local_port_range. */
+/** The range of ephemeral ports. Source: Linux, ip_local_port_range. */
 const FIRST_CLIENT_PORT = 32_768;
-const CLIENT_PORTS = 28_232;
+const CLIENT_PORT_COUNT = 28_232;
 const MAX_NONCE = 0x20_0000;
 
-/** All connections of one host, until it restarts. */
+/**
+ * The TCP layer of one simulated host: tracks its listening ports and routes incoming segments to their
+ * connections. A restarted host gets a new stack.
+ */
 export class TcpStack {
   readonly #process: ServiceProcess;
   readonly #connections = new Map<string, Connection>();
   readonly #listeners = new Map<number, Accept>();
-  /** Connections that have received a segment in this step. */
+  /** Connections that may have to send an acknowledgement at the end of the current step. */
   readonly #receivedInStep = new Set<Connection>();
-  /** Ports at which a server has ever listened, and the callbacks that wait for one of the others. */
-  readonly #usedPorts = new Set<number>();
-  readonly #waiting = new Map<() => void, number>();
+  readonly #everListenedPorts = new Set<number>();
+  /** Maps each pending `waitForServer` callback to its port. */
+  readonly #awaitedPorts = new Map<() => void, number>();
   #portOffset: number;
 
   constructor(process: ServiceProcess) {
     this.#process = process;
-    this.#portOffset = process.node.random(CLIENT_PORTS);
+    this.#portOffset = process.node.random(CLIENT_PORT_COUNT);
     process.onStepEnd = () => this.#endStep();
     process.exitListeners.add(() => this.#closeAll());
   }
 
   /**
-   * @param port 0 for any free port
-   * @returns the port; undefined if it is in use
+   * Starts listening on `port`, or on an ephemeral port if it is 0.
+   * @returns the bound port, or undefined if it is already in use
    */
   listen(port: number, accept: Accept): number | undefined {
-    const chosen = port === 0 ? this.#nextPort() : port;
-    if (this.#listeners.has(chosen)) return undefined;
-    this.#listeners.set(chosen, accept);
-    this.#usedPorts.add(chosen);
-    for (const [callback, awaited] of this.#waiting)
-      if (awaited === chosen) this.#process.addImmediate(callback);
-    return chosen;
+    const boundPort = port === 0 ? this.#nextPort() : port;
+    if (this.#listeners.has(boundPort)) return undefined;
+    this.#listeners.set(boundPort, accept);
+    this.#everListenedPorts.add(boundPort);
+    for (const [callback, awaitedPort] of this.#awaitedPorts)
+      if (awaitedPort === boundPort) this.#process.addImmediate(callback);
+    return boundPort;
   }
 
-  /** Calls `callback` once a server has listened at a port, even if it has closed since, or after a timeout. */
+  /**
+   * Calls `callback` once a server has listened on `port` (even if it has since closed), or after the
+   * timeout.
+   */
   waitForServer(port: number, timeoutMs: number, callback: () => void): void {
-    if (this.#usedPorts.has(port)) return callback();
+    if (this.#everListenedPorts.has(port)) return callback();
     const finish = (): void => {
       stopTimer();
-      if (this.#waiting.delete(finish)) callback();
+      if (this.#awaitedPorts.delete(finish)) callback();
     };
     const stopTimer = this.#process.startTimer(timeoutMs, finish);
-    this.#waiting.set(finish, port);
+    this.#awaitedPorts.set(finish, port);
   }
 
   closeServer(port: number): void {
@@ -80,7 +86,9 @@ export class TcpStack {
     connection.receive(segment);
   }
 
-  /** @returns false if no server listens at the port, or the segment does not open a connection */
+  /**
+   * Accepts a connection. Returns false if the segment is not an `open` from a client, or nothing listens.
+   */
   #accept(from: number, { kind, id }: Segment, head: Connection['head']): boolean {
     const accept = this.#listeners.get(head.port);
     if (kind !== 'open' || head.fromClient || accept === undefined) return false;
@@ -97,7 +105,7 @@ export class TcpStack {
   }
 
   #nextPort(): number {
-    this.#portOffset = (this.#portOffset + 1) % CLIENT_PORTS;
+    this.#portOffset = (this.#portOffset + 1) % CLIENT_PORT_COUNT;
     return FIRST_CLIENT_PORT + this.#portOffset;
   }
 

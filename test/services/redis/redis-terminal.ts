@@ -31,7 +31,7 @@ export class RedisTerminal {
     const write = (text: string): void => {
       connected.output += text;
     };
-    const client = this.#redis.connect({ address: name, write, close: () => {}, proceed: () => {} });
+    const client = this.#redis.connect({ address: name, write, close: () => {}, processRequests: () => {} });
     const connected = { client, output: '' };
     this.#clients.set(name, connected);
     return connected;

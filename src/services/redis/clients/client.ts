@@ -4,38 +4,39 @@ import { encodeReply } from '../protocol/encode-reply.ts';
 import type { Reply } from '../protocol/reply.ts';
 import { ErrorReply } from '../protocol/reply.ts';
 
-/** The functions of a connection that its client uses. */
+/** The part of `Connection` that the server uses. */
 export type ClientConnection = {
   readonly address: string;
   write(text: string): void;
-  /** Closes the connection when all replies have been sent. */
+  /** Flushes pending replies and closes the connection. */
   close(): void;
-  /** Continues with the requests that arrived while the client was waiting. */
-  proceed(): void;
+  /** Executes the requests that arrived while the client was blocked. */
+  processRequests(): void;
 };
 
 export type Transaction = {
-  /** The queued commands, as functions that run them. */
+  /** The commands queued since MULTI. */
   readonly commands: (() => Reply)[];
-  /** A command was rejected when it was queued, so none of them will run. */
-  isFaulty: boolean;
+  /** Set if a command was rejected while queuing. EXEC then fails without running any. */
+  isAborted: boolean;
 };
 
-/** The state of one client. */
+/** The Redis server's state for one connected client. */
 export class Client {
   readonly id: number;
   readonly connection: ClientConnection;
   db: Database;
   isAuthenticated: boolean;
+  /** The RESP version, chosen with HELLO. */
   version: ProtocolVersion = 2;
   name = '';
   libraryName = '';
   libraryVersion = '';
   transaction: Transaction | undefined;
   watched: readonly { readonly db: Database; readonly key: string }[] = [];
-  /** A watched key has changed. */
-  isWatchBroken = false;
-  /** The client waits for a key, or until a timeout. */
+  /** Set if a watched key has changed, which makes the next EXEC return null. */
+  hasWatchedKeyChanged = false;
+  /** Whether the client is blocked in a command such as BLPOP. */
   isWaiting = false;
   readonly channels = new Set<string>();
   readonly patterns = new Set<string>();
@@ -47,7 +48,7 @@ export class Client {
     this.isAuthenticated = isAuthenticated;
   }
 
-  get subscriptions(): number {
+  get subscriptionCount(): number {
     return this.channels.size + this.patterns.size;
   }
 
@@ -59,7 +60,7 @@ export class Client {
     try {
       return encodeReply(reply, this.version);
     } catch (error) {
-      // The reply is longer than the longest string of V8.
+      // The reply exceeds V8's maximum string length.
       if (!(error instanceof RangeError)) throw error;
       return encodeReply(
         new ErrorReply('ERR the reply is longer than 512 MB: ask for less at once'),

@@ -2,9 +2,11 @@ import type { Database } from '../data/database.ts';
 
 const NO_MEMBERS: ReadonlySet<never> = new Set<never>();
 
-/** Members by the keys that they wait for or watch, in the order in which they were added. */
+/**
+ * A multimap from a Redis key (in a given database) to a set, in insertion order. Used to find the clients
+ * that watch a key or are blocked on it.
+ */
 export class KeyIndex<T> {
-  /** By database and key. */
   readonly #members = new Map<Database, Map<string, Set<T>>>();
 
   add(database: Database, key: string, member: T): void {

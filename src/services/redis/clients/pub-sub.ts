@@ -4,7 +4,10 @@ import type { Client } from './client.ts';
 
 type Pattern = { readonly matches: (channel: string) => boolean; readonly clients: Set<Client> };
 
-/** The subscriptions of clients to channels and patterns. */
+/**
+ * Tracks which Redis clients subscribe to which channels and patterns, and delivers published messages to
+ * them.
+ */
 export class PubSub {
   readonly #channels = new Map<string, Set<Client>>();
   readonly #patterns = new Map<string, Pattern>();
@@ -34,18 +37,21 @@ export class PubSub {
     if (clients?.size === 0) this.#channels.delete(channel);
   }
 
-  subscribePattern(client: Client, text: string): void {
-    client.patterns.add(text);
-    const pattern = this.#patterns.get(text) ?? { matches: createGlob(text), clients: new Set() };
+  subscribePattern(client: Client, patternText: string): void {
+    client.patterns.add(patternText);
+    const pattern = this.#patterns.get(patternText) ?? {
+      matches: createGlob(patternText),
+      clients: new Set(),
+    };
     pattern.clients.add(client);
-    this.#patterns.set(text, pattern);
+    this.#patterns.set(patternText, pattern);
   }
 
-  unsubscribePattern(client: Client, text: string): void {
-    client.patterns.delete(text);
-    const clients = this.#patterns.get(text)?.clients;
+  unsubscribePattern(client: Client, patternText: string): void {
+    client.patterns.delete(patternText);
+    const clients = this.#patterns.get(patternText)?.clients;
     clients?.delete(client);
-    if (clients?.size === 0) this.#patterns.delete(text);
+    if (clients?.size === 0) this.#patterns.delete(patternText);
   }
 
   unsubscribeAll(client: Client): void {
@@ -53,18 +59,21 @@ export class PubSub {
     for (const pattern of [...client.patterns]) this.unsubscribePattern(client, pattern);
   }
 
-  /** @returns the number of messages that were sent */
+  /**
+   * Sends a message to all subscribers of the channel or of a matching pattern. Returns the number of
+   * deliveries.
+   */
   publish(channel: string, message: string): number {
-    let sent = 0;
+    let sentCount = 0;
     const send = (client: Client, items: readonly string[]): void => {
       client.send(new Collection('push', items));
-      sent += 1;
+      sentCount += 1;
     };
     for (const client of this.#channels.get(channel) ?? []) send(client, ['message', channel, message]);
     for (const [pattern, { matches, clients }] of this.#patterns) {
       if (!matches(channel)) continue;
       for (const client of clients) send(client, ['pmessage', pattern, channel, message]);
     }
-    return sent;
+    return sentCount;
   }
 }

@@ -7,35 +7,39 @@ import { NULL_ARRAY } from '../protocol/reply.ts';
 import type { Client } from './client.ts';
 import { KeyIndex } from './key-index.ts';
 
-/** With a longer time, `setTimeout` would call back immediately. Unit: milliseconds. */
+/** The longest delay that `setTimeout` supports. A longer one would fire immediately. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
 type Waiter = {
   readonly client: Client;
   readonly db: Database;
   readonly request: CommandRequest;
-  readonly wait: Blocked;
+  readonly blocked: Blocked;
   timer: ReturnType<typeof setTimeout> | undefined;
 };
 
-/** Clients with a blocking command, such as BLPOP. The client that has waited longest is served first. */
+/**
+ * Tracks the Redis clients that are blocked in a command such as BLPOP, and retries the command when one of
+ * its keys changes. The client that has waited longest is served first.
+ */
 export class WaitingClients {
   readonly #run: (client: Client, request: CommandRequest) => Reply | Blocked;
   readonly #waiters = new Map<Client, Waiter>();
   readonly #waitersByKey = new KeyIndex<Waiter>();
-  /** Changed keys for which a client waits. */
+  /** Keys with waiters that have changed since the last `serve`. */
   #changedKeys: { readonly db: Database; readonly key: string }[] = [];
-  #served: Client[] = [];
+  /** Clients that were just unblocked, and may have more requests buffered. */
+  #unblockedClients: Client[] = [];
   #isServing = false;
 
   constructor(run: (client: Client, request: CommandRequest) => Reply | Blocked) {
     this.#run = run;
   }
 
-  add(client: Client, request: CommandRequest, wait: Blocked): void {
-    const waiter: Waiter = { client, db: client.db, request, wait, timer: undefined };
-    if (wait.timeoutMs > 0) {
-      const timeout = Math.min(wait.timeoutMs, MAX_TIMEOUT_MS);
+  add(client: Client, request: CommandRequest, blocked: Blocked): void {
+    const waiter: Waiter = { client, db: client.db, request, blocked, timer: undefined };
+    if (blocked.timeoutMs > 0) {
+      const timeout = Math.min(blocked.timeoutMs, MAX_TIMEOUT_MS);
       waiter.timer = setTimeout(() => {
         this.#finish(waiter, NULL_ARRAY);
         this.serve();
@@ -43,26 +47,28 @@ export class WaitingClients {
     }
     client.isWaiting = true;
     this.#waiters.set(client, waiter);
-    for (const key of wait.keys) this.#waitersByKey.add(waiter.db, key, waiter);
+    for (const key of blocked.keys) this.#waitersByKey.add(waiter.db, key, waiter);
   }
 
-  /** Remembers a changed key for `serve`, which runs the commands that wait for it. */
+  /** Records a changed key, so that the next `serve` retries the commands that are blocked on it. */
   keyChanged(db: Database, key: string): void {
     if (this.#waitersByKey.get(db, key).size > 0) this.#changedKeys.push({ db, key });
   }
 
-  /** Runs the commands that can continue. Called when a command has ended, but not within a transaction. */
+  /**
+   * Retries blocked commands whose keys have changed. Called after each top-level command, never within EXEC.
+   */
   serve(): void {
-    // The next command of a served client may serve others. A recursion could become deeper than the stack.
+    // An unblocked client's next command may unblock others. Loop instead of recursing, to bound the stack.
     if (this.#isServing) return;
     this.#isServing = true;
-    while (this.#changedKeys.length > 0 || this.#served.length > 0) {
-      const ready = this.#changedKeys;
+    while (this.#changedKeys.length > 0 || this.#unblockedClients.length > 0) {
+      const changedKeys = this.#changedKeys;
       this.#changedKeys = [];
-      for (const { db, key } of ready) this.#serveKey(db, key);
-      const served = this.#served;
-      this.#served = [];
-      for (const client of served) client.connection.proceed();
+      for (const { db, key } of changedKeys) this.#serveKey(db, key);
+      const unblockedClients = this.#unblockedClients;
+      this.#unblockedClients = [];
+      for (const client of unblockedClients) client.connection.processRequests();
     }
     this.#isServing = false;
   }
@@ -73,14 +79,14 @@ export class WaitingClients {
     clearTimeout(waiter.timer);
     client.isWaiting = false;
     this.#waiters.delete(client);
-    for (const key of waiter.wait.keys) this.#waitersByKey.delete(waiter.db, key, waiter);
+    for (const key of waiter.blocked.keys) this.#waitersByKey.delete(waiter.db, key, waiter);
   }
 
   #serveKey(db: Database, key: string): void {
     for (const waiter of [...this.#waitersByKey.get(db, key)]) {
       const value = db.get(key);
       if (value === undefined) return;
-      if (getType(value) !== waiter.wait.type) continue;
+      if (getType(value) !== waiter.blocked.type) continue;
       const reply = this.#run(waiter.client, waiter.request);
       if (!(reply instanceof Blocked)) this.#finish(waiter, reply);
     }
@@ -89,6 +95,6 @@ export class WaitingClients {
   #finish(waiter: Waiter, reply: Reply): void {
     this.remove(waiter.client);
     waiter.client.send(reply);
-    this.#served.push(waiter.client);
+    this.#unblockedClients.push(waiter.client);
   }
 }

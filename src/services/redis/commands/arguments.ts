@@ -1,3 +1,4 @@
+/** Parses the arguments of Redis commands. Invalid input throws a `CommandError` with Redis's message. */
 import { CommandError, notInteger, syntaxError } from '../data/command-error.ts';
 import { parseDouble, parseInteger } from '../data/numbers.ts';
 
@@ -7,7 +8,7 @@ export function readInteger(text: string, message?: string): number {
   return value;
 }
 
-/** Parses a count, which must not be negative. */
+/** Parses a non-negative integer. */
 export function readCount(text: string, message = 'ERR value is out of range, must be positive'): number {
   const value = parseInteger(text);
   if (value === undefined || value < 0) throw new CommandError(message);
@@ -20,39 +21,42 @@ export function readDouble(text: string, message = 'ERR value is not a valid flo
   return value;
 }
 
-/** The optional arguments at the end of a command, read one by one. */
+/**
+ * A cursor over a command's trailing options, such as `NX EX 10`. Reading past the end throws a syntax error.
+ */
 export class OptionReader {
   readonly #args: readonly string[];
-  #at = 0;
+  #index = 0;
 
   constructor(args: readonly string[]) {
     this.#args = args;
   }
 
-  get left(): number {
-    return this.#args.length - this.#at;
+  get remaining(): number {
+    return this.#args.length - this.#index;
   }
 
-  /** The next argument, in upper case. */
-  next(): string {
-    return this.value().toUpperCase();
+  /** Consumes the next argument and returns it in upper case. */
+  nextKeyword(): string {
+    return this.nextValue().toUpperCase();
   }
 
-  /** The next argument unchanged, as the value of an option. */
-  value(): string {
-    const word = this.#args[this.#at];
-    if (word === undefined) throw syntaxError();
-    this.#at += 1;
-    return word;
+  /** Consumes the next argument and returns it as is. */
+  nextValue(): string {
+    const argument = this.#args[this.#index];
+    if (argument === undefined) throw syntaxError();
+    this.#index += 1;
+    return argument;
   }
 }
 
-/**
- * Splits alternating keys and values, or fields and values, into pairs.
- * @param name of the command, for its error
- */
-export function readPairs(args: readonly string[], name: string): readonly (readonly [string, string])[] {
-  if (args.length % 2 !== 0) throw new CommandError(`ERR wrong number of arguments for '${name}' command`);
+/** Groups alternating keys and values into pairs. Throws if the number of arguments is odd. */
+export function readPairs(
+  args: readonly string[],
+  commandName: string,
+): readonly (readonly [string, string])[] {
+  if (args.length % 2 !== 0)
+    throw new CommandError(`ERR wrong number of arguments for '${commandName}' command`);
   const pairs: (readonly [string, string])[] = [];
   for (let index = 0; index < args.length; index += 2) pairs.push([args[index] ?? '', args[index + 1] ?? '']);
   return pairs;

@@ -1,23 +1,23 @@
 import type { ValueType } from '../data/database.ts';
 import type { Reply } from '../protocol/reply.ts';
 
-/** Returned by a blocking command in place of a reply. The command runs again when one of the keys changes. */
+/**
+ * Returned instead of a reply when a Redis command such as BLPOP must wait. The server then blocks the
+ * client, and reruns the command when one of `keys` changes. On timeout, the client gets a null array.
+ */
 export class Blocked {
   readonly keys: readonly string[];
-  /** The type of value for which the command waits. */
+  /** The command is rerun only if the changed key holds this type. */
   readonly type: ValueType;
   /** 0 means no timeout. */
   readonly timeoutMs: number;
-  /**
-   * The reply within a transaction, where commands never wait. The reply after a timeout is always a null
-   * array.
-   */
+  /** The reply to use inside a transaction, where commands never block. */
   readonly transactionReply: Reply;
 
-  constructor(keys: readonly string[], type: ValueType, timeoutMs: number, otherwise: Reply) {
+  constructor(keys: readonly string[], type: ValueType, timeoutMs: number, transactionReply: Reply) {
     this.keys = keys;
     this.type = type;
     this.timeoutMs = timeoutMs;
-    this.transactionReply = otherwise;
+    this.transactionReply = transactionReply;
   }
 }

@@ -4,6 +4,7 @@ import { OK, VerbatimText } from '../protocol/reply.ts';
 import type { CommandTable } from './command.ts';
 import { atLeast, exactly } from './define-command.ts';
 
+/** The subcommands of Redis's CLIENT command. */
 export const CLIENT_COMMANDS: CommandTable = {
   'client|id': exactly(0, [], ({ client }) => client.id),
   'client|getname': exactly(0, [], ({ client }) => (client.name === '' ? null : client.name)),
@@ -25,17 +26,17 @@ export const CLIENT_COMMANDS: CommandTable = {
     ({ server }) =>
       new VerbatimText([...server.clients.values()].map((client) => `${formatClient(client)}\n`).join('')),
   ),
-  'client|no-evict': exactly(1, [], (_call, [mode]) => {
+  'client|no-evict': exactly(1, [], (_context, [mode]) => {
     if (!/^(on|off)$/i.test(mode)) throw syntaxError();
     return OK;
   }),
   'client|kill': atLeast(2, [], ({ server, client }, [filter, value, ...more]) => {
     if (more.length > 0 || !/^(id|addr)$/i.test(filter)) throw syntaxError();
-    const isMeant = ({ id, connection }: Client): boolean =>
+    const matchesFilter = ({ id, connection }: Client): boolean =>
       filter.toLowerCase() === 'id' ? `${id}` === value : connection.address === value;
-    const meant = [...server.clients.values()].filter((other) => other !== client && isMeant(other));
-    for (const other of meant) other.connection.close();
-    return meant.length;
+    const targets = [...server.clients.values()].filter((other) => other !== client && matchesFilter(other));
+    for (const other of targets) other.connection.close();
+    return targets.length;
   }),
 };
 
@@ -58,9 +59,12 @@ function formatClient(client: Client): string {
     .join(' ');
 }
 
-/** Checks the name of a client: visible ASCII characters, since CLIENT LIST separates fields by spaces. */
-export function checkClientName(name: string, what = 'Client names'): string {
+/**
+ * Returns `name` if it has only visible ASCII characters, and throws otherwise. CLIENT LIST is
+ * space-separated.
+ */
+export function checkClientName(name: string, subject = 'Client names'): string {
   if (!/^[!-~]*$/.test(name))
-    throw new CommandError(`ERR ${what} cannot contain spaces, newlines or special characters.`);
+    throw new CommandError(`ERR ${subject} cannot contain spaces, newlines or special characters.`);
   return name;
 }

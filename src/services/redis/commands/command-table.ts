@@ -3,8 +3,11 @@ import { Collection, Status } from '../protocol/reply.ts';
 import type { Command, CommandTable } from './command.ts';
 import { atLeast, exactly } from './define-command.ts';
 
-/** The positions of keys, as first, last and step, for commands with other keys than the first argument. */
-const KEY_PLACES: Readonly<Record<string, readonly [number, number, number]>> = Object.fromEntries(
+/**
+ * Which arguments are keys, as COMMAND reports it: the first position, the last (negative counts from the
+ * end), and the step. Lists only the commands that differ from the defaults in `getKeyPositions`.
+ */
+const KEY_POSITIONS: Readonly<Record<string, readonly [number, number, number]>> = Object.fromEntries(
   Object.entries({
     '0 0 0':
       'dbsize flushall flushdb keys randomkey scan swapdb zdiff zinter zintercard zunion sintercard lmpop zmpop blmpop bzmpop',
@@ -15,36 +18,36 @@ const KEY_PLACES: Readonly<Record<string, readonly [number, number, number]>> = 
     '1 -2 1': 'blpop brpop bzpopmax bzpopmin',
     '2 -1 1': 'bitop',
     '2 2 1': 'object|encoding object|refcount',
-  }).flatMap(([places, names]) => {
-    const [first = 0, last = 0, step = 0] = places.split(' ').map(Number);
+  }).flatMap(([positions, names]) => {
+    const [first = 0, last = 0, step = 0] = positions.split(' ').map(Number);
     return names.split(' ').map((name) => [name, [first, last, step]]);
   }),
 );
 
-/** COMMAND and its subcommands, which describe all commands. */
+/** Redis's COMMAND and its subcommands, which let clients introspect the command table. */
 export const COMMAND_COMMANDS: CommandTable = {
-  command: exactly(0, [], ({ server }) => [...server.commands].map(describe)),
+  command: exactly(0, [], ({ server }) => [...server.commands].map(describeCommand)),
   'command|count': exactly(0, [], ({ server }) => server.commands.size),
   'command|list': exactly(0, [], ({ server }) => [...server.commands.keys()]),
   'command|info': atLeast(0, [], ({ server }, names) =>
     names.map((name) => {
       const command = server.commands.get(name.toLowerCase());
-      return command === undefined ? null : describe([name.toLowerCase(), command]);
+      return command === undefined ? null : describeCommand([name.toLowerCase(), command]);
     }),
   ),
   'command|docs': atLeast(0, [], () => new Collection('map', [])),
 };
 
-/** Name, arity, flags and positions of the keys, as in a reply of Redis. */
-function describe([name, { arity, flags }]: readonly [string, Command]): Reply {
-  // The arity of Redis includes the name of the container, such as `client` of `client|setname`.
-  const counted = name.includes('|') ? arity + Math.sign(arity) : arity;
+/** Returns a command's entry in the COMMAND reply: name, arity, flags and key positions. */
+function describeCommand([name, { arity, flags }]: readonly [string, Command]): Reply {
+  // For a subcommand such as `client|setname`, Redis also counts the parent command's name.
+  const reportedArity = name.includes('|') ? arity + Math.sign(arity) : arity;
   const statuses = flags.map((flag) => new Status(flag));
-  return [name, counted, new Collection('set', statuses), ...keyPlaces(name, flags)];
+  return [name, reportedArity, new Collection('set', statuses), ...getKeyPositions(name, flags)];
 }
 
-function keyPlaces(name: string, flags: Command['flags']): readonly [number, number, number] {
-  const places = KEY_PLACES[name];
-  if (places !== undefined) return places;
+function getKeyPositions(name: string, flags: Command['flags']): readonly [number, number, number] {
+  const positions = KEY_POSITIONS[name];
+  if (positions !== undefined) return positions;
   return flags.includes('readonly') || flags.includes('write') ? [1, 1, 1] : [0, 0, 0];
 }

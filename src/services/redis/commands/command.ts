@@ -1,3 +1,4 @@
+/** The types shared by all commands of the simulated Redis server. */
 import type { Client } from '../clients/client.ts';
 import type { KeyIndex } from '../clients/key-index.ts';
 import type { PubSub } from '../clients/pub-sub.ts';
@@ -25,12 +26,13 @@ export type CommandRequest = {
   readonly args: readonly string[];
 };
 
-/** The context in which a command runs. */
-export type Call = {
+/** The first argument of every command handler. */
+export type CommandContext = {
   /** The database that the client has selected. */
   readonly db: Database;
   readonly client: Client;
   readonly server: ServerState;
+  /** The command's name in lower case, for error messages. */
   readonly name: string;
   /** Milliseconds since 1970. */
   readonly now: number;
@@ -41,17 +43,17 @@ export type CommandFlag =
   | 'readonly'
   /** Allowed for clients that have not authenticated. */
   | 'no_auth'
-  /** Allowed for subscribers with RESP2. */
+  /** Allowed while a RESP2 client is subscribed. */
   | 'pubsub'
   /** Runs immediately in a transaction, instead of being queued. */
   | 'no_queue';
 
 export type Command = {
-  /** Number of arguments as Redis counts it: the name is included, and a negative number is a minimum. */
+  /** The argument count in Redis's convention: it includes the command name, and `-n` means at least `n`. */
   readonly arity: number;
   readonly flags: readonly CommandFlag[];
-  readonly run: (call: Call, args: readonly string[]) => Reply | Blocked;
+  readonly run: (context: CommandContext, args: readonly string[]) => Reply | Blocked;
 };
 
-/** Commands by their names in lower case. Subcommands have names such as `client|setname`. */
+/** Commands by lowercase name. Subcommands have names such as `client|setname`. */
 export type CommandTable = Readonly<Record<string, Command>>;

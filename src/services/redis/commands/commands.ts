@@ -20,7 +20,7 @@ import { SORTED_SET_COMMANDS } from './sorted-sets.ts';
 import { STRING_COMMANDS } from './strings.ts';
 import { TRANSACTION_COMMANDS } from './transactions.ts';
 
-/** All commands, by their names in lower case. */
+/** Every command that the simulated Redis server supports, by lowercase name. */
 export const COMMANDS: ReadonlyMap<string, Command> = new Map(
   Object.entries({
     ...STRING_COMMANDS,

@@ -1,8 +1,10 @@
+/** Helpers for defining Redis commands. The server checks the argument count, so handlers get a typed tuple. */
 import type { Reply } from '../protocol/reply.ts';
 import type { Blocked } from './blocked.ts';
-import type { Call, Command, CommandFlag } from './command.ts';
+import type { Command, CommandContext, CommandFlag } from './command.ts';
 
-type Counted = {
+/** Maps an argument count to a tuple of that many strings. */
+type ArgumentTuples = {
   readonly 0: readonly [];
   readonly 1: readonly [string];
   readonly 2: readonly [string, string];
@@ -10,22 +12,22 @@ type Counted = {
   readonly 4: readonly [string, string, string, string];
   readonly 5: readonly [string, string, string, string, string];
 };
-type Count = keyof Counted;
+type ArgumentCount = keyof ArgumentTuples;
 
-/** Defines a command with this number of arguments, which is checked before it runs. */
-export function exactly<const N extends Count>(
+/** Defines a command that takes exactly `count` arguments after its name. */
+export function exactly<const N extends ArgumentCount>(
   count: N,
   flags: readonly CommandFlag[],
-  run: (call: Call, args: Counted[N]) => Reply | Blocked,
+  run: (context: CommandContext, args: ArgumentTuples[N]) => Reply | Blocked,
 ): Command {
   return { arity: count + 1, flags, run: run as Command['run'] };
 }
 
-/** Defines a command with at least this number of arguments. */
-export function atLeast<const N extends Count>(
+/** Defines a command that takes at least `count` arguments after its name. */
+export function atLeast<const N extends ArgumentCount>(
   count: N,
   flags: readonly CommandFlag[],
-  run: (call: Call, args: readonly [...Counted[N], ...string[]]) => Reply | Blocked,
+  run: (context: CommandContext, args: readonly [...ArgumentTuples[N], ...string[]]) => Reply | Blocked,
 ): Command {
   return { arity: -count - 1, flags, run: run as Command['run'] };
 }

@@ -2,7 +2,7 @@ import type { Value } from '../data/database.ts';
 import { List } from '../data/list.ts';
 import { parseBigInteger } from '../data/numbers.ts';
 
-/** Limits of the compact encodings, by default of Redis. */
+/** Redis's default limits for its compact encodings. */
 const MAX_EMBEDDED_LENGTH = 44;
 const MAX_COMPACT_ITEMS = 128;
 const MAX_INTSET_SIZE = 512;
@@ -10,7 +10,8 @@ const MAX_COMPACT_ITEM_LENGTH = 64;
 const MAX_COMPACT_BYTES = 8192;
 
 /**
- * The name of the encoding that Redis would use for a value. This server has only one encoding for each type.
+ * Returns the encoding that real Redis would report in OBJECT ENCODING. It does not affect how values are
+ * stored here.
  */
 export function getEncoding(value: Value): string {
   if (typeof value === 'string') {
@@ -28,12 +29,8 @@ export function getEncoding(value: Value): string {
     return isCompact(members, value.size) ? 'listpack' : 'hashtable';
   }
   if (value instanceof Map) return isCompact([...value].flat(), value.size) ? 'listpack' : 'hashtable';
-  return isCompact(
-    value.members.map(({ member }) => member),
-    value.size,
-  )
-    ? 'listpack'
-    : 'skiplist';
+  const members = value.members.map(({ member }) => member);
+  return isCompact(members, value.size) ? 'listpack' : 'skiplist';
 }
 
 function isCompact(texts: readonly string[], size: number): boolean {

@@ -1,38 +1,47 @@
 import { CommandError } from '../data/command-error.ts';
-import type { Call, CommandTable } from './command.ts';
+import type { CommandContext, CommandTable } from './command.ts';
 import { atLeast, exactly, READ, WRITE } from './define-command.ts';
 import type { TimeUnit } from './expiry-time.ts';
 import { readExpiry } from './expiry-time.ts';
 
+/** The Redis commands that set, remove or query a key's time to live. */
 export const EXPIRY_COMMANDS: CommandTable = {
-  expire: atLeast(2, WRITE, (call, args) => expire(call, args, 'EX')),
-  pexpire: atLeast(2, WRITE, (call, args) => expire(call, args, 'PX')),
-  expireat: atLeast(2, WRITE, (call, args) => expire(call, args, 'EXAT')),
-  pexpireat: atLeast(2, WRITE, (call, args) => expire(call, args, 'PXAT')),
+  expire: atLeast(2, WRITE, (context, args) => expire(context, args, 'EX')),
+  pexpire: atLeast(2, WRITE, (context, args) => expire(context, args, 'PX')),
+  expireat: atLeast(2, WRITE, (context, args) => expire(context, args, 'EXAT')),
+  pexpireat: atLeast(2, WRITE, (context, args) => expire(context, args, 'PXAT')),
   persist: exactly(1, WRITE, ({ db }, [key]) => {
     if (db.get(key) === undefined || db.expiryOf(key) === undefined) return 0;
     db.setExpiry(key, undefined);
     return 1;
   }),
-  ttl: exactly(1, READ, (call, [key]) => readTime(call, key, (expiry) => inSeconds(expiry - call.now))),
-  pttl: exactly(1, READ, (call, [key]) => readTime(call, key, (expiry) => expiry - call.now)),
-  expiretime: exactly(1, READ, (call, [key]) => readTime(call, key, inSeconds)),
-  pexpiretime: exactly(1, READ, (call, [key]) => readTime(call, key, (expiry) => expiry)),
+  ttl: exactly(1, READ, (context, [key]) =>
+    queryExpiry(context, key, (expiry) => roundToSeconds(expiry - context.now)),
+  ),
+  pttl: exactly(1, READ, (context, [key]) => queryExpiry(context, key, (expiry) => expiry - context.now)),
+  expiretime: exactly(1, READ, (context, [key]) => queryExpiry(context, key, roundToSeconds)),
+  pexpiretime: exactly(1, READ, (context, [key]) => queryExpiry(context, key, (expiry) => expiry)),
 };
 
+/**
+ * EXPIRE key time [NX
+ * XX
+ * GT
+ * LT], and its variants. Returns 1 if the expiry was applied, and 0 otherwise.
+ */
 function expire(
-  call: Call,
+  context: CommandContext,
   [key, time, ...options]: readonly [string, string, ...string[]],
   unit: TimeUnit,
 ): number {
-  const { db, now } = call;
+  const { db, now } = context;
   const conditions = readConditions(options);
-  const expiry = readExpiry(call, time, unit);
+  const expiry = readExpiry(context, time, unit);
   if (db.get(key) === undefined) return 0;
-  const current = db.expiryOf(key);
-  const currentExpiry = current ?? Number.POSITIVE_INFINITY;
-  if (conditions.has('NX') && current !== undefined) return 0;
-  if (conditions.has('XX') && current === undefined) return 0;
+  const currentExpiry = db.expiryOf(key) ?? Number.POSITIVE_INFINITY;
+  const hasExpiry = currentExpiry !== Number.POSITIVE_INFINITY;
+  if (conditions.has('NX') && hasExpiry) return 0;
+  if (conditions.has('XX') && !hasExpiry) return 0;
   if (conditions.has('GT') && expiry <= currentExpiry) return 0;
   if (conditions.has('LT') && expiry >= currentExpiry) return 0;
   if (expiry <= now) db.delete(key);
@@ -42,8 +51,8 @@ function expire(
 
 function readConditions(options: readonly string[]): ReadonlySet<string> {
   const conditions = new Set(options.map((option) => option.toUpperCase()));
-  const unknown = options.find((option) => !['NX', 'XX', 'GT', 'LT'].includes(option.toUpperCase()));
-  if (unknown !== undefined) throw new CommandError(`ERR Unsupported option ${unknown}`);
+  const invalidOption = options.find((option) => !['NX', 'XX', 'GT', 'LT'].includes(option.toUpperCase()));
+  if (invalidOption !== undefined) throw new CommandError(`ERR Unsupported option ${invalidOption}`);
   if (conditions.has('NX') && conditions.size > 1)
     throw new CommandError('ERR NX and XX, GT or LT options at the same time are not compatible');
   if (conditions.has('GT') && conditions.has('LT'))
@@ -51,13 +60,15 @@ function readConditions(options: readonly string[]): ReadonlySet<string> {
   return conditions;
 }
 
-/** Returns -2 if the key does not exist, and -1 if it does not expire. */
-function readTime({ db }: Call, key: string, read: (expiry: number) => number): number {
+/**
+ * Returns the converted expiry time, or, as in Redis, -2 for a missing key and -1 for a key without a TTL.
+ */
+function queryExpiry({ db }: CommandContext, key: string, convert: (expiry: number) => number): number {
   if (db.get(key) === undefined) return -2;
   const expiry = db.expiryOf(key);
-  return expiry === undefined ? -1 : read(expiry);
+  return expiry === undefined ? -1 : convert(expiry);
 }
 
-function inSeconds(milliseconds: number): number {
+function roundToSeconds(milliseconds: number): number {
   return Math.floor((milliseconds + 500) / 1000);
 }

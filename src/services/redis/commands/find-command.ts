@@ -3,45 +3,49 @@ import type { Command, CommandRequest } from './command.ts';
 import { isUnsupported } from './unsupported-commands.ts';
 
 /** Commands whose first argument is a subcommand. */
-const CONTAINERS = new Set(['client', 'command', 'config', 'object', 'pubsub']);
+const PARENT_COMMANDS = new Set(['client', 'command', 'config', 'object', 'pubsub']);
 
-/** Limit for arguments that an error message repeats. Unit: characters. */
-const MAX_REPEATED_LENGTH = 128;
+/** How many characters of the client's input an error message may quote. */
+const MAX_QUOTED_LENGTH = 128;
 
-/** Finds the command of a request. Returns an error if the name or the number of arguments is wrong. */
+/**
+ * Looks up the Redis command or subcommand that a request names. Returns an error reply if it is unknown, not
+ * simulated, or has the wrong number of arguments.
+ */
 export function findCommand(
   commands: ReadonlyMap<string, Command>,
   words: readonly string[],
 ): CommandRequest | ErrorReply {
-  const [word = '', ...args] = words;
-  const name = word.toLowerCase();
-  const subcommand = args[0]?.toLowerCase() ?? '';
-  const contained = CONTAINERS.has(name) ? commands.get(`${name}|${subcommand}`) : undefined;
-  if (contained !== undefined)
-    return checkArity(`${name}|${subcommand}`, contained, args.slice(1), args.length);
+  const [givenName = '', ...args] = words;
+  const name = givenName.toLowerCase();
+  const subcommandName = args[0]?.toLowerCase() ?? '';
+  const subcommand = PARENT_COMMANDS.has(name) ? commands.get(`${name}|${subcommandName}`) : undefined;
+  if (subcommand !== undefined)
+    return checkArity(`${name}|${subcommandName}`, subcommand, args.slice(1), args.length);
   const command = commands.get(name);
-  if (command !== undefined && (args.length === 0 || !CONTAINERS.has(name)))
+  if (command !== undefined && (args.length === 0 || !PARENT_COMMANDS.has(name)))
     return checkArity(name, command, args, words.length);
-  if (isUnsupported(name, subcommand))
+  if (isUnsupported(name, subcommandName))
     return new ErrorReply(
-      `ERR ${word} is not simulated; a real server knows it: name \`command: redis-server --port 6379\` instead of \`use: redis\``,
+      `ERR ${givenName} is not simulated; a real server knows it: name \`command: redis-server --port 6379\` instead of \`use: redis\``,
     );
-  if (!CONTAINERS.has(name)) return unknownCommand(word, args);
+  if (!PARENT_COMMANDS.has(name)) return unknownCommand(givenName, args);
   return args.length === 0
     ? wrongArity(name)
     : new ErrorReply(
-        `ERR unknown subcommand '${args[0]?.slice(0, MAX_REPEATED_LENGTH)}'. Try ${name.toUpperCase()} HELP.`,
+        `ERR unknown subcommand '${args[0]?.slice(0, MAX_QUOTED_LENGTH)}'. Try ${name.toUpperCase()} HELP.`,
       );
 }
 
+/** `wordCount` includes the name of the command or subcommand, as `arity` does. */
 function checkArity(
   name: string,
   command: Command,
   args: readonly string[],
-  count: number,
+  wordCount: number,
 ): CommandRequest | ErrorReply {
   const { arity } = command;
-  if (arity >= 0 ? count !== arity : count < -arity) return wrongArity(name);
+  if (arity >= 0 ? wordCount !== arity : wordCount < -arity) return wrongArity(name);
   return { name, command, args };
 }
 
@@ -49,13 +53,13 @@ function wrongArity(name: string): ErrorReply {
   return new ErrorReply(`ERR wrong number of arguments for '${name}' command`);
 }
 
-function unknownCommand(word: string, args: readonly string[]): ErrorReply {
-  let repeated = '';
+function unknownCommand(givenName: string, args: readonly string[]): ErrorReply {
+  let quotedArgs = '';
   for (const arg of args) {
-    if (repeated.length >= MAX_REPEATED_LENGTH) break;
-    repeated += `'${arg.slice(0, MAX_REPEATED_LENGTH - repeated.length)}' `;
+    if (quotedArgs.length >= MAX_QUOTED_LENGTH) break;
+    quotedArgs += `'${arg.slice(0, MAX_QUOTED_LENGTH - quotedArgs.length)}' `;
   }
   return new ErrorReply(
-    `ERR unknown command '${word.slice(0, MAX_REPEATED_LENGTH)}', with args beginning with: ${repeated}`,
+    `ERR unknown command '${givenName.slice(0, MAX_QUOTED_LENGTH)}', with args beginning with: ${quotedArgs}`,
   );
 }

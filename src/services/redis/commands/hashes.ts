@@ -4,14 +4,15 @@ import { pickOne, pickSeveral } from '../data/sample.ts';
 import type { Reply } from '../protocol/reply.ts';
 import { Collection, OK } from '../protocol/reply.ts';
 import { readInteger, readPairs } from './arguments.ts';
-import type { Call, CommandTable } from './command.ts';
+import type { CommandContext, CommandTable } from './command.ts';
 import { addInteger, readBigInteger } from './counters.ts';
 import { atLeast, exactly, READ, WRITE } from './define-command.ts';
 
+/** The Redis commands for hashes. */
 export const HASH_COMMANDS: CommandTable = {
   hset: atLeast(3, WRITE, setFields),
-  hmset: atLeast(3, WRITE, (call, args) => {
-    setFields(call, args);
+  hmset: atLeast(3, WRITE, (context, args) => {
+    setFields(context, args);
     return OK;
   }),
   hsetnx: exactly(3, WRITE, ({ db }, [key, field, value]) => {
@@ -59,7 +60,8 @@ export const HASH_COMMANDS: CommandTable = {
   hrandfield: atLeast(1, READ, pickFields),
 };
 
-function setFields({ db, name }: Call, [key, ...args]: readonly [string, ...string[]]): number {
+/** HSET key field value [field value ...]. Returns the number of new fields. */
+function setFields({ db, name }: CommandContext, [key, ...args]: readonly [string, ...string[]]): number {
   const pairs = readPairs(args, name);
   const hash = db.getHash(key) ?? new Map<string, string>();
   const previousSize = hash.size;
@@ -68,15 +70,19 @@ function setFields({ db, name }: Call, [key, ...args]: readonly [string, ...stri
   return hash.size - previousSize;
 }
 
-function pickFields({ db, client }: Call, [key, count, ...args]: readonly [string, ...string[]]): Reply {
+/** HRANDFIELD key [count [WITHVALUES]] */
+function pickFields(
+  { db, client }: CommandContext,
+  [key, count, ...args]: readonly [string, ...string[]],
+): Reply {
   if (count === undefined) {
     const hash = db.getHash(key);
     return pickOne(hash?.keys() ?? [], hash?.size ?? 0) ?? null;
   }
-  const requested = readInteger(count);
+  const sampleSize = readInteger(count);
   const [option, ...more] = args;
-  if (more.length > 0 || (option ?? 'WITHVALUES').toUpperCase() !== 'WITHVALUES') throw syntaxError();
-  const fields = pickSeveral(db.getHash(key) ?? [], requested);
+  if (more.length > 0 || (option !== undefined && option.toUpperCase() !== 'WITHVALUES')) throw syntaxError();
+  const fields = pickSeveral(db.getHash(key) ?? [], sampleSize);
   if (option === undefined) return fields.map(([field]) => field);
   return client.version === 3 ? fields : fields.flat();
 }

@@ -1,12 +1,14 @@
 import { readInteger } from './arguments.ts';
 
-type Places = { readonly from: number; readonly to: number };
+/** Both ends are inclusive. The range is empty if `to` is less than `from`. */
+type IndexRange = { readonly from: number; readonly to: number };
 
 /**
- * Parses a range whose ends may be negative to count from the end, as in `0 -1`. Both ends are included; the
- * range is empty if `to` is less than `from`.
+ * Parses a Redis index range such as `0 -1`, in which negative indexes count from the end. Returns a function
+ * that resolves and clamps the range for a given size, so that arguments can be validated before the key is
+ * read.
  */
-export function readRange(first: string, last: string): (size: number) => Places {
+export function readRange(first: string, last: string): (size: number) => IndexRange {
   const [start, stop] = [readInteger(first), readInteger(last)];
   return (size) => ({
     from: Math.max(0, start < 0 ? size + start : start),
@@ -14,8 +16,10 @@ export function readRange(first: string, last: string): (size: number) => Places
   });
 }
 
-/** Parses a range of bytes of a string. An end before the first byte counts as the first byte. */
-export function readByteRange(first: string, last: string): (size: number) => Places {
+/**
+ * Like `readRange`, with the quirk of GETRANGE: an end before the start of the string is clamped to index 0.
+ */
+export function readByteRange(first: string, last: string): (size: number) => IndexRange {
   const [start, stop] = [readInteger(first), readInteger(last)];
   return (size) => {
     if (start < 0 && stop < start) return { from: 0, to: -1 };

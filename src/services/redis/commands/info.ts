@@ -1,7 +1,9 @@
 import type { ServerState } from './command.ts';
 
-/** Formats the reply to INFO, with the fields that clients read before they start. */
-export function formatInfo(server: ServerState, requested: readonly string[]): string {
+/**
+ * Formats the reply to Redis's INFO command. It has only the fields that client libraries check on startup.
+ */
+export function formatInfo(server: ServerState, requestedSections: readonly string[]): string {
   const { keyspace, clients, startedAt } = server;
   const sections: Readonly<Record<string, Readonly<Record<string, string | number>>>> = {
     Server: {
@@ -22,10 +24,10 @@ export function formatInfo(server: ServerState, requested: readonly string[]): s
         ]),
     ),
   };
-  const names = requested.map((name) => name.toLowerCase());
-  const isAll = names.length === 0 || names.some((name) => /^(all|default|everything)$/.test(name));
+  const names = requestedSections.map((name) => name.toLowerCase());
+  const includesAll = names.length === 0 || names.some((name) => /^(all|default|everything)$/.test(name));
   return Object.entries(sections)
-    .filter(([name]) => isAll || names.includes(name.toLowerCase()))
+    .filter(([name]) => includesAll || names.includes(name.toLowerCase()))
     .map(([name, fields]) => `# ${name}\r\n${formatFields(fields)}`)
     .join('\r\n');
 }

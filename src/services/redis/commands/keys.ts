@@ -6,9 +6,10 @@ import { List } from '../data/list.ts';
 import { SortedSet } from '../data/sorted-set.ts';
 import { OK, Status } from '../protocol/reply.ts';
 import { OptionReader, readInteger } from './arguments.ts';
-import type { Call, CommandTable } from './command.ts';
+import type { CommandContext, CommandTable } from './command.ts';
 import { atLeast, exactly, READ, WRITE } from './define-command.ts';
 
+/** The Redis commands that work on keys of any type. */
 export const KEY_COMMANDS: CommandTable = {
   del: atLeast(1, WRITE, deleteKeys),
   unlink: atLeast(1, WRITE, deleteKeys),
@@ -39,17 +40,17 @@ export const KEY_COMMANDS: CommandTable = {
     if (target === db) throw new CommandError('ERR source and destination objects are the same');
     const value = db.get(key);
     if (value === undefined || target.get(key) !== undefined) return 0;
-    put(target, key, value, db.expiryOf(key));
+    storeWithExpiry(target, key, value, db.expiryOf(key));
     db.delete(key);
     return 1;
   }),
 };
 
-function deleteKeys({ db }: Call, keys: readonly string[]): number {
+function deleteKeys({ db }: CommandContext, keys: readonly string[]): number {
   return keys.filter((key) => db.get(key) !== undefined && db.delete(key)).length;
 }
 
-function countKeys({ db }: Call, keys: readonly string[]): number {
+function countKeys({ db }: CommandContext, keys: readonly string[]): number {
   return keys.filter((key) => db.get(key) !== undefined).length;
 }
 
@@ -59,27 +60,31 @@ function rename(db: Database, from: string, to: string): void {
   if (from === to) return;
   const expiry = db.expiryOf(from);
   db.delete(from);
-  put(db, to, value, expiry);
+  storeWithExpiry(db, to, value, expiry);
 }
 
-function copy({ db, server }: Call, [from, to, ...args]: readonly [string, string, ...string[]]): number {
+/** COPY source destination [DB index] [REPLACE] */
+function copy(
+  { db, server }: CommandContext,
+  [from, to, ...args]: readonly [string, string, ...string[]],
+): number {
   const options = new OptionReader(args);
   let target = db;
   let isReplacing = false;
-  while (options.left > 0) {
-    const option = options.next();
+  while (options.remaining > 0) {
+    const option = options.nextKeyword();
     if (option === 'REPLACE') isReplacing = true;
-    else if (option === 'DB') target = server.keyspace.select(readInteger(options.value()));
+    else if (option === 'DB') target = server.keyspace.select(readInteger(options.nextValue()));
     else throw syntaxError();
   }
   if (target === db && from === to) throw new CommandError('ERR source and destination objects are the same');
   const value = db.get(from);
   if (value === undefined || (target.get(to) !== undefined && !isReplacing)) return 0;
-  put(target, to, cloneValue(value), db.expiryOf(from));
+  storeWithExpiry(target, to, cloneValue(value), db.expiryOf(from));
   return 1;
 }
 
-function put(db: Database, key: string, value: Value, expiry: number | undefined): void {
+function storeWithExpiry(db: Database, key: string, value: Value, expiry: number | undefined): void {
   db.replace(key, value);
   if (expiry !== undefined) db.setExpiry(key, expiry);
 }

@@ -5,29 +5,28 @@ import { List } from '../data/list.ts';
 import type { Reply } from '../protocol/reply.ts';
 import { NULL_ARRAY } from '../protocol/reply.ts';
 import { Blocked } from './blocked.ts';
-import type { Call, CommandTable } from './command.ts';
+import type { CommandContext, CommandTable } from './command.ts';
 import { atLeast, exactly, WRITE } from './define-command.ts';
 import { takeItems } from './lists.ts';
 import { readMultiPop, readTimeout } from './pop-arguments.ts';
 
-/** Commands that move items between lists, or wait for an item. */
+/** The Redis list commands that block or involve several keys. The simpler ones are in `lists.ts`. */
 export const LIST_MOVE_COMMANDS: CommandTable = {
   rpoplpush: exactly(2, WRITE, ({ db }, [from, to]) => move(db, from, to, 'right', 'left') ?? null),
   lmove: exactly(4, WRITE, ({ db }, [from, to, fromEnd, toEnd]) => {
-    const [source, target] = [readEnd(fromEnd), readEnd(toEnd)];
-    return move(db, from, to, source, target) ?? null;
+    return move(db, from, to, readEnd(fromEnd), readEnd(toEnd)) ?? null;
   }),
   lmpop: atLeast(3, WRITE, ({ db }, args) => popFirst(db, args) ?? NULL_ARRAY),
-  blpop: atLeast(2, WRITE, (call, args) => popOrWait(call, args, 'left')),
-  brpop: atLeast(2, WRITE, (call, args) => popOrWait(call, args, 'right')),
+  blpop: atLeast(2, WRITE, (context, args) => popOrWait(context, args, 'left')),
+  brpop: atLeast(2, WRITE, (context, args) => popOrWait(context, args, 'right')),
   brpoplpush: exactly(3, WRITE, ({ db }, [from, to, timeout]) => {
     const timeoutMs = readTimeout(timeout);
     return move(db, from, to, 'right', 'left') ?? new Blocked([from], 'list', timeoutMs, null);
   }),
   blmove: exactly(5, WRITE, ({ db }, [from, to, fromEnd, toEnd, timeout]) => {
-    const [source, target] = [readEnd(fromEnd), readEnd(toEnd)];
+    const [sourceEnd, targetEnd] = [readEnd(fromEnd), readEnd(toEnd)];
     const timeoutMs = readTimeout(timeout);
-    return move(db, from, to, source, target) ?? new Blocked([from], 'list', timeoutMs, null);
+    return move(db, from, to, sourceEnd, targetEnd) ?? new Blocked([from], 'list', timeoutMs, null);
   }),
   blmpop: atLeast(4, WRITE, ({ db }, [timeout, ...args]) => {
     const timeoutMs = readTimeout(timeout);
@@ -42,6 +41,7 @@ function readEnd(word: string): ListEnd {
   throw syntaxError();
 }
 
+/** Moves one item between lists and returns it, or returns undefined if the source list does not exist. */
 function move(db: Database, from: string, to: string, fromEnd: ListEnd, toEnd: ListEnd): string | undefined {
   const source = db.getList(from);
   if (source === undefined) return undefined;
@@ -53,7 +53,8 @@ function move(db: Database, from: string, to: string, fromEnd: ListEnd, toEnd: L
   return item;
 }
 
-function popOrWait({ db }: Call, args: readonly string[], end: ListEnd): Reply | Blocked {
+/** BLPOP or BRPOP key [key ...] timeout: pops from the first non-empty list, or blocks. */
+function popOrWait({ db }: CommandContext, args: readonly string[], end: ListEnd): Reply | Blocked {
   const keys = args.slice(0, -1);
   const timeoutMs = readTimeout(args.at(-1) ?? '');
   for (const key of keys) {
@@ -66,6 +67,7 @@ function popOrWait({ db }: Call, args: readonly string[], end: ListEnd): Reply |
   return new Blocked(keys, 'list', timeoutMs, NULL_ARRAY);
 }
 
+/** LMPOP: pops from the first non-empty list. Returns undefined if all are empty. */
 function popFirst(db: Database, args: readonly [string, ...string[]]): Reply | undefined {
   const { keys, side, count } = readMultiPop(args, ['LEFT', 'RIGHT']);
   for (const key of keys) {

@@ -4,18 +4,19 @@ import { List } from '../data/list.ts';
 import type { Reply } from '../protocol/reply.ts';
 import { NULL_ARRAY, OK } from '../protocol/reply.ts';
 import { OptionReader, readCount, readInteger } from './arguments.ts';
-import type { Call, CommandTable } from './command.ts';
+import type { CommandContext, CommandTable } from './command.ts';
 import { atLeast, exactly, READ, WRITE } from './define-command.ts';
 import { readRange } from './index-range.ts';
 import { noSuchKey } from './keys.ts';
 
+/** The Redis commands that work on a single list. Blocking and multi-key ones are in `list-moves.ts`. */
 export const LIST_COMMANDS: CommandTable = {
-  lpush: atLeast(2, WRITE, (call, args) => push(call, args, 'left', true)),
-  rpush: atLeast(2, WRITE, (call, args) => push(call, args, 'right', true)),
-  lpushx: atLeast(2, WRITE, (call, args) => push(call, args, 'left', false)),
-  rpushx: atLeast(2, WRITE, (call, args) => push(call, args, 'right', false)),
-  lpop: atLeast(1, WRITE, (call, args) => pop(call, args, 'left')),
-  rpop: atLeast(1, WRITE, (call, args) => pop(call, args, 'right')),
+  lpush: atLeast(2, WRITE, (context, args) => push(context, args, 'left')),
+  rpush: atLeast(2, WRITE, (context, args) => push(context, args, 'right')),
+  lpushx: atLeast(2, WRITE, (context, args) => pushIfExists(context, args, 'left')),
+  rpushx: atLeast(2, WRITE, (context, args) => pushIfExists(context, args, 'right')),
+  lpop: atLeast(1, WRITE, (context, args) => pop(context, args, 'left')),
+  rpop: atLeast(1, WRITE, (context, args) => pop(context, args, 'right')),
   llen: exactly(1, READ, ({ db }, [key]) => db.getList(key)?.size ?? 0),
   lindex: exactly(2, READ, ({ db }, [key, index]) => {
     const list = db.getList(key);
@@ -59,56 +60,64 @@ export const LIST_COMMANDS: CommandTable = {
     return items.length;
   }),
   lrem: exactly(3, WRITE, ({ db }, [key, count, item]) => {
-    const requested = readInteger(count);
+    // A positive count removes matches from the head, a negative one from the tail, and 0 removes all.
+    const limit = readInteger(count);
     const items = db.getList(key)?.toArray() ?? [];
-    const places = items.flatMap((other, index) => (other === item ? [index] : []));
+    const matchIndexes = items.flatMap((other, index) => (other === item ? [index] : []));
     const removed = new Set(
-      requested < 0 ? places.slice(requested) : places.slice(0, requested || places.length),
+      limit < 0 ? matchIndexes.slice(limit) : matchIndexes.slice(0, limit || matchIndexes.length),
     );
     if (removed.size > 0) db.update(key, new List(items.filter((_item, index) => !removed.has(index))));
     return removed.size;
   }),
-  lpos: atLeast(2, READ, findPlaces),
+  lpos: atLeast(2, READ, findPositions),
 };
 
-function push(
-  { db }: Call,
-  [key, ...items]: readonly [string, ...string[]],
-  end: ListEnd,
-  mayCreate: boolean,
-): number {
-  const list = db.getList(key) ?? (mayCreate ? new List() : undefined);
-  if (list === undefined) return 0;
+function push({ db }: CommandContext, [key, ...items]: readonly [string, ...string[]], end: ListEnd): number {
+  const list = db.getList(key) ?? new List();
   for (const item of items) list.push(item, end);
   db.update(key, list);
   return list.size;
 }
 
-function pop({ db, name }: Call, [key, count, ...more]: readonly [string, ...string[]], end: ListEnd): Reply {
-  if (more.length > 0) throw new CommandError(`ERR wrong number of arguments for '${name}' command`);
-  const requested = count === undefined ? undefined : readCount(count);
-  const list = db.getList(key);
-  if (list === undefined) return requested === undefined ? null : NULL_ARRAY;
-  const items = takeItems(list, end, requested ?? 1);
-  if (items.length > 0) db.update(key, list);
-  return requested === undefined ? (items[0] ?? null) : items;
+function pushIfExists(context: CommandContext, args: readonly [string, ...string[]], end: ListEnd): number {
+  const [key] = args;
+  return context.db.getList(key) === undefined ? 0 : push(context, args, end);
 }
 
+function pop(
+  { db, name }: CommandContext,
+  [key, count, ...more]: readonly [string, ...string[]],
+  end: ListEnd,
+): Reply {
+  if (more.length > 0) throw new CommandError(`ERR wrong number of arguments for '${name}' command`);
+  const popCount = count === undefined ? undefined : readCount(count);
+  const list = db.getList(key);
+  if (list === undefined) return popCount === undefined ? null : NULL_ARRAY;
+  const items = takeItems(list, end, popCount ?? 1);
+  if (items.length > 0) db.update(key, list);
+  return popCount === undefined ? (items[0] ?? null) : items;
+}
+
+/** Pops up to `count` items from one end of a list. */
 export function takeItems(list: List, end: ListEnd, count: number): string[] {
   return Array.from({ length: Math.min(count, list.size) }, () => list.pop(end) ?? '');
 }
 
-function findPlaces({ db }: Call, [key, item, ...args]: readonly [string, string, ...string[]]): Reply {
+/** LPOS key item [RANK rank] [COUNT count] [MAXLEN length]. A count or length of 0 means no limit. */
+function findPositions(
+  { db }: CommandContext,
+  [key, item, ...args]: readonly [string, string, ...string[]],
+): Reply {
   const options = new OptionReader(args);
   let rank = 1;
-  /** Number of compared items; 0: all. */
   let maxLength = 0;
   let count: number | undefined;
-  while (options.left > 0) {
-    const option = options.next();
-    if (option === 'RANK') rank = readInteger(options.value());
-    else if (option === 'COUNT') count = readCount(options.value(), "ERR COUNT can't be negative");
-    else if (option === 'MAXLEN') maxLength = readCount(options.value(), "ERR MAXLEN can't be negative");
+  while (options.remaining > 0) {
+    const option = options.nextKeyword();
+    if (option === 'RANK') rank = readInteger(options.nextValue());
+    else if (option === 'COUNT') count = readCount(options.nextValue(), "ERR COUNT can't be negative");
+    else if (option === 'MAXLEN') maxLength = readCount(options.nextValue(), "ERR MAXLEN can't be negative");
     else throw syntaxError();
     if (rank === 0)
       throw new CommandError(
@@ -116,10 +125,12 @@ function findPlaces({ db }: Call, [key, item, ...args]: readonly [string, string
       );
   }
   const items = db.getList(key)?.toArray() ?? [];
-  const order = rank < 0 ? items.toReversed() : items;
-  const places = order
+  const searchOrder = rank < 0 ? items.toReversed() : items;
+  const matchIndexes = searchOrder
     .slice(0, maxLength || items.length)
     .flatMap((other, index) => (other === item ? [rank < 0 ? items.length - 1 - index : index] : []))
     .slice(Math.abs(rank) - 1);
-  return count === undefined ? (places[0] ?? null) : places.slice(0, count || places.length);
+  return count === undefined
+    ? (matchIndexes[0] ?? null)
+    : matchIndexes.slice(0, count || matchIndexes.length);
 }

@@ -3,23 +3,23 @@ import { parseDouble } from '../data/numbers.ts';
 import type { Member, SortedSet } from '../data/sorted-set.ts';
 import { readRange } from './index-range.ts';
 
-/** The kinds of ends that a range can have: positions, scores or texts. */
+/**
+ * What the ends of a sorted set range refer to: indexes, scores, or the members' own text (lexicographic).
+ */
 export type RangeKind = 'rank' | 'score' | 'lex';
-/** Positions in ascending order; `to` is not included. The range is empty if `to` is less than `from`. */
+/** The ranks `[from, to)` in ascending order. The range is empty unless `to` is greater than `from`. */
 export type Ranks = { readonly from: number; readonly to: number };
 
-/**
- * One end of a range. `isAbove`: whether the bound is above a member. `isAboveOrAt`: the same, or the member is
- * at the bound. An open bound exchanges the two.
- */
+/** A parsed bound, with one test for use as a range's minimum and one for use as its maximum. */
 type Bound = {
-  readonly isAbove: (member: Member) => boolean;
-  readonly isAboveOrAt: (member: Member) => boolean;
+  readonly isBelowMin: (member: Member) => boolean;
+  readonly isWithinMax: (member: Member) => boolean;
 };
 
 /**
- * Parses the ends of a range.
- * @param isReversed the greater end comes first, and ranks count from the end
+ * Parses the range of a command such as ZRANGE. Returns a function that finds the range's ranks in a sorted
+ * set.
+ * @param isReversed whether the maximum comes first and ranks count from the end, as with REV
  */
 export function readMemberRange(
   kind: RangeKind,
@@ -35,30 +35,37 @@ export function readMemberRange(
       return isReversed ? { from: size - 1 - to, to: size - from } : { from, to: to + 1 };
     };
   }
-  const readBound = kind === 'score' ? readScore : readText;
-  const [least, greatest] = isReversed ? [last, first] : [first, last];
-  const [low, high] = [readBound(least), readBound(greatest)];
-  return (set) => ({ from: set.firstRank(low.isAbove), to: set.firstRank(high.isAboveOrAt) });
+  const readBound = kind === 'score' ? readScoreBound : readLexBound;
+  const min = readBound(isReversed ? last : first);
+  const max = readBound(isReversed ? first : last);
+  return (set) => ({ from: set.firstRank(min.isBelowMin), to: set.firstRank(max.isWithinMax) });
 }
 
-function readScore(text: string): Bound {
-  const isOpen = text.startsWith('(');
-  const bound = parseDouble(isOpen ? text.slice(1) : text);
+/** Parses `1.5` (inclusive) or `(1.5` (exclusive). */
+function readScoreBound(text: string): Bound {
+  const isExclusive = text.startsWith('(');
+  const bound = parseDouble(isExclusive ? text.slice(1) : text);
   if (bound === undefined) throw new CommandError('ERR min or max is not a float');
   const below = ({ score }: Member): boolean => score < bound;
   const belowOrAt = ({ score }: Member): boolean => score <= bound;
-  return isOpen ? { isAbove: belowOrAt, isAboveOrAt: below } : { isAbove: below, isAboveOrAt: belowOrAt };
+  return isExclusive
+    ? { isBelowMin: belowOrAt, isWithinMax: below }
+    : { isBelowMin: below, isWithinMax: belowOrAt };
 }
 
-function readText(text: string): Bound {
+/** Parses `[abc` (inclusive), `(abc` (exclusive), `-` (below all members) or `+` (above all). */
+function readLexBound(text: string): Bound {
   if (text === '-' || text === '+') {
-    const isAbove = (): boolean => text === '+';
-    return { isAbove, isAboveOrAt: isAbove };
+    const isAboveAll = (): boolean => text === '+';
+    return { isBelowMin: isAboveAll, isWithinMax: isAboveAll };
   }
-  const isOpen = text.startsWith('(');
-  if (!isOpen && !text.startsWith('[')) throw new CommandError('ERR min or max not valid string range item');
+  const isExclusive = text.startsWith('(');
+  if (!isExclusive && !text.startsWith('['))
+    throw new CommandError('ERR min or max not valid string range item');
   const bound = text.slice(1);
   const below = ({ member }: Member): boolean => member < bound;
   const belowOrAt = ({ member }: Member): boolean => member <= bound;
-  return isOpen ? { isAbove: belowOrAt, isAboveOrAt: below } : { isAbove: below, isAboveOrAt: belowOrAt };
+  return isExclusive
+    ? { isBelowMin: belowOrAt, isWithinMax: below }
+    : { isBelowMin: below, isWithinMax: belowOrAt };
 }

@@ -1,11 +1,9 @@
+/** Argument parsing shared by the pop commands for Redis lists and sorted sets. */
 import { CommandError, syntaxError } from '../data/command-error.ts';
 import { parseDouble, parseInteger } from '../data/numbers.ts';
 import { OptionReader } from './arguments.ts';
 
-/**
- * Parses the timeout of a blocking command, which is given in seconds. Unit of the result: milliseconds; 0
- * means no timeout.
- */
+/** Parses a blocking command's timeout in seconds, and returns it in milliseconds. 0 means no timeout. */
 export function readTimeout(text: string): number {
   const seconds = parseDouble(text);
   if (seconds === undefined || !Number.isSafeInteger(Math.ceil(seconds * 1000)))
@@ -14,26 +12,26 @@ export function readTimeout(text: string): number {
   return Math.ceil(seconds * 1000);
 }
 
-/** Parses the arguments of LMPOP and ZMPOP: the keys, the end from which items are taken, and their number. */
+/** Parses `numkeys key [key ...] side [COUNT count]`, the arguments of LMPOP and ZMPOP. */
 export function readMultiPop<Side extends string>(
   [numkeys, ...args]: readonly [string, ...string[]],
   sides: readonly Side[],
 ): { readonly keys: readonly string[]; readonly side: Side; readonly count: number } {
   const { keys, rest } = readKeys(numkeys, args);
   const options = new OptionReader(rest);
-  const word = options.next();
-  const side = sides.find((candidate) => candidate === word);
+  const keyword = options.nextKeyword();
+  const side = sides.find((candidate) => candidate === keyword);
   if (side === undefined) throw syntaxError();
   let count: number | undefined;
-  while (options.left > 0) {
-    if (options.next() !== 'COUNT' || count !== undefined) throw syntaxError();
-    count = parseInteger(options.value()) ?? 0;
+  while (options.remaining > 0) {
+    if (options.nextKeyword() !== 'COUNT' || count !== undefined) throw syntaxError();
+    count = parseInteger(options.nextValue()) ?? 0;
     if (count <= 0) throw new CommandError('ERR count should be greater than 0');
   }
   return { keys, side, count: count ?? 1 };
 }
 
-/** Parses a list of keys that follows its length. */
+/** Splits `args` into the first `numkeys` keys and the rest. */
 function readKeys(
   numkeys: string,
   args: readonly string[],

@@ -5,23 +5,29 @@ import { Collection } from '../protocol/reply.ts';
 import type { CommandFlag, CommandTable } from './command.ts';
 import { atLeast, exactly } from './define-command.ts';
 
-const SUBSCRIBER: readonly CommandFlag[] = ['pubsub'];
+const PUBSUB_FLAGS: readonly CommandFlag[] = ['pubsub'];
 
+/** The Redis commands for publish/subscribe. */
 export const PUB_SUB_COMMANDS: CommandTable = {
-  subscribe: atLeast(1, SUBSCRIBER, ({ client, server }, channels) =>
-    confirm(client, 'subscribe', channels, (channel) => server.pubSub.subscribe(client, channel)),
+  subscribe: atLeast(1, PUBSUB_FLAGS, ({ client, server }, channels) =>
+    applyAndConfirm(client, 'subscribe', channels, (channel) => server.pubSub.subscribe(client, channel)),
   ),
-  unsubscribe: atLeast(0, SUBSCRIBER, ({ client, server }, channels) =>
-    confirm(client, 'unsubscribe', channels.length > 0 ? channels : [...client.channels], (channel) =>
+  unsubscribe: atLeast(0, PUBSUB_FLAGS, ({ client, server }, channels) =>
+    applyAndConfirm(client, 'unsubscribe', channels.length > 0 ? channels : [...client.channels], (channel) =>
       server.pubSub.unsubscribe(client, channel),
     ),
   ),
-  psubscribe: atLeast(1, SUBSCRIBER, ({ client, server }, patterns) =>
-    confirm(client, 'psubscribe', patterns, (pattern) => server.pubSub.subscribePattern(client, pattern)),
+  psubscribe: atLeast(1, PUBSUB_FLAGS, ({ client, server }, patterns) =>
+    applyAndConfirm(client, 'psubscribe', patterns, (pattern) =>
+      server.pubSub.subscribePattern(client, pattern),
+    ),
   ),
-  punsubscribe: atLeast(0, SUBSCRIBER, ({ client, server }, patterns) =>
-    confirm(client, 'punsubscribe', patterns.length > 0 ? patterns : [...client.patterns], (pattern) =>
-      server.pubSub.unsubscribePattern(client, pattern),
+  punsubscribe: atLeast(0, PUBSUB_FLAGS, ({ client, server }, patterns) =>
+    applyAndConfirm(
+      client,
+      'punsubscribe',
+      patterns.length > 0 ? patterns : [...client.patterns],
+      (pattern) => server.pubSub.unsubscribePattern(client, pattern),
     ),
   ),
   publish: exactly(2, [], ({ server }, [channel, message]) => server.pubSub.publish(channel, message)),
@@ -35,21 +41,21 @@ export const PUB_SUB_COMMANDS: CommandTable = {
 };
 
 /**
- * Replies once for each channel, with the number of remaining subscriptions. If there was none to end, the
- * reply contains null.
+ * Applies `change` to each channel, and confirms each with its own reply, which includes the client's
+ * subscription count. With no channels, sends a single confirmation for a null channel.
  */
-function confirm(
+function applyAndConfirm(
   client: Client,
   kind: string,
   channels: readonly string[],
   change: (channel: string) => void,
 ): Reply {
-  if (channels.length === 0) return new Collection('push', [kind, null, client.subscriptions]);
+  if (channels.length === 0) return new Collection('push', [kind, null, client.subscriptionCount]);
   return new Collection(
     'separate',
     channels.map((channel) => {
       change(channel);
-      return new Collection('push', [kind, channel, client.subscriptions]);
+      return new Collection('push', [kind, channel, client.subscriptionCount]);
     }),
   );
 }

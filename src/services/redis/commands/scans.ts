@@ -10,12 +10,13 @@ import { atLeast, READ } from './define-command.ts';
 const DEFAULT_COUNT = 10;
 
 /**
- * Only SCAN uses cursors. The others return the whole hash, set or sorted set, as Redis does for small ones.
+ * Redis's SCAN family. Only SCAN itself pages with a cursor. HSCAN, SSCAN and ZSCAN return everything at
+ * once, as Redis does for small values.
  */
 export const SCAN_COMMANDS: CommandTable = {
   scan: atLeast(1, READ, ({ db }, [cursor, ...args]) => {
     const from = readCursor(cursor);
-    const { matches, count, type } = readScanOptions(args, true);
+    const { matches, count, type } = readScanOptions(args, { allowsType: true });
     const page = db.scan(from, count);
     const isOfType = (key: string): boolean => {
       const value = db.get(key);
@@ -23,22 +24,25 @@ export const SCAN_COMMANDS: CommandTable = {
     };
     return [`${page.cursor}`, page.keys.filter((key) => matches(key) && isOfType(key))];
   }),
-  hscan: scanOne((db, key) => db.getHash(key)),
-  sscan: scanOne((db, key) => {
+  hscan: defineValueScan((db, key) => db.getHash(key)),
+  sscan: defineValueScan((db, key) => {
     const members = db.getSet(key);
     return members && [...members].map((member) => [member]);
   }),
-  zscan: scanOne((db, key) =>
+  zscan: defineValueScan((db, key) =>
     db.getSortedSet(key)?.members.map(({ member, score }) => [member, formatDouble(score)]),
   ),
 };
 
-function scanOne(read: (db: Database, key: string) => Iterable<readonly [string, ...string[]]> | undefined) {
+/** Defines HSCAN, SSCAN or ZSCAN. MATCH applies to the first element of each entry. */
+function defineValueScan(
+  getEntries: (db: Database, key: string) => Iterable<readonly [string, ...string[]]> | undefined,
+) {
   return atLeast(2, READ, ({ db }, [key, cursor, ...args]) => {
     readCursor(cursor);
-    const items = read(db, key);
+    const items = getEntries(db, key);
     if (items === undefined) return ['0', []];
-    const { matches } = readScanOptions(args, false);
+    const { matches } = readScanOptions(args, { allowsType: false });
     return ['0', [...items].filter(([name]) => matches(name)).flat()];
   });
 }
@@ -50,7 +54,7 @@ function readCursor(text: string): number {
 
 function readScanOptions(
   args: readonly string[],
-  hasType: boolean,
+  { allowsType }: { readonly allowsType: boolean },
 ): {
   readonly matches: (text: string) => boolean;
   readonly count: number;
@@ -60,11 +64,11 @@ function readScanOptions(
   let matches = (_text: string): boolean => true;
   let count = DEFAULT_COUNT;
   let type: string | undefined;
-  while (options.left > 0) {
-    const option = options.next();
-    if (option === 'MATCH') matches = createGlob(options.value());
-    else if (option === 'COUNT') count = readInteger(options.value());
-    else if (option === 'TYPE' && hasType) type = options.value().toLowerCase();
+  while (options.remaining > 0) {
+    const option = options.nextKeyword();
+    if (option === 'MATCH') matches = createGlob(options.nextValue());
+    else if (option === 'COUNT') count = readInteger(options.nextValue());
+    else if (option === 'TYPE' && allowsType) type = options.nextValue().toLowerCase();
     else throw syntaxError();
     if (count < 1) throw syntaxError();
   }

@@ -9,7 +9,7 @@ import { atLeast, exactly, READ, WRITE } from './define-command.ts';
 import { getEncoding } from './encoding.ts';
 import { formatInfo } from './info.ts';
 
-/** The values that CONFIG GET returns. They cannot be changed. */
+/** The settings that CONFIG GET reports. CONFIG SET is not supported. */
 const CONFIGURATION: Readonly<Record<string, string>> = {
   appendonly: 'no',
   databases: '16',
@@ -21,6 +21,7 @@ const CONFIGURATION: Readonly<Record<string, string>> = {
   timeout: '0',
 };
 
+/** The Redis commands for administration and introspection. */
 export const SERVER_COMMANDS: CommandTable = {
   dbsize: exactly(0, READ, ({ db }) => db.size),
   flushdb: atLeast(0, WRITE, ({ db }, options) => flush([db], options)),
@@ -28,13 +29,14 @@ export const SERVER_COMMANDS: CommandTable = {
   swapdb: exactly(2, WRITE, ({ server }, [first, second]) => {
     const firstIndex = readInteger(first, 'ERR invalid first DB index');
     const secondIndex = readInteger(second, 'ERR invalid second DB index');
-    const [one, other] = [server.keyspace.select(firstIndex), server.keyspace.select(secondIndex)];
-    if (one !== other) one.swap(other);
+    const firstDb = server.keyspace.select(firstIndex);
+    const secondDb = server.keyspace.select(secondIndex);
+    if (firstDb !== secondDb) firstDb.swap(secondDb);
     return OK;
   }),
   time: exactly(0, [], ({ now }) => [`${Math.floor(now / 1000)}`, `${(now % 1000) * 1000}`]),
   info: atLeast(0, [], ({ server }, sections) => new VerbatimText(formatInfo(server, sections))),
-  'config|get': atLeast(1, [], (_call, patterns) => {
+  'config|get': atLeast(1, [], (_context, patterns) => {
     const globs = patterns.map((pattern) => createGlob(pattern.toLowerCase()));
     const matchingEntries = Object.entries(CONFIGURATION).filter(([name]) =>
       globs.some((matches) => matches(name)),
@@ -49,6 +51,7 @@ export const SERVER_COMMANDS: CommandTable = {
   'object|refcount': exactly(1, READ, ({ db }, [key]) => (db.get(key) === undefined ? null : 1)),
 };
 
+/** FLUSHDB or FLUSHALL. The options SYNC and ASYNC are accepted and ignored. */
 function flush(databases: readonly Database[], options: readonly string[]) {
   if (options.length > 1 || !/^(a?sync)?$/i.test(options[0] ?? '')) throw syntaxError();
   for (const database of databases) database.clear();

@@ -5,9 +5,10 @@ import { pickOne, pickSeveral } from '../data/sample.ts';
 import type { Reply } from '../protocol/reply.ts';
 import { Collection } from '../protocol/reply.ts';
 import { OptionReader, readCount, readInteger } from './arguments.ts';
-import type { Call, CommandTable } from './command.ts';
+import type { CommandContext, CommandTable } from './command.ts';
 import { atLeast, exactly, READ, WRITE } from './define-command.ts';
 
+/** The Redis commands for sets. */
 export const SET_COMMANDS: CommandTable = {
   sadd: atLeast(2, WRITE, ({ db }, [key, ...members]) => {
     const set = db.getSet(key) ?? new Set<string>();
@@ -41,15 +42,15 @@ export const SET_COMMANDS: CommandTable = {
   spop: atLeast(1, WRITE, pop),
   srandmember: atLeast(1, READ, ({ db }, [key, count, ...more]) => {
     if (more.length > 0) throw syntaxError();
-    const requested = count === undefined ? undefined : readInteger(count);
+    const sampleSize = count === undefined ? undefined : readInteger(count);
     const set = db.getSet(key) ?? new Set<string>();
-    return requested === undefined ? (pickOne(set, set.size) ?? null) : pickSeveral(set, requested);
+    return sampleSize === undefined ? (pickOne(set, set.size) ?? null) : pickSeveral(set, sampleSize);
   }),
   sinter: atLeast(1, READ, ({ db }, keys) => new Collection('set', [...intersect(db, keys)])),
-  sunion: atLeast(1, READ, ({ db }, keys) => new Collection('set', [...unite(db, keys)])),
+  sunion: atLeast(1, READ, ({ db }, keys) => new Collection('set', [...union(db, keys)])),
   sdiff: atLeast(1, READ, ({ db }, keys) => new Collection('set', [...subtract(db, keys)])),
   sinterstore: atLeast(2, WRITE, ({ db }, [key, ...keys]) => store(db, key, intersect(db, keys))),
-  sunionstore: atLeast(2, WRITE, ({ db }, [key, ...keys]) => store(db, key, unite(db, keys))),
+  sunionstore: atLeast(2, WRITE, ({ db }, [key, ...keys]) => store(db, key, union(db, keys))),
   sdiffstore: atLeast(2, WRITE, ({ db }, [key, ...keys]) => store(db, key, subtract(db, keys))),
   sintercard: atLeast(2, READ, ({ db }, [numkeys, ...args]) => {
     const count = parseInteger(numkeys) ?? 0;
@@ -61,15 +62,16 @@ export const SET_COMMANDS: CommandTable = {
   }),
 };
 
-function pop({ db }: Call, [key, count, ...more]: readonly [string, ...string[]]): Reply {
+/** SPOP key [count] */
+function pop({ db }: CommandContext, [key, count, ...more]: readonly [string, ...string[]]): Reply {
   if (more.length > 0) throw syntaxError();
-  const requested = count === undefined ? undefined : readCount(count);
+  const sampleSize = count === undefined ? undefined : readCount(count);
   const set = db.getSet(key) ?? new Set<string>();
-  const pickedMember = requested === undefined ? pickOne(set, set.size) : undefined;
-  const picked = pickedMember === undefined ? pickSeveral(set, requested ?? 0) : [pickedMember];
+  const pickedMember = sampleSize === undefined ? pickOne(set, set.size) : undefined;
+  const picked = pickedMember === undefined ? pickSeveral(set, sampleSize ?? 0) : [pickedMember];
   for (const member of picked) set.delete(member);
   if (picked.length > 0) db.update(key, set);
-  return requested === undefined ? (pickedMember ?? null) : new Collection('set', picked);
+  return sampleSize === undefined ? (pickedMember ?? null) : new Collection('set', picked);
 }
 
 function intersect(db: Database, keys: readonly string[]): Set<string> {
@@ -77,7 +79,7 @@ function intersect(db: Database, keys: readonly string[]): Set<string> {
   return new Set([...(first ?? [])].filter((member) => others.every((other) => other.has(member))));
 }
 
-function unite(db: Database, keys: readonly string[]): Set<string> {
+function union(db: Database, keys: readonly string[]): Set<string> {
   return new Set(getSets(db, keys).flatMap((set) => [...set]));
 }
 
@@ -95,13 +97,13 @@ function store(db: Database, key: string, members: Set<string>): number {
   return members.size;
 }
 
-/** Parses the number at which SINTERCARD and ZINTERCARD stop counting. */
+/** Parses the `LIMIT n` option of SINTERCARD and ZINTERCARD. Returns Infinity if it is absent or 0. */
 export function readLimit(args: readonly string[]): number {
   const options = new OptionReader(args);
   let limit = 0;
-  while (options.left > 0) {
-    if (options.next() !== 'LIMIT') throw syntaxError();
-    limit = readCount(options.value(), "ERR LIMIT can't be negative");
+  while (options.remaining > 0) {
+    if (options.nextKeyword() !== 'LIMIT') throw syntaxError();
+    limit = readCount(options.nextValue(), "ERR LIMIT can't be negative");
   }
   return limit || Number.POSITIVE_INFINITY;
 }

@@ -3,13 +3,13 @@ import type { Database } from '../data/database.ts';
 import { SortedSet } from '../data/sorted-set.ts';
 import type { Reply } from '../protocol/reply.ts';
 import { OptionReader, readDouble, readInteger } from './arguments.ts';
-import type { Call, CommandTable } from './command.ts';
+import type { CommandContext, CommandTable } from './command.ts';
 import { atLeast, READ, WRITE } from './define-command.ts';
 import { replyMembers } from './members-reply.ts';
 import { readLimit } from './sets.ts';
 
 type Scores = ReadonlyMap<string, number>;
-type Kind = 'union' | 'intersection' | 'difference';
+type SetOperation = 'union' | 'intersection' | 'difference';
 type Aggregate = (a: number, b: number) => number;
 
 const AGGREGATES: ReadonlyMap<string, Aggregate> = new Map([
@@ -18,13 +18,17 @@ const AGGREGATES: ReadonlyMap<string, Aggregate> = new Map([
   ['MAX', (a, b) => Math.max(a, b)],
 ]);
 
+/**
+ * The Redis commands for the union, intersection and difference of sorted sets. Inputs may also be plain
+ * sets.
+ */
 export const SORTED_SET_COMBINATION_COMMANDS: CommandTable = {
-  zunion: atLeast(2, READ, (call, args) => read(call, args, 'union')),
-  zinter: atLeast(2, READ, (call, args) => read(call, args, 'intersection')),
-  zdiff: atLeast(2, READ, (call, args) => read(call, args, 'difference')),
-  zunionstore: atLeast(3, WRITE, (call, args) => store(call, args, 'union')),
-  zinterstore: atLeast(3, WRITE, (call, args) => store(call, args, 'intersection')),
-  zdiffstore: atLeast(3, WRITE, (call, args) => store(call, args, 'difference')),
+  zunion: atLeast(2, READ, (context, args) => combineAndReply(context, args, 'union')),
+  zinter: atLeast(2, READ, (context, args) => combineAndReply(context, args, 'intersection')),
+  zdiff: atLeast(2, READ, (context, args) => combineAndReply(context, args, 'difference')),
+  zunionstore: atLeast(3, WRITE, (context, args) => combineAndStore(context, args, 'union')),
+  zinterstore: atLeast(3, WRITE, (context, args) => combineAndStore(context, args, 'intersection')),
+  zdiffstore: atLeast(3, WRITE, (context, args) => combineAndStore(context, args, 'difference')),
   zintercard: atLeast(2, READ, ({ db, name }, [numkeys, ...args]) => {
     const count = readKeyCount(numkeys, args, name);
     const scoresByKey = args.slice(0, count).map((key) => getScores(db, key));
@@ -33,26 +37,33 @@ export const SORTED_SET_COMBINATION_COMMANDS: CommandTable = {
   }),
 };
 
-function read(call: Call, args: readonly [string, ...string[]], kind: Kind): Reply {
-  const { set, withScores } = combine(call, args, kind);
-  return replyMembers(call.client, set.members, withScores);
+function combineAndReply(
+  context: CommandContext,
+  args: readonly [string, ...string[]],
+  operation: SetOperation,
+): Reply {
+  const { set, withScores } = combine(context, args, operation);
+  return replyMembers(context.client, set.members, withScores);
 }
 
-function store(
-  call: Call,
+function combineAndStore(
+  context: CommandContext,
   [key, ...args]: readonly [string, string, string, ...string[]],
-  kind: Kind,
+  operation: SetOperation,
 ): number {
-  const { set, withScores } = combine(call, args, kind);
+  const { set, withScores } = combine(context, args, operation);
   if (withScores) throw syntaxError();
-  call.db.replace(key, set);
+  context.db.replace(key, set);
   return set.size;
 }
 
+/**
+ * Parses `numkeys key [key ...] [WEIGHTS ...] [AGGREGATE ...] [WITHSCORES]`, and computes the resulting set.
+ */
 function combine(
-  { db, name }: Call,
+  { db, name }: CommandContext,
   [numkeys, ...args]: readonly [string, ...string[]],
-  kind: Kind,
+  operation: SetOperation,
 ): { readonly set: SortedSet; readonly withScores: boolean } {
   const count = readKeyCount(numkeys, args, name);
   const sources = args.slice(0, count).map((key) => getScores(db, key));
@@ -60,22 +71,23 @@ function combine(
   let weights: readonly number[] = [];
   let aggregate = sum;
   let withScores = false;
-  while (options.left > 0) {
-    const option = options.next();
+  while (options.remaining > 0) {
+    const option = options.nextKeyword();
     if (option === 'WITHSCORES') withScores = true;
-    else if (option === 'WEIGHTS' && kind !== 'difference' && options.left >= count)
-      weights = sources.map(() => readDouble(options.value(), 'ERR weight value is not a float'));
-    else if (option === 'AGGREGATE' && kind !== 'difference') aggregate = readAggregate(options.next());
+    else if (option === 'WEIGHTS' && operation !== 'difference' && options.remaining >= count)
+      weights = sources.map(() => readDouble(options.nextValue(), 'ERR weight value is not a float'));
+    else if (option === 'AGGREGATE' && operation !== 'difference')
+      aggregate = readAggregate(options.nextKeyword());
     else throw syntaxError();
   }
-  const weighted = sources.map((scores, nth) => weigh(scores, weights[nth] ?? 1));
-  // Redis adds the smallest sets first, and the order affects how sums are rounded.
-  if (kind !== 'difference') weighted.sort((a, b) => a.size - b.size);
-  const scores = COMBINATIONS[kind](weighted, aggregate);
+  const weighted = sources.map((scores, index) => applyWeight(scores, weights[index] ?? 1));
+  // Redis processes the smallest sets first, and the order affects floating-point rounding.
+  if (operation !== 'difference') weighted.sort((a, b) => a.size - b.size);
+  const scores = COMBINATIONS[operation](weighted, aggregate);
   return { set: SortedSet.from(scores), withScores };
 }
 
-/** Adds two scores. The sum of infinities with different signs is 0. */
+/** Adds two scores. As in Redis, `inf + -inf` is 0 instead of NaN. */
 function sum(a: number, b: number): number {
   return a + b || 0;
 }
@@ -93,39 +105,42 @@ function readKeyCount(numkeys: string, args: readonly string[], name: string): n
   return count;
 }
 
-const COMBINATIONS: Readonly<Record<Kind, (all: readonly Scores[], aggregate: Aggregate) => Scores>> = {
-  union: unite,
+const COMBINATIONS: Readonly<
+  Record<SetOperation, (sources: readonly Scores[], aggregate: Aggregate) => Scores>
+> = {
+  union,
   intersection: intersect,
   difference: ([first, ...others]) =>
     new Map([...(first ?? [])].filter(([member]) => !others.some((other) => other.has(member)))),
 };
 
-function unite(all: readonly Scores[], aggregate: Aggregate): Scores {
-  const united = new Map<string, number>();
-  for (const scores of all) {
+function union(sources: readonly Scores[], aggregate: Aggregate): Scores {
+  const result = new Map<string, number>();
+  for (const scores of sources) {
     for (const [member, score] of scores) {
-      const previousScore = united.get(member);
-      united.set(member, previousScore === undefined ? score : aggregate(previousScore, score));
+      const previousScore = result.get(member);
+      result.set(member, previousScore === undefined ? score : aggregate(previousScore, score));
     }
   }
-  return united;
+  return result;
 }
 
-function intersect(all: readonly Scores[], aggregate: Aggregate): Scores {
-  const shared = new Map<string, number>();
-  for (const [member] of all[0] ?? []) {
-    const scores = all.map((other) => other.get(member) ?? Number.NaN);
-    if (!scores.some(Number.isNaN)) shared.set(member, scores.reduce(aggregate));
+function intersect(sources: readonly Scores[], aggregate: Aggregate): Scores {
+  const result = new Map<string, number>();
+  for (const [member] of sources[0] ?? []) {
+    // Scores are never NaN, so it can mark a missing member.
+    const scores = sources.map((other) => other.get(member) ?? Number.NaN);
+    if (!scores.some(Number.isNaN)) result.set(member, scores.reduce(aggregate));
   }
-  return shared;
+  return result;
 }
 
-function weigh(scores: Scores, weight: number): Scores {
-  // Zero times infinity is 0.
+function applyWeight(scores: Scores, weight: number): Scores {
+  // As in Redis, zero times infinity is 0 instead of NaN.
   return weight === 1 ? scores : new Map([...scores].map(([member, score]) => [member, score * weight || 0]));
 }
 
-/** The members of a sorted set with their scores. Each member of a plain set has the score 1. */
+/** Returns the scores of a sorted set by member. The members of a plain set all have the score 1. */
 function getScores(db: Database, key: string): Scores {
   const value = db.get(key);
   if (value === undefined) return new Map();

@@ -4,49 +4,64 @@ import type { Member } from '../data/sorted-set.ts';
 import { SortedSet } from '../data/sorted-set.ts';
 import type { Reply } from '../protocol/reply.ts';
 import { OptionReader, readInteger } from './arguments.ts';
-import type { Call, CommandTable } from './command.ts';
+import type { CommandContext, CommandTable } from './command.ts';
 import { atLeast, exactly, READ, WRITE } from './define-command.ts';
 import type { RangeKind, Ranks } from './member-range.ts';
 import { readMemberRange } from './member-range.ts';
 import { replyMembers } from './members-reply.ts';
 
-/** Options that are determined by the name of a command, and therefore not accepted as arguments. */
+/** Options that a command's name implies, as ZREVRANGE implies REV. The command rejects them as arguments. */
 type PresetOptions = {
   readonly kind?: RangeKind;
   readonly isReversed?: boolean;
-  readonly hasScores?: boolean;
+  readonly allowsScores?: boolean;
 };
 type RangeResult = { readonly members: readonly Member[]; readonly withScores: boolean };
 
+/** The Redis commands that read, count or remove a range of a sorted set, by rank, score or member text. */
 export const SORTED_SET_RANGE_COMMANDS: CommandTable = {
-  zrange: atLeast(3, READ, (call, args) => range(call, args, {})),
-  zrevrange: atLeast(3, READ, (call, args) => range(call, args, { kind: 'rank', isReversed: true })),
-  zrangebyscore: atLeast(3, READ, (call, args) => range(call, args, { kind: 'score', isReversed: false })),
-  zrevrangebyscore: atLeast(3, READ, (call, args) => range(call, args, { kind: 'score', isReversed: true })),
-  zrangebylex: atLeast(3, READ, (call, args) => range(call, args, { kind: 'lex', isReversed: false })),
-  zrevrangebylex: atLeast(3, READ, (call, args) => range(call, args, { kind: 'lex', isReversed: true })),
+  zrange: atLeast(3, READ, (context, args) => replyWithRange(context, args, {})),
+  zrevrange: atLeast(3, READ, (context, args) =>
+    replyWithRange(context, args, { kind: 'rank', isReversed: true }),
+  ),
+  zrangebyscore: atLeast(3, READ, (context, args) =>
+    replyWithRange(context, args, { kind: 'score', isReversed: false }),
+  ),
+  zrevrangebyscore: atLeast(3, READ, (context, args) =>
+    replyWithRange(context, args, { kind: 'score', isReversed: true }),
+  ),
+  zrangebylex: atLeast(3, READ, (context, args) =>
+    replyWithRange(context, args, { kind: 'lex', isReversed: false }),
+  ),
+  zrevrangebylex: atLeast(3, READ, (context, args) =>
+    replyWithRange(context, args, { kind: 'lex', isReversed: true }),
+  ),
   zrangestore: atLeast(4, WRITE, ({ db }, [key, ...args]) => {
-    const { members } = readRange(db, args, { hasScores: false });
+    const { members } = selectRange(db, args, { allowsScores: false });
     db.replace(key, SortedSet.from(new Map(members.map(({ member, score }) => [member, score]))));
     return members.length;
   }),
-  zcount: exactly(3, READ, ({ db }, args) => count(db, args, 'score')),
-  zlexcount: exactly(3, READ, ({ db }, args) => count(db, args, 'lex')),
-  zremrangebyrank: exactly(3, WRITE, ({ db }, args) => remove(db, args, 'rank')),
-  zremrangebyscore: exactly(3, WRITE, ({ db }, args) => remove(db, args, 'score')),
-  zremrangebylex: exactly(3, WRITE, ({ db }, args) => remove(db, args, 'lex')),
+  zcount: exactly(3, READ, ({ db }, args) => countRange(db, args, 'score')),
+  zlexcount: exactly(3, READ, ({ db }, args) => countRange(db, args, 'lex')),
+  zremrangebyrank: exactly(3, WRITE, ({ db }, args) => removeRange(db, args, 'rank')),
+  zremrangebyscore: exactly(3, WRITE, ({ db }, args) => removeRange(db, args, 'score')),
+  zremrangebylex: exactly(3, WRITE, ({ db }, args) => removeRange(db, args, 'lex')),
 };
 
-function range(
-  { db, client }: Call,
+function replyWithRange(
+  { db, client }: CommandContext,
   args: readonly [string, string, string, ...string[]],
   preset: PresetOptions,
 ): Reply {
-  const { members, withScores } = readRange(db, args, preset);
+  const { members, withScores } = selectRange(db, args, preset);
   return replyMembers(client, members, withScores);
 }
 
-function readRange(
+/**
+ * Parses `key start stop [BYSCORE
+ * BYLEX] [REV] [LIMIT offset count] [WITHSCORES]`, and returns the members.
+ */
+function selectRange(
   db: Database,
   [key, first, last, ...args]: readonly [string, string, string, ...string[]],
   preset: PresetOptions,
@@ -55,54 +70,58 @@ function readRange(
   let { kind, isReversed } = preset;
   let limit: { readonly offset: number; readonly count: number } | undefined;
   let withScores = false;
-  while (options.left > 0) {
-    const option = options.next();
-    if (option === 'WITHSCORES' && preset.hasScores !== false) withScores = true;
+  while (options.remaining > 0) {
+    const option = options.nextKeyword();
+    if (option === 'WITHSCORES' && preset.allowsScores !== false) withScores = true;
     else if (option === 'LIMIT')
-      limit = { offset: readInteger(options.value()), count: readInteger(options.value()) };
+      limit = { offset: readInteger(options.nextValue()), count: readInteger(options.nextValue()) };
     else if (option === 'REV' && preset.isReversed === undefined) isReversed = true;
     else if (option === 'BYSCORE' && kind === undefined) kind = 'score';
     else if (option === 'BYLEX' && kind === undefined) kind = 'lex';
     else throw syntaxError();
   }
   const rangeKind = kind ?? 'rank';
-  // As in Redis, a count of -1 is accepted for ranks, and has no effect.
+  // As in Redis, LIMIT with a count of -1 is allowed for ranks, and ignored.
   if (rangeKind === 'rank' && limit !== undefined && limit.count !== -1)
     throw new CommandError(
       'ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX',
     );
   if (withScores && rangeKind === 'lex')
     throw new CommandError('ERR syntax error, WITHSCORES not supported in combination with BYLEX');
-  const find = readMemberRange(rangeKind, first, last, isReversed ?? false);
+  const findRanks = readMemberRange(rangeKind, first, last, isReversed ?? false);
   const set = db.getSortedSet(key) ?? new SortedSet();
-  const { from, to } = find(set);
+  const { from, to } = findRanks(set);
   const foundMembers = set.members.slice(from, to);
   const members = isReversed ? foundMembers.reverse() : foundMembers;
   if (rangeKind === 'rank' || limit === undefined) return { members, withScores };
-  return { members: takeLimited(members, limit.offset, limit.count), withScores };
+  return { members: applyLimit(members, limit.offset, limit.count), withScores };
 }
 
-/** A negative count takes all members, and a negative offset none. */
-function takeLimited(members: readonly Member[], offset: number, count: number): readonly Member[] {
+/** Applies LIMIT. A negative count means no limit, and a negative offset selects nothing. */
+function applyLimit(members: readonly Member[], offset: number, count: number): readonly Member[] {
   if (offset < 0) return [];
   return members.slice(offset, count < 0 ? undefined : offset + count);
 }
 
-function count(db: Database, [key, first, last]: readonly [string, string, string], kind: RangeKind): number {
-  const find = readMemberRange(kind, first, last, false);
-  const set = db.getSortedSet(key);
-  return set === undefined ? 0 : countRanks(find(set));
-}
-
-function remove(
+function countRange(
   db: Database,
   [key, first, last]: readonly [string, string, string],
   kind: RangeKind,
 ): number {
-  const find = readMemberRange(kind, first, last, false);
+  const findRanks = readMemberRange(kind, first, last, false);
+  const set = db.getSortedSet(key);
+  return set === undefined ? 0 : countRanks(findRanks(set));
+}
+
+function removeRange(
+  db: Database,
+  [key, first, last]: readonly [string, string, string],
+  kind: RangeKind,
+): number {
+  const findRanks = readMemberRange(kind, first, last, false);
   const set = db.getSortedSet(key);
   if (set === undefined) return 0;
-  const { from, to } = find(set);
+  const { from, to } = findRanks(set);
   const removed = set.deleteRanks(from, to);
   if (removed > 0) db.update(key, set);
   return removed;

@@ -4,11 +4,15 @@ import { SortedSet } from '../data/sorted-set.ts';
 import type { Reply } from '../protocol/reply.ts';
 import { Double, NULL_ARRAY } from '../protocol/reply.ts';
 import { readDouble, readInteger } from './arguments.ts';
-import type { Call, CommandTable } from './command.ts';
+import type { CommandContext, CommandTable } from './command.ts';
 import { atLeast, exactly, READ, WRITE } from './define-command.ts';
 import { replyMembers } from './members-reply.ts';
 import { readZaddOptions } from './zadd-options.ts';
 
+/**
+ * The basic Redis commands for sorted sets. Ranges, pops and set operations are in the `sorted-set-*.ts`
+ * files.
+ */
 export const SORTED_SET_COMMANDS: CommandTable = {
   zadd: atLeast(3, WRITE, add),
   zincrby: exactly(3, WRITE, ({ db }, [key, amount, member]) => {
@@ -33,41 +37,47 @@ export const SORTED_SET_COMMANDS: CommandTable = {
     const set = db.getSortedSet(key);
     return members.map((member) => replyScore(set?.scoreOf(member)));
   }),
-  zrank: atLeast(2, READ, (call, args) => rank(call, args, false)),
-  zrevrank: atLeast(2, READ, (call, args) => rank(call, args, true)),
+  zrank: atLeast(2, READ, (context, args) => rank(context, args, 'ascending')),
+  zrevrank: atLeast(2, READ, (context, args) => rank(context, args, 'descending')),
   zrandmember: atLeast(1, READ, ({ db, client }, [key, count, ...args]) => {
-    const requested = count === undefined ? undefined : readInteger(count);
+    const sampleSize = count === undefined ? undefined : readInteger(count);
     const [option, ...more] = args;
-    if (more.length > 0 || (option ?? 'WITHSCORES').toUpperCase() !== 'WITHSCORES') throw syntaxError();
+    if (more.length > 0 || (option !== undefined && option.toUpperCase() !== 'WITHSCORES'))
+      throw syntaxError();
     const members = db.getSortedSet(key)?.members ?? [];
-    if (requested === undefined) return pickOne(members, members.length)?.member ?? null;
-    return replyMembers(client, pickSeveral(members, requested), option !== undefined);
+    if (sampleSize === undefined) return pickOne(members, members.length)?.member ?? null;
+    return replyMembers(client, pickSeveral(members, sampleSize), option !== undefined);
   }),
 };
 
-function add({ db }: Call, [key, ...args]: readonly [string, ...string[]]): Reply {
+/**
+ * ZADD. NX only adds members and XX only updates them; GT and LT update only if the score rises or falls.
+ * Returns the number of added members, plus the changed ones with CH. With INCR, returns the new score.
+ */
+function add({ db }: CommandContext, [key, ...args]: readonly [string, ...string[]]): Reply {
   const { options, elements } = readZaddOptions(args);
   const set = db.getSortedSet(key) ?? new SortedSet();
-  let [added, changed] = [0, 0];
+  let addedCount = 0;
+  let changedCount = 0;
   let lastScore: number | undefined;
-  for (const { member, score: given } of elements) {
+  for (const { member, score: givenScore } of elements) {
     const oldScore = set.scoreOf(member);
     lastScore = undefined;
     if (oldScore === undefined ? options.has('XX') : options.has('NX')) continue;
-    const score = options.has('INCR') ? addScores(oldScore, given) : given;
+    const score = options.has('INCR') ? addScores(oldScore, givenScore) : givenScore;
     if (
       oldScore !== undefined &&
       ((options.has('GT') && score <= oldScore) || (options.has('LT') && score >= oldScore))
     )
       continue;
     lastScore = score;
-    if (oldScore === undefined) added += 1;
-    else if (oldScore !== score) changed += 1;
+    if (oldScore === undefined) addedCount += 1;
+    else if (oldScore !== score) changedCount += 1;
     set.set(member, score);
   }
-  if (added + changed > 0) db.update(key, set);
+  if (addedCount + changedCount > 0) db.update(key, set);
   if (options.has('INCR')) return replyScore(lastScore);
-  return options.has('CH') ? added + changed : added;
+  return options.has('CH') ? addedCount + changedCount : addedCount;
 }
 
 function replyScore(score: number | undefined): Reply {
@@ -80,16 +90,17 @@ function addScores(oldScore: number | undefined, increment: number): number {
   return score;
 }
 
+/** ZRANK or ZREVRANK key member [WITHSCORE] */
 function rank(
-  { db }: Call,
+  { db }: CommandContext,
   [key, member, ...args]: readonly [string, string, ...string[]],
-  isReversed: boolean,
+  order: 'ascending' | 'descending',
 ): Reply {
   const withScore = args.length === 1 && /^withscore$/i.test(args[0] ?? '');
   if (args.length > 0 && !withScore) throw syntaxError();
   const set = db.getSortedSet(key);
-  const ascending = set?.rankOf(member);
-  if (set === undefined || ascending === undefined) return withScore ? NULL_ARRAY : null;
-  const index = isReversed ? set.size - 1 - ascending : ascending;
+  const ascendingRank = set?.rankOf(member);
+  if (set === undefined || ascendingRank === undefined) return withScore ? NULL_ARRAY : null;
+  const index = order === 'ascending' ? ascendingRank : set.size - 1 - ascendingRank;
   return withScore ? [index, replyScore(set.scoreOf(member))] : index;
 }

@@ -3,11 +3,12 @@ import type { Database } from '../data/database.ts';
 import { OK } from '../protocol/reply.ts';
 import { MAX_BULK_LENGTH } from '../protocol/request-parser.ts';
 import { OptionReader, readInteger, readPairs } from './arguments.ts';
-import type { Call, CommandTable } from './command.ts';
+import type { CommandContext, CommandTable } from './command.ts';
 import { atLeast, exactly, READ, WRITE } from './define-command.ts';
 import { isTimeUnit, readPositiveExpiry } from './expiry-time.ts';
 import { readByteRange } from './index-range.ts';
 
+/** The Redis commands for strings. Counters and bitmaps are in `counters.ts` and `bits.ts`. */
 export const STRING_COMMANDS: CommandTable = {
   get: exactly(1, READ, ({ db }, [key]) => db.getString(key) ?? null),
   set: atLeast(2, WRITE, set),
@@ -16,12 +17,12 @@ export const STRING_COMMANDS: CommandTable = {
     db.replace(key, value);
     return 1;
   }),
-  setex: exactly(3, WRITE, (call, [key, seconds, value]) => {
-    store(call.db, key, value, readPositiveExpiry(call, seconds, 'EX'));
+  setex: exactly(3, WRITE, (context, [key, seconds, value]) => {
+    store(context.db, key, value, readPositiveExpiry(context, seconds, 'EX'));
     return OK;
   }),
-  psetex: exactly(3, WRITE, (call, [key, milliseconds, value]) => {
-    store(call.db, key, value, readPositiveExpiry(call, milliseconds, 'PX'));
+  psetex: exactly(3, WRITE, (context, [key, milliseconds, value]) => {
+    store(context.db, key, value, readPositiveExpiry(context, milliseconds, 'PX'));
     return OK;
   }),
   getset: exactly(2, WRITE, ({ db }, [key, value]) => {
@@ -72,33 +73,52 @@ export const STRING_COMMANDS: CommandTable = {
   }),
 };
 
-function set(call: Call, [key, value, ...args]: readonly [string, string, ...string[]]) {
-  const { db } = call;
+/**
+ * SET key value [NX
+ * XX] [GET] [EX
+ * PX
+ * EXAT
+ * PXAT time
+ * KEEPTTL]
+ */
+function set(context: CommandContext, [key, value, ...args]: readonly [string, string, ...string[]]) {
+  const { db } = context;
   const options = new OptionReader(args);
   let condition: string | undefined;
-  let expiry: (() => number) | undefined;
-  let [keepsExpiry, returnsOld] = [false, false];
-  while (options.left > 0) {
-    const option = options.next();
+  // Parsed after all options, since a syntax error takes precedence over an invalid time.
+  let parseExpiry: (() => number) | undefined;
+  let keepsExpiry = false;
+  let returnsOld = false;
+  while (options.remaining > 0) {
+    const option = options.nextKeyword();
     if ((option === 'NX' || option === 'XX') && (condition ?? option) === option) condition = option;
     else if (option === 'GET') returnsOld = true;
-    else if (option === 'KEEPTTL' && expiry === undefined) keepsExpiry = true;
-    else if (isTimeUnit(option) && expiry === undefined && !keepsExpiry) {
-      const time = options.value();
-      expiry = () => readPositiveExpiry(call, time, option);
+    else if (option === 'KEEPTTL' && parseExpiry === undefined) keepsExpiry = true;
+    else if (isTimeUnit(option) && parseExpiry === undefined && !keepsExpiry) {
+      const time = options.nextValue();
+      parseExpiry = () => readPositiveExpiry(context, time, option);
     } else throw syntaxError();
   }
-  const expiresAt = expiry?.();
+  const expiresAt = parseExpiry?.();
   const oldValue = returnsOld ? (db.getString(key) ?? null) : null;
-  if (condition !== undefined && (db.get(key) !== undefined) !== (condition === 'XX')) return oldValue;
+  if (condition === 'NX' && db.get(key) !== undefined) return oldValue;
+  if (condition === 'XX' && db.get(key) === undefined) return oldValue;
   if (keepsExpiry) db.update(key, value);
   else store(db, key, value, expiresAt);
   return returnsOld ? oldValue : OK;
 }
 
-function getAndExpire(call: Call, [key, ...args]: readonly [string, ...string[]]) {
-  const { db, now } = call;
-  const [option, time] = [args[0]?.toUpperCase(), args[1]];
+/**
+ * GETEX key [EX
+ * PX
+ * EXAT
+ * PXAT time
+ * PERSIST]
+ */
+function getAndExpire(context: CommandContext, [key, ...args]: readonly [string, ...string[]]) {
+  const { db, now } = context;
+  const option = args[0]?.toUpperCase();
+  const time = args[1];
   const isPersisting = option === 'PERSIST' && args.length === 1;
   if (args.length > 0 && !isPersisting && !(args.length === 2 && isTimeUnit(option ?? '')))
     throw syntaxError();
@@ -107,7 +127,7 @@ function getAndExpire(call: Call, [key, ...args]: readonly [string, ...string[]]
   if (isPersisting) {
     if (db.expiryOf(key) !== undefined) db.setExpiry(key, undefined);
   } else if (option !== undefined && time !== undefined && isTimeUnit(option)) {
-    const expiry = readPositiveExpiry(call, time, option);
+    const expiry = readPositiveExpiry(context, time, option);
     if (expiry <= now) db.delete(key);
     else db.setExpiry(key, expiry);
   }
@@ -119,7 +139,7 @@ function store(db: Database, key: string, value: string, expiry: number | undefi
   if (expiry !== undefined) db.setExpiry(key, expiry);
 }
 
-function getRange({ db }: Call, [key, first, last]: readonly [string, string, string]): string {
+function getRange({ db }: CommandContext, [key, first, last]: readonly [string, string, string]): string {
   const resolveRange = readByteRange(first, last);
   const value = db.getString(key) ?? '';
   const { from, to } = resolveRange(value.length);

@@ -2,13 +2,16 @@ import type { Client } from '../clients/client.ts';
 import { CommandError } from '../data/command-error.ts';
 import type { Reply } from '../protocol/reply.ts';
 import { NULL_ARRAY, OK } from '../protocol/reply.ts';
-import type { Call, CommandTable, ServerState } from './command.ts';
+import type { CommandContext, CommandTable, ServerState } from './command.ts';
 import { atLeast, exactly } from './define-command.ts';
 
+/**
+ * Redis transactions: MULTI queues commands, EXEC runs them atomically, and WATCH adds optimistic locking.
+ */
 export const TRANSACTION_COMMANDS: CommandTable = {
   multi: exactly(0, ['no_queue'], ({ client }) => {
     if (client.transaction !== undefined) throw new CommandError('ERR MULTI calls can not be nested');
-    client.transaction = { commands: [], isFaulty: false };
+    client.transaction = { commands: [], isAborted: false };
     return OK;
   }),
   exec: exactly(0, ['no_queue'], execute),
@@ -20,7 +23,8 @@ export const TRANSACTION_COMMANDS: CommandTable = {
   watch: atLeast(1, ['no_queue'], ({ db, client, server }, keys) => {
     if (client.transaction !== undefined) throw new CommandError('ERR WATCH inside MULTI is not allowed');
     for (const key of keys) {
-      db.get(key); // Deletes an expired key, so that its expiry does not count as a later change.
+      // Reading the key deletes it if it has already expired, so that this does not count as a change later.
+      db.get(key);
       server.watchers.add(db, key, client);
       client.watched = [...client.watched, { db, key }];
     }
@@ -32,19 +36,20 @@ export const TRANSACTION_COMMANDS: CommandTable = {
   }),
 };
 
-function execute({ client, server }: Call): Reply {
+function execute({ client, server }: CommandContext): Reply {
   const { transaction } = client;
   if (transaction === undefined) throw new CommandError('ERR EXEC without MULTI');
-  // Deletes watched keys that have expired, which counts as a change.
+  // Reading the watched keys deletes those that have expired since WATCH, which counts as a change.
   for (const { db, key } of client.watched) db.get(key);
-  const { isWatchBroken } = client;
+  const { hasWatchedKeyChanged } = client;
   endTransaction(client, server);
-  if (transaction.isFaulty)
+  if (transaction.isAborted)
     throw new CommandError('EXECABORT Transaction discarded because of previous errors.');
-  if (isWatchBroken) return NULL_ARRAY;
+  if (hasWatchedKeyChanged) return NULL_ARRAY;
   return transaction.commands.map((run) => run());
 }
 
+/** Discards the client's transaction, if any, and clears its watched keys. */
 export function endTransaction(client: Client, server: ServerState): void {
   client.transaction = undefined;
   unwatch(client, server);
@@ -53,5 +58,5 @@ export function endTransaction(client: Client, server: ServerState): void {
 function unwatch(client: Client, server: ServerState): void {
   for (const { db, key } of client.watched) server.watchers.delete(db, key, client);
   client.watched = [];
-  client.isWatchBroken = false;
+  client.hasWatchedKeyChanged = false;
 }

@@ -1,7 +1,8 @@
 /**
- * Commands of Redis that this server does not support: scripts, streams, geography and others, administration.
+ * Real Redis commands that are not simulated: scripting, streams, geo, cluster, administration and a few
+ * others.
  */
-const UNSUPPORTED = new Set(
+const UNSUPPORTED_COMMANDS = new Set(
   [
     'eval eval_ro evalsha evalsha_ro script fcall fcall_ro function',
     'xack xadd xautoclaim xclaim xdel xgroup xinfo xlen xpending xrange xread xreadgroup xrevrange xsetid xtrim',
@@ -32,14 +33,14 @@ const UNSUPPORTED_SUBCOMMANDS = new Set([
   'pubsub|shardnumsub',
 ]);
 
-/**
- * Whether Redis has a command that this server does not support. Commands of modules have names such as
- * `json.get`.
- */
+/** Matches the commands of Redis modules, such as `json.get`. */
+const MODULE_COMMAND = /^[a-z]+\.[a-z.]+$/;
+
+/** Whether a command exists in real Redis but not here, so that the error can say so instead of "unknown command". */
 export function isUnsupported(name: string, subcommand: string): boolean {
   return (
-    UNSUPPORTED.has(name) ||
+    UNSUPPORTED_COMMANDS.has(name) ||
     UNSUPPORTED_SUBCOMMANDS.has(`${name}|${subcommand}`) ||
-    /^[a-z]+\.[a-z.]+$/.test(name)
+    MODULE_COMMAND.test(name)
   );
 }

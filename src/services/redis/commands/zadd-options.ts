@@ -4,7 +4,11 @@ import { readDouble, readPairs } from './arguments.ts';
 
 export type ZaddOption = 'NX' | 'XX' | 'GT' | 'LT' | 'CH' | 'INCR';
 
-/** Parses the options of ZADD, and the scores and members after them. */
+/**
+ * Parses the arguments of ZADD after the key: `[NX
+ * XX] [GT
+ * LT] [CH] [INCR] score member [score member ...]`.
+ */
 export function readZaddOptions(args: readonly string[]): {
   readonly options: ReadonlySet<ZaddOption>;
   readonly elements: readonly Member[];
@@ -12,9 +16,9 @@ export function readZaddOptions(args: readonly string[]): {
   const options = new Set<ZaddOption>();
   let index = 0;
   for (; index < args.length; index += 1) {
-    const word = args[index]?.toUpperCase() ?? '';
-    if (!isOption(word)) break;
-    options.add(word);
+    const keyword = args[index]?.toUpperCase() ?? '';
+    if (!isOption(keyword)) break;
+    options.add(keyword);
   }
   const scoresAndMembers = args.slice(index);
   if (scoresAndMembers.length === 0 || scoresAndMembers.length % 2 !== 0) throw syntaxError();
@@ -31,6 +35,6 @@ export function readZaddOptions(args: readonly string[]): {
   return { options, elements };
 }
 
-function isOption(word: string): word is ZaddOption {
-  return /^(NX|XX|GT|LT|CH|INCR)$/.test(word);
+function isOption(keyword: string): keyword is ZaddOption {
+  return /^(NX|XX|GT|LT|CH|INCR)$/.test(keyword);
 }

@@ -1,4 +1,7 @@
-/** An error of a command, with the message of Redis. It begins with a code that clients evaluate. */
+/**
+ * Thrown by a Redis command to send an error reply. The message must match Redis's, including its leading
+ * code.
+ */
 export class CommandError extends Error {
   override readonly name = 'CommandError';
 }

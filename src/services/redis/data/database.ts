@@ -3,31 +3,34 @@ import { List } from './list.ts';
 import { ScanOrder } from './scan-order.ts';
 import { SortedSet } from './sorted-set.ts';
 
-/** Strings are binary: one character is one byte. */
+/** The value of a key. All strings are binary, with one character per byte. */
 export type Value = string | List | Map<string, string> | Set<string> | SortedSet;
 export type ValueType = 'string' | 'list' | 'hash' | 'set' | 'zset';
+type Entry = { readonly key: string; readonly value: Value; readonly expiry: number | undefined };
 
 /**
- * The time at which the current command started. It is the same during the whole command. Unit: milliseconds
- * since 1970.
+ * The start time of the current command, in milliseconds since 1970. Frozen, so no key expires mid-command.
  */
 export type CommandClock = { now: number };
 
-/** The first search for expired keys takes place when more keys than this have a time to live. */
+/** Expired keys are swept whenever the number of keys with a TTL has doubled, but not below this count. */
 const MIN_SWEEP_SIZE = 64;
 
-/** Keys with their values and times to live, in the order in which they were added. */
+/**
+ * One of Redis's numbered databases: keys in insertion order, with their values and expiry times. Keys expire
+ * lazily, on access. The typed getters throw WRONGTYPE if the key holds another type.
+ */
 export class Database {
   readonly index: number;
   readonly #clock: CommandClock;
   readonly #onChange: (database: Database, key: string) => void;
   readonly #values = new Map<string, Value>();
-  /** When keys expire. Unit: milliseconds since 1970. Keys without a time to live are missing. */
+  /** The expiry time of each key that has a TTL, in milliseconds since 1970. */
   readonly #expiries = new Map<string, number>();
   readonly #scanOrder = new ScanOrder();
   #nextSweepSize = MIN_SWEEP_SIZE;
 
-  /** @param onChange called after each change of a key or its time to live */
+  /** @param onChange called after every change to a key's value or TTL */
   constructor(index: number, clock: CommandClock, onChange: (database: Database, key: string) => void) {
     this.index = index;
     this.#clock = clock;
@@ -39,6 +42,7 @@ export class Database {
     return this.#values.size;
   }
 
+  /** The number of keys that have a TTL. */
   get expiringSize(): number {
     return this.#expiries.size;
   }
@@ -79,7 +83,10 @@ export class Database {
     throw wrongType();
   }
 
-  /** Stores a changed value. The key keeps its time to live. An empty collection deletes the key. */
+  /**
+   * Stores a value, keeping the key's TTL. An empty collection deletes the key. Must also be called after
+   * changing a collection in place, to notify watching and blocked clients.
+   */
   update(key: string, value: Value): void {
     if (typeof value !== 'string' && value.size === 0) {
       this.delete(key);
@@ -90,7 +97,7 @@ export class Database {
     this.#onChange(this, key);
   }
 
-  /** Stores a new value without a time to live. */
+  /** Stores a value and clears the key's TTL. */
   replace(key: string, value: Value): void {
     this.#expiries.delete(key);
     this.update(key, value);
@@ -107,10 +114,7 @@ export class Database {
     return this.#expiries.get(key);
   }
 
-  /**
-   * Changes the time to live of an existing key.
-   * @param expiry undefined if it does not expire
-   */
+  /** Sets the expiry time of an existing key, or removes it if `expiry` is undefined. */
   setExpiry(key: string, expiry: number | undefined): void {
     if (expiry === undefined) this.#expiries.delete(key);
     else this.#expiries.set(key, expiry);
@@ -121,7 +125,6 @@ export class Database {
     }
   }
 
-  /** Deletes expired keys. */
   deleteExpired(): void {
     for (const [key, expiry] of this.#expiries) if (expiry < this.#clock.now) this.delete(key);
   }
@@ -131,7 +134,7 @@ export class Database {
     return this.#values.keys();
   }
 
-  /** Returns some of the keys, and the cursor for the next ones; 0 if there are no more. */
+  /** Returns one page of keys for SCAN, and the cursor of the next page, which is 0 at the end. */
   scan(cursor: number, count: number): { readonly keys: readonly string[]; readonly cursor: number } {
     this.deleteExpired();
     return this.#scanOrder.page(this.#values, cursor, count);
@@ -143,16 +146,19 @@ export class Database {
 
   /** Exchanges all keys with another database. */
   swap(other: Database): void {
-    const [ownEntries, otherEntries] = [this.#takeAll(), other.#takeAll()];
-    for (const [database, entries] of [[this, otherEntries] as const, [other, ownEntries] as const]) {
-      for (const { key, value, expiry } of entries) {
-        database.update(key, value);
-        if (expiry !== undefined) database.setExpiry(key, expiry);
-      }
+    const ownEntries = this.#takeAll();
+    this.#addAll(other.#takeAll());
+    other.#addAll(ownEntries);
+  }
+
+  #addAll(entries: readonly Entry[]): void {
+    for (const { key, value, expiry } of entries) {
+      this.update(key, value);
+      if (expiry !== undefined) this.setExpiry(key, expiry);
     }
   }
 
-  #takeAll(): readonly { key: string; value: Value; expiry: number | undefined }[] {
+  #takeAll(): readonly Entry[] {
     const entries = [...this.keys()].flatMap((key) => {
       const value = this.#values.get(key);
       return value === undefined ? [] : [{ key, value, expiry: this.#expiries.get(key) }];

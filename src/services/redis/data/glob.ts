@@ -1,52 +1,59 @@
-type Step = '*' | ((character: string) => boolean);
+/** One element of a pattern: a star, or a test for a single character. */
+type Token = '*' | ((character: string) => boolean);
 
-/** Compiles a pattern of KEYS, SCAN or PSUBSCRIBE: `*`, `?`, `[a-z]`, `[^a]`, and `\` to escape a character. */
+/**
+ * Compiles a Redis glob pattern, as used by KEYS, SCAN and PSUBSCRIBE, to a predicate. Supports `*`, `?`,
+ * `[a-z]`, `[^a]`, and `\` to escape a character.
+ */
 export function createGlob(pattern: string): (text: string) => boolean {
-  const steps = readSteps(pattern);
+  const tokens = tokenize(pattern);
   return (text) => {
-    let step = 0;
+    let tokenIndex = 0;
     let position = 0;
-    // Where to continue if the rest does not match: the last star then matches one character more.
-    let afterStar: { readonly step: number; at: number } | undefined;
-    while (position < text.length || step < steps.length) {
-      const current = steps[step];
-      if (current === '*') {
-        step += 1;
-        afterStar = { step, at: position };
-      } else if (current !== undefined && position < text.length && current(text.charAt(position))) {
-        step += 1;
+    // The backtracking point: on a mismatch, the latest star consumes one more character.
+    let backtrack: { readonly tokenIndex: number; position: number } | undefined;
+    while (position < text.length || tokenIndex < tokens.length) {
+      const token = tokens[tokenIndex];
+      if (token === '*') {
+        tokenIndex += 1;
+        backtrack = { tokenIndex, position };
+      } else if (token !== undefined && position < text.length && token(text.charAt(position))) {
+        tokenIndex += 1;
         position += 1;
-      } else if (afterStar !== undefined && afterStar.at < text.length) {
-        afterStar.at += 1;
-        ({ step, at: position } = afterStar);
+      } else if (backtrack !== undefined && backtrack.position < text.length) {
+        backtrack.position += 1;
+        ({ tokenIndex, position } = backtrack);
       } else return false;
     }
     return true;
   };
 }
 
-function readSteps(pattern: string): readonly Step[] {
-  const steps: Step[] = [];
+function tokenize(pattern: string): readonly Token[] {
+  const tokens: Token[] = [];
   for (let position = 0; position < pattern.length; position += 1) {
     const character = pattern.charAt(position);
     if (character === '*') {
-      if (steps.at(-1) !== '*') steps.push('*');
-    } else if (character === '?') steps.push(() => true);
+      if (tokens.at(-1) !== '*') tokens.push('*');
+    } else if (character === '?') tokens.push(() => true);
     else if (character === '[') {
-      const set = readSet(pattern, position + 1);
-      steps.push(set.matches);
-      position = set.end;
+      const characterClass = parseCharacterClass(pattern, position + 1);
+      tokens.push(characterClass.matches);
+      position = characterClass.end;
     } else {
       if (character === '\\' && position + 1 < pattern.length) position += 1;
-      const meant = pattern.charAt(position);
-      steps.push((other) => other === meant);
+      const literal = pattern.charAt(position);
+      tokens.push((other) => other === literal);
     }
   }
-  return steps;
+  return tokens;
 }
 
-/** Parses a set of characters. Without a closing `]` it extends to the end of the pattern. */
-function readSet(
+/**
+ * Parses a class such as `[a-z]`, starting after the `[`. `end` is the index of the `]`, or the pattern's
+ * length.
+ */
+function parseCharacterClass(
   pattern: string,
   start: number,
 ): { readonly matches: (character: string) => boolean; readonly end: number } {

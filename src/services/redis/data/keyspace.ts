@@ -2,16 +2,16 @@ import { CommandError } from './command-error.ts';
 import type { CommandClock } from './database.ts';
 import { Database } from './database.ts';
 
-const DATABASES = 16;
+const DATABASE_COUNT = 16;
 
-/** All databases of a server. */
+/** The numbered databases of a Redis server, which clients choose among with SELECT. */
 export class Keyspace {
   readonly databases: readonly Database[];
   readonly clock: CommandClock = { now: 0 };
 
   constructor(onChange: (database: Database, key: string) => void) {
     this.databases = Array.from(
-      { length: DATABASES },
+      { length: DATABASE_COUNT },
       (_, index) => new Database(index, this.clock, onChange),
     );
   }

@@ -1,8 +1,8 @@
 import { assert } from '../../../lib/assert.ts';
 
 /**
- * A list with fast access to both ends and by index. It consists of two arrays; the first contains the front
- * part in reverse order, so that both ends of the list are ends of arrays.
+ * The value of a Redis list: a deque with amortized O(1) access to both ends and by index. It is stored as
+ * two arrays, with the front part reversed: `a b c d` could be `#front = [b, a]` and `#back = [c, d]`.
  */
 export class List {
   #front: string[] = [];
@@ -16,7 +16,10 @@ export class List {
     return this.#front.length + this.#back.length;
   }
 
-  /** Undefined outside of the list. Negative indexes are not supported. */
+  /**
+   * Returns the item at `index`, or undefined if it is out of range. Negative indexes do not count from the
+   * end.
+   */
   at(index: number): string | undefined {
     const { length } = this.#front;
     return index < length ? this.#front[length - 1 - index] : this.#back[index - length];
@@ -30,15 +33,15 @@ export class List {
   }
 
   push(item: string, end: ListEnd): void {
-    (end === 'left' ? this.#front : this.#back).push(item);
+    this.#arrayAt(end).push(item);
   }
 
   pop(end: ListEnd): string | undefined {
-    if ((end === 'left' ? this.#front : this.#back).length === 0) this.#rebalance(end);
-    return (end === 'left' ? this.#front : this.#back).pop();
+    if (this.#arrayAt(end).length === 0) this.#rebalance(end);
+    return this.#arrayAt(end).pop();
   }
 
-  /** Returns the items from `start` to `stop`, both included. */
+  /** Returns the items from `start` to `stop`, inclusive. */
   slice(start: number, stop: number): string[] {
     const items: string[] = [];
     for (let index = start; index <= stop; index += 1) items.push(this.at(index) ?? '');
@@ -49,7 +52,11 @@ export class List {
     return [...this.#front.toReversed(), ...this.#back];
   }
 
-  /** Moves half of the items to the array that is empty, so that further pops from this end are fast. */
+  #arrayAt(end: ListEnd): string[] {
+    return end === 'left' ? this.#front : this.#back;
+  }
+
+  /** Refills the empty array at `end` with half of the other array's items. */
   #rebalance(end: ListEnd): void {
     const oppositeItems = end === 'left' ? this.#back : this.#front;
     const moved = oppositeItems.splice(0, Math.ceil(oppositeItems.length / 2)).reverse();

@@ -1,6 +1,6 @@
 import { must } from '../../../lib/assert.ts';
 
-/** Returns a random item; undefined if there is none. */
+/** Returns a random one of the `size` items, or undefined if there are none. */
 export function pickOne<T>(items: Iterable<T>, size: number): T | undefined {
   let remaining = Math.floor(Math.random() * size);
   for (const item of items) {
@@ -11,18 +11,19 @@ export function pickOne<T>(items: Iterable<T>, size: number): T | undefined {
 }
 
 /**
- * Returns `count` random items, each at most once. If the count is negative, its absolute value is used, and
- * items may be repeated.
+ * Returns up to `count` distinct random items. As in SRANDMEMBER, a negative count instead returns exactly
+ * `-count` items, which may repeat.
  */
 export function pickSeveral<T>(items: Iterable<T>, count: number): T[] {
   const pool = [...items];
   if (pool.length === 0) return [];
-  const index = (from: number): number => from + Math.floor(Math.random() * (pool.length - from));
-  if (count < 0) return Array.from({ length: -count }, () => must(pool[index(0)], 'item'));
+  const randomIndexFrom = (from: number): number => from + Math.floor(Math.random() * (pool.length - from));
+  if (count < 0) return Array.from({ length: -count }, () => must(pool[randomIndexFrom(0)], 'item'));
   if (count >= pool.length) return pool;
-  for (let at = 0; at < count; at += 1) {
-    const swapIndex = index(at);
-    [pool[at], pool[swapIndex]] = [must(pool[swapIndex], 'item'), must(pool[at], 'item')];
+  // A partial Fisher-Yates shuffle.
+  for (let index = 0; index < count; index += 1) {
+    const swapIndex = randomIndexFrom(index);
+    [pool[index], pool[swapIndex]] = [must(pool[swapIndex], 'item'), must(pool[index], 'item')];
   }
   return pool.slice(0, count);
 }

@@ -2,20 +2,24 @@ import { hashText } from '../../../lib/hash.ts';
 import { lowerBound } from '../../../lib/lower-bound.ts';
 
 /**
- * The order in which SCAN visits keys: by their hashes. The position of a key does not depend on other keys. So
- * every key that exists during the whole scan is visited, and a scan ends even if keys are added meanwhile.
+ * Implements the cursor of Redis's SCAN. Keys are visited in order of their hashes, and the cursor is the
+ * next hash. Since a key's position does not depend on other keys, a scan visits every key that exists
+ * throughout it, and terminates even if keys are added.
  */
 export class ScanOrder {
   #keys: readonly string[] = [];
   #hashes: readonly number[] = [];
   #isValid = false;
 
-  /** Must be called when a key was added. Deleted keys are skipped by `page`. */
+  /** Must be called when a key is added. Deletions need no call, since `page` skips missing keys. */
   invalidate(): void {
     this.#isValid = false;
   }
 
-  /** @param cursor the lowest hash to visit */
+  /**
+   * Returns about `count` keys whose hashes are at least `cursor`, and the next cursor, which is 0 at the
+   * end.
+   */
   page(
     keys: ReadonlyMap<string, unknown>,
     cursor: number,
@@ -24,8 +28,9 @@ export class ScanOrder {
     if (!this.#isValid) this.#sort(keys);
     const foundKeys: string[] = [];
     let lastHash: number | undefined;
-    for (let next = lowerBound(this.#hashes, cursor); next < this.#keys.length; next += 1) {
-      const [key = '', hash = 0] = [this.#keys[next], this.#hashes[next]];
+    for (let index = lowerBound(this.#hashes, cursor); index < this.#keys.length; index += 1) {
+      const key = this.#keys[index] ?? '';
+      const hash = this.#hashes[index] ?? 0;
       // Keys with the same hash are returned together, since a cursor cannot point between them.
       if (foundKeys.length >= count && hash !== lastHash) return { keys: foundKeys, cursor: hash };
       if (!keys.has(key)) continue;
@@ -36,10 +41,10 @@ export class ScanOrder {
   }
 
   #sort(keys: ReadonlyMap<string, unknown>): void {
-    const places = [...keys.keys()].map((key) => ({ key, hash: hashText(key, 0) >>> 0 }));
-    places.sort((a, b) => a.hash - b.hash);
-    this.#keys = places.map(({ key }) => key);
-    this.#hashes = places.map(({ hash }) => hash);
+    const entries = [...keys.keys()].map((key) => ({ key, hash: hashText(key, 0) >>> 0 }));
+    entries.sort((a, b) => a.hash - b.hash);
+    this.#keys = entries.map(({ key }) => key);
+    this.#hashes = entries.map(({ hash }) => hash);
     this.#isValid = true;
   }
 }

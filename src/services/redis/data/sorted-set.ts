@@ -3,14 +3,15 @@ import { compareText } from '../../../lib/order.ts';
 export type Member = { readonly member: string; readonly score: number };
 
 /**
- * Members ordered by score, and by their bytes for equal scores. Searches take logarithmic time, changes linear
+ * The value of a Redis sorted set: an array ordered by score and then by member, plus a map for score
+ * lookups. A member's rank is its index in the array. Searches take logarithmic time, and changes linear
  * time.
  */
 export class SortedSet {
   readonly #scores: Map<string, number>;
   readonly #members: Member[];
 
-  /** @param members in order */
+  /** @param members must already be sorted; use `from` otherwise */
   constructor(members: readonly Member[] = []) {
     this.#scores = new Map(members.map(({ member, score }) => [member, score]));
     this.#members = [...members];
@@ -38,16 +39,16 @@ export class SortedSet {
 
   rankOf(member: string): number | undefined {
     const score = this.#scores.get(member);
-    return score === undefined ? undefined : this.#placeOf({ member, score });
+    return score === undefined ? undefined : this.#findIndex({ member, score });
   }
 
   set(member: string, score: number): void {
     const oldScore = this.#scores.get(member);
     if (oldScore === score) return;
-    if (oldScore !== undefined) this.#members.splice(this.#placeOf({ member, score: oldScore }), 1);
+    if (oldScore !== undefined) this.#members.splice(this.#findIndex({ member, score: oldScore }), 1);
     this.#scores.set(member, score);
     const entry = { member, score };
-    const index = this.#placeOf(entry);
+    const index = this.#findIndex(entry);
     if (index === this.#members.length) this.#members.push(entry);
     else this.#members.splice(index, 0, entry);
   }
@@ -55,11 +56,11 @@ export class SortedSet {
   delete(member: string): boolean {
     const score = this.#scores.get(member);
     if (score === undefined) return false;
-    this.#members.splice(this.#placeOf({ member, score }), 1);
+    this.#members.splice(this.#findIndex({ member, score }), 1);
     return this.#scores.delete(member);
   }
 
-  /** Deletes the members from rank `from` up to rank `to`, which is not included. */
+  /** Deletes the members with ranks in `[from, to)`, and returns how many there were. */
   deleteRanks(from: number, to: number): number {
     const deleted = this.#members.splice(from, Math.max(0, to - from));
     for (const { member } of deleted) this.#scores.delete(member);
@@ -67,8 +68,8 @@ export class SortedSet {
   }
 
   /**
-   * Binary search for the first rank for which `isBelow` is false. It must be true for all members before that
-   * rank.
+   * Binary search: returns the first rank at which `isBelow` is false. It must be true for a prefix of the
+   * members.
    */
   firstRank(isBelow: (member: Member) => boolean): number {
     let low = 0;
@@ -82,11 +83,13 @@ export class SortedSet {
     return low;
   }
 
-  #placeOf(entry: Member): number {
+  /** Returns the index at which `entry` is, or would be inserted. */
+  #findIndex(entry: Member): number {
     return this.firstRank((other) => compareMembers(other, entry) < 0);
   }
 }
 
 function compareMembers(a: Member, b: Member): number {
-  return a.score === b.score ? compareText(a.member, b.member) : a.score < b.score ? -1 : 1;
+  if (a.score === b.score) return compareText(a.member, b.member);
+  return a.score < b.score ? -1 : 1;
 }

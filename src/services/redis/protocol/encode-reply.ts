@@ -4,9 +4,9 @@ import { Collection, Double, ErrorReply, NULL_ARRAY, Status, VerbatimText } from
 
 export type ProtocolVersion = 2 | 3;
 
-const PREFIXES = { map: '%', set: '~', push: '>' } as const;
+const RESP3_PREFIXES = { map: '%', set: '~', push: '>' } as const;
 
-/** Encodes a reply as RESP; one character is one byte. */
+/** Encodes a reply in RESP, the Redis wire protocol. Returns a binary string, with one character per byte. */
 export function encodeReply(reply: Reply, version: ProtocolVersion): string {
   if (typeof reply === 'string') return `$${reply.length}\r\n${reply}\r\n`;
   if (typeof reply === 'number' || typeof reply === 'bigint') return `:${reply}\r\n`;
@@ -18,15 +18,16 @@ export function encodeReply(reply: Reply, version: ProtocolVersion): string {
     const text = formatDouble(reply.value);
     return version === 3 ? `,${text}\r\n` : encodeReply(text, version);
   }
-  if (reply instanceof VerbatimText)
-    return version === 3
-      ? `=${reply.text.length + 4}\r\ntxt:${reply.text}\r\n`
-      : encodeReply(reply.text, version);
+  if (reply instanceof VerbatimText) {
+    if (version === 2) return encodeReply(reply.text, version);
+    const payload = `txt:${reply.text}`;
+    return `=${payload.length}\r\n${payload}\r\n`;
+  }
   if (reply instanceof Collection) {
     if (reply.kind === 'separate') return reply.items.map((item) => encodeReply(item, version)).join('');
     if (version === 2) return encodeItems('*', reply.items.length, reply.items, version);
     const count = reply.kind === 'map' ? reply.items.length / 2 : reply.items.length;
-    return encodeItems(PREFIXES[reply.kind], count, reply.items, version);
+    return encodeItems(RESP3_PREFIXES[reply.kind], count, reply.items, version);
   }
   return encodeItems('*', reply.length, reply, version);
 }

@@ -1,11 +1,11 @@
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', a: '\x07' };
 
-/** A word of an inline request: bare, 'quoted' or "quoted with escapes". */
+/** Matches one argument, capturing it as "double-quoted", 'single-quoted' or bare. */
 const WORD = /\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([^\s"']+))(?=\s|$)/sy;
 
 /**
- * Splits an inline request, a line of text as telnet sends it, into arguments. Undefined if quotes do not
- * match.
+ * Splits an inline Redis command (a plain line of text, as typed in telnet) into arguments. Returns undefined
+ * if the quotes are unbalanced.
  */
 export function splitInline(line: string): readonly string[] | undefined {
   const args: string[] = [];
@@ -14,14 +14,16 @@ export function splitInline(line: string): readonly string[] | undefined {
   while (WORD.lastIndex < text.length) {
     const match = WORD.exec(text);
     if (match === null) return undefined;
-    const [, double, single, bare = ''] = match;
+    const [, doubleQuoted, singleQuoted, bare = ''] = match;
     args.push(
-      double?.replace(/\\(?:x([0-9a-fA-F]{2})|(.))/gs, readEscape) ?? single?.replace(/\\'/g, "'") ?? bare,
+      doubleQuoted?.replace(/\\(?:x([0-9a-fA-F]{2})|(.))/gs, decodeEscape) ??
+        singleQuoted?.replace(/\\'/g, "'") ??
+        bare,
     );
   }
   return args;
 }
 
-function readEscape(_escape: string, hex: string | undefined, letter = ''): string {
+function decodeEscape(_escape: string, hex: string | undefined, letter = ''): string {
   return hex === undefined ? (ESCAPES[letter] ?? letter) : String.fromCharCode(Number.parseInt(hex, 16));
 }

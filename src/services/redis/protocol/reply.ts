@@ -1,5 +1,6 @@
 /**
- * The reply of a command. A text is a bulk string, a number is an integer, and null stands for an absent value.
+ * The result of a Redis command, before it is encoded in RESP. A string becomes a bulk string, a number or
+ * bigint an integer, and null a null bulk string.
  */
 export type Reply =
   | string
@@ -14,10 +15,10 @@ export type Reply =
   | Collection
   | typeof NULL_ARRAY;
 
-/** Null in place of an array, which RESP2 encodes differently from null in place of a string. */
+/** RESP2's null array (`*-1`), which differs from its null bulk string (`$-1`). */
 export const NULL_ARRAY = Symbol('null array');
 
-/** A simple string. */
+/** A RESP simple string, such as `OK`. */
 export class Status {
   readonly text: string;
 
@@ -28,7 +29,7 @@ export class Status {
 
 export const OK = new Status('OK');
 
-/** An error message. It begins with a code that clients evaluate, as in `WRONGTYPE Operation against …`. */
+/** An error. Its text starts with a code that clients match on, as in `WRONGTYPE Operation against …`. */
 export class ErrorReply {
   readonly text: string;
 
@@ -37,6 +38,7 @@ export class ErrorReply {
   }
 }
 
+/** A floating-point number. Sent as a bulk string in RESP2. */
 export class Double {
   readonly value: number;
 
@@ -45,7 +47,7 @@ export class Double {
   }
 }
 
-/** Text for people, such as the reply to INFO. */
+/** Human-readable text, such as the reply to INFO. Sent as a bulk string in RESP2. */
 export class VerbatimText {
   readonly text: string;
 
@@ -55,9 +57,9 @@ export class VerbatimText {
 }
 
 /**
- * Collections that have types of their own in RESP3, and are arrays in RESP2. A map contains alternating keys
- * and values. The items of kind `separate` are sent as independent replies, such as one for each channel of
- * SUBSCRIBE.
+ * A RESP3 map, set or push message, sent as a plain array in RESP2. A map's items alternate keys and values.
+ * The kind `separate` is not a RESP type: each item is sent as its own reply, as SUBSCRIBE does for each
+ * channel.
  */
 export class Collection {
   readonly kind: 'map' | 'set' | 'push' | 'separate';

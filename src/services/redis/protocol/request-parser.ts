@@ -3,33 +3,41 @@ import { parseInteger } from '../data/numbers.ts';
 import { splitInline } from './inline.ts';
 
 /**
- * Limit for a bulk string in bytes. Redis allows 512 MB (`proto-max-bulk-len`); the longest string of V8 is
- * slightly shorter, and must contain the whole reply.
+ * The maximum size of a bulk string, in bytes. Redis allows 512 MB (`proto-max-bulk-len`), but the encoded
+ * reply must fit into a V8 string, whose limit is slightly lower.
  */
 export const MAX_BULK_LENGTH = 512 * 1024 * 1024 - 64;
 const MAX_LINE_LENGTH = 64 * 1024;
 const MAX_ARGUMENTS = 2 ** 31 - 1;
+const CRLF_LENGTH = 2;
 const LINE_FEED = '\n'.charCodeAt(0);
 const ASTERISK = '*'.charCodeAt(0);
 
-/** The client does not speak RESP. It gets the message, and its connection is closed. */
+/** Thrown for malformed input. The server sends the message to the client and closes the connection. */
 export class ProtocolError extends Error {
   override readonly name = 'ProtocolError';
 }
 
-/** Splits the data of a client into requests, each a command and its arguments. One character is one byte. */
+/**
+ * An incremental parser for Redis requests: RESP arrays of bulk strings, or inline commands. Feed it chunks
+ * with `add`, and call `next` until it returns undefined. Arguments are binary strings, with one character
+ * per byte.
+ */
 export class RequestParser {
+  /** Chunks that have not been appended to `#buffer` yet. */
   #chunks: Buffer[] = [];
   #buffer: Buffer = Buffer.alloc(0);
   #position = 0;
   /** Number of bytes that have not been parsed, including those in `#chunks`. */
   #unparsedBytes = 0;
   /**
-   * Number of bytes that are needed to continue parsing. So a long bulk string is not copied for each chunk.
+   * Parsing resumes only when this many bytes are available, so a long bulk string is not recopied for each
+   * chunk.
    */
   #neededBytes = 1;
   #arguments: string[] = [];
   #missingArguments = 0;
+  /** The length of the bulk string whose header has been parsed and whose data is still to come. */
   #bulkLength: number | undefined;
 
   add(chunk: Buffer): void {
@@ -37,10 +45,13 @@ export class RequestParser {
     this.#unparsedBytes += chunk.length;
   }
 
-  /** Returns the next request; undefined if it is incomplete. */
+  /**
+   * Returns the next request as a command name followed by its arguments, or undefined if more input is
+   * needed.
+   */
   next(): readonly string[] | undefined {
     if (this.#unparsedBytes < this.#neededBytes) return undefined;
-    this.#join();
+    this.#mergeChunks();
     while (this.#missingArguments === 0) {
       const line = this.#readLine('inline request');
       if (line === undefined) return undefined;
@@ -78,21 +89,24 @@ export class RequestParser {
       this.#bulkLength = length;
     }
     const length = this.#bulkLength;
-    this.#neededBytes = length + 2;
+    this.#neededBytes = length + CRLF_LENGTH;
     if (this.#unparsedBytes < this.#neededBytes) return undefined;
     const text = this.#buffer.toString('latin1', this.#position, this.#position + length);
-    this.#skip(length + 2);
+    this.#skip(length + CRLF_LENGTH);
     this.#bulkLength = undefined;
     this.#neededBytes = 1;
     return text;
   }
 
-  #readLine(what: string): string | undefined {
+  /**
+   * Returns the next line without its line break, or undefined if it is incomplete. `lineKind` is for errors.
+   */
+  #readLine(lineKind: string): string | undefined {
     const end = this.#buffer.indexOf(LINE_FEED, this.#position);
     if (end === -1) {
       if (this.#unparsedBytes > MAX_LINE_LENGTH)
         throw new ProtocolError(
-          `too big ${this.#buffer[this.#position] === ASTERISK ? 'mbulk count string' : what}`,
+          `too big ${this.#buffer[this.#position] === ASTERISK ? 'mbulk count string' : lineKind}`,
         );
       this.#neededBytes = this.#unparsedBytes + 1;
       return undefined;
@@ -108,7 +122,7 @@ export class RequestParser {
     this.#unparsedBytes -= bytes;
   }
 
-  #join(): void {
+  #mergeChunks(): void {
     if (this.#chunks.length === 0) return;
     const rest = this.#buffer.subarray(this.#position);
     this.#buffer =
