@@ -3,7 +3,7 @@
  */
 import type { Json } from '../../lib/json.ts';
 import type { History } from '../history/history.ts';
-import { partitionByKey } from '../history/partition.ts';
+import { groupHistory, partitionByKey } from '../history/partition.ts';
 import { checkLinearizable, searchLinearizable } from '../linearizable/check.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
 import { defaultBudget } from '../linearizable/round-robin.ts';
@@ -133,9 +133,10 @@ function checkConvergentKeys(history: History, initial: Json): Verdict<HistoryWi
  * every k.
  */
 function checkKAtomic(history: History, k: number, initial: Json, budget: Budget): Verdict<HistoryWitness> {
-  const partition = partitionByKey(history);
+  const keyedHistory = groupHistory(history);
+  const { partition } = keyedHistory;
   const initialOfRegister = history.family === 'store' ? undefined : initial;
-  const zones = new ZoneChecker(history, partition, findInitialValue(history, initialOfRegister));
+  const zones = new ZoneChecker(keyedHistory, findInitialValue(history, initialOfRegister));
   if (history.keys.every((_, key) => zones.check(key) === 'holds')) return holds;
   if (history.keys.some((_, key) => buildKeyHistory(history, partition, key, initial) === undefined))
     return undecided('k-atomicity is only checked for registers with values written once');

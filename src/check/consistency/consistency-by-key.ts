@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../lib/json.ts';
 import type { History } from '../history/history.ts';
-import { partitionByKey } from '../history/partition.ts';
+import { groupHistory } from '../history/partition.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
 import { defaultBudget, searchRoundRobin } from '../linearizable/round-robin.ts';
 import { createSubHistory } from '../linearizable/sub-history.ts';
@@ -43,15 +43,14 @@ export function findConsistencyByKey(
   history: History,
   options: ConsistencyOptions = {},
 ): readonly (KeyConsistency | undefined)[] {
-  const partition = partitionByKey(history);
+  const keyedHistory = groupHistory(history);
   const initial = options.initial ?? null;
   const zones = new ZoneChecker(
-    history,
-    partition,
+    keyedHistory,
     findInitialValue(history, history.family === 'store' ? undefined : initial),
   );
   return history.keys.map((_, key) => {
-    const keyHistory = buildKeyHistory(history, partition, key, initial);
+    const keyHistory = buildKeyHistory(history, keyedHistory.partition, key, initial);
     return keyHistory === undefined
       ? undefined
       : findKeyConsistency(keyHistory, zones.check(key) === 'holds', options);

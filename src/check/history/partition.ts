@@ -14,6 +14,19 @@ export interface OperationsByKey {
   readonly rows: Int32Array;
 }
 
+/** A history together with its index by key. */
+export interface KeyedHistory {
+  readonly history: History;
+  readonly partition: OperationsByKey;
+  /** `history` with each key's rows contiguous. Checkers run on this copy, but witnesses refer to `history`. */
+  readonly grouped: History;
+}
+
+export function groupHistory(history: History): KeyedHistory {
+  const partition = partitionByKey(history);
+  return { history, partition, grouped: groupByKey(history, partition) };
+}
+
 /** Builds the index with a stable counting sort. */
 export function partitionByKey(history: History): OperationsByKey {
   const { key, size, keys } = history;
@@ -45,7 +58,7 @@ export function idsOfKey(partition: OperationsByKey, key: number): Int32Array {
  * the copy is operation `ids[i]`. The copy is in call order only within each key, and its `process` column is
  * empty.
  */
-export function groupByKey(history: History, { starts, rows }: OperationsByKey): History {
+function groupByKey(history: History, { starts, rows }: OperationsByKey): History {
   const { size } = history;
   const keys = new Int32Array(size);
   for (let k = 0; k + 1 < starts.length; k++) keys.fill(k, starts[k], starts[k + 1]);
@@ -73,7 +86,7 @@ export function groupByKey(history: History, { starts, rows }: OperationsByKey):
   };
 }
 
-/** Returns the row numbers of a key in the history returned by `groupByKey`. */
+/** Returns the row numbers of a key in `KeyedHistory.grouped`. */
 export function rowsOfKey({ starts }: OperationsByKey, key: number): Int32Array {
   const from = starts[key] ?? 0;
   const rows = new Int32Array((starts[key + 1] ?? 0) - from);

@@ -7,8 +7,8 @@ import type { Json } from '../../lib/json.ts';
 import { canonicalText } from '../../lib/json.ts';
 import type { History, Operation } from '../history/history.ts';
 import { operationAt, outcomeCode } from '../history/history.ts';
-import type { OperationsByKey } from '../history/partition.ts';
-import { groupByKey, idsOfKey, partitionByKey, rowsOfKey } from '../history/partition.ts';
+import type { KeyedHistory } from '../history/partition.ts';
+import { groupHistory, idsOfKey, partitionByKey, rowsOfKey } from '../history/partition.ts';
 import { isReadOnly, verbCode } from '../history/verb.ts';
 import { createRegister, findInitialValue } from '../specification/register.ts';
 import type { CreateSpecification, Specification } from '../specification/specification.ts';
@@ -43,7 +43,7 @@ export function checkLinearizable(
   const initialNumber = findInitialValue(history, initial);
   const createSpecification = history.family === 'store' ? createStoreKey : createRegister(initial);
   const keyedHistory = groupHistory(history);
-  const zones = new ZoneChecker(keyedHistory.grouped, keyedHistory.partition, initialNumber);
+  const zones = new ZoneChecker(keyedHistory, initialNumber);
   const undecidedKeys: number[] = [];
   for (let key = 0; key < history.keys.length; key++) {
     const result = zones.check(key);
@@ -64,21 +64,6 @@ export function searchLinearizable(
 ): Verdict<HistoryWitness> {
   const allKeys = history.keys.map((_, key) => key);
   return searchKeys(groupHistory(history), allKeys, createSpecification, budget);
-}
-
-interface KeyedHistory {
-  readonly history: History;
-  readonly partition: OperationsByKey;
-  /**
-   * `history` with each key's rows contiguous. The search runs on this copy, but witnesses refer to
-   * `history`.
-   */
-  readonly grouped: History;
-}
-
-function groupHistory(history: History): KeyedHistory {
-  const partition = partitionByKey(history);
-  return { history, partition, grouped: groupByKey(history, partition) };
 }
 
 function searchKeys(

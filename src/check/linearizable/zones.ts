@@ -1,6 +1,6 @@
 import type { History } from '../history/history.ts';
 import { NO_RETURN, outcomeCode } from '../history/history.ts';
-import type { OperationsByKey } from '../history/partition.ts';
+import type { KeyedHistory, OperationsByKey } from '../history/partition.ts';
 import { isBlindWrite, isReadOnly, MISMATCH } from '../history/verb.ts';
 import { sortPositions } from './nearly-sorted.ts';
 
@@ -54,11 +54,8 @@ export class ZoneChecker {
   #sorted = new Int32Array(0);
   #contradiction: readonly number[] = [];
 
-  /**
-   * @param grouped a history whose rows are grouped by key, as returned by `groupByKey`
-   * @param initial the `ValueTable` number of the initial value
-   */
-  constructor(grouped: History, partition: OperationsByKey, initial: number) {
+  /** @param initial the `ValueTable` number of the initial value */
+  constructor({ grouped, partition }: KeyedHistory, initial: number) {
     this.#partition = partition;
     this.#history = grouped;
     this.#initial = initial;

@@ -1,6 +1,9 @@
 import test from 'ava';
 import type { SingleModel } from '../../../src/check/consistency/check-model.ts';
 import { checkModel, SINGLE_MODELS } from '../../../src/check/consistency/check-model.ts';
+import { findConsistencyByKey } from '../../../src/check/consistency/consistency-by-key.ts';
+import type { History } from '../../../src/check/history/history.ts';
+import { HistoryBuilder } from '../../../src/check/history/history-builder.ts';
 import { readHistory } from '../history/history-reader.ts';
 import { formatRegisterHistory } from '../register-history.ts';
 
@@ -72,4 +75,34 @@ test('only linearizability is checked for keys that are created', (t) => {
   const history = readHistory('{"type":"invoke","process":1,"operation":"create","key":"x","value":1}');
   for (const model of SINGLE_MODELS)
     t.is(checkModel(history, model).kind, model === 'linearizable' ? 'holds' : 'undecided', model);
+});
+
+/** Sequential operations of one client, such as `write x 1, read x 1`. */
+function buildSequentialHistory(operations: string): History {
+  const builder = new HistoryBuilder();
+  for (const [verb, key = '', value = ''] of operations.split(', ').map((text) => text.split(' '))) {
+    const operation = verb === 'write' ? 'write' : 'read';
+    builder.add({ type: 'invoke', process: 0, operation, key, ...(verb === 'write' ? { value } : {}) });
+    builder.add({ type: 'ok', process: 0, operation, key, value });
+  }
+  return builder.build();
+}
+
+test('a read that is four writes old breaks k-atomicity, whatever other keys were written in between', (t) => {
+  const history = buildSequentialHistory(
+    'write x 1, write x 2, write x 3, write x 4, write y 9, write y 1, read x 1',
+  );
+  t.is(checkModel(history, 'k-atomic').kind, 'broken');
+  t.deepEqual(
+    findConsistencyByKey(history).map((key) => key?.atomicity.kind),
+    ['above', 'atomic'],
+  );
+});
+
+test('linearizable keys are called linearizable when their operations are interleaved', (t) => {
+  const history = buildSequentialHistory('write x 1, write y 2, read x 1, read y 2');
+  t.deepEqual(
+    findConsistencyByKey(history).map((key) => key?.strongest),
+    ['linearizable', 'linearizable'],
+  );
 });

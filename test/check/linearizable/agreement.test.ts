@@ -1,5 +1,5 @@
 import test from 'ava';
-import { partitionByKey } from '../../../src/check/history/partition.ts';
+import { groupHistory, partitionByKey } from '../../../src/check/history/partition.ts';
 import { checkLinearizable } from '../../../src/check/linearizable/check.ts';
 import { defaultBudget, searchRoundRobin } from '../../../src/check/linearizable/round-robin.ts';
 import { createSubHistory } from '../../../src/check/linearizable/sub-history.ts';
@@ -17,7 +17,7 @@ test('zones and search agree on 100 000 small random histories of unique values'
   for (let seed = 0; seed < 100_000; seed++) {
     const history = createRandomHistory(createRandom(seed), 'unique register');
     const partition = partitionByKey(history);
-    const zones = new ZoneChecker(history, partition, findInitialValue(history, 0)).check(0);
+    const zones = new ZoneChecker(groupHistory(history), findInitialValue(history, 0)).check(0);
     const part = createSubHistory(history, partition.ids);
     const search = searchRoundRobin([part], createRegister(0)(history), defaultBudget).kind;
     if ((zones === 'holds') !== (search === 'holds') || zones === 'unsupported') {
