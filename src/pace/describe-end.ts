@@ -25,6 +25,8 @@ export function describeEnd({ kind, number }: TracerReply, { command, limits }: 
       return `more than ${number} sockets`;
     case 'threads':
       return `more than ${number} threads`;
+    case 'timers':
+      return `more than ${number} timers`;
     case 'trace':
       return `it could not be traced (error ${number}): allow ptrace for this user or container`;
     case 'place':

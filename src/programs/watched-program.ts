@@ -11,6 +11,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { StringDecoder } from 'node:string_decoder';
 import type { ProgramPlan } from '../pace/program-plan.ts';
 import type { ProgramStep, SteppedProgram } from '../scenario/stepped-program.ts';
 import { quoteWord } from './command-words.ts';
@@ -56,8 +57,10 @@ export class WatchedProgram implements SteppedProgram {
   #watch: ProcessWatch | undefined;
   /** The process id; undefined until it has started. */
   #pid: number | undefined;
-  /** Input that did not fit into the pipe yet. */
-  #pendingInput = '';
+  /** Input that has not been written yet. Bytes, because the pipe may fill up in the middle of a character. */
+  #pendingInput: Buffer[] = [];
+  /** Holds back a character that is split between two reads. */
+  readonly #outputDecoder = new StringDecoder();
   #readOffset = 0;
   /** Output after the last line break. */
   #partialLine = '';
@@ -79,7 +82,7 @@ export class WatchedProgram implements SteppedProgram {
   }
 
   write(line: string): void {
-    this.#pendingInput += `${line}\n`;
+    this.#pendingInput.push(Buffer.from(`${line}\n`));
   }
 
   begin(): void {
@@ -138,7 +141,7 @@ export class WatchedProgram implements SteppedProgram {
       this.#hasWrittenInBegin = false;
       const endReason = this.#waitForEndOfStep(this.#watch, pid, deadline);
       if (endReason !== undefined) return endReason;
-      if (this.#pendingInput === '' || !hasWritten) return this.#checkForTimedWait(pid);
+      if (this.#pendingInput.length === 0 || !hasWritten) return this.#checkForTimedWait(pid);
     }
   }
 
@@ -170,15 +173,15 @@ export class WatchedProgram implements SteppedProgram {
 
   /** Writes as much pending input as fits into the pipe. Returns whether anything was written. */
   #writeInput(): boolean {
-    if (this.#pendingInput === '') return false;
-    const bytes = Buffer.from(this.#pendingInput);
+    if (this.#pendingInput.length === 0) return false;
+    const bytes = Buffer.concat(this.#pendingInput);
     let written = 0;
     try {
       while (written < bytes.length) written += writeSync(this.#inputFd, bytes, written);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error;
     }
-    this.#pendingInput = written === bytes.length ? '' : bytes.subarray(written).toString();
+    this.#pendingInput = written === bytes.length ? [] : [bytes.subarray(written)];
     return written > 0;
   }
 
@@ -229,7 +232,7 @@ export class WatchedProgram implements SteppedProgram {
       const byteCount = readSync(this.#outputFd, readBuffer, 0, readBuffer.length, this.#readOffset);
       if (byteCount === 0) break;
       this.#readOffset += byteCount;
-      this.#partialLine += readBuffer.toString('utf8', 0, byteCount);
+      this.#partialLine += this.#outputDecoder.write(readBuffer.subarray(0, byteCount));
       if (byteCount < readBuffer.length) break;
     }
     if (this.#readOffset > TRUNCATE_AFTER_BYTES) {

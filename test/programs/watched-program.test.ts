@@ -128,3 +128,12 @@ function isGone(process: number): boolean {
   }
   return false;
 }
+
+test('characters of several bytes stay whole when a line is longer than the pipe and the read buffer', (t) => {
+  const echo =
+    'const bytes = Buffer.alloc(65536); for (;;) fs.writeSync(1, bytes, 0, fs.readSync(0, bytes));';
+  const { program } = start(t, echo);
+  const line = '€'.repeat(MIB / 2);
+  program.write(line);
+  t.true(program.run().lines.join() === line);
+});

@@ -38,7 +38,7 @@ static bool is_alarm_of(const struct timer *timer, uint64_t process) {
 static struct timer *alarm_of(struct thread *thread) {
   struct timer *timer = find_timer(is_alarm_of, thread->process);
   if (timer == NULL) timer = add_timer(send_alarm);
-  if (timer == NULL) end_program("timers", 0);
+  if (timer == NULL) end_program("timers", MAX_TIMERS);
   timer->process = thread->process;
   timer->signal = SIGALRM;
   return timer;

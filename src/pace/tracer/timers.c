@@ -6,7 +6,6 @@
 #include <sys/time.h>
 #include <time.h>
 
-enum { MAX_TIMERS = 1024 };
 static struct timer timers[MAX_TIMERS];
 static int used_timers;
 

@@ -219,6 +219,7 @@ struct timer {
   int signal;
   uint64_t value;
 };
+enum { MAX_TIMERS = 1024 };
 struct timer *add_timer(void (*expire)(struct timer *, uint64_t));
 struct timer *find_timer(bool (*matches)(const struct timer *, uint64_t), uint64_t key);
 /** Starts a timer that expires after `delay`, and then at each interval. A `delay` of 0 stops it. */

@@ -1,3 +1,4 @@
+import { StringDecoder } from 'node:string_decoder';
 import { findHosts, getAddress } from '../net/addresses.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import type { Connection, ConnectionUser } from '../tcp/connection.ts';
@@ -48,6 +49,8 @@ export class CommandProcess {
   #stopWakeTimer: (() => void) | undefined;
   /** The virtual time of the program's latest step, in nanoseconds. */
   #programTime = 0;
+  /** Holds back a character that is split between two writes. */
+  readonly #outputDecoder = new StringDecoder();
   /** Output after the last line break. */
   #partialLine = '';
 
@@ -110,9 +113,9 @@ export class CommandProcess {
       case 'unlisten':
         return this.#stack.closeServer(number);
       case 'connect':
-        return this.#connect(id, decodeText(bytes), number);
+        return this.#connect(id, Buffer.from(bytes).toString(), number);
       case 'output':
-        return this.#recordOutput(decodeText(bytes));
+        return this.#recordOutput(this.#outputDecoder.write(bytes));
       default:
         this.#handleConnectionOutput(record, this.#connections.get(id));
     }
@@ -202,8 +205,4 @@ export class CommandProcess {
     this.#partialLine = lines.pop() ?? '';
     for (const line of lines) if (line.trim() !== '') this.#process.note(line);
   }
-}
-
-function decodeText(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString();
 }
