@@ -1,22 +1,22 @@
 import type { NodeId } from '../core/ids.ts';
 import type { Log } from './log.ts';
 
-/** Number of checks in a row that must find an owner unreachable. One alone may hit a short interruption. */
+/** Consecutive failed checks before an owner is reported. A single failure may be just a brief outage. */
 const CHECKS_BEFORE_REPORT = 2;
 
-/** Reports each absence of an owner once. */
+/** Decides when to warn about unreachable owners (nodes that hold part of the ring): once per outage. */
 export class AbsentOwners {
-  /** Number of checks in a row that found an owner unreachable. */
+  /** Consecutive failed checks per owner. */
   #missedChecks = new Map<NodeId, number>();
 
-  /** @param unreachable all owners that cannot be reached now. @returns the owners to report */
+  /** Records one check, given all currently unreachable owners. Returns the owners to report now. */
   update(unreachable: readonly NodeId[]): readonly NodeId[] {
     this.#missedChecks = new Map(unreachable.map((node) => [node, (this.#missedChecks.get(node) ?? 0) + 1]));
     return unreachable.filter((node) => this.#missedChecks.get(node) === CHECKS_BEFORE_REPORT);
   }
 }
 
-/** The node whose view of the ring is checked. */
+/** The part of `LiveNode` that the checks read. */
 interface RingMember {
   readonly unreadyReason: string | undefined;
   readonly unreachableOwners: readonly NodeId[];
@@ -24,18 +24,19 @@ interface RingMember {
   addressOf(node: NodeId): string | null;
 }
 
-/** Interval of the checks. */
 const CHECK_INTERVAL_MS = 60_000;
 
 /**
- * Logs a warning for owners that stay unreachable: they own a part of the ring until an operator removes them.
- * A node that is cut off itself reports nobody.
+ * Periodically logs a warning for owners that stay unreachable, because they keep their part of the ring
+ * until an operator removes them. Stays silent while this node is not ready, since it may be the one that is
+ * cut off.
  * @returns a function that stops the checks
  */
 export function warnOfAbsentOwners(node: RingMember, log: Log): () => void {
   const absentOwners = new AbsentOwners();
   const timer = setInterval(() => {
-    for (const owner of absentOwners.update(node.unreadyReason === undefined ? node.unreachableOwners : []))
+    const isReady = node.unreadyReason === undefined;
+    for (const owner of absentOwners.update(isReady ? node.unreachableOwners : []))
       log.warn(
         { node: owner, address: node.addressOf(owner) },
         `an owner of the ring is unreachable; if it is lost for good, remove it: remove-node ${owner} --dead --at ${node.address}`,

@@ -8,15 +8,17 @@ const addressSchema = v.pipe(
   v.check((text) => splitAddress(text).port <= MAX_PORT),
 );
 
-export const ADDRESS = { allowed: 'host:port', schema: addressSchema };
+/** Setting type for one `host:port` address. */
+export const ADDRESS_TYPE = { allowed: 'host:port', schema: addressSchema };
 
-export const ADDRESSES = {
+/** Setting type for several addresses, given as an array or a comma-separated string. */
+export const ADDRESS_LIST_TYPE = {
   allowed: 'host:port, several with commas',
   schema: v.union([
     v.array(addressSchema),
     v.pipe(
       v.string(),
-      v.transform((words) => words.split(',').map((word) => word.trim())),
+      v.transform((list) => list.split(',').map((address) => address.trim())),
       v.array(addressSchema),
     ),
   ]),
@@ -24,8 +26,8 @@ export const ADDRESSES = {
 
 const MAX_SCANNED_PORTS = 1_024;
 
-/** A range of ports, as the list of its addresses. */
-export const PORTS = {
+/** Setting type for a port range such as `localhost:5001-5010`. It parses to one address per port. */
+export const PORT_RANGE_TYPE = {
   allowed: `host:first-last, up to ${MAX_SCANNED_PORTS} ports`,
   schema: v.pipe(
     v.string(),
@@ -33,7 +35,8 @@ export const PORTS = {
     v.transform((range) => {
       const { host, ports } = /^(?<host>.*):(?<ports>.*)$/.exec(range)?.groups ?? {};
       const [firstPort = 0, lastPort = 0] = (ports ?? '').split('-').map(Number);
-      // One address more than allowed is enough for the check below to refuse the range.
+      // Cap the length at one over the limit: enough for `maxLength` below to reject it, without a huge
+      // array.
       const count = Math.min(lastPort - firstPort + 1, MAX_SCANNED_PORTS + 1);
       return Array.from({ length: Math.max(0, count) }, (_, index) => `${host}:${firstPort + index}`);
     }),

@@ -1,6 +1,6 @@
 import type { NetworkInterfaceInfo } from 'node:os';
 
-/** Parses `host:port`. An IPv6 host stands in brackets. */
+/** Parses `host:port`. An IPv6 host is written in brackets, as in `[::1]:5001`. */
 export function splitAddress(text: string): { readonly host: string; readonly port: number } {
   const colon = text.lastIndexOf(':');
   return { host: text.slice(0, colon).replace(/^\[|\]$/g, ''), port: Number(text.slice(colon + 1)) };
@@ -13,28 +13,28 @@ export function isLoopback(host: string): boolean {
 
 type Interfaces = Readonly<Record<string, readonly NetworkInterfaceInfo[] | undefined>>;
 
-/** Hosts that stand for all addresses of a machine. A client that connects to one reaches its own machine. */
+/** Hosts that mean "listen on all interfaces". They are useless as an address for other machines. */
 const WILDCARD_HOSTS: readonly string[] = ['0.0.0.0', '::', '::0'];
 
 /**
- * The address that a node sends to others without `--advertise`: the one it listens on or, if that is a wildcard, the first
- * address of the machine that others may reach.
+ * Returns the address that a node announces to peers when `--advertise` is not set: its listen address or,
+ * for a wildcard host, the machine's first external address.
  */
 export function getAdvertisedAddress(host: string, port: number, interfaces: Interfaces): string {
   return formatAddress(WILDCARD_HOSTS.includes(host) ? findExternalHost(host, interfaces) : host, port);
 }
 
-/** The address at which a process of the same machine reaches a server that listens on this host. */
+/** Returns the address at which a process on the same machine can reach a server listening on `host`. */
 export function getLocalAddress(host: string, port: number): string {
   return formatAddress(WILDCARD_HOSTS.includes(host) ? toLoopback(host) : host, port);
 }
 
 function findExternalHost(wildcard: string, interfaces: Interfaces): string {
-  const externalAddresses = Object.values(interfaces).flatMap((all = []) =>
-    all.filter(({ internal }) => !internal),
+  const externalAddresses = Object.values(interfaces).flatMap((addresses = []) =>
+    addresses.filter(({ internal }) => !internal),
   );
   const ipv4 = externalAddresses.find(({ family }) => family === 'IPv4');
-  // Addresses of a link are valid only with the name of the interface, which differs between machines.
+  // Skip link-local IPv6 addresses: they only work with an interface name, which differs between machines.
   const ipv6 = externalAddresses.find(({ family, scopeid }) => family === 'IPv6' && scopeid === 0);
   // A server on 0.0.0.0 listens on IPv4 only.
   const external = wildcard === '0.0.0.0' ? ipv4 : (ipv4 ?? ipv6);

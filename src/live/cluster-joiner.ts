@@ -10,29 +10,32 @@ import { scanForNodes } from './scan.ts';
 import type { DataFolder } from './storage/folder.ts';
 import { StorageError } from './storage/storage-error.ts';
 
-/** Interval of attempts to found a cluster while its folder cannot be written. */
+/** Delay between attempts to found a cluster while the data folder is not writable. */
 const FOUNDING_RETRY_MS = 1_000;
 /** Replication factor of a new cluster if none is given. */
 export const DEFAULT_REPLICAS = 3;
-/** Time for which a node that is first in its own `join` waits for replies of the others before it founds the cluster. */
+/**
+ * A node that is listed first in its own `--join` waits this long for other seeds before it founds the
+ * cluster.
+ */
 const FIRST_SEED_WAIT_MS = 1_500;
 
 export interface ClusterJoinerOptions {
   readonly configuration: Configuration;
   readonly folder: Pick<DataFolder, 'isFounder' | 'node' | 'updateIdentity' | 'replicas'>;
-  /** Where other nodes and clients reach the node. */
+  /** The node's advertised `host:port`. */
   readonly address: string;
   readonly log: Log;
   readonly httpClient: HttpClient;
 }
 
-/** The node that enters a cluster. */
-interface EnteringNode {
+/** The part of `LiveNode` that the joiner controls. */
+interface JoiningNode {
   readonly mesh: Pick<Mesh, 'dial' | 'reconnect'>;
-  /** Undefined until the node has entered a cluster. */
+  /** Undefined until the node has booted. */
   readonly runtime: Runtime | undefined;
   readonly isClosing: boolean;
-  /** Starts the node, unless it is running already. @param introducers nodes from which it learns all members */
+  /** Starts the node unless it is already running. `introducers` are the peers to ask for the member list. */
   boot(introducers: readonly NodeId[]): void;
   stopServing(): void;
   /** Discards the runtime and its data, as if the node had never been in a cluster. */
@@ -40,35 +43,46 @@ interface EnteringNode {
 }
 
 /**
- * Brings a node into a cluster. The node continues with the members that it remembers, joins through the first seed that
- * replies, or founds a cluster. If it founded one beside an existing cluster, it gives up its own, unless that would lose keys.
+ * Decides how a starting node gets into a cluster, and then boots it. The node either rejoins the members in
+ * its log, joins through the first seed (an address from `--join` or `--scan`) that answers, or founds a new
+ * cluster.
+ *
+ * If the node founds a cluster and then discovers an existing one, it abandons its own, unless that would
+ * lose keys.
  */
 export class ClusterJoiner {
   readonly #options: ClusterJoinerOptions;
-  readonly #node: EnteringNode;
+  readonly #node: JoiningNode;
   #foundingTimer: NodeJS.Timeout | undefined;
   #stopScan: () => void = () => {};
-  /** Why peers refuse this node, by their address. */
+  /** The latest connection failure per peer address. */
   readonly refusals = new Map<string, string>();
-  /** Message about a cluster that this node founded beside another one, and that holds keys. */
+  /**
+   * An error message, set if this node founded its own cluster, stored keys in it, and then found another
+   * cluster.
+   */
   conflict: string | undefined;
 
-  constructor(options: ClusterJoinerOptions, node: EnteringNode) {
+  constructor(options: ClusterJoinerOptions, node: JoiningNode) {
     this.#options = options;
     this.#node = node;
   }
 
-  /** @param remembersMembers whether the log of the node names other members */
+  /**
+   * Starts looking for a cluster. `remembersMembers` is true if the node's log lists members from an earlier
+   * run.
+   */
   start(remembersMembers: boolean): void {
     const { configuration, folder, log, address, httpClient } = this.#options;
     const { join, scan = [] } = configuration;
     for (const seed of join) this.#node.mesh.dial(seed);
-    const others = scan.filter((seed) => seed !== address);
-    if (others.length > 0)
-      this.#stopScan = scanForNodes(others, httpClient, (seed) => this.#node.mesh.dial(seed));
-    // The folder was restored from a backup, and the new cluster that begins with it is not founded yet.
+    const scanAddresses = scan.filter((seed) => seed !== address);
+    if (scanAddresses.length > 0)
+      this.#stopScan = scanForNodes(scanAddresses, httpClient, (seed) => this.#node.mesh.dial(seed));
+    // The folder was restored from a backup, and its new cluster has not been founded yet.
     if (folder.isFounder && folder.replicas === undefined) return this.#foundCluster();
-    if (folder.isFounder || remembersMembers) return this.#node.boot(folder.isFounder ? [folder.node] : []);
+    if (folder.isFounder) return this.#node.boot([folder.node]);
+    if (remembersMembers) return this.#node.boot([]);
     const [firstSeed] = this.#seeds;
     if (firstSeed === undefined) return this.#foundCluster();
     log.info({ join, scan: scan.length }, 'waiting to join a cluster');
@@ -76,13 +90,16 @@ export class ClusterJoiner {
       this.#foundingTimer = setTimeout(() => this.#foundCluster(), FIRST_SEED_WAIT_MS);
   }
 
-  /** Ends the search for a cluster. */
+  /** Stops looking for a cluster. */
   stop(): void {
     clearTimeout(this.#foundingTimer);
     this.#stopScan();
   }
 
-  /** Checks a connected peer, and joins its cluster if this node is in none. @returns why the peer is refused */
+  /**
+   * Validates a peer's handshake, and joins the peer's cluster if this node has none yet.
+   * @returns the reason to refuse the peer, or undefined to accept it
+   */
   checkPeer(peer: Hello): string | undefined {
     const { self, replicas } = peer;
     const { folder, log } = this.#options;
@@ -93,23 +110,24 @@ export class ClusterJoiner {
       return `its cluster has replication factor ${replicas}, and this one ${ownReplicas}: leave --replicas out`;
     if (runtime === undefined) this.refusals.clear();
     else this.refusals.delete(self.address);
+    // A replication factor of 0 means that the peer cannot admit other nodes yet.
     if (replicas === 0 || isClosing || runtime !== undefined) return undefined;
     clearTimeout(this.#foundingTimer);
-    // If the identity cannot be saved, the peer is refused, and connects again later.
-    const why = this.#saveIdentity({ replicas, founder: false });
-    if (why !== undefined) return why;
+    // If saving fails, refuse the peer. The connection is retried later.
+    const saveError = this.#saveIdentity({ replicas, founder: false });
+    if (saveError !== undefined) return saveError;
     log.info({ through: self.node, address: self.address, replicas }, 'joining');
-    // Deferred, since the stream to the peer can be used only when it has been accepted.
+    // Deferred, because the stream to the peer is only usable after this method has accepted it.
     setImmediate(() => this.#node.boot([self.node]));
     return undefined;
   }
 
-  /** Logs why a peer refuses this node, once for each reason. */
-  addRefusal(address: string, why: string): void {
-    if (this.refusals.get(address) === why) return;
-    this.refusals.set(address, why);
+  /** Records a failed connection to a peer, and logs it unless the reason is the same as last time. */
+  addRefusal(address: string, reason: string): void {
+    if (this.refusals.get(address) === reason) return;
+    this.refusals.set(address, reason);
     const problem = this.#node.runtime === undefined ? 'cannot join there' : 'cannot connect to a peer';
-    this.#options.log.warn({ address, why }, `${problem}; retrying`);
+    this.#options.log.warn({ address, why: reason }, `${problem}; retrying`);
   }
 
   get #seeds(): readonly string[] {
@@ -117,16 +135,22 @@ export class ClusterJoiner {
     return [...join, ...scan];
   }
 
-  /** Two clusters are never merged. A node that has just founded one leaves it for the other one, if no key is lost. */
+  /**
+   * Handles a peer from a separately founded cluster, and returns the reason to refuse it. Clusters are never
+   * merged. If this node's cluster is still in its first epoch, the node switches to the other cluster, or
+   * stops serving if switching would lose keys.
+   */
   #refuseOtherCluster({ self: { address }, epoch = 0 }: Hello): string {
     const { configuration, log, address: ownAddress } = this.#options;
     const { runtime } = this.#node;
-    const why = `it belongs to another cluster named '${configuration.cluster}': the two were founded separately`;
-    this.addRefusal(address, why);
-    const isNew = runtime?.process.epoch?.number === 1;
+    const reason = `it belongs to another cluster named '${configuration.cluster}': the two were founded separately`;
+    this.addRefusal(address, reason);
+    const isInFirstEpoch = runtime?.process.epoch?.number === 1;
     const [firstSeed = ownAddress] = this.#seeds;
     const shouldJoin = firstSeed !== ownAddress;
-    if (this.conflict !== undefined || !isNew || (epoch === 1 && !shouldJoin)) return why;
+    // If both clusters are new, the node that is its own first seed (or has no seeds) keeps its cluster.
+    const keepsOwnCluster = !isInFirstEpoch || (epoch === 1 && !shouldJoin);
+    if (this.conflict !== undefined || keepsOwnCluster) return reason;
     this.#node.stopServing();
     const keyCount = runtime.node?.storageSize.keyCount;
     if (keyCount === 0) this.#leaveOwnCluster(address);
@@ -134,14 +158,14 @@ export class ClusterJoiner {
       this.conflict = formatOtherCluster(address, keyCount ?? 0, configuration.data);
       log.error({ why: this.conflict }, 'the node refuses all requests');
     }
-    return why;
+    return reason;
   }
 
   #leaveOwnCluster(address: string): void {
     const { configuration, log } = this.#options;
     log.warn({ address }, 'leaving the empty cluster that this node founded, to join an existing one');
     this.#node.reset();
-    // If this is not saved, a restarted node leaves its cluster once more.
+    // A failed save is harmless: after a restart, the node simply leaves its cluster again.
     this.#saveIdentity({ founder: false, replicas: configuration.replicas });
     this.#node.mesh.dial(address);
   }
@@ -155,11 +179,15 @@ export class ClusterJoiner {
     }
     log.info({ replicas }, 'founding a cluster');
     this.#node.boot([folder.node]);
-    // Peers that are connected already learn only from a new Hello that they can join here.
+    // Peers that are already connected need a new handshake to learn that they can now join.
     this.#node.mesh.reconnect();
   }
 
-  /** @returns why it cannot be saved now, such as a full disk @throws StorageError if it never can be */
+  /**
+   * Saves the node's cluster identity to the data folder.
+   * @returns an error message on a temporary failure, such as a full disk; undefined on success
+   * @throws StorageError on a permanent failure
+   */
   #saveIdentity(identity: Parameters<DataFolder['updateIdentity']>[0]): string | undefined {
     const { folder, log } = this.#options;
     try {

@@ -6,7 +6,10 @@ import { ServeError } from './serve-error.ts';
 
 type Settings = typeof SETTINGS;
 
-/** All settings of a node: given values and defaults. */
+/**
+ * A node's validated settings, with defaults applied. Derived from `SETTINGS`; those without a default may be
+ * undefined.
+ */
 export type Configuration = {
   readonly [Name in keyof Settings]:
     | v.InferOutput<Settings[Name]['type']['schema']>
@@ -23,27 +26,25 @@ const configurationSchema = v.strictObject(
   ),
 );
 
-/**
- * A source of settings: flags, environment or a file. The first source that has a setting overrides the others.
- */
+/** One source of settings: command-line flags, environment variables or a configuration file. */
 export interface ConfigurationSource {
-  /** Formats the name of a setting as users of this source write it. */
+  /** Spells a setting's name the way this source does, for error messages. */
   readonly formatName: (name: string) => string;
   readonly values: RawValues;
 }
 
 /**
- * @throws ServeError with a line for each invalid setting: its name in its source, its value and what is
- * allowed
+ * Merges and validates settings. Earlier sources take precedence over later ones.
+ * @throws ServeError with one line per invalid setting, giving its name, its value and the allowed values
  */
 export function readConfiguration(sources: readonly ConfigurationSource[]): Configuration {
   const merged = Object.assign({}, ...sources.toReversed().map(({ values }) => values)) as RawValues;
-  const checked = v.safeParse(configurationSchema, merged);
-  if (checked.success) return checked.output as Configuration;
-  const invalid = checked.issues.map(({ path }) => String(path?.[0]?.key));
+  const result = v.safeParse(configurationSchema, merged);
+  if (result.success) return result.output as Configuration;
+  const invalidNames = result.issues.map(({ path }) => String(path?.[0]?.key));
   // The schema reports only the first unknown name.
-  const unknown = Object.keys(merged).filter((name) => !definitions.has(name));
-  const problems = [...new Set([...invalid, ...unknown])].map((name) => {
+  const unknownNames = Object.keys(merged).filter((name) => !definitions.has(name));
+  const problems = [...new Set([...invalidNames, ...unknownNames])].map((name) => {
     const source = sources.find(({ values }) => name in values);
     return formatProblem(name, merged[name], source?.formatName(name) ?? name);
   });
@@ -59,17 +60,20 @@ function formatProblem(name: string, value: unknown, nameInSource: string): stri
       suggestion === undefined ? `; allowed: ${names.join(', ')}` : ` (did you mean ${suggestion}?)`;
     return `unknown setting ${nameInSource}${hint}`;
   }
-  // Secrets appear in no message.
+  // Never print a secret.
   const shownValue = definition.isSecret === true ? 'not usable' : JSON.stringify(value);
   return `${nameInSource} is ${shownValue}; allowed: ${definition.type.allowed}`;
 }
 
-/** `maxValueBytes` as `max-value-bytes`. */
+/** Converts `maxValueBytes` to `max-value-bytes`. */
 export function toKebabCase(name: string): string {
   return name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }
 
-/** @throws ServeError if other machines could reach the node without a token */
+/**
+ * Throws `ServeError` if the tokens are inconsistent, or if the node would be open to other machines without
+ * one.
+ */
 export function checkAccess(configuration: Configuration, isLoopback: boolean): void {
   const { listen, token, readToken, insecure } = configuration;
   if (readToken !== undefined && token === undefined)

@@ -1,6 +1,6 @@
 import type { ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
-import { request as requestPlainly } from 'node:http';
-import { request as requestSecurely } from 'node:https';
+import { request as httpRequest } from 'node:http';
+import { request as httpsRequest } from 'node:https';
 import type { HttpReply } from './rest/reply.ts';
 import type { Tls, TlsFiles } from './tls.ts';
 
@@ -12,15 +12,15 @@ export interface HttpClientOptions {
   readonly tls: TlsFiles | undefined;
 }
 
-/** The reply of another server, in a form that can be passed on to a client. */
+/** A response from another node, in a form that can be forwarded to a client. */
 export interface HttpResponse extends HttpReply {
   readonly status: number;
 }
 
-/** Headers that are part of the meaning of a reply. */
-const KEPT_HEADERS = ['etag', 'record-version', 'record-expires', 'retry-after'];
+/** The response headers that clients need when a response is forwarded to them. */
+const FORWARDED_HEADERS = ['etag', 'record-version', 'record-expires', 'retry-after'];
 
-/** Sends HTTP requests to other servers of the cluster. */
+/** Sends HTTP requests to the nodes of the cluster, with the cluster's token and TLS certificates. */
 export class HttpClient {
   readonly #options: HttpClientOptions;
 
@@ -28,32 +28,35 @@ export class HttpClient {
     this.#options = options;
   }
 
-  /** @returns the body of a reply with status 200, else undefined */
+  /** Returns the response body, or undefined on a network error or any status other than 200. */
   async get(address: string, path: string): Promise<string | undefined> {
     const reply = await this.request('GET', address, path);
     return reply?.status === 200 ? reply.body : undefined;
   }
 
-  /** @returns undefined without a reply; the request may have been handled nevertheless */
+  /**
+   * Resolves with undefined on a network error or timeout. In that case the server may still have run the
+   * request.
+   */
   request(
     method: string,
     address: string,
     path: string,
     body?: string,
-    timeout = HTTP_TIMEOUT_MS,
+    timeoutMs = HTTP_TIMEOUT_MS,
     extraHeaders: Readonly<Record<string, string>> = {},
   ): Promise<HttpResponse | undefined> {
     const { token, tls } = this.#options;
     const headers = { ...extraHeaders, ...(token === undefined ? {} : { authorization: `Bearer ${token}` }) };
-    const options = { method, headers, timeout, agent: false as const };
+    const options = { method, headers, timeout: timeoutMs, agent: false as const };
     return new Promise((resolve) => {
-      const receive = (response: IncomingMessage): void => {
-        const parts: Buffer[] = [];
-        response.on('data', (part: Buffer) => parts.push(part));
-        response.on('end', () => resolve(toHttpResponse(response, Buffer.concat(parts).toString())));
+      const onResponse = (response: IncomingMessage): void => {
+        const chunks: Buffer[] = [];
+        response.on('data', (chunk: Buffer) => chunks.push(chunk));
+        response.on('end', () => resolve(toHttpResponse(response, Buffer.concat(chunks).toString())));
         response.on('error', () => resolve(undefined));
       };
-      const request = openRequest(`${address}${path}`, options, tls?.current, receive);
+      const request = openRequest(`${address}${path}`, options, tls?.current, onResponse);
       request.on('timeout', () => request.destroy());
       request.on('error', () => resolve(undefined));
       request.end(body);
@@ -62,17 +65,19 @@ export class HttpClient {
 }
 
 function toHttpResponse({ statusCode = 0, headers }: IncomingMessage, body: string): HttpResponse {
-  const kept = KEPT_HEADERS.flatMap((name) => (name in headers ? [name, String(headers[name])] : []));
-  return { status: statusCode, body, type: headers['content-type'], headers: kept };
+  const forwardedHeaders = FORWARDED_HEADERS.flatMap((name) =>
+    name in headers ? [name, String(headers[name])] : [],
+  );
+  return { status: statusCode, body, type: headers['content-type'], headers: forwardedHeaders };
 }
 
 function openRequest(
   url: string,
   options: RequestOptions,
   tls: Tls | undefined,
-  receive: (response: IncomingMessage) => void,
+  onResponse: (response: IncomingMessage) => void,
 ): ClientRequest {
   return tls === undefined
-    ? requestPlainly(`http://${url}`, options, receive)
-    : requestSecurely(`https://${url}`, { ...options, ...tls }, receive);
+    ? httpRequest(`http://${url}`, options, onResponse)
+    : httpsRequest(`https://${url}`, { ...options, ...tls }, onResponse);
 }

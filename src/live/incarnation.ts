@@ -18,10 +18,10 @@ import { Runtime } from './runtime/runtime.ts';
 import { createCoreSettings } from './settings.ts';
 import type { DataFolder } from './storage/folder.ts';
 
-/** Time for which a node that has left the ring waits until other nodes have its records. */
+/** How long a node that has left the ring waits for its records to be handed over to other nodes. */
 const HAND_OVER_TIMEOUT_MS = 5_000;
 const HAND_OVER_CHECK_INTERVAL_MS = 100;
-/** Upper bound of random names and seeds. `randomInt` allows less than 2^48. */
+/** Exclusive upper bound for random nonces and seeds. `randomInt` requires a range below 2^48. */
 export const MAX_RANDOM = 2 ** 47;
 
 export interface IncarnationOptions {
@@ -30,35 +30,38 @@ export interface IncarnationOptions {
   readonly log: Log;
   /** Undefined outside of torture tests. */
   readonly faultInjection: FaultInjection | undefined;
-  /** Called when the node has left the ring on request, and other nodes have its records. */
+  /** Called when the node has left the ring on request and has handed over its records. */
   readonly onLeft: () => void;
 }
 
-/** What a node knows when it boots. */
-interface Boot {
-  /** Random name of the process, by which peers distinguish it from a process that uses a copy of its folder. */
-  readonly processName: number;
-  /** Nodes from which it learns all members. */
+/** The inputs to one boot of a node. */
+interface BootParameters {
+  /** A random number that lets peers tell this process from one that runs on a copy of its data folder. */
+  readonly processNonce: number;
+  /** The peers to ask for the member list. */
   readonly introducers: readonly NodeId[];
   readonly recovered: RecoveredLog;
 }
 
-/** A node of the core from its boot until it stops or leaves the ring, with its flight record. */
+/**
+ * One boot of a node, until it stops or leaves the ring. Created by `LiveNode`. It sets up the `Runtime` that
+ * drives the core state machine and, with `--flight`, the recorder that logs every input for later replay.
+ */
 export class Incarnation {
-  /** Not started yet, so that its first effects find this object in place. */
+  /** The constructor does not start the runtime: the caller does, after it has stored this object. */
   readonly runtime: Runtime;
-  readonly #flight: FlightRecorder | undefined;
+  readonly #flightRecorder: FlightRecorder | undefined;
   readonly #onLeft: () => void;
   #isLeaving = false;
 
   /** @throws ServeError if the flight record cannot be written */
-  constructor(options: IncarnationOptions, boot: Boot, environment: RuntimeEnvironment) {
+  constructor(options: IncarnationOptions, boot: BootParameters, environment: RuntimeEnvironment) {
     const { configuration, folder, log, faultInjection, onLeft } = options;
-    const { processName, introducers, recovered } = boot;
+    const { processNonce, introducers, recovered } = boot;
     const head: FlightHead = {
       id: folder.node,
       incarnation: folder.incarnation,
-      name: processName,
+      name: processNonce,
       introducers,
       founders: folder.isFounder ? [{ id: folder.node, seat: PLAIN_SEAT }] : [],
       settings: {
@@ -69,26 +72,29 @@ export class Incarnation {
       begun: environment.clock.now(),
       nextIndex: recovered.nextIndex,
     };
-    const inputTime = faultInjection === undefined ? nowMicros : () => faultInjection.nowMicros();
+    const getTimeMicros = faultInjection === undefined ? nowMicros : () => faultInjection.nowMicros();
     const handleNote = (note: Note): void => {
       if (note.kind === 'epoch-adopted') setImmediate(() => void this.#finishLeaving());
       environment.note(note);
     };
     this.#onLeft = onLeft;
-    this.#flight = startFlightRecorder(configuration, head, recovered.entries, log, inputTime);
+    this.#flightRecorder = startFlightRecorder(configuration, head, recovered.entries, log, getTimeMicros);
     this.runtime = new Runtime(
       { ...head, openStream: openRandomStreams(head), recovered },
-      { ...environment, note: handleNote, flight: this.#flight },
+      { ...environment, note: handleNote, flight: this.#flightRecorder },
       { now: head.begun, firstRequest: faultInjection?.firstRequest },
     );
   }
 
   close(): void {
     this.runtime.stop();
-    this.#flight?.close();
+    this.#flightRecorder?.close();
   }
 
-  /** If the node has left the ring, waits until other nodes have all its records, but not forever. */
+  /**
+   * If the node has left the ring, waits (with a timeout) until it has handed over all records, then calls
+   * `onLeft`.
+   */
   async #finishLeaving(): Promise<void> {
     if (this.#isLeaving || this.runtime.node?.hasLeft !== true) return;
     this.#isLeaving = true;

@@ -1,17 +1,17 @@
-/** Limits of the requests to a node that no setting changes. `docs/operations.md#limits` lists them. */
+/** Fixed upper limits on client requests. They are documented in `docs/operations.md#limits`. */
 export const LIMITS = {
-  /** Length of a key in UTF-8. */
+  /** Key length, in UTF-8 bytes. */
   keyBytes: 1_024,
-  /** Number of keys that one request may read. */
+  /** Keys in one multi-key read. */
   keysPerRequest: 1_000,
-  /** Length of the URL and the headers of a request, which is the default of Node. */
+  /** Size of a request's URL and headers. This is Node's default. */
   headBytes: 16_384,
-  /** Number of keys in one page of a listing. */
+  /** Keys in one page of a listing. */
   keysPerPage: 10_000,
-  /** Timeout that a client may set. */
+  /** The timeout that a client may request. */
   timeoutMs: 60_000,
-  /** Time to live of a value: ten years. */
+  /** A value's time to live: ten years. */
   ttlMs: 10 * 365 * 24 * 3_600_000,
-  /** Number of clients that watch keys at one node. */
+  /** Concurrent watches per node. */
   watchers: 1_000,
 } as const;

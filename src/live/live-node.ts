@@ -30,36 +30,40 @@ import { StorageError } from './storage/storage-error.ts';
 import type { TlsFiles } from './tls.ts';
 import type { Tracing } from './tracing/tracing.ts';
 
-/** Timeout for pending requests when a node is stopped. */
+/** How long `close` waits for requests in flight. */
 const DRAIN_TIMEOUT_MS = 2_000;
 
 export interface LiveNodeOptions extends ClusterJoinerOptions, IncarnationOptions {
   readonly folder: DataFolder;
   readonly recovery: Recovery;
-  /** Undefined: connections are not encrypted. */
+  /** Undefined if TLS is off. */
   readonly tls: TlsFiles | undefined;
   readonly tracing: Tracing | undefined;
-  /** Called when the node has failed: its state is no longer valid. */
+  /** Called once on a fatal error, after which the node's state is no longer valid. */
   readonly onFailure: (error: Error) => void;
 }
 
 /**
- * What a node has from the start of its process to the end: its data folder, its connections to peers and its queue of client
- * requests. `ClusterJoiner` decides when it boots; from then on it has an `Incarnation`.
+ * A store node in a real process. It owns what lasts as long as the process: the data folder, the peer
+ * connections and the queue of client requests. `openServer` creates it and puts the HTTP and gRPC APIs in
+ * front.
+ *
+ * The node starts idle. Once `ClusterJoiner` has found a cluster it calls `boot`, which creates the
+ * `Incarnation` that runs the core state machine.
  */
 export class LiveNode {
   readonly requestQueue: RequestQueue;
-  readonly watchers = new Watchers(() => this.#serving);
+  readonly watchers = new Watchers(() => this.#servingRuntime);
   readonly memberHealth: MemberHealth;
   readonly addressBook: AddressBook;
   readonly mesh: Mesh;
-  /** Where other nodes and clients reach it. */
+  /** The advertised `host:port` for peers and clients. */
   readonly address: string;
-  /** Numbers of notes by their kind, for metrics. */
+  /** How many notes (diagnostic events) of each kind the core has emitted. Exported as metrics. */
   readonly noteCounts: Partial<Record<Note['kind'], number>> = {};
-  /** Why the node has failed. */
+  /** The message of the fatal error, if there was one. */
   failure: string | undefined;
-  /** A problem that does not keep the node from serving, and what to do. */
+  /** A problem that needs an operator's attention but does not stop the node from serving. */
   warning: string | undefined;
   isClosing = false;
   readonly #options: LiveNodeOptions;
@@ -68,24 +72,24 @@ export class LiveNode {
   readonly #clock: Clock;
   readonly #processNonce = randomInt(1, MAX_RANDOM);
   #incarnation: Incarnation | undefined;
-  /** The runtime, while it accepts requests of clients and joining nodes. */
-  #serving: Runtime | undefined;
-  /** The log that is replayed at boot, and cleared then. */
+  /** The runtime while it accepts client requests and joining nodes; otherwise undefined. */
+  #servingRuntime: Runtime | undefined;
+  /** The log to replay at boot. Its entries are released afterward. */
   #recoveredLog: { -readonly [Name in keyof RecoveredLog]: RecoveredLog[Name] };
-  /** Why writes wait: the disk is full, or too many files are open. */
+  /** Set while disk writes are stalled, for example because the disk is full or too many files are open. */
   #writeDelayReason: string | undefined;
   #stopOwnerChecks: () => void = () => {};
 
   constructor(options: LiveNodeOptions) {
     const { configuration, folder, recovery, address, tracing, faultInjection } = options;
-    // The entries are kept once only, in `#recoveredLog`, which is cleared at boot.
+    // Hold the entries only in `#recoveredLog`, so that they can be garbage collected after boot.
     this.#options = { ...options, recovery: { ...recovery, entries: [] } };
     this.#recoveredLog = { ...(folder.isFounder ? recovery : withoutFoundingEpoch(recovery, folder.node)) };
     this.#joiner = new ClusterJoiner(this.#options, this);
     this.#clock = faultInjection?.wrapClock(openClock()) ?? openClock();
     this.address = address;
     this.requestQueue = new RequestQueue(
-      () => this.#serving,
+      () => this.#servingRuntime,
       configuration.operationTimeoutMs,
       tracing?.bind,
     );
@@ -121,7 +125,7 @@ export class LiveNode {
     return this.#options.folder.storage;
   }
 
-  /** Why the node is not ready, and what to do; undefined if it is ready. */
+  /** Why the node is not ready, with advice for the operator; undefined if it is ready. */
   get unreadyReason(): string | undefined {
     if (this.failure !== undefined) return `it has failed: ${this.failure}`;
     if (this.isClosing) return 'it is being stopped';
@@ -140,14 +144,14 @@ export class LiveNode {
     );
   }
 
-  /** Owners of the ring without a connection. */
+  /** The ring owners that this node has no connection to. */
   get unreachableOwners(): readonly NodeId[] {
     const reachableNodes = new Set([this.id, ...this.mesh.connected()]);
     const owners = this.runtime?.process.epoch?.owners ?? [];
     return owners.flatMap(({ id }) => (reachableNodes.has(id) ? [] : [id]));
   }
 
-  /** The current epoch of the ring. @throws Problem if the node does not know it yet */
+  /** The current epoch (version of the ring). Throws a 503 `Problem` if the node does not know it yet. */
   get epoch(): Epoch {
     const epoch = this.runtime?.process.epoch;
     if (epoch === undefined)
@@ -155,29 +159,33 @@ export class LiveNode {
     return epoch;
   }
 
-  /** host:port of a node, if it is known. */
+  /** Returns a node's `host:port`, or null if it is unknown. */
   addressOf(node: NodeId): string | null {
     if (node === this.id) return this.address;
     return this.addressBook.get(node)?.address ?? null;
   }
 
-  /** The request is repeated until the ring has changed, or this process ends. */
+  /** Submits an operator's ring change. The core retries it until it takes effect or this process exits. */
   requestRingChange(request: RingChangeRequest): void {
     this.#options.log.info({ request }, 'an operator requests a change of the ring');
     this.runtime?.requestRingChange(request);
   }
 
+  /** Accepts an incoming peer stream. */
   accept(call: ServerDuplexStream<Frame, Frame>): void {
     this.mesh.accept(call);
   }
 
-  /** Starts the node of the core with its recovered log. Without effect if it runs already. */
+  /**
+   * Starts the core state machine from the recovered log. No-op if it is already running or the node is
+   * closing.
+   */
   boot(introducers: readonly NodeId[]): void {
     if (this.runtime !== undefined || this.isClosing) return;
     this.#joiner.stop();
     this.#incarnation = new Incarnation(
       this.#options,
-      { processName: this.#processNonce, introducers, recovered: this.#recoveredLog },
+      { processNonce: this.#processNonce, introducers, recovered: this.#recoveredLog },
       {
         clock: this.#clock,
         send: (to, message) => this.mesh.send(to, message),
@@ -187,15 +195,16 @@ export class LiveNode {
         onFailure: (error) => this.fail(error),
       },
     );
-    // The core keeps a reference to this object. With the entries, it would keep each value that is overwritten later.
+    // The core holds on to this object. Clear the entries, or overwritten values would stay in memory
+    // forever.
     this.#recoveredLog.entries = [];
-    this.#serving = this.#incarnation.runtime;
-    this.#serving.start();
+    this.#servingRuntime = this.#incarnation.runtime;
+    this.#servingRuntime.start();
   }
 
   /** Refuses requests of clients and joining nodes from now on. */
   stopServing(): void {
-    this.#serving = undefined;
+    this.#servingRuntime = undefined;
     this.watchers.close();
   }
 
@@ -206,7 +215,7 @@ export class LiveNode {
     this.#recoveredLog = { entries: [], nextIndex: this.#commit.nextIndex };
   }
 
-  /** After this the node only reports its failure. */
+  /** Stops the node after a fatal error. From then on it only reports the failure. */
   fail(error: Error): void {
     if (this.failure !== undefined) return;
     this.failure = error.message;
@@ -215,7 +224,7 @@ export class LiveNode {
     this.#options.onFailure(error);
   }
 
-  /** Completes pending requests, makes everything durable and releases the folder. */
+  /** Drains requests in flight, flushes the log and unlocks the data folder. */
   async close(): Promise<void> {
     this.isClosing = true;
     this.#joiner.stop();
@@ -242,12 +251,12 @@ export class LiveNode {
       route: (to) => faultInjection?.route(to) ?? to,
       addressBook: this.addressBook,
       // A node that has not entered a cluster cannot admit others, even if its replication factor is known.
-      replicas: () => (this.#serving === undefined ? 0 : (folder.replicas ?? 0)),
+      replicas: () => (this.#servingRuntime === undefined ? 0 : (folder.replicas ?? 0)),
       ringIdentity: () => getRingIdentity(this.runtime?.process.epoch),
       receive: (from, message) => this.runtime?.receive(from, message),
       checkPeer: (peer) => this.#joiner.checkPeer(peer),
-      refused: (peer, why) => this.#joiner.addRefusal(peer, why),
-      addressesChanged: () => this.#saveAddresses(),
+      onRefused: (peer, reason) => this.#joiner.addRefusal(peer, reason),
+      onAddressesChanged: () => this.#saveAddresses(),
       log,
       tracing,
     });
@@ -277,7 +286,10 @@ export class LiveNode {
     );
   }
 
-  /** If the addresses cannot be saved, the node learns them again after its next start. */
+  /**
+   * Persists the address book. A failure is only logged, because the node can relearn the addresses after a
+   * restart.
+   */
   #saveAddresses(): void {
     try {
       this.#options.folder.updateIdentity({ peers: this.addressBook.all() });

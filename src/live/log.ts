@@ -3,18 +3,20 @@ import type { Configuration } from './configuration.ts';
 
 const STANDARD_ERROR = 2;
 
-/** Structured log of a server: each line is a JSON object. */
+/** A server's structured logger. Each call writes one JSON line. */
 export interface Log {
-  readonly debug: (facts: object, text: string) => void;
-  readonly info: (facts: object, text: string) => void;
-  readonly warn: (facts: object, text: string) => void;
-  readonly error: (facts: object, text: string) => void;
+  readonly debug: (fields: object, message: string) => void;
+  readonly info: (fields: object, message: string) => void;
+  readonly warn: (fields: object, message: string) => void;
+  readonly error: (fields: object, message: string) => void;
 }
 
-/** Writes to standard error synchronously, so that the last lines before a crash are not lost. */
+/**
+ * Creates a logger that writes to stderr synchronously, so that the last lines before a crash are not lost.
+ */
 export function openLog(level: Configuration['logLevel']): Log {
   const stream = destination({ dest: STANDARD_ERROR, sync: true });
-  // If the reader of the log has exited, the server continues.
+  // Keep the server running if the process that reads stderr exits (EPIPE).
   stream.on('error', () => {});
   return pino({ level }, stream);
 }

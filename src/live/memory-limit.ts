@@ -10,48 +10,55 @@ import { Problem } from './rest/problem.ts';
 import { ServeError } from './serve-error.ts';
 
 const MEGABYTE = 1024 * 1024;
-/** Heap that the program needs without any data. */
+/** The heap that an empty node needs. */
 const PROGRAM_BYTES = 64 * MEGABYTE;
 /**
- * Share of the remaining heap for data. Snapshots, listings, pending requests and uncollected garbage need the
- * rest.
+ * The fraction of the remaining heap available for data. The rest is for snapshots, listings, pending
+ * requests and uncollected garbage.
  */
 const DATA_SHARE = 0.5;
 const MIN_LIMIT_BYTES = MEGABYTE;
 /**
- * Share of the limit that writes may take, in addition to the data, while they wait for the disk. The other
- * replicas acknowledge writes without this one, so its backlog would grow as long as its disk is full or slow.
+ * Limit on writes waiting for the disk, as a fraction of the memory limit and in addition to it. The other
+ * replicas can acknowledge writes without this node, so with a slow or full disk its backlog would otherwise
+ * grow forever.
  */
 const BACKLOG_SHARE = 0.25;
-/** Client requests are refused a little before replicas refuse records, so that pending writes can complete. */
+/**
+ * Client writes are refused at this fraction of the limit, so that replicas still have room for writes in
+ * flight.
+ */
 const REFUSAL_SHARE = 0.95;
-/** Interval at which peers are notified whether there is memory left. */
+/** How often the node checks whether it is full, and tells its peers about a change. */
 const CHECK_INTERVAL_MS = 200;
 
 /**
- * The memory limit for the data of a node.
- * @param requested by the user, at most the default
- * @throws ServeError if the heap of this process is too small for it
+ * Returns the memory limit for a node's data: `--max-memory` if given, otherwise the most that the heap
+ * allows.
+ * @throws ServeError if the requested limit does not fit in this process's heap
  */
-export function getMemoryLimit(requested: number | undefined): number {
-  const heap = getHeapStatistics().heap_size_limit;
-  const max = Math.max(MIN_LIMIT_BYTES, Math.floor(DATA_SHARE * (heap - PROGRAM_BYTES)));
-  if (requested === undefined || requested <= max) return requested ?? max;
-  const needed = Math.ceil((requested / DATA_SHARE + PROGRAM_BYTES) / MEGABYTE);
+export function getMemoryLimit(requestedBytes: number | undefined): number {
+  const heapBytes = getHeapStatistics().heap_size_limit;
+  const maxBytes = Math.max(MIN_LIMIT_BYTES, Math.floor(DATA_SHARE * (heapBytes - PROGRAM_BYTES)));
+  if (requestedBytes === undefined || requestedBytes <= maxBytes) return requestedBytes ?? maxBytes;
+  const neededMegabytes = Math.ceil((requestedBytes / DATA_SHARE + PROGRAM_BYTES) / MEGABYTE);
   throw new ServeError(
-    `--max-memory exceeds the ${formatMegabytes(max)} that the heap of Node allows: lower it, or set NODE_OPTIONS=--max-old-space-size=${needed}`,
+    `--max-memory exceeds the ${formatMegabytes(maxBytes)} that the heap of Node allows: lower it, or set NODE_OPTIONS=--max-old-space-size=${neededMegabytes}`,
   );
 }
 
 /**
- * Keeps a node from storing more data than it has memory for. Client requests that would add to a full replica
- * are refused; records that reach a full replica nevertheless are dropped, as a bad network would. Reads and
- * deletions continue. If too many writes wait for the disk, the node takes no further ones of any kind; other
- * replicas still do, and send the records later.
+ * Keeps a node from running out of memory, by hooking into its request queue and its incoming peer messages.
+ *
+ * A client write that would add data to a full replica is refused. Records that reach a full replica anyway
+ * are dropped, as if the network had lost them. Reads and deletes keep working.
+ *
+ * If too many writes are waiting for the disk, the node accepts no writes at all. The other replicas still
+ * do, and send it the records later.
  */
 export class MemoryLimit {
   readonly #node: LiveNode;
-  /** Unit: bytes. */
+  /** The limit in bytes. */
   readonly limit: number;
   readonly #log: Log;
   readonly #timer: NodeJS.Timeout;
@@ -63,17 +70,17 @@ export class MemoryLimit {
     this.#log = log;
     node.requestQueue.checkOperation = (operation) => this.#checkOperation(operation);
     node.mesh.filterMessage = (message) =>
-      this.#usedBytes < limit && !this.#hasBacklog ? message : this.#dropWrites(message);
+      this.#usedBytes < limit && !this.#isBacklogFull ? message : this.#dropWrites(message);
     this.#timer = setInterval(() => this.#update(), CHECK_INTERVAL_MS).unref();
   }
 
-  /** The problem and what to do; undefined while there is memory left. */
+  /** A warning for the operator while writes are being refused; otherwise undefined. */
   get warning(): string | undefined {
-    if (!this.#isFull)
-      return this.#hasBacklog
-        ? 'too many writes wait for the disk, so further ones are refused: check that disk'
-        : undefined;
-    return `the data takes ${formatMegabytes(this.#usedBytes)} of the ${formatMegabytes(this.limit)} allowed by --max-memory, so writes that add data are refused: delete keys, add nodes, or restart it with a higher limit`;
+    if (this.#isFull)
+      return `the data takes ${formatMegabytes(this.#usedBytes)} of the ${formatMegabytes(this.limit)} allowed by --max-memory, so writes that add data are refused: delete keys, add nodes, or restart it with a higher limit`;
+    if (this.#isBacklogFull)
+      return 'too many writes wait for the disk, so further ones are refused: check that disk';
+    return undefined;
   }
 
   close(): void {
@@ -88,7 +95,7 @@ export class MemoryLimit {
     return this.#usedBytes >= REFUSAL_SHARE * this.limit;
   }
 
-  get #hasBacklog(): boolean {
+  get #isBacklogFull(): boolean {
     return (this.#node.runtime?.node?.storageSize.unsyncedBytes ?? 0) >= BACKLOG_SHARE * this.limit;
   }
 
@@ -101,18 +108,21 @@ export class MemoryLimit {
     else this.#log.info({}, 'memory is available again');
   }
 
-  /** @throws Problem if a replica has no memory for the value, or this one has none for further writes */
+  /**
+   * Throws `Problem` if a replica of the key has no memory for the value, or if this replica's disk backlog
+   * is full.
+   */
   #checkOperation(operation: Operation): void {
     const value = writtenValue(operation);
     const core = this.#node.runtime?.node;
     const isWrite = operation.kind !== 'read';
-    if (isWrite && this.#hasBacklog && core?.getReplicas(operation.key).includes(this.#node.id) === true)
+    if (isWrite && this.#isBacklogFull && core?.getReplicas(operation.key).includes(this.#node.id) === true)
       throw new Problem(
         503,
         'Disk too slow',
         `too many writes wait for the disk of node ${this.#node.id}; nothing was changed: retry at another node, and check that disk`,
       );
-    if (value === null || core === undefined || !this.#isLonger(operation.key, value)) return;
+    if (value === null || core === undefined || !this.#growsValue(operation.key, value)) return;
     const isFull = (replica: NodeId) =>
       replica === this.#node.id ? this.#isFull : this.#node.mesh.isFull(replica);
     const fullReplica = core.getReplicas(operation.key).find(isFull);
@@ -124,27 +134,31 @@ export class MemoryLimit {
     );
   }
 
+  /**
+   * Returns the message without the writes that this node has no room for, or undefined if nothing is left.
+   */
   #dropWrites(message: Message): Message | undefined {
     if (message.kind !== 'bundle') return this.#dropWritesOfMessage(message);
-    const remaining = message.messages.flatMap((single) => this.#dropWritesOfMessage(single) ?? []);
+    const remaining = message.messages.flatMap((inner) => this.#dropWritesOfMessage(inner) ?? []);
     return remaining.length === 0 ? undefined : { ...message, messages: remaining };
   }
 
   #dropWritesOfMessage(message: SingleMessage): SingleMessage | undefined {
     switch (message.kind) {
-      // Both messages add promises to the log. The reply to an offer asks for records that would be dropped.
+      // `prepare` appends a Paxos promise to the log, and the reply to `offer` would request records that get
+      // dropped.
       case 'prepare':
       case 'offer':
-        return this.#hasBacklog ? undefined : message;
+        return this.#isBacklogFull ? undefined : message;
       case 'replicate':
       case 'accept':
       case 'hint':
-        return this.#isDropped(message.record) ? undefined : message;
+        return this.#shouldDrop(message.record) ? undefined : message;
       case 'store': {
-        const records = message.records.filter((record) => !this.#isDropped(record));
+        const records = message.records.filter((record) => !this.#shouldDrop(record));
         if (records.length === message.records.length) return message;
-        // The reply to a read repair acknowledges all its records; the reply to any other `store` names those
-        // that were stored.
+        // A read repair (it has a `request`) is acknowledged as a whole, so it cannot be applied in part. The
+        // reply to any other `store` lists the records that were stored.
         return records.length === 0 || message.request !== undefined ? undefined : { ...message, records };
       }
       default:
@@ -152,12 +166,12 @@ export class MemoryLimit {
     }
   }
 
-  #isDropped({ key, value }: StoredRecord): boolean {
-    return this.#hasBacklog || (value !== null && this.#isLonger(key, value));
+  #shouldDrop({ key, value }: StoredRecord): boolean {
+    return this.#isBacklogFull || (value !== null && this.#growsValue(key, value));
   }
 
-  /** Whether a value is longer than the stored one of the key. */
-  #isLonger(key: StoredRecord['key'], value: string): boolean {
+  /** Whether storing `value` would take more memory: the key is new, or its current value is shorter. */
+  #growsValue(key: StoredRecord['key'], value: string): boolean {
     return value.length > (this.#node.runtime?.node?.getRecord(key)?.value?.length ?? -1);
   }
 }

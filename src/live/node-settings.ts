@@ -1,36 +1,38 @@
 import type * as v from 'valibot';
-import { ADDRESS, ADDRESSES, PORTS } from './address-types.ts';
+import { ADDRESS_LIST_TYPE, ADDRESS_TYPE, PORT_RANGE_TYPE } from './address-types.ts';
 import { CAPACITY_TYPE, SIZE_TYPE } from './size-types.ts';
 import { STORAGES } from './storage/engine.ts';
 import type { ValueType } from './value-types.ts';
-import { BOOLEAN_TYPE, FILE_TYPE, integerType, oneOf, textType } from './value-types.ts';
+import { BOOLEAN_TYPE, enumType, FILE_TYPE, integerType, textType } from './value-types.ts';
 
 /**
- * Definition of a setting, from which its flag, its environment variable and its name in a configuration file follow.
+ * Defines one setting of a node. Its flag, environment variable and configuration file key are all derived
+ * from this.
  */
 export interface NodeSetting {
   readonly type: ValueType<v.GenericSchema<unknown, unknown>>;
   /** Value if the setting is not given. */
   readonly defaultValue?: string | number | boolean | readonly string[];
-  /** Description of the default for help, if there is no fixed value. */
+  /** Describes the default in `--help`, for a setting without a fixed `defaultValue`. */
   readonly defaultText?: string;
   /**
-   * Help text of the flag: begins with a noun or a verb, and fits 80 columns. Allowed words are appended to it.
+   * The `--help` text. It starts with a noun or verb and fits in 80 columns. The allowed choices are
+   * appended.
    */
   readonly help: string;
-  /** The value grants access, or may contain what does, so it appears in no message and no command line. */
+  /** Set if the value is or may contain a credential. It is then kept out of messages and command lines. */
   readonly isSecret?: true;
   /**
-   * The commands that have the flag.
-   * Undefined: `serve` and `cluster`, which passes it on to its nodes.
-   * `own`: `serve` and `cluster`, which derives a value of its own for each node.
-   * `serve`: only `serve`.
-   * `test`: none, since only torture tests set the environment variable.
+   * Which commands accept the flag. By default, both `serve` and `cluster` do, and `cluster` forwards it to
+   * its nodes.
+   * - `own`: both commands, but `cluster` derives a separate value for each node.
+   * - `serve`: only `serve`.
+   * - `test`: neither. Torture tests set it through the environment.
    */
   readonly scope?: 'own' | 'serve' | 'test';
 }
 
-/** All settings of a node, in the order of help. */
+/** All settings of a node, in `--help` order. `readConfiguration` validates user input against this table. */
 export const SETTINGS = {
   data: {
     type: textType('a folder'),
@@ -38,7 +40,7 @@ export const SETTINGS = {
     scope: 'own',
   },
   storage: {
-    type: oneOf([...STORAGES, 'memory']),
+    type: enumType([...STORAGES, 'memory']),
     defaultText: STORAGES[0],
     help: 'storage engine',
   },
@@ -47,20 +49,20 @@ export const SETTINGS = {
     defaultValue: 'orrery',
     help: 'name of the cluster; nodes of others are refused',
   },
-  /** Applies to the first node of a cluster; all others take over its value. */
+  /** Only the founding node uses this. Nodes that join adopt the cluster's value. */
   replicas: {
     type: integerType(1, 7),
     help: 'replication factor of a new cluster, 1 to 7',
     scope: 'own',
   },
-  /** Applies to the node that founds the cluster. */
+  /** Only the founding node uses this. */
   expectNodes: {
     type: integerType(1, 10_000),
     defaultValue: 1,
     help: 'nodes that a new cluster waits for before it accepts writes',
     scope: 'serve',
   },
-  /** For all requests, and between nodes. */
+  /** Authenticates both client requests and connections between nodes. */
   token: {
     type: textType('a text'),
     help: 'secret of clients and nodes; required beyond loopback',
@@ -79,7 +81,7 @@ export const SETTINGS = {
     type: FILE_TYPE,
     help: 'PEM file with the key of the certificate',
   },
-  /** If given, peers must show a certificate that this CA has signed. */
+  /** If set, peers must present a certificate signed by this CA. */
   tlsCa: {
     type: FILE_TYPE,
     help: 'PEM file with the CA that signs the certificates of all nodes',
@@ -96,12 +98,12 @@ export const SETTINGS = {
     help: 'timeout of replicas that do not reply',
   },
   cache: {
-    type: oneOf(['off', 'ttl', 'validate', 'invalidate', 'update', 'lease']),
+    type: enumType(['off', 'ttl', 'validate', 'invalidate', 'update', 'lease']),
     defaultValue: 'off',
     help: 'caching',
   },
   prefetch: {
-    type: oneOf(['none', 'sequential', 'refresh-ahead', 'successors', 'warm-start']),
+    type: enumType(['none', 'sequential', 'refresh-ahead', 'successors', 'warm-start']),
     defaultValue: 'none',
     help: 'prefetching',
   },
@@ -139,44 +141,44 @@ export const SETTINGS = {
     help: 'URL of a collector for traces, OTLP over HTTP',
     isSecret: true,
   },
-  /** Each start overwrites the file. */
+  /** Each start begins a new file. The previous one is kept, as `NAME.before.EXT`. */
   flight: {
     type: FILE_TYPE,
     help: 'file that records every input of the node, for replay',
     scope: 'own',
   },
-  /** Beyond it the node continues unrecorded. */
+  /** When the file reaches this size, recording stops and the node keeps running. */
   flightMegabytes: {
     type: integerType(1, 1_000_000),
     defaultValue: 64,
     help: 'size limit of that file',
   },
   logLevel: {
-    type: oneOf(['debug', 'info', 'warn', 'error', 'silent']),
+    type: enumType(['debug', 'info', 'warn', 'error', 'silent']),
     defaultValue: 'info',
     help: 'log level',
   },
-  /** Port 0: any free port. */
+  /** Port 0 picks any free port. */
   listen: {
-    type: ADDRESS,
+    type: ADDRESS_TYPE,
     defaultValue: '127.0.0.1:5001',
     help: 'address for clients and nodes, host:port',
     scope: 'serve',
   },
   advertise: {
-    type: ADDRESS,
+    type: ADDRESS_TYPE,
     help: 'address for clients and other nodes, if it differs from --listen',
     scope: 'serve',
   },
-  /** The first one may be this node itself. */
+  /** The first address may be this node's own. The node then founds the cluster if no other one answers. */
   join: {
-    type: ADDRESSES,
+    type: ADDRESS_LIST_TYPE,
     defaultValue: [],
     help: 'nodes of the cluster to join, host:port, separated by commas',
     scope: 'serve',
   },
   scan: {
-    type: PORTS,
+    type: PORT_RANGE_TYPE,
     help: 'ports to search for nodes to join, host:first-last',
     scope: 'serve',
   },
@@ -186,7 +188,7 @@ export const SETTINGS = {
     help: 'number of a new node, never used before',
     scope: 'serve',
   },
-  /** Faults that torture tests inject into the process. `FaultInjection.parse` checks the text. */
+  /** Fault injection options for torture tests. `FaultInjection.parse` validates the JSON. */
   drill: {
     type: textType('JSON', /^/),
     help: '',

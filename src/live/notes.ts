@@ -6,12 +6,12 @@ import { formatDuplicateNode, formatOutdatedDisk } from './readiness.ts';
 import { ServeError } from './serve-error.ts';
 
 /**
- * Upper bound of the random delay before a process reconnects that competes with another one for a node number. The delay
- * differs, so that one of them is first.
+ * When two processes compete for one node ID, each reconnects after a random delay up to this limit, so that
+ * one of them goes first.
  */
 const MAX_RECONNECT_DELAY_MS = 3_000;
 
-/** The node whose number this process claims. */
+/** The part of `LiveNode` that `handleClaimNote` needs. */
 interface ClaimingNode {
   readonly id: NodeId;
   readonly mesh: Pick<Mesh, 'reconnect' | 'otherAddress'>;
@@ -21,8 +21,10 @@ interface ClaimingNode {
 }
 
 /**
- * Reacts when other nodes grant or refuse the claim of this process to its node number.
- * @param announcedIncarnation the incarnation that peers were told
+ * Handles the notes (diagnostic events from the core) about this process's claim: its request to the other
+ * nodes to run under its node ID.
+ * @param announcedIncarnation the incarnation that this node sent in its handshakes. If it is granted a
+ * different one, it reconnects to announce that.
  */
 export function handleClaimNote(note: Note, node: ClaimingNode, announcedIncarnation: number): void {
   const { id, mesh } = node;
@@ -30,14 +32,14 @@ export function handleClaimNote(note: Note, node: ClaimingNode, announcedIncarna
     setImmediate(() => mesh.reconnect());
   if (note.kind === 'superseded') node.fail(new ServeError(formatDuplicateNode(id, mesh.otherAddress)));
   if (note.kind !== 'claim-refused' || note.because !== 'taken') return;
-  // If two processes start at once, each may hold some of the grants. The first one to reconnect leaves its
-  // grants to the other.
+  // Two processes that start together may each win some of the grants. Reconnecting releases this one's
+  // grants, so that the other process can collect them all.
   setTimeout(() => {
     if (node.runtime?.isReplaced === true) mesh.reconnect();
   }, Math.random() * MAX_RECONNECT_DELAY_MS).unref();
 }
 
-/** Logs a note: those that operators must act on as a sentence, all others by their kind. */
+/** Logs a note from the core. Notes about the node's claim get a full sentence; others are logged by kind. */
 export function logNote(note: Note, log: Log, node: NodeId, duplicateAddress: string | undefined): void {
   switch (note.kind) {
     case 'operation-judged':
@@ -59,7 +61,7 @@ export function logNote(note: Note, log: Log, node: NodeId, duplicateAddress: st
 
 type Health = 'alive' | 'suspected';
 
-/** Health of all members, as reported in the notes of the node's failure detector. */
+/** Tracks which cluster members are alive or suspected, from the notes of the node's failure detector. */
 export class MemberHealth {
   readonly #members = new Map<NodeId, Health>();
 
@@ -74,7 +76,7 @@ export class MemberHealth {
     else if (note.kind === 'member-removed') this.#members.delete(note.member);
   }
 
-  /** Ascending by node. */
+  /** Returns all members, sorted by node ID. */
   all(): readonly { readonly node: NodeId; readonly health: Health }[] {
     return [...this.#members].map(([node, health]) => ({ node, health })).sort((a, b) => a.node - b.node);
   }

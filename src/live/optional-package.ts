@@ -1,6 +1,11 @@
 import { ServeError } from './serve-error.ts';
 
-/** Imports a module that needs optional packages. @throws ServeError that names the packages to install */
+/**
+ * Runs a dynamic import that depends on optional npm packages.
+ * @param feature the flag that needs the packages, for the error message
+ * @param packages their names, separated by spaces
+ * @throws ServeError with the install command if they are missing
+ */
 export async function importOptional<Module>(
   load: () => Promise<Module>,
   feature: string,

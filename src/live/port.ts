@@ -5,24 +5,25 @@ import { SECRET_BYTES } from './grpc/pipe.ts';
 import { ServeError } from './serve-error.ts';
 import type { Tls, TlsFiles } from './tls.ts';
 
-/** First bytes of an HTTP/2 connection. No HTTP/1 method begins with them (RFC 9113, §3.4). */
+/** The first bytes of the HTTP/2 connection preface. No HTTP/1 method starts with them (RFC 9113, §3.4). */
 const HTTP2_PREFACE = 'PRI';
-/** Idle time after which the system checks whether the other end still exists (TCP keep-alive). */
+/** Idle time before the OS starts sending TCP keep-alive probes. */
 const KEEP_ALIVE_MS = 30_000;
 
-/** Handlers of connections, by protocol. */
+/** One connection handler per protocol. */
 export interface ConnectionHandlers {
   readonly http: (socket: Socket) => void;
-  /** HTTP/2 connections that may come from peers. */
+  /** HTTP/2 connections that are allowed to act as peers. */
   readonly grpcPeers: (socket: Socket) => void;
-  /** HTTP/2 connections without the certificate that peers must have. */
+  /** HTTP/2 connections without a valid peer certificate. They may only use the client API. */
   readonly grpcClients: (socket: Socket) => void;
-  /** Plain TCP connections for messages of peers. */
+  /** Raw connections that carry peer messages (see `Pipe`). */
   readonly pipes: (socket: Socket) => void;
 }
 
 /**
- * One port for clients and peers. The first bytes of a connection distinguish HTTP/1, HTTP/2 (gRPC) and pipes.
+ * A node's single listening port, shared by clients and peers. It sniffs the first bytes of each connection
+ * to tell HTTP/1, HTTP/2 (gRPC) and peer pipes apart, and passes the socket to the matching handler.
  */
 export class Port {
   readonly #server: Server;
@@ -30,23 +31,23 @@ export class Port {
   readonly #tls: TlsFiles | undefined;
 
   /**
-   * @param tls undefined: connections are not encrypted. With `ca`, peers must show a certificate signed by it.
-   * @param silenceMs a connection that sends no first byte within this time is closed
+   * @param tls undefined if TLS is off. If it has a CA, peers must present a certificate signed by that CA.
+   * @param firstByteTimeoutMs a new connection that stays silent this long is closed
    */
-  constructor(handlers: ConnectionHandlers, tls: TlsFiles | undefined, silenceMs: number) {
+  constructor(handlers: ConnectionHandlers, tls: TlsFiles | undefined, firstByteTimeoutMs: number) {
     const socketOptions = { noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS };
     const accept = (socket: Socket, isTrusted: boolean): void =>
-      detectProtocol(socket, silenceMs, (start) => {
-        if (start === HTTP2_PREFACE)
+      detectProtocol(socket, firstByteTimeoutMs, (prefix) => {
+        if (prefix === HTTP2_PREFACE)
           return isTrusted ? handlers.grpcPeers(socket) : handlers.grpcClients(socket);
-        if (start.charCodeAt(0) === SECRET_BYTES) handlers.pipes(socket);
+        if (prefix.charCodeAt(0) === SECRET_BYTES) handlers.pipes(socket);
         else handlers.http(socket);
       });
     this.#tls = tls;
     if (tls === undefined) this.#server = createServer(socketOptions, (socket) => accept(socket, true));
     else {
       const server = createSecureServer(
-        { ...socketOptions, ...tlsOptions(tls.current, silenceMs) },
+        { ...socketOptions, ...createTlsOptions(tls.current, firstByteTimeoutMs) },
         (socket) => {
           socket.on('error', () => socket.destroy());
           accept(socket, tls.current.ca === undefined || socket.authorized);
@@ -62,7 +63,9 @@ export class Port {
     });
   }
 
-  /** @returns the port, which the system chose if it was 0. @throws ServeError */
+  /**
+   * Starts listening and resolves with the actual port (useful if `port` is 0). Rejects with `ServeError`.
+   */
   listen(host: string, port: number): Promise<number> {
     return new Promise((resolve, reject) => {
       this.#server.once('error', (error) => reject(toListenError(error, host, port)));
@@ -73,7 +76,7 @@ export class Port {
     });
   }
 
-  /** Accepts no more connections. Existing ones remain until `destroyConnections`. */
+  /** Stops accepting connections. Existing ones stay open until `destroyConnections`. */
   close(): void {
     this.#server.close();
     this.#tls?.close();
@@ -84,37 +87,43 @@ export class Port {
   }
 }
 
-function tlsOptions(tls: Tls, silenceMs: number) {
+function createTlsOptions(tls: Tls, firstByteTimeoutMs: number) {
   return {
     ...tls,
-    handshakeTimeout: silenceMs,
-    // Clients need no certificate. Whether a peer has shown one is checked once it speaks HTTP/2.
+    handshakeTimeout: firstByteTimeoutMs,
+    // Ask for a certificate but do not require one, because clients have none. Only peer access depends on
+    // it.
     requestCert: tls.ca !== undefined,
     rejectUnauthorized: false,
-    // The server's order decides: clients that offer both are browsers, and gRPC offers only h2.
+    // The server's order wins. Browsers offer both and get HTTP/1.1; gRPC clients offer only h2.
     ALPNProtocols: ['http/1.1', 'h2'],
   };
 }
 
-function detectProtocol(socket: Socket, silenceMs: number, decide: (start: string) => void): void {
-  socket.setTimeout(silenceMs, () => socket.destroy());
-  const readStart = (firstBytes: Buffer): void => {
-    const start = firstBytes.toString('latin1', 0, HTTP2_PREFACE.length);
+/** Peeks at the first bytes of a connection without consuming them, and passes them to `onPrefix`. */
+function detectProtocol(
+  socket: Socket,
+  firstByteTimeoutMs: number,
+  onPrefix: (prefix: string) => void,
+): void {
+  socket.setTimeout(firstByteTimeoutMs, () => socket.destroy());
+  const readPrefix = (firstBytes: Buffer): void => {
+    const prefix = firstBytes.toString('latin1', 0, HTTP2_PREFACE.length);
     socket.pause();
-    if (firstBytes.length < HTTP2_PREFACE.length && HTTP2_PREFACE.startsWith(start)) {
+    if (firstBytes.length < HTTP2_PREFACE.length && HTTP2_PREFACE.startsWith(prefix)) {
       // Too short to decide: put the bytes back, and wait for more.
       socket.unshift(firstBytes);
-      setTimeout(() => socket.once('data', readStart).resume(), 1);
+      setTimeout(() => socket.once('data', readPrefix).resume(), 1);
       return;
     }
     socket.setTimeout(0);
     socket.removeAllListeners('timeout');
     socket.unshift(firstBytes);
-    decide(start);
-    // Resumed after the handler has added its listeners, so that it misses no bytes.
+    onPrefix(prefix);
+    // Resume only after the handler has attached its listeners, so that it misses no bytes.
     process.nextTick(() => socket.resume());
   };
-  socket.once('data', readStart);
+  socket.once('data', readPrefix);
 }
 
 function toListenError(error: Error, host: string, port: number): ServeError {

@@ -1,20 +1,20 @@
-/** Upper bounds of the histogram buckets. Unit: seconds. */
+/** Upper bounds of the latency histogram buckets, in seconds. */
 const BUCKET_BOUNDS = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1];
 
-/** Totals since the start of the node. */
+/** Request totals since the node started, as reported by `GET /status`. */
 export interface RequestTotals {
   readonly reads: number;
   readonly writes: number;
   /**
-   * Cumulative histogram: number of requests that took at most this many milliseconds, ascending. The last one,
-   * null, counts all.
+   * Cumulative latency histogram: for each bound, in ascending order, how many requests took at most that
+   * long. The last bound is null and counts all requests.
    */
   readonly within: readonly (readonly [ms: number | null, count: number])[];
 }
 
-/** Histogram of the durations of one method. */
+/** The latency histogram of one HTTP method. */
 class DurationHistogram {
-  /** One count for each bucket, and one for everything slower. */
+  /** One count per bucket, plus an overflow bucket. */
   readonly #counts = new Float64Array(BUCKET_BOUNDS.length + 1);
   #sum = 0;
 
@@ -25,7 +25,7 @@ class DurationHistogram {
     this.#sum += seconds;
   }
 
-  /** Cumulative counts of the buckets; the last one counts all. */
+  /** Returns the running totals of the buckets. The last element is the total request count. */
   cumulativeCounts(): readonly number[] {
     let total = 0;
     return Array.from(this.#counts, (count) => {
@@ -45,24 +45,24 @@ class DurationHistogram {
 }
 
 /**
- * Counts requests for keys, and formats them for Prometheus. Every such request is counted, so this avoids the
- * label lookup of the library, which builds a text each time.
+ * Counts key requests and their latencies, and renders them for Prometheus. This runs on every request, so it
+ * is hand-written: prom-client builds a label string for each observation.
  */
 export class RequestCounts {
-  /** By method and status. */
+  /** Request counts by method, then by status code. */
   readonly #requests = new Map<string, Map<number, number>>();
   readonly #durations = new Map<string, DurationHistogram>();
 
   add(method: string, status: number, seconds: number): void {
-    let statuses = this.#requests.get(method);
+    let countsByStatus = this.#requests.get(method);
     let durations = this.#durations.get(method);
-    if (statuses === undefined || durations === undefined) {
-      statuses = new Map();
+    if (countsByStatus === undefined || durations === undefined) {
+      countsByStatus = new Map();
       durations = new DurationHistogram();
-      this.#requests.set(method, statuses);
+      this.#requests.set(method, countsByStatus);
       this.#durations.set(method, durations);
     }
-    statuses.set(status, (statuses.get(status) ?? 0) + 1);
+    countsByStatus.set(status, (countsByStatus.get(status) ?? 0) + 1);
     durations.add(seconds);
   }
 
@@ -84,17 +84,23 @@ export class RequestCounts {
     };
   }
 
+  /** Renders the counter and the histograms in the Prometheus text format. */
   text(): string {
-    const total = 'orrery_http_requests_total';
-    const seconds = 'orrery_http_request_seconds';
-    const counts = [...this.#requests].flatMap(([method, statuses]) =>
-      Array.from(statuses, ([status, count]) => `${total}{method="${method}",status="${status}"} ${count}\n`),
+    const counterName = 'orrery_http_requests_total';
+    const histogramName = 'orrery_http_request_seconds';
+    const counts = [...this.#requests].flatMap(([method, countsByStatus]) =>
+      Array.from(
+        countsByStatus,
+        ([status, count]) => `${counterName}{method="${method}",status="${status}"} ${count}\n`,
+      ),
     );
-    const durations = Array.from(this.#durations, ([method, histogram]) => histogram.format(seconds, method));
-    return `# HELP ${total} Requests for keys, by method and status.
-# TYPE ${total} counter
-${counts.join('')}# HELP ${seconds} Duration of requests for keys.
-# TYPE ${seconds} histogram
+    const durations = Array.from(this.#durations, ([method, histogram]) =>
+      histogram.format(histogramName, method),
+    );
+    return `# HELP ${counterName} Requests for keys, by method and status.
+# TYPE ${counterName} counter
+${counts.join('')}# HELP ${histogramName} Duration of requests for keys.
+# TYPE ${histogramName} histogram
 ${durations.join('')}`;
   }
 }

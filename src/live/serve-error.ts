@@ -1,4 +1,4 @@
-/** An error that the operator who starts a node can solve. The message says how. */
+/** A startup or configuration error that the operator can fix. The message says how. */
 export class ServeError extends Error {
   override readonly name: string = 'ServeError';
 }

@@ -32,24 +32,28 @@ import { DataFolder } from './storage/folder.ts';
 import { TlsFiles } from './tls.ts';
 import type { Tracing } from './tracing/tracing.ts';
 
-/** Room for the other fields of a gRPC request, beside its value. */
+/** Allowance for the fields of a gRPC request other than its value. */
 const GRPC_ENVELOPE_BYTES = 8_192;
 
-/** A node that is up, with its port. */
+/** A handle to a running node, returned by `openServer`. */
 export interface RunningServer {
   readonly address: string;
   readonly node: LiveNode;
   /** Undefined outside of torture tests. */
   readonly faultInjection: FaultInjection | undefined;
-  /** Resolves with the reason if the node fails and cannot go on. */
+  /** Resolves with the error if the node fails fatally. */
   readonly failed: Promise<Error>;
   /** Resolves when the node has left the ring on request. */
   readonly left: Promise<void>;
-  /** Finishes pending requests and makes everything durable. */
+  /** Shuts down gracefully: drains requests in flight and flushes the log. */
   readonly close: () => Promise<void>;
 }
 
-/** Opens the data folder and the port of one node, and starts the node. @throws ServeError if any of this fails */
+/**
+ * Starts a node in this process; the entry point of the `serve` command. Opens the data folder, recovers the
+ * log, listens on the port, and wires the HTTP and gRPC APIs to the node.
+ * @throws ServeError if any step fails
+ */
 export async function openServer(configuration: Configuration, log: Log): Promise<RunningServer> {
   const { host, port: requestedPort } = splitAddress(configuration.listen);
   checkAccess(configuration, isLoopback(host));
@@ -66,24 +70,32 @@ export async function openServer(configuration: Configuration, log: Log): Promis
     'grpc.max_receive_message_length': configuration.maxValueBytes + GRPC_ENVELOPE_BYTES,
   });
   const { port, handlers } = createPort({ http, peerServer, clientServer }, tls, requestTimeoutMs);
-  let opened: LiveNode | undefined;
+  let nodeToClose: LiveNode | undefined;
   try {
     const recovery = await folder.engine.recover();
     const portNumber = await port.listen(host, requestedPort);
     const address = configuration.advertise ?? getAdvertisedAddress(host, portNumber, networkInterfaces());
     const [failed, onFailure] = createDeferred<Error>();
     const [left, onLeft] = createDeferred<void>();
-    const common = { configuration, log, tls, httpClient, tracing };
-    const node = new LiveNode({ ...common, folder, recovery, address, faultInjection, onFailure, onLeft });
-    opened = node;
+    const dependencies = { configuration, log, tls, httpClient, tracing };
+    const node = new LiveNode({
+      ...dependencies,
+      folder,
+      recovery,
+      address,
+      faultInjection,
+      onFailure,
+      onLeft,
+    });
+    nodeToClose = node;
     const memory = new MemoryLimit(node, maxMemoryBytes, log);
     peerServer.addService(
       { Talk: loadTalkMethod() },
       { Talk: (call: ServerDuplexStream<Frame, Frame>) => node.accept(call) },
     );
-    const clientHandlers = createClientHandlers(node, { ...common, memory });
-    const calls = createStoreHandlers(clientHandlers);
-    for (const server of [peerServer, clientServer]) server.addService(loadStoreService(), calls);
+    const clientHandlers = createClientHandlers(node, { ...dependencies, memory });
+    const storeHandlers = createStoreHandlers(clientHandlers);
+    for (const server of [peerServer, clientServer]) server.addService(loadStoreService(), storeHandlers);
     handlers.http = createHttpHandler(http, clientHandlers);
     handlers.pipes = (socket) => node.mesh.acceptPipe(socket);
     node.start();
@@ -99,7 +111,7 @@ export async function openServer(configuration: Configuration, log: Log): Promis
     };
     return { address, node, faultInjection, failed, left, close };
   } catch (error) {
-    await closeFailed(port, folder, opened);
+    await cleanUpFailedStart(port, folder, nodeToClose);
     throw error;
   }
 }
@@ -110,7 +122,10 @@ interface Servers {
   readonly clientServer: GrpcServer;
 }
 
-/** Creates the port. Its handlers are replaced once there is a node: until then no keys are served, and pipes are closed. */
+/**
+ * Creates the port, and returns it with its mutable `handlers`. The caller replaces the handlers once the
+ * node exists; until then, HTTP connections get no replies and pipes are closed.
+ */
 function createPort(
   { http, peerServer, clientServer }: Servers,
   tls: TlsFiles | undefined,
@@ -120,26 +135,33 @@ function createPort(
     http: (socket: Socket): void => void http.emit('connection', socket),
     pipes: (socket: Socket): void => void socket.destroy(),
   };
-  const grpc = {
-    grpcPeers: createConnectionInjector(peerServer),
-    grpcClients: createConnectionInjector(clientServer),
-  };
-  // Looked up for each connection, since the handlers are replaced.
-  const currentHandlers = {
-    http: (socket: Socket) => handlers.http(socket),
-    pipes: (socket: Socket) => handlers.pipes(socket),
-  };
-  return { port: new Port({ ...grpc, ...currentHandlers }, tls, timeoutMs), handlers };
+  const port = new Port(
+    {
+      grpcPeers: createConnectionInjector(peerServer),
+      grpcClients: createConnectionInjector(clientServer),
+      // Look these up on every connection, because they are replaced later.
+      http: (socket) => handlers.http(socket),
+      pipes: (socket) => handlers.pipes(socket),
+    },
+    tls,
+    timeoutMs,
+  );
+  return { port, handlers };
 }
 
-/** Closes what a failed start has opened: it would keep the process alive, and accept connections without a node. */
-async function closeFailed(port: Port, folder: DataFolder, node: LiveNode | undefined): Promise<void> {
+/**
+ * Closes whatever a failed start left open. Otherwise the process would stay alive and keep accepting
+ * connections.
+ */
+async function cleanUpFailedStart(port: Port, folder: DataFolder, node: LiveNode | undefined): Promise<void> {
   port.close();
   port.destroyConnections();
-  await (node?.close() ?? folder.engine.close().finally(() => folder.release())).catch(() => {});
+  const closing = node?.close() ?? folder.engine.close().finally(() => folder.release());
+  // The caller reports the startup error, which matters more than an error in the cleanup.
+  await closing.catch(() => {});
 }
 
-/** A promise and its resolve function, as Promise.withResolvers of Node 22. */
+/** Returns a promise and its resolve function, like `Promise.withResolvers` in Node 22. */
 function createDeferred<T>(): readonly [Promise<T>, (value: T) => void] {
   let resolveOuter: (value: T) => void = () => {};
   return [new Promise<T>((resolve) => (resolveOuter = resolve)), (value) => resolveOuter(value)];
@@ -149,7 +171,10 @@ const OPEN_TELEMETRY_PACKAGES = ['exporter-trace-otlp-http', 'resources', 'sdk-t
   .map((name) => `@opentelemetry/${name}`)
   .join(' ');
 
-/** Loads the packages for tracing only if it is on. */
+/**
+ * Sets up tracing if `--otlp-endpoint` is set. The OpenTelemetry packages are optional, so they are loaded
+ * lazily.
+ */
 async function openTracing(
   { otlpEndpoint }: Configuration,
   { node }: DataFolder,
@@ -163,13 +188,13 @@ async function openTracing(
   return openTelemetry(otlpEndpoint, node);
 }
 
-/** Passes connections to a gRPC server that does not listen itself. */
+/** Returns a function that hands a socket to a gRPC server that has no port of its own. */
 function createConnectionInjector(server: GrpcServer): (socket: Socket) => void {
   const injector = server.createConnectionInjector(ServerCredentials.createInsecure());
   return (socket) => injector.injectConnection(socket);
 }
 
-/** The handlers of client requests, common to HTTP and gRPC. */
+/** Creates the request handlers and their dependencies, shared by the HTTP and gRPC client APIs. */
 function createClientHandlers(
   node: LiveNode,
   options: Pick<LiveNodeOptions, 'configuration' | 'log' | 'tls' | 'httpClient' | 'tracing'> & {
@@ -200,13 +225,13 @@ function createClientHandlers(
   };
 }
 
-/** @returns the handler of HTTP connections */
+/** Returns the handler for HTTP/1 connections: the fast path, which falls back to node:http. */
 function createHttpHandler(
   http: HttpServer,
   options: ReturnType<typeof createClientHandlers>,
 ): (socket: Socket) => void {
   http.on('request', createRouter(options));
-  // Tracing needs headers that only node:http reads.
+  // Tracing needs headers that the fast path does not parse.
   if (options.tracing !== undefined) return (socket) => void http.emit('connection', socket);
   return createFastPath({
     ...options,

@@ -11,18 +11,20 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 };
 
-/** The page may load its own files only. */
+/** Lets the page load resources from its own origin only. */
 const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
   ...['script-src', 'worker-src', 'style-src', 'font-src', 'img-src', 'connect-src'].map(
     (directive) => `${directive} 'self'`,
   ),
-  ...["base-uri 'none'", "form-action 'none'", "frame-ancestors 'none'"],
+  "base-uri 'none'",
+  "form-action 'none'",
+  "frame-ancestors 'none'",
 ].join('; ');
 
 /**
- * Serves a file of a folder. A URL that ends with a slash stands for `index.html`.
- * @returns false, without a reply, if there is no such file or the method is neither GET nor HEAD
+ * Serves a static file of the dashboard from `folder`. A URL that ends with a slash maps to `index.html`.
+ * @returns false, without responding, if there is no such file or the method is neither GET nor HEAD
  */
 export async function serveFile(
   folder: string,
@@ -41,14 +43,14 @@ export async function serveFile(
     'content-security-policy': CONTENT_SECURITY_POLICY,
     'x-content-type-options': 'nosniff',
     'referrer-policy': 'no-referrer',
-    // Names of all files but pages contain a hash of their content.
+    // Every file except the HTML pages has a content hash in its name, so it can be cached forever.
     'cache-control': contentType.startsWith('text/html') ? 'no-cache' : 'max-age=31536000, immutable',
   });
   response.end(request.method === 'HEAD' ? undefined : content);
   return true;
 }
 
-/** The path of the requested file; undefined if it is invalid, or outside the folder. */
+/** Maps a URL to a file path. Returns undefined if the URL is malformed or points outside the folder. */
 function resolvePath(folder: string, url: string): string | undefined {
   try {
     const { pathname } = new URL(url, 'http://localhost');

@@ -5,11 +5,11 @@ import type { Configuration } from './configuration.ts';
 import type { Log } from './log.ts';
 import { ServeError } from './serve-error.ts';
 
-/** Certificate, key and CA as PEM. */
+/** A certificate, private key and optional CA, in PEM format. */
 export interface Tls {
   readonly cert: Buffer;
   readonly key: Buffer;
-  /** CA of the other nodes; by default those that the system trusts. */
+  /** The CA that signs peer certificates. Defaults to the system's trusted CAs. */
   readonly ca?: Buffer;
 }
 
@@ -19,14 +19,14 @@ interface TlsPaths {
   readonly ca: string | undefined;
 }
 
-/** Interval at which the files are polled, since a renewal may replace the files, or links to them. */
+/** The files are polled rather than watched, because a renewal may replace them or swap a symlink. */
 const CHECK_INTERVAL_MS = 2_000;
-/** A certificate should have been renewed when less than this share of its lifetime is left. */
+/** Warn when less than this fraction of the certificate's lifetime remains. */
 const RENEWAL_SHARE = 0.1;
 
 /**
- * The TLS files of a server, read again when they are renewed. New connections use the renewed certificate; existing ones
- * continue.
+ * Loads a server's TLS files and reloads them when they change on disk. New connections use the renewed
+ * certificate; existing connections are not affected.
  */
 export class TlsFiles {
   readonly #paths: TlsPaths;
@@ -36,17 +36,20 @@ export class TlsFiles {
   #current: Tls;
   #lifetime: Lifetime;
 
-  /** @param log for renewals. @throws ServeError */
+  /** Throws `ServeError` if the files are unreadable or invalid. Renewals are reported to `log`. */
   constructor(paths: TlsPaths, log?: Pick<Log, 'info' | 'warn'>) {
     this.#paths = paths;
     this.#log = log;
     this.#current = readTls(paths);
     this.#lifetime = readLifetime(this.#current);
-    for (const path of this.#watched)
+    for (const path of this.#watchedPaths)
       watchFile(path, { interval: CHECK_INTERVAL_MS, persistent: false }, this.#reload);
   }
 
-  /** @returns undefined if TLS is off. @throws ServeError */
+  /**
+   * Loads the files named in the configuration. Returns undefined if TLS is off; throws `ServeError` if it is
+   * misconfigured.
+   */
   static open(
     { tlsCert: cert, tlsKey: key, tlsCa: ca }: Configuration,
     log?: Pick<Log, 'info' | 'warn'>,
@@ -61,37 +64,40 @@ export class TlsFiles {
     return this.#current;
   }
 
-  /** End of the certificate's validity. Unit: milliseconds since 1970. */
-  get endsAt(): number {
+  /** When the certificate expires, in Unix milliseconds. */
+  get expiresAt(): number {
     return this.#lifetime.end;
   }
 
-  /** The problem and what to do; undefined while the certificate is valid for long enough. */
+  /** A warning for the operator if the certificate has expired or is about to; otherwise undefined. */
   get warning(): string | undefined {
     const { begin, end } = this.#lifetime;
-    const leftMs = end - Date.now();
-    if (leftMs > RENEWAL_SHARE * (end - begin)) return undefined;
-    const when = new Date(end).toISOString();
-    return leftMs > 0
-      ? `the certificate ends at ${when}: renew ${this.#paths.cert}`
-      : `the certificate ended at ${when}, so clients and other nodes refuse new connections: renew ${this.#paths.cert}`;
+    const remainingMs = end - Date.now();
+    if (remainingMs > RENEWAL_SHARE * (end - begin)) return undefined;
+    const expiryDate = new Date(end).toISOString();
+    return remainingMs > 0
+      ? `the certificate ends at ${expiryDate}: renew ${this.#paths.cert}`
+      : `the certificate ended at ${expiryDate}, so clients and other nodes refuse new connections: renew ${this.#paths.cert}`;
   }
 
-  /** @param listener called after each renewal */
+  /** Registers a listener that is called after each successful reload. */
   onRenewed(listener: (tls: Tls) => void): void {
     this.#listeners.push(listener);
   }
 
   close(): void {
-    for (const path of this.#watched) unwatchFile(path, this.#reload);
+    for (const path of this.#watchedPaths) unwatchFile(path, this.#reload);
   }
 
-  get #watched(): readonly string[] {
+  get #watchedPaths(): readonly string[] {
     const { cert, key, ca } = this.#paths;
     return ca === undefined ? [cert, key] : [cert, key, ca];
   }
 
-  /** Certificate and key are replaced one after the other. Until they match, the previous pair is used. */
+  /**
+   * Reloads the files. The certificate and key are not replaced atomically, so keep the old pair until they
+   * match.
+   */
   #update(): void {
     try {
       const renewed = readTls(this.#paths);
@@ -99,7 +105,7 @@ export class TlsFiles {
       this.#current = renewed;
       this.#lifetime = readLifetime(renewed);
       for (const listener of this.#listeners) listener(renewed);
-      this.#log?.info({ ends: new Date(this.endsAt).toISOString() }, 'using the renewed TLS files');
+      this.#log?.info({ ends: new Date(this.expiresAt).toISOString() }, 'using the renewed TLS files');
     } catch (error) {
       if (!(error instanceof ServeError)) throw error;
       this.#log?.warn({ why: error.message }, 'the renewed TLS files cannot be used yet');
@@ -107,6 +113,7 @@ export class TlsFiles {
   }
 }
 
+/** A certificate's validity period, in Unix milliseconds. */
 interface Lifetime {
   readonly begin: number;
   readonly end: number;
@@ -123,15 +130,18 @@ function hasSameFiles(a: Tls, b: Tls): boolean {
   return isEqual(a.cert, b.cert) && isEqual(a.key, b.key) && isEqual(a.ca, b.ca);
 }
 
-/** @throws ServeError */
+/**
+ * Reads the PEM files. Throws `ServeError` if one is unreadable, or if the key does not match the
+ * certificate.
+ */
 function readTls(paths: TlsPaths): Tls {
   const ca = paths.ca === undefined ? {} : { ca: readPem('--tls-ca', paths.ca) };
   const tls = { cert: readPem('--tls-cert', paths.cert), key: readPem('--tls-key', paths.key), ...ca };
   try {
     createSecureContext(tls);
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    throw new ServeError(`--tls-cert and --tls-key are not a matching pair of PEM files: ${why}`, {
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new ServeError(`--tls-cert and --tls-key are not a matching pair of PEM files: ${reason}`, {
       cause: error,
     });
   }
@@ -142,7 +152,7 @@ function readPem(flag: string, path: string): Buffer {
   try {
     return readFileSync(path);
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    throw new ServeError(`${flag} cannot be read: ${why}`, { cause: error });
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new ServeError(`${flag} cannot be read: ${reason}`, { cause: error });
   }
 }

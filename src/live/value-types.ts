@@ -1,14 +1,19 @@
 import * as v from 'valibot';
 
-/** The schema of a setting's value, and its description for error messages. */
+/**
+ * The type of a setting in `SETTINGS`: a valibot schema that parses the value, and a description for users.
+ */
 export interface ValueType<Schema> {
+  /** Describes the allowed values in error messages, such as `1 to 7`. */
   readonly allowed: string;
   readonly schema: Schema;
-  /** All allowed words, if the value is one of a list. */
+  /** The allowed values, if the setting is an enumeration. */
   readonly choices?: readonly string[];
 }
 
-/** An integer. Texts are accepted too, since flags and environment variables are always texts. */
+/**
+ * An integer from `min` to `max`. Also accepts a string, since flags and environment variables are strings.
+ */
 export const integerType = (min: number, max: number) => ({
   allowed: `${min} to ${max}`,
   schema: v.pipe(
@@ -20,15 +25,17 @@ export const integerType = (min: number, max: number) => ({
   ),
 });
 
-export const oneOf = <const Words extends readonly string[]>(words: Words) => ({
-  allowed: words.join(', '),
-  schema: v.picklist(words),
-  choices: words,
+/** One of a fixed list of strings. */
+export const enumType = <const Choices extends readonly string[]>(choices: Choices) => ({
+  allowed: choices.join(', '),
+  schema: v.picklist(choices),
+  choices,
 });
 
-export const textType = (allowed: string, form = /./s) => ({
+/** A string that matches `pattern`; by default, any nonempty string. */
+export const textType = (allowed: string, pattern = /./s) => ({
   allowed,
-  schema: v.pipe(v.string(), v.regex(form)),
+  schema: v.pipe(v.string(), v.regex(pattern)),
 });
 
 export const FILE_TYPE = textType('a file');
@@ -39,7 +46,7 @@ export const BOOLEAN_TYPE = {
     v.boolean(),
     v.pipe(
       v.picklist(['true', 'false']),
-      v.transform((word) => word === 'true'),
+      v.transform((text) => text === 'true'),
     ),
   ]),
 };

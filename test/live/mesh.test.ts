@@ -63,8 +63,8 @@ function openMesh(receive: (from: NodeId, message: Message) => void = () => {}, 
     ringIdentity: () => ({}),
     receive,
     checkPeer: () => undefined,
-    refused: () => {},
-    addressesChanged: () => {},
+    onRefused: () => {},
+    onAddressesChanged: () => {},
   });
   const foundCluster = () => {
     cluster.replicas = 3;

@@ -5,7 +5,7 @@ import { PassThrough } from 'node:stream';
 import { createServer } from 'node:tls';
 import test from 'ava';
 import fc from 'fast-check';
-import { HEAD_BYTES, Pipe, SECRET_BYTES } from '../../src/live/grpc/pipe.ts';
+import { LENGTH_PREFIX_BYTES, Pipe, SECRET_BYTES } from '../../src/live/grpc/pipe.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { writeCertificate } from './certificate.ts';
 import { openLoneServer } from './lone-server.ts';
@@ -20,7 +20,7 @@ function receiveFrames(parts: readonly Buffer[]): readonly string[] {
 }
 
 function createFrame(content: Uint8Array): Buffer {
-  const head = Buffer.alloc(HEAD_BYTES);
+  const head = Buffer.alloc(LENGTH_PREFIX_BYTES);
   head.writeUInt32LE(content.length);
   return Buffer.concat([head, content]);
 }

@@ -1,13 +1,14 @@
 import type { ByteReader } from '../../trace/fields/field.ts';
 
-/** Bytes that are corrupt, or were not written by Orrery. */
+/** Thrown when bytes cannot be decoded: they are corrupt, or were not written by Orrery. */
 export class CorruptDataError extends Error {
   override readonly name = 'CorruptDataError';
 }
 
 /**
- * Reads what a `Writer` wrote. The bytes may come from anybody, so every length and number is checked.
- * @throws CorruptDataError
+ * Decodes the binary format that `Writer` produces: peer messages, log entries and flight records. The input
+ * is untrusted, so every length and number is validated, and every method throws `CorruptDataError` on bad
+ * input.
  */
 export class Reader implements ByteReader {
   readonly #bytes: Buffer;
@@ -21,8 +22,8 @@ export class Reader implements ByteReader {
     return this.#position === this.#bytes.length;
   }
 
-  /** Number of bytes that have not been read. */
-  get left(): number {
+  /** The number of unread bytes. */
+  get remainingBytes(): number {
     return this.#bytes.length - this.#position;
   }
 
@@ -33,7 +34,10 @@ export class Reader implements ByteReader {
     return value;
   }
 
-  /** An integer from 0 to 2^53 − 1 as an unsigned LEB128 varint: seven bits a byte, lowest bits first. */
+  /**
+   * Reads an integer from 0 to 2^53 − 1, encoded as an unsigned LEB128 varint (7 bits per byte, low bits
+   * first).
+   */
   uint(): number {
     const firstByte = this.byte();
     if (firstByte < 0x80) return firstByte;
@@ -52,32 +56,34 @@ export class Reader implements ByteReader {
     return this.#bytes.readInt32LE(this.#skip(4));
   }
 
+  /** Reads a length-prefixed UTF-8 string. */
   text(): string {
     const length = this.uint();
-    const from = this.#skip(length);
-    return this.#bytes.toString('utf8', from, from + length);
+    const start = this.#skip(length);
+    return this.#bytes.toString('utf8', start, start + length);
   }
 
   /**
-   * Number of elements that follow. Refuses a count that the remaining bytes cannot hold, before memory is
-   * allocated for it.
+   * Reads the length of a list whose elements take at least `minBytes` each. Throws if that many elements
+   * cannot fit in the remaining input, so that a corrupt length never causes a huge allocation.
    */
   count(minBytes: number): number {
     const count = this.uint();
-    if (count * minBytes > this.#bytes.length - this.#position)
+    if (count * minBytes > this.remainingBytes)
       throw new CorruptDataError(`${count} elements do not fit at byte ${this.#position}`);
     return count;
   }
 
-  /** Refuses a value that is well-formed but invalid. */
+  /** Throws `CorruptDataError` for a value that decoded correctly but is not allowed. */
   refuse(problem: string): never {
     throw new CorruptDataError(`${problem} at byte ${this.#position}`);
   }
 
+  /** Advances past `length` bytes and returns the offset of the first one. */
   #skip(length: number): number {
-    const from = this.#position;
-    if (length > this.#bytes.length - from) throw new CorruptDataError(`cut off at byte ${from}`);
+    const start = this.#position;
+    if (length > this.#bytes.length - start) throw new CorruptDataError(`cut off at byte ${start}`);
     this.#position += length;
-    return from;
+    return start;
   }
 }

@@ -7,7 +7,10 @@ import { requireKey, requireParameter } from './key-pages.ts';
 /** Number of keys that `/api/testKeys` writes. */
 const TEST_KEY_COUNT = 10;
 
-/** Routes of older clients at the controller. Their `slaveId` is the number of a worker. */
+/**
+ * Handles the controller's legacy routes (`--compat`). Their `slaveId` is a worker number. Returns undefined
+ * for other paths.
+ */
 export async function handleControllerPage(
   pool: WorkerPool,
   path: string,
@@ -58,16 +61,16 @@ async function listSlaves(pool: WorkerPool): Promise<HttpReply> {
   });
 }
 
-/** Writes some keys, and returns the replicas of each. */
+/** Writes `TEST_KEY_COUNT` sample keys and returns the replica addresses of each. */
 async function writeTestKeys(pool: WorkerPool): Promise<HttpReply> {
-  const keys: Record<string, unknown> = {};
+  const replicasByKey: Record<string, unknown> = {};
   for (let index = 0; index < TEST_KEY_COUNT; index += 1) {
     const key = `test-key-${index}`;
     await writeKey(pool, key, `test-value-${index}`);
     const { body } = await requestFromAny(pool, `/partition/${key}`);
-    keys[key] = (JSON.parse(body) as { readonly replica_addresses: unknown }).replica_addresses;
+    replicasByKey[key] = (JSON.parse(body) as { readonly replica_addresses: unknown }).replica_addresses;
   }
-  return json({ keys });
+  return json({ keys: replicasByKey });
 }
 
 function writeKey(pool: WorkerPool, key: string, value: string): Promise<HttpReply> {

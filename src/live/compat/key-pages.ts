@@ -5,7 +5,7 @@ import { badRequest, Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 
-/** Paths on which older clients write by GET. A read-only token must not allow that. */
+/** Legacy routes that modify state although they use GET. A read-only token must not allow them. */
 const WRITING_PATHS: ReadonlySet<string> = new Set([
   '/setKey',
   '/pop',
@@ -15,24 +15,29 @@ const WRITING_PATHS: ReadonlySet<string> = new Set([
   '/api/testKeys',
 ]);
 
-/** Returns the method that access control checks: PUT for a GET that writes. */
+/**
+ * Returns the method to check access for: PUT for a legacy route that writes, otherwise the actual method.
+ */
 export function getEffectiveMethod(method: string, path: string): string {
   return WRITING_PATHS.has(path) ? 'PUT' : method;
 }
 
-/** The parameter `key`. @throws Problem */
+/** Returns the `key` parameter. Throws `Problem` if it is missing or invalid. */
 export function requireKey(query: URLSearchParams): Key {
   return parseKey(requireParameter(query, 'key'));
 }
 
-/** @throws Problem if the parameter is missing */
+/** Returns a query parameter. Throws `Problem` if it is missing. */
 export function requireParameter(query: URLSearchParams, name: string): string {
   const value = query.get(name);
   if (value === null) throw badRequest(`?${name}= is missing`);
   return value;
 }
 
-/** `GET /getKey?key=k` and `GET /setKey?key=k&value=v`. Values are texts. */
+/**
+ * Handles the legacy routes `GET /getKey?key=k` and `GET /setKey?key=k&value=v` (`--compat`). Values are
+ * strings.
+ */
 export function handleKeyPage(
   requestQueue: RequestQueue,
   path: '/getKey' | '/setKey',

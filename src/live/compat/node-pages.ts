@@ -4,7 +4,10 @@ import type { HttpReply } from '../rest/reply.ts';
 import { json } from '../rest/reply.ts';
 import { handleKeyPage } from './key-pages.ts';
 
-/** Routes of older clients at a node. @returns undefined for other paths. @throws Problem, or rejects with one */
+/**
+ * Handles a node's legacy routes (`--compat`). Returns undefined for other paths; throws or rejects with
+ * `Problem`.
+ */
 export function handleNodePage(
   { node, ringChanges }: NodeContext,
   path: string,
@@ -16,7 +19,8 @@ export function handleNodePage(
       return handleKeyPage(node.requestQueue, path, new URLSearchParams(query));
     case '/getData':
       return json(dumpRecords(node));
-    // Older controllers shrink the cluster so: the node hands over its keys, leaves the ring and exits.
+    // Older controllers call this to shrink the cluster: the node hands over its keys, leaves the ring and
+    // exits.
     case '/pop':
       return ringChanges.leave();
     default:

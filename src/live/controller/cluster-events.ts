@@ -1,27 +1,44 @@
+import type { WorkerState } from './worker.ts';
 import type { ControllerOptions, WorkerPool } from './worker-pool.ts';
 
-/** Describes the state of all worker processes, as `/status` shows it. */
+/** How `GET /status` names the state of a worker. */
+const WORKER_STATUSES: Readonly<Record<WorkerState, string>> = {
+  up: 'online',
+  paused: 'paused',
+  starting: 'offline',
+  down: 'offline',
+};
+
+/** Builds the body of the controller's `GET /status`: the state of each worker (node process). */
 export function describeWorkers(
   { workers }: WorkerPool,
   { replicas }: Pick<ControllerOptions, 'replicas'>,
 ): object {
   const upCount = workers.filter(({ state }) => state === 'up').length;
   return {
-    status: upCount === workers.length ? 'ready' : upCount > 0 ? 'degraded' : 'down',
+    status: getClusterStatus(upCount, workers.length),
     replica_count: replicas,
     nodes: workers.map(({ node = null, address, state, starts, pid = null }) => ({
       node_id: node,
       address,
-      status: state === 'up' ? 'online' : state === 'paused' ? 'paused' : 'offline',
+      status: WORKER_STATUSES[state],
       starts,
       pid,
     })),
   };
 }
 
+function getClusterStatus(upCount: number, workerCount: number): string {
+  if (upCount === workerCount) return 'ready';
+  return upCount > 0 ? 'degraded' : 'down';
+}
+
 /**
- * The events of a controller: `cluster_update` with processes and ring, `data_update` with numbers of keys,
- * `node_update` with the status of each node.
+ * Polls the cluster once and yields the current value of each event that `EventFeed` publishes to the
+ * dashboard:
+ * - `cluster_update`: the processes, the ring and recent faults
+ * - `data_update`: the number of keys on each node
+ * - `node_update`: the full status of each node
  */
 export async function* readClusterEvents(
   pool: WorkerPool,

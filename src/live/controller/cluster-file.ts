@@ -7,22 +7,25 @@ import { StorageError } from '../storage/storage-error.ts';
 
 const FORMAT_VERSION = 1;
 
-const schema = v.strictObject({
+const clusterStateSchema = v.strictObject({
   format: v.literal(FORMAT_VERSION),
-  /** The first node has founded the cluster, so all others join it. */
+  /** Whether the first node has founded the cluster. From then on, every new node joins it. */
   begun: v.boolean(),
-  /** The number for the next new node. No number is used twice. */
+  /** The ID for the next new node. IDs are never reused. */
   nextNode: v.pipe(v.number(), v.integer(), v.minValue(1)),
-  /** Numbers of the current workers. */
+  /**
+   * The numbers of the current workers. A worker is a process slot; its number determines its port and
+   * folder.
+   */
   workers: v.array(v.pipe(v.number(), v.integer(), v.minValue(1))),
   nextWorker: v.pipe(v.number(), v.integer(), v.minValue(1)),
 });
 
-type ClusterState = v.InferOutput<typeof schema>;
+type ClusterState = v.InferOutput<typeof clusterStateSchema>;
 
 /**
- * The state of a controller that must survive a restart: `cluster.json` in its folder. Without a folder it is
- * kept in memory only.
+ * The state that a cluster controller keeps across restarts, in `cluster.json` in its data folder. Without a
+ * folder, the state is kept in memory only.
  */
 export class ClusterFile {
   readonly #path: string | undefined;
@@ -34,11 +37,11 @@ export class ClusterFile {
     nextWorker: 1,
   };
 
-  /** @throws StorageError */
+  /** Loads the file if it exists. Throws `StorageError` if it is invalid. */
   constructor(folder: string | undefined) {
     this.#path = folder === undefined ? undefined : join(folder, 'cluster.json');
     if (this.#path === undefined || !existsSync(this.#path)) return;
-    const parsed = v.safeParse(schema, tryParseJson(readFileSync(this.#path, 'utf8')));
+    const parsed = v.safeParse(clusterStateSchema, tryParseJson(readFileSync(this.#path, 'utf8')));
     if (!parsed.success)
       throw new StorageError(
         'corrupt',
@@ -55,19 +58,19 @@ export class ClusterFile {
     this.#update({ begun: true });
   }
 
-  /** Returns a number for a new node, and never again. */
+  /** Allocates a node ID that has never been used. */
   takeNodeNumber(): number {
     const { nextNode } = this.#state;
     this.#update({ nextNode: nextNode + 1 });
     return nextNode;
   }
 
-  /** Numbers of the current workers. */
+  /** The numbers of the current workers. */
   get workers(): readonly number[] {
     return this.#state.workers;
   }
 
-  /** Adds a worker, with a number that was never used before. */
+  /** Adds a worker and returns its number, which has never been used. */
   addWorker(): number {
     const { nextWorker, workers } = this.#state;
     this.#update({ nextWorker: nextWorker + 1, workers: [...workers, nextWorker] });

@@ -13,37 +13,44 @@ import { WorkerPool } from './worker-pool.ts';
 
 const REQUEST_TIMEOUT_MS = 30_000;
 
-/** Runs the nodes of a cluster as processes, and serves the page and the HTTP API of the whole cluster. */
+/**
+ * The process behind the `cluster` command. It runs each node of a local cluster as a child process, and
+ * serves the dashboard and an HTTP API for the whole cluster.
+ */
 export class Controller {
   readonly pool: WorkerPool;
   readonly #options: ControllerOptions;
   readonly #http: Server;
   readonly #port: Port;
-  readonly #release: () => void;
+  readonly #releaseLock: () => void;
   readonly #eventFeed: EventFeed;
   #disconnectClients: () => void = () => {};
 
-  /** @throws ServeError if the folder cannot be used */
+  /**
+   * Locks the data folder, if there is one, and creates the controller. Throws `ServeError` if the folder
+   * cannot be used.
+   */
   static async open(options: ControllerOptions): Promise<Controller> {
     const { data } = options;
-    const { release } = data === undefined ? { release: () => {} } : await lockFolder(data);
+    const lock = data === undefined ? undefined : await lockFolder(data);
+    const releaseLock = () => lock?.release();
     try {
-      return new Controller(options, release);
+      return new Controller(options, releaseLock);
     } catch (error) {
-      release();
+      releaseLock();
       throw error;
     }
   }
 
-  private constructor(options: ControllerOptions, release: () => void) {
+  private constructor(options: ControllerOptions, releaseLock: () => void) {
     const { tls } = options;
     this.#options = options;
-    this.#release = release;
+    this.#releaseLock = releaseLock;
     this.pool = new WorkerPool(options, () => this.#eventFeed.refresh());
     this.#http = createHttpServer(REQUEST_TIMEOUT_MS);
     this.#eventFeed = new EventFeed(() => readClusterEvents(this.pool, options));
     this.#http.on('request', createControllerHandler(this.pool, options, this.#eventFeed));
-    // Only nodes speak gRPC and have pipes.
+    // The controller speaks only HTTP/1.
     const refuse = (socket: Socket) => void socket.destroy();
     const http = (socket: Socket) => void this.#http.emit('connection', socket);
     this.#port = new Port(
@@ -54,15 +61,16 @@ export class Controller {
   }
 
   /**
-   * Resolves when every node is ready and sees all others as owners of the ring, or when the controller is
-   * stopped. @throws ServeError if a port is taken or a node cannot start; all nodes are stopped then
+   * Starts listening and launches the nodes. Resolves once every node is up and sees all the others in the
+   * ring, or when the controller is stopped.
+   * @throws ServeError if the port is taken or a node cannot start; no nodes are left running
    */
   async start(): Promise<void> {
     const { host, port } = this.#options;
     try {
       await this.#port.listen(splitAddress(`${host}:${port}`).host, port);
     } catch (error) {
-      this.#release();
+      this.#releaseLock();
       throw error;
     }
     const { serveSocketEvents } = await import('./socket-events.ts');
@@ -85,6 +93,6 @@ export class Controller {
     await this.pool.stop();
     this.#port.destroyConnections();
     this.#http.close();
-    this.#release();
+    this.#releaseLock();
   }
 }

@@ -3,19 +3,19 @@ import { startEventStream } from '../rest/event-stream.ts';
 
 const POLL_INTERVAL_MS = 1_000;
 
-/** Names of events, with their current values. */
+/** The result of one poll: each event's name and current value. */
 export type Events = AsyncIterable<readonly [event: string, value: unknown]>;
 
-/** @param text the value as JSON */
-export type Listener = (event: string, text: string) => void;
+/** Receives an event's name and its value as JSON. */
+export type Listener = (event: string, json: string) => void;
 
 /**
- * Polls the state of the cluster and sends subscribers what has changed. New subscribers get all current values
- * first. Without subscribers there is no polling.
+ * Turns the polled state of the cluster into change events for the dashboard. A new subscriber first gets the
+ * latest value of every event. Polling runs only while there are subscribers.
  */
 export class EventFeed {
   readonly #readEvents: () => Events;
-  readonly #latest = new Map<string, string>();
+  readonly #latestValues = new Map<string, string>();
   readonly #listeners = new Set<Listener>();
   #isPolling = false;
   #wake: () => void = () => {};
@@ -24,9 +24,9 @@ export class EventFeed {
     this.#readEvents = readEvents;
   }
 
-  /** @returns a function that ends the subscription */
+  /** Adds a listener and returns a function that removes it. */
   subscribe(listener: Listener): () => void {
-    for (const [event, text] of this.#latest) listener(event, text);
+    for (const [event, json] of this.#latestValues) listener(event, json);
     this.#listeners.add(listener);
     if (!this.#isPolling) void this.#poll();
     return () => {
@@ -35,7 +35,7 @@ export class EventFeed {
     };
   }
 
-  /** Polls now, since something has changed. */
+  /** Triggers a poll now. Called when something is known to have changed. */
   refresh(): void {
     this.#wake();
   }
@@ -47,17 +47,17 @@ export class EventFeed {
       for await (const [event, value] of this.#readEvents()) this.#publish(event, JSON.stringify(value));
       await nextPoll;
     }
-    this.#latest.clear();
+    this.#latestValues.clear();
     this.#isPolling = false;
   }
 
-  #publish(event: string, text: string): void {
-    if (this.#latest.get(event) === text) return;
-    this.#latest.set(event, text);
-    for (const listener of this.#listeners) listener(event, text);
+  #publish(event: string, json: string): void {
+    if (this.#latestValues.get(event) === json) return;
+    this.#latestValues.set(event, json);
+    for (const listener of this.#listeners) listener(event, json);
   }
 
-  /** Resolves after the interval, or on `refresh`. */
+  /** Resolves after the poll interval, or earlier if `#wake` is called. */
   #waitForNextPoll(): Promise<void> {
     return new Promise((resolve) => {
       const timer = setTimeout(resolve, POLL_INTERVAL_MS);
@@ -69,15 +69,15 @@ export class EventFeed {
   }
 }
 
-/** A client with this much unread data is disconnected, and may reconnect. Unit: bytes. */
+/** A client that falls this far behind is disconnected. It can reconnect. */
 const MAX_UNREAD_BYTES = 4_000_000;
 
-/** `GET /cluster/events`: the same events as over Socket.IO, as server-sent events. */
+/** Handles `GET /cluster/events`: streams the feed as server-sent events. */
 export function streamEvents(eventFeed: EventFeed, response: ServerResponse): void {
-  startEventStream(response, () => end());
+  startEventStream(response, () => unsubscribe());
   if (response.writableEnded) return;
-  const end = eventFeed.subscribe((event, text) => {
-    response.write(`event: ${event}\ndata: ${text}\n\n`);
+  const unsubscribe = eventFeed.subscribe((event, json) => {
+    response.write(`event: ${event}\ndata: ${json}\n\n`);
     if (response.writableLength > MAX_UNREAD_BYTES) response.destroy();
   });
 }

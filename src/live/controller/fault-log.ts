@@ -1,32 +1,48 @@
 import type { WorkerState } from './worker.ts';
 
-/** A process that was paused or gone. Times in milliseconds since 1970. */
+/** A period during which a node's process was paused or not running. Times are Unix milliseconds. */
 export interface NodeFault {
   readonly node_id: number;
   readonly kind: 'paused' | 'ended';
   readonly since: number;
-  /** null while it lasts. */
+  /** Null while the fault is ongoing. */
   readonly until: number | null;
 }
 
 const RETENTION_MS = 3_600_000;
 const MAX_FAULTS = 100;
 
-/** The faults of the last hour with their times, also for pages that are opened later. */
+/** The fault that each worker state represents. */
+const FAULT_KINDS: Readonly<Record<WorkerState, NodeFault['kind'] | undefined>> = {
+  up: undefined,
+  paused: 'paused',
+  starting: 'ended',
+  down: 'ended',
+};
+
+/**
+ * The controller's record of node faults in the last hour, so that a dashboard opened later can still show
+ * them.
+ */
 export class FaultLog {
   #faults: readonly NodeFault[] = [];
 
-  /** Newest first. */
+  /** Returns the faults that are ongoing or ended within the last hour, newest first. */
   recentFaults(now: number): readonly NodeFault[] {
     return this.#faults.filter(({ until }) => until === null || now - until < RETENTION_MS);
   }
 
-  /** Records the new state of the process of a node. */
+  /**
+   * Records a change of a node's process state: ends the node's ongoing fault, and starts a new one unless it
+   * is up.
+   */
   record(node: number, state: WorkerState, now: number): void {
-    const current = this.#faults.find((fault) => fault.node_id === node && fault.until === null);
-    const kind = state === 'paused' ? 'paused' : state === 'up' ? undefined : 'ended';
-    if (current?.kind === kind) return;
-    const earlierFaults = this.#faults.map((fault) => (fault === current ? { ...fault, until: now } : fault));
+    const ongoingFault = this.#faults.find((fault) => fault.node_id === node && fault.until === null);
+    const kind = FAULT_KINDS[state];
+    if (ongoingFault?.kind === kind) return;
+    const earlierFaults = this.#faults.map((fault) =>
+      fault === ongoingFault ? { ...fault, until: now } : fault,
+    );
     const newFaults: readonly NodeFault[] =
       kind === undefined ? [] : [{ node_id: node, kind, since: now, until: null }];
     this.#faults = [...newFaults, ...earlierFaults].slice(0, MAX_FAULTS);

@@ -1,40 +1,35 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { HttpResponse } from '../http-client.ts';
 
-/** Sends the request to one node. Resolves with undefined if it does not reply. */
+/** Sends the request to one node. Resolves with undefined if the node does not respond. */
 export type Attempt = () => Promise<HttpResponse | undefined>;
 
-const FIRST_SERVER_ERROR = 500;
+const MIN_SERVER_ERROR_STATUS = 500;
 
 /**
- * Sends a read to one node after the other: to the next one as soon as the one before fails, or is slow (request
- * hedging). A node without a quorum replies with an error after its whole timeout. That error is returned only if
- * no node succeeds.
- * @param hedgeDelayMs time after which the next node gets the request, too
- * @returns the first reply that is not an error of the server, or else the first error; undefined without any
- * reply
+ * Sends a hedged read: tries the nodes in order, moving on to the next when an attempt fails or takes longer
+ * than `hedgeDelayMs`. Earlier attempts stay in flight. Hedging matters because a node without a quorum only
+ * responds, with an error, after its full timeout.
+ * @returns the first response that is not a 5xx; otherwise the first 5xx; undefined if no node responds
  */
 export async function requestUntilReply(
   attempts: readonly Attempt[],
   hedgeDelayMs: number,
 ): Promise<HttpResponse | undefined> {
-  let error: HttpResponse | undefined;
+  let firstError: HttpResponse | undefined;
   const pending = new Set<Promise<void>>();
-  let success: HttpResponse | undefined;
+  let firstSuccess: HttpResponse | undefined;
   for (const attempt of attempts) {
-    const ended = attempt().then((response) => {
-      pending.delete(ended);
+    const request = attempt().then((response) => {
+      pending.delete(request);
       if (response === undefined) return;
-      if (response.status < FIRST_SERVER_ERROR) success ??= response;
-      else error ??= response;
+      if (response.status < MIN_SERVER_ERROR_STATUS) firstSuccess ??= response;
+      else firstError ??= response;
     });
-    pending.add(ended);
-    await Promise.race([...pending, pause(hedgeDelayMs)]);
-    if (success !== undefined) return success;
+    pending.add(request);
+    await Promise.race([...pending, sleep(hedgeDelayMs, undefined, { ref: false })]);
+    if (firstSuccess !== undefined) return firstSuccess;
   }
-  while (success === undefined && pending.size > 0) await Promise.race(pending);
-  return success ?? error;
-}
-
-function pause(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms).unref());
+  while (firstSuccess === undefined && pending.size > 0) await Promise.race(pending);
+  return firstSuccess ?? firstError;
 }

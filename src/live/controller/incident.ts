@@ -1,26 +1,29 @@
 import { Problem } from '../rest/problem.ts';
 import type { NodeFault } from './fault-log.ts';
 
-/** A fault of a node, and the time around it that is replayed. Times: milliseconds since 1970. */
+/** The time window around one node's fault, which the dashboard can replay. Times are Unix milliseconds. */
 export interface Incident {
   readonly node: number;
   readonly from: number;
   readonly until: number;
-  /** All faults in this time, of any node. */
+  /** The faults of all nodes that overlap the window. */
   readonly faults: readonly NodeFault[];
 }
 
-/** Time that is replayed before and after a fault. */
+/** How much time before and after the fault is included. */
 const LEAD_MS = 10_000;
 const TRAIL_MS = 5_000;
-/** Only the beginning of a longer fault is replayed. */
+/** A longer fault is cut off after this long. */
 const MAX_FAULT_MS = 20_000;
 
-/** Finds the incident that a query names: `node=3&since=1700000000000`. @throws Problem */
+/**
+ * Returns the incident for the fault named by a query such as `node=3&since=1700000000000`. Throws a 404
+ * `Problem` if there is none.
+ */
 export function findIncident(faults: readonly NodeFault[], query: string, now: number): Incident {
-  const fields = new URLSearchParams(query);
-  const node = Number(fields.get('node'));
-  const since = Number(fields.get('since'));
+  const parameters = new URLSearchParams(query);
+  const node = Number(parameters.get('node'));
+  const since = Number(parameters.get('since'));
   const fault = faults.find((candidate) => candidate.node_id === node && candidate.since === since);
   if (fault === undefined)
     throw new Problem(

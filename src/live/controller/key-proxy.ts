@@ -9,23 +9,28 @@ import { OBSERVER_HEADER } from '../rest/router.ts';
 import type { WorkerPool } from './worker-pool.ts';
 import { READ_TIMEOUT_MS } from './worker-pool.ts';
 
-/** Longer values are cut off in the list of records. Unit: characters of JSON. */
+/** `collectRecords` truncates each value's JSON to this many characters. */
 const MAX_VALUE_CHARACTERS = 2_000;
 
-/** The reply to `GET /debug/dump` of a node. Deleted keys have a version but no value. */
+/** The part of the body of `GET /partition/{key}` that is used here. */
+interface Partition {
+  readonly replica_node_ids: readonly number[];
+}
+
+/** The body of a node's `GET /debug/dump`. A deleted key has a version but no value. */
 interface Dump {
   readonly data: Readonly<Record<string, unknown>>;
   readonly versions: Readonly<Record<string, string>>;
 }
 const EMPTY_DUMP: Dump = { data: {}, versions: {} };
 
-/** Headers without which a write would mean something else. */
+/** The request headers that affect the meaning of a write, and so must be forwarded. */
 const WRITE_HEADERS = ['if-match', 'if-none-match', 'idempotency-key', 'idempotency-repeated'];
 
 /**
- * Forwards a write to a node that is up, since the page of the cluster can only send requests to the controller. It goes to
- * one node only: without a reply, it may have happened nevertheless.
- * @throws Problem
+ * Proxies a write to a running node, because the dashboard can only talk to the controller. The write is
+ * never retried on another node: even without a response, it may have happened.
+ * @throws Problem if no node is up
  */
 export async function forwardWrite(
   pool: WorkerPool,
@@ -41,13 +46,13 @@ export async function forwardWrite(
   return response ?? json({ status: 'partial_failure', replicas: 0, outcome: 'unknown', detail }, 503);
 }
 
-/** Forwards a read of keys to the nodes that are up. @throws Problem if none replies */
+/** Proxies a read to whichever running node answers first. Throws `Problem` if none does. */
 export async function forwardRead(pool: WorkerPool, { request, path, query }: Exchange): Promise<HttpReply> {
-  const fields = new URLSearchParams(query);
-  const timeoutMs = Number(fields.get('timeout_ms') ?? READ_TIMEOUT_MS);
-  if (!fields.has('timeout_ms')) fields.set('timeout_ms', `${READ_TIMEOUT_MS}`);
+  const parameters = new URLSearchParams(query);
+  const timeoutMs = Number(parameters.get('timeout_ms') ?? READ_TIMEOUT_MS);
+  if (!parameters.has('timeout_ms')) parameters.set('timeout_ms', `${READ_TIMEOUT_MS}`);
   const reply = await pool.readFromAny(
-    `${path}?${fields}`,
+    `${path}?${parameters}`,
     pickHeaders(request.headers, [OBSERVER_HEADER, 'if-none-match']),
     Number.isFinite(timeoutMs) ? timeoutMs : READ_TIMEOUT_MS,
   );
@@ -61,42 +66,39 @@ function pickHeaders(headers: IncomingHttpHeaders, names: readonly string[]): Re
 }
 
 /**
- * Reads the record of a key from the storage of each node. The reply also lists the nodes that did not reply, and the replicas
- * of the key: none while no node knows them.
- * @param name the key, percent-encoded
- * @throws Problem
+ * Handles `GET /cluster/records/{key}`: returns each node's own copy of a key, so that replicas can be
+ * compared. The response also lists the key's replicas (empty if no node knows them) and the nodes that did
+ * not answer.
  */
-export async function collectRecords(pool: WorkerPool, name: string): Promise<HttpReply> {
-  const key = parseKeyInPath(name);
-  const partition = await pool.readFromAny(`/partition/${name}`);
-  const silentNodes: (number | undefined)[] = [];
-  const recordsOfNodes = pool.workers.map(async ({ node, address, state }) => {
-    const response = state === 'up' ? await pool.requestFrom(address, `/debug/dump?key=${name}`) : undefined;
-    if (response?.status !== 200) silentNodes.push(node);
+export async function collectRecords(pool: WorkerPool, encodedKey: string): Promise<HttpReply> {
+  const key = parseKeyInPath(encodedKey);
+  const partition = await pool.readFromAny(`/partition/${encodedKey}`);
+  const unansweredNodes: (number | undefined)[] = [];
+  const recordLookups = pool.workers.map(async ({ node, address, state }) => {
+    const response =
+      state === 'up' ? await pool.requestFrom(address, `/debug/dump?key=${encodedKey}`) : undefined;
+    if (response?.status !== 200) unansweredNodes.push(node);
     const { data, versions } = response?.status === 200 ? (JSON.parse(response.body) as Dump) : EMPTY_DUMP;
     if (!Object.hasOwn(versions, key)) return [];
-    const text = Object.hasOwn(data, key) ? JSON.stringify(data[key]) : null;
+    const valueJson = Object.hasOwn(data, key) ? JSON.stringify(data[key]) : null;
     return {
       node_id: node,
       version: versions[key],
-      value: text?.slice(0, MAX_VALUE_CHARACTERS),
-      length: text?.length,
+      value: valueJson?.slice(0, MAX_VALUE_CHARACTERS),
+      length: valueJson?.length,
     };
   });
-  const records = (await Promise.all(recordsOfNodes)).flat();
-  const { replica_node_ids } = (
-    partition?.status === 200 ? JSON.parse(partition.body) : NO_REPLICAS
-  ) as typeof NO_REPLICAS;
+  const records = (await Promise.all(recordLookups)).flat();
+  const replicaIds =
+    partition?.status === 200 ? (JSON.parse(partition.body) as Partition).replica_node_ids : [];
   return json({
-    replica_node_ids,
+    replica_node_ids: replicaIds,
     records,
-    unanswered_node_ids: silentNodes.filter((node) => node !== undefined),
+    unanswered_node_ids: unansweredNodes.filter((node) => node !== undefined),
   });
 }
 
-const NO_REPLICAS: { readonly replica_node_ids: readonly number[] } = { replica_node_ids: [] };
-
-/** @throws Problem if no node replies */
+/** Proxies a GET request to whichever running node answers first. Throws `Problem` if none does. */
 export async function forwardToAnyNode(pool: WorkerPool, url: string): Promise<HttpReply> {
   return (await pool.readFromAny(url)) ?? throwNoReply(pool);
 }

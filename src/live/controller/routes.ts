@@ -39,16 +39,16 @@ type Handler = ControllerRoute['handle'];
 
 const replyHealth: Handler = ({ pool }) => json({ status: 'alive', nodes: pool.workers.length });
 const replyStatus: Handler = ({ pool, options }) => json(describeWorkers(pool, options));
-const forwardPage: Handler = ({ pool }, { path }) => forwardToAnyNode(pool, path);
+const forwardGet: Handler = ({ pool }, { path }) => forwardToAnyNode(pool, path);
 const readKeys: Handler = ({ pool }, call) => forwardRead(pool, call);
 const writeKey: Handler = ({ pool, options }, call) => forwardWrite(pool, call, options.maxValueBytes);
 
-/** A route that is described as that of a node is, since a node replies to it. */
-function describeAsAtNode(name: string, handle: Handler): ControllerRoute {
+/** Creates a route that reuses the OpenAPI description of the node route `name`, with its own handler. */
+function mirrorNodeRoute(name: string, handle: Handler): ControllerRoute {
   return { ...must(NODE_ROUTES[name], 'the route of a node', name), handle };
 }
 
-/** A route that does something to the process of a node. @param status what the reply calls the result */
+/** Creates a route that signals a node's process. `status` is the word that the response reports. */
 function createProcessRoute(
   summary: string,
   action: 'kill' | 'pause' | 'continue',
@@ -68,7 +68,7 @@ function createProcessRoute(
   };
 }
 
-/** All routes of a controller. `/openapi.json` and the docs list them from here. */
+/** The HTTP API of the cluster controller. `/openapi.json` and the docs are generated from this table. */
 export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
   'GET /': {
     summary: 'In a browser, the page of the cluster; else the same as `/health`',
@@ -84,14 +84,14 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
     handle: replyStatus,
   },
   'GET /ready': { summary: 'The same as `/status`', isPublic: true, handle: replyStatus },
-  'GET /openapi.json': describeAsAtNode('GET /openapi.json', () =>
+  'GET /openapi.json': mirrorNodeRoute('GET /openapi.json', () =>
     json(createOpenApi('Orrery controller', CONTROLLER_ROUTES)),
   ),
-  'GET /nodes': describeAsAtNode('GET /nodes', forwardPage),
-  'GET /cluster/nodes': describeAsAtNode('GET /cluster/nodes', forwardPage),
-  'GET /ring': describeAsAtNode('GET /ring', forwardPage),
-  'GET /ring/arcs': describeAsAtNode('GET /ring/arcs', forwardPage),
-  'GET /partition/{key}': describeAsAtNode('GET /partition/{key}', forwardPage),
+  'GET /nodes': mirrorNodeRoute('GET /nodes', forwardGet),
+  'GET /cluster/nodes': mirrorNodeRoute('GET /cluster/nodes', forwardGet),
+  'GET /ring': mirrorNodeRoute('GET /ring', forwardGet),
+  'GET /ring/arcs': mirrorNodeRoute('GET /ring/arcs', forwardGet),
+  'GET /partition/{key}': mirrorNodeRoute('GET /partition/{key}', forwardGet),
   'GET /cluster/events': {
     summary: 'Server-sent events: `cluster_update`, `data_update` and `node_update`',
     responses: { 200: textResponse('Continues until the client hangs up', 'text/event-stream') },
@@ -101,7 +101,7 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
     summary: 'The record of a key at each node, with its version',
     handle: ({ pool }, { parameter }) => collectRecords(pool, parameter),
   },
-  'GET /cluster/nodes/{id}/dump': describeAsAtNode('GET /debug/dump', ({ pool }, { parameter, query }) =>
+  'GET /cluster/nodes/{id}/dump': mirrorNodeRoute('GET /debug/dump', ({ pool }, { parameter, query }) =>
     forwardToNode(pool, Number(parameter), `/debug/dump?${query}`),
   ),
   'GET /cluster/nodes/{id}/arcs': {
@@ -147,7 +147,7 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
       return json({ status: 'joining', worker: number, address }, 202);
     },
   },
-  'DELETE /cluster/nodes/{id}': describeAsAtNode(
+  'DELETE /cluster/nodes/{id}': mirrorNodeRoute(
     'DELETE /cluster/nodes/{id}',
     ({ pool }, { parameter, query }) => removeNode(pool, Number(parameter), query),
   ),
@@ -162,13 +162,13 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
     'continue',
     'continued',
   ),
-  'GET /kv': describeAsAtNode('GET /kv', readKeys),
-  'GET /kv/{key}': describeAsAtNode('GET /kv/{key}', readKeys),
-  'PUT /kv/{key}': describeAsAtNode('PUT /kv/{key}', writeKey),
-  'DELETE /kv/{key}': describeAsAtNode('DELETE /kv/{key}', writeKey),
+  'GET /kv': mirrorNodeRoute('GET /kv', readKeys),
+  'GET /kv/{key}': mirrorNodeRoute('GET /kv/{key}', readKeys),
+  'PUT /kv/{key}': mirrorNodeRoute('PUT /kv/{key}', writeKey),
+  'DELETE /kv/{key}': mirrorNodeRoute('DELETE /kv/{key}', writeKey),
 };
 
-/** Handles all requests to the controller. */
+/** Creates the controller's request listener, which serves the dashboard's files and `CONTROLLER_ROUTES`. */
 export function createControllerHandler(
   pool: WorkerPool,
   options: ControllerOptions,
@@ -196,12 +196,14 @@ export function createControllerHandler(
 }
 
 function removeNode(pool: WorkerPool, node: number, query: string): Promise<HttpReply> | HttpReply {
-  if (parseRemovalMode(query) !== 'leaves') return pool.removeDead(node, query);
+  if (parseRemovalMode(query) !== 'graceful') return pool.removeDead(node, query);
   pool.remove(node);
   return json({ status: 'leaving', node_id: node }, 202);
 }
 
-/** Forwards a request to one particular node. @throws Problem */
+/**
+ * Proxies a GET request to one specific node. Throws `Problem` if the node is unknown or does not respond.
+ */
 async function forwardToNode(pool: WorkerPool, node: number, path: string): Promise<HttpReply> {
   const { address, state } = pool.workerOf(node);
   const reply = state === 'up' ? await pool.requestFrom(address, path) : undefined;
@@ -211,17 +213,20 @@ async function forwardToNode(pool: WorkerPool, node: number, path: string): Prom
 }
 
 /**
- * Refuses changes by pages of other sites: browsers send simple requests across origins without asking (CORS,
- * "simple requests"). @throws Problem
+ * CSRF protection: throws a 403 `Problem` for a state-changing request from another site's page. CORS alone
+ * is not enough, because browsers send "simple" cross-origin requests without a preflight.
  */
 function checkSameOrigin(method: string, headers: IncomingHttpHeaders): void {
   const site = headers['sec-fetch-site'];
-  // Missing: no browser. `none`: the user typed the address.
+  // Clients other than browsers omit the header. `none` means that the user typed the URL.
   if (isSafeMethod(method) || site === undefined || site === 'same-origin' || site === 'none') return;
   throw new Problem(403, 'Cross-site request', 'pages of other sites may not change this cluster');
 }
 
-/** The replication factor is fixed when a cluster is founded: this only confirms it. @throws Problem */
+/**
+ * Handles `POST /config`. The replication factor cannot change, so this throws `Problem` unless it already
+ * matches.
+ */
 function confirmReplicationFactor(requested: unknown, { replicas }: ControllerOptions): unknown {
   if (!Number.isInteger(requested) || Number(requested) < 1 || Number(requested) > 7)
     throw badRequest('the body must be {"replica_count": n}, with n from 1 to 7');

@@ -1,7 +1,7 @@
 import type { Exchange } from '../rest/route-table.ts';
 import { serveFile } from '../static-folder.ts';
 
-/** Paths of the pages and their files: `/live.html`, `/index.html`, `/assets/live-3f2a.js`. */
+/** Matches the dashboard's pages and assets: `/live.html`, `/index.html`, `/assets/live-3f2a.js`. */
 const SITE_PATH = /^\/((live|index)\.html|assets\/[\w.-]+)$/;
 
 const NOT_BUILT_PAGE = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Orrery</title>
@@ -9,9 +9,8 @@ const NOT_BUILT_PAGE = `<!doctype html><html lang="en"><meta charset="utf-8"><ti
 `;
 
 /**
- * Serves the page of the cluster to browsers. It needs no token, since the page holds no data.
- * @param folder of the built site
- * @returns whether the request was handled: a request for `/` that does not accept HTML is not
+ * Serves the dashboard's static files from `folder`. No token is required, since they contain no data.
+ * @returns whether the request was handled. A request for `/` is handled only if it accepts HTML.
  */
 export async function serveSite(
   folder: string,

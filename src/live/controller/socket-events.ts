@@ -4,7 +4,8 @@ import type { AccessControl } from '../rest/access-control.ts';
 import type { EventFeed } from './event-feed.ts';
 
 /**
- * Sends the events of the cluster over Socket.IO. Clients pass a token in `auth: { token }` or in the header.
+ * Publishes the controller's event feed over Socket.IO. Clients authenticate with `auth: { token }` or an
+ * `Authorization` header.
  * @returns a function that disconnects all clients
  */
 export function serveSocketEvents(
@@ -24,8 +25,8 @@ export function serveSocketEvents(
     );
   });
   server.on('connection', (socket) => {
-    const end = eventFeed.subscribe((event, text) => socket.emit(event, JSON.parse(text)));
-    socket.once('disconnect', end);
+    const unsubscribe = eventFeed.subscribe((event, json) => socket.emit(event, JSON.parse(json)));
+    socket.once('disconnect', unsubscribe);
   });
   return () => void server.disconnectSockets(true);
 }

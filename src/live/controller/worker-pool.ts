@@ -1,6 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { majorityOfReplicas } from '../../core/ownership/owner-count.ts';
 import type { HttpResponse } from '../http-client.ts';
 import { HTTP_TIMEOUT_MS, HttpClient } from '../http-client.ts';
@@ -15,53 +16,58 @@ import type { Incident } from './incident.ts';
 import { Worker } from './worker.ts';
 
 export interface ControllerOptions {
-  /** An IPv6 address stands in brackets. */
+  /** An IPv6 address must be in brackets. */
   readonly host: string;
-  /** Port of the controller; the workers use the ports after it. 0: any free port. */
+  /** The controller's port. Worker `n` listens on `port + n`. */
   readonly port: number;
-  /** Number of nodes of a new cluster. An existing one keeps its nodes. */
+  /** The size of a new cluster. An existing cluster keeps its nodes. */
   readonly nodes: number;
   readonly replicas: number;
-  /** Undefined: the data is kept in memory only. */
+  /** The data folder, or undefined to keep all data in memory. */
   readonly data: string | undefined;
   readonly token: string | undefined;
   readonly readToken: string | undefined;
   readonly tls: TlsFiles | undefined;
-  /** Folder of the built page. If it is missing, the page says how to build it. */
+  /** The folder with the built dashboard. */
   readonly site: string;
   readonly maxValueBytes: number;
-  /** Serve the routes of older clients, too. */
+  /** Whether to serve the legacy routes too. */
   readonly compat: boolean;
-  /**
-   * Spawns a process that runs `serve` with these flags and has an IPC channel.
-   * @param number of the worker, for its log
-   */
-  readonly launch: (flags: readonly string[], number: number) => ChildProcess;
+  /** Spawns a `serve` process with these flags and an IPC channel. */
+  readonly launch: (flags: readonly string[], workerNumber: number) => ChildProcess;
   /** Called when the state of a worker changes. */
   readonly report: (worker: Worker, event: string) => void;
   /**
-   * Replays an incident from the flight records of the nodes, and returns the run as JSON for the player. Undefined: they
-   * write none. Rejects with a Problem.
+   * Replays an incident from the nodes' recorded inputs, and returns the run as JSON for the dashboard's
+   * player. Rejects with `Problem` on failure. Undefined if the nodes do not record (no `--flight`).
    */
   readonly replayIncident: ((incident: Incident) => Promise<string>) | undefined;
 }
 
 const START_POLL_MS = 50;
-/** Interval of the requests to leave. */
+/** How often a leaving node is told again to leave. */
 const LEAVE_REQUEST_INTERVAL_MS = 500;
-/** Timeout for removing a lost node: before a node agrees, it waits HTTP_TIMEOUT_MS for a reply of the lost one. */
+/**
+ * Timeout for removing a dead node. The node that handles the request first probes the dead one for
+ * `HTTP_TIMEOUT_MS`.
+ */
 const REMOVE_TIMEOUT_MS = 2 * HTTP_TIMEOUT_MS;
-/** Deadline of a read at a node, which replies by then even without a quorum. */
+/** The default deadline of a proxied read. A node responds by then even if it has no quorum. */
 export const READ_TIMEOUT_MS = 3_000;
-/** Time by which a request outlasts the deadline at the node, so that the node's own reply comes first. */
+/**
+ * Added to a read's deadline to get the HTTP timeout, so that the node's own timeout response arrives first.
+ */
 const REPLY_GRACE_MS = 1_000;
-/** Timeout of a write. Longer than a node takes to reply to a write without a deadline. */
+/** Timeout of a proxied write. It exceeds a node's default deadline. */
 const WRITE_TIMEOUT_MS = 12_000;
-/** Time after which a read is also sent to the next node, since the first one may be unresponsive. */
+/** If a node has not answered a read after this long, the read is also sent to the next node. */
 const HEDGE_DELAY_MS = 500;
 const MAX_PORT = 65_535;
 
-/** Runs each node of a cluster in a process of its own, and restarts those that exit. */
+/**
+ * The cluster controller's set of workers, each of which supervises one node process. The pool bootstraps the
+ * cluster, adds and removes nodes, injects faults (kill, pause), and sends HTTP requests to the nodes.
+ */
 export class WorkerPool {
   #workers: readonly Worker[];
   readonly #options: ControllerOptions;
@@ -69,7 +75,7 @@ export class WorkerPool {
   readonly #httpClient: HttpClient;
   readonly #onChange: () => void;
   readonly faults = new FaultLog();
-  #stopped = false;
+  #isStopped = false;
 
   /** @param onChange called when the state of a worker changes */
   constructor(options: ControllerOptions, onChange: () => void) {
@@ -82,37 +88,38 @@ export class WorkerPool {
     this.#workers = this.#file.workers.map((number) => this.#createWorker(number));
   }
 
-  /** Ascending by number. */
+  /** The workers, sorted by number. */
   get workers(): readonly Worker[] {
     return this.#workers;
   }
 
   /**
-   * Resolves when every node is ready and sees all others as owners of the ring, or when the pool is stopped.
+   * Starts the first worker and, once it has founded the cluster, all others. Resolves when every node sees
+   * all of them in the ring, or when the pool is stopped.
    * @throws ServeError if a node cannot start
    */
   async start(): Promise<void> {
     const [founder, ...others] = this.#workers;
     founder?.start();
-    while (!this.#file.hasFounded && !this.#stopped) await this.#waitAtStart();
-    for (const worker of others) if (!this.#stopped) worker.start();
+    while (!this.#file.hasFounded && !this.#isStopped) await this.#waitForStartupPoll();
+    for (const worker of others) if (!this.#isStopped) worker.start();
     for (const worker of this.#workers)
-      while (!this.#stopped && !(await this.#seesAll(worker))) await this.#waitAtStart();
+      while (!this.#isStopped && !(await this.#seesFullRing(worker))) await this.#waitForStartupPoll();
   }
 
-  /** @throws ServeError if a node cannot start */
-  async #waitAtStart(): Promise<void> {
+  /** Waits one poll interval. Throws `ServeError` if a worker has given up starting. */
+  async #waitForStartupPoll(): Promise<void> {
     for (const { number, startFailure } of this.#workers)
       if (startFailure !== undefined) throw new ServeError(`n${number} cannot start: ${startFailure}`);
-    await pause(START_POLL_MS);
+    await sleep(START_POLL_MS);
   }
 
   async stop(): Promise<void> {
-    this.#stopped = true;
+    this.#isStopped = true;
     await Promise.all(this.#workers.map((worker) => worker.stop()));
   }
 
-  /** Starts another node, which joins the ring. @throws Problem if there is no port for it */
+  /** Starts another node, which joins the ring. Throws `Problem` if no port is left for it. */
   add(): Worker {
     const number = this.#file.addWorker();
     if (this.#options.port + number > MAX_PORT) {
@@ -133,13 +140,14 @@ export class WorkerPool {
     const worker = this.workerOf(node);
     if (this.#workers.filter(({ isLeaving }) => !isLeaving).length < 2)
       throw new Problem(409, 'It is the last one', 'add another node first, or stop the cluster');
-    if (!worker.isLeaving) void this.#letLeave(worker);
+    if (!worker.isLeaving) void this.#requestLeave(worker);
   }
 
   /**
-   * Removes a node that is lost for good: the others take it out of the ring, and its process is not restarted.
+   * Removes a permanently lost node: asks the others to drop it from the ring, and stops restarting its
+   * process.
    * @param query `dead=true`, or `dead=true&force=true`
-   * @throws Problem
+   * @throws Problem if the node is up, or no other node responds
    */
   async removeDead(node: number, query: string): Promise<HttpReply> {
     const worker = this.#workers.find((candidate) => candidate.node === node);
@@ -157,25 +165,26 @@ export class WorkerPool {
     if (response === undefined)
       throw new Problem(503, 'No node available', 'no node is up; all are being started');
     if (response.status === 202 && worker !== undefined) {
-      this.#forget(worker);
+      this.#removeWorker(worker);
       await worker.stop();
     }
     return response;
   }
 
-  /** Sends a request to the nodes that are up, until one of them replies. @returns undefined if none does */
+  /** Tries the running nodes one at a time and returns the first response, or undefined if none responds. */
   async requestFromAny(path: string, method = 'GET', timeoutMs?: number): Promise<HttpResponse | undefined> {
     for (const { state, address } of this.#workers) {
-      const response =
-        state === 'up'
-          ? await this.#httpClient.request(method, address, path, undefined, timeoutMs)
-          : undefined;
+      if (state !== 'up') continue;
+      const response = await this.#httpClient.request(method, address, path, undefined, timeoutMs);
       if (response !== undefined) return response;
     }
     return undefined;
   }
 
-  /** Reads from any node that is up. @param deadlineMs that the nodes know. @returns undefined if none replies */
+  /**
+   * Sends a hedged GET to the running nodes. Resolves with undefined if none responds.
+   * @param deadlineMs how long a node may take to respond
+   */
   readFromAny(
     path: string,
     headers: Readonly<Record<string, string>> = {},
@@ -190,7 +199,10 @@ export class WorkerPool {
     return requestUntilReply(attempts, HEDGE_DELAY_MS);
   }
 
-  /** Writes through one node. @returns undefined without a reply; the write may have happened nevertheless */
+  /**
+   * Sends a write to one node. Resolves with undefined if there is no response; the write may still have
+   * happened.
+   */
   writeTo(
     address: string,
     path: string,
@@ -202,8 +214,8 @@ export class WorkerPool {
   }
 
   /**
-   * Sends a request to one worker.
-   * @returns undefined without a reply; the request may have been handled nevertheless
+   * Sends a request to one node. Resolves with undefined if there is no response; it may still have been
+   * handled.
    */
   requestFrom(
     address: string,
@@ -214,7 +226,7 @@ export class WorkerPool {
     return this.#httpClient.request(method, address, path, body);
   }
 
-  /** Kills the process of a node, as a power failure would; it is restarted. @throws Problem */
+  /** Kills a node's process, which is then restarted. Throws `Problem` if it is not running. */
   kill(node: number): void {
     const worker = this.workerOf(node);
     if (worker.pid === undefined)
@@ -222,14 +234,16 @@ export class WorkerPool {
     worker.kill();
   }
 
-  /** Pauses the process of a node: to the others it is unresponsive. @throws Problem */
+  /**
+   * Freezes a node's process, so that it looks unresponsive to the others. Throws `Problem` if it is not up.
+   */
   pause(node: number): void {
     const worker = this.workerOf(node);
     if (worker.state !== 'up') throw new Problem(409, 'It is not up', `node ${node} is ${worker.state}`);
     worker.pause();
   }
 
-  /** Continues a paused process. @throws Problem */
+  /** Resumes a paused node. Throws `Problem` if it is not paused. */
   continue(node: number): void {
     const worker = this.workerOf(node);
     if (worker.state !== 'paused')
@@ -237,7 +251,7 @@ export class WorkerPool {
     worker.continue();
   }
 
-  /** The worker that runs a node. @throws Problem if there is none */
+  /** Returns the worker that runs a node. Throws a 404 `Problem` if there is none. */
   workerOf(node: number): Worker {
     const worker = this.#workers.find((candidate) => candidate.node === node);
     if (worker === undefined)
@@ -245,7 +259,7 @@ export class WorkerPool {
     return worker;
   }
 
-  /** The reply to `GET /status` of each node; null without one. */
+  /** Fetches `GET /status` from every node. The status is null for a node that does not respond. */
   async statuses(): Promise<readonly NodeStatus[]> {
     return Promise.all(
       this.#workers.map(async ({ node = null, address, state }) => {
@@ -263,7 +277,7 @@ export class WorkerPool {
       launch: () => this.#options.launch(this.#createFlags(number), number),
       onChange: (worker, event) => {
         if (worker.state === 'up') this.#file.markFounded();
-        if (worker.node !== undefined && !worker.isLeaving && !this.#stopped)
+        if (worker.node !== undefined && !worker.isLeaving && !this.#isStopped)
           this.faults.record(worker.node, worker.state, Date.now());
         this.#onChange();
         report(worker, event);
@@ -271,49 +285,53 @@ export class WorkerPool {
     });
   }
 
-  /**
-   * Repeats the request to leave until the node has left: a node that is killed may have forgotten the first
-   * one.
-   */
-  async #letLeave(worker: Worker): Promise<void> {
+  /** Keeps asking a node to leave until it has left, because a node that crashes forgets the request. */
+  async #requestLeave(worker: Worker): Promise<void> {
     this.#options.report(worker, 'is leaving');
-    let isGone = false;
+    let hasLeft = false;
     worker.onLeft(() => {
-      isGone = true;
-      this.#forget(worker);
+      hasLeft = true;
+      this.#removeWorker(worker);
     });
-    while (!isGone && !this.#stopped) {
+    while (!hasLeft && !this.#isStopped) {
       if (worker.state === 'up') await this.#httpClient.request('POST', worker.address, '/cluster/leave');
-      await pause(LEAVE_REQUEST_INTERVAL_MS);
+      await sleep(LEAVE_REQUEST_INTERVAL_MS);
     }
   }
 
-  #forget(worker: Worker): void {
+  #removeWorker(worker: Worker): void {
     this.#file.removeWorker(worker.number);
     this.#workers = this.#workers.filter((other) => other !== worker);
     this.#options.report(worker, 'has left');
   }
 
-  /** Whether a node sees all nodes as owners of a ring that is not changing. */
-  async #seesAll({ address, state }: Worker): Promise<boolean> {
+  /** Whether the worker's node sees every node as a live owner, with no ring change pending. */
+  async #seesFullRing({ address, state }: Worker): Promise<boolean> {
     const response = state === 'up' ? await this.#httpClient.get(address, '/nodes') : undefined;
     if (response === undefined) return false;
     const { nodes, epoch } = JSON.parse(response) as NodesPage;
-    const owners = nodes.filter(({ status, owner }) => status === 'alive' && owner);
-    return epoch?.pending === false && owners.length >= this.#workers.length;
+    const liveOwners = nodes.filter(({ status, owner }) => status === 'alive' && owner);
+    return epoch?.pending === false && liveOwners.length >= this.#workers.length;
   }
 
-  /** Number of nodes that a new cluster waits for: with them, each write is on a majority of its replicas. */
-  get #nodesBeforeWrites(): number {
+  /**
+   * How many nodes a new cluster needs before it accepts writes: a majority of the replication factor, if
+   * there are that many.
+   */
+  get #minNodesForWrites(): number {
     return Math.min(majorityOfReplicas(this.#options.replicas, this.#options.replicas), this.#workers.length);
   }
 
-  /** Flags of a node's process. The first node founds the cluster, and all others join through any node. */
+  /**
+   * Builds the `serve` flags for a worker. Worker 1 founds a new cluster; all others join through any node.
+   */
   #createFlags(number: number): readonly string[] {
     const { data, replicas, host, port } = this.#options;
     const folder = data === undefined ? undefined : join(data, `n${number}`);
     const hasIdentity = folder !== undefined && existsSync(join(folder, 'node.json'));
-    const others = this.#workers.filter((other) => other.number !== number).map(({ address }) => address);
+    const otherAddresses = this.#workers
+      .filter((other) => other.number !== number)
+      .map(({ address }) => address);
     const isFounder = !this.#file.hasFounded && number === 1;
     return [
       '--listen',
@@ -321,9 +339,9 @@ export class WorkerPool {
       ...(folder === undefined ? [] : ['--data', folder]),
       ...(hasIdentity ? [] : ['--node', String(this.#file.takeNodeNumber())]),
       ...(isFounder
-        ? ['--replicas', String(replicas), '--expect-nodes', String(this.#nodesBeforeWrites)]
+        ? ['--replicas', String(replicas), '--expect-nodes', String(this.#minNodesForWrites)]
         : []),
-      ...(isFounder || others.length === 0 ? [] : ['--join', others.join(',')]),
+      ...(isFounder || otherAddresses.length === 0 ? [] : ['--join', otherAddresses.join(',')]),
     ];
   }
 }
@@ -331,16 +349,12 @@ export class WorkerPool {
 interface NodeStatus {
   readonly node_id: number | null;
   readonly address: string;
-  /** The reply to `GET /status`. */
+  /** The body of the node's `GET /status`, or null if it did not respond. */
   readonly status: { readonly keys: number } | null;
 }
 
-/** The reply to `GET /nodes`. */
+/** The part of the body of `GET /nodes` that is used here. */
 interface NodesPage {
   readonly epoch: { readonly pending: boolean } | null;
   readonly nodes: readonly { readonly status: string; readonly owner: boolean }[];
-}
-
-function pause(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

@@ -2,49 +2,53 @@ import type { ChildProcess } from 'node:child_process';
 
 const MIN_RESTART_DELAY_MS = 100;
 const MAX_RESTART_DELAY_MS = 5_000;
-/** Time after which a node that is up counts as started, so that a later exit is not a failed start. */
+/** If a node stays up for this long, its next exit does not count as a failed start. */
 const STABLE_AFTER_MS = 10_000;
 /**
- * After this many failed starts in a row, the worker is considered unable to start. A port or folder may be in
- * use for a moment only.
+ * After this many consecutive failed starts, `startFailure` reports the error. Earlier failures may be
+ * transient, such as a port or folder that is still in use.
  */
 const MAX_FAILURES = 6;
-/** Time that a process has to exit before it is killed. */
+/** How long `stop` waits after SIGTERM before it sends SIGKILL. */
 const STOP_TIMEOUT_MS = 8_000;
 
 export type WorkerState = 'starting' | 'up' | 'paused' | 'down';
 
 export interface WorkerOptions {
-  /** Counted from 1. */
+  /** The worker's number in its pool, starting at 1. */
   readonly number: number;
   readonly address: string;
   /**
-   * Spawns the process with an IPC channel. It sends `{ node }` when it is ready, or `{ why, mayPass }` if it
-   * cannot start.
+   * Spawns the node process with an IPC channel. The child sends `{ node }` when it is ready, or `{ why,
+   * mayPass }` if it cannot start, where `mayPass` means that the cause may be temporary.
    */
   readonly launch: () => ChildProcess;
-  /** @param event for people, such as `is up` */
+  /** Called on each state change, with a human-readable description such as `is up`. */
   readonly onChange: (worker: Worker, event: string) => void;
 }
 
-/** One node in a process of its own, restarted whenever it exits unasked. */
+/**
+ * Supervises one node's child process for the cluster controller, restarting it with backoff if it exits
+ * unexpectedly.
+ */
 export class Worker {
   readonly number: number;
   readonly address: string;
   readonly #options: WorkerOptions;
   #child: ChildProcess | undefined;
-  /** Undefined until the node is up. */
+  /** When the node came up, as `performance.now()`; undefined while it is starting. */
   #upSince: number | undefined;
-  #failures = 0;
-  #timer: NodeJS.Timeout | undefined;
+  #failureCount = 0;
+  #restartTimer: NodeJS.Timeout | undefined;
   #isStopping = false;
-  /** The last reason why the node could not start; undefined when it is ready. */
+  /** Why the last start failed; cleared when the node comes up. */
   #startError: string | undefined;
-  /** Whether the next start may succeed, since the reason may pass by itself. */
-  #isRetryUseful = true;
+  #isStartErrorTemporary = true;
   #leaveListener: (() => void) | undefined;
   state: WorkerState = 'down';
+  /** The node's ID; undefined until the process first reports it. */
   node: number | undefined;
+  /** How many times the process has been launched. */
   starts = 0;
 
   constructor(options: WorkerOptions) {
@@ -57,9 +61,9 @@ export class Worker {
     return this.#child?.pid;
   }
 
-  /** Why the node cannot start, once retries have become pointless. */
+  /** Why the node cannot start, once the error is known to be permanent or has repeated too often. */
   get startFailure(): string | undefined {
-    return this.#isRetryUseful && this.#failures < MAX_FAILURES ? undefined : this.#startError;
+    return this.#isStartErrorTemporary && this.#failureCount < MAX_FAILURES ? undefined : this.#startError;
   }
 
   start(): void {
@@ -80,8 +84,8 @@ export class Worker {
   }
 
   /**
-   * Marks the worker as leaving: when its process exits by itself, the node has left the cluster.
-   * @param listener called once, then
+   * Marks the worker as leaving the cluster. The next clean exit of its process calls `listener` instead of
+   * causing a restart.
    */
   onLeft(listener: () => void): void {
     this.#leaveListener = listener;
@@ -91,27 +95,27 @@ export class Worker {
     return this.#leaveListener !== undefined;
   }
 
-  /** Ends the process gracefully, and waits for its exit. */
+  /** Stops the process gracefully and waits for it to exit. */
   async stop(): Promise<void> {
     this.#isStopping = true;
-    clearTimeout(this.#timer);
+    clearTimeout(this.#restartTimer);
     const child = this.#child;
     if (child === undefined) return;
     const exited = new Promise((resolve) => child.once('exit', resolve));
     child.kill('SIGTERM');
-    // A paused process handles no signal before it continues.
+    // A paused process cannot handle SIGTERM until it is resumed.
     child.kill('SIGCONT');
-    const timer = setTimeout(() => child.kill('SIGKILL'), STOP_TIMEOUT_MS);
+    const killTimer = setTimeout(() => child.kill('SIGKILL'), STOP_TIMEOUT_MS);
     await exited;
-    clearTimeout(timer);
+    clearTimeout(killTimer);
   }
 
-  /** Kills the process, which loses everything that is not on the disk, as in a power failure. */
+  /** Kills the process with SIGKILL, to simulate a crash. It is then restarted. */
   kill(): void {
     this.#child?.kill('SIGKILL');
   }
 
-  /** Pauses the process at once, in the middle of any work. */
+  /** Freezes the process with SIGSTOP. */
   pause(): void {
     this.#child?.kill('SIGSTOP');
     this.state = 'paused';
@@ -128,12 +132,12 @@ export class Worker {
     if (typeof message !== 'object' || message === null) return;
     if ('why' in message) {
       this.#startError = String(message.why);
-      this.#isRetryUseful = !('mayPass' in message) || message.mayPass === true;
+      this.#isStartErrorTemporary = !('mayPass' in message) || message.mayPass === true;
       this.#options.onChange(this, `cannot start: ${this.#startError}`);
     }
     if (!('node' in message)) return;
     this.#startError = undefined;
-    this.#isRetryUseful = true;
+    this.#isStartErrorTemporary = true;
     this.node = Number(message.node);
     this.state = 'up';
     this.#upSince = performance.now();
@@ -147,12 +151,12 @@ export class Worker {
     this.state = 'down';
     if (this.#isStopping) return;
     const upMs = this.#upSince === undefined ? 0 : performance.now() - this.#upSince;
-    this.#failures = upMs > STABLE_AFTER_MS ? 0 : this.#failures + 1;
+    this.#failureCount = upMs > STABLE_AFTER_MS ? 0 : this.#failureCount + 1;
     const restartDelayMs = Math.min(
       MAX_RESTART_DELAY_MS,
-      MIN_RESTART_DELAY_MS * 2 ** Math.max(0, this.#failures - 1),
+      MIN_RESTART_DELAY_MS * 2 ** Math.max(0, this.#failureCount - 1),
     );
     this.#options.onChange(this, `has exited (${cause}) and is being restarted`);
-    this.#timer = setTimeout(() => this.start(), restartDelayMs);
+    this.#restartTimer = setTimeout(() => this.start(), restartDelayMs);
   }
 }

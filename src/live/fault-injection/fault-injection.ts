@@ -9,33 +9,36 @@ import type { DiskFault } from './faulty-engine.ts';
 import { FaultyEngine } from './faulty-engine.ts';
 
 /**
- * What a torture test configures in a node process from its start: faults, and values that make its flight record comparable
- * with those of the other processes.
+ * The startup options that a torture test (a fault scenario run against real processes) passes to a node.
+ * Besides faults, they include values that let the test merge the recorded inputs (flight records) of all
+ * processes.
  */
 export interface FaultInjectionOptions {
-  /** Addresses to dial in place of those of other nodes: proxies that damage the traffic. */
+  /** Maps peer addresses to the fault-injecting proxies to dial instead. */
   readonly routes?: Readonly<Record<string, string>>;
-  /** Overrides of core settings, for example of a protection that is turned off. */
+  /** Overrides for core settings, for example to turn off a safety mechanism. */
   readonly settings?: Partial<Settings>;
-  /** Offset of the clock at the start; negative: it is behind. Unit: milliseconds. */
+  /** The initial clock skew. Negative means that the clock is behind. */
   readonly clockOffsetMs?: number;
-  /** The first request number, so that numbers are unique among all nodes and incarnations. */
+  /** Request IDs start after this number, which keeps them unique across nodes and restarts. */
   readonly firstRequest?: number;
   /**
-   * Time at which the monotonic clock of the machine was 0, as the test assumes it. The flight records of all processes use this,
-   * so that their times agree. Unit: microseconds since 1970.
+   * The Unix time, in microseconds, at which the machine's monotonic clock read 0. All processes of a test
+   * use the same value, so that their recorded timestamps are comparable.
    */
   readonly clockZero?: number;
 }
 
-/** A fault that is injected, or ended, while the process runs. */
+/** A command from the torture test that starts or ends a fault in a running node. */
 export type FaultCommand =
   | { readonly kind: 'hurt-clock'; readonly clock: ClockFault }
   | { readonly kind: 'hurt-disk'; readonly disk: DiskFault };
 
 const OPTION_NAMES = ['routes', 'settings', 'clockOffsetMs', 'firstRequest', 'clockZero'];
 
-/** Injects faults into a node from inside its process. */
+/**
+ * Injects clock, disk and routing faults into a node from inside its process. Only torture tests enable it.
+ */
 export class FaultInjection {
   readonly settings: Partial<Settings>;
   readonly firstRequest: number;
@@ -55,9 +58,8 @@ export class FaultInjection {
   }
 
   /**
-   * @param text value of the environment variable ORRERY_DRILL, which has kept its name since 0.1.0: JSON of
-   * `FaultInjectionOptions`
-   * @throws ServeError
+   * Parses the environment variable `ORRERY_DRILL`, which holds `FaultInjectionOptions` as JSON.
+   * @throws ServeError if the JSON is invalid or has an unknown option
    */
   static parse(text: string): FaultInjection {
     let options: unknown;
@@ -66,6 +68,7 @@ export class FaultInjection {
     } catch (cause) {
       throw new ServeError(`ORRERY_DRILL is not valid JSON: ${text}`, { cause });
     }
+    // A value that is not an object is reported as an unknown option with an empty name.
     const names = typeof options === 'object' && options !== null ? Object.keys(options) : [''];
     const unknownName = names.find((name) => !OPTION_NAMES.includes(name));
     if (unknownName !== undefined)
@@ -75,12 +78,12 @@ export class FaultInjection {
     return new FaultInjection(options as FaultInjectionOptions);
   }
 
-  /** The address to dial in place of another one. */
+  /** Returns the proxy to dial instead of `address`, or `address` itself if it has none. */
   route(address: string): string {
     return this.#routes[address] ?? address;
   }
 
-  /** Wall-clock time for the flight record. Unit: microseconds since 1970. */
+  /** Returns the timestamp for flight records, in Unix microseconds. Clock faults do not affect it. */
   nowMicros(): number {
     if (this.#clockZero === undefined) return nowMicros();
     const [seconds, nanoseconds] = process.hrtime();

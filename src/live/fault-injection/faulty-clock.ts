@@ -1,7 +1,7 @@
 import type { Tick } from '../../core/time.ts';
 import type { Clock } from '../runtime/clock.ts';
 
-/** State of a clock, named as in scenarios. `sound` ends a fault. */
+/** A clock fault, named as in scenarios. `sound` means healthy, and ends the current fault. */
 export type ClockFault =
   | { readonly kind: 'sound' }
   | { readonly kind: 'offset'; readonly ticks: number }
@@ -10,67 +10,67 @@ export type ClockFault =
   | { readonly kind: 'freeze' };
 
 /**
- * A clock with faults. Its time never runs backwards: after a step back it stops until the real time has
- * caught up, and when a fault ends while it is ahead, it runs at half speed until then. Timers are not
- * affected.
+ * Wraps a node's clock to inject skew, drift, jumps and freezes in torture tests. Timers are not affected.
+ *
+ * The clock never runs backward. After a backward jump, it stands still until it has caught up. If a fault
+ * ends while the clock is ahead, it runs at half speed until real time catches up.
  */
 export class FaultyClock implements Clock {
   readonly #realClock: Clock;
-  /**
-   * Its time at the real time `#since`. From then on it runs `#numerator / #denominator` times as fast as the
-   * real clock.
-   */
-  #base: number;
-  #since: number;
+  /** The faulty time is `#baseTime + (realTime - #baseRealTime) * #numerator / #denominator`. */
+  #baseTime: number;
+  #baseRealTime: number;
   #numerator = 1;
   #denominator = 1;
-  /** The latest time that it has returned, below which it never goes. */
-  #last = 0;
-  /** Its time when the fault ended. */
+  /** The highest time returned so far. */
+  #lastTime = 0;
+  /** The time that this clock showed when the fault ended. */
   #healedAt: number | undefined;
 
   constructor(realClock: Clock) {
     this.#realClock = realClock;
-    this.#since = realClock.now();
-    this.#base = this.#since;
+    this.#baseRealTime = realClock.now();
+    this.#baseTime = this.#baseRealTime;
   }
 
   now(): Tick {
     const realTime = this.#realClock.now();
     const halfSpeedTime =
-      this.#healedAt === undefined ? 0 : this.#healedAt + Math.floor((realTime - this.#since) / 2);
-    this.#last = Math.max(this.#last, halfSpeedTime, this.#computeTime(realTime));
-    return this.#last as Tick;
+      this.#healedAt === undefined ? 0 : this.#healedAt + Math.floor((realTime - this.#baseRealTime) / 2);
+    this.#lastTime = Math.max(this.#lastTime, halfSpeedTime, this.#computeTime(realTime));
+    return this.#lastTime as Tick;
   }
 
   set(fault: ClockFault): void {
     const realTime = this.#realClock.now();
-    // Updates `#last` before the rate changes.
+    // Bring `#lastTime` up to date before the rate changes.
     this.now();
-    this.#base = this.#computeTime(realTime);
-    this.#since = realTime;
-    this.#healedAt = fault.kind === 'sound' ? this.#last : undefined;
+    this.#baseTime = this.#computeTime(realTime);
+    this.#baseRealTime = realTime;
+    this.#healedAt = fault.kind === 'sound' ? this.#lastTime : undefined;
     switch (fault.kind) {
       case 'sound':
         return this.#setRate(realTime, 1, 1);
       case 'offset':
         return this.#setRate(realTime + fault.ticks, 1, 1);
       case 'drift':
-        return this.#setRate(this.#base, fault.numerator, fault.denominator);
+        return this.#setRate(this.#baseTime, fault.numerator, fault.denominator);
       case 'step':
-        this.#base += fault.ticks;
+        this.#baseTime += fault.ticks;
         return;
       case 'freeze':
-        return this.#setRate(this.#base, 0, 1);
+        return this.#setRate(this.#baseTime, 0, 1);
     }
   }
 
   #computeTime(realTime: number): number {
-    return this.#base + Math.floor(((realTime - this.#since) * this.#numerator) / this.#denominator);
+    return (
+      this.#baseTime + Math.floor(((realTime - this.#baseRealTime) * this.#numerator) / this.#denominator)
+    );
   }
 
-  #setRate(base: number, numerator: number, denominator: number): void {
-    this.#base = base;
+  #setRate(baseTime: number, numerator: number, denominator: number): void {
+    this.#baseTime = baseTime;
     this.#numerator = numerator;
     this.#denominator = denominator;
   }

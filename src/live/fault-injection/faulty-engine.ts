@@ -2,19 +2,22 @@ import type { LogEntry } from '../../core/log-entry.ts';
 import type { Engine, Recovery } from '../storage/engine.ts';
 import { StorageError } from '../storage/storage-error.ts';
 
-/** State of a disk, named as in scenarios. `sound` ends a fault. */
+/** A disk fault, named as in scenarios. `sound` means healthy, and ends the current fault. */
 export type DiskFault =
   | { readonly kind: 'sound' }
   /** Delays each write by this many milliseconds. */
   | { readonly kind: 'slow'; readonly ticks: number }
   /** Writes wait until the fault ends. */
   | { readonly kind: 'stall' }
-  /** No space is left. */
+  /** Writes fail as if the disk were full. */
   | { readonly kind: 'full' };
 
 const POLL_INTERVAL_MS = 5;
 
-/** A storage engine with a slow, stalled or full disk. Completed writes are durable nevertheless. */
+/**
+ * Wraps a storage engine to simulate a slow, stalled or full disk in torture tests. It never loses a
+ * completed write.
+ */
 export class FaultyEngine implements Engine {
   readonly #engine: Engine;
   #fault: DiskFault = { kind: 'sound' };
@@ -46,7 +49,7 @@ export class FaultyEngine implements Engine {
     return this.#engine.close();
   }
 
-  /** @throws StorageError if the disk is full */
+  /** Waits as long as the current fault demands. Throws `StorageError` if the disk is "full". */
   async #delay(): Promise<void> {
     const startedAt = performance.now();
     for (;;) {

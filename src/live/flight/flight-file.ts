@@ -14,75 +14,77 @@ import { Reader } from '../codec/reader.ts';
 import { Writer } from '../codec/writer.ts';
 import { ServeError } from '../serve-error.ts';
 
-/** Incremented with each change of the format. */
+/** Increment this whenever the format changes. */
 const FORMAT_VERSION = 3;
 const MAGIC = 'orrery flight record';
 
-/** Length of the number in front of each frame, which is the frame's length. */
+/** Each frame is prefixed with its length, as a little-endian uint32. */
 const LENGTH_BYTES = 4;
 
-/** Kinds of frames, in their first byte. */
-const HEAD = 0;
-const ENTRIES = 1;
-const RECEIVED = 2;
-const OTHER_INPUT = 3;
-const DIGEST = 4;
+// The first byte of a frame gives its kind.
+const HEAD_FRAME = 0;
+const ENTRIES_FRAME = 1;
+const MESSAGE_FRAME = 2;
+const JSON_INPUT_FRAME = 3;
+const DIGEST_FRAME = 4;
 
 const entriesField = list(logEntryField);
 
 /**
- * The initial state of one incarnation of a node. Together with the recovered log and all inputs it reproduces
- * the node.
+ * The header of a flight record: the boot parameters of the recorded node. Together with the recovered log
+ * and the inputs, they are enough to replay the node deterministically.
  */
 export interface FlightHead {
   readonly id: NodeId;
   readonly incarnation: number;
-  /** Random name of the process; missing in records of older versions. */
+  /** The process's random nonce. Records from older versions do not have it. */
   readonly name?: number;
   readonly introducers: readonly NodeId[];
   readonly founders: readonly Pick<Owner, 'id' | 'seat'>[];
   readonly settings: Settings;
-  /** Seed of all random streams of the node. */
+  /** The seed of all the node's randomness. */
   readonly seed: number;
-  /** Time of the node's clock at the start. */
+  /** The node's clock at boot. */
   readonly begun: Tick;
   /** The index of the next entry to append. */
   readonly nextIndex: number;
 }
 
-/** A frame after the head. */
+/** A frame that follows the header and the recovered log. */
 export type FlightFrame =
-  /** `at`: wall-clock time of the input. Unit: microseconds since 1970. */
+  /** One input to the node. `at` is the wall-clock time, in Unix microseconds. */
   | { readonly kind: 'input'; readonly at: number; readonly input: Input }
-  /** The digest of all effects so far. */
+  /** A hash of the node's activity so far, which a replay compares with its own. */
   | { readonly kind: 'digest'; readonly digest: string };
 
 /**
- * Writes a flight record frame by frame. Each frame is written before its input is processed, so a killed
- * process loses none.
+ * Writes a flight record: a file with every input of one run of a node, from which the run can be replayed.
+ *
+ * The file is a sequence of frames: the `FlightHead`, the recovered log, and then inputs with occasional
+ * digests. Each input is written synchronously before the node processes it, so a killed process loses none.
  */
 export class FlightFile {
   readonly #fd: number;
   readonly #writer = new Writer();
-  #bytes = 0;
+  #bytesWritten = 0;
 
-  /** Overwrites an existing file. */
+  /** Creates or overwrites the file, and writes the header and the recovered log. */
   constructor(path: string, head: FlightHead, recovered: readonly LogEntry[]) {
     this.#fd = openSync(path, 'w');
-    this.#writeText(HEAD, JSON.stringify({ format: FORMAT_VERSION, magic: MAGIC, ...head }));
-    this.#writer.byte(ENTRIES);
+    this.#writeText(HEAD_FRAME, JSON.stringify({ format: FORMAT_VERSION, magic: MAGIC, ...head }));
+    this.#writer.byte(ENTRIES_FRAME);
     entriesField.write(this.#writer, recovered);
     this.#flush();
   }
 
-  get bytes(): number {
-    return this.#bytes;
+  get bytesWritten(): number {
+    return this.#bytesWritten;
   }
 
-  /** @param at microseconds since 1970 */
-  input(input: Input, at: number): void {
+  /** Appends an input. `at` is its wall-clock time, in Unix microseconds. */
+  writeInput(input: Input, at: number): void {
     const writer = this.#writer;
-    writer.byte(input.kind === 'received' ? RECEIVED : OTHER_INPUT);
+    writer.byte(input.kind === 'received' ? MESSAGE_FRAME : JSON_INPUT_FRAME);
     writer.uint(at);
     if (input.kind !== 'received') {
       writer.text(JSON.stringify(input));
@@ -94,8 +96,8 @@ export class FlightFile {
     this.#flush();
   }
 
-  digest(digest: string): void {
-    this.#writeText(DIGEST, digest);
+  writeDigest(digest: string): void {
+    this.#writeText(DIGEST_FRAME, digest);
   }
 
   close(): void {
@@ -113,24 +115,26 @@ export class FlightFile {
     const length = Buffer.alloc(LENGTH_BYTES);
     length.writeUInt32LE(frame.length);
     const encoded = Buffer.concat([length, frame]);
-    // A full disk takes only a part of the bytes.
+    // A full disk can cause a short write.
     if (writeSync(this.#fd, encoded) < encoded.length)
       throw Object.assign(new Error('no space left'), { code: 'ENOSPC', syscall: 'write' });
-    this.#bytes += encoded.length;
+    this.#bytesWritten += encoded.length;
   }
 }
 
-/** The content of a flight record. */
+/** A flight record that is open for reading. */
 export interface OpenedFlight {
   readonly head: FlightHead;
   readonly recovered: readonly LogEntry[];
-  /** In order. A last frame that was cut off when its process was killed is left out. */
+  /** The frames in order, parsed lazily. A truncated last frame, as left by a killed process, is skipped. */
   readonly frames: Iterable<FlightFrame>;
 }
 
-/** @throws ServeError if the file is not a flight record; CorruptDataError if it is corrupt */
+/**
+ * Reads a flight record. Throws `ServeError` if the file is not one, and `CorruptDataError` if it is damaged.
+ */
 export function openFlight(path: string): OpenedFlight {
-  const frames = readFrames(readFileSync(path));
+  const frames = splitFrames(readFileSync(path));
   const headFrame = frames.next();
   const head = headFrame.done === true ? undefined : parseHead(headFrame.value);
   if (head === undefined)
@@ -144,13 +148,13 @@ function* parseFrames(frames: Iterable<Buffer>): Iterable<FlightFrame> {
   for (const frame of frames) {
     const reader = openFrame(frame);
     switch (frame[0]) {
-      case RECEIVED:
-        yield { kind: 'input', at: reader.uint(), input: readReceived(reader) };
+      case MESSAGE_FRAME:
+        yield { kind: 'input', at: reader.uint(), input: readMessageInput(reader) };
         break;
-      case OTHER_INPUT:
+      case JSON_INPUT_FRAME:
         yield { kind: 'input', at: reader.uint(), input: parseInput(reader.text()) };
         break;
-      case DIGEST:
+      case DIGEST_FRAME:
         yield { kind: 'digest', digest: reader.text() };
         break;
       default:
@@ -159,7 +163,7 @@ function* parseFrames(frames: Iterable<Buffer>): Iterable<FlightFrame> {
   }
 }
 
-/** Parses an input. Version 0.1.0 named the request for a change of the ring `wished`. */
+/** Parses an input from JSON. Version 0.1.0 called a ring change request `wished`. */
 function parseInput(text: string): Input {
   const input = JSON.parse(text) as Input | { kind: 'wished'; now: Tick; wish: RingChangeRequest };
   return input.kind === 'wished'
@@ -167,13 +171,13 @@ function parseInput(text: string): Input {
     : input;
 }
 
-function readReceived(reader: Reader): Input {
+function readMessageInput(reader: Reader): Input {
   const now = tick.read(reader);
   const from = node.read(reader);
   return { kind: 'received', now, from, message: messageField.read(reader) };
 }
 
-function* readFrames(bytes: Buffer): Generator<Buffer> {
+function* splitFrames(bytes: Buffer): Generator<Buffer> {
   for (let offset = 0; offset + LENGTH_BYTES <= bytes.length; ) {
     const start = offset + LENGTH_BYTES;
     const end = start + bytes.readUInt32LE(offset);
@@ -184,7 +188,7 @@ function* readFrames(bytes: Buffer): Generator<Buffer> {
 }
 
 function parseHead(frame: Buffer): FlightHead | undefined {
-  if (frame[0] !== HEAD) return undefined;
+  if (frame[0] !== HEAD_FRAME) return undefined;
   try {
     const { magic, format, ...head } = JSON.parse(openFrame(frame).text()) as FlightHead & {
       readonly magic: unknown;
@@ -196,7 +200,7 @@ function parseHead(frame: Buffer): FlightHead | undefined {
   }
 }
 
-/** Returns a reader of the frame's content, after the byte with its kind. */
+/** Returns a reader for a frame's payload, which follows the kind byte. */
 function openFrame(frame: Buffer): Reader {
   return new Reader(frame.subarray(1));
 }

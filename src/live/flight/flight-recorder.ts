@@ -15,15 +15,17 @@ const BYTES_PER_MEGABYTE = 1_000_000;
 interface FlightRecorderOptions {
   /** Approximate size limit of the file; Infinity for no limit. */
   readonly maxBytes: number;
-  /** Wall-clock time of inputs. Unit: microseconds since 1970. */
+  /** Returns the timestamp for an input, in Unix microseconds. */
   readonly nowMicros: () => number;
-  /** Called if the file cannot be written, for example on a full disk; the node continues unrecorded. */
+  /**
+   * Called if the file cannot be written, for example on a full disk. The node keeps running without
+   * recording.
+   */
   readonly onFailure: (error: Error) => void;
 }
 
 /**
- * Starts the flight recorder if `--flight` is set.
- * @returns undefined if it is not set
+ * Starts recording if `--flight` is set; otherwise returns undefined.
  * @throws ServeError if the file cannot be written
  */
 export function startFlightRecorder(
@@ -43,16 +45,19 @@ export function startFlightRecorder(
       onFailure,
     });
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    throw new ServeError(`--flight ${path} cannot be written (${why}): name another file, or leave it out`, {
-      cause: error,
-    });
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new ServeError(
+      `--flight ${path} cannot be written (${reason}): name another file, or leave it out`,
+      {
+        cause: error,
+      },
+    );
   }
 }
 
 /**
- * Records the initial state and all inputs of one incarnation, so that `replay` can reproduce it. At the size
- * limit recording stops instead of dropping old inputs, because a replay needs every input from the start.
+ * Records the initial state and every input of one run of a node, so that the `replay` command can reproduce
+ * it. At the size limit, recording stops rather than dropping old inputs, because a replay needs all of them.
  */
 export class FlightRecorder {
   readonly observer: EffectObserver;
@@ -86,11 +91,11 @@ export class FlightRecorder {
 
   #writeInput(input: Input): void {
     if (this.#inputCount % INPUTS_PER_DIGEST === 0 && this.#inputCount > 0)
-      this.#file.digest(this.observer.digest);
+      this.#file.writeDigest(this.observer.digest);
     this.#inputCount += 1;
-    this.#file.input(input, this.#options.nowMicros());
-    this.observer.received(input);
-    if (this.#file.bytes > this.#options.maxBytes) this.close();
+    this.#file.writeInput(input, this.#options.nowMicros());
+    this.observer.onInput(input);
+    if (this.#file.bytesWritten > this.#options.maxBytes) this.close();
   }
 
   /** Stops recording and closes the file. */

@@ -9,55 +9,52 @@ import { ServeError } from '../serve-error.ts';
 import { findRecords } from './record-files.ts';
 import { replayFlight } from './replay-flight.ts';
 
-/** An event of a recorded node. */
+/** A trace event, recovered by replaying a node's flight record (the file of all its inputs). */
 export interface FlightEvent {
-  /** When the node got the input that caused it. Unit: microseconds since 1970. */
+  /** When the node received the input that caused the event, in Unix microseconds. */
   readonly at: number;
   readonly event: TraceEvent;
 }
 
-/** The events of one incarnation in a range of time. Times: microseconds since 1970. */
+/** The events of one run of a node within a time range. Times are Unix microseconds. */
 export interface FlightEvents {
   readonly node: NodeId;
   readonly settings: Settings;
   readonly founders: readonly { readonly id: NodeId; readonly seat: Seat }[];
-  /** Times of the first and the last input of the whole record. */
+  /** The times of the first and last input of the whole record, regardless of the range. */
   readonly startedAt: number;
   readonly endedAt: number;
-  /**
-   * What the node knew at the start of the range: the latest earlier event about each member and about the
-   * ring.
-   */
+  /** What the node knew when the range began: the last earlier event about each member and about the ring. */
   readonly initialState: readonly RareEvent[];
-  /** In order. */
+  /** The events within the range, in order. */
   readonly events: readonly FlightEvent[];
 }
 
-/** A range of time, and the limit of events to read from it. Times: microseconds since 1970. */
+/** A time range in Unix microseconds, and the maximum number of events to read from it. */
 export interface FlightTimeRange {
   readonly from: number;
   readonly until: number;
   readonly maxEvents: number;
 }
 
-/** Replays a flight record, and collects the events of a range of time. @throws ServeError, CorruptDataError */
+/** Replays a flight record and collects the events within a time range. Throws like `openFlight`. */
 export function readFlightEvents(path: string, { from, until, maxEvents }: FlightTimeRange): FlightEvents {
   const initialState = new Map<string, RareEvent>();
   const events: FlightEvent[] = [];
   let startedAt = Number.POSITIVE_INFINITY;
   let inputAt = 0;
-  const add = (event: TraceEvent): void => {
+  const addEvent = (event: TraceEvent): void => {
     if (inputAt >= from && inputAt <= until && events.length < maxEvents) events.push({ at: inputAt, event });
-    const subject = inputAt < from ? getSubject(event) : undefined;
-    if (subject !== undefined) initialState.set(subject, event as RareEvent);
+    const stateKey = inputAt < from ? getStateKey(event) : undefined;
+    if (stateKey !== undefined) initialState.set(stateKey, event as RareEvent);
   };
   const { head } = replayFlight(path, {
     onInput: (input, at, { id }) => {
       startedAt = Math.min(startedAt, at);
       inputAt = at;
-      for (const event of createRequestEvents(input, id)) add(event);
+      for (const event of createRequestEvents(input, id)) addEvent(event);
     },
-    onEvent: add,
+    onEvent: addEvent,
   });
   const { id: node, settings, founders } = head;
   return {
@@ -71,10 +68,10 @@ export function readFlightEvents(path: string, { from, until, maxEvents }: Fligh
   };
 }
 
-/** Creates the events for client requests, which the replay of an input does not report. */
+/** Creates `requested` events for the client requests in an input, because a replay does not emit them. */
 function createRequestEvents(input: Input, node: NodeId): readonly RareEvent[] {
-  const requests =
-    input.kind === 'requested' ? [input] : input.kind === 'requested-many' ? input.requests : [];
+  if (input.kind !== 'requested' && input.kind !== 'requested-many') return [];
+  const requests = input.kind === 'requested' ? [input] : input.requests;
   return requests.map(({ request, operation }) => ({
     kind: 'requested',
     tick: input.now,
@@ -85,11 +82,8 @@ function createRequestEvents(input: Input, node: NodeId): readonly RareEvent[] {
   }));
 }
 
-/**
- * The member or ring that an event is about; undefined for other events. Only the last event on each subject
- * describes the state.
- */
-function getSubject(event: TraceEvent): string | undefined {
+/** Returns which piece of state an event updates (`ring`, or a member such as `n3`), or undefined if none. */
+function getStateKey(event: TraceEvent): string | undefined {
   if (event.kind !== 'noted') return undefined;
   const { note } = event;
   if (note.kind === 'epoch-adopted') return 'ring';
@@ -97,13 +91,15 @@ function getSubject(event: TraceEvent): string | undefined {
 }
 
 /**
- * Reads what all nodes of a cluster recorded in a range of time. Records of another version are left out.
- * @param range its `maxEvents` is divided among the nodes
+ * Reads a time range from the flight records of all nodes of a cluster. Records that are corrupt or in
+ * another format are skipped.
+ * @param flightPath the value of `cluster --flight`
+ * @param range its `maxEvents` is split evenly among the records
  */
-export function readFlights(flight: string, range: FlightTimeRange): readonly FlightEvents[] {
-  const records = findRecords(flight);
-  const maxEvents = Math.ceil(range.maxEvents / Math.max(1, records.length));
-  return records.flatMap((path) => {
+export function readFlights(flightPath: string, range: FlightTimeRange): readonly FlightEvents[] {
+  const recordPaths = findRecords(flightPath);
+  const maxEvents = Math.ceil(range.maxEvents / Math.max(1, recordPaths.length));
+  return recordPaths.flatMap((path) => {
     try {
       return [readFlightEvents(path, { ...range, maxEvents })];
     } catch (error) {

@@ -12,30 +12,34 @@ import { EffectObserver } from './observer.ts';
 /** The result of replaying a flight record. */
 export interface ReplayedFlight {
   readonly head: FlightHead;
+  /** The number of inputs that were replayed. */
   readonly inputs: number;
-  /** Digest of all inputs and effects. */
+  /** The final hash of all inputs and effects. */
   readonly digest: string;
-  /** Number of digests in the record. All before `firstDifferenceAt` were reproduced. */
+  /** The number of recorded digests that the replay was compared with. */
   readonly checkedDigests: number;
-  /** Numbers of messages. */
+  /** The numbers of messages sent and received. */
   readonly sent: number;
   readonly received: number;
-  /** Number of inputs before the first digest that differs; undefined if none does. */
+  /** The number of inputs before the first digest mismatch; undefined if the replay matched throughout. */
   readonly firstDifferenceAt: number | undefined;
-  /** State after the last input; undefined if the process was never granted its node number. */
+  /** The node after the last input; undefined if the process was never granted its node ID. */
   readonly node: Node | undefined;
-  /** Time of the node's clock at the last input. */
+  /** The node's clock at the last input. */
   readonly endedAt: number;
 }
 
 export interface FlightListeners extends Pick<RecorderOptions, 'onEvent'> {
-  /** Notes and replies, in order, with times of the node's clock. */
+  /** Called for each note and client reply, in order. Their times are from the node's clock. */
   readonly onRareEvent?: (event: RareEvent) => void;
-  /** Called before the node processes the input. @param at wall-clock time in microseconds since 1970 */
+  /** Called before the node processes an input. `at` is the wall-clock time, in Unix microseconds. */
   readonly onInput?: (input: Input, at: number, head: FlightHead) => void;
 }
 
-/** All random streams of one incarnation: the same live and in a replay. */
+/**
+ * Returns a factory for a node's named random streams. The live node uses it too, so a replay draws the same
+ * numbers.
+ */
 export function openRandomStreams({
   seed,
   id,
@@ -45,8 +49,10 @@ export function openRandomStreams({
 }
 
 /**
- * Gives a new node the recorded inputs of a live one, so that it goes through the same states. @throws
- * ServeError, CorruptDataError
+ * Replays a flight record (the file of all inputs of a live node) on a fresh node. The core is deterministic,
+ * so it goes through the same states, which the recorded digests verify.
+ * @throws ServeError if the file is not a flight record
+ * @throws CorruptDataError if it is damaged
  */
 export function replayFlight(path: string, listeners: FlightListeners = {}): ReplayedFlight {
   const { head, recovered, frames } = openFlight(path);
@@ -79,7 +85,7 @@ export function replayFlight(path: string, listeners: FlightListeners = {}): Rep
     inputs += 1;
     endedAt = frame.input.now;
     listeners.onInput?.(frame.input, frame.at, head);
-    observer.received(frame.input);
+    observer.onInput(frame.input);
     namedNode.step(frame.input, effects);
   }
   const { digest, sentCount: sent, receivedCount: received } = observer;
@@ -96,16 +102,16 @@ export function replayFlight(path: string, listeners: FlightListeners = {}): Rep
   };
 }
 
-/** Creates effects that are only observed: their results are further inputs, which are in the record. */
+/** Creates effects that do no I/O. The results of the original I/O are already in the record, as inputs. */
 function createObservedEffects(observer: EffectObserver): Effects {
   const ignore = (): void => {};
   return {
-    send: (to, message) => observer.sent(to, message),
+    send: (to, message) => observer.onSend(to, message),
     sendAll: (to, message) => {
-      for (const receiver of to) observer.sent(receiver, message);
+      for (const receiver of to) observer.onSend(receiver, message);
     },
-    note: (note) => observer.noted(note),
-    reply: (request, result) => observer.replied(request, result),
+    note: (note) => observer.onNote(note),
+    reply: (request, result) => observer.onReply(request, result),
     setTimer: ignore,
     cancelTimer: ignore,
     append: ignore,

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/ids.ts';
 
-/** The address of one incarnation of a node. */
+/** The address of a node during one incarnation (one boot of that node). */
 export interface Address {
   readonly node: NodeId;
   readonly incarnation: number;
@@ -9,8 +9,8 @@ export interface Address {
 }
 
 /**
- * Addresses of all known nodes. Merging is independent of order, since the address of the latest incarnation
- * wins. An address belongs to one node at a time.
+ * Maps node IDs to network addresses. The mesh fills it from what peers announce. The address of the highest
+ * incarnation wins, so announcements can arrive in any order.
  */
 export class AddressBook {
   readonly #addresses = new Map<NodeId, Address>();
@@ -19,7 +19,7 @@ export class AddressBook {
     for (const address of addresses) this.#addresses.set(address.node, address);
   }
 
-  /** Ascending by node. */
+  /** Returns all addresses, sorted by node ID. */
   all(): readonly Address[] {
     return [...this.#addresses.values()].sort((a, b) => a.node - b.node);
   }
@@ -28,7 +28,9 @@ export class AddressBook {
     return this.#addresses.get(node);
   }
 
-  /** @returns whether the address was new */
+  /**
+   * Stores the address unless one of the same or a later incarnation is known. Returns whether it was stored.
+   */
   add(address: Address): boolean {
     const existing = this.#addresses.get(address.node);
     if (existing !== undefined && existing.incarnation >= address.incarnation) return false;
@@ -36,7 +38,7 @@ export class AddressBook {
     return true;
   }
 
-  /** Removes the address of a node, after another node has replied there. */
+  /** Removes a node's address. Called when a different node turns out to be listening there. */
   forget(node: NodeId): void {
     this.#addresses.delete(node);
   }

@@ -6,59 +6,72 @@ import { Writer } from '../codec/writer.ts';
 import type { TraceMark } from '../tracing/tracing.ts';
 import type { Address } from './address-book.ts';
 
-/** Version of the format of messages, whose fields are in `src/trace/messages`. */
+/**
+ * Version of the peer message encoding (see `src/trace/messages`). Nodes with different versions refuse each
+ * other.
+ */
 export const MESSAGE_FORMAT = 3;
 
+/** The handshake: the first frame that each side sends on a peer stream. Mirrors `Hello` in `peers.proto`. */
 export interface Hello extends RingIdentity {
   readonly format: number;
   readonly cluster: string;
   readonly self: Address;
   /** Replication factor; 0 if unknown. */
   readonly replicas: number;
-  /** Secret that opens a pipe beside this stream; missing if there can be none. */
+  /**
+   * The secret that the dialing node presents to open a `Pipe` for this stream. Absent if no pipe is offered.
+   */
   readonly pass?: Buffer | null;
-  /** The random nonce of the process; absent in older versions. */
+  /** A random nonce that identifies the sending process. Older versions do not send it. */
   readonly name?: number;
 }
 
-/** Identifies the ring that a node belongs to. Both are missing if it knows none. */
+/** Identifies the ring that a node belongs to. Both fields are absent until the node has joined one. */
 export interface RingIdentity {
-  /** Differs between clusters that were founded separately, even if they have the same name. */
+  /** Unique ring ID. Clusters that were founded separately have different IDs, even if they share a name. */
   readonly ring?: string;
   readonly epoch?: number;
 }
 
-/** A frame of a stream, as in `peers.proto`; exactly one field is present. */
+/** One frame of a peer stream. Mirrors `Frame` in `peers.proto`; exactly one field is set. */
 export interface Frame {
   readonly hello?: Hello | null;
   readonly addresses?: { readonly known: readonly Address[] } | null;
   readonly messages?: Buffer | null;
   readonly mark?: TraceMark | null;
+  /** Whether the sender has run out of memory for new data. */
   readonly room?: { readonly isFull?: boolean } | null;
 }
 
 /**
- * The only method of the service. The .proto file lies beside this file, or beside the bundle that contains it.
+ * Loads `Peers.Talk`, the bidirectional streaming RPC between nodes, with a fast path for frames that carry
+ * messages. `peers.proto` must be next to this file, or next to the bundle that contains it.
  */
 export function loadTalkMethod(): MethodDefinition<Frame, Frame> {
-  const loaded = loadSync(fileURLToPath(new URL('./peers.proto', import.meta.url)), { longs: Number });
-  const { Talk } = loaded['orrery.v1.Peers'] as unknown as {
+  const definitions = loadSync(fileURLToPath(new URL('./peers.proto', import.meta.url)), { longs: Number });
+  const { Talk } = definitions['orrery.v1.Peers'] as unknown as {
     readonly Talk: MethodDefinition<Frame, Frame>;
   };
-  const write = (frame: Frame): Buffer => writeMessages(frame) ?? Talk.requestSerialize(frame);
-  const read = (bytes: Buffer): Frame => readMessages(bytes) ?? Talk.requestDeserialize(bytes);
-  const serializers = { requestSerialize: write, responseSerialize: write };
-  return { ...Talk, ...serializers, requestDeserialize: read, responseDeserialize: read };
+  const serialize = (frame: Frame): Buffer => writeMessages(frame) ?? Talk.requestSerialize(frame);
+  const deserialize = (bytes: Buffer): Frame => readMessages(bytes) ?? Talk.requestDeserialize(bytes);
+  return {
+    ...Talk,
+    requestSerialize: serialize,
+    responseSerialize: serialize,
+    requestDeserialize: deserialize,
+    responseDeserialize: deserialize,
+  };
 }
 
-/** Tag of the field `messages`: its number 3, and wire type 2 for a field with a length (Protocol Buffers, "Encoding"). */
+/** Protobuf tag of `Frame.messages`: field number 3, wire type 2 (length-delimited). */
 const MESSAGES_TAG = (3 << 3) | 2;
 
 const writer = new Writer();
 
 /**
- * Nearly all frames hold messages that are encoded already. Writing those directly is faster than the library,
- * which encodes the others.
+ * Serializes a `messages` frame by hand, which is faster than the protobuf library. Nearly all frames are of
+ * this kind. Returns undefined for any other frame.
  */
 function writeMessages({ messages }: Frame): Buffer | undefined {
   if (messages === undefined || messages === null) return undefined;
@@ -68,10 +81,11 @@ function writeMessages({ messages }: Frame): Buffer | undefined {
   return writer.take();
 }
 
+/** Parses a frame that holds only `messages`, without copying. Returns undefined for any other frame. */
 function readMessages(bytes: Buffer): Frame | undefined {
   if (bytes[0] !== MESSAGES_TAG) return undefined;
   const reader = new Reader(bytes);
-  reader.byte();
+  reader.byte(); // Skip the tag.
   const length = reader.uint();
-  return length === reader.left ? { messages: bytes.subarray(bytes.length - length) } : undefined;
+  return length === reader.remainingBytes ? { messages: bytes.subarray(bytes.length - length) } : undefined;
 }

@@ -19,29 +19,33 @@ import { PeerStream } from './stream.ts';
 
 export interface MeshOptions {
   readonly self: Pick<Address, 'node' | 'address'>;
+  /** Returns this node's incarnation, the number of its current boot. */
   readonly incarnation: () => number;
   /** A random number that identifies this process. It is sent as `name` in the Hello. */
   readonly nonce: number;
-  /** Whether the process with this nonce is the one on record for the node. */
+  /** Whether the cluster has accepted the process with this nonce as the given node. */
   readonly isKnownProcess: (node: NodeId, nonce: number) => boolean;
   readonly cluster: string;
   readonly token: string | undefined;
   readonly method: MethodDefinition<Frame, Frame>;
-  /** The TLS certificates for new connections; undefined without TLS. */
+  /** Returns the TLS certificates for new connections, or undefined if TLS is off. */
   readonly tls: () => Tls | undefined;
   readonly addressBook: AddressBook;
   /** Maps the advertised address of a peer to the address to dial. */
   readonly route: (address: string) => string;
-  /** Replication factor; 0 if unknown. */
+  /** Returns the replication factor, or 0 if this node cannot admit other nodes yet. */
   readonly replicas: () => number;
   readonly ringIdentity: () => RingIdentity;
   readonly receive: (from: NodeId, message: Message) => void;
-  /** Checks a peer of the same cluster. @returns why it is refused; undefined if it is accepted */
+  /**
+   * Validates a peer with the same cluster name. Returns the reason to refuse the peer, or undefined to
+   * accept it.
+   */
   readonly checkPeer: (peer: Hello) => string | undefined;
-  /** Called if the node at a dialed address refuses this one. */
-  readonly refused: (address: string, why: string) => void;
+  /** Called when a connection to a dialed address ends before the handshake completes. */
+  readonly onRefused: (address: string, reason: string) => void;
   /** Called when the address book has changed. */
-  readonly addressesChanged: () => void;
+  readonly onAddressesChanged: () => void;
   /** Undefined if tracing is off. */
   readonly tracing: Tracing | undefined;
   readonly log: Log;
@@ -58,13 +62,13 @@ export interface MeshOptions {
 export class Mesh {
   readonly #options: MeshOptions;
   readonly #streams = new Map<NodeId, PeerStream>();
-  /** By address. */
+  /** One dialer per peer address. */
   readonly #dialers = new Map<string, Dialer>();
   /** Addresses that turned out to lead to this node. */
   readonly #ownAddresses = new Set<string>();
   /** Streams for which the peer may open a pipe, keyed by the pipe secret in hex. */
   readonly #pipeOffers = new Map<string, PeerStream>();
-  /** Streams of processes that use the ID of a node that is already connected. */
+  /** Streams from duplicates: processes that use the ID of a node that is already connected. */
   readonly #duplicates = new Set<PeerStream>();
   readonly #writer = new Writer();
   /** The last message and its encoding: the same message often goes to several nodes. */
@@ -74,8 +78,8 @@ export class Mesh {
   /** The out-of-memory state that was last announced to the peers. */
   #isFull = false;
   /**
-   * Called with each message of a peer.
-   * @returns the message to process; undefined to drop it, as a bad network would
+   * Hook for incoming messages, set by `MemoryLimit`. Returns the message to deliver, or undefined to drop
+   * it.
    */
   filterMessage: (message: Message) => Message | undefined = (message) => message;
   /** When a peer last disconnected, as `performance.now()`; -Infinity if none has. */
@@ -102,7 +106,7 @@ export class Mesh {
     const stream = this.#streams.get(to);
     if (stream === undefined) return;
     const { tracing } = this.#options;
-    if (tracing !== undefined) for (const mark of tracing.sending(to, message)) stream.sendTraceMark(mark);
+    if (tracing !== undefined) for (const mark of tracing.onSend(to, message)) stream.sendTraceMark(mark);
     if (message !== this.#lastMessage) {
       if (message.kind === 'claim' && stream.peer?.name === undefined) return this.#grantClaim(to, message);
       this.#lastMessage = message;
@@ -112,14 +116,16 @@ export class Mesh {
     stream.send(this.#lastBytes);
   }
 
-  /** Notifies all peers whether this node has no memory left for more data. */
+  /**
+   * Tells all peers whether this node has run out of memory for new data. No-op if the state is unchanged.
+   */
   sendMemoryState(isFull: boolean): void {
     if (isFull === this.#isFull) return;
     this.#isFull = isFull;
     for (const stream of this.#streams.values()) stream.sendMemoryState(isFull);
   }
 
-  /** Whether a peer has no memory left for more data. */
+  /** Whether the peer has reported that it is out of memory for new data. */
   isFull(peer: NodeId): boolean {
     return this.#streams.get(peer)?.isFull === true;
   }
@@ -127,15 +133,15 @@ export class Mesh {
   /** Connects to an address, and reconnects whenever the stream is lost. */
   dial(address: string): void {
     if (this.#isStopped || this.#dialers.has(address) || this.#ownAddresses.has(address)) return;
-    const { method, tls, token, route, refused } = this.#options;
+    const { method, tls, token, route, onRefused } = this.#options;
     this.#dialers.set(
       address,
       new Dialer(route(address), {
         method,
         tls,
         token,
-        opened: (stream) => stream.sendHello(this.#createHello()),
-        refused: (why) => refused(address, why),
+        onOpened: (stream) => stream.sendHello(this.#createHello()),
+        onRefused: (reason) => onRefused(address, reason),
         listener: this.#createListener(address),
       }),
     );
@@ -150,7 +156,11 @@ export class Mesh {
     if (token !== undefined && call.metadata.get('authorization')[0] !== `Bearer ${token}`)
       return void refuse(status.UNAUTHENTICATED, 'the cluster has another token: give the same --token');
     const listener = this.#createListener(undefined);
-    const stream = new PeerStream(call, false, (why) => refuse(status.FAILED_PRECONDITION, why), listener);
+    const stream = new PeerStream(call, {
+      isOutbound: false,
+      abort: (reason) => refuse(status.FAILED_PRECONDITION, reason),
+      listener,
+    });
     const pipeSecret = randomBytes(SECRET_BYTES);
     this.#pipeOffers.set(pipeSecret.toString('hex'), stream);
     call.once('close', () => this.#pipeOffers.delete(pipeSecret.toString('hex')));
@@ -185,7 +195,10 @@ export class Mesh {
     return { ...self, incarnation: incarnation() };
   }
 
-  /** Older peers send no nonce and cannot judge claims, so their accepting the connection counts as a grant. */
+  /**
+   * Answers a claim (a starting process's request to run under its node ID) on behalf of an older peer. Such
+   * peers send no nonce and do not understand claims, so an accepted connection counts as a grant.
+   */
   #grantClaim(node: NodeId, { claimant }: Extract<Message, { kind: 'claim' }>): void {
     setImmediate(() =>
       this.#options.receive(node, {
@@ -219,18 +232,18 @@ export class Mesh {
         this.#endRedundantStream(stream);
       },
       onTraceMark: ({ peer }, mark) => {
-        if (peer !== undefined) tracing?.marked(peer.self.node, mark);
+        if (peer !== undefined) tracing?.onMark(peer.self.node, mark);
       },
       onMessage: (stream, message) => {
         const { peer } = stream;
         if (peer === undefined) return;
         if (this.#duplicates.size > 0 && this.#duplicates.has(stream))
           return this.#refuseClaim(stream, message);
-        tracing?.received(peer.self.node, message);
+        tracing?.onReceive(peer.self.node, message);
         const filteredMessage = this.filterMessage(message);
         if (filteredMessage !== undefined) receive(peer.self.node, filteredMessage);
       },
-      onClosed: (stream, why) => this.#handleClosed(stream, why, address),
+      onClosed: (stream, reason) => this.#handleClosed(stream, reason, address),
     };
   }
 
@@ -243,15 +256,13 @@ export class Mesh {
     if (hello.cluster !== cluster)
       return `it belongs to the cluster '${hello.cluster}', and this node to '${cluster}': give the same --cluster`;
     if (hello.self.node === self.node) return this.#handleOwnNodeId(hello, address);
-    const knownAddress = addressBook.get(hello.self.node);
-    if (
-      hello.name === undefined &&
-      knownAddress !== undefined &&
-      knownAddress.incarnation > hello.self.incarnation
-    )
-      return `node ${hello.self.node} has restarted since: this is an earlier incarnation of it`;
-    const why = checkPeer(hello);
-    if (why !== undefined) return why;
+    const knownIncarnation = addressBook.get(hello.self.node)?.incarnation;
+    // Older peers send no nonce, so only the incarnation number can reveal a stale process.
+    const isStale =
+      hello.name === undefined && knownIncarnation !== undefined && knownIncarnation > hello.self.incarnation;
+    if (isStale) return `node ${hello.self.node} has restarted since: this is an earlier incarnation of it`;
+    const reason = checkPeer(hello);
+    if (reason !== undefined) return reason;
     const duplicate = this.#findDuplicate(hello);
     if (duplicate !== undefined && !isKnownProcess(hello.self.node, hello.name ?? 0)) {
       this.#duplicates.add(stream);
@@ -275,19 +286,18 @@ export class Mesh {
     if (this.#isFull) stream.sendMemoryState(true);
     // The peer is waiting to join, and our Hello said that this node could not admit it yet. That has changed, so
     // reconnect to send a new Hello.
-    if (hello.replicas + (stream.sentHello?.replicas ?? 0) === 0 && replicas() > 0) stream.end();
+    if (hello.replicas === 0 && (stream.sentHello?.replicas ?? 0) === 0 && replicas() > 0) stream.end();
   }
 
-  /** The stream of another process that uses the same node number. */
+  /** Returns the current stream to the Hello's node ID, if that stream belongs to a different process. */
   #findDuplicate({ self, name: nonce }: Hello): PeerStream | undefined {
     const stream = this.#streams.get(self.node);
     const connectedNonce = stream?.peer?.name;
-    return nonce === undefined || connectedNonce === undefined || connectedNonce === nonce
-      ? undefined
-      : stream;
+    if (nonce === undefined || connectedNonce === undefined) return undefined;
+    return connectedNonce === nonce ? undefined : stream;
   }
 
-  /** After a node has disconnected, another process with its number may take its place. */
+  /** Called when a node has disconnected. Lets a waiting duplicate with the same ID take its place. */
   #admitDuplicate(node: NodeId): void {
     for (const stream of this.#duplicates) {
       if (stream.peer?.self.node !== node) continue;
@@ -296,7 +306,9 @@ export class Mesh {
     }
   }
 
-  /** Replies to claims of a process whose node number is taken, and ignores all its other messages. */
+  /**
+   * Handles a message from a duplicate: answers a claim to the node ID with `taken`, and drops anything else.
+   */
   #refuseClaim(stream: PeerStream, message: Message): void {
     if (message.kind !== 'claim') return;
     messageField.write(this.#writer, {
@@ -309,15 +321,15 @@ export class Mesh {
   }
 
   /** Handles a Hello with the ID of this node: either this node has dialed itself, or the peer is a duplicate. */
-  #handleOwnNodeId({ self: other, name: nonce }: Hello, address: string | undefined): string | undefined {
+  #handleOwnNodeId({ self: peer, name: nonce }: Hello, address: string | undefined): string | undefined {
     const isThisProcess =
-      nonce === undefined ? other.incarnation === this.#self.incarnation : nonce === this.#options.nonce;
+      nonce === undefined ? peer.incarnation === this.#self.incarnation : nonce === this.#options.nonce;
     if (isThisProcess && address !== undefined) {
       this.#ownAddresses.add(address);
       this.#stopDialing(address);
       return undefined;
     }
-    return `two nodes have the number ${other.node}: one of them uses a copy of the other's data folder`;
+    return `two nodes have the number ${peer.node}: one of them uses a copy of the other's data folder`;
   }
 
   /** Prefers the stream dialed by the lower node ID, and uses any other until that one exists. */
@@ -325,8 +337,9 @@ export class Mesh {
     const current = this.#streams.get(peer.node);
     const isSameIncarnation =
       current?.peer?.self.incarnation === peer.incarnation && current.peer.name === nonce;
-    const isDialedByLower = stream.dialed === this.#options.self.node < peer.node;
-    if (!isSameIncarnation || isDialedByLower || current?.dialed === stream.dialed)
+    const shouldBeOutbound = this.#options.self.node < peer.node;
+    const isPreferred = stream.isOutbound === shouldBeOutbound;
+    if (!isSameIncarnation || isPreferred || current?.isOutbound === stream.isOutbound)
       this.#streams.set(peer.node, stream);
   }
 
@@ -334,8 +347,8 @@ export class Mesh {
    * Closes the redundant stream that this node dialed, once the peer has sent addresses on the preferred stream.
    * From then on the peer uses only that stream; closing earlier would lose messages.
    */
-  #endRedundantStream({ dialed, peer }: PeerStream): void {
-    if (!dialed && peer !== undefined && peer.self.node < this.#options.self.node)
+  #endRedundantStream({ isOutbound, peer }: PeerStream): void {
+    if (!isOutbound && peer !== undefined && peer.self.node < this.#options.self.node)
       this.#stopDialing(peer.self.address);
   }
 
@@ -344,8 +357,9 @@ export class Mesh {
     this.#dialers.delete(address);
   }
 
+  /** Records announced addresses, then dials the new ones and forwards them to all peers. */
   #learnAddresses(addresses: readonly Address[]): void {
-    const { addressBook, self, addressesChanged } = this.#options;
+    const { addressBook, self, onAddressesChanged } = this.#options;
     const newAddresses = addresses.filter(({ node, incarnation, address }) => {
       if (node === self.node && address !== self.address) this.otherAddress = address;
       if (node === self.node || !isAddress(address) || !(node >= 1)) return false;
@@ -354,10 +368,10 @@ export class Mesh {
     if (newAddresses.length === 0) return;
     for (const { address } of newAddresses) this.dial(address);
     for (const stream of this.#streams.values()) stream.sendAddresses(newAddresses);
-    addressesChanged();
+    onAddressesChanged();
   }
 
-  #handleClosed(stream: PeerStream, why: string | undefined, address: string | undefined): void {
+  #handleClosed(stream: PeerStream, reason: string | undefined, address: string | undefined): void {
     const peer = stream.peer?.self.node;
     this.#duplicates.delete(stream);
     if (peer !== undefined && this.#streams.get(peer) === stream) {
@@ -367,7 +381,7 @@ export class Mesh {
     if (this.#isStopped) return;
     if (peer !== undefined && !this.#streams.has(peer)) this.#admitDuplicate(peer);
     const { log, addressBook } = this.#options;
-    log.debug({ peer, address, why }, 'stream to a peer has ended');
+    log.debug({ peer, address, why: reason }, 'stream to a peer has ended');
     const peerAddress = peer === undefined ? undefined : addressBook.get(peer)?.address;
     if (peerAddress !== undefined && peer !== undefined && !this.#streams.has(peer)) this.dial(peerAddress);
   }

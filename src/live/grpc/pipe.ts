@@ -1,18 +1,18 @@
 import type { Socket } from 'node:net';
 import { connect, isIP } from 'node:net';
-import { connect as connectSecurely } from 'node:tls';
+import { connect as connectTls } from 'node:tls';
 import { splitAddress } from '../address.ts';
 import type { Tls } from '../tls.ts';
 
 /**
- * Length of the first frame of a pipe. This number is also the first byte of the connection, and differs from
- * the first byte of HTTP/1 and HTTP/2.
+ * Length of the secret, which is a pipe's first frame. Because of the length prefix, this number is also the
+ * first byte of the connection, and `Port` uses it to tell pipes from HTTP/1 and HTTP/2.
  */
 export const SECRET_BYTES = 16;
-/** Length of the number in front of each frame, which is the frame's length. */
-export const HEAD_BYTES = 4;
+/** Each frame starts with its payload length as a little-endian uint32. */
+export const LENGTH_PREFIX_BYTES = 4;
 const MAX_FRAME_BYTES = 512 * 1024 * 1024;
-/** Time within which a new pipe must send its secret. */
+/** An incoming pipe is closed if it stays silent this long before sending its secret. */
 const SECRET_TIMEOUT_MS = 5_000;
 
 /**
@@ -23,52 +23,52 @@ const SECRET_TIMEOUT_MS = 5_000;
 export class Pipe {
   readonly #socket: Socket;
   readonly #onFrame: (frame: Buffer) => void;
-  /** Parts of an incomplete frame. */
-  #parts: Buffer[] = [];
-  #receivedBytes = 0;
-  #neededBytes = HEAD_BYTES;
-  /** Before the secret has arrived, no larger frame is accepted. */
-  #maxFrameBytes = HEAD_BYTES + SECRET_BYTES;
+  /** Received chunks of an incomplete frame. */
+  #chunks: Buffer[] = [];
+  #bufferedBytes = 0;
+  /** How many bytes must be buffered before parsing can continue. */
+  #neededBytes = LENGTH_PREFIX_BYTES;
+  /** Kept small until the peer has authenticated, so that strangers cannot make this node buffer much. */
+  #maxFrameBytes = LENGTH_PREFIX_BYTES + SECRET_BYTES;
 
-  constructor(socket: Socket, receive: (frame: Buffer) => void) {
+  constructor(socket: Socket, onFrame: (frame: Buffer) => void) {
     this.#socket = socket;
-    this.#onFrame = receive;
+    this.#onFrame = onFrame;
     socket.setTimeout(SECRET_TIMEOUT_MS, () => socket.destroy());
-    socket.on('data', (part: Buffer) => this.#collect(part));
+    socket.on('data', (chunk: Buffer) => this.#handleData(chunk));
     socket.on('error', () => socket.destroy());
   }
 
   /** Connects to the peer that offered the pipe. */
-  static open(address: string, secret: Buffer, tls: Tls | undefined, receive: (frame: Buffer) => void): Pipe {
+  static open(address: string, secret: Buffer, tls: Tls | undefined, onFrame: (frame: Buffer) => void): Pipe {
     const socket = openSocket(splitAddress(address), tls);
-    const pipe = new Pipe(socket, receive);
+    const pipe = new Pipe(socket, onFrame);
     pipe.acceptLargeFrames();
-    pipe.send(Buffer.concat([Buffer.alloc(HEAD_BYTES), secret]));
+    pipe.send(Buffer.concat([Buffer.alloc(LENGTH_PREFIX_BYTES), secret]));
     return pipe;
   }
 
-  /** Called once the other side has proved to be a peer. */
+  /** Lifts the frame size limit and the timeout. Called once the peer has authenticated. */
   acceptLargeFrames(): void {
     this.#maxFrameBytes = MAX_FRAME_BYTES;
     this.#socket.setTimeout(0);
   }
 
-  /** Whether it can be written to. */
   get isOpen(): boolean {
     return this.#socket.readyState === 'open';
   }
 
-  get waitingBytes(): number {
+  get backlogBytes(): number {
     return this.#socket.writableLength;
   }
 
-  /** @param frame with `HEAD_BYTES` in front that are overwritten with its length */
+  /** Sends a frame. The caller must reserve its first `LENGTH_PREFIX_BYTES` bytes, which are overwritten. */
   send(frame: Buffer): void {
-    frame.writeUInt32LE(frame.length - HEAD_BYTES);
+    frame.writeUInt32LE(frame.length - LENGTH_PREFIX_BYTES);
     this.#socket.write(frame);
   }
 
-  /** Ends the connection after everything was sent. Frames that arrive until then are still received. */
+  /** Flushes and half-closes the connection. Incoming frames are still delivered. */
   end(): void {
     this.#socket.end();
   }
@@ -77,20 +77,23 @@ export class Pipe {
     this.#socket.destroy();
   }
 
-  #collect(part: Buffer): void {
-    this.#parts.push(part);
-    this.#receivedBytes += part.length;
-    if (this.#receivedBytes < this.#neededBytes) return;
-    let unread = this.#parts.length === 1 ? part : Buffer.concat(this.#parts);
+  #handleData(chunk: Buffer): void {
+    this.#chunks.push(chunk);
+    this.#bufferedBytes += chunk.length;
+    if (this.#bufferedBytes < this.#neededBytes) return;
+    let unread = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks);
     for (;;) {
-      this.#neededBytes = unread.length < HEAD_BYTES ? HEAD_BYTES : HEAD_BYTES + unread.readUInt32LE();
+      this.#neededBytes =
+        unread.length < LENGTH_PREFIX_BYTES
+          ? LENGTH_PREFIX_BYTES
+          : LENGTH_PREFIX_BYTES + unread.readUInt32LE();
       if (this.#neededBytes > this.#maxFrameBytes) return this.destroy();
       if (unread.length < this.#neededBytes) break;
-      this.#onFrame(unread.subarray(HEAD_BYTES, this.#neededBytes));
+      this.#onFrame(unread.subarray(LENGTH_PREFIX_BYTES, this.#neededBytes));
       unread = unread.subarray(this.#neededBytes);
     }
-    this.#parts = unread.length === 0 ? [] : [unread];
-    this.#receivedBytes = unread.length;
+    this.#chunks = unread.length === 0 ? [] : [unread];
+    this.#bufferedBytes = unread.length;
   }
 }
 
@@ -99,7 +102,7 @@ function openSocket(
   tls: Tls | undefined,
 ): Socket {
   if (tls === undefined) return connect({ host, port, noDelay: true });
-  // Only names may be sent in the handshake (RFC 6066, §3). The certificate is checked against the host in any case.
+  // SNI allows only host names (RFC 6066, §3). The certificate is verified against the host either way.
   const serverName = isIP(host) === 0 ? { servername: host } : {};
-  return connectSecurely({ host, port, ...tls, ...serverName }).setNoDelay();
+  return connectTls({ host, port, ...tls, ...serverName }).setNoDelay();
 }

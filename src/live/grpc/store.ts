@@ -28,7 +28,7 @@ export interface StoreOptions {
   readonly reportError: (error: unknown) => void;
 }
 
-/** A request for one key, as in `store.proto`. Missing fields have the defaults of proto3. */
+/** A single-key request, as defined in `store.proto`. Unset fields hold their proto3 defaults. */
 interface KeyRequest {
   readonly key: string;
   readonly level: string;
@@ -47,11 +47,11 @@ interface WatchRequest {
   readonly after: string;
 }
 
-/** The reply that HTTP would have sent. */
+/** The HTTP response that the REST handler produced for a gRPC call. */
 interface HttpResult {
   readonly status: number;
   readonly etag: string;
-  /** When the value expires, in milliseconds since 1970; 0: never. */
+  /** When the value expires, in Unix milliseconds; 0 if it never does. */
   readonly expires: number;
   readonly body: Readonly<Record<string, unknown>>;
 }
@@ -59,14 +59,19 @@ interface HttpResult {
 type UnaryCall = ServerUnaryCall<KeyRequest, object>;
 type WatchCall = ServerWritableStream<WatchRequest, object>;
 
-/** The service of `store.proto`. The file lies beside this one, or beside the bundle that contains it. */
+/**
+ * Loads the client-facing `Store` service. `store.proto` must be next to this file, or next to its bundle.
+ */
 export function loadStoreService(): ServiceDefinition {
   const path = fileURLToPath(new URL('./store.proto', import.meta.url));
-  const loaded = loadSync(path, { enums: String, longs: Number, defaults: true });
-  return loaded['orrery.v1.Store'] as ServiceDefinition;
+  const definitions = loadSync(path, { enums: String, longs: Number, defaults: true });
+  return definitions['orrery.v1.Store'] as ServiceDefinition;
 }
 
-/** Handles each call with the handlers of HTTP, so that both behave alike. */
+/**
+ * Implements the gRPC `Store` service for clients. Each unary call is translated into an HTTP-style request
+ * and passed to the REST handler, so that both APIs behave the same.
+ */
 export function createStoreHandlers({
   kv,
   accessControl,
@@ -74,6 +79,7 @@ export function createStoreHandlers({
   tracing,
   reportError,
 }: StoreOptions): UntypedServiceImplementation {
+  // Builds a unary handler. `createReply` returns undefined if the HTTP result is an error.
   const unary =
     (method: 'GET' | 'PUT' | 'DELETE', createReply: (result: HttpResult) => object | undefined) =>
     (call: UnaryCall, send: sendUnaryData<object>): void => {
@@ -85,7 +91,7 @@ export function createStoreHandlers({
       const fail = (error: unknown): void => reply(toStatusError(error, reportError));
       const response = new ResponseCollector(call, (result) => {
         const message = createReply(result);
-        reply(message === undefined ? createRefusal(result) : null, message);
+        reply(message === undefined ? httpResultToStatusError(result) : null, message);
       });
       const handleCall = (): void => {
         try {
@@ -96,19 +102,19 @@ export function createStoreHandlers({
             headers: createHeaders(request),
             readText: () => `{"value":${request.value}}`,
           };
-          const handled = kv.handle(
+          const pending = kv.handle(
             kvRequest,
             response,
             encodeURIComponent(request.key),
             createQuery(request),
           );
-          if (handled !== undefined) handled.catch(fail);
+          if (pending !== undefined) pending.catch(fail);
         } catch (error) {
           fail(error);
         }
       };
       if (tracing === undefined) return handleCall();
-      // The call begins in a later step, when its span can be ended.
+      // Defer the handler, so that `endSpan` is assigned before a synchronous reply needs it.
       endSpan = tracing.serve(createSpan(call), () => queueMicrotask(handleCall));
     };
   return {
@@ -141,7 +147,9 @@ function createWriteReply({ status, etag, body }: HttpResult): object | undefine
   return { replicas: body['replicas'], inBackground: 'note' in body, etag };
 }
 
-/** @throws Problem */
+/**
+ * Streams changes of the requested key or prefix to the client. Throws `Problem` if the request is refused.
+ */
 function watch(watchers: Watchers, call: WatchCall): void {
   const { key, prefix = '', after } = call.request;
   const selection: Selection = key === undefined ? { prefix } : { prefix: parseKey(key), isSingleKey: true };
@@ -164,7 +172,7 @@ function toWatchMessage(event: WatchEvent, cluster: string): object {
 
 /** Creates the span of a call. Source: OpenTelemetry semantic conventions for gRPC. */
 function createSpan(call: UnaryCall | WatchCall): ServerSpan {
-  // `/orrery.v1.Store/Get` without the slash at its beginning.
+  // Strip the leading slash from a path such as `/orrery.v1.Store/Get`.
   const path = call.getPath().slice(1);
   const [service = '', method = ''] = path.split('/');
   return {
@@ -178,6 +186,7 @@ function createSpanResult(code: grpcStatus): SpanResult {
   return { attributes: { 'rpc.grpc.status_code': code }, isError: SERVER_ERRORS.has(code) };
 }
 
+/** The status codes that mark a span as failed. */
 const SERVER_ERRORS: ReadonlySet<grpcStatus> = new Set([
   grpcStatus.UNKNOWN,
   grpcStatus.DEADLINE_EXCEEDED,
@@ -209,6 +218,7 @@ function createQuery({ level, timeoutMs, ttlMs = 0 }: KeyRequest): string {
   return new URLSearchParams(parameters).toString();
 }
 
+/** Maps HTTP status codes to gRPC status codes. */
 const GRPC_STATUSES: Readonly<Record<number, grpcStatus>> = {
   400: grpcStatus.INVALID_ARGUMENT,
   401: grpcStatus.UNAUTHENTICATED,
@@ -224,13 +234,13 @@ const GRPC_STATUSES: Readonly<Record<number, grpcStatus>> = {
   507: grpcStatus.RESOURCE_EXHAUSTED,
 };
 
-/** Creates an error whose status the library sends as the end of the call. */
-function createStatusError(status: number, details: string, isUnknown = false) {
-  const code = isUnknown ? grpcStatus.UNKNOWN : (GRPC_STATUSES[status] ?? grpcStatus.INTERNAL);
+/** Creates an error that grpc-js sends as the call's final status. `status` is the HTTP status code. */
+function createStatusError(status: number, details: string, isOutcomeUnknown = false) {
+  const code = isOutcomeUnknown ? grpcStatus.UNKNOWN : (GRPC_STATUSES[status] ?? grpcStatus.INTERNAL);
   return Object.assign(new Error(details), { code, details });
 }
 
-function createRefusal({ status, body }: HttpResult) {
+function httpResultToStatusError({ status, body }: HttpResult) {
   const details = String(body['detail'] ?? 'there is no such key');
   return createStatusError(status, details, body['outcome'] === 'unknown');
 }
@@ -244,7 +254,7 @@ function toStatusError(error: unknown, report: StoreOptions['reportError']) {
   );
 }
 
-/** Collects a reply that is written as for HTTP. */
+/** A stand-in for an HTTP response. It captures what the REST handler writes and passes that to `onReply`. */
 class ResponseCollector implements Response {
   readonly #call: UnaryCall;
   readonly #onReply: (result: HttpResult) => void;

@@ -7,14 +7,16 @@ import type { Address } from './address-book.ts';
 import type { Frame, Hello } from './frame.ts';
 import { MESSAGE_FORMAT } from './frame.ts';
 import type { Pipe } from './pipe.ts';
-import { HEAD_BYTES } from './pipe.ts';
+import { LENGTH_PREFIX_BYTES } from './pipe.ts';
 
-/** Maximum number of unsent bytes to one peer. Beyond it messages are dropped, as on an overloaded network. */
-const MAX_WAITING_BYTES = 64 * 1024 * 1024;
-/** What a gRPC server accepts in one round trip: the initial window of HTTP/2 (RFC 9113, §6.9.2). */
+/** Limit on unsent bytes per peer. Further messages are dropped, as on a congested network. */
+const MAX_BACKLOG_BYTES = 64 * 1024 * 1024;
+/**
+ * The initial HTTP/2 flow-control window: the most a gRPC server accepts per round trip (RFC 9113, §6.9.2).
+ */
 const WINDOW_BYTES = 65_535;
 
-/** The common interface of both ends of a gRPC call. */
+/** The methods that the client and server ends of a bidirectional gRPC call have in common. */
 export interface Call {
   readonly writable: boolean;
   write(frame: Frame, onWritten?: () => void): boolean;
@@ -25,58 +27,62 @@ export interface Call {
 }
 
 export interface StreamListener {
-  /** Called with the first frame of the peer. @returns why the peer is refused; undefined if it is accepted */
+  /** Called with the peer's handshake. Returns the reason to refuse the peer, or undefined to accept it. */
   readonly onHello: (stream: PeerStream, hello: Hello) => string | undefined;
-  readonly onAddresses: (stream: PeerStream, known: readonly Address[]) => void;
+  readonly onAddresses: (stream: PeerStream, addresses: readonly Address[]) => void;
   readonly onTraceMark: (stream: PeerStream, mark: TraceMark) => void;
   readonly onMessage: (stream: PeerStream, message: Message) => void;
-  /** Called once; `why` is undefined if the stream ended as intended. */
-  readonly onClosed: (stream: PeerStream, why: string | undefined) => void;
+  /** Called once when the stream closes. `reason` is undefined after a clean shutdown. */
+  readonly onClosed: (stream: PeerStream, reason: string | undefined) => void;
+}
+
+export interface PeerStreamOptions {
+  /** True if this node dialed the peer, false if the peer dialed this node. */
+  readonly isOutbound: boolean;
+  /** Terminates the gRPC call with an error. */
+  readonly abort: (reason: string) => void;
+  readonly listener: StreamListener;
 }
 
 /**
- * A two-way stream to a peer. All messages of one turn of the event loop are sent in one frame, through the
- * pipe if there is one. If a peer sends an invalid frame, the stream ends and the rest of the frame is ignored.
+ * A bidirectional gRPC stream to another node, owned by `Mesh`. Messages sent during one event loop turn are
+ * batched into one frame, which goes over the `Pipe` (a faster plain socket) if one is attached. An invalid
+ * frame from the peer closes the stream, and the rest of that frame is dropped.
  */
 export class PeerStream {
-  /** Whether this node has opened the stream. */
-  readonly dialed: boolean;
+  readonly isOutbound: boolean;
   readonly #call: Call;
   readonly #listener: StreamListener;
-  readonly #refuse: (why: string) => void;
-  readonly #unsent = new Writer();
+  readonly #abort: (reason: string) => void;
+  readonly #sendBuffer = new Writer();
   #isFlushScheduled = false;
   #pipe: Pipe | undefined;
-  /** Whether marks of traces were sent. */
-  #isTraced = false;
-  /** Bytes of messages that were written to the call, and that it has not passed on yet. */
+  #hasSentTraceMarks = false;
+  /** Message bytes that were written to the gRPC call and are still buffered there. */
   #callBacklogBytes = 0;
   #isClosed = false;
   /** False as soon as an invalid frame has arrived. */
   #isValid = true;
-  /** The Hello of the peer; undefined before it has arrived. */
+  /** The peer's handshake; undefined until it arrives. */
   peer: Hello | undefined;
-  /** The Hello that this node sent. */
+  /** The handshake that this node sent. */
   sentHello: Hello | undefined;
-  /** Number of messages that were not sent, since too many bytes were waiting. */
-  droppedCount = 0;
-  /** The peer has no memory left for more data. */
+  /** Whether the peer has reported that it is out of memory for new data. */
   isFull = false;
 
-  /** @param refuse ends the call with a status that gives the reason */
-  constructor(call: Call, dialed: boolean, refuse: (why: string) => void, listener: StreamListener) {
+  constructor(call: Call, { isOutbound, abort, listener }: PeerStreamOptions) {
     this.#call = call;
-    this.dialed = dialed;
-    this.#refuse = refuse;
+    this.isOutbound = isOutbound;
+    this.#abort = abort;
     this.#listener = listener;
     call.on('data', (frame: Frame) => this.#receiveFrame(frame));
     call.on('end', () => {
-      // The peer sends nothing more, but still receives.
+      // The peer has half-closed the stream. It can still receive, so flush first.
       this.#flush();
       this.#close(undefined);
     });
     call.on('close', () => this.#close(undefined));
-    call.on('error', (error) => this.#close(explainClosed(error)));
+    call.on('error', (error) => this.#close(formatCloseReason(error)));
   }
 
   sendHello(hello: Hello): void {
@@ -88,64 +94,65 @@ export class PeerStream {
     this.#write({ addresses: { known } });
   }
 
-  /** The mark belongs to messages that are sent after it. */
+  /** Sends the trace context for messages that follow. */
   sendTraceMark(mark: TraceMark): void {
-    this.#isTraced = true;
+    this.#hasSentTraceMarks = true;
     this.#write({ mark });
   }
 
-  /** Notifies the peer whether this node has no memory left for more data. */
+  /** Tells the peer whether this node has run out of memory for new data. */
   sendMemoryState(isFull: boolean): void {
     this.#write({ room: { isFull } });
   }
 
-  /** While the pipe is open, messages go through it. */
+  /** Routes messages through `pipe` for as long as it is open. */
   attachPipe(pipe: Pipe): void {
     this.#pipe?.end();
     this.#pipe = pipe;
     if (this.#isClosed) pipe.destroy();
   }
 
-  /** Sends a message with the next frame. @param message in its binary encoding */
+  /** Queues an encoded message for the next frame. Drops the message if the backlog is too large. */
   send(message: Uint8Array): void {
-    const waitingBytes = this.#callBacklogBytes + (this.#pipe?.waitingBytes ?? 0);
-    if (waitingBytes + this.#unsent.length > MAX_WAITING_BYTES) {
-      this.droppedCount += 1;
-      return;
-    }
-    if (this.#unsent.length === 0) this.#unsent.skip(HEAD_BYTES);
-    this.#unsent.raw(message);
+    const backlogBytes = this.#callBacklogBytes + (this.#pipe?.backlogBytes ?? 0);
+    if (backlogBytes + this.#sendBuffer.length > MAX_BACKLOG_BYTES) return;
+    if (this.#sendBuffer.length === 0) this.#sendBuffer.skip(LENGTH_PREFIX_BYTES);
+    this.#sendBuffer.raw(message);
     if (this.#isFlushScheduled) return;
     this.#isFlushScheduled = true;
     setImmediate(() => this.#flush());
   }
 
-  /** Ends the stream after everything was sent. What the peer sends until it notices is still received. */
+  /**
+   * Flushes and half-closes the stream. Incoming frames are still delivered until the peer closes its side.
+   */
   end(): void {
     this.#flush();
     this.#pipe?.end();
     if (!this.#isClosed) this.#call.end();
   }
 
-  /** Ends the stream with a reason. */
-  refuse(why: string): void {
+  /** Aborts the stream because the peer was rejected or sent invalid data. */
+  refuse(reason: string): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#isValid = false;
     this.#pipe?.destroy();
-    this.#refuse(why);
-    this.#listener.onClosed(this, why);
+    this.#abort(reason);
+    this.#listener.onClosed(this, reason);
   }
 
   #flush(): void {
     this.#isFlushScheduled = false;
-    if (this.#unsent.length === 0) return;
-    const frame = this.#unsent.take();
-    // In the pipe, messages could overtake their marks. That costs spans at most, so it is better than waiting for the window.
-    const followsMarks = this.#isTraced && this.#callBacklogBytes + frame.length <= WINDOW_BYTES;
-    if (this.#pipe?.isOpen === true && !followsMarks) return this.#pipe.send(frame);
+    if (this.#sendBuffer.length === 0) return;
+    const frame = this.#sendBuffer.take();
+    // Messages on the pipe could overtake their trace marks, so traced messages use the gRPC call. If they
+    // would exceed the flow-control window, they use the pipe after all: losing a span is better than
+    // stalling.
+    const mustFollowMarks = this.#hasSentTraceMarks && this.#callBacklogBytes + frame.length <= WINDOW_BYTES;
+    if (this.#pipe?.isOpen === true && !mustFollowMarks) return this.#pipe.send(frame);
     this.#callBacklogBytes += frame.length;
-    this.#write({ messages: frame.subarray(HEAD_BYTES) }, () => {
+    this.#write({ messages: frame.subarray(LENGTH_PREFIX_BYTES) }, () => {
       this.#callBacklogBytes -= frame.length;
     });
   }
@@ -168,15 +175,15 @@ export class PeerStream {
     if (hello.format !== MESSAGE_FORMAT)
       return this.refuse(`it uses message format ${hello.format}, and this node format ${MESSAGE_FORMAT}`);
     this.peer = hello;
-    const why = this.#listener.onHello(this, hello);
-    if (why === undefined) return;
+    const reason = this.#listener.onHello(this, hello);
+    if (reason === undefined) return;
     this.peer = undefined;
-    this.refuse(why);
+    this.refuse(reason);
   }
 
   /**
-   * Messages of the peer, from the stream or the pipe. The last ones from a pipe may arrive after the end of
-   * the stream.
+   * Decodes and delivers a batch of messages from the gRPC call or the pipe. The pipe's last batches may
+   * arrive after the call has ended.
    */
   receiveMessages(bytes: Buffer): void {
     const reader = new Reader(bytes);
@@ -188,25 +195,28 @@ export class PeerStream {
     }
   }
 
-  #close(why: string | undefined): void {
+  #close(reason: string | undefined): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#pipe?.end();
     this.#call.end();
-    this.#listener.onClosed(this, why);
+    this.#listener.onClosed(this, reason);
   }
 }
 
-/** The text that grpc-js writes around the cause of a failed connection. */
+/** Matches the boilerplate that grpc-js wraps around a connection error, and captures the cause. */
 const NO_CONNECTION = /^No connection established\. Last error: (?:Error: )?(.*?)\.?\s*Resolution note: /s;
 
-/** Explains why a call has ended. The text is the same each time for the same cause, so that it is logged once. */
-function explainClosed(error: Error): string {
+/**
+ * Describes why a call failed. The same cause always yields the same text, so repeated failures are logged
+ * once.
+ */
+function formatCloseReason(error: Error): string {
   const details = 'details' in error && typeof error.details === 'string' ? error.details : '';
-  const why = NO_CONNECTION.exec(details)?.[1] ?? (details === '' ? error.message : details);
-  if (/wrong version number/.test(why))
+  const reason = NO_CONNECTION.exec(details)?.[1] ?? (details === '' ? error.message : details);
+  if (/wrong version number/.test(reason))
     return 'it does not use TLS: give all nodes --tls-cert, --tls-key and --tls-ca, or none';
-  if (/^Failed to connect \(/.test(why))
+  if (/^Failed to connect \(/.test(reason))
     return 'it closes the connection at once: if the others have --tls-cert, --tls-key and --tls-ca, give them here too';
-  return why;
+  return reason;
 }

@@ -2,18 +2,19 @@ import { timingSafeEqual } from 'node:crypto';
 import type { Configuration } from '../configuration.ts';
 import { Problem } from './problem.ts';
 
-/** The name of a scheme may be written in any case (RFC 9110, §11.1). */
-const SCHEME = /^Bearer +/i;
-/** Source: RFC 6750, §3. */
+/** Authentication scheme names are case-insensitive (RFC 9110, §11.1). */
+const BEARER_PREFIX = /^Bearer +/i;
+/** The `WWW-Authenticate` challenge (RFC 6750, §3). */
 const CHALLENGE = 'Bearer realm="orrery"';
 
-/** Whether requests with this method change nothing (RFC 9110, §9.2.1). */
+/** Whether the HTTP method is read-only (RFC 9110, §9.2.1). */
 export function isSafeMethod(method: string): boolean {
   return method === 'GET' || method === 'HEAD' || method === 'OPTIONS';
 }
 
 /**
- * Checks the tokens of requests: `token` allows everything, `readToken` only reading. Without a token everything is allowed.
+ * Checks the bearer token of client requests. `token` grants full access and `readToken` read-only access. If
+ * no token is configured, every request is allowed.
  */
 export class AccessControl {
   readonly #token: Buffer | undefined;
@@ -24,7 +25,7 @@ export class AccessControl {
     this.#readToken = readToken === undefined ? undefined : Buffer.from(readToken);
   }
 
-  /** @param authorization the header of the request. @throws Problem if the request is not allowed */
+  /** Throws a 401 or 403 `Problem` unless the `Authorization` header permits this method. */
   check(method: string, authorization: string | undefined): void {
     if (this.#token === undefined || hasToken(authorization, this.#token)) return;
     if (!hasToken(authorization, this.#readToken))
@@ -41,7 +42,7 @@ export class AccessControl {
       );
   }
 
-  /** Whether a client with this header may read. */
+  /** Whether the `Authorization` header grants at least read access. */
   mayRead(authorization: string | undefined): boolean {
     if (this.#token === undefined) return true;
     return hasToken(authorization, this.#token) || hasToken(authorization, this.#readToken);
@@ -49,7 +50,7 @@ export class AccessControl {
 }
 
 function hasToken(authorization: string | undefined, token: Buffer | undefined): boolean {
-  if (token === undefined || authorization === undefined || !SCHEME.test(authorization)) return false;
-  const receivedToken = Buffer.from(authorization.replace(SCHEME, ''));
+  if (token === undefined || authorization === undefined || !BEARER_PREFIX.test(authorization)) return false;
+  const receivedToken = Buffer.from(authorization.replace(BEARER_PREFIX, ''));
   return receivedToken.length === token.length && timingSafeEqual(receivedToken, token);
 }

@@ -3,18 +3,24 @@ import type { IncomingMessage } from 'node:http';
 import { brotliDecompress, gunzip, inflate } from 'node:zlib';
 import { badRequest, Problem } from './problem.ts';
 
-/** Room in the body of a write for everything but its value. */
+/** Allowance for the JSON around the value in a write's body. */
 export const ENVELOPE_BYTES = 1_024;
-/** Maximum size of the bodies of operators' requests. */
+/** Body size limit for admin requests. */
 const MAX_COMMAND_BYTES = 4_096;
 
-/** Reads a field of the small JSON object that an operator has sent. @throws Problem if the body is no JSON */
+/**
+ * Reads the JSON body of an admin request and returns one field of it. Throws `Problem` if the body is not
+ * JSON.
+ */
 export async function readBodyField(request: IncomingMessage, name: string): Promise<unknown> {
   const body = parseJson(await readBody(request, MAX_COMMAND_BYTES));
   return typeof body === 'object' && body !== null ? Reflect.get(body, name) : undefined;
 }
 
-/** Reads the body as text. @throws Problem if it is larger than `maxBytes`, or not valid UTF-8 */
+/**
+ * Reads a request body as text, decompressing it if needed. Throws `Problem` if it exceeds `maxBytes` or is
+ * not UTF-8.
+ */
 export async function readBody(request: IncomingMessage, maxBytes: number): Promise<string> {
   const encoding = request.headers['content-encoding']?.trim().toLowerCase() ?? 'identity';
   const encodedBody = await readBytes(request, maxBytes);
@@ -30,7 +36,7 @@ const DECOMPRESSORS: ReadonlyMap<string, typeof gunzip> = new Map([
   ['br', brotliDecompress],
 ]);
 
-/** @throws Problem if the text is longer than `maxBytes`, or the encoding is unknown */
+/** Throws `Problem` if the encoding is unknown, the data is invalid, or the result exceeds `maxBytes`. */
 function decompress(body: Buffer, encoding: string, maxBytes: number): Promise<Buffer> {
   const decompressor = DECOMPRESSORS.get(encoding);
   const allowed = 'gzip, deflate, br';
@@ -40,8 +46,8 @@ function decompress(body: Buffer, encoding: string, maxBytes: number): Promise<B
       allowed,
     ]);
   return new Promise((resolve, reject) => {
-    decompressor(body, { maxOutputLength: maxBytes }, (error, text) => {
-      if (error === null) resolve(text);
+    decompressor(body, { maxOutputLength: maxBytes }, (error, decompressed) => {
+      if (error === null) resolve(decompressed);
       else if ('code' in error && error.code === 'ERR_BUFFER_TOO_LARGE')
         reject(createTooLargeProblem(maxBytes));
       else reject(badRequest(`the body is not valid ${encoding}`));
@@ -61,24 +67,24 @@ function readBytes(request: IncomingMessage, maxBytes: number): Promise<Buffer> 
   if (Number(request.headers['content-length']) > maxBytes)
     return Promise.reject(createTooLargeProblem(maxBytes));
   return new Promise((resolve, reject) => {
-    const parts: Buffer[] = [];
-    let size = 0;
-    request.on('data', (part: Buffer) => {
-      size += part.length;
-      if (size > maxBytes) reject(createTooLargeProblem(maxBytes));
-      else parts.push(part);
+    const chunks: Buffer[] = [];
+    let totalBytes = 0;
+    request.on('data', (chunk: Buffer) => {
+      totalBytes += chunk.length;
+      if (totalBytes > maxBytes) reject(createTooLargeProblem(maxBytes));
+      else chunks.push(chunk);
     });
-    request.on('end', () => resolve(parts.length === 1 ? (parts[0] as Buffer) : Buffer.concat(parts)));
+    request.on('end', () => resolve(chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks)));
     request.on('error', () => reject(badRequest('the body is incomplete')));
   });
 }
 
-/** @throws Problem with the position of the error */
+/** Parses a request body as JSON. Throws a 400 `Problem` with the parser's message on a syntax error. */
 export function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
-    const why = error instanceof Error ? error.message : '';
-    throw badRequest(`the body is not valid JSON: ${why}`);
+    const reason = error instanceof Error ? error.message : '';
+    throw badRequest(`the body is not valid JSON: ${reason}`);
   }
 }

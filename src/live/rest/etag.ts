@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 
-/** 22 characters of Base64 have 132 bits, enough to distinguish all values of a key. */
+/** 22 Base64 characters hold 132 bits, enough to make collisions negligible. */
 const ETAG_CHARACTERS = 22;
 
 /** Computes the ETag of a value. It is a hash, so equal values have equal ETags, and read repair does not change it. */
@@ -8,7 +8,10 @@ export function computeEtag(value: string): string {
   return `"${hash('sha1', value, 'base64').slice(0, ETAG_CHARACTERS)}"`;
 }
 
-/** Whether an If-Match header, such as `"a", "b"` or `*`, matches the current value; null: there is none. */
+/**
+ * Whether an If-Match header, such as `"a", "b"` or `*`, matches `value`. A null value means that the key is
+ * absent.
+ */
 export function matchesEtag(header: string, value: string | null): boolean {
   if (header.trim() === '*') return value !== null;
   if (value === null) return false;
@@ -17,8 +20,8 @@ export function matchesEtag(header: string, value: string | null): boolean {
 }
 
 /**
- * Whether an If-None-Match header matches. Here weak ETags count, too: a proxy that compresses replies makes
- * ours weak (RFC 9110, §13.1.2).
+ * Whether an If-None-Match header matches `value`. Uses weak comparison (RFC 9110, §13.1.2), because a
+ * compressing proxy may have added a `W/` prefix to the ETag.
  */
 export function isUnchanged(header: string, value: string): boolean {
   return matchesEtag(header.replaceAll(/(?<=^|[, ])W\//g, ''), value);

@@ -1,8 +1,8 @@
 import type { ServerResponse } from 'node:http';
 
 /**
- * Interval of the heartbeats, which detect dead connections. Clients reconnect elsewhere after a few missing
- * ones (`client/connections.ts`). Unit: milliseconds.
+ * Heartbeats let clients detect a dead connection: after missing a few, they reconnect to another node (see
+ * `client/connections.ts`).
  */
 const HEARTBEAT_INTERVAL_MS = 2_000;
 
@@ -10,21 +10,21 @@ const HEARTBEAT_INTERVAL_MS = 2_000;
 const EMPTY_COMMENT = ':\n\n';
 
 /**
- * Starts a reply of server-sent events (WHATWG HTML, §9.2).
- * A request with HEAD gets the headers alone, and the reply is ended then.
- * @param onClosed called once, when the client has disconnected
+ * Starts a server-sent events response (WHATWG HTML, §9.2) and sends heartbeats until it closes. A HEAD
+ * request gets only the headers.
+ * @param onClosed called once when the stream closes; never for HEAD
  */
 export function startEventStream(response: ServerResponse, onClosed: () => void): void {
   response.writeHead(200, {
     'content-type': 'text/event-stream',
     'cache-control': 'no-store',
-    // nginx passes events on at once.
+    // Tell nginx not to buffer the events.
     'x-accel-buffering': 'no',
   });
   if (response.req.method === 'HEAD') return void response.end();
   response.flushHeaders();
   const heartbeat = setInterval(() => {
-    // An ended reply stays open until the client has read it.
+    // An ended response stays open until the client has read it, and must not be written to.
     if (!response.writableEnded && !response.writableNeedDrain) response.write(EMPTY_COMMENT);
   }, HEARTBEAT_INTERVAL_MS);
   response.once('close', () => {

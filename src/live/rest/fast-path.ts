@@ -13,37 +13,39 @@ export interface FastPathOptions {
   readonly accessControl: AccessControl;
   readonly recordRequest: (method: string, status: number, seconds: number) => void;
   readonly reportError: (error: unknown) => void;
-  /** An idle connection is closed after this time. Unit: milliseconds. */
+  /** Connections that are idle for this long are closed. */
   readonly idleMs: number;
-  /** Passes the connection to node:http for good, with everything that is not answered yet. */
+  /** Hands the connection, including any unanswered input, over to node:http permanently. */
   readonly handOff: (socket: Socket) => void;
 }
 
-const NO_BYTES = Buffer.alloc(0);
+const EMPTY_BUFFER = Buffer.alloc(0);
 const NO_HEADERS = {};
-/** Checks for idle connections, within the time that they may be idle. */
+/** How many times per `idleMs` the connections are checked for idleness. */
 const CHECKS_PER_IDLE_TIME = 10;
 const OK_STATUS_LINE = 'HTTP/1.1 200 OK\r\n';
 
 /**
- * Handles new connections: simple requests for keys are answered here, which saves a cluster of three about 40 % of the
- * processor time of a read. At the first request that is different or incomplete, the connection is handed to node:http, so that
- * HTTP is fully implemented in one place only.
+ * Creates the handler for new HTTP/1 connections. It parses and answers simple GET and PUT requests for keys
+ * itself, bypassing node:http, which saves about 40% of the CPU time of a read in a three-node cluster. At
+ * the first unusual or incomplete request it hands the connection to node:http, so the fast path never needs
+ * to implement all of HTTP.
  */
 export function createFastPath(options: FastPathOptions): (socket: Socket) => void {
   const connections = new Set<Connection>();
   let timer: NodeJS.Timeout | undefined;
   const closeIdleConnections = (): void => {
-    const idleSince = performance.now() - options.idleMs;
-    for (const connection of connections) connection.closeIfIdle(idleSince);
+    const cutoff = performance.now() - options.idleMs;
+    for (const connection of connections) connection.closeIfIdle(cutoff);
   };
   return (socket) => {
-    const close = (): void => {
+    const release = (): void => {
       connections.delete(connection);
       if (connections.size === 0) clearInterval(timer);
     };
-    const connection = new Connection(socket, options, close);
-    // One timer for all connections: a timeout of the socket would be reset with each packet.
+    const connection = new Connection(socket, options, release);
+    // Share one timer between all connections. A per-socket timeout would be reset on every packet, which is
+    // slower.
     if (connections.size === 0)
       timer = setInterval(closeIdleConnections, options.idleMs / CHECKS_PER_IDLE_TIME);
     connections.add(connection);
@@ -51,19 +53,25 @@ export function createFastPath(options: FastPathOptions): (socket: Socket) => vo
   };
 }
 
+/**
+ * One fast-path connection. It handles one request at a time, and doubles as the response object for that
+ * request.
+ */
 class Connection implements Response {
   readonly #socket: Socket;
   readonly #options: FastPathOptions;
   readonly #onReleased: () => void;
   readonly #reader = new PlainRequestReader();
-  readonly #onData = (part: Buffer): void => this.#receive(part);
-  #bytes: Buffer = NO_BYTES;
-  /** Method of the current request, or of the last one. */
+  readonly #onData = (chunk: Buffer): void => this.#receive(chunk);
+  /** Received bytes that have not been parsed yet. */
+  #input: Buffer = EMPTY_BUFFER;
+  /** The method of the current or most recent request. */
   #method = '';
+  /** When the current request started or the socket last drained, as `performance.now()`. */
   #lastActiveAt = 0;
   #status = 0;
   #head = '';
-  /** Whether the last request has its reply, so that the next one can be handled. */
+  /** True while no request is in progress. */
   writableEnded = true;
 
   /** @param onReleased called when the connection is closed or handed off */
@@ -77,34 +85,35 @@ class Connection implements Response {
     return this.#socket.destroyed;
   }
 
-  /** Begins to read requests. */
+  /** Starts reading requests. */
   start(): void {
     this.#lastActiveAt = performance.now();
     this.#socket.on('data', this.#onData);
     this.#socket.once('close', this.#onReleased);
   }
 
-  /** Closes the connection if it was idle from then on. @param idleSince by the clock of `performance` */
-  closeIfIdle(idleSince: number): void {
-    if (this.writableEnded && !this.#socket.writableNeedDrain && this.#lastActiveAt < idleSince)
+  /** Closes the connection if it has been idle since before `cutoff`, a `performance.now()` time. */
+  closeIfIdle(cutoff: number): void {
+    if (this.writableEnded && !this.#socket.writableNeedDrain && this.#lastActiveAt < cutoff)
       this.#socket.destroy();
   }
 
-  #receive(part: Buffer): void {
-    this.#bytes = this.#bytes.length === 0 ? part : Buffer.concat([this.#bytes, part]);
+  #receive(chunk: Buffer): void {
+    this.#input = this.#input.length === 0 ? chunk : Buffer.concat([this.#input, chunk]);
     if (this.writableEnded && !this.#socket.writableNeedDrain) this.#handleNext();
     else this.#socket.pause();
   }
 
   #handleNext(): void {
-    const request = this.#reader.read(this.#bytes);
+    const request = this.#reader.read(this.#input);
     if (request === undefined) return this.#handOff();
-    this.#bytes = request.bytes === this.#bytes.length ? NO_BYTES : this.#bytes.subarray(request.bytes);
-    if (this.#bytes.length > 0) this.#socket.pause();
+    this.#input =
+      request.byteLength === this.#input.length ? EMPTY_BUFFER : this.#input.subarray(request.byteLength);
+    if (this.#input.length > 0) this.#socket.pause();
     this.#handleRequest(request);
   }
 
-  #handleRequest({ method, path, query, text, authorization, ifNoneMatch }: PlainRequest): void {
+  #handleRequest({ method, path, query, body, authorization, ifNoneMatch }: PlainRequest): void {
     const { kv, accessControl, reportError } = this.#options;
     this.#lastActiveAt = performance.now();
     this.#method = method;
@@ -113,8 +122,8 @@ class Connection implements Response {
     try {
       accessControl.check(method, authorization);
       const headers = ifNoneMatch === undefined ? NO_HEADERS : { 'if-none-match': ifNoneMatch };
-      const handled = kv.handle({ method, headers, readText: () => text }, this, path, query);
-      if (handled !== undefined) handled.catch(fail);
+      const pending = kv.handle({ method, headers, readText: () => body }, this, path, query);
+      if (pending !== undefined) pending.catch(fail);
     } catch (error) {
       fail(error);
     }
@@ -123,7 +132,7 @@ class Connection implements Response {
   writeHead(status: number, headers: readonly string[]): void {
     this.#status = status;
     let head = status === 200 ? OK_STATUS_LINE : `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\n`;
-    // Names and values in turn.
+    // `headers` alternates names and values.
     for (let index = 0; index < headers.length; index += 2)
       head += `${headers[index]}: ${headers[index + 1]}\r\n`;
     this.#head = head;
@@ -138,13 +147,16 @@ class Connection implements Response {
     else if (socket.isPaused()) setImmediate(() => this.#resume());
   }
 
-  /** A slow client may take its time to read a large reply, as long as it reads something. */
+  /**
+   * Waits for a slow client to read a large response. Disconnects the client if it makes no progress for
+   * `idleMs`.
+   */
   #awaitDrain(): void {
     const socket = this.#socket;
     const disconnect = (): unknown => socket.destroy();
     socket.setTimeout(this.#options.idleMs, disconnect);
     socket.once('drain', () => {
-      // Ends the timeout, and removes its listener.
+      // Cancel the timeout and remove its listener.
       socket.setTimeout(0, disconnect);
       this.#lastActiveAt = performance.now();
       this.#resume();
@@ -153,7 +165,7 @@ class Connection implements Response {
 
   #resume(): void {
     if (!this.writableEnded || this.#socket.destroyed) return;
-    if (this.#bytes.length === 0) this.#socket.resume();
+    if (this.#input.length === 0) this.#socket.resume();
     else this.#handleNext();
   }
 
@@ -163,22 +175,25 @@ class Connection implements Response {
     socket.off('close', this.#onReleased);
     this.#onReleased();
     socket.pause();
-    socket.unshift(this.#bytes);
-    this.#bytes = NO_BYTES;
+    socket.unshift(this.#input);
+    this.#input = EMPTY_BUFFER;
     this.#options.handOff(socket);
     process.nextTick(() => socket.resume());
   }
 }
 
-/** The second for which the end of the head was formatted last. */
-let formattedSecond = 0;
+/** The Unix second for which `endOfHead` is cached. */
+let cachedSecond = 0;
 let endOfHead = '';
 
-/** Returns the end of the head of each reply. It contains the date, so it is formatted once a second. */
+/**
+ * Returns the final header lines of every response. They contain the date, so they are rebuilt once per
+ * second.
+ */
 function formatEndOfHead(): string {
   const second = Math.floor(Date.now() / 1_000);
-  if (second !== formattedSecond) {
-    formattedSecond = second;
+  if (second !== cachedSecond) {
+    cachedSecond = second;
     endOfHead = `date: ${new Date(second * 1_000).toUTCString()}\r\nconnection: keep-alive\r\n\r\n`;
   }
   return endOfHead;

@@ -3,12 +3,15 @@ import { createServer, STATUS_CODES } from 'node:http';
 import { LIMITS } from '../limits.ts';
 import { Problem } from './problem.ts';
 
-/** A connection without a request for this long is closed. Longer than the minute that load balancers keep theirs. */
+/**
+ * Keep-alive timeout. It exceeds the 60 seconds that load balancers commonly use, so that they close first.
+ */
 export const IDLE_TIMEOUT_MS = 65_000;
 
 /**
- * An HTTP server that does not listen, but is passed connections.
- * @param requestTimeoutMs a connection whose request stalls for this long is closed
+ * Creates an HTTP server that does not listen on a port. `Port` feeds it sockets through the `connection`
+ * event.
+ * @param requestTimeoutMs a connection is closed if a request takes longer than this to arrive
  */
 export function createHttpServer(requestTimeoutMs: number): Server {
   const http = createServer({
@@ -21,7 +24,7 @@ export function createHttpServer(requestTimeoutMs: number): Server {
   http.on('clientError', (error, socket) => {
     if (socket.writable) socket.end(formatClosingReply(toProblem(error)));
   });
-  // Without this event the server does not check for stalled requests.
+  // node:http only starts enforcing its request timeouts after this event.
   http.emit('listening');
   return http;
 }
@@ -39,6 +42,7 @@ function toProblem(error: Error): Problem {
   return new Problem(400, 'Bad request', `this is not valid HTTP: ${error.message}`);
 }
 
+/** Formats a raw HTTP error response, for when there is only a socket and no `ServerResponse`. */
 function formatClosingReply({ status, body }: Problem): string {
   const head = `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\ncontent-type: application/problem+json`;
   return `${head}\r\ncontent-length: ${Buffer.byteLength(body)}\r\nconnection: close\r\n\r\n${body}`;

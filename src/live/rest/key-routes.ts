@@ -16,23 +16,23 @@ import { LEVELS } from './parameters.ts';
 import type { Route, RouteCall } from './route-table.ts';
 import { handleWatch } from './watch.ts';
 
-const LEVEL = queryParameter('level', { enum: LEVELS }, 'consistency level; quorum by default');
-const TIMEOUT = queryParameter(
+const LEVEL_PARAMETER = queryParameter('level', { enum: LEVELS }, 'consistency level; quorum by default');
+const TIMEOUT_PARAMETER = queryParameter(
   'timeout_ms',
   { type: 'integer', minimum: 1, maximum: LIMITS.timeoutMs },
   'deadline of the answer, in milliseconds; two attempts of the coordinator by default',
 );
-const TTL = queryParameter(
+const TTL_PARAMETER = queryParameter(
   'ttl_ms',
   { type: 'integer', minimum: 1, maximum: LIMITS.ttlMs },
   'time to live of the value, in milliseconds; for good by default, whatever the value before had',
 );
-const SLOPPY = queryParameter(
+const SLOPPY_PARAMETER = queryParameter(
   'sloppy',
   { type: 'boolean' },
   'hints for absent replicas count in the quorum; voids all promises',
 );
-const IF_MATCH = headerParameter('If-Match', 'ETag of the value to replace, or * for any value');
+const IF_MATCH_HEADER = headerParameter('If-Match', 'ETag of the value to replace, or * for any value');
 const IDEMPOTENCY_HEADERS = [
   headerParameter(
     'Idempotency-Key',
@@ -40,31 +40,31 @@ const IDEMPOTENCY_HEADERS = [
   ),
   headerParameter('Idempotency-Repeated', 'true if this write may have been sent before'),
 ];
-const BODY = jsonBody({ value: {} });
-const ETAG = { ETag: { description: 'names the value, for conditions', schema: { type: 'string' } } };
+const VALUE_BODY = jsonBody({ value: {} });
+const ETAG_HEADER = { ETag: { description: 'names the value, for conditions', schema: { type: 'string' } } };
 const writtenResponse = (description: string) => ({
   ...jsonResponse(description, { $ref: '#/components/schemas/Written' }),
-  headers: ETAG,
+  headers: ETAG_HEADER,
 });
 const TIMED_OUT = {
   description: 'Not done in time: too few replicas answered, or other clients wrote the same key',
   content: {
     ...jsonResponse('', { $ref: '#/components/schemas/Partial' }).content,
-    // An overloaded node refuses a request before it begins it.
+    // An overloaded node rejects the request up front, with a Problem body.
     ...problemResponse('').content,
   },
 };
 const BAD_REQUEST = problemResponse('Bad request');
 const TOO_LARGE = problemResponse('Too large');
-const OTHER_VALUE = problemResponse('The key holds another value');
-const KEY_REUSED = problemResponse(
+const PRECONDITION_FAILED = problemResponse('The key holds another value');
+const IDEMPOTENCY_KEY_REUSED = problemResponse(
   'Another write of this key had the same Idempotency-Key; this one did not happen',
 );
 const NO_MEMORY = problemResponse(
   'A replica has no memory left for more; nothing was changed, reads and deletions go on',
 );
-const ABSENT = jsonResponse('No such key', { const: { found: false } });
-const KEY_PAGE = {
+const NOT_FOUND = jsonResponse('No such key', { const: { found: false } });
+const KEY_PAGE_SCHEMA = {
   type: 'object',
   properties: {
     keys: { type: 'array', items: { type: 'string' } },
@@ -84,7 +84,7 @@ const KEY_PAGE = {
   },
 };
 
-/** What the routes for keys need of a node. */
+/** The parts of a node that the key routes use. */
 export interface KeyContext {
   readonly kv: KvRoutes;
   readonly requestQueue: RequestQueue;
@@ -96,13 +96,16 @@ function handleKey({ kv }: KeyContext, { request, response, method, parameter, q
   return kv.handle({ method, headers: request.headers, readText }, response, parameter, query);
 }
 
-/** The routes of a node that read, write, list and watch keys. */
+/**
+ * The routes that read, write, list and watch keys. Each entry holds a handler and its OpenAPI description.
+ * They are served as part of `NODE_ROUTES`.
+ */
 export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
   'GET /kv/{key}': {
     summary: 'Read a key',
     parameters: [
-      LEVEL,
-      TIMEOUT,
+      LEVEL_PARAMETER,
+      TIMEOUT_PARAMETER,
       headerParameter('If-None-Match', 'ETags of values that need not be sent again'),
     ],
     responses: {
@@ -111,11 +114,11 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
           'Found. Record-Version is the `version` that a watch reports, Record-Expires the time at which the value expires, if it does (milliseconds since 1970)',
           { $ref: '#/components/schemas/Found' },
         ),
-        headers: ETAG,
+        headers: ETAG_HEADER,
       },
       304: { description: 'The value is one that If-None-Match names' },
       400: BAD_REQUEST,
-      404: ABSENT,
+      404: NOT_FOUND,
       503: TIMED_OUT,
     },
     handle: handleKey,
@@ -123,23 +126,23 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
   'PUT /kv/{key}': {
     summary: 'Create or update a key; with If-Match update exactly the value that was read',
     parameters: [
-      LEVEL,
-      TIMEOUT,
-      TTL,
-      SLOPPY,
-      IF_MATCH,
+      LEVEL_PARAMETER,
+      TIMEOUT_PARAMETER,
+      TTL_PARAMETER,
+      SLOPPY_PARAMETER,
+      IF_MATCH_HEADER,
       headerParameter('If-None-Match', '*: write only if there is no such key'),
       ...IDEMPOTENCY_HEADERS,
     ],
-    requestBody: BODY,
+    requestBody: VALUE_BODY,
     responses: {
       200: writtenResponse('Durable at a quorum'),
       201: writtenResponse('Created, with If-None-Match'),
       400: BAD_REQUEST,
-      404: ABSENT,
-      412: OTHER_VALUE,
+      404: NOT_FOUND,
+      412: PRECONDITION_FAILED,
       413: TOO_LARGE,
-      422: KEY_REUSED,
+      422: IDEMPOTENCY_KEY_REUSED,
       503: TIMED_OUT,
       507: NO_MEMORY,
     },
@@ -147,14 +150,14 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
   },
   'POST /kv/{key}': {
     summary: 'Create a key that does not exist',
-    parameters: [TIMEOUT, TTL, ...IDEMPOTENCY_HEADERS],
-    requestBody: BODY,
+    parameters: [TIMEOUT_PARAMETER, TTL_PARAMETER, ...IDEMPOTENCY_HEADERS],
+    requestBody: VALUE_BODY,
     responses: {
       201: writtenResponse('Created'),
       400: BAD_REQUEST,
       409: problemResponse('The key exists'),
       413: TOO_LARGE,
-      422: KEY_REUSED,
+      422: IDEMPOTENCY_KEY_REUSED,
       503: TIMED_OUT,
       507: NO_MEMORY,
     },
@@ -162,13 +165,13 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
   },
   'DELETE /kv/{key}': {
     summary: 'Delete a key',
-    parameters: [LEVEL, TIMEOUT, IF_MATCH, ...IDEMPOTENCY_HEADERS],
+    parameters: [LEVEL_PARAMETER, TIMEOUT_PARAMETER, IF_MATCH_HEADER, ...IDEMPOTENCY_HEADERS],
     responses: {
       200: writtenResponse('Deleted'),
       400: BAD_REQUEST,
-      404: ABSENT,
-      412: OTHER_VALUE,
-      422: KEY_REUSED,
+      404: NOT_FOUND,
+      412: PRECONDITION_FAILED,
+      422: IDEMPOTENCY_KEY_REUSED,
       503: TIMED_OUT,
     },
     handle: handleKey,
@@ -186,11 +189,11 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
       ),
       queryParameter('cursor', { type: 'string' }, '`cursor` of the page before'),
       queryParameter('values', { type: 'boolean' }, 'list keys with their values, as many as fit in a page'),
-      LEVEL,
-      TIMEOUT,
+      LEVEL_PARAMETER,
+      TIMEOUT_PARAMETER,
     ],
     responses: {
-      200: jsonResponse('Keys, or a result for each key', KEY_PAGE),
+      200: jsonResponse('Keys, or a result for each key', KEY_PAGE_SCHEMA),
       400: BAD_REQUEST,
       503: problemResponse('Keys may be missing'),
     },

@@ -1,19 +1,20 @@
 /**
- * A number with sixteen digits or an exponent, such as `1234567890123456` or `1e400`. Only such numbers can change when
- * JavaScript parses and prints them.
+ * A quick pre-check. Only a number with 16 or more digits or an exponent, such as `1234567890123456` or
+ * `1e400`, can change when JavaScript parses and prints it.
  */
 const POSSIBLY_LOSSY = /[\d.]{16}|\d[eE]/;
 /** The opening quote of a string, or a number such as `-1.5e3`. */
 const TOKEN = /"|-?\d[\d.eE+-]*/g;
+/** Captures a number's integer part, fraction and exponent. */
 const NUMBER = /^-?(\d+)\.?(\d*)(?:e([+-]?\d+))?$/i;
-/** Longer numbers are refused without a closer look. */
+/** Longer numbers count as lossy without being examined. */
 const MAX_DIGITS = 400;
-/** Number of digits that distinguish all 64-bit floating-point numbers. */
+/** 17 significant digits are enough to identify any 64-bit float. */
 const MAX_SIGNIFICANT_DIGITS = 17;
 
 /**
- * Finds the first number in a JSON text that changes when it is parsed as a 64-bit floating-point number, as
- * JavaScript and most JSON parsers do.
+ * Returns the first number in a valid JSON text that would lose precision as a 64-bit float, or undefined if
+ * there is none. Used to reject values that the store could not return unchanged.
  */
 export function findLossyNumber(json: string): string | undefined {
   if (!POSSIBLY_LOSSY.test(json)) return undefined;
@@ -24,34 +25,37 @@ export function findLossyNumber(json: string): string | undefined {
   return undefined;
 }
 
-/** Finds the position after the closing quote of a string. */
+/** Returns the index after the closing quote of the string that opens at `start`. */
 function findEndOfString(json: string, start: number): number {
   let end = start + 1;
   while (json[end] !== '"') end += json[end] === '\\' ? 2 : 1;
   return end + 1;
 }
 
-/** Whether a number changes. The shortest form does not, nor does one with up to 17 digits, as many languages print them. */
+/**
+ * Whether the number changes in a round trip through a float. It survives if it equals the float's shortest
+ * form, or the float rounded to the same number of digits (up to 17), which is how many languages print
+ * floats.
+ */
 function isLossy(text: string): boolean {
   if (text.length > MAX_DIGITS) return true;
   const parsed = Number(text);
   const decimal = normalizeDecimal(text);
   if (decimal === normalizeDecimal(String(parsed))) return false;
-  return (
-    decimal !== normalizeDecimal(parsed.toPrecision(Math.min(MAX_SIGNIFICANT_DIGITS, decimal.indexOf('e'))))
-  );
+  const digitCount = Math.min(MAX_SIGNIFICANT_DIGITS, decimal.indexOf('e'));
+  return decimal !== normalizeDecimal(parsed.toPrecision(digitCount));
 }
 
 /**
- * Converts a number to the same form for all notations, its significant digits and its exponent: `12.50` as `125e-1`. Any other
- * text is returned unchanged.
+ * Rewrites a number as its significant digits and an exponent, so that equal magnitudes compare equal:
+ * `12.50` becomes `125e-1`. Text that is not a number is returned unchanged.
  */
 function normalizeDecimal(text: string): string {
   const [, integerPart, fraction = '', exponent = '0'] = NUMBER.exec(text) ?? [];
   if (integerPart === undefined) return text;
   const digits = (integerPart + fraction).replace(/^0+/, '');
   const significantDigits = digits.replace(/0+$/, '');
-  return significantDigits === ''
-    ? '0'
-    : `${significantDigits}e${Number(exponent) - fraction.length + digits.length - significantDigits.length}`;
+  if (significantDigits === '') return '0';
+  const trailingZeroCount = digits.length - significantDigits.length;
+  return `${significantDigits}e${Number(exponent) - fraction.length + trailingZeroCount}`;
 }

@@ -31,13 +31,15 @@ import { parseRemovalMode } from './ring-changes.ts';
 import { describeArcs } from './ring-page.ts';
 import type { Route } from './route-table.ts';
 
-/** What the routes need of a node. */
+/** The parts of a node that route handlers use. */
 export interface NodeContext extends KeyContext {
   readonly node: LiveNode;
   readonly configuration: Configuration;
   readonly metrics: Metrics;
   readonly httpClient: HttpClient;
-  /** Sources of warnings: the node works, but needs attention. */
+  /**
+   * Components whose warnings `GET /ready` reports: problems that need attention but do not stop the node.
+   */
   readonly warningSources: readonly Pick<MemoryLimit, 'warning'>[];
   readonly ringChanges: RingChanges;
 }
@@ -48,7 +50,10 @@ const CHANGE_RESPONSES = {
   409: problemResponse('Not now'),
 };
 
-/** All routes of a node. `/openapi.json` and the docs list them from here. */
+/**
+ * The HTTP API of a node, keyed by method and path. `/openapi.json` and the docs are generated from this
+ * table.
+ */
 export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
   ...KEY_ROUTES,
   'GET /health': {

@@ -10,7 +10,10 @@ import type { HttpReply } from './reply.ts';
 import { json } from './reply.ts';
 import { describeRing } from './ring-page.ts';
 
-/** Describes the ring. Only the ring leader knows which owners a change is waiting for, so its reply is passed on. */
+/**
+ * Handles `GET /ring`. During a ring change, only the ring leader knows which owners the change is waiting
+ * for, so other nodes forward the leader's response if they can get it.
+ */
 export async function createRingPage(node: LiveNode, httpClient: HttpClient): Promise<HttpReply> {
   const ring = describeRing(node);
   const { pending } = ring;
@@ -20,13 +23,14 @@ export async function createRingPage(node: LiveNode, httpClient: HttpClient): Pr
   return leaderReply === undefined ? json(ring) : { body: leaderReply };
 }
 
+/** Handles `GET /health`, the liveness check. */
 export function createHealthPage({ id, failure }: LiveNode): HttpReply {
   return failure === undefined
     ? json({ status: 'alive', node_id: id })
     : json({ status: 'failed', node_id: id, detail: failure }, 503);
 }
 
-/** @param sources of warnings: the node works, but needs attention */
+/** Handles `GET /ready`, the readiness check. A ready node also reports any warnings from `sources`. */
 export function createReadyPage(node: LiveNode, sources: readonly Pick<MemoryLimit, 'warning'>[]): HttpReply {
   const { unreadyReason } = node;
   const warning = sources.flatMap((source) => source.warning ?? []).join('; ') || undefined;
@@ -35,6 +39,7 @@ export function createReadyPage(node: LiveNode, sources: readonly Pick<MemoryLim
     : json({ status: 'not_ready', node_id: node.id, detail: unreadyReason }, 503);
 }
 
+/** Builds the body of `GET /status`. */
 export function describeStatus(node: LiveNode, { cluster }: Configuration): object {
   const { epoch, nodes } = describeNodes(node);
   return {
@@ -51,6 +56,7 @@ export function describeStatus(node: LiveNode, { cluster }: Configuration): obje
   };
 }
 
+/** Builds the body of `GET /nodes`: all members and ring owners, with their addresses and health. */
 export function describeNodes(node: LiveNode) {
   const epoch = node.runtime?.node?.epoch;
   const owners = new Set(epoch?.owners.map(({ id }) => id));
@@ -62,33 +68,35 @@ export function describeNodes(node: LiveNode) {
     nodes: ids.map((id) => ({
       node_id: id,
       address: node.addressOf(id),
-      // An owner that was removed from the members after a long silence may still come back.
+      // An owner that the failure detector has dropped keeps its part of the ring, and may still come back.
       status: health.get(id) ?? 'down',
       owner: owners.has(id),
     })),
   };
 }
 
-/** Size of the reply after which no more values are added. Unit: characters of JSON. */
+/** A filtered dump stops adding values once they total this many characters. */
 const MAX_DUMP_CHARACTERS = 1_000_000;
 
 /**
- * Lists the keys of this replica, with their values as read at level `one`.
- * @param part only these keys, or the first few; then with the versions of all keys, including deleted ones
+ * Builds the body of `GET /debug/dump`: the keys and values stored on this node, without consulting other
+ * replicas.
+ * @param filter limits the dump to the given keys or to the first `limit` keys. A filtered dump also lists
+ * versions, including those of deleted keys.
  */
-export function dumpRecords({ id, runtime }: LiveNode, part?: Pick<Parameters, 'keys' | 'limit'>): unknown {
-  const limit = part?.limit ?? Number.POSITIVE_INFINITY;
-  const hasKeys = part !== undefined && part.keys.length > 0;
-  const selectedKeys = hasKeys ? part.keys.slice(0, limit) : (runtime?.node?.firstKeys(limit) ?? []);
-  let characters = 0;
+export function dumpRecords({ id, runtime }: LiveNode, filter?: Pick<Parameters, 'keys' | 'limit'>): unknown {
+  const limit = filter?.limit ?? Number.POSITIVE_INFINITY;
+  const hasKeys = filter !== undefined && filter.keys.length > 0;
+  const selectedKeys = hasKeys ? filter.keys.slice(0, limit) : (runtime?.node?.firstKeys(limit) ?? []);
+  let characterCount = 0;
   const values = selectedKeys.flatMap((key) => {
     const value = runtime?.node?.getRecord(key)?.value ?? null;
-    if (value === null || (part !== undefined && characters > MAX_DUMP_CHARACTERS)) return [];
-    characters += value.length;
+    if (value === null || (filter !== undefined && characterCount > MAX_DUMP_CHARACTERS)) return [];
+    characterCount += value.length;
     return [[key, JSON.parse(value)] as const];
   });
   const data = Object.fromEntries(values);
-  if (part === undefined) return { node_id: id, data };
+  if (filter === undefined) return { node_id: id, data };
   const versions = selectedKeys.flatMap((key) => {
     const version = runtime?.node?.getRecord(key)?.version;
     return version === undefined ? [] : [[key, formatVersion(version)] as const];
@@ -96,8 +104,9 @@ export function dumpRecords({ id, runtime }: LiveNode, part?: Pick<Parameters, '
   return { node_id: id, data, versions: Object.fromEntries(versions) };
 }
 
-export function createPartitionPage(node: LiveNode, path: string): HttpReply {
-  const replicas = node.runtime?.node?.getReplicas(parseKeyInPath(path)) ?? [];
+/** Handles `GET /partition/{key}`: lists the key's replicas, primary first. */
+export function createPartitionPage(node: LiveNode, encodedKey: string): HttpReply {
+  const replicas = node.runtime?.node?.getReplicas(parseKeyInPath(encodedKey)) ?? [];
   const [primary] = replicas;
   if (primary === undefined)
     throw new Problem(503, 'No replica available', 'no replica of this key is up: start one');

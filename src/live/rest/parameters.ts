@@ -9,20 +9,23 @@ import { badRequest, Problem } from './problem.ts';
 
 export const LEVELS = ['one', 'quorum', 'linearizable', 'cas'] as const satisfies readonly Level[];
 
-/** Parameters of the query, checked. @throws Problem */
+/**
+ * Typed access to a request's query parameters. The constructor throws a 400 `Problem` for a parameter that
+ * is not in `allowed`, and each getter throws one for an invalid value.
+ */
 export class Parameters {
-  /** Undefined: there is no query. */
-  readonly #values: URLSearchParams | undefined;
-  /** The Idempotency-Key of the request: with it, a write through consensus happens once. */
+  /** Undefined if the query string is empty. */
+  readonly #searchParams: URLSearchParams | undefined;
+  /** The request's `Idempotency-Key`, which makes a retried compare-and-set write apply at most once. */
   readonly token: Token | undefined;
 
-  constructor(query: string, allowed: readonly string[], headers: IncomingHttpHeaders = {}) {
-    this.token = parseToken(headers);
+  constructor(query: string, allowedNames: readonly string[], headers: IncomingHttpHeaders = {}) {
+    this.token = parseIdempotencyToken(headers);
     if (query === '') return;
-    this.#values = new URLSearchParams(query);
-    for (const name of this.#values.keys())
-      if (!allowed.includes(name))
-        throw badRequest(`there is no parameter '${name}' here; allowed: ${allowed.join(', ')}`);
+    this.#searchParams = new URLSearchParams(query);
+    for (const name of this.#searchParams.keys())
+      if (!allowedNames.includes(name))
+        throw badRequest(`there is no parameter '${name}' here; allowed: ${allowedNames.join(', ')}`);
   }
 
   get level(): Level | undefined {
@@ -62,7 +65,7 @@ export class Parameters {
     return this.#boolean('values');
   }
 
-  /** The decoded `cursor` of the previous page. */
+  /** The key after which a listing continues, decoded from the `cursor` parameter. */
   get after(): Key | undefined {
     const cursor = this.#get('cursor');
     if (cursor === undefined) return undefined;
@@ -72,18 +75,18 @@ export class Parameters {
     return key(bytes.toString());
   }
 
-  /** The position from which a watch continues. */
+  /** The position from which a watch resumes, from the `after` parameter. */
   get position(): string | undefined {
     return this.#get('after');
   }
 
-  /** All values of `key`. */
+  /** The values of the repeatable `key` parameter. */
   get keys(): readonly Key[] {
-    return this.#values?.getAll('key').map(parseKey) ?? [];
+    return this.#searchParams?.getAll('key').map(parseKey) ?? [];
   }
 
   #get(name: string): string | undefined {
-    return this.#values?.get(name) ?? undefined;
+    return this.#searchParams?.get(name) ?? undefined;
   }
 
   #boolean(name: string): boolean {
@@ -103,7 +106,7 @@ export class Parameters {
   }
 }
 
-function parseToken(headers: IncomingHttpHeaders): Token | undefined {
+function parseIdempotencyToken(headers: IncomingHttpHeaders): Token | undefined {
   const { 'idempotency-key': id, 'idempotency-repeated': repeated } = headers;
   if (id === undefined) return undefined;
   if (typeof id !== 'string' || !/^[\x21-\x7e]{8,64}$/.test(id))
@@ -111,7 +114,7 @@ function parseToken(headers: IncomingHttpHeaders): Token | undefined {
   return { id, repeated: repeated === 'true' };
 }
 
-/** Decodes a percent-encoded key of a path. @throws Problem */
+/** Decodes and validates a percent-encoded key from a URL path. Throws `Problem` if it is invalid. */
 export function parseKeyInPath(path: string): Key {
   if (!path.includes('%')) return parseKey(path);
   try {
@@ -122,9 +125,10 @@ export function parseKeyInPath(path: string): Key {
   }
 }
 
-/** A surrogate without its counterpart. */
+/** With the `u` flag, this matches only surrogates that are not part of a pair. */
 const UNPAIRED_SURROGATE = /\p{Surrogate}/u;
 
+/** Validates a key. Throws `Problem` if it is empty, too long or not valid Unicode. */
 export function parseKey(text: string): Key {
   if (text === '') throw badRequest('the key is empty');
   if (UNPAIRED_SURROGATE.test(text))
@@ -139,7 +143,8 @@ export function parseKey(text: string): Key {
 }
 
 /**
- * Whether a text has more bytes in UTF-8. A code unit has at most three, so most texts need not be measured.
+ * Whether `text` exceeds `maxBytes` in UTF-8. A code unit takes at most 3 bytes, so short strings are not
+ * measured.
  */
 export function exceedsBytes(text: string, maxBytes: number): boolean {
   return text.length * 3 > maxBytes && Buffer.byteLength(text) > maxBytes;

@@ -1,24 +1,24 @@
-/** The headers of a request that change the reply. */
+/** The request headers that the fast path acts on. */
 interface RequestHead {
   readonly contentLength: number | undefined;
   readonly authorization: string | undefined;
   readonly ifNoneMatch: string | undefined;
 }
 
-/** A request for a key that the fast path can answer. */
+/** A parsed GET or PUT request for one key, simple enough for the fast path (`fast-path.ts`). */
 export interface PlainRequest extends Pick<RequestHead, 'authorization' | 'ifNoneMatch'> {
   readonly method: 'GET' | 'PUT';
-  /** After `/kv/`. */
+  /** The part of the path after `/kv/`, still percent-encoded. */
   readonly path: string;
   readonly query: string;
-  readonly text: string;
-  /** Length of the whole request. */
-  readonly bytes: number;
+  readonly body: string;
+  /** The size of the whole request on the wire. */
+  readonly byteLength: number;
 }
 
 /** Requests with longer headers are left to node:http. */
 const MAX_HEAD_BYTES = 4_096;
-/** Requests with any other header are left to node:http. Only the last two headers change the reply. */
+/** Requests with any other header are left to node:http. */
 const PLAIN_HEADERS: ReadonlySet<string> = new Set([
   'host',
   'user-agent',
@@ -32,48 +32,64 @@ const PLAIN_HEADERS: ReadonlySet<string> = new Set([
   'authorization',
   'if-none-match',
 ]);
-const KEY_PATH = '/kv/';
+const KEY_PATH_PREFIX = '/kv/';
 /** Length of `GET ` and `PUT `. */
 const METHOD_LENGTH = 4;
 const LINE_END = '\r\n';
 const HEAD_END = '\r\n\r\n';
-/** The character that replaces invalid UTF-8 when bytes are decoded. It may also be in the text itself. */
-const REPLACEMENT = '\ufffd';
-const VERSION = ' HTTP/1.1';
-/** The path after `/kv/`, such as `user:7?level=one`, with characters that need no URL parser. */
-const TARGET = /^[!"$-;=?@-~]+$/;
-/** A header such as `Host: 127.0.0.1`. No tab may follow the value, since node:http refuses one after a length. */
-const HEADER = /^([a-z-]+):[ \t]*([ -~]*?) *$/i;
+/**
+ * Invalid UTF-8 decodes to this character. Valid text may contain it too, so node:http decides those cases.
+ */
+const REPLACEMENT_CHARACTER = '\ufffd';
+const HTTP_VERSION_SUFFIX = ' HTTP/1.1';
+/**
+ * Matches the URL after `/kv/`, such as `user:7?level=one`: printable ASCII except space, `#`, `<` and `>`.
+ */
+const SIMPLE_TARGET = /^[!"$-;=?@-~]+$/;
+/**
+ * Matches a header such as `Host: 127.0.0.1`. Trailing tabs do not match: node:http rejects them after a
+ * length.
+ */
+const HEADER_LINE = /^([a-z-]+):[ \t]*([ -~]*?) *$/i;
 
-/** Parses the simple requests of one connection. */
+/**
+ * A minimal HTTP/1.1 parser for the fast path, one per connection. It accepts only the most common request
+ * shapes.
+ */
 export class PlainRequestReader {
-  /** A client usually sends the same headers each time, so they are parsed once. */
+  /** Caches the last parsed headers, because a client usually sends the same ones every time. */
   #lastHeadText = '';
   #lastHead: RequestHead | undefined;
 
   /**
-   * Parses the first request of the received bytes.
-   * @returns undefined if it is incomplete, or has to be left to node:http
+   * Parses the first request in `bytes`. Returns undefined if it is incomplete or must be left to node:http.
    */
   read(bytes: Buffer): PlainRequest | undefined {
-    const start = bytes.toString('latin1', 0, Math.min(bytes.length, MAX_HEAD_BYTES));
-    const isPut = start.startsWith('PUT ');
-    if ((!isPut && !start.startsWith('GET ')) || !start.startsWith(KEY_PATH, METHOD_LENGTH)) return undefined;
-    const lineEnd = start.indexOf(LINE_END);
-    const headEnd = start.indexOf(HEAD_END, lineEnd);
-    if (headEnd <= lineEnd || !start.endsWith(VERSION, lineEnd)) return undefined;
-    // A substring of `start` would keep all of it in memory for as long as the key is stored.
-    const target = bytes.toString('latin1', METHOD_LENGTH + KEY_PATH.length, lineEnd - VERSION.length);
-    if (!TARGET.test(target)) return undefined;
-    const head = this.#parseHead(start.slice(lineEnd + LINE_END.length, headEnd));
+    const prefix = bytes.toString('latin1', 0, Math.min(bytes.length, MAX_HEAD_BYTES));
+    const isPut = prefix.startsWith('PUT ');
+    if ((!isPut && !prefix.startsWith('GET ')) || !prefix.startsWith(KEY_PATH_PREFIX, METHOD_LENGTH))
+      return undefined;
+    const lineEnd = prefix.indexOf(LINE_END);
+    const headEnd = prefix.indexOf(HEAD_END, lineEnd);
+    if (headEnd <= lineEnd || !prefix.endsWith(HTTP_VERSION_SUFFIX, lineEnd)) return undefined;
+    // Decode again instead of slicing `prefix`: a V8 slice would keep all of `prefix` alive while the key is
+    // stored.
+    const target = bytes.toString(
+      'latin1',
+      METHOD_LENGTH + KEY_PATH_PREFIX.length,
+      lineEnd - HTTP_VERSION_SUFFIX.length,
+    );
+    if (!SIMPLE_TARGET.test(target)) return undefined;
+    const head = this.#parseHead(prefix.slice(lineEnd + LINE_END.length, headEnd));
     if (head === undefined) return undefined;
     const { contentLength } = head;
+    // A PUT must have a body, and a GET must not.
     if (isPut !== (contentLength !== undefined)) return undefined;
     const bodyStart = headEnd + HEAD_END.length;
     const totalLength = bodyStart + (contentLength ?? 0);
     if (totalLength > bytes.length) return undefined;
-    const text = contentLength === undefined ? '' : bytes.toString('utf8', bodyStart, totalLength);
-    if (text.includes(REPLACEMENT)) return undefined;
+    const body = contentLength === undefined ? '' : bytes.toString('utf8', bodyStart, totalLength);
+    if (body.includes(REPLACEMENT_CHARACTER)) return undefined;
     const queryIndex = target.indexOf('?');
     return {
       method: isPut ? 'PUT' : 'GET',
@@ -81,8 +97,8 @@ export class PlainRequestReader {
       query: queryIndex === -1 ? '' : target.slice(queryIndex + 1),
       authorization: head.authorization,
       ifNoneMatch: head.ifNoneMatch,
-      text,
-      bytes: totalLength,
+      body,
+      byteLength: totalLength,
     };
   }
 
@@ -95,21 +111,22 @@ export class PlainRequestReader {
   }
 }
 
+/** Parses the header lines. Returns undefined if any header is unknown, repeated or malformed. */
 function parseHead(headText: string): RequestHead | undefined {
-  const values = new Map<string, string>();
+  const headers = new Map<string, string>();
   for (const line of headText.split(LINE_END)) {
-    const [, typedName = '', value = ''] = HEADER.exec(line) ?? [];
-    const name = typedName.toLowerCase();
-    if (!PLAIN_HEADERS.has(name) || values.has(name)) return undefined;
-    values.set(name, value);
+    const [, rawName = '', value = ''] = HEADER_LINE.exec(line) ?? [];
+    const name = rawName.toLowerCase();
+    if (!PLAIN_HEADERS.has(name) || headers.has(name)) return undefined;
+    headers.set(name, value);
   }
-  const length = values.get('content-length');
-  const isKeptAlive = (values.get('connection') ?? 'keep-alive').toLowerCase() === 'keep-alive';
-  if (!isKeptAlive || !values.has('host') || (length !== undefined && !/^\d{1,8}$/.test(length)))
-    return undefined;
+  const length = headers.get('content-length');
+  const isKeepAlive = (headers.get('connection') ?? 'keep-alive').toLowerCase() === 'keep-alive';
+  const isLengthValid = length === undefined || /^\d{1,8}$/.test(length);
+  if (!isKeepAlive || !headers.has('host') || !isLengthValid) return undefined;
   return {
     contentLength: length === undefined ? undefined : Number(length),
-    authorization: values.get('authorization'),
-    ifNoneMatch: values.get('if-none-match'),
+    authorization: headers.get('authorization'),
+    ifNoneMatch: headers.get('if-none-match'),
   };
 }

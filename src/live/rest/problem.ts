@@ -1,9 +1,12 @@
-/** A refused or failed request, as RFC 9457 describes it. `detail` says what to do. */
+/**
+ * An HTTP error in the Problem Details format (RFC 9457). Route handlers throw it, and the router sends it as
+ * the response. The `detail` should tell the client what to do.
+ */
 export class Problem extends Error {
   override readonly name = 'Problem';
   readonly status: number;
   readonly title: string;
-  /** Names and values of further headers, in turn. */
+  /** Extra response headers, as alternating names and values. */
   readonly headers: readonly string[];
 
   constructor(status: number, title: string, detail: string, headers: readonly string[] = []) {
@@ -19,7 +22,7 @@ export class Problem extends Error {
   }
 }
 
-/** @param allowed methods of the resource */
+/** Creates a 405 error that lists the `allowed` methods. */
 export const methodNotAllowed = (method: string, allowed: readonly string[]): Problem =>
   new Problem(405, 'No such method', `${method} is not possible here; allowed: ${allowed.join(', ')}`, [
     'allow',

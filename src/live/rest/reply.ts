@@ -1,18 +1,21 @@
 import { Problem } from './problem.ts';
 
-/** Names and values in turn: the form that node:http writes fastest. */
+/** Alternating header names and values, the form that node:http writes fastest. */
 type Headers = readonly string[];
 
-/** The common interface of replies in node:http, the fast path and gRPC. */
+/** The subset of `ServerResponse` that handlers use. The fast path and the gRPC adapter implement it too. */
 export interface Response {
-  /** The client has disconnected. */
+  /** True once the client has disconnected. */
   readonly destroyed: boolean;
   readonly writableEnded: boolean;
   writeHead(status: number, headers: string[]): unknown;
   end(body: string): unknown;
 }
 
-/** A complete reply, by default with status 200. The body is JSON, unless `type` says otherwise. */
+/**
+ * A complete response, as returned by a route handler. The status defaults to 200 and the content `type` to
+ * JSON.
+ */
 export interface HttpReply {
   readonly status?: number;
   readonly body: string;
@@ -32,7 +35,7 @@ export function sendReply(
 
 const NO_HEADERS: Headers = [];
 
-/** Sends a complete reply. @param body JSON, unless `type` says otherwise */
+/** Sends a complete response, unless one was already sent. The content `type` defaults to JSON. */
 export function replyJson(
   response: Response,
   status: number,
@@ -42,13 +45,13 @@ export function replyJson(
 ): void {
   if (response.writableEnded) return;
   const length = String(Buffer.byteLength(body));
-  // A cache in between may keep the reply, but must ask whether it is still right.
-  const common = ['content-type', type, 'content-length', length, 'cache-control', 'no-cache'];
-  response.writeHead(status, [...common, ...headers]);
+  // `no-cache` lets a proxy store the response, but makes it revalidate before each reuse.
+  const baseHeaders = ['content-type', type, 'content-length', length, 'cache-control', 'no-cache'];
+  response.writeHead(status, [...baseHeaders, ...headers]);
   response.end(body);
 }
 
-/** Replies with status 304, without body and length. */
+/** Sends 304 Not Modified, which has no body and no Content-Length. */
 export function replyUnchanged(response: Response, headers: Headers): void {
   if (response.writableEnded) return;
   response.writeHead(304, ['cache-control', 'no-cache', ...headers]);
@@ -61,7 +64,10 @@ export function replyProblem(response: Response, problem: Problem): void {
   replyJson(response, problem.status, problem.body, headers, 'application/problem+json');
 }
 
-/** Replies to an error of a handler. @param report called for internal errors */
+/**
+ * Responds to an error thrown by a handler. Anything but a `Problem` is a bug: it is passed to `report` and
+ * becomes a 500.
+ */
 export function replyError(response: Response, error: unknown, report: (error: unknown) => void): void {
   if (error instanceof Problem) return replyProblem(response, error);
   report(error);

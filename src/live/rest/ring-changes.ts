@@ -12,7 +12,10 @@ import { json } from './reply.ts';
 
 const ACTIONS = ['cancel', 'halt', 'go-on'] as const;
 
-/** Changes of the ring that operators request. The reply comes at once; `GET /ring` shows when a change is done. */
+/**
+ * Handles the admin routes that change the ring's owners: leave, remove, cancel, halt and resume. Changes run
+ * in the background, so each route responds with 202 right away, and `GET /ring` shows the progress.
+ */
 export class RingChanges {
   readonly #node: LiveNode;
   readonly #httpClient: HttpClient;
@@ -22,31 +25,33 @@ export class RingChanges {
     this.#httpClient = httpClient;
   }
 
-  /** Makes this node hand over its keys, leave the ring and exit. @throws Problem if it is the last one */
+  /**
+   * Makes this node hand over its keys, leave the ring and exit. Throws `Problem` if it is the only owner.
+   */
   leave(): HttpReply {
     const { epoch, id } = this.#node;
-    checkNotLast(epoch, id);
+    checkNotLastOwner(epoch, id);
     this.#node.requestRingChange({ kind: 'leave', node: id, epoch: epoch.number });
     return json({ status: 'leaving', node_id: id }, 202);
   }
 
   /**
-   * Removes a node from the ring. A node that is up must leave by itself, so that it hands over its keys. A lost one is removed by
-   * the others.
+   * Removes a node from the ring. A live node must hand over its keys, so the request is forwarded to that
+   * node. A dead node is removed by the remaining owners.
    */
-  async remove(number: number, mode: RemovalMode): Promise<HttpReply> {
+  async remove(requestedId: number, mode: RemovalMode): Promise<HttpReply> {
     const { epoch, address } = this.#node;
-    const id = [...epoch.owners, ...(epoch.target ?? [])].find((owner) => owner.id === number)?.id;
+    const id = [...epoch.owners, ...(epoch.target ?? [])].find((owner) => owner.id === requestedId)?.id;
     if (id === undefined)
       throw new Problem(
         404,
         'No such node',
-        `node ${number} owns no part of the ring; GET /ring lists the owners`,
+        `node ${requestedId} owns no part of the ring; GET /ring lists the owners`,
       );
-    if (mode === 'leaves' && id === this.#node.id) return this.leave();
-    checkNotLast(epoch, id);
+    if (mode === 'graceful' && id === this.#node.id) return this.leave();
+    checkNotLastOwner(epoch, id);
     const nodeAddress = this.#node.addressOf(id);
-    if (mode !== 'leaves') return this.#removeDead(id, nodeAddress, mode === 'lost');
+    if (mode !== 'graceful') return this.#removeDead(id, nodeAddress, mode);
     const reply =
       nodeAddress === null
         ? undefined
@@ -59,9 +64,9 @@ export class RingChanges {
     );
   }
 
-  async #removeDead(id: NodeId, nodeAddress: string | null, lost: boolean): Promise<HttpReply> {
-    const health = nodeAddress === null ? undefined : await this.#httpClient.get(nodeAddress, '/health');
-    const isAlive = health !== undefined && isHealthOf(health, id);
+  async #removeDead(id: NodeId, nodeAddress: string | null, mode: RemovalMode): Promise<HttpReply> {
+    const healthBody = nodeAddress === null ? undefined : await this.#httpClient.get(nodeAddress, '/health');
+    const isAlive = healthBody !== undefined && isResponseFrom(healthBody, id);
     if (id === this.#node.id || isAlive)
       throw new Problem(
         409,
@@ -72,15 +77,15 @@ export class RingChanges {
       kind: 'leave',
       node: id,
       epoch: this.#node.epoch.number,
-      ...(lost ? { lost } : {}),
+      ...(mode === 'forced' ? { lost: true } : {}),
     });
     return json({ status: 'leaving', node_id: id }, 202);
   }
 
-  /** Cancels, halts or continues the pending change. @throws Problem if there is none */
+  /** Cancels, halts or resumes the pending change. Throws `Problem` if there is none. */
   async change(request: IncomingMessage): Promise<HttpReply> {
     const requested = await readBodyField(request, 'action');
-    const action = ACTIONS.find((word) => word === requested);
+    const action = ACTIONS.find((candidate) => candidate === requested);
     if (action === undefined)
       throw badRequest(`the body must be {"action": …}; allowed: ${ACTIONS.join(', ')}`);
     const { number, target } = this.#node.epoch;
@@ -99,7 +104,7 @@ function createRingChange(action: (typeof ACTIONS)[number], epoch: number): Ring
   return action === 'cancel' ? { kind: 'cancel', epoch } : { kind: 'halt', epoch, halt: action === 'halt' };
 }
 
-function checkNotLast({ owners, target = owners }: Epoch, id: NodeId): void {
+function checkNotLastOwner({ owners, target = owners }: Epoch, id: NodeId): void {
   if (target.some((owner) => owner.id !== id)) return;
   throw new Problem(
     409,
@@ -109,22 +114,24 @@ function checkNotLast({ owners, target = owners }: Epoch, id: NodeId): void {
 }
 
 /**
- * `leaves`: the node is up. `dead`: it is lost, and is removed once the others have all its records. `lost`: it
- * is removed at once, with the records that only it had.
+ * How a node is removed from the ring:
+ * - `graceful`: the node is up and hands over its keys.
+ * - `dead`: the node is gone. It is removed once the other owners have all its records.
+ * - `forced`: the node is gone. It is removed right away, and records that only it had are lost.
  */
-type RemovalMode = 'leaves' | 'dead' | 'lost';
+type RemovalMode = 'graceful' | 'dead' | 'forced';
 
-/** @throws Problem for an unknown query */
+/** Parses the query of `DELETE /cluster/nodes/{id}`. Throws `Problem` for unknown parameters. */
 export function parseRemovalMode(query: string): RemovalMode {
   const parameters = [...new URLSearchParams(query)].map((pair) => pair.join('=')).sort();
-  if (parameters.length === 0) return 'leaves';
+  if (parameters.length === 0) return 'graceful';
   if (parameters.join('&') === 'dead=true') return 'dead';
-  if (parameters.join('&') === 'dead=true&force=true') return 'lost';
+  if (parameters.join('&') === 'dead=true&force=true') return 'forced';
   throw badRequest(`unknown parameters ?${query}; allowed: dead=true, dead=true&force=true`);
 }
 
-/** Whether the reply to `/health` is of this node. Another server may be at its address now. */
-function isHealthOf(health: string, id: NodeId): boolean {
-  const parsed = tryParseJson(health);
+/** Whether a `/health` response came from node `id`. A different server may have taken over its address. */
+function isResponseFrom(healthBody: string, id: NodeId): boolean {
+  const parsed = tryParseJson(healthBody);
   return typeof parsed === 'object' && parsed !== null && 'node_id' in parsed && parsed.node_id === id;
 }

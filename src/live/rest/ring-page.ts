@@ -8,21 +8,21 @@ import { placeTokens } from '../../core/ring/tokens.ts';
 import type { LiveNode } from '../live-node.ts';
 import { TOKENS_PER_NODE } from '../settings.ts';
 
-/** Positions on the ring have 32 bits. */
+/** Ring positions are 32-bit integers. */
 const RING_SIZE = 2 ** 32;
 
-/** A pending change of the ring. */
+/** A ring change in progress. */
 export interface PendingChange {
   readonly joining: readonly NodeId[];
   readonly leaving: readonly NodeId[];
   readonly halted: boolean;
   /** The ring leader, which proposes the next epoch. The name is part of the released API. */
   readonly chair: NodeId | null;
-  /** Owners that have not handed over their keys yet; null if only the ring leader knows. */
+  /** The owners that have not handed over their keys yet. Null unless the ring leader is answering. */
   readonly waiting_for: readonly NodeId[] | null;
 }
 
-/** The ring as one node knows it. */
+/** The body of `GET /ring`. */
 export interface RingPage {
   readonly epoch: number | null;
   readonly pending: PendingChange | null;
@@ -30,11 +30,15 @@ export interface RingPage {
     readonly node_id: NodeId;
     readonly address: string | null;
     readonly state: 'owner' | 'joining' | 'leaving';
-    /** Share of all keys of which the node is the PRIMARY. */
+    /** The fraction of the key space for which this node is the primary replica. */
     readonly share: number;
   }[];
 }
 
+/**
+ * Describes the ring as this node sees it: the consistent-hashing owners, their shares, and any pending
+ * change.
+ */
 export function describeRing(node: LiveNode): RingPage {
   const epoch = node.runtime?.node?.epoch;
   if (epoch === undefined) return { epoch: null, pending: null, members: [] };
@@ -55,21 +59,24 @@ function roundToFourDigits(share: number): number {
   return Math.round(share * 10_000) / 10_000;
 }
 
-/** Tokens of the current ring. */
+/**
+ * Returns the ring's tokens in ascending order, as parallel arrays: each one's owner, and its position
+ * (`high`).
+ */
 function computeTokens(node: LiveNode): Pick<Tokens, 'owners' | 'high'> {
   const owners = node.runtime?.node?.epoch?.owners ?? [];
   const ids = Int32Array.from(owners, ({ id }) => id);
   return placeTokens({ ids, seats: Int32Array.from(owners, ({ seat }) => seat) }, TOKENS_PER_NODE);
 }
 
-/** Part of the ring of which each owner is the PRIMARY. Unit: 2^-32 of the ring. */
+/** Returns how many of the `RING_SIZE` positions each owner is the primary for. */
 function computeShares(node: LiveNode): ReadonlyMap<number, number> {
   const shares = new Map<number, number>();
   const { owners, high } = computeTokens(node);
-  // The first arc begins at the last token, one turn earlier.
+  // The ring wraps around, so the first token's range starts at the last token.
   let previousPosition = (high.at(-1) ?? 0) - RING_SIZE;
-  owners.forEach((owner, token) => {
-    const position = high[token] ?? previousPosition;
+  owners.forEach((owner, index) => {
+    const position = high[index] ?? previousPosition;
     shares.set(owner, (shares.get(owner) ?? 0) + position - previousPosition);
     previousPosition = position;
   });
@@ -77,20 +84,21 @@ function computeShares(node: LiveNode): ReadonlyMap<number, number> {
 }
 
 /**
- * Describes the tokens of the ring, from which clients find the PRIMARY of a key: it owns the first token at or after the upper
- * half of the key's hash. `away` lists nodes that are down or suspected, by their index in `addresses`.
+ * Builds the body of `GET /ring/arcs`, which lets clients send a request straight to a key's primary: the
+ * owner of the first token at or after the high 32 bits of the key's hash. `owners` and `away` (nodes that
+ * are down or suspected) hold indexes into `addresses`.
  */
 export function describeArcs(node: LiveNode): unknown {
   const { owners, high } = computeTokens(node);
   const ids = [...new Set(owners)].sort((a, b) => a - b).map(nodeId);
-  const alive = new Set(
+  const aliveIds = new Set(
     node.memberHealth.all().flatMap(({ node: id, health }) => (health === 'alive' ? [id] : [])),
   );
   return {
     epoch: node.runtime?.node?.epoch?.number ?? null,
     hash_seed: KEY_HIGH,
     addresses: ids.map((id) => node.addressOf(id)),
-    away: ids.flatMap((id, index) => (alive.has(id) ? [] : [index])),
+    away: ids.flatMap((id, index) => (aliveIds.has(id) ? [] : [index])),
     tokens: [...high],
     owners: Array.from(owners, (owner) => ids.indexOf(owner as NodeId)),
   };
@@ -98,12 +106,12 @@ export function describeArcs(node: LiveNode): unknown {
 
 function describePendingChange(node: LiveNode, epoch: Epoch): PendingChange | null {
   if (epoch.target === undefined) return null;
-  const ids = (state: 'joining' | 'leaving') =>
+  const idsInState = (state: 'joining' | 'leaving') =>
     presentAndFutureOwners(epoch).flatMap(({ id }) => (getOwnerState(epoch, id) === state ? [id] : []));
   const ringLeader = node.runtime?.node?.ringLeader;
   return {
-    joining: ids('joining'),
-    leaving: ids('leaving'),
+    joining: idsInState('joining'),
+    leaving: idsInState('leaving'),
     halted: epoch.paused === true,
     chair: ringLeader?.holder ?? null,
     waiting_for: ringLeader?.missing ?? null,

@@ -5,7 +5,7 @@ import { methodNotAllowed, Problem } from './problem.ts';
 import type { HttpReply } from './reply.ts';
 import { sendReply } from './reply.ts';
 
-/** A request with its parsed URL, and its reply. */
+/** A request and its response, with the URL split into path and query. */
 export interface Exchange {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
@@ -14,15 +14,18 @@ export interface Exchange {
   readonly query: string;
 }
 
-/** An exchange that matches a route. */
+/** The argument of a route handler. */
 export interface RouteCall extends Exchange {
-  /** The parameter of the path, percent-encoded. */
+  /** The value of the route's `{id}` or `{key}` placeholder, still percent-encoded. */
   readonly parameter: string;
 }
 
-/** What `/openapi.json` and the docs say of a route, who may use it, and its handler. */
+/** A route: its handler, plus the OpenAPI description and access rule that it inherits. */
 export interface Route<Context> extends RouteDescription {
-  /** @returns nothing if it replies itself. @throws Problem, or rejects with one */
+  /**
+   * Returns the reply, or nothing if it writes the response itself. Throws or rejects with `Problem` on
+   * errors.
+   */
   readonly handle: (
     context: Context,
     call: RouteCall,
@@ -31,7 +34,10 @@ export interface Route<Context> extends RouteDescription {
 
 const METHODS = ['GET', 'HEAD', 'PUT', 'POST', 'DELETE'];
 
-/** Splits the URL of a request. Proxies send it whole, with scheme and host (RFC 9112, §3.2.2). */
+/**
+ * Splits a request's URL into path and query. Also accepts the absolute URLs that proxies send (RFC 9112,
+ * §3.2.2).
+ */
 export function openExchange(request: IncomingMessage, response: ServerResponse): Exchange {
   const { method = 'GET', url = '/' } = request;
   const target = url.startsWith('/') ? url : url.replace(/^(https?:\/\/[^/?#]*\/?)?/i, '/');
@@ -43,14 +49,17 @@ export function openExchange(request: IncomingMessage, response: ServerResponse)
 
 interface RouteMatch<Context> {
   readonly route: Route<Context>;
-  /** The path as the route has it, such as `/partition/{key}`. */
+  /** The route's path pattern, such as `/partition/{key}`. */
   readonly template: string;
   readonly parameter: string;
 }
 
-/** The routes of a server, by method and path, such as `GET /partition/{key}`. A path has at most one parameter. */
+/**
+ * Dispatches HTTP requests to routes. Routes are keyed by method and path, such as `GET /partition/{key}`,
+ * and a path has at most one placeholder. Used by both nodes and the cluster controller.
+ */
 export class RouteTable<Context> {
-  readonly #fixed = new Map<string, RouteMatch<Context>>();
+  readonly #exactRoutes = new Map<string, RouteMatch<Context>>();
   readonly #patterns: {
     readonly pattern: RegExp;
     readonly route: Route<Context>;
@@ -61,15 +70,15 @@ export class RouteTable<Context> {
     for (const [name, route] of Object.entries(routes)) {
       const template = name.slice(name.indexOf(' ') + 1);
       if (template.includes('{')) this.#patterns.push({ pattern: createPattern(name), route, template });
-      else this.#fixed.set(name, { route, template, parameter: '' });
+      else this.#exactRoutes.set(name, { route, template, parameter: '' });
     }
   }
 
-  /** HEAD is handled as GET. */
+  /** Returns the matching route, if any. HEAD matches GET routes. */
   find(method: string, path: string): RouteMatch<Context> | undefined {
     const name = `${method === 'HEAD' ? 'GET' : method} ${path}`;
-    const fixed = this.#fixed.get(name);
-    if (fixed !== undefined) return fixed;
+    const exactMatch = this.#exactRoutes.get(name);
+    if (exactMatch !== undefined) return exactMatch;
     for (const { pattern, route, template } of this.#patterns) {
       const parameter = pattern.exec(name)?.[1];
       if (parameter !== undefined) return { route, template, parameter };
@@ -77,12 +86,15 @@ export class RouteTable<Context> {
     return undefined;
   }
 
-  /** Whether a request needs no token. One without a route needs none where GET needs none, so that it gets its 405. */
+  /**
+   * Whether a request needs no token. An unsupported method on a public path is public too, so it gets 405,
+   * not 401.
+   */
   isPublic(method: string, path: string): boolean {
     return (this.find(method, path) ?? this.find('GET', path))?.route.isPublic === true;
   }
 
-  /** Passes a request to its route, and sends the reply. Rejects with a Problem if it is refused. */
+  /** Runs the matching route and sends its reply. Rejects with `Problem` if the request fails. */
   async serve(context: Context, exchange: Exchange): Promise<void> {
     const match = this.find(exchange.method, exchange.path);
     if (match === undefined) return this.#replyWithoutRoute(exchange);
@@ -90,7 +102,9 @@ export class RouteTable<Context> {
     if (reply !== undefined) sendReply(exchange.response, reply);
   }
 
-  /** Replies to OPTIONS. @throws Problem for any other method, or if there is no such path */
+  /**
+   * Handles a request with no matching route: answers OPTIONS, and throws a 404 or 405 `Problem` otherwise.
+   */
   #replyWithoutRoute({ method, path, response }: Exchange): void {
     const methods = METHODS.filter((candidate) => this.find(candidate, path) !== undefined);
     if (methods.length === 0)
@@ -105,11 +119,14 @@ export class RouteTable<Context> {
   }
 }
 
-/** Numbers of nodes have up to ten digits. Keys may contain slashes. */
+/**
+ * Compiles a route name to a regular expression. `{id}` matches up to ten digits; `{key}` may contain
+ * slashes.
+ */
 function createPattern(name: string): RegExp {
   const pattern = name
     .replace('{id}', '(\\d{1,10})')
-    // An empty key matches here, so that its refusal says what is wrong.
+    // Match an empty key too, so that the client gets "the key is empty" instead of a 404.
     .replace('/kv/{key}', '/kv/(.*)')
     .replace('{key}', '(.+)');
   assert(!/\{[a-z]/.test(pattern), 'a path has one parameter, {id} or {key}:', name);

@@ -8,12 +8,12 @@ import { replyError, sendReply } from './reply.ts';
 import type { Exchange, RouteTable } from './route-table.ts';
 import { openExchange } from './route-table.ts';
 
-/** How a node or a controller handles requests. */
+/** What a node or the cluster controller needs to route a request. */
 export interface Routing<Context> {
   readonly routes: RouteTable<Context>;
   readonly context: Context;
   readonly accessControl: AccessControl;
-  /** Handles the GET requests of older clients; undefined without `--compat`. @returns undefined for other paths */
+  /** Handles the legacy GET routes, and returns undefined for other paths. Only set with `--compat`. */
   readonly handleLegacy:
     | ((path: string, query: string) => HttpReply | undefined | Promise<HttpReply | undefined>)
     | undefined;
@@ -22,15 +22,15 @@ export interface Routing<Context> {
 export interface RouterOptions<Context> extends Routing<Context> {
   /** Undefined if tracing is off. */
   readonly tracing: Tracing | undefined;
-  /** Called for each request for keys. */
+  /** Records metrics for a finished key request. */
   readonly recordRequest: (method: string, status: number, seconds: number) => void;
   readonly reportError: (error: unknown) => void;
 }
 
-/** Header that marks the requests of a monitor, such as the dashboard: they are not counted as load of the cluster. */
+/** Marks requests from monitoring tools, such as the dashboard. They are left out of the request metrics. */
 export const OBSERVER_HEADER = 'orrery-observer';
 
-/** Checks the token of a request, and passes it to its route. Rejects with a Problem if it is refused. */
+/** Checks the request's token and runs its route. Rejects with `Problem` if the request fails. */
 export async function routeRequest<Context>(routing: Routing<Context>, exchange: Exchange): Promise<void> {
   const { routes, context, accessControl, handleLegacy } = routing;
   const { request, response, method, path, query } = exchange;
@@ -43,16 +43,19 @@ export async function routeRequest<Context>(routing: Routing<Context>, exchange:
   await routes.serve(context, exchange);
 }
 
-/** Handles the HTTP requests of a node: routes, counts and traces them. */
+/**
+ * Creates a node's node:http request listener, which adds metrics, tracing and error responses to
+ * `routeRequest`.
+ */
 export function createRouter<Context>(options: RouterOptions<Context>): RequestListener {
   const { routes, recordRequest, reportError, tracing } = options;
   return (request, response) => {
     const startedAt = performance.now();
     const exchange = openExchange(request, response);
     const { method, path } = exchange;
-    // Only requests for keys are counted: others are no load, and a watch may last for hours.
-    const isForKeys = path === '/kv' || path.startsWith('/kv/');
-    if (isForKeys && request.headers[OBSERVER_HEADER] === undefined)
+    // Only key requests count as load. Watches are left out because they can last for hours.
+    const isKeyRequest = path === '/kv' || path.startsWith('/kv/');
+    if (isKeyRequest && request.headers[OBSERVER_HEADER] === undefined)
       response.once('finish', () =>
         recordRequest(method, response.statusCode, (performance.now() - startedAt) / 1_000),
       );
@@ -76,7 +79,7 @@ export function createRouter<Context>(options: RouterOptions<Context>): RequestL
   };
 }
 
-/** A client that hangs up has given up its request, except for a watch, which has no other end. */
+/** A client disconnect counts as an error, except for a watch, where it is the normal way to end. */
 function createSpanResult({ statusCode, writableFinished }: ServerResponse, path: string): SpanResult {
   return writableFinished || path === '/watch'
     ? { attributes: { 'http.response.status_code': statusCode }, isError: statusCode >= 500 }

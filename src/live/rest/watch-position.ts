@@ -9,11 +9,14 @@ import type { WatchRequest } from '../runtime/watch-feed.ts';
 import type { WatchedRing, Watchers } from '../runtime/watchers.ts';
 import { badRequest, Problem } from './problem.ts';
 
-/** Time for which nodes remember deletions, so that older positions may miss some. A tick of LAN is a millisecond. */
+/** How long nodes remember deletions. An older position could miss some. One tick is one millisecond here. */
 const MAX_AGE_MS = LAN.hintLifeTicks;
 
 const unsignedInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const schema = v.strictTuple([
+/**
+ * A decoded position: `[timestampMs, [[member, incarnation, upTo], ...]]`. One entry is the cluster marker.
+ */
+const positionSchema = v.strictTuple([
   unsignedInteger,
   v.array(
     v.strictTuple([
@@ -25,23 +28,24 @@ const schema = v.strictTuple([
 ]);
 
 /**
- * Formats the position of a watch, with the time and the cluster, so that any node can continue it.
- * @param nowMs since 1970
+ * Encodes a watch position (how far the watch has read each member's changes) as an opaque base64url token.
+ * The token includes the current time and the cluster, so that any node can validate it and resume the watch.
  */
 export function formatPosition(position: WatchPosition, cluster: string, nowMs: number): string {
   const memberPositions = position.map(({ member, incarnation, upTo }) => [member, incarnation, upTo]);
-  return Buffer.from(JSON.stringify([nowMs, [createClusterMark(cluster), ...memberPositions]])).toString(
-    'base64url',
-  );
+  const entries = [createClusterMarker(cluster), ...memberPositions];
+  return Buffer.from(JSON.stringify([nowMs, entries])).toString('base64url');
 }
 
 /**
- * Identifies the cluster, in the form of a member of the position. It has incarnation 0, which no member has:
- * nodes of 0.1.0 ignore it as an unknown member.
+ * Encodes a hash of the cluster ID as a fake member entry. It has incarnation 0, which no real member has, so
+ * nodes of version 0.1.0 ignore it.
  */
-const createClusterMark = (cluster: string) => [1, 0, hashText(cluster, 0) >>> 0] as const;
+const createClusterMarker = (cluster: string) => [1, 0, hashText(cluster, 0) >>> 0] as const;
 
-/** The ring that a new watch follows. @throws Problem if the node can accept no watch */
+/**
+ * Returns the ring for a new watch. Throws a 503 `Problem` if the node has no ring yet or too many watches.
+ */
 export function requireRing({ ring, count }: Watchers): WatchedRing {
   if (ring === undefined)
     throw new Problem(503, 'Not now', 'this node has not joined its ring yet: try another node');
@@ -55,8 +59,8 @@ export function requireRing({ ring, count }: Watchers): WatchedRing {
 }
 
 /**
- * Parses the start of a watch: after a position, with new changes only (`now`), or by default with all current values.
- * @throws Problem
+ * Parses where a watch starts: after a position token, with new changes only (`now`), or by default with all
+ * current values. Throws `Problem` if the token cannot be used.
  */
 export function parseStart(
   text: string | undefined,
@@ -67,30 +71,27 @@ export function parseStart(
   return text === 'now' ? { fromNow: true } : { after: parsePosition(text, ring, nowMs) };
 }
 
-/**
- * @throws Problem if the position is invalid, of another cluster, or so old that later deletions may be
- * forgotten
- */
+/** Decodes a token. Throws `Problem` if it is malformed, expired or from another cluster. */
 function parsePosition(text: string, ring: WatchedRing, nowMs: number): WatchPosition {
-  const parsed = v.safeParse(schema, tryParseJson(Buffer.from(text, 'base64url').toString()));
+  const parsed = v.safeParse(positionSchema, tryParseJson(Buffer.from(text, 'base64url').toString()));
   if (!parsed.success)
     throw badRequest(`'${text}' is not a position of a watch; leave it out to start with all keys`);
-  const [since, members] = parsed.output;
-  if (nowMs - since > MAX_AGE_MS)
+  const [timestampMs, entries] = parsed.output;
+  if (nowMs - timestampMs > MAX_AGE_MS)
     throw new Problem(
       410,
       'Too old',
       'deletions after this position may be forgotten: watch without it, and drop all keys that are not reported',
     );
-  const memberPositions = members.filter(([, incarnation]) => incarnation > 0);
-  const clusterMark = members.find(([, incarnation]) => incarnation === 0);
-  // Positions of 0.1.0 do not identify the cluster. Such a position counts as one of another cluster if none of
-  // its members is in the ring.
-  const isOurs =
-    clusterMark === undefined
+  const memberPositions = entries.filter(([, incarnation]) => incarnation > 0);
+  const clusterMarker = entries.find(([, incarnation]) => incarnation === 0);
+  // Tokens from version 0.1.0 have no cluster marker. Accept such a token if any of its members is in the
+  // ring.
+  const isSameCluster =
+    clusterMarker === undefined
       ? memberPositions.some(([member]) => ring.members.includes(member))
-      : clusterMark[2] === createClusterMark(ring.cluster)[2];
-  if (!isOurs)
+      : clusterMarker[2] === createClusterMarker(ring.cluster)[2];
+  if (!isSameCluster)
     throw new Problem(
       410,
       'Of another cluster',

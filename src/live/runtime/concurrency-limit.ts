@@ -1,80 +1,89 @@
 import { Queue } from '../../lib/queue.ts';
 
-/** A lower limit would cause waiting on machines that are slow because of other programs. */
+/**
+ * The limit never drops below this. Otherwise a machine that is merely busy with other programs would queue
+ * requests.
+ */
 const MIN_LIMIT = 64;
 const MAX_LIMIT = 4_096;
 /** Factor by which the limit shrinks after a slow reply. */
 const SHRINK_FACTOR = 7 / 8;
 
 interface WaitingOperation {
-  readonly begin: () => boolean;
-  readonly since: number;
+  readonly tryStart: () => boolean;
+  readonly queuedAt: number;
 }
 
 /**
- * Limits the operations that a coordinator runs at once. Others wait in order, so that overload causes queueing instead of
- * timeouts. The limit adapts to the latency: in the time of `limit` fast replies it grows by one. After a slow reply it shrinks
- * by an eighth, at most once in `limit` replies. Source: Chiu and Jain, "Analysis of the increase and decrease algorithms",
- * 1989.
+ * An adaptive limit on how many operations a node runs at once, used by `RequestQueue`. Excess operations
+ * wait in FIFO order, so that overload causes queueing instead of timeouts.
+ *
+ * The limit follows AIMD (Chiu and Jain, "Analysis of the increase and decrease algorithms", 1989). It grows
+ * by one per `limit` fast replies, and shrinks by an eighth after a slow reply, at most once per `limit`
+ * replies.
  */
 export class ConcurrencyLimit {
   readonly #slowMs: number;
   readonly #now: () => number;
-  readonly #schedule: (act: () => void) => void;
-  readonly #waiting = new Queue<WaitingOperation>();
+  readonly #schedule: (callback: () => void) => void;
+  readonly #queue = new Queue<WaitingOperation>();
   #limit = MIN_LIMIT;
-  #running = 0;
-  /** Replies before the limit may shrink again. */
+  #runningCount = 0;
+  /** How many more replies must arrive before the limit may shrink again. */
   #repliesUntilShrink = 0;
 
   /**
-   * @param slowMs duration from which a reply counts as slow; well below the timeout
-   * @param now clock in milliseconds
-   * @param schedule calls a function that starts waiting operations, now or soon
+   * @param slowMs a reply that takes at least this long counts as slow; should be well below the timeout
+   * @param now returns the time in milliseconds
+   * @param schedule runs the callback that starts queued operations, either immediately or deferred
    */
-  constructor(slowMs: number, now: () => number, schedule: (act: () => void) => void = (act) => act()) {
+  constructor(
+    slowMs: number,
+    now: () => number,
+    schedule: (callback: () => void) => void = (callback) => callback(),
+  ) {
     this.#slowMs = slowMs;
     this.#now = now;
     this.#schedule = schedule;
   }
 
   /**
-   * Starts an operation now, or when it is its turn.
-   * @param begin returns false if the operation is no longer wanted; else `finish` must follow
+   * Starts an operation now, or queues it if the limit is reached.
+   * @param tryStart returns whether the operation started. If it did, the caller must call `finish` later.
    */
-  run(begin: () => boolean): void {
-    if (this.#running >= this.#limit) this.#waiting.push({ begin, since: this.#now() });
-    else this.#begin(begin);
+  run(tryStart: () => boolean): void {
+    if (this.#runningCount >= this.#limit) this.#queue.push({ tryStart, queuedAt: this.#now() });
+    else this.#start(tryStart);
   }
 
-  /** Time that the first waiting operation has waited: an estimate for a new one. */
+  /** How long the oldest queued operation has waited, as an estimate of the wait for a new one. */
   get waitMs(): number {
-    const next = this.#waiting.first;
-    return next === undefined ? 0 : this.#now() - next.since;
+    const next = this.#queue.first;
+    return next === undefined ? 0 : this.#now() - next.queuedAt;
   }
 
+  /** Reports that an operation has finished. Adjusts the limit and starts queued operations. */
   finish(durationMs: number): void {
-    this.#running -= 1;
+    this.#runningCount -= 1;
     this.#repliesUntilShrink -= 1;
     if (durationMs < this.#slowMs) this.#limit = Math.min(MAX_LIMIT, this.#limit + 1 / this.#limit);
     else if (this.#repliesUntilShrink <= 0) {
       this.#limit = Math.max(MIN_LIMIT, this.#limit * SHRINK_FACTOR);
       this.#repliesUntilShrink = this.#limit;
     }
-    if (this.#waiting.length > 0) this.#schedule(() => this.#beginWaiting());
+    if (this.#queue.length > 0) this.#schedule(() => this.#startQueued());
   }
 
-  #beginWaiting(): void {
-    while (this.#running < this.#limit && this.#waiting.length > 0) this.#beginNext();
+  #startQueued(): void {
+    while (this.#runningCount < this.#limit) {
+      const next = this.#queue.shift();
+      if (next === undefined) return;
+      this.#start(next.tryStart);
+    }
   }
 
-  #beginNext(): void {
-    const next = this.#waiting.shift();
-    if (next !== undefined) this.#begin(next.begin);
-  }
-
-  #begin(begin: () => boolean): void {
-    this.#running += 1;
-    if (!begin()) this.#running -= 1;
+  #start(tryStart: () => boolean): void {
+    this.#runningCount += 1;
+    if (!tryStart()) this.#runningCount -= 1;
   }
 }

@@ -1,28 +1,25 @@
-/** Shortest time between two checks that counts as a pause. */
+/** A gap between two checks that is longer than this counts as a pause. */
 const MIN_PAUSE_MS = 500;
-/** Time after a pause in which delayed events are processed. */
+/** How long after a pause the process is assumed to be working through delayed events. */
 const CATCH_UP_MS = 1_000;
 
 /**
- * Detects that this process was paused, for example by SIGSTOP or a suspended machine. Requests that it
- * receives then may be outdated.
+ * Detects that this process was paused, for example by SIGSTOP or a suspended VM. `RequestQueue` uses it
+ * because the clients of requests that arrive right after a pause may have given up long ago.
  */
 export class PauseDetector {
   #lastCheckAt: number;
-  #pausedUntil = Number.NEGATIVE_INFINITY;
+  #catchingUpUntil = Number.NEGATIVE_INFINITY;
 
-  /** All times are those of a monotonic clock that also runs during pauses. Unit: milliseconds. */
+  /** All times are in milliseconds, from a monotonic clock that keeps running during pauses. */
   constructor(now: number) {
     this.#lastCheckAt = now;
   }
 
-  /**
-   * To be called several times a second, and before each decision.
-   * @returns whether the process was paused a moment ago
-   */
+  /** Returns whether the process recently resumed from a pause. Must be called several times per second. */
   check(now: number): boolean {
-    if (now - this.#lastCheckAt > MIN_PAUSE_MS) this.#pausedUntil = now + CATCH_UP_MS;
+    if (now - this.#lastCheckAt > MIN_PAUSE_MS) this.#catchingUpUntil = now + CATCH_UP_MS;
     this.#lastCheckAt = now;
-    return now < this.#pausedUntil;
+    return now < this.#catchingUpUntil;
   }
 }

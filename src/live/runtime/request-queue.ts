@@ -7,52 +7,53 @@ import { PauseDetector } from './pause-detector.ts';
 import type { DecisionNote, ListingHandler, ReplyHandler, Runtime } from './runtime.ts';
 import { Timers } from './timers.ts';
 
-/** Delay before another attempt. */
 const RETRY_DELAY_MS = 20;
-/** Number of attempts for which the default timeout of a request has room. Large values get more time. */
+/** The default request timeout allows for this many attempts. Large values get extra time. */
 const ATTEMPTS_PER_TIMEOUT = 2;
-/** Interval of the checks for pauses. */
 const PAUSE_CHECK_MS = 100;
 /**
- * Delay of writes after a pause, in which the events of connections that were closed meanwhile arrive.
+ * After a process pause, writes are held this long, so that pending connection close events are seen first.
  */
 const CLOSE_EVENTS_DELAY_MS = 50;
 
 const TIMED_OUT: OperationResult = { kind: 'unknown', reason: 'timeout' };
 const UNAVAILABLE: OperationResult = { kind: 'failed', reason: 'unavailable' };
 
-/** The connection of the client that waits for a reply. */
+/** The connection on which a client is waiting for its reply. */
 export interface ClientConnection {
-  /** The client has disconnected. */
+  /** True once the client has disconnected. */
   readonly destroyed: boolean;
 }
 
-/** A client's request without a reply yet. */
+/** A client request that has not been answered yet. */
 interface QueuedRequest {
   readonly operation: Operation;
   readonly reply: ReplyHandler;
   readonly connection: ClientConnection | undefined;
-  /** By the clock of `performance`. Unit: milliseconds. */
+  /** As a `performance.now()` time. */
   readonly deadline: number;
-  /** The client has set the timeout itself. */
-  readonly hasOwnTimeout: boolean;
-  /** The node is processing it, so its result is still unknown. */
-  isOpen: boolean;
+  /** Whether the client chose the timeout, rather than using the default. */
+  readonly hasClientTimeout: boolean;
+  /** True while the core is processing an attempt, which means that the outcome is unknown. */
+  isInFlight: boolean;
   startedAt: number;
 }
 
 /**
- * Queue of client requests in front of the node. Each has a timeout. An operation that certainly did not
- * happen, since too few replicas were available, is retried until then. A write that may have happened is never
- * retried here.
+ * Sits between the HTTP and gRPC handlers and the node's `Runtime`, and adds deadlines, a concurrency limit
+ * and retries to client requests.
+ *
+ * An operation that definitely did not happen, because too few replicas were available, is retried until its
+ * deadline. A write that may have happened is never retried here.
  */
 export class RequestQueue {
-  readonly #runtime: () => Runtime | undefined;
-  /** Default timeout. */
+  readonly #getRuntime: () => Runtime | undefined;
+  /** The default request timeout. */
   readonly timeoutMs: number;
   readonly #limit: ConcurrencyLimit;
-  readonly #bind: (begin: () => boolean) => () => boolean;
-  readonly #waiting = new ChurnMap<number, QueuedRequest>();
+  readonly #bind: (tryStart: () => boolean) => () => boolean;
+  /** Unanswered requests by ticket, a sequence number that is local to this queue. */
+  readonly #pending = new ChurnMap<number, QueuedRequest>();
   readonly #timers = new Timers<number>((ticket) => this.#expire(ticket));
   readonly #pauseDetector = new PauseDetector(performance.now());
   readonly #pauseTimer = setInterval(
@@ -60,25 +61,26 @@ export class RequestQueue {
     PAUSE_CHECK_MS,
   ).unref();
   #lastTicket = 0;
-  #closed = false;
-  /** Throws if an operation has to be refused. */
+  #isClosed = false;
+  /** Admission hook, set by `MemoryLimit`. Throws to reject an operation. */
   checkOperation: (operation: Operation) => void = () => {};
 
   /**
-   * @param runtime undefined before the node has joined a cluster
-   * @param attemptMs timeout of one attempt at the coordinator
-   * @param bind keeps the tracing context of the request for later calls
+   * @param getRuntime returns undefined while the node is not serving
+   * @param attemptTimeoutMs the timeout of a single attempt
+   * @param bind binds a callback to the current tracing context
    */
   constructor(
-    runtime: () => Runtime | undefined,
-    attemptMs: number,
-    bind: (begin: () => boolean) => () => boolean = (begin) => begin,
+    getRuntime: () => Runtime | undefined,
+    attemptTimeoutMs: number,
+    bind: (tryStart: () => boolean) => () => boolean = (tryStart) => tryStart,
   ) {
     this.#bind = bind;
-    this.#runtime = runtime;
-    this.timeoutMs = ATTEMPTS_PER_TIMEOUT * attemptMs;
-    // A reply counts as slow after a third of its timeout. The next operation starts after the current step of the node.
-    this.#limit = new ConcurrencyLimit(attemptMs / 3, () => performance.now(), queueMicrotask);
+    this.#getRuntime = getRuntime;
+    this.timeoutMs = ATTEMPTS_PER_TIMEOUT * attemptTimeoutMs;
+    // A reply is slow after a third of the attempt timeout. Queued operations start in a microtask, because
+    // the core must finish its current step first.
+    this.#limit = new ConcurrencyLimit(attemptTimeoutMs / 3, () => performance.now(), queueMicrotask);
   }
 
   /**
@@ -90,9 +92,10 @@ export class RequestQueue {
   }
 
   /**
-   * @param clientTimeoutMs timeout that the client has set; a write that has not started by then is dropped
-   * @param connection if it is closed, a write that has not started is dropped
-   * @throws the error of `checkOperation`
+   * Runs an operation and calls `reply` once with its result.
+   * @param clientTimeoutMs the client's own timeout; a write that has not started by then is dropped
+   * @param connection if it closes, a write that has not started is dropped
+   * @throws whatever `checkOperation` throws
    */
   submit(
     operation: Operation,
@@ -100,20 +103,20 @@ export class RequestQueue {
     reply: ReplyHandler,
     connection?: ClientConnection,
   ): void {
-    if (this.#closed) return reply(UNAVAILABLE, undefined);
+    if (this.#isClosed) return reply(UNAVAILABLE, undefined);
     this.checkOperation(operation);
     const now = performance.now();
     const deadline =
       now + (clientTimeoutMs ?? this.timeoutMs + ATTEMPTS_PER_TIMEOUT * this.#transferMs(operation));
     this.#lastTicket += 1;
     const ticket = this.#lastTicket;
-    this.#waiting.set(ticket, {
+    this.#pending.set(ticket, {
       operation,
       reply,
       connection,
       deadline,
-      hasOwnTimeout: clientTimeoutMs !== undefined,
-      isOpen: false,
+      hasClientTimeout: clientTimeoutMs !== undefined,
+      isInFlight: false,
       startedAt: 0,
     });
     this.#timers.set(ticket, deadline);
@@ -123,12 +126,13 @@ export class RequestQueue {
   }
 
   #attempt(ticket: number): void {
-    if (this.#waiting.get(ticket) !== undefined) this.#limit.run(this.#bind(() => this.#begin(ticket)));
+    if (this.#pending.get(ticket) !== undefined) this.#limit.run(this.#bind(() => this.#tryStart(ticket)));
   }
 
-  #begin(ticket: number): boolean {
-    const queued = this.#waiting.get(ticket);
-    const runtime = this.#runtime();
+  /** Starts one attempt. Returns false if the request was answered or rescheduled instead. */
+  #tryStart(ticket: number): boolean {
+    const queued = this.#pending.get(ticket);
+    const runtime = this.#getRuntime();
     const now = performance.now();
     if (queued === undefined || runtime === undefined || isAbandoned(queued, now)) {
       this.#reply(ticket, UNAVAILABLE, undefined);
@@ -140,59 +144,65 @@ export class RequestQueue {
       return false;
     }
     const { operation } = queued;
-    queued.isOpen = true;
+    queued.isInFlight = true;
     runtime.request(operation, (result, decision) => {
       const repliedAt = performance.now();
-      queued.isOpen = false;
-      const hasNotHappened = result.kind === 'failed' && result.reason === 'unavailable';
-      if (hasNotHappened) this.#retry(ticket, queued, result, decision);
+      queued.isInFlight = false;
+      const isSafeToRetry = result.kind === 'failed' && result.reason === 'unavailable';
+      if (isSafeToRetry) this.#retry(ticket, queued, result, decision);
       else this.#reply(ticket, result, decision);
       this.#limit.finish(repliedAt - queued.startedAt - this.#transferMs(operation));
     });
     return true;
   }
 
-  /** Extra time for a large value. */
+  /** Returns the extra time allowed for transferring a large value. */
   #transferMs(operation: Operation): number {
-    return this.#runtime()?.node?.getTransferTicks(operation) ?? 0;
+    return this.#getRuntime()?.node?.getTransferTicks(operation) ?? 0;
   }
 
-  /** Retries an operation that did not happen, while there is time. */
+  /**
+   * Schedules another attempt, or replies with `result` if the deadline is too close or the queue is closed.
+   */
   #retry(
     ticket: number,
     { deadline }: QueuedRequest,
     result: OperationResult,
     decision: DecisionNote | undefined,
   ): void {
-    if (this.#closed || performance.now() + RETRY_DELAY_MS >= deadline) this.#reply(ticket, result, decision);
+    if (this.#isClosed || performance.now() + RETRY_DELAY_MS >= deadline)
+      this.#reply(ticket, result, decision);
     else setTimeout(() => this.#attempt(ticket), RETRY_DELAY_MS);
   }
 
   #expire(ticket: number): void {
-    const queued = this.#waiting.get(ticket);
-    // A read changes nothing, and neither does an operation that was not started.
-    const isUnchanged = queued?.isOpen !== true || queued.operation.kind === 'read';
-    this.#reply(ticket, isUnchanged ? UNAVAILABLE : TIMED_OUT, undefined);
+    const queued = this.#pending.get(ticket);
+    // The outcome is unknown only for a write in flight.
+    const hadNoEffect = queued?.isInFlight !== true || queued.operation.kind === 'read';
+    this.#reply(ticket, hadNoEffect ? UNAVAILABLE : TIMED_OUT, undefined);
   }
 
   #reply(ticket: number, result: OperationResult, decision: DecisionNote | undefined): void {
-    const queued = this.#waiting.get(ticket);
+    const queued = this.#pending.get(ticket);
     if (queued === undefined) return;
-    this.#waiting.delete(ticket);
+    this.#pending.delete(ticket);
     this.#timers.cancel(ticket);
     queued.reply(result, decision);
   }
 
-  /** Submits independent operations. Those without a result at the timeout count as unavailable. */
+  /**
+   * Runs a batch of independent operations, without retries. Any that miss the timeout are reported as
+   * unavailable.
+   */
   submitMany(
     operations: readonly Operation[],
     timeoutMs: number | undefined,
     onReply: (results: readonly OperationResult[]) => void,
   ): void {
     const results: OperationResult[] = operations.map(() => UNAVAILABLE);
-    const runtime = this.#runtime();
+    const runtime = this.#getRuntime();
     let pendingCount = operations.length;
-    if (runtime === undefined || pendingCount === 0 || this.#closed) return onReply(results);
+    if (runtime === undefined || pendingCount === 0 || this.#isClosed) return onReply(results);
     const timer = setTimeout(() => {
       pendingCount = 0;
       onReply(results);
@@ -207,36 +217,35 @@ export class RequestQueue {
     });
   }
 
-  /**
-   * Starts nothing more, and waits for pending requests. Those that take longer than `timeoutMs` get no reply.
-   */
+  /** Rejects new requests and waits up to `timeoutMs` for pending ones. Any that remain get no reply. */
   async close(timeoutMs: number): Promise<void> {
-    this.#closed = true;
+    this.#isClosed = true;
     clearInterval(this.#pauseTimer);
     const deadline = performance.now() + timeoutMs;
-    const isBusy = () => this.#waiting.size + (this.#runtime()?.openRequests ?? 0) > 0;
+    const isBusy = () => this.#pending.size + (this.#getRuntime()?.openRequests ?? 0) > 0;
     while (isBusy() && performance.now() < deadline)
       await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
-    this.#waiting.clear();
+    this.#pending.clear();
     this.#timers.cancelAll();
   }
 
+  /** Lists one page of keys. */
   list(listing: Listing, onReply: ListingHandler): void {
-    const runtime = this.#runtime();
-    if (runtime === undefined || this.#closed)
+    const runtime = this.#getRuntime();
+    if (runtime === undefined || this.#isClosed)
       onReply({ kind: 'failed', reason: 'unavailable' }, () => undefined);
     else runtime.list(listing, onReply);
   }
 }
 
 /**
- * Whether the client no longer waits for a write. The timers of expired requests do not suffice: after a pause, queued
- * operations may run before them.
+ * Whether the client has stopped waiting for a write. The deadline timer alone is not enough: after a process
+ * pause, queued operations may run before it fires.
  */
 function isAbandoned(
-  { operation, connection, deadline, hasOwnTimeout }: QueuedRequest,
+  { operation, connection, deadline, hasClientTimeout }: QueuedRequest,
   now: number,
 ): boolean {
   if (operation.kind === 'read') return false;
-  return (hasOwnTimeout && now >= deadline) || connection?.destroyed === true;
+  return (hasClientTimeout && now >= deadline) || connection?.destroyed === true;
 }

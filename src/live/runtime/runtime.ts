@@ -24,23 +24,33 @@ import type { FlightRecorder } from '../flight/flight-recorder.ts';
 import type { Clock } from './clock.ts';
 import { Timers } from './timers.ts';
 
+/** The core's report on a finished operation, with its version and the replicas that acknowledged it. */
 export type DecisionNote = Extract<Note, { readonly kind: 'operation-decided' }>;
 
-/** Receives the result of an operation; `decision` has its version and replicas, if known. */
+/** Receives the result of an operation, and the core's report on it if there is one. */
 export type ReplyHandler = (result: OperationResult, decision: DecisionNote | undefined) => void;
 
-/** Receives a page of keys; `newestHere` has the record of a listed key if this node holds its newest version. */
-export type ListingHandler = (page: KeyPage, newestHere: (key: Key) => StoredRecord | undefined) => void;
+/**
+ * Receives a page of keys. `getLocalRecord` returns a listed key's record if this node has its newest
+ * version.
+ */
+export type ListingHandler = (page: KeyPage, getLocalRecord: (key: Key) => StoredRecord | undefined) => void;
 
-/** The functions of its process that a runtime calls. None of them may step the node before it returns. */
+/**
+ * The I/O that a `Runtime` depends on. These callbacks run during a step, so they must not feed the node new
+ * input.
+ */
 export interface RuntimeEnvironment {
   readonly clock: Clock;
-  /** Sends a message, which may be lost. */
+  /** Sends a message to a peer, without any delivery guarantee. */
   readonly send: (to: NodeId, message: Message) => void;
+  /** Appends an entry to the write-ahead log. `Runtime.appended` must be called once it is durable. */
   readonly append: (index: number, entry: LogEntry) => void;
+  /** Replaces the log up to index `upTo` with a snapshot. `Runtime.snapshotted` must be called when done. */
   readonly snapshot: (upTo: number, entries: readonly LogEntry[]) => void;
+  /** Receives a note, a diagnostic event from the core. */
   readonly note: (note: Note) => void;
-  /** A step has thrown an error, so the state of the node is invalid. */
+  /** Called when a step throws, which leaves the node's state invalid. */
   readonly onFailure: (error: Error) => void;
   /** Records each input before the node processes it. */
   readonly flight?: FlightRecorder | undefined;
@@ -52,42 +62,43 @@ interface OpenRequest {
 }
 
 /**
- * Runs a node of the core in real time: it processes one input at a time, and starts all its effects in order
- * before the next one. Results of effects come back through the methods of this class, as further inputs.
+ * Drives the core node, a pure state machine, in real time. Each step feeds the node one input (a message, a
+ * timer, a client request or a disk completion), and the node calls back into the `Effects` methods of this
+ * class to do I/O. Steps never overlap: the result of an effect comes back later, as a new input.
  */
 export class Runtime implements Effects {
+  /** The core node, wrapped in the protocol that claims its node ID at startup. */
   readonly process: NamedNode;
   readonly #environment: RuntimeEnvironment;
   readonly #timers = new Timers<Timer>((timer) => this.#step({ kind: 'elapsed', now: this.#now, timer }));
   readonly #openOperations = new ChurnMap<RequestId, OpenRequest>();
   readonly #listings = new Map<RequestId, ListingHandler>();
-  /** Number of the last request. */
-  #lastRequest: number;
+  #lastRequestId: number;
   readonly #watches = new Map<RequestId, (event: WatchEvent) => void>();
   #isStepping = false;
   #isStopped = false;
 
   /**
-   * @param begin.now time of the clock
-   * @param begin.firstRequest request numbers start after this one
+   * @param start.now the clock's time at boot
+   * @param start.firstRequest request IDs start after this number
    */
   constructor(
     options: NodeOptions,
     environment: RuntimeEnvironment,
-    begin: { readonly now?: Tick; readonly firstRequest?: number | undefined } = {},
+    start: { readonly now?: Tick; readonly firstRequest?: number | undefined } = {},
   ) {
-    const { now = environment.clock.now(), firstRequest = 0 } = begin;
+    const { now = environment.clock.now(), firstRequest = 0 } = start;
     this.#environment = environment;
-    this.#lastRequest = firstRequest;
+    this.#lastRequestId = firstRequest;
     this.process = new NamedNode(options, now);
   }
 
-  /** Undefined until the other nodes have granted its number to this process. */
+  /** The core node. Undefined until the other nodes have granted this process its node ID. */
   get node(): Node | undefined {
     return this.process.node;
   }
 
-  /** Another process uses the number of this node. */
+  /** Whether another process is using this node's ID. */
   get isReplaced(): boolean {
     return this.process.isTaken(this.#now);
   }
@@ -96,13 +107,14 @@ export class Runtime implements Effects {
     return this.#environment.clock.now();
   }
 
-  /** Number of operations and listings without a reply. */
+  /** The number of operations and listings in flight. */
   get openRequests(): number {
     return this.#openOperations.size + this.#listings.size;
   }
 
   /**
-   * Whether this node knows the current incarnations of the replicas, which ignore requests that are addressed to others.
+   * Whether the operation can start now. Replicas ignore requests that are addressed to an earlier boot
+   * (incarnation), so at any level but `one` this node must first know the current incarnations of a quorum.
    */
   canReachReplicas({ key, level }: Operation): boolean {
     const { node } = this;
@@ -113,7 +125,7 @@ export class Runtime implements Effects {
     this.#step({ kind: 'started', now: this.#now });
   }
 
-  /** The node processes no more inputs. Pending requests get no reply. */
+  /** Stops processing inputs. Requests in flight get no reply. */
   stop(): void {
     this.#isStopped = true;
     this.#timers.cancelAll();
@@ -136,7 +148,7 @@ export class Runtime implements Effects {
     this.#step({ kind: 'requested', now: this.#now, request, operation });
   }
 
-  /** Starts several independent operations at once. @param onReply called for each of them */
+  /** Starts several independent operations in one step. `onReply` is called once for each. */
   requestMany(
     operations: readonly Operation[],
     onReply: (index: number, result: OperationResult, decision: DecisionNote | undefined) => void,
@@ -149,22 +161,25 @@ export class Runtime implements Effects {
   }
 
   list(listing: Listing, onReply: ListingHandler): void {
-    const request = this.#nextRequest();
+    const request = this.#nextRequestId();
     this.#listings.set(request, onReply);
     this.#step({ kind: 'requested-keys', now: this.#now, request, listing });
   }
 
-  /** @param notify must not step the node. @returns the number of the watch */
+  /**
+   * Starts a watch and returns its ID. `notify` runs during a step, so it must not call back into the
+   * runtime.
+   */
   watch(options: Omit<WatchOptions, 'watch'>, notify: (event: WatchEvent) => void): RequestId {
-    const watch = this.#nextRequest();
+    const watch = this.#nextRequestId();
     this.#watches.set(watch, notify);
     this.#step({ kind: 'watched', now: this.#now, watch, ...options });
     return watch;
   }
 
-  /** Allows this many more events for a watch. */
-  requestMoreEvents(watch: RequestId, more: number): void {
-    this.#step({ kind: 'watch-wanted', now: this.#now, watch, more });
+  /** Flow control: lets the watch deliver `count` more events. */
+  requestMoreEvents(watch: RequestId, count: number): void {
+    this.#step({ kind: 'watch-wanted', now: this.#now, watch, more: count });
   }
 
   unwatch(watch: RequestId): void {
@@ -176,10 +191,10 @@ export class Runtime implements Effects {
     this.#step({ kind: 'ring-change-requested', now: this.#now, change });
   }
 
-  // Effects of the current step.
+  // The `Effects` interface, which the core calls during a step.
 
   send(to: NodeId, message: Message): void {
-    this.#environment.flight?.observer.sent(to, message);
+    this.#environment.flight?.observer.onSend(to, message);
     this.#environment.send(to, message);
   }
 
@@ -204,7 +219,7 @@ export class Runtime implements Effects {
   }
 
   reply(request: RequestId, result: OperationResult): void {
-    this.#environment.flight?.observer.replied(request, result);
+    this.#environment.flight?.observer.onReply(request, result);
     const openRequest = this.#openOperations.get(request);
     this.#openOperations.delete(request);
     openRequest?.reply(result, openRequest.decision);
@@ -226,7 +241,7 @@ export class Runtime implements Effects {
   }
 
   note(note: Note): void {
-    this.#environment.flight?.observer.noted(note);
+    this.#environment.flight?.observer.onNote(note);
     if (note.kind === 'operation-decided') {
       const openRequest = this.#openOperations.get(note.request);
       if (openRequest !== undefined) openRequest.decision = note;
@@ -235,15 +250,18 @@ export class Runtime implements Effects {
   }
 
   #openRequest(reply: ReplyHandler): RequestId {
-    const request = this.#nextRequest();
+    const request = this.#nextRequestId();
     this.#openOperations.set(request, { reply, decision: undefined });
     return request;
   }
 
-  /** Numbers are unique within one incarnation. Replies to another incarnation never arrive (`grpc/`). */
-  #nextRequest(): RequestId {
-    this.#lastRequest += 1;
-    return requestId(this.#lastRequest);
+  /**
+   * IDs only need to be unique within one boot, because replies addressed to an earlier boot are never
+   * delivered.
+   */
+  #nextRequestId(): RequestId {
+    this.#lastRequestId += 1;
+    return requestId(this.#lastRequestId);
   }
 
   #step(input: Input): void {

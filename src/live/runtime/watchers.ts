@@ -4,31 +4,39 @@ import type { Runtime } from './runtime.ts';
 import type { Subscriber, WatchRequest } from './watch-feed.ts';
 import { WatchFeed } from './watch-feed.ts';
 
-/** Time after which a client that reads nothing is disconnected. */
+/** A client that stops reading is disconnected after this long. */
 const BLOCKED_TIMEOUT_MS = 30_000;
 
-/** The connection of a client that watches keys. */
+/** The connection to a watching client, over server-sent events or gRPC. */
 export interface WatchClient {
-  /** @returns false if the client must read first; `Watcher.resume` is to be called then */
+  /**
+   * Returns false to signal backpressure. The owner must then call `Watcher.resume` once the connection
+   * drains.
+   */
   readonly send: (events: readonly WatchEvent[]) => boolean;
-  /** No more events follow. */
+  /** Ends the response. */
   readonly end: () => void;
 }
 
-/** The ring that is watched. */
+/** The ring that a watch belongs to, used to validate resume positions. */
 export interface WatchedRing {
-  /** Differs between clusters that were founded separately, even if they have the same name. */
+  /**
+   * Unique cluster ID. Clusters that were founded separately have different IDs, even if they share a name.
+   */
   readonly cluster: string;
   readonly members: readonly number[];
 }
 
-/** All clients that watch keys at this node. */
+/**
+ * The registry of all open watches on this node. A watch streams the changes of a key or prefix to a client.
+ */
 export class Watchers {
   readonly #runtime: () => Runtime | undefined;
   readonly #watchers = new Set<Watcher>();
+  /** Feeds that have caught up, which watches of the same keys can share. */
   readonly #settledFeeds = new Map<string, WatchFeed>();
 
-  /** @param runtime undefined before the node has joined a cluster */
+  /** @param runtime returns undefined while the node is not serving */
   constructor(runtime: () => Runtime | undefined) {
     this.#runtime = runtime;
   }
@@ -45,7 +53,7 @@ export class Watchers {
     return { cluster, members: [...node.members()] };
   }
 
-  /** Opens a watch. To be called only if `ring` is defined. */
+  /** Opens a watch. The caller must first check that `ring` is defined. */
   open(request: WatchRequest, client: WatchClient): Watcher {
     const runtime = must(this.#runtime(), 'a node that was let in');
     const feed = new WatchFeed(runtime, request, this.#settledFeeds);
@@ -59,15 +67,15 @@ export class Watchers {
     return watcher;
   }
 
-  /** Ends all watches. Clients continue at another node. */
+  /** Ends all watches. Their clients can resume on another node. */
   close(): void {
     for (const watcher of this.#watchers) watcher.close();
   }
 }
 
 /**
- * A client that watches keys. It gets events only as fast as it reads: a slow client misses versions in between, but
- * always gets the newest one.
+ * One client's watch. It forwards events from a `WatchFeed` with backpressure: a slow client skips
+ * intermediate versions of a key, but always gets the latest.
  */
 export class Watcher implements Subscriber {
   feed: WatchFeed;
@@ -83,7 +91,7 @@ export class Watcher implements Subscriber {
     feed.add(this);
   }
 
-  /** The client can take events again. */
+  /** Called when the client's connection has drained. */
   resume(): void {
     this.isBlocked = false;
     clearTimeout(this.#blockedTimer);

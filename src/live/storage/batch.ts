@@ -6,38 +6,44 @@ import { CorruptDataError, Reader } from '../codec/reader.ts';
 import { Writer } from '../codec/writer.ts';
 import { FileWindow } from './file-window.ts';
 
-/** Entries that are written together. `first` is the index of the first one. */
+/** Log entries that are written to disk together. `first` is the log index of the first entry. */
 export interface Batch {
   readonly first: number;
   readonly entries: readonly LogEntry[];
 }
 
-/** Length of a batch's head: a checksum of everything after it, and the length of everything after both. */
-const HEAD_BYTES = 8;
+/**
+ * The header holds a CRC-32 and a payload length, both little-endian uint32. The CRC covers the length and
+ * payload.
+ */
+const HEADER_BYTES = 8;
 const LENGTH_OFFSET = 4;
-/** Length of the head and the index of the first entry. */
-const MIN_BATCH_BYTES = HEAD_BYTES + 8;
-/** Room for two chunks of a snapshot with small values. */
+/** Enough bytes for the header and the longest possible varint of `first`. */
+const PEEK_BYTES = HEADER_BYTES + 8;
+/** The default read buffer: 2 MiB, enough for two snapshot chunks with small values. */
 const WINDOW_BYTES = 1 << 21;
 
 const writer = new Writer();
 
+/** Encodes a batch for a log or snapshot file: `crc32, length, first (varint), entries...`. */
 export function encodeBatch({ first, entries }: Batch): Buffer {
+  // Placeholders for the checksum and the length.
   writer.int32(0);
   writer.int32(0);
   writer.uint(first);
   for (const entry of entries) logEntryField.write(writer, entry);
   const encoded = writer.take();
-  encoded.writeUInt32LE(encoded.length - HEAD_BYTES, LENGTH_OFFSET);
+  encoded.writeUInt32LE(encoded.length - HEADER_BYTES, LENGTH_OFFSET);
   encoded.writeUInt32LE(crc32(encoded.subarray(LENGTH_OFFSET)), 0);
   return encoded;
 }
 
 /**
- * Reads all intact batches of a file, in order, and skips corrupt bytes between them. Memory is limited to a
- * window, or one batch if that is larger.
- * @param firstIndex the index of the first entry, according to the file's name
- * @returns whether an incomplete batch follows the last one; zeros do not count
+ * Yields the intact batches of a file in order. After corrupt data, it scans forward byte by byte for the
+ * next valid batch. Memory use is bounded by `windowBytes`, or by one batch if that is larger.
+ * @param firstIndex the log index of the file's first entry, taken from the file name
+ * @returns whether the file ends with a torn (partly written) batch. Trailing zeros are preallocated space,
+ * not a tear.
  */
 export async function* readBatches(
   file: FileHandle,
@@ -45,21 +51,21 @@ export async function* readBatches(
   windowBytes = WINDOW_BYTES,
 ): AsyncGenerator<Batch, boolean> {
   const { size } = await file.stat();
-  const window = new FileWindow(file, size, Math.max(windowBytes, MIN_BATCH_BYTES));
-  /** Position after the last batch, and the index of the entry that should follow it. */
+  const window = new FileWindow(file, size, Math.max(windowBytes, PEEK_BYTES));
+  // The file offset after the last valid batch, and the log index that should come next.
   let lastBatchEnd = 0;
   let nextIndex = firstIndex;
   let isTorn = false;
   for (let position = 0; position < size; ) {
-    const head = window.peek(position, MIN_BATCH_BYTES) ?? (await window.load(position, MIN_BATCH_BYTES));
-    const length = head.length > HEAD_BYTES ? head.readUInt32LE(LENGTH_OFFSET) : 0;
-    const batchEnd = position + HEAD_BYTES + length;
-    const mayBeBatch =
+    const header = window.peek(position, PEEK_BYTES) ?? (await window.load(position, PEEK_BYTES));
+    const length = header.length > HEADER_BYTES ? header.readUInt32LE(LENGTH_OFFSET) : 0;
+    const batchEnd = position + HEADER_BYTES + length;
+    const isCandidate =
       length > 0 &&
       batchEnd <= size &&
-      (position === lastBatchEnd || mayFollow(head, nextIndex, position - lastBatchEnd));
-    const isNonZero = head[0] !== 0;
-    const batch = mayBeBatch ? await loadBatch(window, position, batchEnd - position) : undefined;
+      (position === lastBatchEnd || hasPlausibleIndex(header, nextIndex, position - lastBatchEnd));
+    const isNonZero = header[0] !== 0;
+    const batch = isCandidate ? await loadBatch(window, position, batchEnd - position) : undefined;
     if (batch === undefined) {
       isTorn ||= isNonZero;
       position += 1;
@@ -75,12 +81,13 @@ export async function* readBatches(
 }
 
 /**
- * Whether a batch that seems to begin here can follow the last one: each missing entry took at least a byte.
- * Without this check, verifying a checksum at each corrupt byte of a large file would take hours.
+ * A cheap filter for scanning corrupt data: whether a batch with this header could follow the last valid one,
+ * given that each lost entry took at least one byte. Computing a checksum at every byte of a large file would
+ * take hours.
  */
-function mayFollow(head: Buffer, nextIndex: number, skippedBytes: number): boolean {
+function hasPlausibleIndex(header: Buffer, nextIndex: number, skippedBytes: number): boolean {
   try {
-    const first = new Reader(head.subarray(HEAD_BYTES)).uint();
+    const first = new Reader(header.subarray(HEADER_BYTES)).uint();
     return first >= nextIndex && first <= nextIndex + skippedBytes;
   } catch (error) {
     if (error instanceof CorruptDataError) return false;
@@ -89,8 +96,8 @@ function mayFollow(head: Buffer, nextIndex: number, skippedBytes: number): boole
 }
 
 async function loadBatch(window: FileWindow, position: number, length: number): Promise<Batch | undefined> {
-  // A corrupt length may be gigabytes, so the checksum is verified before the batch is loaded as a whole.
-  if (length > window.bytes && !(await hasValidChecksum(window, position, length))) return undefined;
+  // A corrupt length could be gigabytes, so verify the checksum in chunks before loading the whole batch.
+  if (length > window.capacity && !(await hasValidChecksum(window, position, length))) return undefined;
   return parseBatch(window.peek(position, length) ?? (await window.load(position, length)));
 }
 
@@ -98,15 +105,15 @@ async function hasValidChecksum(window: FileWindow, position: number, length: nu
   const expectedChecksum = (await window.load(position, LENGTH_OFFSET)).readUInt32LE(0);
   const end = position + length;
   let checksum = 0;
-  for (let partStart = position + LENGTH_OFFSET; partStart < end; partStart += window.bytes)
-    checksum = crc32(await window.load(partStart, Math.min(window.bytes, end - partStart)), checksum);
+  for (let chunkStart = position + LENGTH_OFFSET; chunkStart < end; chunkStart += window.capacity)
+    checksum = crc32(await window.load(chunkStart, Math.min(window.capacity, end - chunkStart)), checksum);
   return checksum === expectedChecksum;
 }
 
-/** @returns undefined if the batch is corrupt */
+/** Decodes a batch. Returns undefined if it is corrupt. */
 function parseBatch(encoded: Buffer): Batch | undefined {
   if (crc32(encoded.subarray(LENGTH_OFFSET)) !== encoded.readUInt32LE(0)) return undefined;
-  const reader = new Reader(encoded.subarray(HEAD_BYTES));
+  const reader = new Reader(encoded.subarray(HEADER_BYTES));
   try {
     const first = reader.uint();
     const entries: LogEntry[] = [];

@@ -1,30 +1,34 @@
 import type { LogEntry, RecoveredLog } from '../../core/log-entry.ts';
 
-/** The log that an engine has recovered, and the numbers of its unreadable parts. */
+/** The log that an engine recovered at startup, with counts of the damage that it found. */
 export interface Recovery extends RecoveredLog {
-  /** Number of incomplete writes at the end, which were cut off. They were never acknowledged. */
+  /**
+   * The number of incomplete writes that were discarded from the end of the log. They were never
+   * acknowledged.
+   */
   readonly torn: number;
-  /** Number of acknowledged entries that are unreadable. An entry `lost` stands in the place of each. */
+  /** The number of acknowledged entries that are unreadable. Each is replaced by a `lost` entry. */
   readonly corrupt: number;
 }
 
 /**
- * Stores the log of one node. Calls of `write` never overlap, nor do those of `writeSnapshot`, but a call of
- * one may overlap with one of the other.
- * Invariant: entries are durable once `write` has resolved, so that each later `recover` returns them, whenever
- * the process is killed. Of other entries, `recover` returns any prefix, each one whole.
+ * A storage engine for a node's write-ahead log and snapshots. `GroupCommit` is the caller: it never overlaps
+ * two `write` calls or two `writeSnapshot` calls, but a write may overlap a snapshot.
+ *
+ * Once `write` resolves, its entries are durable: every later `recover` returns them, no matter when the
+ * process is killed. Of an unfinished write, `recover` may return any prefix, but never part of an entry.
  */
 export interface Engine {
-  /** Returns all durable entries. Called once, before everything else. */
+  /** Returns all durable entries. Called once, before any other method. */
   recover(): Promise<Recovery>;
-  /** Resolves when the entries are durable. @param first the index of the first one */
-  write(first: number, entries: readonly LogEntry[]): Promise<void>;
-  /** Replaces all entries before index `upTo` by a snapshot. Resolves when it is durable. */
+  /** Appends entries, starting at log index `firstIndex`. Resolves when they are durable. */
+  write(firstIndex: number, entries: readonly LogEntry[]): Promise<void>;
+  /** Replaces all entries before index `upTo` with a snapshot. Resolves when the snapshot is durable. */
   writeSnapshot(upTo: number, entries: readonly LogEntry[]): Promise<void>;
   close(): Promise<void>;
 }
 
-/** Storage engines that keep data in a folder. The first one is the default. */
+/** The names of the on-disk storage engines. The first is the default. */
 export const STORAGES = ['log', 'lmdb', 'json'] as const;
 
 export type StorageName = (typeof STORAGES)[number];

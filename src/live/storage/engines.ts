@@ -2,7 +2,7 @@ import { importOptional } from '../optional-package.ts';
 import type { Engine, Recovery, StorageName } from './engine.ts';
 import { LogFiles } from './log-files.ts';
 
-/** Opens each engine. Its code and packages are loaded only then. */
+/** A factory for each engine. Engines other than the default are imported lazily. */
 const ENGINES: Readonly<Record<StorageName, (folder: string) => Promise<Engine>>> = {
   log: async (folder) => new LogFiles(folder),
   lmdb: async (folder) => {
@@ -15,12 +15,15 @@ const ENGINES: Readonly<Record<StorageName, (folder: string) => Promise<Engine>>
   },
 };
 
-/** @throws StorageError if the folder cannot be used */
+/** Opens the named storage engine in `folder`. Throws `StorageError` if the folder cannot be used. */
 export function openEngine(storage: StorageName, folder: string): Promise<Engine> {
   return ENGINES[storage](folder);
 }
 
-/** Stores nothing: the node itself has all data in memory, and after a restart it begins without any. */
+/**
+ * An engine that persists nothing. The node holds its data in memory anyway, and starts empty after a
+ * restart.
+ */
 export class MemoryEngine implements Engine {
   async recover(): Promise<Recovery> {
     return { entries: [], nextIndex: 0, torn: 0, corrupt: 0 };

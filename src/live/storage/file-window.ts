@@ -1,41 +1,46 @@
 import type { FileHandle } from 'node:fs/promises';
 
-/** Bytes to read at once: 1 GiB, since the system reads less than 2 GiB. */
+/** Limit on a single read: 1 GiB, because the OS caps reads just below 2 GiB. */
 const MAX_READ_BYTES = 1 << 30;
 
-/** A window of a file in memory. Its buffer is reused. */
+/** A sliding read buffer over a file, which lets recovery scan a large log without loading all of it. */
 export class FileWindow {
   readonly #file: FileHandle;
-  readonly #size: number;
+  readonly #fileSize: number;
   #buffer: Buffer;
-  /** Position of the buffer in the file, and number of its valid bytes. */
+  /** The buffer holds `#loadedBytes` bytes of the file, starting at file offset `#start`. */
   #start = 0;
   #loadedBytes = 0;
 
-  /** @param size of the file @param bytes size of the window */
-  constructor(file: FileHandle, size: number, bytes: number) {
+  constructor(file: FileHandle, fileSize: number, capacity: number) {
     this.#file = file;
-    this.#size = size;
-    this.#buffer = Buffer.allocUnsafeSlow(Math.min(size, bytes));
+    this.#fileSize = fileSize;
+    this.#buffer = Buffer.allocUnsafeSlow(Math.min(fileSize, capacity));
   }
 
-  /** Current size of the buffer. */
-  get bytes(): number {
+  /** The buffer's size in bytes. It grows if `load` asks for more. */
+  get capacity(): number {
     return this.#buffer.length;
   }
 
-  /** Bytes of the file, valid until the next `load`; fewer at its end. Undefined if they have to be loaded. */
+  /**
+   * Returns a range of the file if it is already buffered, otherwise undefined. The range is cut short at the
+   * end of the file, and is only valid until the next `load`.
+   */
   peek(position: number, length: number): Buffer | undefined {
-    const end = Math.min(position + length, this.#size);
+    const end = Math.min(position + length, this.#fileSize);
     const isLoaded = position >= this.#start && end <= this.#start + this.#loadedBytes;
     return isLoaded ? this.#buffer.subarray(position - this.#start, end - this.#start) : undefined;
   }
 
-  /** Loads these bytes, and as many after them as fit. @throws if the file has become shorter */
+  /**
+   * Refills the buffer from `position` and returns the requested range. Throws if the file has been
+   * truncated.
+   */
   async load(position: number, length: number): Promise<Buffer> {
-    const neededBytes = Math.min(length, this.#size - position);
+    const neededBytes = Math.min(length, this.#fileSize - position);
     if (neededBytes > this.#buffer.length) this.#buffer = Buffer.allocUnsafeSlow(neededBytes);
-    const bytesToLoad = Math.min(this.#buffer.length, this.#size - position);
+    const bytesToLoad = Math.min(this.#buffer.length, this.#fileSize - position);
     this.#start = position;
     this.#loadedBytes = 0;
     while (this.#loadedBytes < bytesToLoad) {

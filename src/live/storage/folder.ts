@@ -13,24 +13,27 @@ import { LockedEngine, lockFolder } from './lock.ts';
 import { checkRestored } from './restore-marker.ts';
 import { StorageError, toStorageError } from './storage-error.ts';
 
-/** The largest signed integer of 32 bits. */
-const MAX_NODE_NUMBER = 0x7fff_ffff;
-/** Interval of the checks that this process still owns the folder. */
+/** Node IDs must fit in a signed 32-bit integer. */
+const MAX_NODE_ID = 0x7fff_ffff;
+/** How often `watch` checks that this process still holds the folder's lock. */
 const OWNERSHIP_CHECK_MS = 1_000;
 
 export interface FolderOptions {
-  /** Undefined: the data is kept in memory only. */
+  /** The folder's path, or undefined to keep all data in memory. */
   readonly path: string | undefined;
   readonly storage: StorageName | 'memory' | undefined;
   readonly cluster: string;
-  /** Number of a new node; random by default. */
+  /** The ID for a new node; random by default. Ignored if the folder already belongs to a node. */
   readonly node: number | undefined;
   readonly replicas: number | undefined;
-  /** The folder is being filled from a backup. */
+  /** Set by `restore`, which is allowed to open a folder that it has only partly filled. */
   readonly isRestoring?: boolean;
 }
 
-/** Identity and storage of a node, in its data folder or in memory. */
+/**
+ * A node's data folder, locked for this process. It gives access to the node's identity (`node.json`) and to
+ * the storage engine for its log. A node that runs without a folder gets an in-memory equivalent.
+ */
 export class DataFolder {
   readonly engine: Engine;
   readonly #path: string | undefined;
@@ -51,16 +54,18 @@ export class DataFolder {
   }
 
   /**
-   * Opens the folder and durably increments the incarnation, before anything else is written.
+   * Locks and opens the folder, creating it if necessary. Before anything else is written, it durably
+   * increments the node's incarnation (boot count), so that no two runs share one.
    * @throws StorageError
    */
   static async open(options: FolderOptions): Promise<DataFolder> {
-    const { path, cluster, node = randomInt(1, MAX_NODE_NUMBER), replicas } = options;
-    const givenReplicas = replicas === undefined ? {} : { replicas };
-    const newIdentity = { cluster, node, incarnation: 1, founder: false, peers: [], ...givenReplicas };
+    const { path, cluster, node = randomInt(1, MAX_NODE_ID), replicas } = options;
+    const replicasOverride = replicas === undefined ? {} : { replicas };
+    const newIdentity = { cluster, node, incarnation: 1, founder: false, peers: [], ...replicasOverride };
     if (path === undefined || options.storage === 'memory') {
-      const existing = path === undefined ? undefined : readIdentity(path);
-      if (path !== undefined && existing !== undefined) checkIdentity(path, existing, options, 'memory');
+      const storedIdentity = path === undefined ? undefined : readIdentity(path);
+      if (path !== undefined && storedIdentity !== undefined)
+        checkIdentity(path, storedIdentity, options, 'memory');
       return new DataFolder(
         undefined,
         { ...newIdentity, storage: STORAGES[0] },
@@ -76,15 +81,15 @@ export class DataFolder {
     const lock = await lockFolder(path);
     try {
       if (options.isRestoring !== true) checkRestored(path);
-      const existing = readIdentity(path);
-      const storage = options.storage ?? existing?.storage ?? STORAGES[0];
+      const storedIdentity = readIdentity(path);
+      const storage = options.storage ?? storedIdentity?.storage ?? STORAGES[0];
       const identity =
-        existing === undefined
+        storedIdentity === undefined
           ? { ...newIdentity, storage }
           : {
-              ...givenReplicas,
-              ...checkIdentity(path, existing, options, storage),
-              incarnation: existing.incarnation + 1,
+              ...replicasOverride,
+              ...checkIdentity(path, storedIdentity, options, storage),
+              incarnation: storedIdentity.incarnation + 1,
             };
       const engine = new LockedEngine(await openEngine(storage, path), lock);
       writeIdentity(path, identity);
@@ -120,8 +125,9 @@ export class DataFolder {
   }
 
   /**
-   * Updates the identity; durable when it returns.
-   * @throws StorageError if it cannot be written now; then it is written with the next successful update
+   * Updates the identity and syncs it to disk.
+   * @throws StorageError if the write fails. The change stays in memory, and is saved by the next successful
+   * update.
    */
   updateIdentity(changes: {
     readonly replicas?: number | undefined;
@@ -132,8 +138,8 @@ export class DataFolder {
     this.#identity = { ...this.#identity, ...rest, peers: [...peers] };
     if (this.#path === undefined) return;
     try {
-      // Without this check, a process that was paused could write the identity of its successor, and an
-      // incarnation would be used twice.
+      // A process that was paused may have lost the folder. Overwriting its successor's identity would cause
+      // an incarnation number to be reused.
       this.#lock?.checkSync();
       writeIdentity(this.#path, this.#identity);
     } catch (error) {
@@ -141,7 +147,9 @@ export class DataFolder {
     }
   }
 
-  /** Detects a lost folder even if the node writes nothing. @param onLost called at most once */
+  /**
+   * Polls the lock, so that even an idle node notices if it loses the folder. Calls `onLost` at most once.
+   */
   watch(onLost: (error: StorageError) => void): void {
     const lock = this.#lock;
     const path = this.#path;
@@ -150,9 +158,10 @@ export class DataFolder {
       try {
         await lock.check();
       } catch (error) {
-        // Other errors may pass. If they do not, the next write reports them.
+        // Other errors may be transient. If they persist, the next write reports them.
         if (this.#timer !== undefined && isFolderLost(error)) return onLost(toStorageError(error, path));
       }
+      // `release` clears `#timer`, which ends the polling.
       this.#timer &&= setTimeout(checkOwnership, OWNERSHIP_CHECK_MS).unref();
     };
     this.#timer = setTimeout(checkOwnership, OWNERSHIP_CHECK_MS).unref();
@@ -165,17 +174,17 @@ export class DataFolder {
   }
 }
 
-/** Whether the folder was deleted, or another process has taken it. */
+/** Whether the error means that the folder was deleted or taken over by another process. */
 function isFolderLost(error: unknown): boolean {
   return (
     error instanceof StorageError || (error instanceof Error && 'code' in error && error.code === 'ENOENT')
   );
 }
 
-/** Checks that the identity in the folder matches the given options. @throws StorageError */
+/** Returns the stored identity, or throws `StorageError` if it contradicts the options. */
 function checkIdentity(
   path: string,
-  existing: Identity,
+  storedIdentity: Identity,
   { cluster, replicas }: FolderOptions,
   storage: StorageName | 'memory',
 ): Identity {
@@ -184,9 +193,11 @@ function checkIdentity(
       'other',
       `${path} belongs to a node ${property} ${String(value)}: leave ${flag} out, or choose another folder with --data`,
     );
-  if (existing.cluster !== cluster) throw createMismatchError('of cluster', existing.cluster, '--cluster');
-  if (existing.storage !== storage) throw createMismatchError('with storage', existing.storage, '--storage');
-  if (replicas !== undefined && existing.replicas !== undefined && existing.replicas !== replicas)
-    throw createMismatchError('with replication factor', existing.replicas, '--replicas');
-  return existing;
+  if (storedIdentity.cluster !== cluster)
+    throw createMismatchError('of cluster', storedIdentity.cluster, '--cluster');
+  if (storedIdentity.storage !== storage)
+    throw createMismatchError('with storage', storedIdentity.storage, '--storage');
+  if (replicas !== undefined && storedIdentity.replicas !== undefined && storedIdentity.replicas !== replicas)
+    throw createMismatchError('with replication factor', storedIdentity.replicas, '--replicas');
+  return storedIdentity;
 }

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { LogEntry } from '../../core/log-entry.ts';
 import { assert } from '../../lib/assert.ts';
 import type { Engine } from './engine.ts';
@@ -6,29 +6,29 @@ import type { StorageError } from './storage-error.ts';
 import { toStorageError } from './storage-error.ts';
 
 export interface GroupCommitListener {
-  /** All entries up to this index are durable. */
+  /** Called when all entries up to and including `index` are durable. */
   readonly onAppended: (index: number) => void;
   readonly onSnapshotted: (upTo: number) => void;
   /**
-   * Called with an error if the disk is full or no file can be opened, and without one when that has passed. The
-   * write is retried until then.
+   * Called with the error when writes stall (the disk is full, or too many files are open), and with
+   * undefined when they succeed again. Stalled writes are retried.
    */
   readonly onWritesDelayed: (error: StorageError | undefined) => void;
-  /** The same for snapshots. Meanwhile entries may still be written, and the log grows. */
+  /**
+   * Like `onWritesDelayed`, but for snapshots. Appends may still succeed in the meantime, so the log keeps
+   * growing.
+   */
   readonly onSnapshotDelayed: (error: StorageError | undefined) => void;
-  /** The write has failed, so nothing more may be acknowledged. */
+  /** Called when a write fails permanently. The node must not acknowledge anything after this. */
   readonly onFailure: (error: StorageError) => void;
 }
 
 /** Delay before a failed write is retried on a full disk. */
 const FULL_DISK_RETRY_MS = 500;
-/**
- * Longest delay before a snapshot is retried. The delay doubles up to this, since a snapshot is written from its beginning each
- * time, which is expensive.
- */
+/** Snapshot retries back off exponentially up to this delay, because each one rewrites the whole snapshot. */
 const MAX_SNAPSHOT_RETRY_MS = 60_000;
 
-/** Notifies a listener only when writes begin to fail and when they succeed again. */
+/** Calls the listener only on transitions: when writes start failing, and when they recover. */
 class DelayNotifier {
   readonly #notify: (error: StorageError | undefined) => void;
   #isDelayed = false;
@@ -45,93 +45,100 @@ class DelayNotifier {
 }
 
 /**
- * A log with group commit: entries that are appended during a write are written together with the next one.
- * Source: DeWitt et al., "Implementation techniques for main memory database systems", SIGMOD 1984.
+ * Feeds a node's write-ahead log to its storage engine with group commit: entries that arrive while a write
+ * is in flight are batched into the next write, so that they share one disk sync. Writes that fail for a
+ * temporary reason are retried. See DeWitt et al., "Implementation techniques for main memory database
+ * systems", SIGMOD 1984.
  */
 export class GroupCommit {
   readonly #engine: Engine;
   readonly #folder: string;
   readonly #listener: GroupCommitListener;
-  readonly #writes: DelayNotifier;
-  readonly #snapshots: DelayNotifier;
-  #waiting: LogEntry[] = [];
-  /** The index of the first waiting entry. */
-  #firstWaitingIndex: number;
+  readonly #writeNotifier: DelayNotifier;
+  readonly #snapshotNotifier: DelayNotifier;
+  #pendingEntries: LogEntry[] = [];
+  /** The log index of `#pendingEntries[0]`. */
+  #firstPendingIndex: number;
   #isWriting = false;
-  /** Aborted when the log is closed, which ends delays. */
-  readonly #closing = new AbortController();
-  /** Resolves when no write is running. */
+  /** Aborted by `close`, to cut retry delays short. */
+  readonly #abortOnClose = new AbortController();
+  /** Resolves when no write is in flight. */
   #writesDone: Promise<unknown> = Promise.resolve();
   #snapshotDone: Promise<unknown> = Promise.resolve();
 
-  /** @param nextIndex the index of the first entry to append */
+  /**
+   * `nextIndex` is the log index of the first entry to be appended. `folder` is only used in error messages.
+   */
   constructor(engine: Engine, folder: string, nextIndex: number, listener: GroupCommitListener) {
     this.#engine = engine;
     this.#folder = folder;
-    this.#firstWaitingIndex = nextIndex;
+    this.#firstPendingIndex = nextIndex;
     this.#listener = listener;
-    this.#writes = new DelayNotifier(listener.onWritesDelayed);
-    this.#snapshots = new DelayNotifier(listener.onSnapshotDelayed);
+    this.#writeNotifier = new DelayNotifier(listener.onWritesDelayed);
+    this.#snapshotNotifier = new DelayNotifier(listener.onSnapshotDelayed);
   }
 
-  get #closed(): boolean {
-    return this.#closing.signal.aborted;
+  get #isClosed(): boolean {
+    return this.#abortOnClose.signal.aborted;
   }
 
   /** The index of the next entry to append. */
   get nextIndex(): number {
-    return this.#firstWaitingIndex + this.#waiting.length;
+    return this.#firstPendingIndex + this.#pendingEntries.length;
   }
 
   append(index: number, entry: LogEntry): void {
     assert(index === this.nextIndex, `entry ${index} out of order`);
-    this.#waiting.push(entry);
-    if (this.#isWriting || this.#closed) return;
+    this.#pendingEntries.push(entry);
+    if (this.#isWriting || this.#isClosed) return;
     this.#isWriting = true;
-    // Entries that are appended in the same turn of the event loop are written together.
-    this.#writesDone = new Promise((resolve) => setImmediate(resolve)).then(() => this.#write());
+    // Start on the next event loop turn, so that all entries appended in this turn share one write.
+    this.#writesDone = new Promise((resolve) => setImmediate(resolve)).then(() => this.#flushPending());
   }
 
   snapshot(upTo: number, entries: readonly LogEntry[]): void {
     const write = () => this.#engine.writeSnapshot(upTo, entries);
-    this.#snapshotDone = this.#retryWhileFull(write, this.#snapshots, MAX_SNAPSHOT_RETRY_MS).then(
+    this.#snapshotDone = this.#writeWithRetries(write, this.#snapshotNotifier, MAX_SNAPSHOT_RETRY_MS).then(
       (isWritten) => {
-        if (isWritten && !this.#closed) this.#listener.onSnapshotted(upTo);
+        if (isWritten && !this.#isClosed) this.#listener.onSnapshotted(upTo);
       },
     );
   }
 
-  /** Completes the pending writes, but no longer reports them. */
+  /** Finishes pending writes without reporting them as durable, then closes the engine. */
   async close(): Promise<void> {
-    this.#closing.abort();
+    this.#abortOnClose.abort();
     await this.#writesDone;
     await this.#snapshotDone;
     await this.#engine.close();
   }
 
-  async #write(): Promise<void> {
-    while (this.#waiting.length > 0) {
-      const entries = this.#waiting;
-      const first = this.#firstWaitingIndex;
-      this.#waiting = [];
-      this.#firstWaitingIndex += entries.length;
-      const write = () => this.#engine.write(first, entries);
-      if (!(await this.#retryWhileFull(write, this.#writes, FULL_DISK_RETRY_MS))) return;
-      if (!this.#closed) this.#listener.onAppended(first + entries.length - 1);
+  async #flushPending(): Promise<void> {
+    while (this.#pendingEntries.length > 0) {
+      const entries = this.#pendingEntries;
+      const firstIndex = this.#firstPendingIndex;
+      this.#pendingEntries = [];
+      this.#firstPendingIndex += entries.length;
+      const write = () => this.#engine.write(firstIndex, entries);
+      if (!(await this.#writeWithRetries(write, this.#writeNotifier, FULL_DISK_RETRY_MS))) return;
+      if (!this.#isClosed) this.#listener.onAppended(firstIndex + entries.length - 1);
     }
     this.#isWriting = false;
   }
 
-  /** @param maxDelayMs the delay doubles up to this. @returns false if the write has failed */
-  async #retryWhileFull(
+  /**
+   * Runs `write`, retrying temporary failures with exponential backoff up to `maxDelayMs`. Returns whether it
+   * succeeded.
+   */
+  async #writeWithRetries(
     write: () => Promise<void>,
-    report: DelayNotifier,
+    notifier: DelayNotifier,
     maxDelayMs: number,
   ): Promise<boolean> {
     for (let delayMs = FULL_DISK_RETRY_MS; ; delayMs = Math.min(2 * delayMs, maxDelayMs)) {
       try {
         await write();
-        report.update(undefined);
+        notifier.update(undefined);
         return true;
       } catch (cause) {
         const error = toStorageError(cause, this.#folder);
@@ -139,9 +146,9 @@ export class GroupCommit {
           this.#listener.onFailure(error);
           return false;
         }
-        report.update(error);
-        if (this.#closed) return false;
-        await pause(delayMs, undefined, this.#closing).catch(() => {});
+        notifier.update(error);
+        if (this.#isClosed) return false;
+        await sleep(delayMs, undefined, { signal: this.#abortOnClose.signal }).catch(() => {});
       }
     }
   }

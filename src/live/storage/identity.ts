@@ -8,15 +8,15 @@ import { StorageError } from './storage-error.ts';
 
 const FORMAT_VERSION = 1;
 
-const schema = v.strictObject({
-  /** Format of the whole folder. */
+const identitySchema = v.strictObject({
+  /** The format version of the whole data folder. */
   format: v.number(),
   cluster: v.string(),
   storage: v.picklist(STORAGES),
   node: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(0x7fff_ffff)),
-  /** Number of the current or last incarnation. */
+  /** The node's boot count, including the current run. */
   incarnation: v.pipe(v.number(), v.integer(), v.minValue(1)),
-  /** Replication factor of the cluster; fixed when it was founded. */
+  /** The cluster's replication factor, fixed when the cluster is founded. */
   replicas: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1))),
   /** Whether this node founded the cluster. */
   founder: v.boolean(),
@@ -24,23 +24,24 @@ const schema = v.strictObject({
   peers: v.array(v.strictObject({ node: v.number(), incarnation: v.number(), address: v.string() })),
 });
 
-/** Identity of a node: the file `node.json` in its folder. */
-export type Identity = v.InferOutput<typeof schema>;
+/** The contents of `node.json`, which records which node and cluster a data folder belongs to. */
+export type Identity = v.InferOutput<typeof identitySchema>;
 
-const formatIdentityPath = (folder: string): string => join(folder, 'node.json');
+const getIdentityPath = (folder: string): string => join(folder, 'node.json');
 
-/** @returns undefined for a new folder. @throws StorageError */
+/** Reads `node.json`. Returns undefined if it does not exist; throws `StorageError` if it is invalid. */
 export function readIdentity(folder: string): Identity | undefined {
-  const path = formatIdentityPath(folder);
+  const path = getIdentityPath(folder);
   if (!existsSync(path)) return undefined;
   const json = tryParseJson(readFileSync(path, 'utf8'));
-  const format = v.safeParse(v.object({ format: v.number() }), json);
-  if (format.success && format.output.format !== FORMAT_VERSION)
+  // Check the version first, because another format may not match the schema.
+  const versioned = v.safeParse(v.object({ format: v.number() }), json);
+  if (versioned.success && versioned.output.format !== FORMAT_VERSION)
     throw new StorageError(
       'version',
-      `${path} is of format ${format.output.format}; this version of Orrery reads format ${FORMAT_VERSION}`,
+      `${path} is of format ${versioned.output.format}; this version of Orrery reads format ${FORMAT_VERSION}`,
     );
-  const identity = v.safeParse(schema, json);
+  const identity = v.safeParse(identitySchema, json);
   if (identity.success) return identity.output;
   const [issue] = identity.issues;
   throw new StorageError(
@@ -49,10 +50,10 @@ export function readIdentity(folder: string): Identity | undefined {
   );
 }
 
-/** Replaces the identity in a folder, atomically and durably. */
+/** Writes `node.json` atomically and durably. */
 export function writeIdentity(folder: string, identity: Omit<Identity, 'format'>): void {
   replaceFileSync(
-    formatIdentityPath(folder),
+    getIdentityPath(folder),
     `${JSON.stringify({ format: FORMAT_VERSION, ...identity }, undefined, 2)}\n`,
   );
 }

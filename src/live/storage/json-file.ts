@@ -10,23 +10,28 @@ import { StorageError } from './storage-error.ts';
 
 const FORMAT_VERSION = 1;
 
-/** The record of a key in the file: its value as `value` if it is JSON, else as `text`. */
+/**
+ * A record as stored in the file. A value that is canonical JSON goes in `value`, and any other in `text`. A
+ * deleted key has neither.
+ */
 interface JsonRecord extends Omit<StoredRecord, 'key' | 'value'> {
   readonly value?: unknown;
   readonly text?: string;
 }
 
+/** The contents of `data.json`. */
 interface JsonStore {
   readonly format: number;
   readonly nextIndex: number;
   readonly keys: Readonly<Record<string, JsonRecord>>;
+  /** The state other than records, such as members and ring epochs, as log entries. */
   readonly rest: readonly LogEntry[];
 }
 
 /**
- * Stores the whole state of a node in one JSON file, `data.json`, that people and other programs can read. Each
- * commit replaces the file atomically, so it takes as long as the store is large. For stores of up to some
- * thousand keys.
+ * A storage engine (`--storage json`) that keeps a node's whole state in one human-readable file,
+ * `data.json`. Every commit rewrites the file atomically, so it only suits stores of up to a few thousand
+ * keys.
  */
 export class JsonFileEngine implements Engine {
   readonly #path: string;
@@ -39,26 +44,26 @@ export class JsonFileEngine implements Engine {
 
   async recover(): Promise<Recovery> {
     if (existsSync(this.#path)) {
-      const { nextIndex, entries } = this.#read(readFileSync(this.#path, 'utf8'));
+      const { nextIndex, entries } = this.#parse(readFileSync(this.#path, 'utf8'));
       for (const entry of entries) this.#state.apply(entry);
       this.#nextIndex = nextIndex;
     }
     return { entries: this.#state.toEntries(), nextIndex: this.#nextIndex, torn: 0, corrupt: 0 };
   }
 
-  async write(first: number, entries: readonly LogEntry[]): Promise<void> {
-    // Entries of a failed write are applied again, which has the same result.
+  async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
+    // A retried write applies its entries a second time, which is harmless: they are idempotent.
     for (const entry of entries) this.#state.apply(entry);
-    this.#nextIndex = first + entries.length;
-    await replaceFile(this.#path, this.#format());
+    this.#nextIndex = firstIndex + entries.length;
+    await replaceFile(this.#path, this.#serialize());
   }
 
-  /** The file is always a snapshot. */
+  /** No-op: the file is always a full snapshot. */
   async writeSnapshot(): Promise<void> {}
 
   async close(): Promise<void> {}
 
-  #format(): string {
+  #serialize(): string {
     const rest: LogEntry[] = [];
     const keys: [string, JsonRecord][] = [];
     for (const entry of this.#state.toEntries()) {
@@ -74,11 +79,11 @@ export class JsonFileEngine implements Engine {
     return `${JSON.stringify(file, undefined, 1)}\n`;
   }
 
-  #read(text: string): { readonly nextIndex: number; readonly entries: readonly LogEntry[] } {
-    const createCorruptError = (why: string) =>
+  #parse(text: string): { readonly nextIndex: number; readonly entries: readonly LogEntry[] } {
+    const createCorruptError = (reason: string) =>
       new StorageError(
         'corrupt',
-        `${this.#path} cannot be read (${why}): restore it, or move the folder away and let the others fill an empty one`,
+        `${this.#path} cannot be read (${reason}): restore it, or move the folder away and let the others fill an empty one`,
       );
     let file: JsonStore;
     try {
@@ -113,7 +118,7 @@ function fromJsonRecord(name: string, { value, text, ...metadata }: JsonRecord):
   return { key: key(name), value: storedValue, ...metadata };
 }
 
-/** The parsed value of a JSON text, if formatting it gives the same text again. */
+/** Parses `text` if it is JSON that serializes back to exactly the same text. Otherwise returns undefined. */
 function parseCanonicalJson(text: string): { readonly value: unknown } | undefined {
   try {
     const value: unknown = JSON.parse(text);

@@ -13,39 +13,47 @@ import { checkLmdbFile } from './lmdb-header.ts';
 import { RecoveredEntries } from './recovered-entries.ts';
 import { StorageError } from './storage-error.ts';
 
-/** Number of keys in the first table of the log, whose keys have 32 bits. */
+/** The original log table has 32-bit keys. Entries from this index on go to a second table. */
 const LOW_TABLE_KEY_COUNT = 2 ** 32;
 
-/** Format 2 has no entry from index `LOW_TABLE_KEY_COUNT` on, so version 0.1.0 can read it. */
-const FORMATS = [2, 3];
-/** Entries of a snapshot in one transaction. Appended entries are written between two of them. */
+/**
+ * Format 2 uses only the original log table, so version 0.1.0 can read it. Format 3 also uses the second
+ * table.
+ */
+const LOW_TABLE_FORMAT = 2;
+const TWO_TABLE_FORMAT = 3;
+const FORMATS = [LOW_TABLE_FORMAT, TWO_TABLE_FORMAT];
+/** Bulk work is split into transactions of this size, so that appends can run in between. */
 const ENTRIES_PER_TRANSACTION = 2_000;
 const CHECKSUM_BYTES = 4;
-/** If a write fails with less free space than this, the disk counts as full. */
+/** An EIO error is treated as a full disk if less than this much space is free. */
 const MIN_FREE_BYTES = 16 * 1024 * 1024;
 
-/** The value of `state` in the table `meta`. */
+/** The engine's metadata, stored under the key `state` in the `meta` table. */
 interface State {
   readonly format: number;
-  /** The snapshot replaces all entries before this index. It is also the first part of the keys of its rows. */
+  /** The current snapshot replaces all log entries before this index. */
   readonly upTo: number;
+  /** The number of entries in the current snapshot. */
   readonly rows: number;
 }
 
-const EMPTY_STATE: State = { format: 2, upTo: 0, rows: 0 };
+const EMPTY_STATE: State = { format: LOW_TABLE_FORMAT, upTo: 0, rows: 0 };
 
 /**
- * Stores the log in LMDB: entries by index, and the latest snapshot in rows, each with a checksum. Transactions
- * are atomic, so there are no incomplete writes; an entry with a wrong checksum is corrupt.
+ * A storage engine (`--storage lmdb`) that keeps log entries in LMDB, keyed by index, along with the latest
+ * snapshot. Transactions are atomic, so there are no torn writes. Each entry has a checksum to detect
+ * corruption.
  */
 export class LmdbEngine implements Engine {
   readonly #root: RootDatabase;
   readonly #meta: Database<State, string>;
-  /** Entries with indexes below `LOW_TABLE_KEY_COUNT`. */
-  readonly #low: Database<Buffer, number>;
-  /** All other entries. */
-  readonly #high: Database<Buffer, number>;
-  readonly #rows: Database<Buffer, [upTo: number, row: number]>;
+  /** Log entries with an index below `LOW_TABLE_KEY_COUNT`. */
+  readonly #lowLog: Database<Buffer, number>;
+  /** All later log entries. */
+  readonly #highLog: Database<Buffer, number>;
+  /** Snapshot entries, keyed by the snapshot's `upTo` and the entry's position in the snapshot. */
+  readonly #snapshotRows: Database<Buffer, [upTo: number, row: number]>;
   readonly #folder: string;
   #state = EMPTY_STATE;
 
@@ -56,15 +64,18 @@ export class LmdbEngine implements Engine {
     const problem = checkLmdbFile(path);
     if (problem !== undefined) throw createCorruptError(path, problem);
     try {
-      // Without overlapping syncs, a write resolves only when it is on the disk. Without event turn batching,
-      // the library starts no batches of its own, whose rejected promises would crash the process if a write
+      // With `overlappingSync` off, a write resolves only once it is on disk. With `eventTurnBatching` off,
+      // lmdb-js starts no batches of its own, whose unhandled rejections would crash the process when a write
       // fails.
       const syncOptions = { overlappingSync: false, eventTurnBatching: false } as const;
       this.#root = open({ path, noSubdir: true, maxDbs: 4, encoding: 'binary', ...syncOptions });
       this.#meta = this.#root.openDB({ name: 'meta', encoding: 'json' });
-      this.#low = this.#root.openDB({ name: 'log', encoding: 'binary', keyEncoding: 'uint32' });
-      this.#high = this.#root.openDB({ name: 'high', encoding: 'binary' });
-      this.#rows = this.#root.openDB<Buffer, [number, number]>({ name: 'snapshot', encoding: 'binary' });
+      this.#lowLog = this.#root.openDB({ name: 'log', encoding: 'binary', keyEncoding: 'uint32' });
+      this.#highLog = this.#root.openDB({ name: 'high', encoding: 'binary' });
+      this.#snapshotRows = this.#root.openDB<Buffer, [number, number]>({
+        name: 'snapshot',
+        encoding: 'binary',
+      });
     } catch (cause) {
       throw createCorruptError(path, cause instanceof Error ? cause.message : String(cause), { cause });
     }
@@ -79,7 +90,7 @@ export class LmdbEngine implements Engine {
         `${this.#folder} was written in format ${storedState.format}; this version of Orrery reads formats ${FORMATS.join(' and ')}`,
       );
     else this.#state = storedState;
-    if (this.#state.format === 2) await this.#moveWrapped();
+    if (this.#state.format === LOW_TABLE_FORMAT) await this.#migrateWrappedEntries();
     const { upTo, rows } = this.#state;
     const entries = new RecoveredEntries();
     let corrupt = 0;
@@ -88,41 +99,36 @@ export class LmdbEngine implements Engine {
       if (entry === undefined) corrupt += 1;
       entries.add(entry ?? { kind: 'lost', key: undefined });
     };
-    for (let row = 0; row < rows; row += 1) addEntry(this.#rows.get([upTo, row]));
+    for (let row = 0; row < rows; row += 1) addEntry(this.#snapshotRows.get([upTo, row]));
     let nextIndex = upTo;
     for (const { key, value } of this.#entriesFrom(upTo)) {
+      // A gap in the indexes means that entries were lost.
       for (; nextIndex < key; nextIndex += 1) addEntry(undefined);
       addEntry(value);
       nextIndex = key + 1;
     }
     await this.#removeObsolete();
-    // Without a snapshot, the log would grow by as many entries again. On a full disk it stays as it is.
+    // The node sees only the compacted entries and cannot tell how long the log is, so snapshot here. This is
+    // best effort: the disk may be full.
     if (entries.isLong) await this.writeSnapshot(nextIndex, entries.all()).catch(() => {});
     return { entries: entries.all(), nextIndex, torn: 0, corrupt };
   }
 
-  async write(first: number, entries: readonly LogEntry[]): Promise<void> {
-    if (first + entries.length > LOW_TABLE_KEY_COUNT && this.#state.format === 2)
-      await this.#commitState({ ...this.#state, format: 3 });
+  async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
+    if (firstIndex + entries.length > LOW_TABLE_KEY_COUNT && this.#state.format === LOW_TABLE_FORMAT)
+      await this.#commitState({ ...this.#state, format: TWO_TABLE_FORMAT });
     await this.#commit(() => {
       entries.forEach((entry, offset) => {
-        const index = first + offset;
-        (index < LOW_TABLE_KEY_COUNT ? this.#low : this.#high)
-          .put(index, encode(entry))
-          .catch(ignoreWriteError);
+        const index = firstIndex + offset;
+        const table = index < LOW_TABLE_KEY_COUNT ? this.#lowLog : this.#highLog;
+        table.put(index, encode(entry)).catch(ignoreWriteError);
       });
     });
   }
 
   async writeSnapshot(upTo: number, entries: readonly LogEntry[]): Promise<void> {
-    for (let from = 0; from < entries.length; from += ENTRIES_PER_TRANSACTION) {
-      await this.#commit(() => {
-        entries.slice(from, from + ENTRIES_PER_TRANSACTION).forEach((entry, offset) => {
-          this.#rows.put([upTo, from + offset], encode(entry)).catch(ignoreWriteError);
-        });
-      });
-    }
-    const format = upTo > LOW_TABLE_KEY_COUNT ? 3 : this.#state.format;
+    await this.#commitInChunks(entries, (entry, row) => this.#snapshotRows.put([upTo, row], encode(entry)));
+    const format = upTo > LOW_TABLE_KEY_COUNT ? TWO_TABLE_FORMAT : this.#state.format;
     await this.#commitState({ format, upTo, rows: entries.length });
     await this.#removeObsolete();
   }
@@ -132,30 +138,25 @@ export class LmdbEngine implements Engine {
   }
 
   *#entriesFrom(index: number): Iterable<{ readonly key: number; readonly value: Buffer }> {
-    if (index < LOW_TABLE_KEY_COUNT) yield* this.#low.getRange({ start: index });
-    yield* this.#high.getRange({ start: index });
+    if (index < LOW_TABLE_KEY_COUNT) yield* this.#lowLog.getRange({ start: index });
+    yield* this.#highLog.getRange({ start: index });
   }
 
   /**
-   * Moves wrapped entries of 0.1.0 to the second table. It can be repeated, since the folder stays valid until
-   * the last commit.
+   * Copies entries whose keys wrapped around in version 0.1.0 to the second table. Safe to interrupt and
+   * repeat, because the format only changes in the last commit.
    */
-  async #moveWrapped(): Promise<void> {
+  async #migrateWrappedEntries(): Promise<void> {
     const { upTo } = this.#state;
-    const wrapped = readWrapped(this.#low, upTo);
-    if (wrapped.length === 0 && upTo <= LOW_TABLE_KEY_COUNT) return;
-    for (let from = 0; from < wrapped.length; from += ENTRIES_PER_TRANSACTION) {
-      await this.#commit(() => {
-        for (const [index, entry] of wrapped.slice(from, from + ENTRIES_PER_TRANSACTION))
-          this.#high.put(index, entry).catch(ignoreWriteError);
-      });
-    }
-    await this.#commitState({ ...this.#state, format: 3 });
+    const wrappedEntries = readWrappedEntries(this.#lowLog, upTo);
+    if (wrappedEntries.length === 0 && upTo <= LOW_TABLE_KEY_COUNT) return;
+    await this.#commitInChunks(wrappedEntries, ([index, entry]) => this.#highLog.put(index, entry));
+    await this.#commitState({ ...this.#state, format: TWO_TABLE_FORMAT });
   }
 
   /**
-   * Writes the state, which makes a new snapshot valid. `#state` changes before the commit, so that a state that is committed
-   * meanwhile builds on this one.
+   * Commits the metadata, which is what makes a new snapshot current. `#state` is updated first, so that a
+   * concurrent update builds on this one.
    */
   async #commitState(state: State): Promise<void> {
     const previousState = this.#state;
@@ -171,70 +172,75 @@ export class LmdbEngine implements Engine {
   }
 
   /**
-   * Runs one transaction. All writes need one: only then does the library report the cause of a failure. A
-   * failed transaction has no effect and can be repeated.
+   * Runs `write` in one transaction. Every write must go through here, because lmdb-js only reports the cause
+   * of a failure for explicit transactions. A failed transaction has no effect and can be retried.
    */
   async #commit(write: () => void): Promise<void> {
     try {
       await this.#root.batch(write);
     } catch (error) {
-      throw isDiskFull(await findCause(error), this.#folder)
+      throw isDiskFull(await getCommitErrno(error), this.#folder)
         ? Object.assign(new Error('no space left', { cause: error }), { code: 'ENOSPC' })
         : error;
     }
   }
 
-  /** Removes entries that the snapshot replaces, and older snapshots. */
+  /** Deletes older snapshots, and the log entries that the current snapshot replaces. */
   async #removeObsolete(): Promise<void> {
     const { upTo } = this.#state;
-    await this.#remove(this.#low, [...this.#low.getKeys(upTo < LOW_TABLE_KEY_COUNT ? { end: upTo } : {})]);
-    await this.#remove(this.#high, [...this.#high.getKeys({ end: upTo })]);
-    await this.#remove(
-      this.#rows,
-      [...this.#rows.getKeys()].filter(([snapshotIndex]) => snapshotIndex !== upTo),
-    );
+    const lowKeys = [...this.#lowLog.getKeys(upTo < LOW_TABLE_KEY_COUNT ? { end: upTo } : {})];
+    await this.#commitInChunks(lowKeys, (key) => this.#lowLog.remove(key));
+    const highKeys = [...this.#highLog.getKeys({ end: upTo })];
+    await this.#commitInChunks(highKeys, (key) => this.#highLog.remove(key));
+    const rowKeys = [...this.#snapshotRows.getKeys()].filter(([snapshotIndex]) => snapshotIndex !== upTo);
+    await this.#commitInChunks(rowKeys, (key) => this.#snapshotRows.remove(key));
   }
 
-  async #remove<Key extends number | [number, number]>(
-    table: Database<Buffer, Key>,
-    keys: readonly Key[],
+  /** Calls `write` for each item, in transactions of at most `ENTRIES_PER_TRANSACTION` items. */
+  async #commitInChunks<Item>(
+    items: readonly Item[],
+    write: (item: Item, index: number) => Promise<unknown>,
   ): Promise<void> {
-    for (let from = 0; from < keys.length; from += ENTRIES_PER_TRANSACTION) {
+    for (let start = 0; start < items.length; start += ENTRIES_PER_TRANSACTION) {
       await this.#commit(() => {
-        for (const key of keys.slice(from, from + ENTRIES_PER_TRANSACTION))
-          table.remove(key).catch(ignoreWriteError);
+        items.slice(start, start + ENTRIES_PER_TRANSACTION).forEach((item, offset) => {
+          write(item, start + offset).catch(ignoreWriteError);
+        });
       });
     }
   }
 }
 
-/** Ignores the error of a single write: if a transaction fails, each of its writes rejects, too, and `#commit` reports it. */
+/** When a transaction fails, each of its writes rejects too. Ignore those: `#commit` reports the failure. */
 function ignoreWriteError(): void {}
 
-/** The library reports the cause of a failed commit in a promise. @returns the errno of the system */
-async function findCause(error: unknown): Promise<number | undefined> {
-  const pending = error instanceof Error && 'commitError' in error ? error.commitError : undefined;
-  const cause: unknown = await Promise.resolve(pending).catch((reason: unknown) => reason);
+/** Returns the errno behind a failed commit. lmdb-js delivers it through a promise in `error.commitError`. */
+async function getCommitErrno(error: unknown): Promise<number | undefined> {
+  const commitError = error instanceof Error && 'commitError' in error ? error.commitError : undefined;
+  const cause: unknown = await Promise.resolve(commitError).catch((reason: unknown) => reason);
   return typeof cause === 'object' && cause !== null && 'code' in cause ? Number(cause.code) : undefined;
 }
 
-/** On a full disk, the first write is a short one, which LMDB reports as EIO. */
+/**
+ * A full disk first causes a short write, which LMDB reports as EIO, so check the free space in that case.
+ */
 function isDiskFull(code: number | undefined, folder: string): boolean {
   if (code !== constants.errno.EIO) return code === constants.errno.ENOSPC || code === constants.errno.EFBIG;
   const { bavail, bsize } = statfsSync(folder);
   return bavail * bsize < MIN_FREE_BYTES;
 }
 
-function createCorruptError(path: string, why: string, options?: ErrorOptions): StorageError {
+function createCorruptError(path: string, reason: string, options?: ErrorOptions): StorageError {
   return new StorageError(
     'corrupt',
-    `${path} cannot be opened (${why}): restore it, or move the folder away and let the others fill an empty one`,
+    `${path} cannot be opened (${reason}): restore it, or move the folder away and let the others fill an empty one`,
     options,
   );
 }
 
 const writer = new Writer();
 
+/** Encodes an entry as a CRC-32 followed by its bytes. */
 function encode(entry: LogEntry): Buffer {
   writer.int32(0);
   logEntryField.write(writer, entry);
@@ -243,7 +249,7 @@ function encode(entry: LogEntry): Buffer {
   return encoded;
 }
 
-/** @returns undefined if the entry is corrupt */
+/** Decodes an entry. Returns undefined if it is corrupt. */
 function decode(encoded: Buffer): LogEntry | undefined {
   if (encoded.length <= CHECKSUM_BYTES) return undefined;
   const bytes = encoded.subarray(CHECKSUM_BYTES);
@@ -257,10 +263,11 @@ function decode(encoded: Buffer): LogEntry | undefined {
 }
 
 /**
- * Reads entries with indexes from `LOW_TABLE_KEY_COUNT` on, as version 0.1.0 wrote them: its keys wrapped around to 0.
- * @param firstIndex index at which reading starts, since the snapshot replaces all entries before it
+ * Reads the entries from index 2^32 on as version 0.1.0 stored them, with 32-bit keys that wrapped around to
+ * 0.
+ * @param firstIndex the first index that the snapshot does not cover
  */
-function readWrapped(
+function readWrappedEntries(
   log: Database<Buffer, number>,
   firstIndex: number,
 ): readonly (readonly [index: number, entry: Buffer])[] {

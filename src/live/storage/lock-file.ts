@@ -2,7 +2,7 @@ import { fstatSync, readFileSync, rmSync } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Machine } from './machine.ts';
 import { isRunning, readStartTime } from './machine.ts';
 import { inUseByOwnerOfDiskError, inUseError } from './storage-error.ts';
@@ -10,34 +10,35 @@ import { inUseByOwnerOfDiskError, inUseError } from './storage-error.ts';
 const RENEWAL_INTERVAL_MS = 1_000;
 const POLL_INTERVAL_MS = 250;
 
-/** Stands for a missing field in the file. */
+/** Placeholder for an absent field in the lock file. */
 const MISSING_FIELD = '-';
 
 export interface LockOwner {
   /**
-   * Identifies the running kernel, which can tell whether the process is alive; undefined if the process has no
-   * socket.
+   * The owner's `Machine.kernel`. Processes on the same kernel can check its socket to see whether it is
+   * alive. Undefined if the owner has no socket.
    */
   readonly kernel: string | undefined;
-  /** Random name of this lock. */
+  /** A random ID for this lock. */
   readonly id: string;
   /**
-   * Whether the lock is renewed regularly: other machines that share the folder have no other sign that the
-   * process is alive.
+   * Whether the lock is a lease that is renewed regularly. That is the only sign of life for processes that
+   * cannot check the owner's socket, such as those on other machines.
    */
   readonly isRenewed: boolean;
 }
 
 /**
- * The file `lock`: `pid start kernel id renewals`. Version 0.1.0 knows the first two fields only: the process,
- * and when it was started.
+ * The file `lock` in a data folder, one of the two mechanisms behind `lockFolder`. It holds one line:
+ * `pid startTime kernel id renewalCount`.
+ * Version 0.1.0 reads and writes only the first two fields.
  */
 export class LockFile {
   readonly #folder: string;
   readonly #owner: LockOwner;
   readonly #file: FileHandle;
   readonly #timer: NodeJS.Timeout | undefined;
-  #renewals = 0;
+  #renewalCount = 0;
 
   private constructor(folder: string, owner: LockOwner, file: FileHandle) {
     this.#folder = folder;
@@ -47,8 +48,9 @@ export class LockFile {
   }
 
   /**
-   * Creates the file. To be called once no process on this machine has a socket in the folder.
-   * @throws StorageError while another process holds the lock
+   * Creates the lock file, replacing a stale one. The caller must first make sure that no other process on
+   * this machine has an owner socket in the folder.
+   * @throws StorageError if another process holds the lock
    */
   static async create(folder: string, machine: Machine, owner: LockOwner): Promise<LockFile> {
     for (;;) {
@@ -56,9 +58,9 @@ export class LockFile {
         const lock = new LockFile(folder, owner, await open(join(folder, 'lock'), 'wx'));
         await lock.#write();
         if (!owner.isRenewed) return lock;
-        // Processes that find an old lock at the same time may each remove the new lock of another one. The
-        // last lock wins, so wait and check.
-        await pause(POLL_INTERVAL_MS);
+        // Processes that find a stale lock at the same time may delete each other's new locks. The last one
+        // wins, so wait and check again.
+        await sleep(POLL_INTERVAL_MS);
         if (await lock.isOurs()) return lock;
         lock.remove();
       } catch (error) {
@@ -70,10 +72,11 @@ export class LockFile {
     }
   }
 
-  /** Whether this lock is still in place. */
+  /** Whether this process still holds the lock. */
   async isOurs(): Promise<boolean> {
     if (!this.#owner.isRenewed) return fstatSync(this.#file.fd).nlink > 0;
-    // Opening the file makes network file systems ask the server; a stat may be answered from a cache.
+    // Opening the file forces a network file system to ask the server, whereas a stat may be served from a
+    // cache.
     const text = await readFile(join(this.#folder, 'lock'), 'latin1').catch(() => '');
     return text.includes(this.#owner.id);
   }
@@ -86,37 +89,47 @@ export class LockFile {
 
   async #write(): Promise<void> {
     const { kernel = MISSING_FIELD, id, isRenewed } = this.#owner;
-    const renewals = isRenewed ? this.#renewals : MISSING_FIELD;
-    await this.#file.write(`${process.pid} ${readStartTime(process.pid)} ${kernel} ${id} ${renewals}\n`, 0);
+    const renewalCount = isRenewed ? this.#renewalCount : MISSING_FIELD;
+    await this.#file.write(
+      `${process.pid} ${readStartTime(process.pid)} ${kernel} ${id} ${renewalCount}\n`,
+      0,
+    );
   }
 
-  /** If renewing fails, others take the lock in time, and `isOurs` detects that. */
+  /**
+   * Ignores errors: if renewals keep failing, another process may take the lock, and `isOurs` then reports
+   * that.
+   */
   async #renew(): Promise<void> {
-    this.#renewals += 1;
+    this.#renewalCount += 1;
     await this.#write().catch(() => {});
   }
 }
 
-/** Whether another process holds the lock. @throws StorageError if only another machine can know that */
+/**
+ * Whether the lock with content `text` belongs to a live process. For a renewed lock, this waits up to one
+ * lease for the file to change. Throws `StorageError` if only the owner's machine can tell.
+ */
 async function isHeld(folder: string, text: string, machine: Machine): Promise<boolean> {
-  const [pid, start, kernel, , renewals] = text.trim().split(' ');
-  // A lock of version 0.1.0, which processes in other containers cannot verify.
-  if (kernel === undefined) return Number(pid) !== process.pid && isRunning(Number(pid), start);
+  const [pid, startTime, kernel, , renewalCount] = text.trim().split(' ');
+  // Version 0.1.0 wrote this lock. Only the PID can be checked, which does not work across containers.
+  if (kernel === undefined) return Number(pid) !== process.pid && isRunning(Number(pid), startTime);
+  // The owner ran on this kernel, and the caller found no live socket, so it has exited.
   if (kernel === machine.kernel) return false;
-  if (renewals === MISSING_FIELD) {
-    // On a local disk, the lock is of this machine before it was restarted.
+  if (renewalCount === MISSING_FIELD) {
+    // On a local disk, a lock from another kernel is left over from before a reboot.
     if (machine.isShared(folder)) throw inUseByOwnerOfDiskError(folder, text);
     return false;
   }
   for (let waitedMs = 0; waitedMs < machine.leaseMs; waitedMs += POLL_INTERVAL_MS) {
-    await pause(POLL_INTERVAL_MS);
+    await sleep(POLL_INTERVAL_MS);
     const currentText = readLock(folder);
     if (currentText !== text) return currentText !== '';
   }
   return false;
 }
 
-/** @returns an empty text if there is no lock */
+/** Returns the content of the lock file, or an empty string if there is none. */
 export function readLock(folder: string): string {
   try {
     return readFileSync(join(folder, 'lock'), 'latin1');

@@ -1,7 +1,7 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { LogEntry } from '../../core/log-entry.ts';
 import type { Engine, Recovery } from './engine.ts';
 import { LockFile, readLock } from './lock-file.ts';
@@ -10,27 +10,30 @@ import { THIS_MACHINE } from './machine.ts';
 import { hasOtherOwner, openOwnerSocket } from './owner-socket.ts';
 import { inUseError, toStorageError } from './storage-error.ts';
 
-/** Two processes that start at once see each other's sockets, and both retry after a random delay. */
+/** Two processes that start together see each other's sockets. Both back off for a random delay and retry. */
 const MAX_ATTEMPTS = 4;
 const MAX_RETRY_DELAY_MS = 150;
 
-/** Exclusive access to a folder, until `release` or the end of the process. */
+/** Exclusive access to a folder, held until `release` or process exit. */
 export interface FolderLock {
   /**
-   * @throws StorageError if another process has taken the folder, or it was deleted: nothing may be
-   * acknowledged then
+   * Rejects if another process has taken the folder or it was deleted. The node must then acknowledge nothing
+   * more.
    */
   readonly check: () => Promise<void>;
-  /** Synchronous variant for files that are rarely written. @throws StorageError */
+  /**
+   * A synchronous `check`, for rare writes. Throws `StorageError` if another process has taken the folder.
+   */
   readonly checkSync: () => void;
   readonly release: () => void;
 }
 
 /**
- * Gives this process exclusive access to a folder. A socket in the folder excludes all processes on this
- * machine, including other containers, and disappears with the process. The file `lock` excludes version 0.1.0,
- * and processes on other machines that share the folder.
- * @throws StorageError if another process has the folder, or it is not writable
+ * Locks a data folder, so that only one process uses it. There are two mechanisms:
+ * - A Unix socket in the folder excludes processes on this machine, even in other containers. It goes dead
+ * when its process does, so it needs no timeout.
+ * - The file `lock` excludes processes on other machines that share the folder, and version 0.1.0.
+ * @throws StorageError if the folder is locked by another process or is not writable
  */
 export async function lockFolder(folder: string, machine: Machine = THIS_MACHINE): Promise<FolderLock> {
   const { kernel } = machine;
@@ -46,10 +49,10 @@ export async function lockFolder(folder: string, machine: Machine = THIS_MACHINE
     });
     return {
       check: async () => {
-        // If the lock file is missing, the folder may be deleted: then reading the file throws the right error.
         if (await file.isOurs()) return;
+        // If the folder was deleted, this read throws ENOENT, which the caller recognizes.
         const text = await readFile(join(folder, 'lock'), 'latin1');
-        // The first look may have failed for a moment, as when too many files are open.
+        // `isOurs` can fail transiently, for example when too many files are open.
         if (!text.includes(id)) throw inUseError(folder, text);
       },
       checkSync: () => {
@@ -68,9 +71,9 @@ export async function lockFolder(folder: string, machine: Machine = THIS_MACHINE
 }
 
 /**
- * Opens the socket that marks this process as the owner of a folder.
- * @returns a function that closes the socket; undefined if the file system has no sockets
- * @throws StorageError if another process has one
+ * Opens the socket that marks this process as the folder's owner.
+ * @returns a function that closes the socket, or undefined if the file system does not support sockets
+ * @throws StorageError if another live process has a socket there
  */
 async function claimOwnerSocket(
   folder: string,
@@ -82,13 +85,13 @@ async function claimOwnerSocket(
     if (!(await hasOtherOwner(folder, kernel, id))) return close;
     close?.();
     if (attempt === MAX_ATTEMPTS) throw inUseError(folder, readLock(folder));
-    await pause(randomInt(MAX_RETRY_DELAY_MS));
+    await sleep(randomInt(MAX_RETRY_DELAY_MS));
   }
 }
 
 /**
- * Fails writes once another process has taken the folder. That happens if version 0.1.0 runs in another
- * container, or if this process could not renew its lock on a shared folder.
+ * Wraps an engine so that writes fail once another process has taken the folder. That can happen if version
+ * 0.1.0 runs in another container, or if this process fails to renew its lock on a shared folder.
  */
 export class LockedEngine implements Engine {
   readonly #engine: Engine;
@@ -104,12 +107,12 @@ export class LockedEngine implements Engine {
   }
 
   /**
-   * The check after the write makes it safe: a process that takes the folder later reads these entries. The
-   * check before it avoids damage to the files of the other process.
+   * The check after the write is what guarantees durability: any later owner of the folder will see these
+   * entries. The check before it only avoids damaging the new owner's files.
    */
-  async write(first: number, entries: readonly LogEntry[]): Promise<void> {
+  async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
     await this.#lock.check();
-    await this.#engine.write(first, entries);
+    await this.#engine.write(firstIndex, entries);
     await this.#lock.check();
   }
 

@@ -12,64 +12,70 @@ import { StorageError } from './storage-error.ts';
 
 const FORMAT_VERSION = 1;
 /**
- * Files are extended by this many zeros at a time. Overwriting zeros is cheaper to make durable, since the
- * file's length does not change.
+ * Log files grow by this many zero bytes at a time. Syncing an overwrite is cheaper than syncing an append,
+ * because the file size does not change.
  */
 const PREALLOCATED_BYTES = 1024 * 1024;
 /**
- * Size at which another file begins. Each file is read as a whole, and the last one is rewritten at each start.
+ * A new log file is started beyond this size. This bounds the cost of rewriting the last file at each
+ * startup.
  */
 const MAX_FILE_BYTES = 16 * 1024 * 1024;
 /**
- * Limits of one chunk of a snapshot, in entries and characters. Appended entries are written between two
- * chunks.
+ * Limits on one batch of a snapshot, in entries and in value characters. Appends can run between two batches.
  */
 const CHUNK_ENTRIES = 500;
 const CHUNK_CHARACTERS = 1 << 20;
-/** Number of log files that leads to a snapshot. Each start begins a file, so a node that is restarted often has many. */
+/** Recovery writes a snapshot if there are more log files than this. Every restart adds one. */
 const MAX_FILES = 16;
-/** Size of the buffer for rewriting a file. */
-const PART_BYTES = 1 << 20;
-/** With O_DSYNC, a write returns when it is on the disk. */
-const DURABLE_WRITE = constants.O_CREAT | constants.O_TRUNC | constants.O_WRONLY | constants.O_DSYNC;
+const REWRITE_BUFFER_BYTES = 1 << 20;
+/** With O_DSYNC, a write returns only once it is on disk. */
+const DURABLE_WRITE_FLAGS = constants.O_CREAT | constants.O_TRUNC | constants.O_WRONLY | constants.O_DSYNC;
 
-/** Writes to a file descriptor. This takes two thirds of the time of the method of a file handle. */
+/** `fs.write` on a raw descriptor takes about two thirds of the time of `FileHandle.write`. */
 const writeAt = promisify(write);
 
-type Kind = 'log' | 'snapshot';
+type FileKind = 'log' | 'snapshot';
 
-/** Summary of the files of one kind. */
-interface FilesContent extends Omit<Recovery, 'entries' | 'nextIndex'> {
+/** The result of reading a snapshot file or a sequence of log files. */
+interface ReadSummary extends Omit<Recovery, 'entries' | 'nextIndex'> {
   /** The index after the last entry. */
-  readonly next: number;
-  /** The last batch is empty, which marks a complete snapshot. */
-  readonly isClosed: boolean;
+  readonly nextIndex: number;
+  /** Whether the last batch was empty, which marks the end of a complete snapshot. */
+  readonly hasEndMarker: boolean;
 }
 
-/** The path of a file, and the index of its first entry. */
-type LogFile = readonly [path: string, first: number];
+interface LogFile {
+  readonly path: string;
+  /** The log index of the file's first entry. */
+  readonly firstIndex: number;
+}
 
-const NO_CONTENT: FilesContent = { next: 0, torn: 0, corrupt: 0, isClosed: true };
+const EMPTY_SUMMARY: ReadSummary = { nextIndex: 0, torn: 0, corrupt: 0, hasEndMarker: true };
 const LOST_ENTRY: LogEntry = { kind: 'lost', key: undefined };
 
 /**
- * Stores the log in plain files: `0.log1` has the entries from index 0 on; `500.snapshot1` replaces all entries
- * before index 500. Each batch is one write, which returns when it is on the disk. Each snapshot starts a new
- * log file, and log files that it replaces are deleted.
- * An incomplete batch at the end of the log was never acknowledged. Unreadable bytes elsewhere are corrupt
- * entries.
+ * The default storage engine (`--storage log`): a write-ahead log in plain files. `0.log1` holds the entries
+ * from index 0 on, and `500.snapshot1` replaces all entries before index 500. The trailing 1 is the format
+ * version.
+ *
+ * Files are sequences of checksummed batches (see `batch.ts`), each written with one synchronous write. A
+ * snapshot starts a new log file, and the log files that it covers are deleted.
+ *
+ * During recovery, a torn batch at the end of the log is dropped, since it was never acknowledged. Unreadable
+ * data anywhere else counts as corruption.
  */
 export class LogFiles implements Engine {
   readonly #folder: string;
-  /** The newest log file; undefined before the first write of this incarnation. */
+  /** The log file being appended to; undefined until the first write after startup. */
   #file: FileHandle | undefined;
-  /** Position of the next batch in the file. */
+  /** The file offset of the next batch. */
   #position = 0;
-  /** End of the space that is already filled with zeros. */
-  #allocated = 0;
-  /** The next batch starts a new file. */
-  #isFileFull = false;
-  /** Index of the last snapshot that was started. On a full disk the same one is retried. */
+  /** The size of the file, including the preallocated zeros. */
+  #allocatedBytes = 0;
+  /** Whether the next batch must start a new file. */
+  #needsNewFile = false;
+  /** The `upTo` of the last snapshot attempt, so that retrying it does not start yet another log file. */
   #snapshotIndex = 0;
 
   constructor(folder: string) {
@@ -77,49 +83,51 @@ export class LogFiles implements Engine {
   }
 
   async recover(): Promise<Recovery> {
-    // Remains of an unfinished snapshot.
+    // Delete the leftovers of interrupted snapshots.
     for (const name of await readdir(this.#folder))
       if (/^\d+\.snapshot\d+\.partial$/.test(name)) await rm(join(this.#folder, name));
-    const [upTo = 0] = (await this.#findIndexes('snapshot')).slice(-1);
+    const upTo = (await this.#findIndexes('snapshot')).at(-1) ?? 0;
     const entries = new RecoveredEntries();
-    const snapshot =
-      upTo === 0 ? NO_CONTENT : await this.#read([[this.#path('snapshot', upTo), 0]], 0, entries);
-    // A snapshot gets its name when it is complete, so a missing end means corruption.
-    const isIncomplete = upTo > 0 && !snapshot.isClosed;
+    const snapshotFile = { path: this.#path('snapshot', upTo), firstIndex: 0 };
+    const snapshot = upTo === 0 ? EMPTY_SUMMARY : await this.#readFiles([snapshotFile], 0, entries);
+    // A snapshot only gets its final name once it is complete, so a missing end marker means corruption.
+    const isIncomplete = upTo > 0 && !snapshot.hasEndMarker;
     if (isIncomplete) entries.add(LOST_ENTRY);
-    const logs = (await this.#findIndexes('log')).map((first): LogFile => [this.#path('log', first), first]);
-    const log = await this.#read(logs, upTo, entries);
-    for (const [last] of logs.slice(-1)) await rewriteFile(last);
+    const logIndexes = await this.#findIndexes('log');
+    const logFiles = logIndexes.map((firstIndex) => ({ path: this.#path('log', firstIndex), firstIndex }));
+    const log = await this.#readFiles(logFiles, upTo, entries);
+    const lastLogFile = logFiles.at(-1);
+    if (lastLogFile !== undefined) await rewriteFile(lastLogFile.path);
     await this.#removeObsolete(upTo);
-    // The node counts only the entries that it is given, so without a snapshot the log would grow by as many
-    // again. On a full disk it stays as it is.
-    if (entries.isLong || logs.length > MAX_FILES)
-      await this.writeSnapshot(log.next, entries.compacted()).catch(() => {});
+    // The node sees only the compacted entries and cannot tell how long the log is, so snapshot here. This is
+    // best effort: the disk may be full.
+    if (entries.isLong || logFiles.length > MAX_FILES)
+      await this.writeSnapshot(log.nextIndex, entries.compacted()).catch(() => {});
     return {
       entries: entries.all(),
-      nextIndex: log.next,
+      nextIndex: log.nextIndex,
       torn: log.torn,
       corrupt: snapshot.corrupt + Number(isIncomplete) + log.corrupt,
     };
   }
 
-  async write(first: number, entries: readonly LogEntry[]): Promise<void> {
-    if (this.#isFileFull) await this.#closeFile();
-    this.#file ??= await this.#openFile(first);
-    const batch = encodeBatch({ first, entries });
-    const fits = this.#position + batch.length <= this.#allocated;
-    // The rest of the buffer is zeros.
+  async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
+    if (this.#needsNewFile) await this.#closeFile();
+    this.#file ??= await this.#openFile(firstIndex);
+    const batch = encodeBatch({ first: firstIndex, entries });
+    const fits = this.#position + batch.length <= this.#allocatedBytes;
+    // `Buffer.concat` pads the result with zeros.
     const bytes = fits ? batch : Buffer.concat([batch], batch.length + PREALLOCATED_BYTES);
     const { bytesWritten } = await writeAt(this.#file.fd, bytes, 0, bytes.length, this.#position);
-    // On a full disk, a write may be short. Only missing zeros do not matter.
+    // A full disk can cause a short write. That is fine as long as only padding is missing.
     if (bytesWritten < batch.length) throw Object.assign(new Error('no space left'), { code: 'ENOSPC' });
-    if (!fits) this.#allocated = this.#position + bytesWritten;
+    if (!fits) this.#allocatedBytes = this.#position + bytesWritten;
     this.#position += batch.length;
-    if (this.#position > MAX_FILE_BYTES) this.#isFileFull = true;
+    if (this.#position > MAX_FILE_BYTES) this.#needsNewFile = true;
   }
 
   async writeSnapshot(upTo: number, entries: readonly LogEntry[]): Promise<void> {
-    if (upTo !== this.#snapshotIndex) this.#isFileFull = true;
+    if (upTo !== this.#snapshotIndex) this.#needsNewFile = true;
     this.#snapshotIndex = upTo;
     await replaceFile(this.#path('snapshot', upTo), encodeSnapshot(entries));
     await this.#removeObsolete(upTo);
@@ -129,32 +137,35 @@ export class LogFiles implements Engine {
     await this.#closeFile();
   }
 
-  async #openFile(first: number): Promise<FileHandle> {
-    const file = await open(this.#path('log', first), DURABLE_WRITE);
+  async #openFile(firstIndex: number): Promise<FileHandle> {
+    const file = await open(this.#path('log', firstIndex), DURABLE_WRITE_FLAGS);
     try {
       await syncFolder(this.#folder);
     } catch (error) {
-      // The write may be retried, and opens the file again.
+      // A retry opens the file again, so do not leak this handle.
       await file.close();
       throw error;
     }
     this.#position = 0;
-    this.#allocated = 0;
+    this.#allocatedBytes = 0;
     return file;
   }
 
   async #closeFile(): Promise<void> {
     await this.#file?.close();
     this.#file = undefined;
-    this.#isFileFull = false;
+    this.#needsNewFile = false;
   }
 
-  #path(kind: Kind, index: number): string {
+  #path(kind: FileKind, index: number): string {
     return join(this.#folder, `${index}.${kind}${FORMAT_VERSION}`);
   }
 
-  /** The indexes in the names of all files of a kind, ascending. @throws StorageError */
-  async #findIndexes(kind: Kind): Promise<readonly number[]> {
+  /**
+   * Returns the indexes in the names of all files of one kind, ascending. Throws `StorageError` on an unknown
+   * format.
+   */
+  async #findIndexes(kind: FileKind): Promise<readonly number[]> {
     const indexes: number[] = [];
     for (const name of await readdir(this.#folder)) {
       const [, index, fileKind, format] = /^(\d+)\.(log|snapshot)(\d+)$/.exec(name) ?? [];
@@ -168,61 +179,69 @@ export class LogFiles implements Engine {
     return indexes.sort((a, b) => a - b);
   }
 
-  /** Reads all entries from an index on. An entry `lost` stands in the place of each unreadable one. */
-  async #read(files: readonly LogFile[], from: number, into: RecoveredEntries): Promise<FilesContent> {
-    let next = from;
+  /** Adds the entries from `startIndex` on to `recovered`, with a `lost` entry in place of each unreadable one. */
+  async #readFiles(
+    files: readonly LogFile[],
+    startIndex: number,
+    recovered: RecoveredEntries,
+  ): Promise<ReadSummary> {
+    let nextIndex = startIndex;
     let torn = 0;
     let corrupt = 0;
-    let isClosed = false;
-    for (const [fileIndex, [path, first]] of files.entries()) {
-      // Entries of the next file override those in this one: they were written by a process that no longer
-      // owned the folder.
-      const [, end = Number.POSITIVE_INFINITY] = files[fileIndex + 1] ?? [];
+    let hasEndMarker = false;
+    for (const [fileIndex, { path, firstIndex }] of files.entries()) {
+      // Ignore entries that overlap the next file. A process that had already lost the folder's lock wrote them.
+      const endIndex = files[fileIndex + 1]?.firstIndex ?? Number.POSITIVE_INFINITY;
       const file = await open(path);
       try {
-        const batches = readBatches(file, first);
+        const batches = readBatches(file, firstIndex);
         let result = await batches.next();
         for (; result.done !== true; result = await batches.next()) {
           const { value: batch } = result;
-          for (; next < Math.min(batch.first, end); next += 1) {
-            into.add(LOST_ENTRY);
+          for (; nextIndex < Math.min(batch.first, endIndex); nextIndex += 1) {
+            recovered.add(LOST_ENTRY);
             corrupt += 1;
           }
-          const newEntries = batch.entries.slice(next - batch.first, Math.max(0, end - batch.first));
-          for (const entry of newEntries) into.add(entry);
-          next += newEntries.length;
-          isClosed = batch.entries.length === 0;
+          const newEntries = batch.entries.slice(
+            nextIndex - batch.first,
+            Math.max(0, endIndex - batch.first),
+          );
+          for (const entry of newEntries) recovered.add(entry);
+          nextIndex += newEntries.length;
+          hasEndMarker = batch.entries.length === 0;
         }
-        // Incomplete batches in earlier files were already reported at an earlier start.
+        // Only the last file counts. A torn batch in an earlier file was reported at an earlier startup.
         torn = Number(result.value);
       } finally {
         await file.close();
       }
     }
-    return { next, torn, corrupt, isClosed };
+    return { nextIndex, torn, corrupt, hasEndMarker };
   }
 
-  /** Deletes files that a snapshot replaces. */
+  /** Deletes the files that the snapshot at `upTo` replaces. */
   async #removeObsolete(upTo: number): Promise<void> {
     const snapshots = (await this.#findIndexes('snapshot')).filter((index) => index < upTo);
-    const logs = await this.#findIndexes('log');
-    const replacedLogs = logs.filter((_, index) => (logs[index + 1] ?? Number.POSITIVE_INFINITY) <= upTo);
+    const logIndexes = await this.#findIndexes('log');
+    const replacedLogs = logIndexes.filter(
+      (_, index) => (logIndexes[index + 1] ?? Number.POSITIVE_INFINITY) <= upTo,
+    );
     for (const index of snapshots) await rm(this.#path('snapshot', index), { force: true });
-    for (const first of replacedLogs) await rm(this.#path('log', first), { force: true });
+    for (const firstIndex of replacedLogs) await rm(this.#path('log', firstIndex), { force: true });
   }
 }
 
 /**
- * Rewrites a file with its own content. After a failed write, the system's cache may show data that never
- * reached the disk. Source: Rebello et al., "Can applications recover from fsync failures?", ATC 2020.
+ * Rewrites a file in place and syncs it. After a failed write, the page cache can hold data that never
+ * reached the disk. See Rebello et al., "Can applications recover from fsync failures?", ATC 2020.
  */
 async function rewriteFile(path: string): Promise<void> {
   const file = await open(path, 'r+');
-  const part = Buffer.alloc(PART_BYTES);
+  const buffer = Buffer.alloc(REWRITE_BUFFER_BYTES);
   for (let position = 0; ; ) {
-    const { bytesRead } = await file.read(part, 0, PART_BYTES, position);
+    const { bytesRead } = await file.read(buffer, 0, REWRITE_BUFFER_BYTES, position);
     if (bytesRead === 0) break;
-    await file.write(part, 0, bytesRead, position);
+    await file.write(buffer, 0, bytesRead, position);
     position += bytesRead;
   }
   await file.sync();
@@ -230,19 +249,20 @@ async function rewriteFile(path: string): Promise<void> {
 }
 
 /**
- * Encodes a snapshot in chunks. An empty batch at the end marks it as complete, and has the number of its entries as index.
+ * Encodes a snapshot as a series of batches. A final empty batch, whose index is the entry count, marks the
+ * end.
  */
 function* encodeSnapshot(entries: readonly LogEntry[]): Iterable<Buffer> {
-  // Index of the first entry of the current chunk, and its number of characters.
+  // The start index and the size of the current chunk.
   let first = 0;
-  let characters = 0;
+  let characterCount = 0;
   for (const [index, entry] of entries.entries()) {
-    if (index > first && (index - first >= CHUNK_ENTRIES || characters >= CHUNK_CHARACTERS)) {
+    if (index > first && (index - first >= CHUNK_ENTRIES || characterCount >= CHUNK_CHARACTERS)) {
       yield encodeBatch({ first, entries: entries.slice(first, index) });
       first = index;
-      characters = 0;
+      characterCount = 0;
     }
-    characters += 'record' in entry ? (entry.record.value?.length ?? 0) : 0;
+    characterCount += 'record' in entry ? (entry.record.value?.length ?? 0) : 0;
   }
   if (first < entries.length) yield encodeBatch({ first, entries: entries.slice(first) });
   yield encodeBatch({ first: entries.length, entries: [] });

@@ -15,35 +15,39 @@ import { lockFolder } from './lock.ts';
 import { beginRestore, checkRestored, endRestore } from './restore-marker.ts';
 import { StorageError, toStorageError } from './storage-error.ts';
 
-/** The newest record of each key in the folders of stopped nodes, and the number of unreadable entries. */
+/** The merged data of stopped nodes. */
 export interface OfflineData {
+  /** The newest record of each key. */
   readonly records: readonly StoredRecord[];
+  /** The number of node folders that were read. */
   readonly nodes: number;
+  /** The number of unreadable log entries. */
   readonly corrupt: number;
 }
 
 /**
- * Reads the data of stopped nodes. @param path folder of one node, or of a controller with the folders of its
- * nodes. @throws StorageError
+ * Reads and merges the data of stopped nodes, for an offline backup.
+ * @param path one node's data folder, or a cluster folder with one subfolder per node
+ * @throws StorageError
  */
 export async function readStoppedNodes(path: string): Promise<OfflineData> {
-  const isNode = (folder: string) => existsSync(join(folder, 'node.json'));
+  const isNodeFolder = (folder: string) => existsSync(join(folder, 'node.json'));
   const subfolders = existsSync(path) ? readdirSync(path).map((name) => join(path, name)) : [];
-  const folders = isNode(path) ? [path] : subfolders.filter(isNode);
+  const folders = isNodeFolder(path) ? [path] : subfolders.filter(isNodeFolder);
   if (folders.length === 0)
     throw new StorageError(
       'other',
       `${path} holds no data of a node: name the data folder of a node or cluster`,
     );
-  const newest = new Map<string, StoredRecord>();
+  const newestRecords = new Map<string, StoredRecord>();
   let corrupt = 0;
   for (const folder of folders) {
     const state = await readNode(folder);
     corrupt += state.lostEntryCount;
     for (const record of state.records.values())
-      if (isNewer(record, newest.get(record.key))) newest.set(record.key, record);
+      if (isNewer(record, newestRecords.get(record.key))) newestRecords.set(record.key, record);
   }
-  return { records: [...newest.values()], nodes: folders.length, corrupt };
+  return { records: [...newestRecords.values()], nodes: folders.length, corrupt };
 }
 
 async function readNode(folder: string): Promise<DurableState> {
@@ -64,7 +68,7 @@ async function readNode(folder: string): Promise<DurableState> {
 
 const ENTRIES_PER_WRITE = 1_000;
 
-/** A value for a new store. */
+/** A key and value to restore. `expires` is in Unix milliseconds. */
 export interface InitialValue {
   readonly key: string;
   readonly value: string;
@@ -72,8 +76,9 @@ export interface InitialValue {
 }
 
 /**
- * Creates the folder of a new node with initial values. The node founds a cluster of its own, since no other
- * node has these values; other nodes can join it. @throws StorageError if the folder already belongs to a node
+ * Restores a backup: creates a new node's data folder that holds `values`. When started, that node founds a
+ * new cluster, which other nodes can join.
+ * @throws StorageError if the folder already belongs to a node
  */
 export async function createFilledFolder(
   path: string,
@@ -89,22 +94,22 @@ export async function createFilledFolder(
   const { engine } = folder;
   try {
     let { nextIndex } = await engine.recover();
-    let counter = Date.now();
+    let versionCounter = Date.now();
     let batch: LogEntry[] = [];
-    const write = async (): Promise<void> => {
+    const flushBatch = async (): Promise<void> => {
       await engine.write(nextIndex, batch);
       nextIndex += batch.length;
       batch = [];
     };
     for await (const { key: name, value, expires } of values) {
-      counter += 1;
-      const version = { counter, writer: folder.node, incarnation: folder.incarnation };
+      versionCounter += 1;
+      const version = { counter: versionCounter, writer: folder.node, incarnation: folder.incarnation };
       const expiry = expires === undefined ? {} : { expires: expires as Tick };
       batch.push({ kind: 'put', record: { key: key(name), version, value, ...expiry } });
-      if (batch.length >= ENTRIES_PER_WRITE) await write();
+      if (batch.length >= ENTRIES_PER_WRITE) await flushBatch();
     }
-    await write();
-    // It must not join a cluster that is running: there its values would replace newer ones.
+    await flushBatch();
+    // The node must not join a running cluster, where its restored values would overwrite newer ones.
     folder.updateIdentity({ founder: true });
   } catch (error) {
     throw toStorageError(error, path);

@@ -2,16 +2,16 @@ import { closeSync, openSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 
-/** Maximum length of a socket path: 107 bytes on Linux, 103 on macOS. */
+/** The limit on a Unix socket path is 107 bytes on Linux and 103 on macOS. */
 const MAX_PATH_BYTES = 103;
 
 const formatSocketName = (kernel: string, id: string): string => `lock-${kernel}-${id}`;
 
 /**
- * Listens on a Unix socket in a folder until this process ends, for whatever reason. The kernel then refuses
- * connections to it. This works across containers that share the folder, whatever their process numbers, since
- * sockets in a file system belong to no network namespace.
- * @returns a function that closes the socket; undefined if the file system has no sockets
+ * Marks this process as the owner of a data folder by listening on a Unix socket in it. When the process
+ * dies, the kernel refuses connections to the socket, so others can tell that the lock is stale. Unlike a PID
+ * check, this works across containers, because socket files do not belong to a PID or network namespace.
+ * @returns a function that closes the socket, or undefined if the file system does not support sockets
  */
 export async function openOwnerSocket(
   folder: string,
@@ -20,17 +20,17 @@ export async function openOwnerSocket(
 ): Promise<(() => void) | undefined> {
   const server = createServer((socket) => void socket.destroy());
   const path = join(folder, formatSocketName(kernel, id));
-  const partial = `${formatSocketName(kernel, id)}.partial`;
+  const temporaryName = `${formatSocketName(kernel, id)}.partial`;
   try {
-    await withShortPath(folder, partial, (shortPath) => {
+    await withShortPath(folder, temporaryName, (shortPath) => {
       return new Promise((resolve, reject) => {
         server.once('error', reject);
         server.listen({ path: shortPath, writableAll: true }, () => resolve(undefined));
       });
     });
-    // A socket that is bound but does not listen yet refuses connections, like one without a process. So it
-    // gets its final name once it listens.
-    renameSync(join(folder, partial), path);
+    // A socket that is bound but not yet listening refuses connections and would look stale, so it only gets
+    // its final name now.
+    renameSync(join(folder, temporaryName), path);
   } catch {
     server.close();
     return undefined;
@@ -43,20 +43,25 @@ export async function openOwnerSocket(
 }
 
 /**
- * Removes the sockets of processes that have ended.
- * @returns whether a running process other than `id` has one
+ * Whether a live process other than the one with lock `id` has an owner socket in the folder. Deletes the
+ * stale sockets that it comes across.
  */
 export async function hasOtherOwner(folder: string, kernel: string, id: string): Promise<boolean> {
   const names = readdirSync(folder).filter((name) => name.startsWith(formatSocketName(kernel, '')));
-  const others = names.filter((name) => !name.endsWith('.partial') && name !== formatSocketName(kernel, id));
-  for (const name of others) {
+  const otherNames = names.filter(
+    (name) => !name.endsWith('.partial') && name !== formatSocketName(kernel, id),
+  );
+  for (const name of otherNames) {
     if (await withShortPath(folder, name, hasListener)) return true;
     rmSync(join(folder, name), { force: true });
   }
   return false;
 }
 
-/** Paused and busy processes count as running, since the kernel accepts the connection for them. */
+/**
+ * Whether a process is listening on the socket. A paused or busy one counts: the kernel accepts on its
+ * behalf.
+ */
 function hasListener(path: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect({ path });
@@ -70,13 +75,20 @@ function hasListener(path: string): Promise<boolean> {
   });
 }
 
-/** Calls `act` with a path to a file of a folder that is short enough for a socket. */
-async function withShortPath<T>(folder: string, name: string, act: (path: string) => Promise<T>): Promise<T> {
+/**
+ * Calls `callback` with a path to `folder/name` that is short enough for a socket, going through `/proc` if
+ * needed.
+ */
+async function withShortPath<T>(
+  folder: string,
+  name: string,
+  callback: (path: string) => Promise<T>,
+): Promise<T> {
   const path = join(folder, name);
-  if (Buffer.byteLength(path) <= MAX_PATH_BYTES) return act(path);
+  if (Buffer.byteLength(path) <= MAX_PATH_BYTES) return callback(path);
   const folderDescriptor = openSync(folder, 'r');
   try {
-    return await act(`/proc/self/fd/${folderDescriptor}/${name}`);
+    return await callback(`/proc/self/fd/${folderDescriptor}/${name}`);
   } finally {
     closeSync(folderDescriptor);
   }

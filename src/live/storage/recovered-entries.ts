@@ -1,52 +1,56 @@
 import { DurableState } from '../../core/durability/durable-state.ts';
 import type { LogEntry } from '../../core/log-entry.ts';
 
-/** Longer logs are compacted while they are read. Unit: characters of keys and values. */
+/** Compaction starts once the keys and values read so far exceed this many characters. */
 const MAX_CHARACTERS = 16 * 1024 * 1024;
-/** Number of entries for each entry of a snapshot from which a log counts as long. */
+/**
+ * A log is long if it has more than `MIN_ENTRIES` plus this many entries per entry of its compacted state.
+ */
 const COMPACTION_FACTOR = 3;
 const MIN_ENTRIES = 10_000;
 
 /**
- * Collects the entries of a log while it is read. A key that was written often has many entries, and all
- * together may not fit into memory, so a long log is compacted to its current state.
+ * Accumulates log entries during recovery. A frequently written key has many entries, so a whole log may not
+ * fit in memory. Past a size limit, the entries are folded into the state that they produce.
  */
 export class RecoveredEntries {
   #entries: LogEntry[] = [];
-  #compacted: DurableState | undefined;
-  #characters = 0;
-  #count = 0;
+  #compactedState: DurableState | undefined;
+  #characterCount = 0;
+  #entryCount = 0;
 
   add(entry: LogEntry): void {
-    this.#count += 1;
-    if (this.#compacted !== undefined) return this.#compacted.apply(entry);
+    this.#entryCount += 1;
+    if (this.#compactedState !== undefined) return this.#compactedState.apply(entry);
     this.#entries.push(entry);
-    if ('record' in entry) this.#characters += entry.record.key.length + (entry.record.value?.length ?? 0);
-    if (this.#characters > MAX_CHARACTERS) this.#compact();
+    if ('record' in entry)
+      this.#characterCount += entry.record.key.length + (entry.record.value?.length ?? 0);
+    if (this.#characterCount > MAX_CHARACTERS) this.#compact();
   }
 
-  /** All entries, or those of the compacted state. */
+  /** Returns the entries as they were added, or their compacted equivalent if the limit was reached. */
   all(): readonly LogEntry[] {
-    return this.#compacted?.toEntries() ?? this.#entries;
+    return this.#compactedState?.toEntries() ?? this.#entries;
   }
 
-  /** The entries of the state that they all lead to. */
+  /** Forces compaction and returns the result. */
   compacted(): readonly LogEntry[] {
-    if (this.#compacted === undefined) this.#compact();
+    if (this.#compactedState === undefined) this.#compact();
     return this.all();
   }
 
   /** Whether a snapshot would be much shorter than the log. */
   get isLong(): boolean {
     return (
-      this.#compacted !== undefined && this.#count > MIN_ENTRIES + COMPACTION_FACTOR * this.#compacted.size
+      this.#compactedState !== undefined &&
+      this.#entryCount > MIN_ENTRIES + COMPACTION_FACTOR * this.#compactedState.size
     );
   }
 
   #compact(): void {
     const state = new DurableState();
     for (const entry of this.#entries) state.apply(entry);
-    this.#compacted = state;
+    this.#compactedState = state;
     this.#entries = [];
   }
 }

@@ -3,26 +3,26 @@ import { open, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 /**
- * Replaces a file atomically and durably: after a crash there is either the old content or the new one. If the
- * disk is full, the new content is deleted.
+ * Replaces a file atomically and durably, by writing a temporary file, syncing it and renaming it. After a
+ * crash, the file has either the old or the new content. If the write fails, the temporary file is deleted.
  */
 export async function replaceFile(path: string, content: string | Iterable<Uint8Array>): Promise<void> {
-  const partial = formatPartialPath(path);
-  const file = await open(partial, 'w');
+  const temporaryPath = getTemporaryPath(path);
+  const file = await open(temporaryPath, 'w');
   try {
     await writeFile(file, content);
     await file.sync();
     await file.close();
   } catch (error) {
     await file.close().catch(() => {});
-    await rm(partial, { force: true });
+    await rm(temporaryPath, { force: true });
     throw error;
   }
-  await rename(partial, path);
+  await rename(temporaryPath, path);
   await syncFolder(dirname(path));
 }
 
-/** Makes created, renamed and deleted files of a folder durable. */
+/** Fsyncs a directory, which makes file creations, renames and deletions in it durable. */
 export async function syncFolder(path: string): Promise<void> {
   const folder = await open(path);
   await folder.sync();
@@ -31,27 +31,27 @@ export async function syncFolder(path: string): Promise<void> {
 
 /** Synchronous variant of `replaceFile`. */
 export function replaceFileSync(path: string, text: string): void {
-  const partial = formatPartialPath(path);
+  const temporaryPath = getTemporaryPath(path);
   try {
-    withFile(partial, 'w', (file) => {
-      writeFileSync(file, text);
-      fsyncSync(file);
+    withFile(temporaryPath, 'w', (fd) => {
+      writeFileSync(fd, text);
+      fsyncSync(fd);
     });
   } catch (error) {
-    rmSync(partial, { force: true });
+    rmSync(temporaryPath, { force: true });
     throw error;
   }
-  renameSync(partial, path);
+  renameSync(temporaryPath, path);
   withFile(dirname(path), 'r', fsyncSync);
 }
 
-function withFile(path: string, flag: string, act: (file: number) => void): void {
-  const file = openSync(path, flag);
+function withFile(path: string, flag: string, callback: (fd: number) => void): void {
+  const fd = openSync(path, flag);
   try {
-    act(file);
+    callback(fd);
   } finally {
-    closeSync(file);
+    closeSync(fd);
   }
 }
 
-const formatPartialPath = (path: string): string => `${path}.partial`;
+const getTemporaryPath = (path: string): string => `${path}.partial`;

@@ -4,14 +4,14 @@ import { syncFolder } from './replace-file.ts';
 import { StorageError } from './storage-error.ts';
 
 /**
- * Name of the file that marks a data folder while `restore` fills it. No node may start there before all
- * values are written.
+ * This file exists while `restore` is filling a data folder. It keeps a node from starting on a partial
+ * restore.
  */
 const MARKER_FILE = 'restore.partial';
 
 /**
- * Marks the folder, and removes the files of an interrupted restore.
- * @throws StorageError if it belongs to a node
+ * Creates the marker, after clearing out any earlier restore that was interrupted.
+ * @throws StorageError if the folder already belongs to a node
  */
 export async function beginRestore(folder: string): Promise<void> {
   if (existsSync(join(folder, MARKER_FILE)))
@@ -27,13 +27,13 @@ export async function beginRestore(folder: string): Promise<void> {
   await syncFolder(folder);
 }
 
-/** Removes the mark. To be called when everything in the folder is durable. */
+/** Removes the marker. Call this only once everything in the folder is durable. */
 export async function endRestore(folder: string): Promise<void> {
   rmSync(join(folder, MARKER_FILE));
   await syncFolder(folder);
 }
 
-/** @throws StorageError if a restore into the folder was interrupted */
+/** Throws `StorageError` if a restore into the folder was interrupted. */
 export function checkRestored(folder: string): void {
   if (existsSync(join(folder, MARKER_FILE)))
     throw new StorageError(

@@ -2,13 +2,14 @@ import { join } from 'node:path';
 import { ServeError } from '../serve-error.ts';
 
 /**
- * A data folder cannot be used. The message says what to do.
- * - `in-use`: another process uses it
- * - `version`: another version of the program wrote it
+ * Thrown when a data folder cannot be used. The message tells the operator what to do, and `kind` gives the
+ * cause:
+ * - `in-use`: another process has locked the folder
+ * - `version`: the data is in a format that this version cannot read
  * - `corrupt`: a file is unreadable
- * - `full`: no space is left
- * - `too-many-files`: no further file can be opened
- * - `other`: any other error of the system
+ * - `full`: the disk is full
+ * - `too-many-files`: the limit on open files was reached
+ * - `other`: anything else
  */
 export class StorageError extends ServeError {
   override readonly name = 'StorageError';
@@ -19,15 +20,18 @@ export class StorageError extends ServeError {
     this.kind = kind;
   }
 
-  /** Whether the same write may succeed later. */
+  /** Whether a retry may succeed. */
   get isTemporary(): boolean {
     return this.kind === 'full' || this.kind === 'too-many-files';
   }
 }
 
-/** @param lock content of the file `lock`, which begins with a process number */
-export function inUseError(folder: string, lock: string): StorageError {
-  const pid = /^\d+/.exec(lock)?.[0] ?? 'unknown';
+/**
+ * Creates the error for a folder that another process has locked. `lockText` is the lock file, which starts
+ * with a PID.
+ */
+export function inUseError(folder: string, lockText: string): StorageError {
+  const pid = /^\d+/.exec(lockText)?.[0] ?? 'unknown';
   return new StorageError(
     'in-use',
     `${folder} is in use by process ${pid}, here or in another container or machine: stop it, or choose another folder with --data`,
@@ -35,11 +39,11 @@ export function inUseError(folder: string, lock: string): StorageError {
 }
 
 /**
- * Creates the error for a lock of the machine whose local disk this folder is on. Such a lock is not renewed, so it may remain
- * from a process that was killed.
+ * Creates the error for a network-mounted folder that is locked by the machine whose local disk it is on.
+ * Such a lock is never renewed, so it could also be left over from a killed process.
  */
-export function inUseByOwnerOfDiskError(folder: string, lock: string): StorageError {
-  const pid = /^\d+/.exec(lock)?.[0] ?? 'unknown';
+export function inUseByOwnerOfDiskError(folder: string, lockText: string): StorageError {
+  const pid = /^\d+/.exec(lockText)?.[0] ?? 'unknown';
   return new StorageError(
     'in-use',
     `${folder} is on the disk of another machine, and in use by process ${pid} there: stop it, or choose another folder with --data. If no node runs there, delete ${join(folder, 'lock')}`,
@@ -47,10 +51,10 @@ export function inUseByOwnerOfDiskError(folder: string, lock: string): StorageEr
 }
 
 const FULL_DISK_CODES = ['ENOSPC', 'EDQUOT', 'EFBIG'];
-/** Open connections count as files, too: those of this process, or those of the whole machine. */
+/** The per-process and system-wide limits. Sockets count toward them too. */
 const TOO_MANY_FILES_CODES = ['EMFILE', 'ENFILE'];
 
-/** Converts an error of the system into a StorageError. */
+/** Classifies any error as a `StorageError`. */
 export function toStorageError(error: unknown, folder: string): StorageError {
   if (error instanceof StorageError) return error;
   const message = error instanceof Error ? error.message : String(error);

@@ -11,12 +11,15 @@ import { listRequestReferences } from './tracing.ts';
 
 const EXPORT_INTERVAL_MS = 1_000;
 const TRACES_PATH = '/v1/traces';
-/** Version, trace, span and flags, as in `00-<32 digits>-<16 digits>-01` (W3C Trace Context, §3.2). */
+/** Matches a `traceparent` header: version, trace ID, span ID and flags (W3C Trace Context, §3.2). */
 const TRACEPARENT = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
-/** Maximum number of requests whose messages can still be assigned to a trace. */
+/** How many recent requests are remembered for matching messages to traces. */
 const MAX_REQUESTS = 10_000;
 
-/** Exports traces to a collector, as OTLP over HTTP. @param endpoint for example `http://127.0.0.1:4318` */
+/**
+ * Implements `Tracing` with the OpenTelemetry SDK, exporting spans over OTLP/HTTP.
+ * @param endpoint the collector's URL, such as `http://127.0.0.1:4318`
+ */
 export function openTelemetry(endpoint: string, node: NodeId): Tracing {
   const exporter = new OTLPTraceExporter({ url: tracesUrl(endpoint) });
   const defaultAttributes = { 'service.name': 'orrery', 'service.instance.id': String(node) };
@@ -27,15 +30,16 @@ export function openTelemetry(endpoint: string, node: NodeId): Tracing {
   });
   const tracer = provider.getTracer('orrery');
   const currentSpan = new AsyncLocalStorage<Span>();
-  /** Spans of requests that this node coordinates. */
+  /** The spans of the requests that this node coordinates, by request ID. */
   const coordinatorSpans = new RecentMap<number, Span>(MAX_REQUESTS);
-  /** Traces of requests that other nodes coordinate, by node and request. */
-  const marks = new RecentMap<string, string>(MAX_REQUESTS);
+  /** The `traceparent` of requests that other nodes coordinate, keyed by `node/request`. */
+  const remoteParents = new RecentMap<string, string>(MAX_REQUESTS);
+  /** The open spans of this node's work as a replica, with the same keys. */
   const replicaSpans = new RecentMap<string, Span>(MAX_REQUESTS);
 
-  const serve = ({ name, traceparent, attributes }: ServerSpan, act: () => void) => {
+  const serve = ({ name, traceparent, attributes }: ServerSpan, callback: () => void) => {
     const span = tracer.startSpan(name, { kind: SpanKind.SERVER, attributes }, parseParent(traceparent));
-    currentSpan.run(span, act);
+    currentSpan.run(span, callback);
     return ({ attributes: resultAttributes, isError }: SpanResult): void => {
       span.setAttributes(resultAttributes);
       if (isError) span.setStatus({ code: SpanStatusCode.ERROR });
@@ -43,12 +47,14 @@ export function openTelemetry(endpoint: string, node: NodeId): Tracing {
     };
   };
 
-  const sending = (to: NodeId, message: Message): readonly TraceMark[] =>
+  // A replica's reply ends its span. A coordinator's request yields a mark, which carries the trace to the
+  // replica.
+  const onSend = (to: NodeId, message: Message): readonly TraceMark[] =>
     listRequestReferences(message).flatMap(({ request, isReply }) => {
       if (isReply) {
-        const name = `${to}/${request}`;
-        replicaSpans.get(name)?.end();
-        replicaSpans.delete(name);
+        const key = `${to}/${request}`;
+        replicaSpans.get(key)?.end();
+        replicaSpans.delete(key);
         return [];
       }
       const span = currentSpan.getStore() ?? coordinatorSpans.get(request);
@@ -57,29 +63,33 @@ export function openTelemetry(endpoint: string, node: NodeId): Tracing {
       return [{ request, traceparent: formatTraceparent(span) }];
     });
 
-  const received = (from: NodeId, message: Message): void => {
+  // A marked request from a coordinator starts a replica span.
+  const onReceive = (from: NodeId, message: Message): void => {
     for (const { kind, request, isReply } of listRequestReferences(message)) {
-      const name = `${from}/${request}`;
-      const traceparent = marks.get(name);
+      const key = `${from}/${request}`;
+      const traceparent = remoteParents.get(key);
       if (isReply || traceparent === undefined) continue;
-      marks.delete(name);
+      remoteParents.delete(key);
       const attributes = { 'orrery.coordinator': from };
-      replicaSpans.get(name)?.end();
-      replicaSpans.set(name, tracer.startSpan(kind, { attributes }, parseParent(traceparent)));
+      replicaSpans.get(key)?.end();
+      replicaSpans.set(key, tracer.startSpan(kind, { attributes }, parseParent(traceparent)));
     }
   };
 
   return {
     serve,
-    sending,
-    received,
-    bind: (act) => AsyncResource.bind(act),
-    marked: (from, { request, traceparent }) => marks.set(`${from}/${request}`, traceparent),
+    onSend,
+    onReceive,
+    bind: (callback) => AsyncResource.bind(callback),
+    onMark: (from, { request, traceparent }) => remoteParents.set(`${from}/${request}`, traceparent),
     close: () => provider.shutdown().catch(() => {}),
   };
 }
 
-/** Source: OpenTelemetry Protocol Exporter, "Endpoint URLs for OTLP/HTTP". */
+/**
+ * Appends `/v1/traces` to the endpoint unless it is already there (OTLP Exporter spec, "Endpoint URLs for
+ * OTLP/HTTP").
+ */
 export function tracesUrl(endpoint: string): string {
   const url = new URL(endpoint);
   const path = url.pathname.replace(/\/$/, '');
@@ -99,30 +109,30 @@ function formatTraceparent(span: Span): string {
   return `00-${traceId}-${spanId}-${traceFlags.toString(16).padStart(2, '0')}`;
 }
 
-/** A map with a limit of entries. Beyond it, the entry that was set first is dropped. */
-class RecentMap<Name, Value> {
-  readonly #max: number;
-  readonly #entries = new Map<Name, Value>();
+/** A map of bounded size that evicts the least recently set entry. */
+class RecentMap<Key, Value> {
+  readonly #maxSize: number;
+  readonly #entries = new Map<Key, Value>();
 
-  constructor(max: number) {
-    this.#max = max;
+  constructor(maxSize: number) {
+    this.#maxSize = maxSize;
   }
 
-  get(name: Name): Value | undefined {
-    return this.#entries.get(name);
+  get(key: Key): Value | undefined {
+    return this.#entries.get(key);
   }
 
-  set(name: Name, value: Value): void {
-    this.#entries.delete(name);
-    this.#entries.set(name, value);
-    if (this.#entries.size <= this.#max) return;
+  set(key: Key, value: Value): void {
+    this.#entries.delete(key);
+    this.#entries.set(key, value);
+    if (this.#entries.size <= this.#maxSize) return;
     for (const oldest of this.#entries.keys()) {
       this.#entries.delete(oldest);
       return;
     }
   }
 
-  delete(name: Name): void {
-    this.#entries.delete(name);
+  delete(key: Key): void {
+    this.#entries.delete(key);
   }
 }

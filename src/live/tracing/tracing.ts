@@ -1,48 +1,50 @@
 import type { NodeId, RequestId } from '../../core/ids.ts';
 import type { Message } from '../../core/message.ts';
 
-/** Assigns the messages of a coordinator's request to a trace. */
+/** Sent to a replica ahead of a request's messages, to tell it which trace they belong to. */
 export interface TraceMark {
   readonly request: number;
-  /** W3C Trace Context, §3.2. */
+  /** The trace context, in W3C `traceparent` format. */
   readonly traceparent: string;
 }
 
-/** The span of a client's request. */
+/** Describes the span of a client request. */
 export interface ServerSpan {
   readonly name: string;
-  /** Trace context of the client. If it is missing or invalid, a new trace begins. */
+  /** The client's `traceparent` header. If it is missing or invalid, a new trace starts. */
   readonly traceparent: string | undefined;
   readonly attributes: Readonly<Record<string, string | number>>;
 }
 
-/** The result of a client's request, for its span. */
+/** The outcome of a client request, recorded when its span ends. */
 export interface SpanResult {
   readonly attributes: Readonly<Record<string, string | number>>;
   readonly isError: boolean;
 }
 
 /**
- * Traces requests through the cluster: one span at the coordinator, and a child span at each replica. If
- * tracing is off, this object does not exist.
+ * Distributed tracing hooks. Each request gets one span at its coordinator (the node that the client called)
+ * and a child span at each replica. `open-telemetry.ts` has the implementation, which is only loaded if
+ * tracing is on.
  */
 export interface Tracing {
   /**
-   * Runs `act` within a span, including everything that it starts.
-   * @returns a function that ends the span
+   * Starts a span and runs `callback` in it, including any async work. Returns a function that ends the span.
    */
-  readonly serve: (served: ServerSpan, act: () => void) => (result: SpanResult) => void;
-  /** Makes later calls of `act` belong to the current span. */
-  readonly bind: <Result>(act: () => Result) => () => Result;
-  /** Called before a message is sent. @returns marks that the receiver needs before it */
-  readonly sending: (to: NodeId, message: Message) => readonly TraceMark[];
-  readonly marked: (from: NodeId, mark: TraceMark) => void;
-  readonly received: (from: NodeId, message: Message) => void;
-  /** Exports the remaining spans. */
+  readonly serve: (span: ServerSpan, callback: () => void) => (result: SpanResult) => void;
+  /** Binds `callback` to the current span, so that it can be called later from another context. */
+  readonly bind: <Result>(callback: () => Result) => () => Result;
+  /** Called before a message is sent. Returns the marks to send ahead of it. */
+  readonly onSend: (to: NodeId, message: Message) => readonly TraceMark[];
+  /** Called when a mark arrives from a peer. */
+  readonly onMark: (from: NodeId, mark: TraceMark) => void;
+  /** Called when a message arrives from a peer. */
+  readonly onReceive: (from: NodeId, message: Message) => void;
+  /** Flushes the remaining spans. */
   readonly close: () => Promise<void>;
 }
 
-/** The request of a coordinator to which a message belongs. */
+/** Links a peer message to the coordinator's request that it belongs to. */
 export interface RequestReference {
   readonly kind: string;
   readonly request: RequestId;
@@ -50,10 +52,11 @@ export interface RequestReference {
   readonly isReply: boolean;
 }
 
+/** Returns the requests that a message refers to. A bundle of messages can refer to several. */
 export function listRequestReferences(message: Message): readonly RequestReference[] {
   if (message.kind === 'bundle') return message.messages.flatMap(listRequestReferences);
   if (!('request' in message) || message.request === undefined || message.request === null) return [];
   const { kind, request } = message;
-  // All replies but `unheard` are named as `stored` is, the reply to `store`.
+  // Reply kinds are past participles (`stored` answers `store`). Only `unheard` does not end in "ed".
   return [{ kind, request, isReply: kind.endsWith('ed') || kind === 'unheard' }];
 }

@@ -25,7 +25,7 @@ test('requests to change the ring are read from flight records of version 0.1.0'
   const path = join(folder, 'flight.rec');
   const change = { kind: 'leave', node: nodeId(2), epoch: 3 } as const;
   const file = new FlightFile(path, HEAD, []);
-  file.input({ kind: 'wished', now: tick(5), wish: change } as unknown as Input, 0);
+  file.writeInput({ kind: 'wished', now: tick(5), wish: change } as unknown as Input, 0);
   file.close();
   t.deepEqual(
     [...openFlight(path).frames],

@@ -69,7 +69,7 @@ export async function compareWithNode(
     const plain = new PlainRequestReader().read(bytes);
     if (plain === undefined) continue;
     taken += 1;
-    const understood = await node.read(bytes.subarray(0, plain.bytes));
+    const understood = await node.read(bytes.subarray(0, plain.byteLength));
     if (understood !== formatRequest(plain))
       return {
         taken,
@@ -98,11 +98,11 @@ function formatRequest({
   method,
   path,
   query,
-  text,
+  body,
   authorization,
   ifNoneMatch,
-}: Omit<PlainRequest, 'bytes'>) {
-  return JSON.stringify([method, path, query, text, authorization, ifNoneMatch]);
+}: Omit<PlainRequest, 'byteLength'>) {
+  return JSON.stringify([method, path, query, body, authorization, ifNoneMatch]);
 }
 
 /** The parser of node:http, on a connection that stays open from request to request. */
@@ -149,7 +149,7 @@ function formatIncoming({ method = '', url = '', headers }: IncomingMessage, bod
     method: method as 'GET',
     path: path.replace('/kv/', ''),
     query: query.join('?'),
-    text: `${body}`,
+    body: `${body}`,
     authorization: headers.authorization,
     ifNoneMatch: headers['if-none-match'],
   });

@@ -13,9 +13,15 @@ test('a simple request is parsed to its last byte, whatever follows', (t) => {
     path: 'a%20b',
     query: 'level=one',
     authorization: 'Bearer t',
-    bytes: GET.length,
+    byteLength: GET.length,
   });
-  t.like(read(PUT + GET), { method: 'PUT', path: 'k', query: '', text: '{"value":1}', bytes: PUT.length });
+  t.like(read(PUT + GET), {
+    method: 'PUT',
+    path: 'k',
+    query: '',
+    body: '{"value":1}',
+    byteLength: PUT.length,
+  });
 });
 
 test('a request with If-None-Match is simple', (t) => {
@@ -58,7 +64,7 @@ test('each request that is simple means the same to node:http', async (t) => {
 test('a body that may not be valid UTF-8 is left to node:http', (t) => {
   const put = (value: string, encoding: BufferEncoding) =>
     new PlainRequestReader().read(Buffer.from(PUT.replace('1}', value), encoding));
-  t.is(put('é', 'utf8')?.text, '{"value":é');
+  t.is(put('é', 'utf8')?.body, '{"value":é');
   t.is(put('é}', 'latin1'), undefined);
 });
 
@@ -78,7 +84,7 @@ test('for arbitrary bytes, a parsed request never extends beyond them', (t) => {
   fc.assert(
     fc.property(fc.array(pieces, { maxLength: 12 }), (parts) => {
       const text = parts.join('');
-      t.true((read(text)?.bytes ?? 0) <= text.length);
+      t.true((read(text)?.byteLength ?? 0) <= text.length);
     }),
     { seed: 7, numRuns: 500 },
   );
