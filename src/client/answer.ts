@@ -1,16 +1,20 @@
-/** The reply of a node. `body` is its parsed JSON, if there was any. */
+/**
+ * A node's HTTP response, as returned by the methods of `Client`. Error statuses are returned too, not
+ * thrown.
+ */
 export interface Answer {
   readonly status: number;
+  /** The parsed JSON, or the raw text if the response is not JSON. */
   readonly body: unknown;
-  /** Identifies the value, for conditional writes. */
+  /** Identifies the value. Pass it as the `etag` option to make a write conditional. */
   readonly etag: string | undefined;
-  /** Identifies the write whose value was read, as in the events of a watch. */
+  /** Identifies the write that produced the value. Watch events report the same versions. */
   readonly version: string | undefined;
   /**
-   * When the value expires, in milliseconds since 1970. Undefined if it does not, or if the value came from a
+   * When the value expires, in Unix milliseconds. Undefined if it never does, or if the cache got it from a
    * watch.
    */
   readonly expires: number | undefined;
-  /** host:port of the node that replied. */
+  /** The `host:port` of the node that responded. */
   readonly address: string;
 }

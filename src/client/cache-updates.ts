@@ -4,9 +4,11 @@ import { parseChange, parseEvents } from './events.ts';
 import { backOff } from './retry.ts';
 
 /**
- * Keeps a cache current by watching its keys, at one node after the other, until the client is closed. Changes
- * between two watches are missed, so copies from before the second one are not used unconfirmed. An error of a node
- * never rejects the promise.
+ * Keeps a client's cache coherent by watching the cached prefix, until the client is closed. If the stream
+ * ends, it moves on to the next node. Changes during the gap are missed, so the cache must then revalidate
+ * its entries.
+ *
+ * Connection errors are retried and never reject the returned promise.
  */
 export async function keepCacheCurrent(
   cache: Cache,
@@ -18,19 +20,20 @@ export async function keepCacheCurrent(
   },
 ): Promise<void> {
   const path = `/watch?${new URLSearchParams({ prefix: options.prefix, after: 'now' })}`;
-  // Random, so that clients with the same list of nodes do not all use the first one.
+  // Start at a random node, so that clients with the same node list spread out.
   const firstNodeIndex = Math.floor(Math.random() * options.addresses().length);
   for (let attempt = 0; !options.isClosed(); attempt += 1) {
     const addresses = options.addresses();
-    const opened = await options.open(addresses[(firstNodeIndex + attempt) % addresses.length] ?? '', path);
+    const stream = await options.open(addresses[(firstNodeIndex + attempt) % addresses.length] ?? '', path);
     try {
-      if (opened.kind === 'opened')
-        for await (const event of parseEvents(opened.body)) {
+      if (stream.kind === 'opened')
+        for await (const event of parseEvents(stream.body)) {
+          // `reached` reports a position, which shows that the watch is established.
           if (event.get('event') === 'reached') cache.trust();
           else if (event.get('event') === 'changed') cache.applyChange(parseChange(event, undefined));
         }
     } catch (error) {
-      // Errors with a code are those of the connection: the next node is tried. Others are bugs.
+      // Connection errors have a `code`, and mean that we try the next node. Anything else is a bug.
       if (!(error instanceof Error && 'code' in error)) throw error;
     }
     cache.distrust();

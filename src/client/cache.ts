@@ -5,107 +5,118 @@ import type { Answer } from './answer.ts';
 import type { Change } from './events.ts';
 
 export interface CacheOptions {
-  /** How outdated a read may be; the README of this folder has the guarantees. */
+  /** How cached values are kept up to date. See `docs/client.md` for what each mode guarantees. */
   readonly coherence: Exclude<Coherence, 'off' | 'lease'>;
   /**
-   * How long a copy is used without asking a node, from the request on. Not for `validate`. Unit: milliseconds.
+   * How long an entry may be served without asking a node, measured from its request. Default: 2000.
+   * `validate` ignores it and always asks.
    */
   readonly ttlMs?: number | undefined;
-  /** Limits of the copies, in number and bytes. The least recently used ones are evicted. */
+  /** The maximum number of entries. Beyond it, the least recently used are evicted. Default: 65,536. */
   readonly entries?: number | undefined;
+  /** The maximum total size of the entries. Default: 64 MiB. */
   readonly bytes?: number | undefined;
-  /** Only keys with this prefix are cached. `invalidate` and `update` watch only these. */
+  /** Only keys with this prefix are cached and, with `invalidate` and `update`, watched. */
   readonly prefix?: string | undefined;
 }
 
-/** Statistics of a cache. */
+/** Counters and current size of a client's cache. */
 export interface CacheStats {
-  /** Reads that needed no request. */
+  /** Reads served from the cache without a request. */
   readonly hits: number;
-  /** Reads for which a node confirmed the copy. */
+  /** Reads for which a node confirmed that the cached value is still current (304). */
   readonly confirmed: number;
   readonly misses: number;
   readonly entries: number;
   readonly bytes: number;
 }
 
-interface CachedReply {
-  /** Without its body. */
+interface CacheEntry {
+  /** The response, with its body removed. */
   readonly answer: Answer;
-  /** The body as JSON, so that each reader gets an object of its own. */
+  /** The body is stored serialized, so that each reader gets its own copy to mutate. */
   readonly bodyJson: string;
-  /** Time of the request, by `performance.now()`. */
+  /** When the request was sent, as `performance.now()`. */
   readonly requestedAt: number;
 }
 
 const DEFAULT_TTL_MS = 2_000;
 const DEFAULT_MAX_ENTRIES = 65_536;
-const DEFAULT_MAX_BYTES = 67_108_864;
-/** Approximate size of a cached reply without its key and body. Unit: bytes. */
+const DEFAULT_MAX_BYTES = 64 * 1024 * 1024;
+/** The approximate size of an entry apart from its key and body. */
 const OVERHEAD_BYTES = 256;
 
 /**
- * Replies that a client has cached. If a copy may no longer be used without asking a node, it still saves the
- * transfer of the value: the node only confirms it.
+ * The read cache of a `Client`: an LRU of responses by key. A fresh entry is served without a request. A
+ * stale one is revalidated with its ETag, which saves transferring the value again.
  *
- * A reply is not cached if anything else was learnt of its key since the read began: by another reply, a write of
- * this client or a watch. It is unknown which of them is newer, and no reader may see an older value after a newer
- * one.
+ * A response is not cached if the client learned anything else about the key while the read was in flight,
+ * from another response, its own write or a watch. There is no telling which is newer, and a reader must
+ * never see an older value after a newer one.
  */
 export class Cache {
   readonly #options: CacheOptions;
-  readonly #copies: Lru<string, CachedReply>;
-  /** For each key, an identifier that is shared by all reads in progress whose replies may be cached. */
-  readonly #readsInProgress = new Map<string, symbol>();
+  readonly #entries: Lru<string, CacheEntry>;
   /**
-   * Copies that were requested before this time are only used after a node has confirmed them. Undefined: this holds
-   * for all copies.
+   * A token per key, shared by its concurrent reads. Deleting it keeps those reads from caching their
+   * responses.
    */
-  #trustedFrom: number | undefined;
+  readonly #inFlightReads = new Map<string, symbol>();
+  /** Entries requested before this time must be revalidated before use. If undefined, all entries must be. */
+  #trustedSince: number | undefined;
   readonly #counts = { hits: 0, confirmed: 0, misses: 0 };
 
   constructor(options: CacheOptions) {
     const { coherence, entries = DEFAULT_MAX_ENTRIES, bytes = DEFAULT_MAX_BYTES } = options;
     this.#options = options;
-    this.#copies = new Lru({ entries, bytes });
-    this.#trustedFrom = coherence === 'ttl' ? 0 : undefined;
+    this.#entries = new Lru({ entries, bytes });
+    this.#trustedSince = coherence === 'ttl' ? 0 : undefined;
   }
 
   get stats(): CacheStats {
-    return { ...this.#counts, entries: this.#copies.size, bytes: this.#copies.bytes };
+    return { ...this.#counts, entries: this.#entries.size, bytes: this.#entries.bytes };
   }
 
-  /** @param send sends the request; the reply has status 304 if the key still has the value with the ETag */
+  /**
+   * Reads a key through the cache. `send` performs the request, and must answer 304 if the given ETag is
+   * current.
+   */
   async read(key: string, level: Level, send: (etag?: string) => Promise<Answer>): Promise<Answer> {
-    // A reply at level `one` may be outdated, so it is not cached.
+    // A read at level `one` may be stale, so never cache it.
     if (level === 'one' || !key.startsWith(this.#options.prefix ?? '')) return send();
     const requestedAt = performance.now();
-    const copy = this.#copies.use(key);
-    if (copy !== undefined && level === 'quorum' && this.#isFresh(copy, requestedAt)) {
+    const entry = this.#entries.use(key);
+    if (entry !== undefined && level === 'quorum' && this.#isFresh(entry, requestedAt)) {
       this.#counts.hits += 1;
-      return restoreAnswer(copy);
+      return restoreAnswer(entry);
     }
-    const readId = this.#readsInProgress.get(key) ?? Symbol(key);
-    this.#readsInProgress.set(key, readId);
-    let reply: CachedReply | undefined;
+    const readId = this.#inFlightReads.get(key) ?? Symbol(key);
+    this.#inFlightReads.set(key, readId);
+    let newEntry: CacheEntry | undefined;
     try {
-      const answer = await send(copy?.answer.etag);
-      const isConfirmed = copy !== undefined && answer.status === 304;
+      const answer = await send(entry?.answer.etag);
+      const isConfirmed = entry !== undefined && answer.status === 304;
       this.#counts[isConfirmed ? 'confirmed' : 'misses'] += 1;
-      reply = isConfirmed
-        ? {
-            ...copy,
-            requestedAt,
-            answer: { ...copy.answer, version: answer.version, expires: answer.expires },
-          }
-        : { answer: { ...answer, body: undefined }, bodyJson: JSON.stringify(answer.body), requestedAt };
-      return isConfirmed ? restoreAnswer(reply) : answer;
+      if (isConfirmed) {
+        const { version, expires } = answer;
+        newEntry = { ...entry, requestedAt, answer: { ...entry.answer, version, expires } };
+        return restoreAnswer(newEntry);
+      }
+      newEntry = {
+        answer: { ...answer, body: undefined },
+        bodyJson: JSON.stringify(answer.body),
+        requestedAt,
+      };
+      return answer;
     } finally {
-      this.#finishRead(key, readId, reply);
+      this.#finishRead(key, readId, newEntry);
     }
   }
 
-  /** After a write of this client, neither the previous value nor a concurrent read is used. */
+  /**
+   * Runs a write. Invalidates the key both before and after, so that no overlapping read can cache the old
+   * value.
+   */
   async write<T>(key: string, sendWrite: () => Promise<T>): Promise<T> {
     this.#invalidate(key);
     try {
@@ -116,63 +127,65 @@ export class Cache {
   }
 
   /**
-   * A watch has begun: `applyChange` is called for every change from now on, so copies can be used without asking a node.
+   * Called when a watch is established. Every change now reaches `applyChange`, so new entries can be served
+   * directly.
    */
   trust(): void {
-    this.#trustedFrom ??= performance.now();
+    this.#trustedSince ??= performance.now();
   }
 
-  /** The watch has ended, so changes may be missed from now on. */
+  /** Called when the watch ends. Changes may now be missed, so all entries need revalidation. */
   distrust(): void {
-    this.#trustedFrom = undefined;
+    this.#trustedSince = undefined;
   }
 
-  /** Updates or removes the copy of a key that has changed. */
+  /** Applies a change from the watch: updates the key's entry in `update` mode, and otherwise evicts it. */
   applyChange(change: Change): void {
     const { key, value, isDeleted, etag, version } = change;
-    this.#readsInProgress.delete(key);
-    const copy = this.#copies.peek(key);
-    if (copy === undefined || copy.answer.etag === etag) return;
-    // The watch may be behind the value that was read.
+    this.#inFlightReads.delete(key);
+    const entry = this.#entries.peek(key);
+    if (entry === undefined || entry.answer.etag === etag) return;
+    // The watch may lag behind a read, so only a newer version may replace the entry.
     const isUpdate =
-      this.#options.coherence === 'update' && !isDeleted && isLater(version, copy.answer.version);
-    if (!isUpdate) return void this.#copies.delete(key);
-    const { body } = restoreAnswer(copy);
+      this.#options.coherence === 'update' && !isDeleted && isNewerVersion(version, entry.answer.version);
+    if (!isUpdate) return void this.#entries.delete(key);
+    const { body } = restoreAnswer(entry);
     const bodyJson = JSON.stringify({ ...(body as object), value });
-    this.#store(key, { ...copy, answer: { ...copy.answer, etag, version, expires: undefined }, bodyJson });
+    this.#store(key, { ...entry, answer: { ...entry.answer, etag, version, expires: undefined }, bodyJson });
   }
 
-  #isFresh({ requestedAt }: CachedReply, now: number): boolean {
+  #isFresh({ requestedAt }: CacheEntry, now: number): boolean {
     const { ttlMs = DEFAULT_TTL_MS } = this.#options;
-    return this.#trustedFrom !== undefined && requestedAt >= this.#trustedFrom && now < requestedAt + ttlMs;
+    return this.#trustedSince !== undefined && requestedAt >= this.#trustedSince && now < requestedAt + ttlMs;
   }
 
-  #finishRead(key: string, readId: symbol, reply: CachedReply | undefined): void {
-    const isLatest = this.#readsInProgress.get(key) === readId;
-    this.#readsInProgress.delete(key);
-    // A failed request does not invalidate the copy.
-    if (reply === undefined || (reply.answer.status !== 200 && reply.answer.status !== 404)) return;
-    if (isLatest) this.#store(key, reply);
-    else if (this.#copies.peek(key)?.answer.etag !== reply.answer.etag) this.#copies.delete(key);
+  #finishRead(key: string, readId: symbol, newEntry: CacheEntry | undefined): void {
+    const isUncontested = this.#inFlightReads.get(key) === readId;
+    this.#inFlightReads.delete(key);
+    // A failed request leaves the cached entry as it is.
+    if (newEntry === undefined || (newEntry.answer.status !== 200 && newEntry.answer.status !== 404)) return;
+    if (isUncontested) this.#store(key, newEntry);
+    else if (this.#entries.peek(key)?.answer.etag !== newEntry.answer.etag) this.#entries.delete(key);
   }
 
-  #store(key: string, copy: CachedReply): void {
-    this.#copies.put(key, copy, OVERHEAD_BYTES + key.length + copy.bodyJson.length);
+  #store(key: string, entry: CacheEntry): void {
+    this.#entries.put(key, entry, OVERHEAD_BYTES + key.length + entry.bodyJson.length);
   }
 
   #invalidate(key: string): void {
-    this.#readsInProgress.delete(key);
-    this.#copies.delete(key);
+    this.#inFlightReads.delete(key);
+    this.#entries.delete(key);
   }
 }
 
-function restoreAnswer({ answer, bodyJson }: CachedReply): Answer {
+function restoreAnswer({ answer, bodyJson }: CacheEntry): Answer {
   return { ...answer, body: JSON.parse(bodyJson) as unknown };
 }
 
 /**
- * Whether a version is newer, by the counters with which versions begin. With equal counters the order is unknown.
+ * Compares two versions by their leading counters. Returns false if they tie or one is missing: the order is
+ * unknown.
  */
-function isLater(version: string | undefined, otherVersion: string | undefined): boolean {
+function isNewerVersion(version: string | undefined, otherVersion: string | undefined): boolean {
   return Number.parseInt(version ?? '', 10) > Number.parseInt(otherVersion ?? '', 10);
 }

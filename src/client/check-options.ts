@@ -3,24 +3,27 @@ import type { CacheOptions } from './cache.ts';
 import { OptionsError } from './errors.ts';
 
 export interface ClientOptions {
-  /** `host:port` of some nodes. The client learns the others from them. */
+  /** The `host:port` of one or more nodes. The client discovers the rest from them. */
   readonly nodes: readonly string[];
-  /** The token of the cluster, if it has one. */
+  /** The cluster's access token, if it requires one. */
   readonly token?: string | undefined;
   /**
-   * PEM text of the CA that signed the certificates of the nodes. If given, connections use TLS. A function is called for
-   * each new connection, so that a renewed CA needs no new client.
+   * The CA certificate that signed the nodes' certificates, in PEM format. Setting it turns on TLS. If it is
+   * a function, it is called for each new connection, so the CA can be rotated without creating a new client.
    */
   readonly ca?: string | (() => string) | undefined;
-  /** Consistency level of operations without one; by default that of the node. */
+  /** The default consistency level. If unset, the node's default applies. */
   readonly level?: Level | undefined;
-  /** Deadline of an operation, over all attempts. Unit: milliseconds; default 5000. */
+  /** The total time allowed for an operation, including retries. Default: 5000. */
   readonly timeoutMs?: number | undefined;
-  /** Maximum number of connections to each node; default 64. */
+  /** The maximum number of connections per node. Default: 64. */
   readonly connections?: number | undefined;
-  /** Returns the current trace, as W3C Trace Context; nodes that send traces continue it. */
+  /**
+   * Returns the current W3C `traceparent`. It is sent with each key request, so that nodes can continue the
+   * trace.
+   */
   readonly traceparent?: (() => string | undefined) | undefined;
-  /** Caches values that were read; by default there is no cache. */
+  /** Turns on the client-side read cache, which is off by default. */
   readonly cache?: CacheOptions | undefined;
 }
 
@@ -29,18 +32,19 @@ const COHERENCES: readonly CacheOptions['coherence'][] = ['ttl', 'validate', 'in
 const LEVELS: readonly Level[] = ['one', 'quorum', 'linearizable', 'cas'];
 
 /**
- * Rejects invalid options, which would otherwise look like unresponsive nodes or an unused cache.
+ * Validates the options of a `Client` up front. Otherwise a typo would look like unreachable nodes or an idle
+ * cache.
  * @throws OptionsError
  */
 export function checkOptions(options: ClientOptions): void {
-  // Callers without types may omit anything.
+  // JavaScript callers can pass anything.
   const { nodes, cache, level } = (options ?? {}) as Partial<ClientOptions>;
   if (!Array.isArray(nodes))
     throw new OptionsError(`nodes is ${String(nodes)}; allowed: addresses, such as ['127.0.0.1:5001']`);
   if (nodes.length === 0) throw new OptionsError('no node is named; allowed: some, such as 127.0.0.1:5001');
-  const invalid = nodes.find((node) => !isAddress(node));
-  if (invalid !== undefined)
-    throw new OptionsError(`'${invalid}' is no node; allowed: host:port, such as 127.0.0.1:5001`);
+  const invalidNode = nodes.find((node) => !isAddress(node));
+  if (invalidNode !== undefined)
+    throw new OptionsError(`'${invalidNode}' is no node; allowed: host:port, such as 127.0.0.1:5001`);
   if (level !== undefined && !LEVELS.includes(level))
     throw new OptionsError(`level is '${level}'; allowed: ${LEVELS.join(', ')}`);
   if (cache !== undefined && !COHERENCES.includes(cache.coherence))

@@ -19,9 +19,9 @@ import { watchKeys } from './watch.ts';
 export type { Answer } from './answer.ts';
 export type { ClientOptions } from './check-options.ts';
 
-/** The reply to a `get`. `Value` is the type that the caller expects; it is not checked. */
+/** The response to `get`. `Value` is the type that the caller expects; it is not checked at runtime. */
 export interface ReadAnswer<Value> extends Answer {
-  /** Undefined if the reply did not come from a node, but for example from a proxy. */
+  /** May be undefined if the response came from something other than a node, such as a proxy. */
   readonly body:
     | { readonly found: true; readonly value: Value }
     | { readonly found?: false; readonly value?: undefined; readonly detail?: string }
@@ -29,28 +29,31 @@ export interface ReadAnswer<Value> extends Answer {
 }
 
 export interface ReadOptions {
-  /** Consistency level; by default that of the client. */
+  /** The consistency level. Defaults to the client's `level` option. */
   readonly level?: Level | undefined;
 }
 
-/** @deprecated The name of `ReadOptions` in 0.1.0. */
+/** @deprecated Use `ReadOptions`. */
 export type Asking = ReadOptions;
 
 export interface WriteOptions extends ReadOptions {
-  /** Time to live of the value. Unit: milliseconds. */
+  /** The value expires after this many milliseconds. By default it never does. */
   readonly ttlMs?: number | undefined;
-  /** Write only if the key has the value with this ETag; `*`: any value. Undefined: no condition. */
+  /**
+   * Makes the write conditional: it succeeds only if the current value has this ETag. `*` matches any
+   * existing value.
+   */
   readonly etag?: string | undefined;
 }
 
-/** @deprecated The name of `WriteOptions` in 0.1.0. */
+/** @deprecated Use `WriteOptions`. */
 export type Writing = WriteOptions;
 
 interface KeyRequest {
   readonly method: string;
   readonly query: Readonly<Record<string, string | number | undefined>>;
   readonly etag?: string | undefined;
-  /** The ETag of the cached value, which the node need not send again. */
+  /** The ETag of the cached value, sent as If-None-Match. */
   readonly cachedEtag?: string | undefined;
   readonly body?: unknown;
   readonly kind: RequestKind;
@@ -58,67 +61,73 @@ interface KeyRequest {
 
 const DEFAULT_TIMEOUT_MS = 5_000;
 /**
- * An idempotent request without a reply after this delay is also sent to another node. Each node gets it once in the
- * first half of the timeout; the second half is left for a slow reply. Unit: milliseconds.
+ * If a node has not answered a retryable request after this long, the client moves on to the next node. This
+ * happens at most once per node and only in the first half of the timeout, which leaves the second half for a
+ * slow response.
  */
 const HEDGE_AFTER_MS = 1_000;
 const DEFAULT_CONNECTIONS_PER_NODE = 64;
 
 /**
- * Sends requests to a cluster over HTTP, to the PRIMARY of the key if it is known. A request that may have been received is
- * repeated only if that changes nothing. Replies are returned unchanged.
+ * A client for an Orrery cluster. It sends each request over HTTP to the key's primary replica, if known, and
+ * fails over to the other nodes. A request that may have reached a node is retried only if repeating it is
+ * harmless.
+ *
+ * Methods resolve with the node's response, whatever its status. They reject with `UnreachableError` if the
+ * request could not be sent, and with `UnansweredError` if it was sent but not answered.
  */
 export class Client {
   readonly #options: ClientOptions;
   readonly #connections: Connections;
   readonly #ring: RingMap;
   readonly #cache: Cache | undefined;
-  /** The number of watches, by which they are spread over the nodes. */
+  /** Counts watches, in order to spread them over the nodes round-robin. */
   #watchCount = 0;
 
-  /** @throws OptionsError */
+  /** Throws `OptionsError` if the options are invalid. */
   constructor(options: ClientOptions) {
     checkOptions(options);
     const { nodes, token, ca, connections = DEFAULT_CONNECTIONS_PER_NODE } = options;
     this.#options = options;
     this.#connections = new Connections({ token, ca, connections });
     this.#ring = new RingMap(nodes, (address) =>
-      this.#connections.send({ ...ARCS_REQUEST, address, deadline: hedgeDeadline() }),
+      this.#connections.send({ ...RING_MAP_REQUEST, address, deadline: hedgeDeadline() }),
     );
     if (options.cache !== undefined) this.#cache = this.#openCache(options.cache);
   }
 
-  /** Undefined without a cache. */
+  /** Undefined if the cache is off. */
   get cacheStats(): CacheStats | undefined {
     return this.#cache?.stats;
   }
 
+  /** Reads a key. The status is 404 if it does not exist. */
   get<Value = unknown>(key: string, { level }: ReadOptions = {}): Promise<ReadAnswer<Value>> {
-    const chosenLevel = this.#chooseLevel(level);
-    const fetch = (cachedEtag?: string) =>
+    const effectiveLevel = this.#resolveLevel(level);
+    const sendRead = (cachedEtag?: string) =>
       this.#sendKeyRequest(key, {
         method: 'GET',
-        query: { level: chosenLevel },
+        query: { level: effectiveLevel },
         cachedEtag,
         kind: 'read',
       });
-    const answer = this.#cache?.read(key, chosenLevel ?? 'quorum', fetch) ?? fetch();
+    const answer = this.#cache?.read(key, effectiveLevel ?? 'quorum', sendRead) ?? sendRead();
     return answer as Promise<ReadAnswer<Value>>;
   }
 
-  /** @param value any JSON */
+  /** Creates or overwrites a key. `value` can be anything that is serializable as JSON. */
   put(key: string, value: unknown, { level, ttlMs, etag }: WriteOptions = {}): Promise<Answer> {
-    const chosenLevel = this.#chooseLevel(level);
+    const effectiveLevel = this.#resolveLevel(level);
     return this.#write(key, {
       method: 'PUT',
-      query: { level: chosenLevel, ttl_ms: ttlMs },
+      query: { level: effectiveLevel, ttl_ms: ttlMs },
       etag,
       body: { value },
-      kind: getWriteKind(chosenLevel, etag),
+      kind: getWriteKind(effectiveLevel, etag),
     });
   }
 
-  /** Writes only if the key does not exist. */
+  /** Creates a key. The status is 409 if it already exists. */
   create(key: string, value: unknown, { ttlMs }: Pick<WriteOptions, 'ttlMs'> = {}): Promise<Answer> {
     return this.#write(key, {
       method: 'POST',
@@ -128,22 +137,20 @@ export class Client {
     });
   }
 
+  /** Deletes a key. */
   delete(key: string, { level, etag }: Omit<WriteOptions, 'ttlMs'> = {}): Promise<Answer> {
-    const chosenLevel = this.#chooseLevel(level);
+    const effectiveLevel = this.#resolveLevel(level);
     return this.#write(key, {
       method: 'DELETE',
-      query: { level: chosenLevel },
+      query: { level: effectiveLevel },
       etag,
-      kind: getWriteKind(chosenLevel, etag),
+      kind: getWriteKind(effectiveLevel, etag),
     });
   }
 
-  /**
-   * Sends any other request to the first node that can be reached. It bypasses the cache.
-   * @throws UnreachableError, UnansweredError
-   */
+  /** Sends an arbitrary API request to the first reachable node, bypassing the cache. */
   ask(method: string, path: string, body?: unknown): Promise<Answer> {
-    return this.#retry(
+    return this.#sendWithRetries(
       { method, path, body, headers: {} },
       this.#ring.addresses(),
       method === 'GET' ? 'read' : 'plain-write',
@@ -151,10 +158,12 @@ export class Client {
   }
 
   /**
-   * Watches keys: yields their current values, then all changes, until the client is closed. If a node stops,
-   * the watch continues at another one. A slow reader misses versions in between, but gets the newest one.
-   * @param after position from an earlier change
-   * @throws WatchRefusedError; UnreachableError if no node can be reached within the timeout
+   * Watches a key or prefix: yields the current values and then every change, until the client is closed. If
+   * a node goes away, the watch resumes on another. A slow consumer skips intermediate versions but always
+   * gets the latest.
+   * @param after the `position` of an earlier change, to resume from there
+   * @throws WatchRefusedError if a node rejects the watch
+   * @throws UnreachableError if no node can be reached within the timeout
    */
   watch<Value = unknown>(
     watched: Watched,
@@ -183,7 +192,7 @@ export class Client {
     return this.#options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
   }
 
-  #chooseLevel(level: Level | undefined): Level | undefined {
+  #resolveLevel(level: Level | undefined): Level | undefined {
     return level ?? this.#options.level;
   }
 
@@ -212,23 +221,25 @@ export class Client {
       if (value !== undefined) parameters.set(name, String(value));
     const path = `/kv/${encodeURIComponent(key)}${parameters.size === 0 ? '' : `?${parameters}`}`;
     const traceparent = this.#options.traceparent?.();
-    const headers = {
-      ...(traceparent === undefined ? {} : { traceparent }),
-      ...(etag === undefined ? {} : { 'if-match': etag }),
-      ...(cachedEtag === undefined ? {} : { 'if-none-match': cachedEtag }),
-      ...(kind === 'idempotent-write'
-        ? // A new key for each call: a node refuses a different write with the same key (status 422).
-          { 'idempotency-key': randomUUID(), 'idempotency-repeated': 'false' }
-        : {}),
-    };
+    const headers: Record<string, string> = {};
+    if (traceparent !== undefined) headers['traceparent'] = traceparent;
+    if (etag !== undefined) headers['if-match'] = etag;
+    if (cachedEtag !== undefined) headers['if-none-match'] = cachedEtag;
+    if (kind === 'idempotent-write') {
+      // Each call needs a fresh key, because a node rejects a different write under a used one (422).
+      headers['idempotency-key'] = randomUUID();
+      headers['idempotency-repeated'] = 'false';
+    }
     const startedAt = performance.now();
-    // At most a quarter of the timeout, since any node can pass the request on.
+    // Spend at most a quarter of the timeout on finding the primary, since any node can serve the request.
     const addresses = await this.#ring.addressesFor(key, this.#timeoutMs / 4);
-    return this.#retry({ method, path, body, headers }, addresses, kind, startedAt);
+    return this.#sendWithRetries({ method, path, body, headers }, addresses, kind, startedAt);
   }
 
-  /** Sends a request to one node after the other, until a result is final or the timeout is over. */
-  async #retry(
+  /**
+   * Tries the nodes in rotation until a response is final, `RETRY_RULES` forbids a retry, or time runs out.
+   */
+  async #sendWithRetries(
     request: Omit<Attempt, 'address' | 'deadline'>,
     addresses: readonly string[],
     kind: RequestKind,
@@ -239,7 +250,8 @@ export class Client {
     const deadline = startedAt + this.#timeoutMs;
     const halfway = (performance.now() + deadline) / 2;
     let headers = request.headers;
-    let reported: { readonly result: AttemptResult; readonly rank: number } | undefined;
+    // The most informative failure so far, which the caller gets if no attempt succeeds.
+    let bestResult: { readonly result: AttemptResult; readonly rank: number } | undefined;
     for (let attempt = 0; ; attempt += 1) {
       const address = addresses[attempt % addresses.length] ?? '';
       const isFirstRound = attempt < addresses.length;
@@ -254,23 +266,26 @@ export class Client {
       const failure = findFailure(result);
       if (failure === undefined) return getAnswerOrThrow(result, addresses, kind);
       const { mayRepeat, rank } = rules[failure];
-      if (reported === undefined || rank >= reported.rank) reported = { result, rank };
+      if (bestResult === undefined || rank >= bestResult.rank) bestResult = { result, rank };
       if (result.kind === 'answered') this.#ring.markOutdated();
       else this.#ring.markUnresponsive(address);
       if (result.kind !== 'not-sent' && 'idempotency-key' in headers)
         headers = { ...headers, 'idempotency-repeated': 'true' };
       const isRoundOver = (attempt + 1) % addresses.length === 0;
-      const isNobodyThere = isRoundOver && reported.result.kind === 'not-sent';
-      if (!mayRepeat || isNobodyThere || isTooLateToRetry(deadline, attempt)) break;
+      const areAllUnreachable = isRoundOver && bestResult.result.kind === 'not-sent';
+      if (!mayRepeat || areAllUnreachable || isTooLateToRetry(deadline, attempt)) break;
       if (result.kind === 'answered' || isRoundOver) await backOff(attempt);
     }
-    return getAnswerOrThrow(reported.result, addresses, kind);
+    return getAnswerOrThrow(bestResult.result, addresses, kind);
   }
 }
 
-const ARCS_REQUEST = { method: 'GET', path: '/ring/arcs', headers: {}, body: undefined } as const;
+const RING_MAP_REQUEST = { method: 'GET', path: '/ring/arcs', headers: {}, body: undefined } as const;
 
-/** Only writes through the consensus register of their key are applied once for their Idempotency-Key. */
+/**
+ * Only conditional and `cas` writes go through consensus, where an Idempotency-Key makes them apply at most
+ * once.
+ */
 function getWriteKind(level: Level | undefined, etag: string | undefined): RequestKind {
   return etag !== undefined || level === 'cas' ? 'idempotent-write' : 'plain-write';
 }
@@ -279,12 +294,14 @@ function hedgeDeadline(): number {
   return performance.now() + HEDGE_AFTER_MS;
 }
 
-/** @throws UnreachableError, UnansweredError */
+/**
+ * Returns the response of an attempt, or throws `UnreachableError` or `UnansweredError` if there was none.
+ */
 function getAnswerOrThrow(result: AttemptResult, addresses: readonly string[], kind: RequestKind): Answer {
   if (result.kind === 'answered') return result.answer;
   if (result.kind === 'not-sent') throw createUnreachableError(addresses, result.error);
-  const writeNote = kind === 'read' ? '' : '; what was asked for may have happened';
-  throw new UnansweredError(`no answer in time${writeNote}`, { cause: result.error });
+  const warning = kind === 'read' ? '' : '; what was asked for may have happened';
+  throw new UnansweredError(`no answer in time${warning}`, { cause: result.error });
 }
 
 function isTooLateToRetry(deadline: number, attempt: number): boolean {

@@ -5,7 +5,7 @@ import { Agent, buildConnector } from 'undici';
 import type { Answer } from './answer.ts';
 import type { ClientOptions } from './check-options.ts';
 
-/** A request to one node. */
+/** One attempt at a request, addressed to one node. */
 export interface Attempt {
   readonly method: string;
   /** host:port */
@@ -13,41 +13,50 @@ export interface Attempt {
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: unknown;
-  /** By `performance.now()`. */
+  /** As a `performance.now()` time. */
   readonly deadline: number;
 }
 
-/** `not-sent`: the node certainly did not receive the request. `unanswered`: it may have received it. */
+/**
+ * The outcome of an attempt. After `not-sent` the node definitely has not seen the request; after
+ * `unanswered` it may have.
+ */
 export type AttemptResult =
   | { readonly kind: 'answered'; readonly answer: Answer }
   | { readonly kind: 'not-sent' | 'unanswered'; readonly error: unknown };
 
-/** The result of opening a stream, whose body is read as it arrives. */
+/** The outcome of opening a streaming response. */
 export type StreamResult =
   | { readonly kind: 'opened'; readonly status: number; readonly body: Readable }
   | { readonly kind: 'unanswered'; readonly error: unknown };
 
-/** A request in progress, which undici passes through to `markSentRequests`. */
+/** Per-request state, passed through undici's `opaque` option to `markSentRequests`. */
 interface PendingRequest {
   readonly signal: AbortSignal;
-  /** Whether a part of it may have been sent. False while it waits for a connection or a TLS handshake. */
+  /**
+   * Whether any bytes may have been sent. False while the request waits for a connection or a TLS handshake.
+   */
   isSent: boolean;
 }
 
 const CONNECT_TIMEOUT_MS = 1_000;
-/** A node sends the headers of a stream at once, so this is long enough. Unit: milliseconds. */
+/** Nodes send a stream's headers immediately, so a short timeout is enough. */
 const STREAM_HEADERS_TIMEOUT_MS = 2_000;
-/** A stream without data and heartbeats for this long is dead. Unit: milliseconds. */
+/** A stream with no data or heartbeat for this long is considered dead. */
 const STREAM_SILENCE_TIMEOUT_MS = 5_000;
 
-/** Connections to nodes: a limited number of reusable ones for each node, and one for each stream. */
+/**
+ * The HTTP transport of a `Client`: a keep-alive pool per node for requests, plus one connection per watch
+ * stream. It tracks whether a failed request may have reached the node, which decides whether a retry is
+ * safe.
+ */
 export class Connections {
-  readonly #agent: Agent;
-  readonly #requests: Dispatcher;
-  readonly #streams: Agent;
+  readonly #requestAgent: Agent;
+  readonly #requestDispatcher: Dispatcher;
+  readonly #streamAgent: Agent;
   readonly #scheme: string;
   readonly #headers: Readonly<Record<string, string>>;
-  readonly #closing = new AbortController();
+  readonly #abortOnClose = new AbortController();
 
   constructor(options: {
     readonly token: string | undefined;
@@ -58,20 +67,23 @@ export class Connections {
     this.#scheme = ca === undefined ? 'http' : 'https';
     this.#headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
     const connect = createConnector(ca);
-    this.#agent = new Agent({ connections, connect });
-    this.#requests = this.#agent.compose(markSentRequests);
-    this.#streams = new Agent({ connect });
-    // Each stream has a listener.
-    setMaxListeners(0, this.#closing.signal);
+    this.#requestAgent = new Agent({ connections, connect });
+    this.#requestDispatcher = this.#requestAgent.compose(markSentRequests);
+    this.#streamAgent = new Agent({ connect });
+    // Every open stream listens to this signal, so lift the listener limit.
+    setMaxListeners(0, this.#abortOnClose.signal);
   }
 
-  /** @throws TypeError if the body cannot be converted to JSON; nothing was sent then */
+  /**
+   * Sends one request. Network errors are returned, not thrown. Rejects with `TypeError` if the body is not
+   * serializable.
+   */
   async send({ method, address, path, headers, body, deadline }: Attempt): Promise<AttemptResult> {
     const json = body === undefined ? null : serializeBody(body);
     const signal = AbortSignal.timeout(Math.max(1, Math.ceil(deadline - performance.now())));
     const pending: PendingRequest = { signal, isSent: false };
     try {
-      const responsePromise = this.#requests.request({
+      const responsePromise = this.#requestDispatcher.request({
         origin: `${this.#scheme}://${address}`,
         path,
         method: method as Dispatcher.HttpMethod,
@@ -80,7 +92,8 @@ export class Connections {
         body: json,
         opaque: pending,
       });
-      // A request that waits for a connection notices the signal only when it gets one. It is not sent then.
+      // undici ignores the signal while a request waits for a connection, so race against it. An aborted
+      // request is not sent later.
       const response = await Promise.race([responsePromise, rejectOnAbort(signal)]);
       const text = await response.body.text();
       const isJson = String(response.headers['content-type']).includes('json');
@@ -97,70 +110,76 @@ export class Connections {
     }
   }
 
+  /** Opens a streaming GET request, which stays open until either side closes it. */
   async open(address: string, path: string): Promise<StreamResult> {
     try {
-      const { statusCode: status, body } = await this.#streams.request({
+      const { statusCode: status, body } = await this.#streamAgent.request({
         origin: `${this.#scheme}://${address}`,
         path,
         method: 'GET',
         headers: this.#headers,
         headersTimeout: STREAM_HEADERS_TIMEOUT_MS,
         bodyTimeout: STREAM_SILENCE_TIMEOUT_MS,
-        signal: this.#closing.signal,
+        signal: this.#abortOnClose.signal,
       });
       return { kind: 'opened', status, body };
     } catch (error) {
-      // Opening a stream changes nothing, so it does not matter whether the node got the request.
+      // A GET has no side effects, so there is no need to know whether it was sent.
       return { kind: 'unanswered', error };
     }
   }
 
   get isClosed(): boolean {
-    return this.#closing.signal.aborted;
+    return this.#abortOnClose.signal.aborted;
   }
 
-  /** Completes pending requests, and ends all streams. */
+  /** Aborts all streams, and waits for requests in flight to finish. */
   async close(): Promise<void> {
-    this.#closing.abort();
-    await Promise.all([this.#agent.close(), this.#streams.close()]);
+    this.#abortOnClose.abort();
+    await Promise.all([this.#requestAgent.close(), this.#streamAgent.close()]);
   }
 }
 
-/** Opens connections that trust the current CA. A connector of undici keeps TLS sessions, so it serves until the CA changes. */
+/**
+ * Creates a connector that trusts the current CA. undici's connector caches TLS sessions, so it is only
+ * rebuilt when the CA changes.
+ */
 function createConnector(caOption: ClientOptions['ca']): buildConnector.connector {
-  let current: { readonly ca: string | undefined; readonly connect: buildConnector.connector } | undefined;
+  let cached: { readonly ca: string | undefined; readonly connect: buildConnector.connector } | undefined;
   return (target, onConnected) => {
     const ca = typeof caOption === 'function' ? caOption() : caOption;
-    if (current === undefined || current.ca !== ca)
-      current = { ca, connect: buildConnector({ timeout: CONNECT_TIMEOUT_MS, ca }) };
-    current.connect(target, onConnected);
+    if (cached === undefined || cached.ca !== ca)
+      cached = { ca, connect: buildConnector({ timeout: CONNECT_TIMEOUT_MS, ca }) };
+    cached.connect(target, onConnected);
   };
 }
 
-/** Marks each request when its data is passed to a connection. */
+/**
+ * An undici interceptor that sets `PendingRequest.isSent` when a request is about to be written to a socket.
+ */
 function markSentRequests(dispatch: Dispatcher.Dispatch): Dispatcher.Dispatch {
   return (options, handler) => {
     const { opaque } = options as { readonly opaque?: PendingRequest };
-    const notifyHandler = handler.onRequestStart?.bind(handler);
+    const originalOnStart = handler.onRequestStart?.bind(handler);
     handler.onRequestStart = (...args) => {
       if (opaque !== undefined) opaque.isSent = !opaque.signal.aborted;
-      notifyHandler?.(...args);
+      originalOnStart?.(...args);
     };
     return dispatch(options, handler);
   };
 }
 
-/** Rejects when the signal is aborted. */
+/** Returns a promise that rejects when `signal` is aborted. */
 function rejectOnAbort(signal: AbortSignal): Promise<never> {
   return new Promise((_, reject) => {
     signal.addEventListener('abort', () => reject(signal.reason), { once: true });
   });
 }
 
-/** @throws TypeError */
+/** Serializes a body as JSON. Throws `TypeError` if it contains NaN or Infinity. */
 function serializeBody(body: unknown): string {
   const json = JSON.stringify(body);
-  // JSON has no NaN and Infinity: they would silently become `null`.
+  // JSON.stringify silently turns those into `null`, so the slower check is only needed if `null` appears.
   if (json.includes('null')) JSON.stringify(body, refuseNonFiniteNumber);
   return json;
 }

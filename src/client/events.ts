@@ -3,32 +3,32 @@ import type { ServerEvent } from '../lib/server-events.ts';
 import { ServerEventParser } from '../lib/server-events.ts';
 
 /**
- * The newest value of a key. Versions in between may be skipped, and the same one may be reported twice.
- * `Value` is the type that the caller expects; it is not checked.
+ * One event of a watch: the latest value of a key. Intermediate versions may be skipped, and a version may be
+ * delivered twice. `Value` is the type that the caller expects; it is not checked at runtime.
  */
 export interface Change<Value = unknown> {
   readonly key: string;
   /** Undefined if the key was deleted. */
   readonly value: Value | undefined;
   readonly isDeleted: boolean;
-  /** Identifies the value, for conditional writes. */
+  /** Identifies the value. Pass it as the `etag` option to make a write conditional. */
   readonly etag: string | undefined;
-  /** Identifies the write, as in `Answer`. Undefined if no node remembers it. */
+  /** Identifies the write, like `Answer.version`. Undefined if no node remembers it. */
   readonly version: string | undefined;
-  /** Position from which another watch can continue. It may report this change again. */
+  /** Pass this as `after` to resume watching from here. The new watch may deliver this change again. */
   readonly position: string | undefined;
 }
 
-/** Parses the events of one stream, until it ends. It is read only as fast as the events are consumed. */
+/** Parses a response body as server-sent events. The body is read only as fast as the events are consumed. */
 export async function* parseEvents(body: Readable): AsyncGenerator<ServerEvent> {
   const decoder = new TextDecoder();
-  const events = new ServerEventParser();
-  for await (const part of body) yield* events.push(decoder.decode(part as Buffer, { stream: true }));
+  const parser = new ServerEventParser();
+  for await (const chunk of body) yield* parser.push(decoder.decode(chunk as Buffer, { stream: true }));
 }
 
 /**
- * Parses an event `changed`.
- * @param position up to which all changes before this one were reported
+ * Parses the data of a `changed` event. `position` is the last resume position that the stream sent before
+ * it.
  */
 export function parseChange<Value>(event: ServerEvent, position: string | undefined): Change<Value> {
   const { key, value, deleted, etag, version } = JSON.parse(event.get('data') ?? '') as {

@@ -1,23 +1,30 @@
 import type { AttemptResult } from './connections.ts';
 
-/** An `idempotent-write` has an Idempotency-Key and goes through consensus, so it happens once however often it is sent. */
+/**
+ * Determines how a request is retried. An `idempotent-write` carries an Idempotency-Key and goes through
+ * consensus, so it applies at most once however often it is sent. A `plain-write` has no such protection.
+ */
 export type RequestKind = 'read' | 'idempotent-write' | 'plain-write';
 
 /**
- * How an attempt failed. `not-sent`: no node received it. `refused`: a node replied 503, and it did not happen.
- * `unanswered`: a node may have received it. `unknown`: a node replied 503, and it may have happened.
+ * How an attempt failed:
+ * - `not-sent`: the request never reached the node.
+ * - `refused`: the node answered 503, and the operation did not happen.
+ * - `unanswered`: the node may have received the request, but did not respond.
+ * - `unknown`: the node answered 503, and the operation may have happened.
  */
 export type Failure = 'not-sent' | 'refused' | 'unanswered' | 'unknown';
 
 interface RetryRule {
   readonly mayRepeat: boolean;
-  /** Of several failed attempts, the last one with the highest rank is reported to the caller. */
+  /** If all attempts fail, the caller gets the failure with the highest rank; on a tie, the latest. */
   readonly rank: number;
 }
 
 /**
- * What follows a failed attempt. A read reports any reply rather than none. A write reports that it may have happened,
- * whatever its other attempts returned.
+ * The client's retry policy, by request kind and failure. For reads, any response outranks no response. For
+ * writes, "may have happened" outranks everything else, so that the caller is never told that such a write
+ * failed.
  */
 export const RETRY_RULES: Readonly<Record<RequestKind, Readonly<Record<Failure, RetryRule>>>> = {
   read: {
@@ -40,7 +47,7 @@ export const RETRY_RULES: Readonly<Record<RequestKind, Readonly<Record<Failure, 
   },
 };
 
-/** @returns undefined for a reply that is final, whether it reports success or not */
+/** Classifies a failed attempt. Returns undefined if the response is final, which is any status but 503. */
 export function findFailure(result: AttemptResult): Failure | undefined {
   if (result.kind !== 'answered') return result.kind;
   const { status, body } = result.answer;
@@ -53,14 +60,14 @@ export function findFailure(result: AttemptResult): Failure | undefined {
 const FIRST_BACKOFF_MS = 20;
 const MAX_BACKOFF_MS = 500;
 
-/** Upper bound of the delay after an attempt, counted from 0. Unit: milliseconds. */
+/** Returns the longest delay after the given attempt. Attempts are numbered from 0. */
 export function maxBackoffMs(attempt: number): number {
   return Math.min(MAX_BACKOFF_MS, FIRST_BACKOFF_MS * 2 ** attempt);
 }
 
 /**
- * Waits for a random time below a bound that doubles with each attempt (full jitter; Brooker, "Exponential backoff
- * and jitter", 2015).
+ * Sleeps before a retry, using exponential backoff with full jitter (Brooker, "Exponential backoff and
+ * jitter", 2015).
  */
 export function backOff(attempt: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, Math.random() * maxBackoffMs(attempt)));

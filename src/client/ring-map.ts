@@ -2,35 +2,38 @@ import { hashText } from '../lib/hash.ts';
 import { lowerBound } from '../lib/lower-bound.ts';
 import type { AttemptResult } from './connections.ts';
 
-/** The reply to `GET /ring/arcs`: the tokens in order, and the index of each owner's address. */
-interface Arcs {
+/** The body of `GET /ring/arcs`, which describes the consistent-hashing ring. */
+interface RingLayout {
   readonly hash_seed: number;
   readonly addresses: readonly (string | null)[];
-  /** Indexes of addresses of suspected or failed nodes. */
+  /** The nodes that are down or suspected, as indexes into `addresses`. */
   readonly away: readonly number[];
+  /** Positions on the ring, in ascending order. */
   readonly tokens: readonly number[];
+  /** The owner of each token, as an index into `addresses`. */
   readonly owners: readonly number[];
 }
 
-/** Age at which the map is fetched again. Unit: milliseconds. */
+/** How long a fetched map is used before it is refreshed. */
 const MAP_TTL_MS = 10_000;
+/** How long to wait before trying again if no node returned a map. */
+const FETCH_RETRY_DELAY_MS = 1_000;
 /**
- * After this time the other nodes have detected an unresponsive one, so the map says whether it is up. Unit:
- * milliseconds.
+ * Within this time the cluster itself notices an unresponsive node, so the map's `away` list can take over.
  */
 const FAILURE_DETECTION_MS = 5_000;
 
 /**
- * Finds the PRIMARY of a key by the last map of the ring that a node returned. If the map is outdated, requests only
- * take longer, since every node serves every key.
+ * The client's cached copy of the ring, used to send each request straight to the key's primary replica. A
+ * stale map only costs latency, because any node can serve any key.
  */
 export class RingMap {
   readonly #seeds: readonly string[];
   readonly #fetch: (address: string) => Promise<AttemptResult>;
-  /** Unresponsive nodes, which are tried last, and when each was noticed, by `performance.now()`. */
-  readonly #unresponsive = new Map<string, number>();
-  #arcs: Arcs | undefined;
-  #refreshing: Promise<void> | undefined;
+  /** The nodes to try last, each with the `performance.now()` time at which it was marked. */
+  readonly #unresponsiveSince = new Map<string, number>();
+  #layout: RingLayout | undefined;
+  #pendingRefresh: Promise<void> | undefined;
   #freshUntil = 0;
   #fetchCount = 0;
 
@@ -40,91 +43,100 @@ export class RingMap {
   }
 
   /**
-   * The nodes to try for a key: its PRIMARY, or the first replica that is up, then all others.
-   * @param timeoutMs how long to wait for the first map
+   * Returns the nodes to try for a key, in order: the first responsive owner on the ring, then all others.
+   * @param timeoutMs how long to wait if no map has been fetched yet
    */
   async addressesFor(key: string, timeoutMs: number): Promise<readonly string[]> {
     const refreshed = this.refresh();
-    if (this.#arcs === undefined) await waitAtMost(timeoutMs, refreshed);
+    if (this.#layout === undefined) await waitAtMost(timeoutMs, refreshed);
     const primary = this.#findPrimary(key);
-    const all = this.addresses();
-    return primary === undefined ? all : [primary, ...all.filter((address) => address !== primary)];
+    const allAddresses = this.addresses();
+    return primary === undefined
+      ? allAddresses
+      : [primary, ...allAddresses.filter((address) => address !== primary)];
   }
 
-  /** All known nodes: first those of the options; unresponsive ones last. */
+  /**
+   * Returns all known nodes: the configured ones, then the discovered ones, with unresponsive nodes moved to
+   * the end.
+   */
   addresses(): readonly string[] {
-    const { addresses = [] } = this.#arcs ?? {};
+    const { addresses = [] } = this.#layout ?? {};
     const ringAddresses = addresses.filter((address) => address !== null);
-    const all = [...new Set([...this.#seeds, ...ringAddresses])];
-    const isAway = (address: string) => this.#unresponsive.has(address);
-    return [...all.filter((address) => !isAway(address)), ...all.filter(isAway)];
+    const allAddresses = [...new Set([...this.#seeds, ...ringAddresses])];
+    const isUnresponsive = (address: string) => this.#unresponsiveSince.has(address);
+    return [
+      ...allAddresses.filter((address) => !isUnresponsive(address)),
+      ...allAddresses.filter(isUnresponsive),
+    ];
   }
 
-  /** Fetches a new map if the old one is outdated. Meanwhile the old one is used. */
+  /** Fetches a new map if the current one has expired. Concurrent calls share one fetch. */
   async refresh(): Promise<void> {
     if (performance.now() < this.#freshUntil) return;
-    this.#refreshing ??= this.#fetchMap().finally(() => {
-      this.#refreshing = undefined;
+    this.#pendingRefresh ??= this.#fetchMap().finally(() => {
+      this.#pendingRefresh = undefined;
     });
-    await this.#refreshing;
+    await this.#pendingRefresh;
   }
 
-  /** Makes the map outdated, after a reply that does not match it. */
+  /** Makes the next `refresh` fetch a new map. */
   markOutdated(): void {
     this.#freshUntil = 0;
   }
 
-  /** Marks a node as unresponsive, until the other nodes have detected it. */
+  /** Moves a node to the back of the line, until a later map shows that it is up. */
   markUnresponsive(address: string): void {
-    this.#unresponsive.set(address, performance.now());
+    this.#unresponsiveSince.set(address, performance.now());
     this.markOutdated();
   }
 
   #findPrimary(key: string): string | undefined {
-    if (this.#arcs === undefined || this.#arcs.tokens.length === 0) return undefined;
-    const { hash_seed: seed, tokens, owners, addresses } = this.#arcs;
-    // Tokens are unsigned, the hash is signed.
+    if (this.#layout === undefined || this.#layout.tokens.length === 0) return undefined;
+    const { hash_seed: seed, tokens, owners, addresses } = this.#layout;
+    // Tokens are unsigned, so convert the signed hash.
     const position = hashText(key, seed) >>> 0;
     const firstToken = lowerBound(tokens, position);
     for (let offset = 0; offset < tokens.length; offset += 1) {
       const address = addresses[owners[(firstToken + offset) % tokens.length] ?? 0];
-      if (typeof address === 'string' && !this.#unresponsive.has(address)) return address;
+      if (typeof address === 'string' && !this.#unresponsiveSince.has(address)) return address;
     }
     return undefined;
   }
 
   async #fetchMap(): Promise<void> {
-    const all = this.addresses();
+    const allAddresses = this.addresses();
+    // Start at a different node each time.
     this.#fetchCount += 1;
-    for (let nth = 0; nth < all.length; nth += 1) {
-      const result = await this.#fetch(all[(this.#fetchCount + nth) % all.length] ?? '');
+    for (let offset = 0; offset < allAddresses.length; offset += 1) {
+      const result = await this.#fetch(allAddresses[(this.#fetchCount + offset) % allAddresses.length] ?? '');
       if (result.kind !== 'answered' || result.answer.status !== 200) continue;
-      this.#updateArcs(result.answer.body as Arcs);
+      this.#setLayout(result.answer.body as RingLayout);
       this.#freshUntil = performance.now() + MAP_TTL_MS;
       return;
     }
-    // No node returned a map. A request that needs one tries again after a delay.
-    this.#freshUntil = performance.now() + MAP_TTL_MS / 10;
+    this.#freshUntil = performance.now() + FETCH_RETRY_DELAY_MS;
   }
 
-  #updateArcs(arcs: Arcs): void {
-    this.#arcs = arcs;
+  #setLayout(layout: RingLayout): void {
+    this.#layout = layout;
     const detectedBefore = performance.now() - FAILURE_DETECTION_MS;
-    for (const [address, unresponsiveSince] of this.#unresponsive)
-      if (unresponsiveSince < detectedBefore) this.#unresponsive.delete(address);
-    for (const addressIndex of arcs.away) {
-      const address = arcs.addresses[addressIndex];
-      if (typeof address === 'string' && !this.#unresponsive.has(address))
-        this.#unresponsive.set(address, Number.NEGATIVE_INFINITY);
+    for (const [address, since] of this.#unresponsiveSince)
+      if (since < detectedBefore) this.#unresponsiveSince.delete(address);
+    for (const addressIndex of layout.away) {
+      const address = layout.addresses[addressIndex];
+      // -Infinity makes the next map clear the mark, unless it still lists the node as away.
+      if (typeof address === 'string' && !this.#unresponsiveSince.has(address))
+        this.#unresponsiveSince.set(address, Number.NEGATIVE_INFINITY);
     }
   }
 }
 
-/** Resolves with the promise, or after the timeout. */
-async function waitAtMost(ms: number, promise: Promise<void>): Promise<void> {
+/** Waits for `promise`, but no longer than `timeoutMs`. */
+async function waitAtMost(timeoutMs: number, promise: Promise<void>): Promise<void> {
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<void>((resolve) => {
-    timer = setTimeout(resolve, ms);
+    timer = setTimeout(resolve, timeoutMs);
   });
   await Promise.race([promise, timeout]);
   clearTimeout(timer);

@@ -5,19 +5,20 @@ import type { StreamResult } from './connections.ts';
 import { createUnreachableError, UnreachableError } from './errors.ts';
 import type { Change } from './events.ts';
 import { parseChange, parseEvents } from './events.ts';
-
-// Programs written for 0.1.0 import the type from this file.
-export type { Change } from './events.ts';
-
 import { backOff } from './retry.ts';
 
-/** All keys with a prefix, or a single key. */
+// Re-exported because programs written for version 0.1.0 import the type from this file.
+export type { Change } from './events.ts';
+
+/** What to watch: a single key, or all keys with a prefix. */
 export type Watched = { readonly key: string } | { readonly prefix: string };
 
-/** A node cannot serve now (503), or a proxy in front of it does not reach it. */
+/** Statuses that are worth retrying: the node is not ready (503), or a proxy cannot reach it (502, 504). */
 const TEMPORARY_STATUSES = [502, 503, 504];
 
-/** A node has refused the watch. Status 410: the position is too old, or belongs to another cluster. */
+/**
+ * Thrown when a node rejects a watch. Status 410 means that the position is too old or from another cluster.
+ */
 export class WatchRefusedError extends Error {
   override readonly name = 'WatchRefusedError';
   readonly status: number;
@@ -29,59 +30,64 @@ export class WatchRefusedError extends Error {
 }
 
 /**
- * Watches keys, at another node if one stops.
- * @param options.timeoutMs how long all nodes may be unreachable before the watch fails
+ * Implements `Client.watch`: streams changes from one node, and resumes on the next node if the stream ends.
  */
 export async function* watchKeys<Value>(options: {
   readonly watched: Watched;
+  /** The position to resume from, if any. */
   readonly after: string | undefined;
   /** The index of the address to start with. */
   readonly firstNode: number;
+  /** The watch fails once all nodes have been unreachable for this long. */
   readonly timeoutMs: number;
   readonly addresses: () => readonly string[];
   readonly open: (address: string, path: string) => Promise<StreamResult>;
   readonly isClosed: () => boolean;
 }): AsyncGenerator<Change<Value>> {
   let position = options.after;
-  let failures = 0;
+  let failureCount = 0;
   let failingSince = 0;
-  for (let node = options.firstNode; ; node += 1) {
+  for (let nodeIndex = options.firstNode; ; nodeIndex += 1) {
     const addresses = options.addresses();
     const query = new URLSearchParams({
       ...options.watched,
       ...(position === undefined ? {} : { after: position }),
     });
-    const opened = await options.open(addresses[node % addresses.length] ?? '', `/watch?${query}`);
+    const stream = await options.open(addresses[nodeIndex % addresses.length] ?? '', `/watch?${query}`);
     let refusal: WatchRefusedError | undefined;
-    if (opened.kind === 'opened' && opened.status === 200) {
-      failures = 0;
+    if (stream.kind === 'opened' && stream.status === 200) {
+      failureCount = 0;
       try {
-        for await (const event of parseEvents(opened.body)) {
+        for await (const event of parseEvents(stream.body)) {
           position = event.get('id') ?? position;
           if (event.get('event') === 'changed') yield parseChange<Value>(event, position);
         }
       } catch (error) {
+        // Connection errors have a `code`, and mean that we try the next node. Anything else is a bug.
         if (!(error instanceof Error && 'code' in error)) throw error;
       }
-    } else if (opened.kind === 'opened') {
-      refusal = await readRefusal(opened.status, opened.body);
+    } else if (stream.kind === 'opened') {
+      refusal = await readRefusal(stream.status, stream.body);
       if (!TEMPORARY_STATUSES.includes(refusal.status)) throw refusal;
     }
     if (options.isClosed()) return;
-    if (failures === 0) failingSince = performance.now();
-    failures += 1;
-    const wereAllTried = failures >= addresses.length;
-    if (wereAllTried && performance.now() - failingSince > options.timeoutMs)
-      throw refusal === undefined
-        ? createUnreachableError(addresses, opened.kind === 'opened' ? undefined : opened.error)
-        : new UnreachableError(`${addresses.join(', ')} accepted no watch: ${refusal.message}`, {
-            cause: refusal,
-          });
-    await backOff(failures - 1);
+    if (failureCount === 0) failingSince = performance.now();
+    failureCount += 1;
+    const wereAllTried = failureCount >= addresses.length;
+    if (wereAllTried && performance.now() - failingSince > options.timeoutMs) {
+      if (refusal !== undefined)
+        throw new UnreachableError(`${addresses.join(', ')} accepted no watch: ${refusal.message}`, {
+          cause: refusal,
+        });
+      throw createUnreachableError(addresses, stream.kind === 'opened' ? undefined : stream.error);
+    }
+    await backOff(failureCount - 1);
   }
 }
 
-/** The body of a proxy's reply is no JSON, and any body may break off. */
+/**
+ * Turns an error response into an error. The body may be truncated, or may not be JSON if a proxy sent it.
+ */
 async function readRefusal(status: number, body: Readable): Promise<WatchRefusedError> {
   const problem = tryParseJson(await text(body).catch(() => ''));
   const hasDetail = typeof problem === 'object' && problem !== null && 'detail' in problem;
