@@ -8,23 +8,27 @@ import { assert } from '../lib/assert.ts';
 import type { Host, RealCluster } from './real-cluster.ts';
 import { sendAttempt } from './send-attempt.ts';
 
-/** A request without a reply: the client that sent it, and the callbacks for its end. */
+/** The sender of a request, and the callbacks for its outcome. */
 interface PendingRequest {
-  /** Undefined for requests that are acts of the scenario. */
+  /** The workload client's number; undefined for a request that the scenario scripts directly. */
   readonly client: number | undefined;
   readonly onReply: (outcome: OperationResult) => void;
   readonly onTimeout: () => void;
 }
 
-/** Runs the clients of a scenario against real nodes, over HTTP and in real time. */
+/**
+ * Runs the simulator's workload clients (`Clients`) against a real cluster. It implements the environment
+ * that they expect with HTTP requests and real timers, and records every request and reply for the checkers.
+ */
 export class LiveClientsWorld implements ClientsWorld {
   readonly #cluster: RealCluster;
   readonly #connections: Connections;
   readonly #timeoutMs: number;
-  readonly #etags = new Map<string, string>();
+  /** Compare-and-set takes an ETag over HTTP, so remember the ETag of each value seen. */
+  readonly #etagsByValue = new Map<string, string>();
   readonly #timers = new Set<NodeJS.Timeout>();
   #clients: Clients | undefined;
-  #closed = false;
+  #isClosed = false;
 
   constructor(cluster: RealCluster, connections: Connections, timeoutMs: number) {
     this.#cluster = cluster;
@@ -32,7 +36,7 @@ export class LiveClientsWorld implements ClientsWorld {
     this.#timeoutMs = timeoutMs;
   }
 
-  /** Sets the receiver of replies. */
+  /** Sets the clients that receive replies and wake-ups. They are created after this object. */
   setClients(clients: Clients): void {
     this.#clients = clients;
   }
@@ -47,8 +51,8 @@ export class LiveClientsWorld implements ClientsWorld {
       .map(({ number }) => number);
   }
 
-  send(number: number, operations: readonly ClientOperation[]): void {
-    const host = this.#cluster.host(number);
+  send(hostNumber: number, operations: readonly ClientOperation[]): void {
+    const host = this.#cluster.host(hostNumber);
     for (const { client, request, operation } of operations)
       void this.#sendRequest(host, request, operation, {
         onReply: (outcome) => this.#clients?.handleReply(client, request, outcome),
@@ -57,7 +61,7 @@ export class LiveClientsWorld implements ClientsWorld {
       });
   }
 
-  /** Sends a request that is an act of the scenario, not part of its workload. */
+  /** Sends a request that the scenario scripts directly, outside of the workload. */
   request(host: Host, request: number, operation: Operation): void {
     const onTimeout = () => this.recordTimeout(0, request);
     void this.#sendRequest(host, request, operation, { onReply: () => {}, onTimeout, client: undefined });
@@ -67,12 +71,12 @@ export class LiveClientsWorld implements ClientsWorld {
     assert(false, 'listings are not part of torture');
   }
 
-  scheduleWake(client: number, after: number): void {
-    this.#schedule(after, () => this.#clients?.wake(client));
+  scheduleWake(client: number, afterMs: number): void {
+    this.#schedule(afterMs, () => this.#clients?.wake(client));
   }
 
-  scheduleTimeout(client: number, request: number, after: number): void {
-    this.#schedule(after, () => this.#clients?.handleTimeout(client, request));
+  scheduleTimeout(client: number, request: number, afterMs: number): void {
+    this.#schedule(afterMs, () => this.#clients?.handleTimeout(client, request));
   }
 
   recordTimeout(client: number, request: number): void {
@@ -87,26 +91,26 @@ export class LiveClientsWorld implements ClientsWorld {
     assert(false, 'watches are not part of torture');
   }
 
-  // Never called, since there are no watches.
+  // Never called, because torture runs have no watches.
   addCredit(): void {}
   closeWatch(): void {}
   scheduleWatcher(): void {}
 
-  /** Sends no more requests, and ignores further replies. */
+  /** Cancels all timers and ignores any further replies. */
   close(): void {
-    this.#closed = true;
+    this.#isClosed = true;
     for (const timer of this.#timers) clearTimeout(timer);
   }
 
   async #sendRequest(
     host: Host,
-    number: number,
-    requested: Operation,
+    requestNumber: number,
+    scenarioOperation: Operation,
     { onReply, onTimeout, client }: PendingRequest,
   ): Promise<void> {
     const cluster = this.#cluster;
-    const operation = withJsonValues(requested);
-    const request = requestId(number);
+    const operation = withJsonValues(scenarioOperation);
+    const request = requestId(requestNumber);
     const node = host.node;
     const event = { kind: 'requested', tick: tick(this.now), node, request, operation } as const;
     const expected = writtenValue(operation);
@@ -115,43 +119,49 @@ export class LiveClientsWorld implements ClientsWorld {
     const { outcome, etag } = await sendAttempt(this.#connections, {
       operation,
       address: host.address,
-      idempotencyKey: formatIdempotencyKey(number),
+      idempotencyKey: formatIdempotencyKey(requestNumber),
       timeoutMs: this.#timeoutMs,
-      findEtag: (value) => this.#etags.get(value),
+      findEtag: (value) => this.#etagsByValue.get(value),
     });
     host.openRequests -= 1;
-    if (this.#closed) return;
+    if (this.#isClosed) return;
     if (outcome === undefined) return onTimeout();
     if (outcome.kind === 'ok' && outcome.value !== null && etag !== undefined)
-      this.#etags.set(outcome.value, etag);
+      this.#etagsByValue.set(outcome.value, etag);
     cluster.record({ kind: 'replied', tick: tick(this.now), node, request, outcome });
     onReply(withoutJsonValues(outcome));
   }
 
   #schedule(afterMs: number, callback: () => void): void {
-    if (this.#closed) return;
+    if (this.#isClosed) return;
     const timer = setTimeout(() => {
       this.#timers.delete(timer);
-      if (!this.#closed) callback();
+      if (!this.#isClosed) callback();
     }, afterMs);
     this.#timers.add(timer);
   }
 }
 
-const KEY_PREFIX = 'torture-';
+const IDEMPOTENCY_KEY_PREFIX = 'torture-';
 
-/** The Idempotency-Key of a request, by which it is found in flight records. */
+/**
+ * Returns the Idempotency-Key for a request. `mergeTraces` uses it to find the request in the nodes'
+ * recordings.
+ */
 function formatIdempotencyKey(request: number): string {
-  return `${KEY_PREFIX}${request}`;
+  return `${IDEMPOTENCY_KEY_PREFIX}${request}`;
 }
 
-/** @returns undefined for keys of other clients */
+/** Returns the request number in an Idempotency-Key, or undefined if the key came from some other client. */
 export function parseIdempotencyKey(key: string | undefined): number | undefined {
-  return key?.startsWith(KEY_PREFIX) === true ? Number(key.slice(KEY_PREFIX.length)) : undefined;
+  return key?.startsWith(IDEMPOTENCY_KEY_PREFIX) === true
+    ? Number(key.slice(IDEMPOTENCY_KEY_PREFIX.length))
+    : undefined;
 }
 
 /**
- * Converts the text of each value to JSON, which nodes store: numbers stay as they are, other texts get quotes.
+ * Encodes an operation's values as JSON, which real nodes require. Integers stay as they are; other text is
+ * quoted.
  */
 function withJsonValues(operation: Operation): Operation {
   const toJson = (value: string | null) =>
@@ -167,7 +177,7 @@ function withJsonValues(operation: Operation): Operation {
   }
 }
 
-/** Converts a JSON value from a node back to the text in the scenario. */
+/** The inverse of `withJsonValues`, for results. */
 function withoutJsonValues(outcome: OperationResult): OperationResult {
   if (outcome.kind !== 'ok' || outcome.value === null) return outcome;
   return { ...outcome, value: String(JSON.parse(outcome.value)) };

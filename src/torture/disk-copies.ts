@@ -3,15 +3,18 @@ import { join } from 'node:path';
 import type { Act } from '../scenario/act.ts';
 
 interface DiskCopy {
-  /** Tick at which it was taken. */
+  /** The tick at which the copy was taken. */
   readonly at: number;
   readonly folder: string;
 }
 
-/** Number of copies to keep, since each one holds the data of all nodes. */
+/** Older copies are deleted beyond this many, because each holds the data of all nodes. */
 const MAX_COPIES = 32;
 
-/** Plans the ticks at which to copy all disks, ascending, so that restarts find copies of the requested age. */
+/**
+ * Returns the ticks at which to copy the disks, ascending. A scenario's acts (scripted steps) can restart a
+ * host from an old disk or from a copy of another host's, and a copy of the right age must exist by then.
+ */
 export function planCopyTicks(acts: readonly Act[]): readonly number[] {
   const ticks = acts.flatMap((act) => {
     if (act.kind !== 'restart') return [];
@@ -22,33 +25,39 @@ export function planCopyTicks(acts: readonly Act[]): readonly number[] {
   return [...new Set(ticks.map((at) => Math.max(0, at)))].sort((a, b) => a - b);
 }
 
-/** Finds the tick at which the hosts of a restart crashed; that of the restart itself if they did not. */
+/**
+ * Returns the tick at which a restart's hosts crashed, or the restart's own tick if there was no earlier
+ * crash.
+ */
 function findStopTick({ hosts, at }: Extract<Act, { kind: 'restart' }>, acts: readonly Act[]): number {
-  const selector = JSON.stringify(hosts);
-  const crash = acts.findLast(
-    (act) =>
-      act.kind === 'crash' &&
-      act.at <= at &&
-      (hosts.kind === 'chosen-by' ? act.number === hosts.act : JSON.stringify(act.hosts) === selector),
-  );
+  const selectorJson = JSON.stringify(hosts);
+  const isCrashOfSameHosts = (act: Act): boolean => {
+    if (act.kind !== 'crash') return false;
+    return hosts.kind === 'chosen-by' ? act.number === hosts.act : JSON.stringify(act.hosts) === selectorJson;
+  };
+  const crash = acts.findLast((act) => act.at <= at && isCrashOfSameHosts(act));
   return crash?.at ?? at;
 }
 
-/** Copies of all data folders, taken while the nodes run, as an operator would. */
+/**
+ * Backups of the nodes' data folders, taken during a torture run so that a node can be restarted from stale
+ * data.
+ */
 export class DiskCopies {
-  readonly #home: string;
+  readonly #runFolder: string;
   #copies: readonly DiskCopy[] = [];
 
-  /** @param home folder with the data of the nodes, which also gets the copies */
-  constructor(home: string) {
-    this.#home = home;
+  /** `runFolder` contains the nodes' data folders. The copies are stored there too. */
+  constructor(runFolder: string) {
+    this.#runFolder = runFolder;
   }
 
-  /** @param names data folders of the nodes */
-  take(at: number, names: readonly string[]): void {
-    const folder = join(this.#home, `copies.${at}`);
-    for (const name of names)
-      if (existsSync(join(this.#home, name))) copyFolder(join(this.#home, name), join(folder, name));
+  /** Copies the named data folders, and labels the copy with the tick `at`. */
+  take(at: number, folderNames: readonly string[]): void {
+    const folder = join(this.#runFolder, `copies.${at}`);
+    for (const name of folderNames)
+      if (existsSync(join(this.#runFolder, name)))
+        copyFolder(join(this.#runFolder, name), join(folder, name));
     const copies = [...this.#copies, { at, folder }];
     for (const oldCopy of copies.slice(0, -MAX_COPIES))
       rmSync(oldCopy.folder, { recursive: true, force: true });
@@ -56,7 +65,7 @@ export class DiskCopies {
   }
 
   /**
-   * Replaces the folder `target` by the copy of the folder `name` that was taken closest to the tick `at`.
+   * Replaces the folder `target` with the copy of folder `name` that was taken closest to tick `at`.
    * @returns false if there is no copy of that folder
    */
   restore(name: string, at: number, target: string): boolean {
@@ -65,14 +74,14 @@ export class DiskCopies {
       .sort((a, b) => Math.abs(a.at - at) - Math.abs(b.at - at));
     const [nearest] = copies;
     if (nearest === undefined) return false;
-    const path = join(this.#home, target);
+    const path = join(this.#runFolder, target);
     rmSync(path, { recursive: true, force: true });
     copyFolder(join(nearest.folder, name), path);
     return true;
   }
 }
 
-/** Copies a folder without its sockets, which cannot be copied: a node locks its folder with one. */
+/** Copies a folder, except for the Unix socket that a node uses as a lock, which cannot be copied. */
 function copyFolder(from: string, to: string): void {
   cpSync(from, to, { recursive: true, filter: (path) => !lstatSync(path).isSocket() });
 }

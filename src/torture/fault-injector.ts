@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Connections } from '../client/connections.ts';
 import type { Key } from '../core/ids.ts';
 import { tick } from '../core/time.ts';
@@ -14,24 +15,25 @@ import type { Host, RealCluster } from './real-cluster.ts';
 
 type InstallAct = Extract<Act, { readonly kind: 'install-fault' | 'isolate' }>;
 const REPLY_TIMEOUT_MS = 1_000;
-/** Longest wait for a starting process before it gets a fault. */
+/** How long to wait for a process to start before injecting a fault into it anyway. */
 const START_TIMEOUT_MS = 20_000;
 
-/** Injects the faults of a scenario into real processes. Unsupported faults are reported and skipped. */
+/**
+ * Executes a scenario's acts (scripted steps, mostly faults) on real node processes, using signals, IPC
+ * commands and the link proxies. An act that real processes cannot support is skipped, and recorded as such.
+ */
 export class RealFaultInjector {
   readonly #cluster: RealCluster;
   readonly #connections: Connections;
   readonly #sendRequest: (act: Extract<Act, { kind: 'request' }>) => void;
   readonly #randomStream;
-  /** Selected hosts by the number of the act that selected them, since later acts can refer to it. */
+  /** The hosts that each act selected, by act number. Later acts can refer to them. */
   readonly #selectedHosts = new Map<number, readonly Host[]>();
   readonly #hostsWithFaultyClock = new Set<Host>();
-  /**
-   * The injected faults as acts, with their real times and hosts: a scenario with these acts reproduces them.
-   */
+  /** The acts as they really happened, with actual times and hosts. The simulator can replay them. */
   readonly injected: Act[] = [];
 
-  /** The effects of faults on a host. `inject` skips the faults that real hosts cannot have (`findObstacle`). */
+  /** Implements each host fault. `inject` filters out the unsupported ones first, by their `findObstacle`. */
   readonly #controls: HostControls<Host, Promise<void> | void> = {
     crash: (host) => this.#cluster.crash(host),
     restart: async (host, disk) => {
@@ -85,11 +87,11 @@ export class RealFaultInjector {
         this.#cluster.updateConnections();
         return this.#cluster.record({ kind: 'fault-removed', tick: this.#now, fault: act.fault });
       case 'isolate': {
-        const selection = await this.#select(act.hosts, act.number);
+        const selection = await this.#selectHosts(act.hosts, act.number);
         if ('skipReason' in selection) return this.#skip(act, selection.skipReason);
         this.#selectedHosts.set(act.number, selection.hosts);
-        const others = this.#cluster.hosts.filter((host) => !selection.hosts.includes(host));
-        const groups = [selection.hosts, others].map((group) => group.map(({ number }) => number));
+        const otherHosts = this.#cluster.hosts.filter((host) => !selection.hosts.includes(host));
+        const groups = [selection.hosts, otherHosts].map((group) => group.map(({ number }) => number));
         return this.#installLinkFault(act, { kind: 'partition', groups, oneWay: act.oneWay });
       }
       case 'request':
@@ -108,7 +110,7 @@ export class RealFaultInjector {
         const fault = getHostFault(act);
         const reason = fault.findObstacle?.(act);
         if (reason !== undefined) return this.#skip(act, reason);
-        const selection = await this.#select(act.hosts, act.number);
+        const selection = await this.#selectHosts(act.hosts, act.number);
         if ('skipReason' in selection) return this.#skip(act, selection.skipReason);
         this.#selectedHosts.set(act.number, selection.hosts);
         this.#recordInjected({
@@ -117,9 +119,8 @@ export class RealFaultInjector {
         });
         await Promise.all(
           selection.hosts.map(async (host) => {
-            // A simulated host starts within a tick. A process that is still starting gets the fault once it is
-            // up.
-            await Promise.race([host.process?.listening, waitForStartTimeout()]);
+            // A simulated host starts instantly, but a real process must be up before it gets the fault.
+            await Promise.race([host.process?.listening, sleep(START_TIMEOUT_MS, undefined, { ref: false })]);
             await fault.apply(this.#controls, host, act);
           }),
         );
@@ -153,11 +154,12 @@ export class RealFaultInjector {
     });
     const event = { kind: 'fault-installed', tick: this.#now, fault: faultNumber, name: fault.kind } as const;
     this.#cluster.record(fault.kind === 'partition' ? { ...event, groups: fault.groups } : event);
-    // Half of all partitions reset their connections, the others only drop packets. Both are common.
-    if (fault.kind === 'partition' && scale(draw(this.#randomStream, faultNumber, 0, 0, 0), 2) === 1)
-      this.#cluster.updateConnections();
+    // Real partitions either reset connections or silently drop packets, so pick one of the two at random.
+    const resetsConnections = scale(draw(this.#randomStream, faultNumber, 0, 0, 0), 2) === 1;
+    if (fault.kind === 'partition' && resetsConnections) this.#cluster.updateConnections();
   }
 
+  /** Ends all faults and restarts all crashed hosts, so that the cluster can converge. */
   async #heal(): Promise<void> {
     const cluster = this.#cluster;
     cluster.record({ kind: 'healed', tick: this.#now });
@@ -181,19 +183,20 @@ export class RealFaultInjector {
     this.#cluster.record({ kind: 'act-skipped', tick: this.#now, act: act.kind, reason });
   }
 
-  async #select(selector: HostSelector, number: number): Promise<SelectedHosts<Host>> {
+  async #selectHosts(selector: HostSelector, actNumber: number): Promise<SelectedHosts<Host>> {
     return selectHosts(selector, {
       host: (hostNumber) => this.#cluster.host(hostNumber),
       idle: this.#cluster.hosts.filter(({ state }) => state === 'up'),
-      replicas: 'key' in selector ? await this.#fetchReplicas(selector.key, number) : [],
+      replicas: 'key' in selector ? await this.#fetchReplicas(selector.key, actNumber) : [],
       selected: this.#selectedHosts,
       includesCrashed: true,
     });
   }
 
-  async #fetchReplicas(key: Key, number: number): Promise<readonly Host[]> {
+  /** Asks a random running node for the replicas of a key. Returns none if it does not answer. */
+  async #fetchReplicas(key: Key, actNumber: number): Promise<readonly Host[]> {
     const runningHosts = this.#cluster.hosts.filter(({ state }) => state === 'up');
-    const host = runningHosts[scale(draw(this.#randomStream, number, 1, 0, 0), runningHosts.length)];
+    const host = runningHosts[scale(draw(this.#randomStream, actNumber, 1, 0, 0), runningHosts.length)];
     const body =
       host === undefined
         ? undefined
@@ -206,7 +209,7 @@ export class RealFaultInjector {
   }
 
   async #callNode(host: Host, method: string, path: string): Promise<unknown> {
-    const exchange = await this.#connections.send({
+    const result = await this.#connections.send({
       method,
       path,
       address: host.address,
@@ -214,10 +217,6 @@ export class RealFaultInjector {
       body: undefined,
       deadline: performance.now() + REPLY_TIMEOUT_MS,
     });
-    return exchange.kind === 'answered' ? exchange.answer.body : undefined;
+    return result.kind === 'answered' ? result.answer.body : undefined;
   }
-}
-
-function waitForStartTimeout(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, START_TIMEOUT_MS).unref());
 }

@@ -3,17 +3,17 @@ import { connect, createServer } from 'node:net';
 import type { Links } from './links.ts';
 
 const HOST = '127.0.0.1';
-/** Interval of the checks whether a cut link with queued data is restored. */
+/** How often a cut link with queued data is checked for having been restored. */
 const CUT_LINK_POLL_MS = 5;
-/**
- * Maximum size of the data that is queued for one direction of a connection. At the limit the proxy reads no more.
- */
+/** The proxy stops reading from a socket once this much of its data is queued. */
 const MAX_QUEUED_BYTES = 4 * 1024 * 1024;
 
 /**
- * A TCP proxy between a node that dials and the node that it dials. The connection carries both directed links
- * of the pair, and each direction can be cut, delayed or throttled by itself. While the connection
- * lasts, no bytes are lost or reordered, since TCP hides such faults of a real network. When it closes, delayed data is lost.
+ * A TCP proxy that injects network faults between two nodes of a torture run. Each direction can be cut,
+ * delayed or throttled separately, as `Links` dictates.
+ *
+ * Bytes are never lost or reordered while the connection lasts, because TCP would hide that on a real network
+ * too. Data that is still queued when the connection closes is lost.
  */
 export class LinkProxy {
   readonly #server: Server;
@@ -21,17 +21,17 @@ export class LinkProxy {
   #isRefusing = false;
 
   /**
-   * @param from number of the host that dials
-   * @param to number and port of the host that it dials
+   * @param from the number of the host that connects through this proxy
+   * @param to the host that the proxy forwards to
    */
   constructor(from: number, to: { readonly number: number; readonly port: number }, links: Links) {
-    this.#server = createServer({ noDelay: true, pauseOnConnect: true }, (dialer) => {
-      if (this.#isRefusing) return void dialer.destroy();
+    this.#server = createServer({ noDelay: true, pauseOnConnect: true }, (client) => {
+      if (this.#isRefusing) return void client.destroy();
       const target = connect({ host: HOST, port: to.port, noDelay: true });
-      this.#closeTogether(dialer, target);
-      forward(dialer, target, { from, to: to.number, links });
-      forward(target, dialer, { from: to.number, to: from, links });
-      dialer.resume();
+      this.#closeTogether(client, target);
+      forward(client, target, { from, to: to.number, links });
+      forward(target, client, { from: to.number, to: from, links });
+      client.resume();
     });
   }
 
@@ -42,13 +42,12 @@ export class LinkProxy {
     });
   }
 
-  /** Port of the proxy. */
   get port(): number {
     const address = this.#server.address();
     return typeof address === 'object' && address !== null ? address.port : 0;
   }
 
-  /** Resets all connections, and accepts no new ones until `acceptAgain`. */
+  /** Resets all connections, and refuses new ones until `acceptAgain` is called. */
   resetAndRefuse(): void {
     this.#isRefusing = true;
     for (const socket of this.#sockets) socket.resetAndDestroy();
@@ -63,17 +62,17 @@ export class LinkProxy {
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  /** Closes each of two sockets when the other one closes. */
-  #closeTogether(dialer: Socket, target: Socket): void {
-    for (const [socket, other] of [
-      [dialer, target],
-      [target, dialer],
+  /** Tracks both sockets, and destroys each when the other closes. */
+  #closeTogether(client: Socket, target: Socket): void {
+    for (const [socket, peer] of [
+      [client, target],
+      [target, client],
     ] as const) {
       this.#sockets.add(socket);
       socket.on('error', () => socket.destroy());
       socket.once('close', () => {
         this.#sockets.delete(socket);
-        other.destroy();
+        peer.destroy();
       });
     }
   }
@@ -81,11 +80,14 @@ export class LinkProxy {
 
 interface DelayedData {
   readonly bytes: Buffer;
-  /** By the clock of `performance.now`. Unit: milliseconds. */
+  /** As a `performance.now()` time. */
   readonly deliverAt: number;
 }
 
-/** Forwards data from one socket to the other, as the state of the link between their hosts allows. */
+/**
+ * Copies data from `source` to `sink`, applying the delay, bandwidth limit and cuts of the link `from` →
+ * `to`.
+ */
 function forward(
   source: Socket,
   sink: Socket,
@@ -94,30 +96,29 @@ function forward(
   const queue: DelayedData[] = [];
   let queuedBytes = 0;
   let chunkCount = 0;
-  /** Time at which the link has transferred all queued data. */
+  // When the link will have finished transferring everything that is queued.
   let linkFreeAt = 0;
   let timer: NodeJS.Timeout | undefined;
   const deliverDue = (): void => {
     timer = undefined;
     const now = performance.now();
     const isCut = links.isCut(from, to);
-    for (let [head] = queue; head !== undefined && head.deliverAt <= now && !isCut; [head] = queue) {
+    for (let [next] = queue; next !== undefined && next.deliverAt <= now && !isCut; [next] = queue) {
       queue.shift();
-      queuedBytes -= head.bytes.length;
-      sink.write(head.bytes);
+      queuedBytes -= next.bytes.length;
+      sink.write(next.bytes);
     }
     if (queuedBytes < MAX_QUEUED_BYTES && source.isPaused()) source.resume();
-    const [head] = queue;
-    if (head === undefined) return;
-    timer = setTimeout(deliverDue, isCut ? CUT_LINK_POLL_MS : Math.max(1, head.deliverAt - now));
+    const [next] = queue;
+    if (next === undefined) return;
+    timer = setTimeout(deliverDue, isCut ? CUT_LINK_POLL_MS : Math.max(1, next.deliverAt - now));
   };
   source.on('data', (bytes: Buffer) => {
     chunkCount += 1;
     const now = performance.now();
-    // Data is delivered after all earlier data, so that its order is kept.
-    linkFreeAt =
-      Math.max(linkFreeAt, now + links.delayMs(from, to, chunkCount)) +
-      bytes.length / links.bytesPerMs(from, to);
+    // Queue behind earlier chunks, so that a shorter random delay cannot reorder them.
+    const transferStartsAt = Math.max(linkFreeAt, now + links.delayMs(from, to, chunkCount));
+    linkFreeAt = transferStartsAt + bytes.length / links.bytesPerMs(from, to);
     queue.push({ bytes, deliverAt: linkFreeAt });
     queuedBytes += bytes.length;
     if (queuedBytes >= MAX_QUEUED_BYTES) source.pause();

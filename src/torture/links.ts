@@ -7,18 +7,21 @@ import type { LatencyShape } from '../scenario/faults/links/latency-shape.ts';
 import type { StreamFault } from '../scenario/faults/links/link-fault.ts';
 import { separates } from '../scenario/faults/links/partition.ts';
 
-/** Delay of a lost packet before TCP resends it (RFC 6298: at least 200 ms in practice). */
+/** Over TCP, a lost packet shows up as a retransmission delay, which is at least 200 ms in practice. */
 const RETRANSMISSION_MS = 200;
-/** Longest delay of an exponential distribution, in means. */
-const MAX_MEANS = 8;
-/** Size of a packet on a link. */
+/** An exponential latency is capped at this multiple of its mean. */
+const MAX_LATENCY_FACTOR = 8;
+/** The assumed packet size, for converting a scenario's packet rate to bandwidth. */
 const PACKET_BYTES = 1_400;
 
-/** The state of all directed links: which are cut, and how much the others are delayed. */
+/**
+ * The current network faults of a torture run. Each `LinkProxy` asks this class whether the link from one
+ * host to another is cut, and what latency and bandwidth it has.
+ */
 export class Links {
   readonly #baseLatency: LatencyShape;
   readonly #randomStream: RandomStream;
-  /** Active faults by their number in the scenario. */
+  /** The active faults, by their number in the scenario. */
   readonly #faults = new Map<number, { readonly fault: LinkFault; readonly effect: StreamFault }>();
 
   constructor(baseLatency: LatencyShape, randomStream: RandomStream) {
@@ -26,45 +29,48 @@ export class Links {
     this.#randomStream = randomStream;
   }
 
-  /** @returns why real links cannot have the fault; undefined if they can */
-  install(number: number, fault: LinkFault): string | undefined {
+  /** Activates a fault. If it cannot be applied to a TCP stream, returns the reason instead. */
+  install(faultNumber: number, fault: LinkFault): string | undefined {
     const { streamFault } = getLinkFault(fault);
     if (typeof streamFault === 'string') return streamFault;
-    this.#faults.set(number, { fault, effect: streamFault(fault) });
+    this.#faults.set(faultNumber, { fault, effect: streamFault(fault) });
     return undefined;
   }
 
-  remove(number: number): void {
-    this.#faults.delete(number);
+  remove(faultNumber: number): void {
+    this.#faults.delete(faultNumber);
   }
 
   clear(): void {
     this.#faults.clear();
   }
 
-  /** Whether the link delivers no data at all. */
+  /** Whether the link delivers nothing at all. */
   isCut(from: number, to: number): boolean {
     for (const { fault, effect } of this.#faults.values())
       if (effect.isCut === true && affects(fault, from, to)) return true;
     return false;
   }
 
-  /** Draws the delay of a packet on a link. @param packet its number on the link @returns milliseconds */
-  delayMs(from: number, to: number, packet: number): number {
-    // Each purpose has its own random number: 0 and 1 are for the latency, the others for lost packets.
-    const random = (purpose: number) => draw(this.#randomStream, from, to, packet, purpose);
+  /**
+   * Returns the random delay of a packet. The same seed, link and packet number always give the same random
+   * draws.
+   */
+  delayMs(from: number, to: number, packetNumber: number): number {
+    // Purposes 0 and 1 are for the latency. Each fault uses its number plus 2 to decide on packet loss.
+    const random = (purpose: number) => draw(this.#randomStream, from, to, packetNumber, purpose);
     let latency = this.#baseLatency;
     let retransmissionMs = 0;
-    for (const [number, { fault, effect }] of this.#faults) {
+    for (const [faultNumber, { fault, effect }] of this.#faults) {
       if (!affects(fault, from, to)) continue;
       if (effect.latency !== undefined) latency = effect.latency;
-      if (effect.lost !== undefined && random(number + 2) < threshold(effect.lost))
+      if (effect.lost !== undefined && random(faultNumber + 2) < threshold(effect.lost))
         retransmissionMs += RETRANSMISSION_MS;
     }
     return drawLatency(latency, random(0), random(1)) + retransmissionMs;
   }
 
-  /** Bandwidth of a link. Unit: bytes per millisecond. */
+  /** Returns the link's bandwidth; infinite if it is not throttled. */
   bytesPerMs(from: number, to: number): number {
     let bandwidth = Number.POSITIVE_INFINITY;
     for (const { fault, effect } of this.#faults.values())
@@ -81,16 +87,16 @@ function affects(fault: LinkFault, sender: number, receiver: number): boolean {
 }
 
 /**
- * Converts a latency of the simulator, where a packet takes at least one tick, to that of a real network, where
- * it may take none.
+ * Samples a latency in milliseconds from two random uint32 values. Simulated packets take at least one tick,
+ * but real ones can take no time, so ranges are shifted down by one.
  */
 function drawLatency(shape: LatencyShape, random: number, tailRandom: number): number {
   switch (shape.kind) {
     case 'uniform':
       return scaleToRange(shape, random) - 1;
     case 'exponential':
-      // Inverse transform sampling: 32 random bits as a number between 0 and 1, both excluded.
-      return Math.min(MAX_MEANS * shape.mean, -Math.log((random + 1) / (2 ** 32 + 1)) * shape.mean);
+      // Inverse transform sampling, with `random` mapped to the open interval (0, 1).
+      return Math.min(MAX_LATENCY_FACTOR * shape.mean, -Math.log((random + 1) / (2 ** 32 + 1)) * shape.mean);
     case 'bimodal':
       return scaleToRange(tailRandom < threshold(shape.tail) ? shape.slow : shape.fast, random) - 1;
   }

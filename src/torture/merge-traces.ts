@@ -8,7 +8,7 @@ import type { StartedIncarnation } from './real-cluster.ts';
 import type { ReplayedIncarnation } from './replayed-incarnation.ts';
 import type { TimedEvent, TortureResult } from './torture.ts';
 
-/** An incarnation with the content of its flight record. */
+/** One run of a node's process, with the result of replaying its flight record (its recorded inputs). */
 export interface FlightOfIncarnation {
   readonly incarnation: StartedIncarnation;
   readonly replayed: ReplayedIncarnation;
@@ -17,31 +17,37 @@ export interface FlightOfIncarnation {
 type OperationNote = Extract<Note, { readonly kind: 'operation-judged' | 'operation-decided' }>;
 
 interface TimedNote {
-  /** Unit: microseconds since 1970. `alignOperationNotes` corrects it. */
+  /** In Unix microseconds. `alignOperationNotes` may adjust it. */
   at: number;
   readonly node: NodeId;
   readonly note: Note;
 }
 
-/** Times at which a client sent a request and received the reply. Unit: microseconds since 1970. */
+/** When a client sent a request and when it got the reply, in Unix microseconds. */
 interface RequestTimes {
   readonly requestedAt: number;
   readonly repliedAt: number | undefined;
 }
 
-/** Largest difference between the clocks of two processes on one machine. */
+/** The assumed limit on timestamp skew between two processes on one machine. */
 const MAX_CLOCK_DIFFERENCE_MICROS = 5_000;
-/** Events of the same microsecond are ordered by position: a request, its notes, then its reply. */
+/**
+ * An event's sort position is its time multiplied by this, plus a rank that breaks ties within a microsecond.
+ */
 const POSITIONS_PER_MICROSECOND = 4;
+const JUDGED_RANK = 1;
+const DECIDED_RANK = 2;
 
 /**
- * Merges the events that this process saw (requests, replies and faults) with the notes in the flight records of all
- * nodes, and adds the final records of the running nodes.
+ * Builds the single trace that the checkers judge after a torture run. It merges what the test process saw
+ * (requests, replies and faults) with the notes (diagnostic events) of all nodes, and appends each running
+ * node's final records.
  *
- * The order of events that this process saw is kept exactly. Notes are placed by the machine's clock, which may be off by
- * `MAX_CLOCK_DIFFERENCE_MICROS`: a note about an operation is kept between the request and its reply, and a judgement before the
- * decision that may depend on it. The final records of an aborted run are left out, since its cluster had no time to
- * converge.
+ * The test process's own events keep their exact order. Notes are placed by timestamp, and then nudged to
+ * respect causality: an operation's notes come between its request and its reply, and a replica's
+ * `operation-judged` comes before the coordinator's `operation-decided`.
+ *
+ * An aborted run gets no final records, because its cluster had no time to converge.
  */
 export function mergeTraces(
   result: TortureResult,
@@ -50,11 +56,12 @@ export function mergeTraces(
   const { events, startedAt, endTick } = result;
   const requestTimes = collectRequestTimes(events);
   const requestNumbers = mapRequestNumbers(events, flights);
-  const notes = flights.flatMap(({ replayed: { node, notes: all } }) =>
-    all.flatMap(({ at, note }): TimedNote[] => {
+  const notes = flights.flatMap(({ replayed: { node, notes: nodeNotes } }) =>
+    nodeNotes.flatMap(({ at, note }): TimedNote[] => {
       if (!isOperationNote(note)) return [{ at, node, note }];
-      const number = requestNumbers.get(note.request);
-      return number === undefined ? [] : [{ at, node, note: { ...note, request: requestId(number) } }];
+      const clientRequest = requestNumbers.get(note.request);
+      if (clientRequest === undefined) return [];
+      return [{ at, node, note: { ...note, request: requestId(clientRequest) } }];
     }),
   );
   alignOperationNotes(notes, requestTimes);
@@ -91,30 +98,31 @@ function collectRequestTimes(events: readonly TimedEvent[]): ReadonlyMap<number,
 }
 
 /**
- * Maps each node's request numbers to those of the clients, by the Idempotency-Key. A node retries operations
- * that certainly did not happen; the last attempt counts. A compare-and-swap begins with a read under the same
- * key.
+ * Maps the nodes' internal request IDs to the clients' request numbers, by Idempotency-Key. One client
+ * request can cause several internal ones. If the node retried, only the last attempt is mapped, and the read
+ * that precedes a compare-and-set is skipped.
  */
 function mapRequestNumbers(
   events: readonly TimedEvent[],
   flights: readonly FlightOfIncarnation[],
 ): ReadonlyMap<RequestId, number> {
-  const reads = new Set<number>();
+  const readRequests = new Set<number>();
   for (const { event } of events)
-    if (event.kind === 'requested' && event.operation.kind === 'read') reads.add(event.request);
+    if (event.kind === 'requested' && event.operation.kind === 'read') readRequests.add(event.request);
   const lastAttempts = new Map<number, { readonly at: number; readonly request: RequestId }>();
   for (const { replayed } of flights)
     for (const { at, request, operation } of replayed.requests) {
-      const number = parseIdempotencyKey(operation.token?.id);
-      if (number === undefined || (operation.kind === 'read') !== reads.has(number)) continue;
-      if (at >= (lastAttempts.get(number)?.at ?? 0)) lastAttempts.set(number, { at, request });
+      const clientRequest = parseIdempotencyKey(operation.token?.id);
+      if (clientRequest === undefined) continue;
+      if ((operation.kind === 'read') !== readRequests.has(clientRequest)) continue;
+      if (at >= (lastAttempts.get(clientRequest)?.at ?? 0)) lastAttempts.set(clientRequest, { at, request });
     }
-  return new Map([...lastAttempts].map(([number, { request }]) => [request, number]));
+  return new Map([...lastAttempts].map(([clientRequest, { request }]) => [request, clientRequest]));
 }
 
 /**
- * Corrects the times of notes about operations by at most the clock difference: a decision comes before the reply that a
- * client got, and each judgement before the decision that it may have caused.
+ * Corrects for clock skew, in place: moves each decision to no later than the client's reply, and no earlier
+ * than the replica judgements that may have caused it.
  */
 function alignOperationNotes(
   notes: readonly TimedNote[],
@@ -133,22 +141,25 @@ function alignOperationNotes(
       ({ at }) => at <= timedNote.at + MAX_CLOCK_DIFFERENCE_MICROS,
     );
     const times = requestTimes.get(timedNote.note.request);
-    const latest = Math.max(timedNote.at, ...earlierJudgements.map(({ at }) => at));
-    timedNote.at = Math.min(latest, times?.repliedAt ?? latest);
+    const latestAt = Math.max(timedNote.at, ...earlierJudgements.map(({ at }) => at));
+    timedNote.at = Math.min(latestAt, times?.repliedAt ?? latestAt);
     for (const judgement of earlierJudgements) judgement.at = Math.min(judgement.at, timedNote.at);
   }
 }
 
-/** Computes the place of a note among all events, see `POSITIONS_PER_MICROSECOND`. */
+/**
+ * Returns a note's sort position (see `POSITIONS_PER_MICROSECOND`), keeping it after its request and, where
+ * it must be, before the reply.
+ */
 function computePosition(at: number, note: Note, requestTimes: ReadonlyMap<number, RequestTimes>): number {
   if (!isOperationNote(note)) return at * POSITIONS_PER_MICROSECOND;
   const times = requestTimes.get(note.request);
-  const rank = note.kind === 'operation-judged' ? 1 : 2;
+  const rank = note.kind === 'operation-judged' ? JUDGED_RANK : DECIDED_RANK;
   if (times === undefined) return at * POSITIONS_PER_MICROSECOND + rank;
   const position = Math.max(at, times.requestedAt) * POSITIONS_PER_MICROSECOND + rank;
   const { repliedAt } = times;
   if (repliedAt === undefined) return position;
   const precedesReply = note.kind === 'operation-decided' || at <= repliedAt;
-  // The latest position before the reply is in the microsecond before it.
+  // The reply has rank 0, so anything before it must go in the previous microsecond.
   return precedesReply ? Math.min(position, (repliedAt - 1) * POSITIONS_PER_MICROSECOND + rank) : position;
 }

@@ -3,20 +3,23 @@ import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 
 export interface NodeProcessOptions {
-  /** Path of the script with the command `serve`. */
+  /** The path of the Orrery script to run with `serve`. */
   readonly program: string;
   readonly flags: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
-  /** Path of its log. */
+  /** The file that the process's stderr is appended to. */
   readonly log: string;
 }
 
-/** One incarnation of a real node: a child process that never outlives this process. */
+/**
+ * One run of a node in a torture test: a child process that the test can kill, pause and send fault commands
+ * to.
+ */
 export class NodeProcess {
   readonly #child: ChildProcess;
-  /** Resolves with the cause when the process has exited. */
+  /** Resolves when the process exits, with its signal or exit status. */
   readonly exited: Promise<string>;
-  /** Resolves when the node is up, or its process has exited. */
+  /** Resolves when the node reports that it is up, or when its process exits. */
   readonly listening: Promise<void>;
   #hasExited = false;
   #isExitExpected = false;
@@ -26,7 +29,7 @@ export class NodeProcess {
     const { PATH = '' } = process.env;
     this.#child = spawn(process.execPath, [program, 'serve', ...flags], {
       stdio: ['ignore', 'ignore', fd, 'ipc'],
-      // Ctrl-C must only reach this process, which then ends the others.
+      // Use a separate process group, so that Ctrl-C reaches only the parent, which then stops the nodes.
       detached: true,
       env: { PATH, ...environment },
     });
@@ -43,7 +46,7 @@ export class NodeProcess {
       this.#child.once('message', () => resolve());
       this.#child.once('exit', () => resolve());
     });
-    // Messages to a process that has just exited are lost, as intended.
+    // Ignore errors from signaling or messaging a process that has just exited.
     this.#child.on('error', () => {});
   }
 
@@ -51,13 +54,13 @@ export class NodeProcess {
     return this.#hasExited;
   }
 
-  /** Whether the node may exit without being killed, since it leaves the ring. */
+  /** Whether the node was asked to leave the ring, so that its exit is not a failure. */
   get isExitExpected(): boolean {
     return this.#isExitExpected;
   }
 
   /**
-   * Ends the process at once, like a power failure, except that written data survives in the system's cache.
+   * Kills the process with SIGKILL. Unlike in a power failure, unsynced writes survive in the OS page cache.
    */
   async kill(): Promise<void> {
     this.#child.kill('SIGKILL');
@@ -72,12 +75,12 @@ export class NodeProcess {
     this.#child.kill('SIGCONT');
   }
 
-  /** Sends a command of `live/fault-injection`, for faults that only the process itself can simulate. */
+  /** Sends a `FaultCommand` (see `live/fault-injection`) over IPC, for clock and disk faults. */
   sendCommand(command: object): void {
     if (this.#child.connected) this.#child.send(command, () => {});
   }
 
-  /** To be called before the node leaves the ring, since it exits afterwards. */
+  /** Call this before asking the node to leave the ring, after which it exits. */
   expectExit(): void {
     this.#isExitExpected = true;
   }

@@ -4,32 +4,33 @@ import { repeatActs } from './repeat-acts.ts';
 import { TortureError } from './torture-error.ts';
 
 interface TorturePlanOptions {
-  /** Number of hosts; by default that of the scenario. */
+  /** The number of hosts. Defaults to the scenario's. */
   readonly nodes?: number | undefined;
-  /** Duration of the fault injection. Unit: milliseconds. */
+  /** How long faults are injected. Defaults to one pass through the scenario. */
   readonly timeMs?: number | undefined;
 }
 
-/** Milliseconds of a real cluster for a tick of the profile `drill`. */
+/** Scenarios with the `drill` profile use coarse ticks, each worth this many real milliseconds. */
 const MS_PER_DRILL_TICK = 20;
 /**
- * Time from the end of all faults to the final check, if the scenario does not set it: all failures are
- * detected within 8 s, and replicas are compared once after that.
+ * The default time between the end of the faults and the final check. It covers failure detection (up to 8 s)
+ * and one round of replica comparison.
  */
 const CONVERGE_MS = 15_000;
-/** Shortest timeout of clients, longer than a real cluster needs for its five attempts of 200 ms. */
+/** The minimum client timeout. It exceeds the five attempts of 200 ms that a real cluster makes. */
 const MIN_TIMEOUT_MS = 2_000;
+/** The minimum pause between two operations of a client. */
 const MIN_THINK_MS = 5;
-/**
- * Maximum number of operations, since longer histories take too long to check. Clients of long runs pause longer
- * between them.
- */
+/** Longer histories take too long to check. In a long run, clients slow down to stay within this limit. */
 const MAX_OPERATIONS = 150_000;
+/** Clients start no later than this. */
+const MAX_WORKLOAD_START_MS = 1_000;
 
 /**
- * Converts a scenario for real processes, with one tick per millisecond and the settings of real clusters. Its
- * faults are repeated or stretched to fill the time. The simulator can run the result, too.
- * @throws TortureError
+ * Adapts a simulator scenario for a torture run on real processes: one tick becomes one millisecond, timing
+ * settings revert to real-world defaults, and the acts (scripted faults) are repeated or stretched to fill
+ * `timeMs`. The result is still a valid scenario for the simulator.
+ * @throws TortureError if the scenario cannot run on real processes
  */
 export function planTorture(scenario: Scenario, { nodes, timeMs }: TorturePlanOptions): Scenario {
   if (scenario.profile === 'classic')
@@ -45,10 +46,12 @@ export function planTorture(scenario: Scenario, { nodes, timeMs }: TorturePlanOp
   const msPerTick = scenario.profile === 'drill' ? MS_PER_DRILL_TICK : 1;
   const faultMs = timeMs ?? faultTicks * msPerTick;
   const rounds = Math.max(1, Math.round(faultMs / (faultTicks * msPerTick)));
+  // Milliseconds per scenario tick. A scenario that is already in real time is only compressed, never
+  // stretched.
   const stretch = msPerTick === 1 && faultMs >= faultTicks ? 1 : faultMs / (rounds * faultTicks);
   const acts = repeatActs(scenario.acts, { rounds, period: faultTicks, stretch, end: faultMs });
   const convergeMs = msPerTick === 1 ? (scenario.heal?.convergeTicks ?? CONVERGE_MS) : CONVERGE_MS;
-  const heal = {
+  const healAct = {
     kind: 'heal',
     at: faultMs,
     number: acts.reduce((max, act) => Math.max(max, act.number), 0) + 1,
@@ -59,7 +62,7 @@ export function planTorture(scenario: Scenario, { nodes, timeMs }: TorturePlanOp
     settings,
     hosts: planHosts(scenario, nodes, stretch),
     workload: scenario.workload && adaptWorkload(scenario.workload, scenario, faultMs + convergeMs / 4),
-    acts: [...acts, heal],
+    acts: [...acts, healAct],
     heal: { at: faultMs, convergeTicks: convergeMs },
     endTick: faultMs + convergeMs,
     remarks: [
@@ -71,17 +74,20 @@ export function planTorture(scenario: Scenario, { nodes, timeMs }: TorturePlanOp
 }
 
 /**
- * Leaves out the intervals that a scenario of the profile `drill` sets, since they do not fit real clusters.
+ * Drops the timing overrides (`...Ticks`) of a `drill` scenario, because their scale does not fit a real
+ * cluster.
  */
 function adaptSettings({ profile, settings }: Scenario): {
   readonly settings: SettingsOverrides;
   readonly remarks: readonly string[];
 } {
   if (profile === 'lan') return { settings, remarks: [] };
-  const omitted = Object.keys(settings).filter((name) => name.endsWith('Ticks'));
-  const adapted = Object.fromEntries(Object.entries(settings).filter(([name]) => !omitted.includes(name)));
-  const remark = `settings in the pace of a drill are left as real clusters have them: ${omitted.join(', ')}`;
-  return { settings: adapted, remarks: omitted.length === 0 ? [] : [remark] };
+  const omittedNames = Object.keys(settings).filter((name) => name.endsWith('Ticks'));
+  const adaptedSettings = Object.fromEntries(
+    Object.entries(settings).filter(([name]) => !omittedNames.includes(name)),
+  );
+  const remark = `settings in the pace of a drill are left as real clusters have them: ${omittedNames.join(', ')}`;
+  return { settings: adaptedSettings, remarks: omittedNames.length === 0 ? [] : [remark] };
 }
 
 function planHosts(
@@ -89,21 +95,21 @@ function planHosts(
   nodes: number | undefined,
   stretch: number,
 ): readonly HostPlan[] {
-  const count = nodes ?? hosts.length;
-  const mentioned = acts.flatMap((act) => {
+  const hostCount = nodes ?? hosts.length;
+  const mentionedHosts = acts.flatMap((act) => {
     if ('hosts' in act && act.hosts.kind === 'numbers') return act.hosts.numbers;
     return 'by' in act && act.by !== undefined ? [act.by] : [];
   });
-  const minCount = Math.max(1, ...mentioned);
-  if (count < minCount)
+  const minCount = Math.max(1, ...mentionedHosts);
+  if (hostCount < minCount)
     throw new TortureError(
-      `--nodes is ${count}, and the scenario speaks of n${minCount}; allowed: ${minCount} and more`,
+      `--nodes is ${hostCount}, and the scenario speaks of n${minCount}; allowed: ${minCount} and more`,
     );
   if (hosts.some(({ cluster }) => cluster !== undefined))
     throw new TortureError('it has hosts of several clusters, and real nodes are started as one');
   if (hosts.some(({ zone, weight }) => zone !== undefined || weight !== undefined))
     throw new TortureError('it has hosts with zones or weights, which real nodes do not have yet');
-  return Array.from({ length: count }, (_, index): HostPlan => {
+  return Array.from({ length: hostCount }, (_, index): HostPlan => {
     const number = index + 1;
     const plan = hosts[index];
     const startTick = plan?.joins === true ? Math.round(plan.startTick * stretch) : 0;
@@ -113,13 +119,14 @@ function planHosts(
 }
 
 function adaptWorkload(plan: WorkloadPlan, { settings }: Scenario, timeMs: number): WorkloadPlan {
-  const { clients, loop, level = settings.level, lists: _, watch: __, ...rest } = plan;
+  // Torture runs support neither listings nor watches.
+  const { clients, loop, level = settings.level, lists: _lists, watch: _watch, ...rest } = plan;
   const minThinkMs = Math.max(MIN_THINK_MS, Math.ceil((clients * timeMs) / MAX_OPERATIONS));
   return {
     ...rest,
     clients,
     conditions: 'cas',
-    startTick: Math.min(plan.startTick, 1_000),
+    startTick: Math.min(plan.startTick, MAX_WORKLOAD_START_MS),
     operations: MAX_OPERATIONS,
     timeoutTicks: Math.max(MIN_TIMEOUT_MS, plan.timeoutTicks),
     loop:

@@ -16,37 +16,39 @@ import { Links } from './links.ts';
 import { NodeProcess } from './node-process.ts';
 
 /**
- * Time at which the monotonic clock of the machine was 0. Unit: microseconds since 1970. Nodes get this value from here:
- * processes that each computed it would differ by up to tens of milliseconds on a busy machine.
+ * The Unix time, in microseconds, at which the machine's monotonic clock read 0. It is passed to every node,
+ * because values that each process computed itself would differ by tens of milliseconds on a busy machine.
  */
 const CLOCK_ZERO = Math.floor((performance.timeOrigin + performance.now()) * 1_000 - readMonotonicMicros());
 
-/** One incarnation of a node, with its flight record. */
+/** One run of a node's process. */
 export interface StartedIncarnation {
   readonly host: number;
   readonly node: NodeId;
-  /** Path of its flight record. */
+  /** The path of its flight record, the file of all its inputs. */
   readonly flight: string;
-  /** Whether its process was still running when the run ended. */
+  /** Whether the process was still running when the test ended. */
   isRunningAtEnd: boolean;
 }
 
-/** A place for a node, through all its incarnations. */
+/**
+ * A stand-in for one machine of the scenario: a port and a data folder, on which node processes come and go.
+ */
 export interface Host {
   readonly number: number;
   readonly port: number;
-  /** host:port for clients. Peers connect through proxies. */
+  /** The `host:port` for clients. Peers connect through proxies instead. */
   readonly address: string;
   state: 'waiting' | 'up' | 'paused' | 'crashed' | 'left';
-  /** The node that it runs. */
+  /** The ID of the node that currently runs here. It changes when the host loses its disk. */
   node: NodeId;
-  /** Number of processes that it has started. */
+  /** How many processes have been started on this host. */
   incarnations: number;
-  /** Number of nodes that it has run: one more each time it lost its disk. */
+  /** How many node IDs this host has had. */
   nodeCount: number;
-  /** Set while it runs a duplicate of another host's node, from a copy of that host's disk. */
+  /** Set while this host impersonates another host's node, by running on a copy of that host's disk. */
   copyOf: Host | undefined;
-  /** Tick at which its process last ended. */
+  /** The tick of the last injected crash. */
   stoppedAt: number;
   process: NodeProcess | undefined;
   openRequests: number;
@@ -54,30 +56,38 @@ export interface Host {
 
 export interface RealClusterOptions {
   readonly scenario: Scenario;
-  /** Folder for data, logs and flight records. */
+  /** The folder for data, logs and flight records. */
   readonly folder: string;
   readonly program: string;
   readonly storage: string;
-  /** @param atMicros microseconds since 1970 */
+  /** Called with each recorded event and its time in Unix microseconds. */
   readonly onEvent: (event: RareEvent, atMicros: number) => void;
 }
 
-/** Sizes of the ranges of request numbers, since each incarnation of each host gets its own range. */
+/**
+ * Each process gets its own range of `MAX_REQUESTS` request IDs, computed from its host number and start
+ * count.
+ */
 const MAX_INCARNATIONS = 1_024;
 const MAX_REQUESTS = 2 ** 24;
 const READY_TIMEOUT_MS = 60_000;
 const READY_POLL_MS = 50;
 const REPLY_TIMEOUT_MS = 2_000;
 
-/** All processes of a torture run, and the links between them. */
+/**
+ * The cluster of a torture run: one real node process per host, with a `LinkProxy` from each host to each
+ * other host. It starts, kills and pauses the processes, swaps their disks, and records all of this as trace
+ * events.
+ */
 export class RealCluster {
   readonly hosts: readonly Host[];
   readonly incarnations: StartedIncarnation[] = [];
   readonly links: Links;
-  /** Nodes that exited unexpectedly. */
+  /** Descriptions of the nodes that exited unexpectedly. */
   readonly unexpectedExits: string[] = [];
   readonly #options: RealClusterOptions;
   readonly #copies: DiskCopies;
+  /** Keyed by `formatLinkKey`. */
   readonly #proxies = new Map<string, { readonly port: number; readonly proxy: LinkProxy }>();
   #startedAt = 0;
   #lastEventAt = 0;
@@ -104,12 +114,12 @@ export class RealCluster {
         openRequests: 0,
       };
     });
-    // Index of the next port for a proxy. The first ports belong to the hosts.
+    // The first ports belong to the hosts, and the rest to the proxies.
     let portIndex = this.hosts.length;
     for (const from of this.hosts)
       for (const to of this.hosts) {
         if (from === to) continue;
-        this.#proxies.set(`${from.number} ${to.number}`, {
+        this.#proxies.set(formatLinkKey(from, to), {
           port: must(ports[portIndex], 'a port'),
           proxy: new LinkProxy(from.number, to, this.links),
         });
@@ -117,10 +127,13 @@ export class RealCluster {
       }
   }
 
-  /** @throws TortureError if there are too few free ports */
+  /**
+   * Empties the run's folder and starts the proxies, but no nodes. Throws `TortureError` if too few ports are
+   * free.
+   */
   static async open(options: RealClusterOptions): Promise<RealCluster> {
     const { length: hostCount } = options.scenario.hosts;
-    // One for each host, and one for each pair of different hosts.
+    // n hosts and n × (n − 1) proxies need n² ports.
     const cluster = new RealCluster(options, await findFreePorts(hostCount * hostCount));
     rmSync(options.folder, { recursive: true, force: true });
     mkdirSync(options.folder, { recursive: true });
@@ -128,16 +141,17 @@ export class RealCluster {
     return cluster;
   }
 
-  /** The time of tick 0. Unit: microseconds since 1970. */
+  /** The time of tick 0, in Unix microseconds. */
   get startedAt(): number {
     return this.#startedAt;
   }
 
-  /** Starts counting ticks. */
+  /** Makes the present moment tick 0. */
   startClock(): void {
     this.#startedAt = nowMicros();
   }
 
+  /** The current tick, in milliseconds since `startClock`; 0 before that. */
   get now(): number {
     return this.#startedAt === 0 ? 0 : Math.floor((nowMicros() - this.#startedAt) / 1_000);
   }
@@ -146,29 +160,32 @@ export class RealCluster {
     return must(this.hosts[number - 1], `host ${number}`);
   }
 
-  /** The host that runs a node, or has run it before it lost its disk. */
+  /** Returns the host that runs a node, or that ran it before losing its disk. */
   hostOfNode(node: number): Host {
-    // A host that lost its disk runs a node whose number is larger by the number of hosts.
+    // Each disk loss raises a host's node ID by the number of hosts.
     return this.host(((node - 1) % this.hosts.length) + 1);
   }
 
   record(event: RareEvent): void {
-    // No two events get the same time, since merging traces relies on their order.
+    // Keep timestamps strictly increasing, because `mergeTraces` sorts by them.
     this.#lastEventAt = Math.max(this.#lastEventAt + 1, nowMicros());
     this.#options.onEvent(event, this.#lastEventAt);
   }
 
+  /** Spawns a node process on the host. It founds the cluster or joins the hosts that have started before. */
   start(host: Host): void {
     const { folder, scenario, program, storage } = this.#options;
     host.incarnations += 1;
     host.state = 'up';
     const name = formatFolderName(host);
     const flight = join(folder, `${name}.${host.incarnations}.rec`);
-    const others = this.hosts.filter((other) => other !== host);
-    const joinedHosts =
-      host.number === 1 && host.nodeCount === 1 ? [] : others.filter(({ incarnations }) => incarnations > 0);
+    const otherHosts = this.hosts.filter((other) => other !== host);
+    const isFounder = host.number === 1 && host.nodeCount === 1;
+    const seedHosts = isFounder ? [] : otherHosts.filter(({ incarnations }) => incarnations > 0);
     const faultInjection = {
-      routes: Object.fromEntries(others.map((to) => [to.address, `127.0.0.1:${this.#proxy(host, to).port}`])),
+      routes: Object.fromEntries(
+        otherHosts.map((to) => [to.address, `127.0.0.1:${this.#proxy(host, to).port}`]),
+      ),
       settings: scenario.settings,
       clockZero: CLOCK_ZERO,
       firstRequest: (host.number * MAX_INCARNATIONS + host.incarnations) * MAX_REQUESTS,
@@ -183,9 +200,9 @@ export class RealCluster {
         `--node=${(host.copyOf ?? host).node}`,
         `--flight=${flight}`,
         '--flight-megabytes=1000000',
-        ...(joinedHosts.length === 0
+        ...(seedHosts.length === 0
           ? [`--replicas=${replicas}`]
-          : [`--join=${joinedHosts.map(({ address }) => address).join(',')}`]),
+          : [`--join=${seedHosts.map(({ address }) => address).join(',')}`]),
       ],
       environment: { ORRERY_DRILL: JSON.stringify(faultInjection) },
       log: join(folder, `${name}.log`),
@@ -211,8 +228,7 @@ export class RealCluster {
   }
 
   /**
-   * Copies the data of all nodes while they run. They are paused meanwhile, so that each copy is consistent, as a snapshot
-   * of a disk is.
+   * Backs up the data folders of all hosts. The nodes are paused meanwhile, so that each copy is consistent.
    */
   copyDisks(): void {
     const runningHosts = this.hosts.filter(({ state }) => state === 'up');
@@ -224,13 +240,16 @@ export class RealCluster {
     for (const host of runningHosts) host.process?.resume();
   }
 
-  /** Changes the data of a host that is down, before it restarts. Without a suitable copy it keeps its own. */
+  /**
+   * Swaps the disk of a stopped host before it restarts. If the requested copy does not exist, the disk stays
+   * as it is.
+   */
   changeDisk(host: Host, disk: DiskAtRestart): void {
     host.copyOf = undefined;
     const folderName = formatFolderName(host);
     if (disk.kind === 'older') this.#copies.restore(folderName, host.stoppedAt - disk.ticks, folderName);
     if (disk.kind === 'lost') {
-      // Without its data it restarts as a new node.
+      // Without its data, the host comes back as a new node.
       rmSync(join(this.#options.folder, folderName), { recursive: true, force: true });
       host.nodeCount += 1;
       host.node = nodeId(host.number + (host.nodeCount - 1) * this.hosts.length);
@@ -258,18 +277,24 @@ export class RealCluster {
   }
 
   /**
-   * Resets connections between hosts that are cut off from each other, and accepts new ones where links are
-   * restored.
+   * Resets the connections between hosts that are cut off in both directions, and lets all other pairs
+   * connect again.
    */
   updateConnections(): void {
-    for (const [name, { proxy }] of this.#proxies) {
-      const [from = 0, to = 0] = name.split(' ').map(Number);
-      if (this.links.isCut(from, to) && this.links.isCut(to, from)) proxy.resetAndRefuse();
-      else proxy.acceptAgain();
-    }
+    for (const from of this.hosts)
+      for (const to of this.hosts) {
+        if (from === to) continue;
+        const { proxy } = this.#proxy(from, to);
+        if (this.links.isCut(from.number, to.number) && this.links.isCut(to.number, from.number))
+          proxy.resetAndRefuse();
+        else proxy.acceptAgain();
+      }
   }
 
-  /** Waits until all running nodes are ready. @returns what prevents it; undefined if all are ready */
+  /**
+   * Waits until all running nodes are ready. Returns a description of the problem on a timeout or an
+   * unexpected exit.
+   */
   async waitUntilReady(connections: Connections): Promise<string | undefined> {
     const deadline = performance.now() + READY_TIMEOUT_MS;
     for (const host of this.hosts) {
@@ -282,7 +307,7 @@ export class RealCluster {
     return undefined;
   }
 
-  /** Ends all processes. */
+  /** Kills all processes and closes the proxies. */
   async close(): Promise<void> {
     this.#isClosing = true;
     for (const host of this.hosts) {
@@ -294,7 +319,7 @@ export class RealCluster {
     for (const { proxy } of this.#proxies.values()) proxy.close();
   }
 
-  /** Waits for the end of a process, and records it unless it was killed on purpose. */
+  /** Waits for a process to exit, and records a crash unless the exit was intended. */
   async #recordExit(host: Host, nodeProcess: NodeProcess): Promise<void> {
     const cause = await nodeProcess.exited;
     if (this.#isClosing || host.process !== nodeProcess || host.state === 'crashed') return;
@@ -308,17 +333,21 @@ export class RealCluster {
   }
 
   #proxy(from: Host, to: Host) {
-    return must(this.#proxies.get(`${from.number} ${to.number}`), 'a proxy');
+    return must(this.#proxies.get(formatLinkKey(from, to)), 'a proxy');
   }
 }
 
-/** The data folder of a host's process, relative to that of the run. */
+function formatLinkKey(from: Host, to: Host): string {
+  return `${from.number} ${to.number}`;
+}
+
+/** Returns the name of a host's data folder within the run's folder. */
 function formatFolderName({ number, copyOf }: Host): string {
   return copyOf === undefined ? `n${number}` : `n${number}.copy`;
 }
 
 async function isReady({ address }: Host, connections: Connections): Promise<boolean> {
-  const exchange = await connections.send({
+  const result = await connections.send({
     method: 'GET',
     address,
     path: '/ready',
@@ -326,15 +355,15 @@ async function isReady({ address }: Host, connections: Connections): Promise<boo
     body: undefined,
     deadline: performance.now() + REPLY_TIMEOUT_MS,
   });
-  return exchange.kind === 'answered' && exchange.answer.status === 200;
+  return result.kind === 'answered' && result.answer.status === 200;
 }
 
-/** The time in microseconds since 1970. */
+/** Returns the current time in Unix microseconds. */
 function nowMicros(): number {
   return Math.floor(CLOCK_ZERO + readMonotonicMicros());
 }
 
-/** Reads the monotonic clock, which all processes of the machine share. */
+/** Reads the monotonic clock, which is shared by all processes on the machine. */
 function readMonotonicMicros(): number {
   const [seconds, nanoseconds] = process.hrtime();
   return seconds * 1_000_000 + nanoseconds / 1_000;

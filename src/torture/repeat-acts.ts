@@ -5,35 +5,36 @@ import type { HostSelector } from '../scenario/host-selector.ts';
 
 export interface Repetition {
   readonly rounds: number;
-  /** Duration of a round. Unit: ticks of the scenario. */
+  /** The length of one round, in scenario ticks. */
   readonly period: number;
-  /** Milliseconds per tick of the scenario. */
+  /** Milliseconds per scenario tick. */
   readonly stretch: number;
-  /** Time at which all faults end. Unit: milliseconds. */
+  /** Acts at or after this time, in milliseconds, are dropped. */
   readonly end: number;
 }
 
 /**
- * Repeats the acts of a scenario in rounds. Each round has its own act numbers and faults, and ends those that
- * are still active. Requests in the scenario are sent once only, since their values must be unique.
+ * Repeats a scenario's acts (scripted steps, mostly faults) for several rounds, to fill a long torture run.
+ * Each round gets fresh act and fault numbers, and finishes by ending any faults that are still active.
+ * Scripted requests are sent in the first round only, because their values must be unique.
  */
 export function repeatActs(
   acts: readonly Act[],
   { rounds, period, stretch, end }: Repetition,
 ): readonly Act[] {
-  const withoutHeal = acts.filter(({ kind }) => kind !== 'heal');
-  const round = [...withoutHeal, ...planFaultEnds(withoutHeal, period - 1)];
-  const numbersPerRound = 1 + round.reduce((max, { number }) => Math.max(max, number), 0);
-  const faultsPerRound =
-    1 + withoutHeal.reduce((max, act) => ('fault' in act ? Math.max(max, act.fault) : max), 0);
+  const scriptedActs = acts.filter(({ kind }) => kind !== 'heal');
+  const roundActs = [...scriptedActs, ...planFaultEnds(scriptedActs, period - 1)];
+  const actNumbersPerRound = 1 + roundActs.reduce((max, { number }) => Math.max(max, number), 0);
+  const faultNumbersPerRound =
+    1 + scriptedActs.reduce((max, act) => ('fault' in act ? Math.max(max, act.fault) : max), 0);
   return Array.from({ length: rounds }, (_, roundIndex) =>
-    round
+    roundActs
       .filter((act) => roundIndex === 0 || act.kind !== 'request')
       .map((act) =>
         shiftAct(act, {
           at: Math.round((roundIndex * period + act.at) * stretch),
-          numbers: roundIndex * numbersPerRound,
-          faults: roundIndex * faultsPerRound,
+          actOffset: roundIndex * actNumbersPerRound,
+          faultOffset: roundIndex * faultNumbersPerRound,
         }),
       ),
   )
@@ -41,39 +42,43 @@ export function repeatActs(
     .filter(({ at }) => at < end);
 }
 
+/** Returns a copy of an act at a new time, with its act and fault numbers offset. */
 function shiftAct(
   act: Act,
-  shift: { readonly at: number; readonly numbers: number; readonly faults: number },
+  shift: { readonly at: number; readonly actOffset: number; readonly faultOffset: number },
 ): Act {
-  const number = act.number + shift.numbers;
-  const hosts = 'hosts' in act ? { hosts: shiftSelector(act.hosts, shift.numbers) } : {};
-  const fault = 'fault' in act ? { fault: act.fault + shift.faults } : {};
+  const number = act.number + shift.actOffset;
+  const hosts = 'hosts' in act ? { hosts: shiftSelector(act.hosts, shift.actOffset) } : {};
+  const fault = 'fault' in act ? { fault: act.fault + shift.faultOffset } : {};
   return { ...act, at: shift.at, number, ...hosts, ...fault } as Act;
 }
 
-function shiftSelector(hosts: HostSelector, shift: number): HostSelector {
-  return hosts.kind === 'chosen-by' ? { kind: 'chosen-by', act: hosts.act + shift } : hosts;
+function shiftSelector(hosts: HostSelector, actOffset: number): HostSelector {
+  return hosts.kind === 'chosen-by' ? { kind: 'chosen-by', act: hosts.act + actOffset } : hosts;
 }
 
-/** Plans acts that end all faults that are still active at the end of a round. */
+/** Returns acts, at tick `at`, that end every fault that `acts` leaves active. */
 function planFaultEnds(acts: readonly Act[], at: number): readonly Act[] {
   const activeFaults = acts.filter(
     (act, index) => !acts.slice(index + 1).some((later) => isEndOf(later, act)),
   );
-  const ends = new Map(activeFaults.flatMap(planFaultEnd).map((action) => [JSON.stringify(action), action]));
+  // Keyed by JSON to drop duplicates.
+  const endActions = new Map(
+    activeFaults.flatMap(planFaultEnd).map((action) => [JSON.stringify(action), action]),
+  );
   const lastNumber = acts.reduce((max, act) => Math.max(max, act.number), 0);
-  return [...ends.values()].map((action, index) => ({ ...action, at, number: lastNumber + 1 + index }));
+  return [...endActions.values()].map((action, index) => ({ ...action, at, number: lastNumber + 1 + index }));
 }
 
-/**
- * Plans the end of a fault. It refers to the hosts of the fault by their numbers, or by the act that selected them.
- */
+/** Returns the action that ends the fault started by `act`, or none if the act needs no ending. */
 function planFaultEnd(act: Act): readonly Action[] {
   if (act.kind === 'install-fault' || act.kind === 'isolate')
     return [{ kind: 'remove-fault', fault: act.fault }];
-  const end = 'hosts' in act && !isEndAct(act) ? getHostFault(act).endAction?.() : undefined;
-  if (end === undefined || !('hosts' in act)) return [];
-  return [
-    { ...end, hosts: act.hosts.kind === 'numbers' ? act.hosts : { kind: 'chosen-by', act: act.number } },
-  ];
+  if (!('hosts' in act) || isEndAct(act)) return [];
+  const endAction = getHostFault(act).endAction?.();
+  if (endAction === undefined) return [];
+  // Hosts that are picked at run time are referred to through the act that picked them.
+  const hosts: HostSelector =
+    act.hosts.kind === 'numbers' ? act.hosts : { kind: 'chosen-by', act: act.number };
+  return [{ ...endAction, hosts }];
 }

@@ -3,30 +3,35 @@ import type { Note } from '../core/note.ts';
 import type { Operation } from '../core/operation.ts';
 import type { SurveyedRecord } from '../trace/event.ts';
 
-/** The content of one incarnation's flight record, after replaying it. */
+/**
+ * The result of replaying a flight record, the recorded inputs of one run (incarnation) of a real node. The
+ * `replay` command prints it, and `mergeTraces` combines those of a torture run into one trace.
+ */
 export interface ReplayedIncarnation {
   readonly node: NodeId;
   readonly incarnation: number;
-  /** Time of the node's clock at the start and at the last input. */
+  /** The node's clock at boot and at the last input. */
   readonly startedAt: number;
   readonly endedAt: number;
-  /** Notes of the node. Times: microseconds since 1970, by the machine's clock. */
+  /** The node's diagnostic events. `at` is the machine's time, in Unix microseconds. */
   readonly notes: readonly { readonly at: number; readonly note: Note }[];
-  /** Requests of clients, under the node's own numbers. */
+  /** The client requests that the node handled, under its own request IDs. */
   readonly requests: readonly {
     readonly at: number;
     readonly request: RequestId;
     readonly operation: Operation;
   }[];
+  /** The numbers of messages sent and received, and of inputs replayed. */
   readonly sent: number;
   readonly received: number;
   readonly inputs: number;
+  /** The final hash of all inputs and effects. */
   readonly digest: string;
-  /** Number of digests in the record. */
+  /** The number of recorded digests that the replay was compared with. */
   readonly checkedDigests: number;
-  /** Number of inputs before the first difference between record and replay; undefined if there is none. */
+  /** The number of inputs before the first digest mismatch; undefined if the replay matched throughout. */
   readonly firstDifferenceAt: number | undefined;
-  /** Records and view of the ring after the last input; undefined if the node had left the ring. */
+  /** The node's final member list and stored records; undefined if it had left the ring. */
   readonly survey:
     | { readonly members: readonly number[]; readonly records: readonly SurveyedRecord[] }
     | undefined;

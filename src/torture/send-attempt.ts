@@ -2,20 +2,22 @@ import type { Connections } from '../client/connections.ts';
 import type { Operation, OperationResult } from '../core/operation.ts';
 
 export interface AttemptResult {
-  /** Undefined if the node may have got the request, but did not reply. */
+  /** Undefined if the node may have received the request but did not respond. */
   readonly outcome: OperationResult | undefined;
-  /** ETag of the current value, if the node returned it. */
+  /** The ETag of the current value, if the node returned one. */
   readonly etag: string | undefined;
 }
 
-/** A request that sends an operation to one node. */
+/** One operation of a torture run, to be sent to one node. */
 export interface Attempt {
   readonly operation: Operation;
-  /** host:port of the coordinator. */
+  /** The node's `host:port`. */
   readonly address: string;
-  /** Idempotency-Key of the operation, which is also in the node's flight record. */
+  /**
+   * Sent as the Idempotency-Key header, which also identifies the operation in the node's recorded inputs.
+   */
   readonly idempotencyKey: string;
-  /** The ETag of a value that an earlier reply returned; compare-and-swap needs it. */
+  /** Looks up a value's ETag from earlier responses. Compare-and-set needs it. */
   readonly findEtag: (value: string) => string | undefined;
   readonly timeoutMs: number;
 }
@@ -29,8 +31,8 @@ interface HttpRequest {
 const UNAVAILABLE: OperationResult = { kind: 'failed', reason: 'unavailable' };
 
 /**
- * Sends an operation to one node over HTTP, without retries. Its outcome is `failed` if the node certainly did not get it.
- * Values are JSON texts, as nodes store them.
+ * Translates a simulator operation into an HTTP request, sends it once, and translates the response back. The
+ * outcome is `failed` if the request was definitely not sent. Values must already be JSON text.
  */
 export async function sendAttempt(connections: Connections, attempt: Attempt): Promise<AttemptResult> {
   const { operation, address, timeoutMs, idempotencyKey } = attempt;
@@ -39,7 +41,7 @@ export async function sendAttempt(connections: Connections, attempt: Attempt): P
   const isConditional = 'if-match' in headers || 'if-none-match' in headers || method === 'POST';
   if (operation.level !== undefined && !isConditional) query.set('level', operation.level);
   if ('ttl' in operation && operation.ttl !== undefined) query.set('ttl_ms', String(operation.ttl));
-  const exchange = await connections.send({
+  const result = await connections.send({
     method,
     address,
     path: `/kv/${encodeURIComponent(operation.key)}?${query}`,
@@ -47,9 +49,9 @@ export async function sendAttempt(connections: Connections, attempt: Attempt): P
     body: typeof value === 'string' ? { value: JSON.parse(value) as unknown } : undefined,
     deadline: performance.now() + timeoutMs,
   });
-  if (exchange.kind !== 'answered')
-    return { outcome: exchange.kind === 'not-sent' ? UNAVAILABLE : undefined, etag: undefined };
-  const { answer } = exchange;
+  if (result.kind !== 'answered')
+    return { outcome: result.kind === 'not-sent' ? UNAVAILABLE : undefined, etag: undefined };
+  const { answer } = result;
   return { outcome: parseOutcome(operation, answer), etag: answer.etag };
 }
 
@@ -69,7 +71,7 @@ function toHttpRequest({ operation, findEtag }: Attempt): HttpRequest {
       const { expected, value } = operation;
       const method = value === null ? 'DELETE' : 'PUT';
       if (expected === null) return { method, headers: { 'if-none-match': '*' }, value };
-      // An ETag that matches nothing fails, as a wrong expected value does.
+      // If the expected value was never seen, send an ETag that cannot match.
       return { method, headers: { 'if-match': findEtag(expected) ?? '"unknown"' }, value };
     }
   }
@@ -97,8 +99,7 @@ function parseOutcome(
         ? { kind: 'unknown', reason: 'partial-write' }
         : UNAVAILABLE;
     default:
-      // Any other status says nothing about the operation, so the checkers must not conclude anything from
-      // it.
+      // Any other status says nothing about the operation, so the checkers must allow either outcome.
       return { kind: 'unknown', reason: 'partial-write' };
   }
 }

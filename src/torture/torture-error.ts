@@ -1,5 +1,6 @@
 /**
- * A scenario that cannot run on real processes, or a machine that is unsuitable; the message says what to do.
+ * Thrown if a scenario cannot run on real processes, or this machine cannot host it. The message says what to
+ * do.
  */
 export class TortureError extends Error {
   override readonly name = 'TortureError';

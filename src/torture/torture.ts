@@ -14,44 +14,51 @@ import { RealCluster } from './real-cluster.ts';
 import { TortureError } from './torture-error.ts';
 
 export interface TortureOptions {
-  /** From `planTorture`. */
+  /** A scenario that `planTorture` has adapted. */
   readonly scenario: Scenario;
-  /** Folder for data, logs and flight records. Emptied first. */
+  /** The folder for data, logs and flight records. It is emptied first. */
   readonly folder: string;
-  /** Path of the program with the command `serve`. */
+  /** The path of the Orrery script to run with `serve`. */
   readonly program: string;
   readonly storage: string;
-  /** Called for each event. */
+  /** Called with each event as it happens. */
   readonly onEvent: (event: RareEvent) => void;
-  /** Ends the run early, and all processes. */
+  /** Aborts the run and kills all processes. */
   readonly signal: AbortSignal;
 }
 
-/** An event with its time. Unit: microseconds since 1970. */
+/** An event and its time in Unix microseconds. */
 export interface TimedEvent {
   readonly at: number;
   readonly event: RareEvent;
 }
 
-/** The result of a torture run, before it is checked. */
+/** The raw result of a torture run, before `mergeTraces` and the checkers process it. */
 export interface TortureResult {
   /** Requests, replies and faults, in order. */
   readonly events: readonly TimedEvent[];
+  /** Every node process that was started. */
   readonly incarnations: readonly StartedIncarnation[];
-  /** The time of tick 0. Unit: microseconds since 1970. */
+  /** The time of tick 0, in Unix microseconds. */
   readonly startedAt: number;
   readonly endTick: number;
-  /** The faults that were injected. A scenario with these acts reproduces them in the simulator. */
+  /** The faults as they were really injected. The simulator can replay them. */
   readonly injected: readonly Act[];
-  /** Nodes that exited unexpectedly, or did not become ready at the end. */
+  /** Descriptions of the nodes that exited unexpectedly, or were not ready at the end. */
   readonly unexpectedExits: readonly string[];
   /** False if the run was aborted. */
   readonly isComplete: boolean;
 }
 
 const MAX_CONNECTIONS = 64;
+/** The timeout of scripted requests in a scenario without a workload. */
+const DEFAULT_REQUEST_TIMEOUT_MS = 2_000;
 
-/** Runs a scenario on real processes. They have all ended when it returns or throws. @throws TortureError */
+/**
+ * Runs a torture test: starts a cluster of real node processes, plays the scenario's workload and faults
+ * against it, and returns what happened. No process is left running when this returns or throws.
+ * @throws TortureError if the cluster cannot be started
+ */
 export async function torture(options: TortureOptions): Promise<TortureResult> {
   const { scenario, signal } = options;
   const events: TimedEvent[] = [];
@@ -63,17 +70,19 @@ export async function torture(options: TortureOptions): Promise<TortureResult> {
     },
   });
   const connections = new Connections({ token: undefined, ca: undefined, connections: MAX_CONNECTIONS });
-  const world = new LiveClientsWorld(cluster, connections, scenario.workload?.timeoutTicks ?? 2_000);
+  const requestTimeoutMs = scenario.workload?.timeoutTicks ?? DEFAULT_REQUEST_TIMEOUT_MS;
+  const world = new LiveClientsWorld(cluster, connections, requestTimeoutMs);
   let injected: readonly Act[] = [];
   try {
     for (const { number } of scenario.hosts)
       cluster.record({ kind: 'host-created', tick: tick(0), node: nodeId(number) });
-    const [founder, ...others] = cluster.hosts.filter(
+    // Hosts marked `joins` start later, during the scenario.
+    const [founder, ...otherHosts] = cluster.hosts.filter(
       ({ number }) => scenario.hosts[number - 1]?.joins !== true,
     );
     if (founder !== undefined) cluster.start(founder);
     await requireReady(cluster, connections, options);
-    for (const host of others) cluster.start(host);
+    for (const host of otherHosts) cluster.start(host);
     await requireReady(cluster, connections, options);
     cluster.startClock();
     injected = await playScenario(cluster, world, connections, scenario, signal);
@@ -89,7 +98,9 @@ export async function torture(options: TortureOptions): Promise<TortureResult> {
   return { events, incarnations, injected, startedAt, endTick, unexpectedExits, isComplete: !signal.aborted };
 }
 
-/** @throws TortureError */
+/**
+ * Waits until the started nodes are ready. Throws `TortureError` if they never are, or if the run is aborted.
+ */
 async function requireReady(
   cluster: RealCluster,
   connections: Connections,
@@ -100,6 +111,9 @@ async function requireReady(
     throw new TortureError(`${problem ?? 'stopped'} before anything was played: see the logs in ${folder}`);
 }
 
+/**
+ * Starts the workload and performs the scenario's steps on schedule. Returns the faults that were injected.
+ */
 async function playScenario(
   cluster: RealCluster,
   world: LiveClientsWorld,
@@ -140,21 +154,21 @@ async function playScenario(
     if (!(await sleepUntil(cluster, at, signal))) return faultInjector.injected;
     await run();
   }
-  // A busy machine may inject the last faults late. The cluster still gets its full time to converge.
+  // On a busy machine the last faults may be late. Give the cluster its full time to converge anyway.
   await sleepUntil(cluster, Math.max(endTick, cluster.now + (scenario.heal?.convergeTicks ?? 0)), signal);
   return faultInjector.injected;
 }
 
-/** @returns false if the run was aborted */
+/** Sleeps until tick `at`. Resolves with false if the run is aborted first. */
 function sleepUntil(cluster: RealCluster, at: number, signal: AbortSignal): Promise<boolean> {
   return new Promise((resolve) => {
     if (signal.aborted) return resolve(false);
-    const end = (): void => {
+    const finish = (): void => {
       clearTimeout(timer);
-      signal.removeEventListener('abort', end);
+      signal.removeEventListener('abort', finish);
       resolve(!signal.aborted);
     };
-    const timer = setTimeout(end, Math.max(0, at - cluster.now));
-    signal.addEventListener('abort', end);
+    const timer = setTimeout(finish, Math.max(0, at - cluster.now));
+    signal.addEventListener('abort', finish);
   });
 }
