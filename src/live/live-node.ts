@@ -19,7 +19,7 @@ import { getRingIdentity, withoutFoundingEpoch } from './other-cluster.ts';
 import { findUnreadyReason } from './readiness.ts';
 import { Problem } from './rest/problem.ts';
 import type { Clock } from './runtime/clock.ts';
-import { openClock } from './runtime/clock.ts';
+import { createClock } from './runtime/clock.ts';
 import { RequestQueue } from './runtime/request-queue.ts';
 import type { Runtime } from './runtime/runtime.ts';
 import { Watchers } from './runtime/watchers.ts';
@@ -86,7 +86,7 @@ export class LiveNode {
     this.#options = { ...options, recovery: { ...recovery, entries: [] } };
     this.#recoveredLog = { ...(folder.isFounder ? recovery : withoutFoundingEpoch(recovery, folder.node)) };
     this.#joiner = new ClusterJoiner(this.#options, this);
-    this.#clock = faultInjection?.wrapClock(openClock()) ?? openClock();
+    this.#clock = faultInjection?.wrapClock(createClock()) ?? createClock();
     this.address = address;
     this.requestQueue = new RequestQueue(
       () => this.#servingRuntime,
@@ -137,8 +137,8 @@ export class LiveNode {
         runtime: this.runtime,
         expectedNodes: this.#options.configuration.expectNodes,
         unreachableOwners: this.unreachableOwners,
-        lostAt: this.mesh.lostAt,
-        otherAddress: this.mesh.otherAddress,
+        lastDisconnectAt: this.mesh.lastDisconnectAt,
+        duplicateAddress: this.mesh.duplicateAddress,
         refusals: this.#joiner.refusals,
       })
     );
@@ -303,6 +303,6 @@ export class LiveNode {
     handleClaimNote(note, this, this.#options.folder.incarnation);
     this.noteCounts[note.kind] = (this.noteCounts[note.kind] ?? 0) + 1;
     this.memberHealth.apply(note);
-    logNote(note, this.#options.log, this.id, this.mesh.otherAddress);
+    logNote(note, this.#options.log, this.id, this.mesh.duplicateAddress);
   }
 }

@@ -14,7 +14,7 @@ const MAX_RECONNECT_DELAY_MS = 3_000;
 /** The part of `LiveNode` that `handleClaimNote` needs. */
 interface ClaimingNode {
   readonly id: NodeId;
-  readonly mesh: Pick<Mesh, 'reconnect' | 'otherAddress'>;
+  readonly mesh: Pick<Mesh, 'reconnect' | 'duplicateAddress'>;
   /** Undefined before the node has joined a ring. */
   readonly runtime: { readonly isReplaced: boolean } | undefined;
   fail(error: Error): void;
@@ -30,7 +30,7 @@ export function handleClaimNote(note: Note, node: ClaimingNode, announcedIncarna
   const { id, mesh } = node;
   if (note.kind === 'claim-granted' && note.incarnation !== announcedIncarnation)
     setImmediate(() => mesh.reconnect());
-  if (note.kind === 'superseded') node.fail(new ServeError(formatDuplicateNode(id, mesh.otherAddress)));
+  if (note.kind === 'superseded') node.fail(new ServeError(formatDuplicateNode(id, mesh.duplicateAddress)));
   if (note.kind !== 'claim-refused' || note.because !== 'taken') return;
   // Two processes that start together may each win some of the grants. Reconnecting releases this one's
   // grants, so that the other process can collect them all.

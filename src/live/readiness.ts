@@ -15,9 +15,9 @@ export interface ReadinessState {
   /** The owners (nodes that hold part of the ring) that this node has no connection to. */
   readonly unreachableOwners: readonly NodeId[];
   /** When a peer last disconnected, as `performance.now()`. */
-  readonly lostAt: number;
+  readonly lastDisconnectAt: number;
   /** A different address that peers advertise for this node's ID, if any. */
-  readonly otherAddress: string | undefined;
+  readonly duplicateAddress: string | undefined;
   /** The latest connection failure per peer address. */
   readonly refusals: ReadonlyMap<string, string>;
 }
@@ -27,11 +27,11 @@ export interface ReadinessState {
  * it can.
  */
 export function findUnreadyReason(state: ReadinessState): string | undefined {
-  const { node, runtime, expectedNodes, unreachableOwners, lostAt, otherAddress } = state;
+  const { node, runtime, expectedNodes, unreachableOwners, lastDisconnectAt, duplicateAddress } = state;
   const refusals = [...state.refusals].map(([address, reason]) => `${address}: ${reason}`);
   const refusalSuffix = refusals.length === 0 ? '' : ` (${refusals.join('; ')})`;
   if (runtime === undefined) return `it is waiting to join${refusalSuffix}`;
-  if (runtime.isReplaced) return formatDuplicateNode(node, otherAddress);
+  if (runtime.isReplaced) return formatDuplicateNode(node, duplicateAddress);
   if (runtime.node === undefined)
     return `it is waiting for replies of most other owners of the ring${refusalSuffix}`;
   if (runtime.process.isRelearning) return formatOutdatedDisk(node);
@@ -43,7 +43,7 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
     return `it accepts no writes before the cluster has ${expectedNodes} nodes: start the others with --join`;
   const reachableCount = ownerCount - unreachableOwners.length;
   const hasMajority = reachableCount > ownerCount / 2;
-  if (hasMajority || performance.now() - lostAt < RECONNECT_GRACE_MS) return undefined;
+  if (hasMajority || performance.now() - lastDisconnectAt < RECONNECT_GRACE_MS) return undefined;
   return `it can reach only ${reachableCount - 1} of the ${ownerCount - 1} other owners of the ring${refusalSuffix}`;
 }
 

@@ -2,7 +2,7 @@ import type { WorkerPool } from '../controller/worker-pool.ts';
 import { badRequest, Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
 import { json } from '../rest/reply.ts';
-import { requireKey, requireParameter } from './key-pages.ts';
+import { requireKey, requireParameter } from './legacy-request.ts';
 
 /** Number of keys that `/api/testKeys` writes. */
 const TEST_KEY_COUNT = 10;

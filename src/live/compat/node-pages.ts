@@ -1,8 +1,11 @@
+import type { Operation, OperationResult } from '../../core/operation.ts';
 import type { NodeContext } from '../rest/node-routes.ts';
 import { dumpRecords } from '../rest/pages.ts';
+import { Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
 import { json } from '../rest/reply.ts';
-import { handleKeyPage } from './key-pages.ts';
+import type { RequestQueue } from '../runtime/request-queue.ts';
+import { requireKey, requireParameter } from './legacy-request.ts';
 
 /**
  * Handles a node's legacy routes (`--compat`). Returns undefined for other paths; throws or rejects with
@@ -26,4 +29,39 @@ export function handleNodePage(
     default:
       return undefined;
   }
+}
+
+/**
+ * Handles the legacy routes `GET /getKey?key=k` and `GET /setKey?key=k&value=v` (`--compat`). Values are
+ * strings.
+ */
+function handleKeyPage(
+  requestQueue: RequestQueue,
+  path: '/getKey' | '/setKey',
+  query: URLSearchParams,
+): Promise<HttpReply> {
+  const key = requireKey(query);
+  const operation: Operation =
+    path === '/getKey'
+      ? { kind: 'read', key }
+      : { kind: 'put', key, value: JSON.stringify(requireParameter(query, 'value')) };
+  return new Promise((resolve, reject) => {
+    requestQueue.submit(operation, undefined, (result) => {
+      try {
+        resolve(createKeyReply(operation, result));
+      } catch (error) {
+        reject(error);
+      }
+    });
+  });
+}
+
+function createKeyReply({ kind, key }: Operation, result: OperationResult): HttpReply {
+  const isRead = kind === 'read';
+  if (result.kind === 'ok' && isRead)
+    return { body: `{"key":${JSON.stringify(key)},"value":${result.value ?? 'null'}}` };
+  if (result.kind === 'ok') return { body: JSON.stringify({ status: 'success', key }) };
+  if (result.kind === 'failed' && result.reason === 'not-found')
+    return { status: 404, body: JSON.stringify({ key, value: null }) };
+  throw new Problem(503, 'Too few replicas', `the ${isRead ? 'read' : 'write'} is ${result.kind}: ask again`);
 }

@@ -59,7 +59,7 @@ export class ClusterFile {
   }
 
   /** Allocates a node ID that has never been used. */
-  takeNodeNumber(): number {
+  allocateNodeId(): number {
     const { nextNode } = this.#state;
     this.#update({ nextNode: nextNode + 1 });
     return nextNode;

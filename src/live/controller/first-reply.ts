@@ -12,7 +12,7 @@ const MIN_SERVER_ERROR_STATUS = 500;
  * responds, with an error, after its full timeout.
  * @returns the first response that is not a 5xx; otherwise the first 5xx; undefined if no node responds
  */
-export async function requestUntilReply(
+export async function sendHedged(
   attempts: readonly Attempt[],
   hedgeDelayMs: number,
 ): Promise<HttpResponse | undefined> {

@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders, RequestListener } from 'node:http';
 import { must } from '../../lib/assert.ts';
 import { handleControllerPage } from '../compat/controller-pages.ts';
-import { getEffectiveMethod } from '../compat/key-pages.ts';
+import { getEffectiveMethod } from '../compat/legacy-request.ts';
 import { AccessControl, isSafeMethod } from '../rest/access-control.ts';
 import { readBodyField } from '../rest/body.ts';
 import { NODE_ROUTES } from '../rest/node-routes.ts';
@@ -18,7 +18,7 @@ import type { HttpReply } from '../rest/reply.ts';
 import { json, replyError } from '../rest/reply.ts';
 import { parseRemovalMode } from '../rest/ring-changes.ts';
 import type { Route } from '../rest/route-table.ts';
-import { openExchange, RouteTable } from '../rest/route-table.ts';
+import { createExchange, RouteTable } from '../rest/route-table.ts';
 import { routeRequest } from '../rest/router.ts';
 import { describeWorkers } from './cluster-events.ts';
 import type { EventFeed } from './event-feed.ts';
@@ -183,7 +183,7 @@ export function createControllerHandler(
       : undefined,
   };
   return async (request, response) => {
-    const exchange = openExchange(request, response);
+    const exchange = createExchange(request, response);
     const { method, path } = exchange;
     try {
       if (await serveSite(options.site, exchange)) return;
@@ -205,7 +205,7 @@ function removeNode(pool: WorkerPool, node: number, query: string): Promise<Http
  * Proxies a GET request to one specific node. Throws `Problem` if the node is unknown or does not respond.
  */
 async function forwardToNode(pool: WorkerPool, node: number, path: string): Promise<HttpReply> {
-  const { address, state } = pool.workerOf(node);
+  const { address, state } = pool.getWorker(node);
   const reply = state === 'up' ? await pool.requestFrom(address, path) : undefined;
   if (reply === undefined)
     throw new Problem(503, 'It is down', `node ${node} does not answer; it is being started`);

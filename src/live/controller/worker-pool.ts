@@ -11,7 +11,7 @@ import { ServeError } from '../serve-error.ts';
 import type { TlsFiles } from '../tls.ts';
 import { ClusterFile } from './cluster-file.ts';
 import { FaultLog } from './fault-log.ts';
-import { requestUntilReply } from './first-reply.ts';
+import { sendHedged } from './first-reply.ts';
 import type { Incident } from './incident.ts';
 import { Worker } from './worker.ts';
 
@@ -137,7 +137,7 @@ export class WorkerPool {
    * @throws Problem if there is no such node, or it is the last one
    */
   remove(node: number): void {
-    const worker = this.workerOf(node);
+    const worker = this.getWorker(node);
     if (this.#workers.filter(({ isLeaving }) => !isLeaving).length < 2)
       throw new Problem(409, 'It is the last one', 'add another node first, or stop the cluster');
     if (!worker.isLeaving) void this.#requestLeave(worker);
@@ -196,7 +196,7 @@ export class WorkerPool {
         () =>
           this.#httpClient.request('GET', address, path, undefined, deadlineMs + REPLY_GRACE_MS, headers),
     );
-    return requestUntilReply(attempts, HEDGE_DELAY_MS);
+    return sendHedged(attempts, HEDGE_DELAY_MS);
   }
 
   /**
@@ -228,7 +228,7 @@ export class WorkerPool {
 
   /** Kills a node's process, which is then restarted. Throws `Problem` if it is not running. */
   kill(node: number): void {
-    const worker = this.workerOf(node);
+    const worker = this.getWorker(node);
     if (worker.pid === undefined)
       throw new Problem(409, 'It is down', `the process of node ${node} is being started`);
     worker.kill();
@@ -238,21 +238,21 @@ export class WorkerPool {
    * Freezes a node's process, so that it looks unresponsive to the others. Throws `Problem` if it is not up.
    */
   pause(node: number): void {
-    const worker = this.workerOf(node);
+    const worker = this.getWorker(node);
     if (worker.state !== 'up') throw new Problem(409, 'It is not up', `node ${node} is ${worker.state}`);
     worker.pause();
   }
 
   /** Resumes a paused node. Throws `Problem` if it is not paused. */
   continue(node: number): void {
-    const worker = this.workerOf(node);
+    const worker = this.getWorker(node);
     if (worker.state !== 'paused')
       throw new Problem(409, 'It is not paused', `node ${node} is ${worker.state}`);
     worker.continue();
   }
 
   /** Returns the worker that runs a node. Throws a 404 `Problem` if there is none. */
-  workerOf(node: number): Worker {
+  getWorker(node: number): Worker {
     const worker = this.#workers.find((candidate) => candidate.node === node);
     if (worker === undefined)
       throw new Problem(404, 'No such node', `no worker runs node ${node}; GET /status lists all nodes`);
@@ -337,7 +337,7 @@ export class WorkerPool {
       '--listen',
       `${host}:${port + number}`,
       ...(folder === undefined ? [] : ['--data', folder]),
-      ...(hasIdentity ? [] : ['--node', String(this.#file.takeNodeNumber())]),
+      ...(hasIdentity ? [] : ['--node', String(this.#file.allocateNodeId())]),
       ...(isFounder
         ? ['--replicas', String(replicas), '--expect-nodes', String(this.#minNodesForWrites)]
         : []),

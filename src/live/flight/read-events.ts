@@ -6,7 +6,7 @@ import type { Settings } from '../../core/settings.ts';
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
 import { CorruptDataError } from '../codec/reader.ts';
 import { ServeError } from '../serve-error.ts';
-import { findRecords } from './record-files.ts';
+import { findRecordPaths } from './record-files.ts';
 import { replayFlight } from './replay-flight.ts';
 
 /** A trace event, recovered by replaying a node's flight record (the file of all its inputs). */
@@ -97,7 +97,7 @@ function getStateKey(event: TraceEvent): string | undefined {
  * @param range its `maxEvents` is split evenly among the records
  */
 export function readFlights(flightPath: string, range: FlightTimeRange): readonly FlightEvents[] {
-  const recordPaths = findRecords(flightPath);
+  const recordPaths = findRecordPaths(flightPath);
   const maxEvents = Math.ceil(range.maxEvents / Math.max(1, recordPaths.length));
   return recordPaths.flatMap((path) => {
     try {

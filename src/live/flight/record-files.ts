@@ -28,7 +28,7 @@ export function keepPreviousRecord(path: string): void {
  * Lists the flight records of all nodes of a cluster, including those of earlier runs.
  * @param flightPath the value of `cluster --flight`
  */
-export function findRecords(flightPath: string): readonly string[] {
+export function findRecordPaths(flightPath: string): readonly string[] {
   const { dir, name, ext } = parse(flightPath);
   const isRecord = (file: string): boolean => file.startsWith(`${name}-n`) && file.endsWith(ext);
   return readdirSync(dir === '' ? '.' : dir)

@@ -83,9 +83,9 @@ export class Mesh {
    */
   filterMessage: (message: Message) => Message | undefined = (message) => message;
   /** When a peer last disconnected, as `performance.now()`; -Infinity if none has. */
-  lostAt = Number.NEGATIVE_INFINITY;
+  lastDisconnectAt = Number.NEGATIVE_INFINITY;
   /** A different address that peers advertise for this node's ID, if any. */
-  otherAddress: string | undefined;
+  duplicateAddress: string | undefined;
 
   constructor(options: MeshOptions) {
     this.#options = options;
@@ -361,7 +361,7 @@ export class Mesh {
   #learnAddresses(addresses: readonly Address[]): void {
     const { addressBook, self, onAddressesChanged } = this.#options;
     const newAddresses = addresses.filter(({ node, incarnation, address }) => {
-      if (node === self.node && address !== self.address) this.otherAddress = address;
+      if (node === self.node && address !== self.address) this.duplicateAddress = address;
       if (node === self.node || !isAddress(address) || !(node >= 1)) return false;
       return addressBook.add({ node, incarnation, address });
     });
@@ -376,7 +376,7 @@ export class Mesh {
     this.#duplicates.delete(stream);
     if (peer !== undefined && this.#streams.get(peer) === stream) {
       this.#streams.delete(peer);
-      this.lostAt = performance.now();
+      this.lastDisconnectAt = performance.now();
     }
     if (this.#isStopped) return;
     if (peer !== undefined && !this.#streams.has(peer)) this.#admitDuplicate(peer);

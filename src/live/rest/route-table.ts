@@ -38,7 +38,7 @@ const METHODS = ['GET', 'HEAD', 'PUT', 'POST', 'DELETE'];
  * Splits a request's URL into path and query. Also accepts the absolute URLs that proxies send (RFC 9112,
  * §3.2.2).
  */
-export function openExchange(request: IncomingMessage, response: ServerResponse): Exchange {
+export function createExchange(request: IncomingMessage, response: ServerResponse): Exchange {
   const { method = 'GET', url = '/' } = request;
   const target = url.startsWith('/') ? url : url.replace(/^(https?:\/\/[^/?#]*\/?)?/i, '/');
   const queryIndex = target.indexOf('?');

@@ -1,12 +1,12 @@
 import type { RequestListener, ServerResponse } from 'node:http';
 import { performance } from 'node:perf_hooks';
-import { getEffectiveMethod } from '../compat/key-pages.ts';
+import { getEffectiveMethod } from '../compat/legacy-request.ts';
 import type { SpanResult, Tracing } from '../tracing/tracing.ts';
 import type { AccessControl } from './access-control.ts';
 import type { HttpReply } from './reply.ts';
 import { replyError, sendReply } from './reply.ts';
 import type { Exchange, RouteTable } from './route-table.ts';
-import { openExchange } from './route-table.ts';
+import { createExchange } from './route-table.ts';
 
 /** What a node or the cluster controller needs to route a request. */
 export interface Routing<Context> {
@@ -51,7 +51,7 @@ export function createRouter<Context>(options: RouterOptions<Context>): RequestL
   const { routes, recordRequest, reportError, tracing } = options;
   return (request, response) => {
     const startedAt = performance.now();
-    const exchange = openExchange(request, response);
+    const exchange = createExchange(request, response);
     const { method, path } = exchange;
     // Only key requests count as load. Watches are left out because they can last for hours.
     const isKeyRequest = path === '/kv' || path.startsWith('/kv/');

@@ -13,7 +13,7 @@ export interface Clock {
  * Node clocks need not be synchronized. As long as they roughly agree, values expire on time and a restarted
  * node writes higher versions than before.
  */
-export function openClock(): Clock {
+export function createClock(): Clock {
   const { timeOrigin } = performance;
   return { now: () => Math.floor(timeOrigin + performance.now()) as Tick };
 }

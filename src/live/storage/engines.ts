@@ -1,10 +1,10 @@
 import { importOptional } from '../optional-package.ts';
 import type { Engine, Recovery, StorageName } from './engine.ts';
-import { LogFiles } from './log-files.ts';
+import { LogFileEngine } from './log-files.ts';
 
 /** A factory for each engine. Engines other than the default are imported lazily. */
 const ENGINES: Readonly<Record<StorageName, (folder: string) => Promise<Engine>>> = {
-  log: async (folder) => new LogFiles(folder),
+  log: async (folder) => new LogFileEngine(folder),
   lmdb: async (folder) => {
     const { LmdbEngine } = await importOptional(() => import('./lmdb.ts'), '--storage lmdb', 'lmdb');
     return new LmdbEngine(folder);

@@ -10,7 +10,7 @@ import type { Identity } from './identity.ts';
 import { readIdentity, writeIdentity } from './identity.ts';
 import type { FolderLock } from './lock.ts';
 import { LockedEngine, lockFolder } from './lock.ts';
-import { checkRestored } from './restore-marker.ts';
+import { checkRestoreComplete } from './restore-marker.ts';
 import { StorageError, toStorageError } from './storage-error.ts';
 
 /** Node IDs must fit in a signed 32-bit integer. */
@@ -80,7 +80,7 @@ export class DataFolder {
     }
     const lock = await lockFolder(path);
     try {
-      if (options.isRestoring !== true) checkRestored(path);
+      if (options.isRestoring !== true) checkRestoreComplete(path);
       const storedIdentity = readIdentity(path);
       const storage = options.storage ?? storedIdentity?.storage ?? STORAGES[0];
       const identity =

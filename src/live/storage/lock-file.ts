@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Machine } from './machine.ts';
 import { isRunning, readStartTime } from './machine.ts';
-import { inUseByOwnerOfDiskError, inUseError } from './storage-error.ts';
+import { createInUseError, createRemoteLockError } from './storage-error.ts';
 
 const RENEWAL_INTERVAL_MS = 1_000;
 const POLL_INTERVAL_MS = 250;
@@ -61,19 +61,19 @@ export class LockFile {
         // Processes that find a stale lock at the same time may delete each other's new locks. The last one
         // wins, so wait and check again.
         await sleep(POLL_INTERVAL_MS);
-        if (await lock.isOurs()) return lock;
+        if (await lock.isStillHeld()) return lock;
         lock.remove();
       } catch (error) {
         if (!(error instanceof Error && 'code' in error && error.code === 'EEXIST')) throw error;
       }
       const text = readLock(folder);
-      if (await isHeld(folder, text, machine)) throw inUseError(folder, text);
+      if (await isHeldByOther(folder, text, machine)) throw createInUseError(folder, text);
       rmSync(join(folder, 'lock'), { force: true });
     }
   }
 
   /** Whether this process still holds the lock. */
-  async isOurs(): Promise<boolean> {
+  async isStillHeld(): Promise<boolean> {
     if (!this.#owner.isRenewed) return fstatSync(this.#file.fd).nlink > 0;
     // Opening the file forces a network file system to ask the server, whereas a stat may be served from a
     // cache.
@@ -97,7 +97,7 @@ export class LockFile {
   }
 
   /**
-   * Ignores errors: if renewals keep failing, another process may take the lock, and `isOurs` then reports
+   * Ignores errors: if renewals keep failing, another process may take the lock, and `isStillHeld` then reports
    * that.
    */
   async #renew(): Promise<void> {
@@ -110,7 +110,7 @@ export class LockFile {
  * Whether the lock with content `text` belongs to a live process. For a renewed lock, this waits up to one
  * lease for the file to change. Throws `StorageError` if only the owner's machine can tell.
  */
-async function isHeld(folder: string, text: string, machine: Machine): Promise<boolean> {
+async function isHeldByOther(folder: string, text: string, machine: Machine): Promise<boolean> {
   const [pid, startTime, kernel, , renewalCount] = text.trim().split(' ');
   // Version 0.1.0 wrote this lock. Only the PID can be checked, which does not work across containers.
   if (kernel === undefined) return Number(pid) !== process.pid && isRunning(Number(pid), startTime);
@@ -118,7 +118,7 @@ async function isHeld(folder: string, text: string, machine: Machine): Promise<b
   if (kernel === machine.kernel) return false;
   if (renewalCount === MISSING_FIELD) {
     // On a local disk, a lock from another kernel is left over from before a reboot.
-    if (machine.isShared(folder)) throw inUseByOwnerOfDiskError(folder, text);
+    if (machine.isShared(folder)) throw createRemoteLockError(folder, text);
     return false;
   }
   for (let waitedMs = 0; waitedMs < machine.leaseMs; waitedMs += POLL_INTERVAL_MS) {

@@ -8,7 +8,7 @@ import { LockFile, readLock } from './lock-file.ts';
 import type { Machine } from './machine.ts';
 import { THIS_MACHINE } from './machine.ts';
 import { hasOtherOwner, openOwnerSocket } from './owner-socket.ts';
-import { inUseError, toStorageError } from './storage-error.ts';
+import { createInUseError, toStorageError } from './storage-error.ts';
 
 /** Two processes that start together see each other's sockets. Both back off for a random delay and retry. */
 const MAX_ATTEMPTS = 4;
@@ -49,15 +49,15 @@ export async function lockFolder(folder: string, machine: Machine = THIS_MACHINE
     });
     return {
       check: async () => {
-        if (await file.isOurs()) return;
+        if (await file.isStillHeld()) return;
         // If the folder was deleted, this read throws ENOENT, which the caller recognizes.
         const text = await readFile(join(folder, 'lock'), 'latin1');
-        // `isOurs` can fail transiently, for example when too many files are open.
-        if (!text.includes(id)) throw inUseError(folder, text);
+        // `isStillHeld` can fail transiently, for example when too many files are open.
+        if (!text.includes(id)) throw createInUseError(folder, text);
       },
       checkSync: () => {
         const text = readLock(folder);
-        if (text !== '' && !text.includes(id)) throw inUseError(folder, text);
+        if (text !== '' && !text.includes(id)) throw createInUseError(folder, text);
       },
       release: () => {
         file.remove();
@@ -84,7 +84,7 @@ async function claimOwnerSocket(
     const close = await openOwnerSocket(folder, kernel, id);
     if (!(await hasOtherOwner(folder, kernel, id))) return close;
     close?.();
-    if (attempt === MAX_ATTEMPTS) throw inUseError(folder, readLock(folder));
+    if (attempt === MAX_ATTEMPTS) throw createInUseError(folder, readLock(folder));
     await sleep(randomInt(MAX_RETRY_DELAY_MS));
   }
 }

@@ -38,9 +38,7 @@ const writeAt = promisify(write);
 type FileKind = 'log' | 'snapshot';
 
 /** The result of reading a snapshot file or a sequence of log files. */
-interface ReadSummary extends Omit<Recovery, 'entries' | 'nextIndex'> {
-  /** The index after the last entry. */
-  readonly nextIndex: number;
+interface ReadSummary extends Omit<Recovery, 'entries'> {
   /** Whether the last batch was empty, which marks the end of a complete snapshot. */
   readonly hasEndMarker: boolean;
 }
@@ -59,13 +57,13 @@ const LOST_ENTRY: LogEntry = { kind: 'lost', key: undefined };
  * from index 0 on, and `500.snapshot1` replaces all entries before index 500. The trailing 1 is the format
  * version.
  *
- * Files are sequences of checksummed batches (see `batch.ts`), each written with one synchronous write. A
+ * Files are sequences of checksummed batches (see `batch.ts`), each appended with one O_DSYNC write. A
  * snapshot starts a new log file, and the log files that it covers are deleted.
  *
  * During recovery, a torn batch at the end of the log is dropped, since it was never acknowledged. Unreadable
  * data anywhere else counts as corruption.
  */
-export class LogFiles implements Engine {
+export class LogFileEngine implements Engine {
   readonly #folder: string;
   /** The log file being appended to; undefined until the first write after startup. */
   #file: FileHandle | undefined;
@@ -194,18 +192,20 @@ export class LogFiles implements Engine {
       const endIndex = files[fileIndex + 1]?.firstIndex ?? Number.POSITIVE_INFINITY;
       const file = await open(path);
       try {
+        // Iterate by hand, because `for await` would discard the generator's return value.
         const batches = readBatches(file, firstIndex);
         let result = await batches.next();
         for (; result.done !== true; result = await batches.next()) {
           const { value: batch } = result;
+          // A gap before this batch means that entries were lost.
           for (; nextIndex < Math.min(batch.first, endIndex); nextIndex += 1) {
             recovered.add(LOST_ENTRY);
             corrupt += 1;
           }
-          const newEntries = batch.entries.slice(
-            nextIndex - batch.first,
-            Math.max(0, endIndex - batch.first),
-          );
+          // Skip entries that the snapshot or an earlier batch has already supplied.
+          const startOffset = nextIndex - batch.first;
+          const endOffset = Math.max(0, endIndex - batch.first);
+          const newEntries = batch.entries.slice(startOffset, endOffset);
           for (const entry of newEntries) recovered.add(entry);
           nextIndex += newEntries.length;
           hasEndMarker = batch.entries.length === 0;

@@ -12,7 +12,7 @@ import { openEngine } from './engines.ts';
 import { DataFolder } from './folder.ts';
 import { readIdentity } from './identity.ts';
 import { lockFolder } from './lock.ts';
-import { beginRestore, checkRestored, endRestore } from './restore-marker.ts';
+import { beginRestore, checkRestoreComplete, endRestore } from './restore-marker.ts';
 import { StorageError, toStorageError } from './storage-error.ts';
 
 /** The merged data of stopped nodes. */
@@ -51,7 +51,7 @@ export async function readStoppedNodes(path: string): Promise<OfflineData> {
 }
 
 async function readNode(folder: string): Promise<DurableState> {
-  checkRestored(folder);
+  checkRestoreComplete(folder);
   const { release } = await lockFolder(folder);
   const state = new DurableState();
   try {

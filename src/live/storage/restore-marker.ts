@@ -34,7 +34,7 @@ export async function endRestore(folder: string): Promise<void> {
 }
 
 /** Throws `StorageError` if a restore into the folder was interrupted. */
-export function checkRestored(folder: string): void {
+export function checkRestoreComplete(folder: string): void {
   if (existsSync(join(folder, MARKER_FILE)))
     throw new StorageError(
       'other',

@@ -30,7 +30,7 @@ export class StorageError extends ServeError {
  * Creates the error for a folder that another process has locked. `lockText` is the lock file, which starts
  * with a PID.
  */
-export function inUseError(folder: string, lockText: string): StorageError {
+export function createInUseError(folder: string, lockText: string): StorageError {
   const pid = /^\d+/.exec(lockText)?.[0] ?? 'unknown';
   return new StorageError(
     'in-use',
@@ -42,7 +42,7 @@ export function inUseError(folder: string, lockText: string): StorageError {
  * Creates the error for a network-mounted folder that is locked by the machine whose local disk it is on.
  * Such a lock is never renewed, so it could also be left over from a killed process.
  */
-export function inUseByOwnerOfDiskError(folder: string, lockText: string): StorageError {
+export function createRemoteLockError(folder: string, lockText: string): StorageError {
   const pid = /^\d+/.exec(lockText)?.[0] ?? 'unknown';
   return new StorageError(
     'in-use',

@@ -4,14 +4,14 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import test from 'ava';
 import { serveSite } from '../../../src/live/controller/site.ts';
-import { openExchange } from '../../../src/live/rest/route-table.ts';
+import { createExchange } from '../../../src/live/rest/route-table.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { send } from '../clients.ts';
 
 test('the page says how to build it if it is missing, and other paths are left to the routes', async (t) => {
   const folder = temporaryFolder(t);
   const server = createServer((request, response) => {
-    void serveSite(folder, openExchange(request, response)).then(
+    void serveSite(folder, createExchange(request, response)).then(
       (answered) => answered || response.writeHead(418).end(),
     );
   });

@@ -5,7 +5,7 @@ import { open } from 'lmdb';
 import { DataFolder } from '../../../src/live/storage/folder.ts';
 import { JsonFileEngine } from '../../../src/live/storage/json-file.ts';
 import { LmdbEngine } from '../../../src/live/storage/lmdb.ts';
-import { LogFiles } from '../../../src/live/storage/log-files.ts';
+import { LogFileEngine } from '../../../src/live/storage/log-files.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { createPut } from './create-put.ts';
 import { foldEntries } from './engines.ts';
@@ -35,7 +35,7 @@ test('a corrupt entry in LMDB is reported as lost, and the others are recovered'
 
 test('in log files, corrupt entries are reported as lost, and an incomplete batch at the end is dropped', async (t) => {
   const folder = temporaryFolder(t);
-  const engine = new LogFiles(folder);
+  const engine = new LogFileEngine(folder);
   await engine.recover();
   for (const index of [0, 1, 2, 3]) await engine.write(index, [createPut(index)]);
   await engine.close();
@@ -45,7 +45,7 @@ test('in log files, corrupt entries are reported as lost, and an incomplete batc
   spoil('k1');
   spoil('k3');
   writeFileSync(path, bytes);
-  const again = new LogFiles(folder);
+  const again = new LogFileEngine(folder);
   t.deepEqual(await again.recover(), {
     entries: [createPut(0), { kind: 'lost', key: undefined }, createPut(2)],
     nextIndex: 3,
@@ -54,37 +54,37 @@ test('in log files, corrupt entries are reported as lost, and an incomplete batc
   });
   await again.write(3, [createPut(4)]);
   await again.close();
-  const third = new LogFiles(folder);
+  const third = new LogFileEngine(folder);
   t.deepEqual((await third.recover()).entries.slice(2), [createPut(2), createPut(4)]);
   await third.close();
 });
 
 test('the log continues in another file before the first one is too long, and loses nothing', async (t) => {
   const folder = temporaryFolder(t);
-  const engine = new LogFiles(folder);
+  const engine = new LogFileEngine(folder);
   await engine.recover();
   const large = 'x'.repeat(6 * 1024 * 1024);
   const entries = [0, 1, 2, 3, 4, 5].map((index) => createPut(index, large));
   for (const [index, entry] of entries.entries()) await engine.write(index, [entry]);
   await engine.close();
   t.deepEqual(logsIn(folder), ['0.log1', '3.log1']);
-  const again = new LogFiles(folder);
+  const again = new LogFileEngine(folder);
   t.deepEqual(foldEntries((await again.recover()).entries), foldEntries(entries));
   await again.close();
 });
 
 test('entries that a process wrote after it lost the folder give way to those of its successor', async (t) => {
   const folder = temporaryFolder(t);
-  const lost = new LogFiles(folder);
+  const lost = new LogFileEngine(folder);
   await lost.recover();
   await lost.write(0, [createPut(0)]);
-  const owner = new LogFiles(folder);
+  const owner = new LogFileEngine(folder);
   await owner.recover();
   await owner.write(1, [createPut(1, '"owner"')]);
   await lost.write(1, [createPut(1, '"lost"'), createPut(2)]);
   await owner.write(2, [createPut(2)]);
   await Promise.all([lost.close(), owner.close()]);
-  const again = new LogFiles(folder);
+  const again = new LogFileEngine(folder);
   const { entries } = await again.recover();
   await again.close();
   t.deepEqual(entries, [createPut(0), createPut(1, '"owner"'), createPut(2)]);
@@ -92,7 +92,7 @@ test('entries that a process wrote after it lost the folder give way to those of
 
 test('retries of a snapshot on a full disk start only one new log file', async (t) => {
   const folder = temporaryFolder(t);
-  const engine = new LogFiles(folder);
+  const engine = new LogFileEngine(folder);
   await engine.recover();
   await engine.write(0, [createPut(0)]);
   // A folder in place of the file makes each snapshot fail.
@@ -107,7 +107,7 @@ test('retries of a snapshot on a full disk start only one new log file', async (
 
 test('missing entries of a snapshot file are always reported, even at its end', async (t) => {
   const folder = temporaryFolder(t);
-  const engine = new LogFiles(folder);
+  const engine = new LogFileEngine(folder);
   await engine.recover();
   const entries = Array.from({ length: 1_200 }, (_, index) => createPut(index));
   await engine.write(0, entries);
@@ -117,7 +117,7 @@ test('missing entries of a snapshot file are always reported, even at its end', 
   const whole = readFileSync(path);
   for (const length of [whole.length - 1, whole.length / 2, 0]) {
     truncateSync(path, length);
-    const again = new LogFiles(folder);
+    const again = new LogFileEngine(folder);
     const found = await again.recover();
     await again.close();
     t.deepEqual([found.nextIndex, found.corrupt], [1_200, 1]);
@@ -165,7 +165,9 @@ test('a format of another version is refused', async (t) => {
 test('log files of another version are refused', async (t) => {
   const folder = temporaryFolder(t);
   writeFileSync(join(folder, '0.log7'), '');
-  await t.throwsAsync(new LogFiles(folder).recover(), { message: /of format 7; this version .* format 1/ });
+  await t.throwsAsync(new LogFileEngine(folder).recover(), {
+    message: /of format 7; this version .* format 1/,
+  });
 });
 
 test('each boot of a node has a new incarnation, and fixed settings cannot be changed by a flag', async (t) => {

@@ -1,13 +1,13 @@
 import { readdirSync } from 'node:fs';
 import test from 'ava';
-import { LogFiles } from '../../../src/live/storage/log-files.ts';
+import { LogFileEngine } from '../../../src/live/storage/log-files.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { createPut } from './create-put.ts';
 
 test('a node that starts again and again keeps few files, and all that it stored', async (t) => {
   const folder = temporaryFolder(t);
   for (let index = 0; index < 20; index += 1) {
-    const engine = new LogFiles(folder);
+    const engine = new LogFileEngine(folder);
     const { entries, nextIndex, corrupt } = await engine.recover();
     const held = new Map(
       entries.flatMap((entry) => ('record' in entry ? [[entry.record.key, entry.record.value]] : [])),
