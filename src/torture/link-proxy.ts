@@ -47,13 +47,13 @@ export class LinkProxy {
     return typeof address === 'object' && address !== null ? address.port : 0;
   }
 
-  /** Resets all connections, and refuses new ones until `acceptAgain` is called. */
+  /** Resets all connections, and refuses new ones until `resumeAccepting` is called. */
   resetAndRefuse(): void {
     this.#isRefusing = true;
     for (const socket of this.#sockets) socket.resetAndDestroy();
   }
 
-  acceptAgain(): void {
+  resumeAccepting(): void {
     this.#isRefusing = false;
   }
 

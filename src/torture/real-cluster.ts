@@ -43,7 +43,7 @@ export interface Host {
   /** The ID of the node that currently runs here. It changes when the host loses its disk. */
   node: NodeId;
   /** How many processes have been started on this host. */
-  incarnations: number;
+  startCount: number;
   /** How many node IDs this host has had. */
   nodeCount: number;
   /** Set while this host impersonates another host's node, by running on a copy of that host's disk. */
@@ -65,11 +65,11 @@ export interface RealClusterOptions {
 }
 
 /**
- * Each process gets its own range of `MAX_REQUESTS` request IDs, computed from its host number and start
+ * Each process gets its own range of `MAX_REQUESTS_PER_PROCESS` request IDs, computed from its host number and start
  * count.
  */
-const MAX_INCARNATIONS = 1_024;
-const MAX_REQUESTS = 2 ** 24;
+const MAX_STARTS_PER_HOST = 1_024;
+const MAX_REQUESTS_PER_PROCESS = 2 ** 24;
 const READY_TIMEOUT_MS = 60_000;
 const READY_POLL_MS = 50;
 const REPLY_TIMEOUT_MS = 2_000;
@@ -106,7 +106,7 @@ export class RealCluster {
         address: `127.0.0.1:${port}`,
         state: 'waiting',
         node: nodeId(number),
-        incarnations: 0,
+        startCount: 0,
         nodeCount: 1,
         copyOf: undefined,
         stoppedAt: 0,
@@ -175,20 +175,20 @@ export class RealCluster {
   /** Spawns a node process on the host. It founds the cluster or joins the hosts that have started before. */
   start(host: Host): void {
     const { folder, scenario, program, storage } = this.#options;
-    host.incarnations += 1;
+    host.startCount += 1;
     host.state = 'up';
     const name = formatFolderName(host);
-    const flight = join(folder, `${name}.${host.incarnations}.rec`);
+    const flight = join(folder, `${name}.${host.startCount}.rec`);
     const otherHosts = this.hosts.filter((other) => other !== host);
     const isFounder = host.number === 1 && host.nodeCount === 1;
-    const seedHosts = isFounder ? [] : otherHosts.filter(({ incarnations }) => incarnations > 0);
+    const seedHosts = isFounder ? [] : otherHosts.filter(({ startCount }) => startCount > 0);
     const faultInjection = {
       routes: Object.fromEntries(
         otherHosts.map((to) => [to.address, `127.0.0.1:${this.#proxy(host, to).port}`]),
       ),
       settings: scenario.settings,
       clockZero: CLOCK_ZERO,
-      firstRequest: (host.number * MAX_INCARNATIONS + host.incarnations) * MAX_REQUESTS,
+      firstRequest: (host.number * MAX_STARTS_PER_HOST + host.startCount) * MAX_REQUESTS_PER_PROCESS,
     };
     const { replicas = Math.min(3, this.hosts.length) } = scenario.settings;
     host.process = new NodeProcess({
@@ -287,7 +287,7 @@ export class RealCluster {
         const { proxy } = this.#proxy(from, to);
         if (this.links.isCut(from.number, to.number) && this.links.isCut(to.number, from.number))
           proxy.resetAndRefuse();
-        else proxy.acceptAgain();
+        else proxy.resumeAccepting();
       }
   }
 
