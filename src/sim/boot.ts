@@ -5,51 +5,63 @@ import type { Recovery } from './disk/disk-content.ts';
 import type { Host } from './host.ts';
 import { nextNodeId } from './identity.ts';
 
-/** `diskLabel` of an empty disk. Other disks are labelled with the number of the node whose log they hold. */
+/** The `diskLabel` of a blank disk. Any other disk is labeled with the ID of the node whose log it holds. */
 const NEW_DISK = 0;
 
 /**
- * Applies what happened to the disk of a host that is down, and reads it for the next boot. If the disk is new or has
- * the log of another host's node, it is erased, and the host starts as a new node.
- * @param unreadable what is still known of an unreadable entry of a snapshot
+ * Prepares the disk of a booting host and reads it. Called by `World.start`.
+ *
+ * First applies `diskAtRestart`, which says whether the disk was lost, swapped or replaced by a copy while
+ * the host was down. If the disk is then blank or holds another node's log, it is wiped and the host gets a
+ * new node ID.
+ * @param salvageEntry returns the part of a corrupt snapshot entry that can still be read
  */
 export function readDisk(
   host: Host,
-  disk: DiskAtRestart,
+  diskAtRestart: DiskAtRestart,
   hosts: readonly Host[],
   now: number,
-  unreadable?: (entry: AnyLogEntry) => AnyLogEntry,
+  salvageEntry?: (entry: AnyLogEntry) => AnyLogEntry,
 ): Recovery {
-  if (disk.kind === 'lost') host.diskLabel = NEW_DISK;
-  if (disk.kind === 'swapped') swapDisks(host, must(hosts[disk.with - 1], `host ${disk.with}`));
+  if (diskAtRestart.kind === 'lost') host.diskLabel = NEW_DISK;
+  if (diskAtRestart.kind === 'swapped')
+    swapDisks(host, must(hosts[diskAtRestart.with - 1], `host ${diskAtRestart.with}`));
   host.copyOf = undefined;
-  if (disk.kind === 'copied') useCopy(host, must(hosts[disk.of - 1], `host ${disk.of}`), now - disk.ticks);
-  if (disk.kind === 'older') host.disk.restoreCopy(disk.ticks);
+  if (diskAtRestart.kind === 'copied')
+    mountCopyOf(
+      host,
+      must(hosts[diskAtRestart.of - 1], `host ${diskAtRestart.of}`),
+      now - diskAtRestart.ticks,
+    );
+  if (diskAtRestart.kind === 'older') host.disk.restoreCopy(diskAtRestart.ticks);
   if (host.diskLabel !== host.nodeId) {
     host.disk.wipe();
     host.nodeId = nextNodeId(host.nodeId, hosts.length);
     host.diskLabel = host.nodeId;
     host.incarnation = 0;
   }
-  return host.disk.recover(unreadable);
+  return host.disk.recover(salvageEntry);
 }
 
-/** Boots from a copy of another host's disk. Does nothing if that host has never started or runs from a copy itself. */
-function useCopy(host: Host, other: Host, tick: number): void {
-  if (other === host || other.state === 'waiting' || other.copyOf !== undefined) return;
-  host.disk.useCopyOf(other.disk, tick);
-  host.copyOf = other.nodeId;
+/**
+ * Gives `host` a copy of the disk of `sourceHost` as of `tick`. No-op if the source has never started or is
+ * itself running from a copy.
+ */
+function mountCopyOf(host: Host, sourceHost: Host, tick: number): void {
+  if (sourceHost === host || sourceHost.state === 'waiting' || sourceHost.copyOf !== undefined) return;
+  host.disk.useCopyOf(sourceHost.disk, tick);
+  host.copyOf = sourceHost.nodeId;
 }
 
-/** Swaps the disks of two hosts. A host that is running keeps its disk, and the booting host gets an empty one. */
-function swapDisks(host: Host, other: Host): void {
-  if (other === host) return;
-  if (other.state !== 'crashed') {
+/** Swaps the disks of two hosts. If `otherHost` is not crashed, it keeps its disk and `host` gets a blank one. */
+function swapDisks(host: Host, otherHost: Host): void {
+  if (otherHost === host) return;
+  if (otherHost.state !== 'crashed') {
     host.diskLabel = NEW_DISK;
     return;
   }
   const label = host.diskLabel;
-  host.disk.swapWith(other.disk);
-  host.diskLabel = other.diskLabel;
-  other.diskLabel = label;
+  host.disk.swapWith(otherHost.disk);
+  host.diskLabel = otherHost.diskLabel;
+  otherHost.diskLabel = label;
 }

@@ -2,21 +2,21 @@ import { assert, unreachable } from '../lib/assert.ts';
 import type { Tick } from '../lib/numbers.ts';
 import type { ClockFault } from '../scenario/faults/hosts/host-controls.ts';
 
-/** The largest numerator and denominator of a drift, so that its product with 2^33 ticks is an exact integer. */
+/** Upper bound for the numerator and denominator of a drift. Keeps products with up to 2^33 ticks exact. */
 const MAX_DRIFT_TERM = 0x10_0000;
 
 /**
- * The clock of one host: its reading at each tick of the simulation, in integers.
+ * A host's local clock, which faults can offset, drift, step or freeze. Converts between world ticks (the
+ * simulation's true time) and the integer readings that the host's node sees.
  *
- * Since the last fault the clock follows a line, `lineStart + ⌊(worldTick − faultTick) · numerator / denominator⌋`,
- * which is flat if the clock is frozen. The reading never decreases: after a step back, or if the clock was ahead and
- * now runs slowly, it stops until the line has caught up. It is never below 0. When a fault ends while the clock is
- * ahead, the clock runs at half speed until time has caught up, since a clock that does not advance would stop its
- * host.
+ * Since the last fault, the clock follows the line `lineStart + ⌊(worldTick − faultTick) · numerator /
+ * denominator⌋`, which is flat while frozen. Readings are monotonic and never negative: if a fault moves the
+ * line below the current reading, the clock stands still until the line catches up. If a fault ends while the
+ * clock is ahead, the clock runs at half speed instead, because a stopped clock would stall the host.
  *
- * A timer elapses when the clock shows the timer's due time. So a step ahead makes timers elapse at once, a step back
- * delays them, and those of a frozen clock wait. Store the due time of each timer (`read(now) + after`), and call
- * `toWorldTick` again for all of them after each `set`.
+ * Timers fire by this clock, so a forward step fires them early and a backward step or freeze delays them.
+ * Callers store each timer's due reading (`read(now) + after`) and must call `toWorldTick` again for every
+ * timer after `set`.
  */
 export class HostClock {
   #faultTick = 0;
@@ -24,42 +24,43 @@ export class HostClock {
   #numerator = 1;
   #denominator = 1;
   #isFrozen = false;
-  /** The reading at the last fault, below which the clock never goes. */
+  /** The reading when the last fault was applied. Later readings are never lower. */
   #minReading = 0;
-  /** Whether `#minReading` increases, at half speed, after a fault has ended. */
+  /** True after a fault has ended: the lower bound `#minReading` then rises at half speed. */
   #isCatchingUp = false;
-  /** How far the clock is ahead, while it runs at normal speed. A shortcut, since the clock is read for every event. */
-  #ahead: number | undefined = 0;
+  /** Fast path for a healthy clock: the reading minus the world tick. Undefined when the line must be evaluated. */
+  #constantOffset: number | undefined = 0;
 
-  /** The reading at a tick of the simulation, which must not be before the last fault. */
+  /** Returns the reading at `worldTick`, which must not be before the last fault. */
   read(worldTick: Tick): Tick {
-    if (this.#ahead !== undefined) return (worldTick + this.#ahead) as Tick;
+    if (this.#constantOffset !== undefined) return (worldTick + this.#constantOffset) as Tick;
     return Math.max(this.#minReadingAt(worldTick), this.#lineAt(worldTick)) as Tick;
   }
 
   /**
-   * @returns the first tick of the simulation from `worldTick` on with a reading of `due` or more; undefined if the
-   * clock never gets there
+   * Returns the first world tick, at or after `worldTick`, at which the clock reads at least `due`. Returns
+   * undefined if the clock is frozen short of `due`.
    */
   toWorldTick(due: Tick, worldTick: Tick): Tick | undefined {
-    if (this.#ahead !== undefined) return Math.max(worldTick, due - this.#ahead) as Tick;
+    if (this.#constantOffset !== undefined) return Math.max(worldTick, due - this.#constantOffset) as Tick;
     if (this.read(worldTick) >= due) return worldTick;
     if (this.#isFrozen) return undefined;
-    const span = Math.ceil(((due - this.#lineStart) * this.#denominator) / this.#numerator);
-    const rise = this.#isCatchingUp ? 2 * (due - this.#minReading) : Infinity;
-    return (this.#faultTick + Math.min(span, rise)) as Tick;
+    const ticksOnLine = Math.ceil(((due - this.#lineStart) * this.#denominator) / this.#numerator);
+    const ticksCatchingUp = this.#isCatchingUp ? 2 * (due - this.#minReading) : Infinity;
+    return (this.#faultTick + Math.min(ticksOnLine, ticksCatchingUp)) as Tick;
   }
 
   /**
-   * Applies a fault from now on. `offset` is relative to the time of the simulation, and `sound` ends all faults; the
-   * others start from the present reading. A step does not change the speed, even if that is 0.
+   * Applies a fault starting at `worldTick`. `offset` is relative to world time, and `sound` restores a
+   * healthy clock. The other faults continue from the clock's current line. `step` keeps the speed, even that
+   * of a frozen clock.
    */
   set(fault: ClockFault, worldTick: Tick): void {
     this.#minReading = this.read(worldTick);
     this.#lineStart = this.#lineAt(worldTick);
     this.#faultTick = worldTick;
     this.#isCatchingUp = fault.kind === 'sound';
-    this.#ahead = this.#isCatchingUp && this.#minReading <= worldTick ? 0 : undefined;
+    this.#constantOffset = this.#isCatchingUp && this.#minReading <= worldTick ? 0 : undefined;
     switch (fault.kind) {
       case 'sound':
         return this.#followLine(worldTick, 1, 1);

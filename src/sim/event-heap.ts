@@ -1,4 +1,4 @@
-/** An event that is too far in the future for the buckets of `EventQueue`. Its fields are those of the queue. */
+/** An event in object form. See `EventQueue` for the fields. */
 interface QueuedEvent {
   readonly kind: number;
   readonly host: number;
@@ -9,22 +9,23 @@ interface QueuedEvent {
 
 interface Entry {
   readonly tick: number;
+  /** Insertion sequence number, which breaks ties between events of the same tick. */
   readonly order: number;
   readonly event: QueuedEvent;
 }
 
 /**
- * The events that are too far in the future for the buckets of `EventQueue`, in a binary heap that is ordered by tick
- * and insertion. The children of entry i are the entries 2i + 1 and 2i + 2.
+ * Overflow storage for `EventQueue`: holds the events that are too far in the future for its buckets. A
+ * binary min-heap ordered by tick, then by insertion order.
  */
 export class EventHeap {
   readonly #heap: Entry[] = [];
-  #order = 0;
+  #insertionCount = 0;
 
   push(tick: number, event: QueuedEvent): void {
     const heap = this.#heap;
-    const entry = { tick, order: this.#order, event };
-    this.#order += 1;
+    const entry = { tick, order: this.#insertionCount, event };
+    this.#insertionCount += 1;
     let child = heap.push(entry) - 1;
     while (child > 0) {
       const parent = (child - 1) >> 1;
@@ -36,16 +37,17 @@ export class EventHeap {
     heap[child] = entry;
   }
 
-  /** Removes the first event that is due by this tick. */
-  takeUpTo(tick: number): QueuedEvent | undefined {
+  /** Removes and returns the earliest event if it is due at or before `tick`. */
+  popDue(tick: number): QueuedEvent | undefined {
     const first = this.#heap[0];
     if (first === undefined || first.tick > tick) return undefined;
     const last = this.#heap.pop();
-    if (last !== undefined && this.#heap.length > 0) this.#sink(last);
+    if (last !== undefined && this.#heap.length > 0) this.#siftDown(last);
     return first.event;
   }
 
-  #sink(entry: Entry): void {
+  /** Puts `entry` at the root and moves it down until the heap is ordered again. */
+  #siftDown(entry: Entry): void {
     const heap = this.#heap;
     let parent = 0;
     for (;;) {

@@ -2,34 +2,35 @@ import type { NodeId } from '../lib/numbers.ts';
 import type { AnyMessage } from '../trace/custom-protocol.ts';
 
 /**
- * The kinds of events in `EventQueue`, numbers below 32. For speed an event is not an object, but a kind, a target, two
- * integers `a` and `b`, and a reference. Each comment says what these mean for its kind.
+ * The kinds of events in `EventQueue`; values must be below 32. To avoid allocation, an event is not an
+ * object but a kind, a target, two integers `a` and `b`, and an optional object reference. The comments below
+ * give their meaning for each kind. The target is a host number unless stated otherwise.
  */
 export const EVENT_KIND = {
   /**
-   * A packet arrives at a node number. a: the sender's node number; b: 1 if it has been delayed at a slow host;
-   * reference: the message.
+   * A packet arrives. target: receiver's node ID; a: sender's node ID; b: 1 if a slow host has already
+   * delayed the packet; reference: the message.
    */
   arrive: 0,
-  /** A packet arrives with a wrong checksum. a, b and reference are those of `arrive`. */
+  /** A packet arrives with a bad checksum. Same fields as `arrive`. */
   arriveCorrupt: 1,
-  /** A message arrives at several nodes. a: the sender's node number; reference: `Multicast`. */
+  /** A multicast arrives. No target; a: sender's node ID; reference: the `Multicast`. */
   arriveAtAll: 2,
-  /** A timer elapses at a host. a: timer; b: which setting of the timer this is, see `Timers`. */
+  /** A timer fires. a: the timer; b: its generation, see `Timers`. */
   elapse: 3,
-  /** An entry of the log becomes durable at a host. a: its index; b: number of the boot. */
+  /** A log entry becomes durable. a: the entry's index; b: the host's boot count at the time of the write. */
   append: 4,
-  /** A snapshot becomes durable at a host. a: index of the first entry after it; b: number of the boot. */
+  /** A snapshot becomes durable. a: index of the first log entry after it; b: the host's boot count. */
   snapshotWritten: 5,
-  /** A request reaches a host. b: 1 if it has been delayed at a slow host; reference: the request. */
+  /** A request reaches a host. b: 1 if a slow host has already delayed it; reference: the request callback. */
   request: 6,
-  /** An event outside of the hosts, for `ExternalRequests.eventDue`, with the same three numbers. */
+  /** An event of a client or operator. Target, a and b are passed on to `ExternalRequests.eventDue`. */
   external: 7,
-  /** A crashed host starts again. b: number of the boot that crashed. */
+  /** A crashed host restarts. b: the host's boot count at the time of scheduling. */
   start: 8,
 } as const;
 
-/** A message to several nodes, which arrives at all of them in the same tick. */
+/** A message that arrives at several nodes in the same tick, queued as a single event. */
 export interface Multicast {
   readonly to: readonly NodeId[];
   readonly message: AnyMessage;

@@ -16,15 +16,16 @@ import type { World } from './world.ts';
 type HostAct = Extract<Act, { readonly hosts: HostSelector }>;
 
 /**
- * Executes the acts of a scenario: faults, requests and changes of the ring. Its random choices depend only on the seed
- * and the number of the act.
+ * Executes a scenario's acts (its scheduled steps: faults, client requests and operator commands) on the
+ * simulated world. Called by `Simulation`. Random choices depend only on the seed and the act's number, so
+ * removing one act does not change the draws of the others.
  */
 export class FaultInjector<Node extends HostedNode> {
   readonly #world: World<Node>;
   readonly #faults: Faults<Node>;
   readonly #recorder: Recorder;
   readonly #random: RandomStream;
-  /** The hosts that each act chose, by its number, since a later act may refer to them. */
+  /** The hosts selected by each act, by act number. A later act can refer to them with a `chosen-by` selector. */
   readonly #selectedHosts = new Map<number, readonly Host<Node>[]>();
   #hasPausedRingChange = false;
 
@@ -67,33 +68,33 @@ export class FaultInjector<Node extends HostedNode> {
 
   #playOnHosts(act: HostAct): void {
     const fault = act.kind === 'isolate' ? undefined : getHostFault(act);
-    const chosen = this.#select(act.hosts, fault?.affectsDownHosts === true, act.number);
-    if ('skipReason' in chosen) return this.#skip(formatAct(act.kind, act.hosts), chosen.skipReason);
-    this.#selectedHosts.set(act.number, chosen.hosts);
-    if (act.kind === 'isolate') return this.#isolate(act, chosen.hosts);
-    for (const host of chosen.hosts) getHostFault(act).apply(this.#faults, host, act);
+    const selection = this.#selectHosts(act.hosts, fault?.affectsDownHosts === true, act.number);
+    if ('skipReason' in selection) return this.#skip(formatAct(act.kind, act.hosts), selection.skipReason);
+    this.#selectedHosts.set(act.number, selection.hosts);
+    if (act.kind === 'isolate') return this.#isolate(act, selection.hosts);
+    for (const host of selection.hosts) getHostFault(act).apply(this.#faults, host, act);
   }
 
-  #controlRingChange(how: Extract<Act, { kind: 'steer' }>['how'], number: number): void {
-    const host = this.#drawLiveHost(number);
+  #controlRingChange(how: Extract<Act, { kind: 'steer' }>['how'], actNumber: number): void {
+    const host = this.#drawLiveHost(actNumber);
     const isPending = host !== undefined && this.#world.hosting.controlRingChange?.(host, how) === true;
     if (!isPending) return this.#skip(`${how} a change`, 'none is pending');
     if (how === 'halt') this.#hasPausedRingChange = true;
   }
 
   /**
-   * When all faults have ended, a live node is asked to resume a paused ring change: the node that was asked before
-   * may have crashed before it told others.
+   * Called on `heal`. If a ring change was ever paused, asks a live node to resume it. An earlier resume may
+   * have been lost, because the node that received it can crash before telling the others.
    */
-  #resumeRingChange(number: number): void {
-    const host = this.#hasPausedRingChange ? this.#drawLiveHost(number) : undefined;
+  #resumeRingChange(actNumber: number): void {
+    const host = this.#hasPausedRingChange ? this.#drawLiveHost(actNumber) : undefined;
     if (host !== undefined) this.#world.hosting.controlRingChange?.(host, 'go-on');
   }
 
-  /** One-way partition: packets from the hosts are lost, but those to them arrive. */
+  /** Partitions `hosts` from all other hosts. With `oneWay`, only their outgoing packets are dropped. */
   #isolate(act: Extract<Act, { kind: 'isolate' }>, hosts: readonly Host<Node>[]): void {
-    const others = this.#world.hosts.filter((host) => !hosts.includes(host));
-    const groups = [hosts, others].map((group) => group.map(({ number }) => number));
+    const otherHosts = this.#world.hosts.filter((host) => !hosts.includes(host));
+    const groups = [hosts, otherHosts].map((group) => group.map(({ number }) => number));
     this.#faults.installFault(act.fault, { kind: 'partition', groups, oneWay: act.oneWay });
   }
 
@@ -101,31 +102,37 @@ export class FaultInjector<Node extends HostedNode> {
     this.#recorder.rare({ kind: 'act-skipped', tick: this.#world.now, act, reason });
   }
 
-  #select(selector: HostSelector, includesCrashed: boolean, number: number): SelectedHosts<Host<Node>> {
+  #selectHosts(
+    selector: HostSelector,
+    includesCrashed: boolean,
+    actNumber: number,
+  ): SelectedHosts<Host<Node>> {
     return selectHosts(selector, {
       host: (n) => this.#world.host(n),
       idle: selector.kind === 'bystander' ? this.#world.live().filter((host) => host.openRequests === 0) : [],
-      replicas: 'key' in selector ? this.#findReplicas(selector.key, number) : [],
+      replicas: 'key' in selector ? this.#findReplicas(selector.key, actNumber) : [],
       selected: this.#selectedHosts,
       includesCrashed,
     });
   }
 
-  /** The replicas of a key, as a random running node sees them. */
-  #findReplicas(key: string, number: number): readonly Host<Node>[] {
+  /** Returns the hosts of a key's replicas, according to a randomly chosen live node. */
+  #findReplicas(key: string, actNumber: number): readonly Host<Node>[] {
     const { hosting } = this.#world;
-    const observer = this.#drawLiveHost(number)?.node;
+    const observer = this.#drawLiveHost(actNumber)?.node;
     const replicas = observer === undefined ? undefined : hosting.getReplicas?.(key, observer);
     return (replicas ?? []).map((id) => this.#world.getHostOfNode(id));
   }
 
-  #drawLiveHost(number: number): Host<Node> | undefined {
-    const live = this.#world.live();
-    if (live.length === 0) return undefined;
-    return must(live[scale(draw(this.#random, number, 0, 0, 0), live.length)], 'a live host');
+  #drawLiveHost(actNumber: number): Host<Node> | undefined {
+    const liveHosts = this.#world.live();
+    if (liveHosts.length === 0) return undefined;
+    return must(liveHosts[scale(draw(this.#random, actNumber, 0, 0, 0), liveHosts.length)], 'a live host');
   }
 }
 
+/** Describes an act for the `act-skipped` trace event. */
 function formatAct(kind: string, hosts: HostSelector): string {
-  return `${kind === 'crash' ? 'fail' : kind} ${hosts.kind === 'numbers' ? 'nodes' : formatSelector(hosts)}`;
+  const verb = kind === 'crash' ? 'fail' : kind;
+  return `${verb} ${hosts.kind === 'numbers' ? 'nodes' : formatSelector(hosts)}`;
 }

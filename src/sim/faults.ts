@@ -12,7 +12,10 @@ import type { Host } from './host.ts';
 import type { HostedNode } from './hosted-node.ts';
 import type { World } from './world.ts';
 
-/** What each fault does to the hosts and links of the simulated world. Each is recorded in the trace. */
+/**
+ * Applies faults to simulated hosts and links, and records them in the trace. `FaultInjector` decides which
+ * fault hits which host; this class is the simulator's implementation of the operations.
+ */
 export class Faults<Node extends HostedNode> implements HostControls<Host<Node>, void> {
   readonly #world: World<Node>;
   readonly #recorder: Recorder;
@@ -48,7 +51,7 @@ export class Faults<Node extends HostedNode> implements HostControls<Host<Node>,
     this.#world.requeueDeferredEvents(host);
   }
 
-  /** Delays every input by this many ticks from now on; 0 ends the delay. */
+  /** Delays the host's packets, requests and timers by `byTicks` from now on. 0 ends the delay. */
   slow(host: Host<Node>, byTicks: number): void {
     host.slowBy = byTicks;
     this.#recorder.rare({ kind: 'host-slowed', tick: this.#now, node: host.nodeId, byTicks });
@@ -58,12 +61,15 @@ export class Faults<Node extends HostedNode> implements HostControls<Host<Node>,
     this.#world.hosting.signal?.(host, name);
   }
 
-  /** The node on this host is asked to leave the ring. */
+  /** Asks the host's node to leave the ring. */
   leave(host: Host<Node>): void {
     this.#world.hosting.remove?.(host.nodeId, host, false);
   }
 
-  /** An operator removes the node from the ring through another one. @param isLost it is lost for good, with its data */
+  /**
+   * Removes the host's node from the ring by sending an operator request to another live node.
+   * @param isLost whether the node and its data are declared permanently lost
+   */
   dismiss(host: Host<Node>, isLost: boolean): void {
     const operatorHost = this.#world.live().find((candidate) => candidate !== host);
     if (operatorHost !== undefined) return this.#world.hosting.remove?.(host.nodeId, operatorHost, isLost);
@@ -86,18 +92,18 @@ export class Faults<Node extends HostedNode> implements HostControls<Host<Node>,
     this.#world.effects.scheduleDiskEvents(host, host.disk.set(fault, this.#now));
   }
 
-  installFault(number: number, fault: LinkFault): void {
-    this.#world.network.install(number, fault);
-    const event = { kind: 'fault-installed', tick: this.#now, fault: number, name: fault.kind } as const;
+  installFault(faultNumber: number, fault: LinkFault): void {
+    this.#world.network.install(faultNumber, fault);
+    const event = { kind: 'fault-installed', tick: this.#now, fault: faultNumber, name: fault.kind } as const;
     this.#recorder.rare(fault.kind === 'partition' ? { ...event, groups: fault.groups } : event);
   }
 
-  removeFault(number: number): void {
-    this.#recorder.rare({ kind: 'fault-removed', tick: this.#now, fault: number });
-    this.#world.network.remove(number, this.#now, this.#world.effects);
+  removeFault(faultNumber: number): void {
+    this.#recorder.rare({ kind: 'fault-removed', tick: this.#now, fault: faultNumber });
+    this.#world.network.remove(faultNumber, this.#now, this.#world.effects);
   }
 
-  /** Ends all faults: all hosts run, with correct clocks and a working network. */
+  /** Ends all faults: repairs the network, clocks and disks, resumes paused hosts and restarts crashed ones. */
   heal(): void {
     this.#recorder.rare({ kind: 'healed', tick: this.#now });
     this.#world.network.clear(this.#now, this.#world.effects);

@@ -7,45 +7,46 @@ import { firstNodeId } from './identity.ts';
 import type { RandomStreams } from './random-streams.ts';
 import { Timers } from './timers.ts';
 
-/** A simulated machine. It runs at most one node at a time. */
+/**
+ * The state of one simulated machine. A host runs at most one node (the software under test) at a time, and
+ * outlives that node's crashes. `World` owns the hosts and updates them.
+ */
 export interface Host<Node extends HostedNode = HostedNode> {
+  /** The host's position in the scenario, from 1. */
   readonly number: number;
   /**
-   * `waiting`: not started yet. `crashed`: receives and sends nothing until it is restarted. `paused`: all its
-   * events wait.
+   * `waiting`: not booted yet. `paused`: events are deferred until it resumes. `crashed`: sends and receives
+   * nothing until it restarts.
    */
   state: 'waiting' | 'up' | 'paused' | 'crashed';
   node: Node | undefined;
-  /** Node number of its present or last node. A host that has lost its disk gets a new one. */
+  /** The ID of the current or most recent node. Changes when the host loses its disk. */
   nodeId: NodeId;
-  /** The node of another host, of which it runs a second process; undefined if it runs its own node. */
+  /** If the host booted from a copy of another host's disk, the ID of the node that it duplicates. */
   copyOf: NodeId | undefined;
-  /** Name of the cluster in its configuration; undefined: that of the settings. */
+  /** The cluster name that the host is configured with. Undefined means the default from the settings. */
   readonly cluster: string | undefined;
-  /** Number of boots of the current node. */
+  /** How many times the current node has booted. Reset when `nodeId` changes. */
   incarnation: number;
-  /** Number of boots of the host. Events of an earlier boot are ignored. */
+  /** How many times the host has booted. Used to ignore events scheduled before the last boot. */
   boots: number;
   readonly clock: HostClock;
   readonly disk: HostDisk;
-  /** Number of the node whose log is on the disk. */
+  /** The ID of the node whose log is on the disk. */
   diskLabel: number;
   readonly timers: Timers;
-  /** Events that arrived while it was paused, in order. */
+  /** Events that came due while the host was paused, in order. */
   readonly deferredEvents: DeferredEvent[];
-  /** Delay of each packet and request at a slow host. Unit: ticks. */
+  /** Extra delay, in ticks, for the host's packets, requests and timers. 0 unless the host is slow. */
   slowBy: number;
-  /** Number of client operations without a reply. */
+  /** The number of client requests in flight at this host. */
   openRequests: number;
 }
 
-/** An event that waits at a paused host, with the fields that it had in `EventQueue`. */
+/** An event held back at a paused host. See `EVENT_KIND` for the fields. */
 interface DeferredEvent {
   readonly kind: number;
-  /**
-   * Node number or host. Packets are for a node number, and the host may run another node by the time it
-   * resumes.
-   */
+  /** A node ID for packets, otherwise a host number. */
   readonly target: number;
   readonly a: number;
   readonly b: number;
@@ -53,8 +54,9 @@ interface DeferredEvent {
 }
 
 /**
- * @param diskLatency ticks until an entry is durable on a sound disk
- * @param maxCopyAge greatest age of the disk copies that may be restored
+ * Creates a host that has not booted yet.
+ * @param diskLatency ticks until a log entry is durable on a healthy disk
+ * @param maxCopyAge the age, in ticks, of the oldest disk backup that the scenario restores
  */
 export function createHost<Node extends HostedNode>(
   random: RandomStreams,

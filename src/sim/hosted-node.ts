@@ -2,19 +2,24 @@ import type { NodeId, Tick, Ticks, Timer } from '../lib/numbers.ts';
 import type { AnyLogEntry, AnyMessage, AnyNote } from '../trace/custom-protocol.ts';
 import type { SurveyedRecord } from '../trace/event.ts';
 
-/** A node of the store or of a custom protocol on a simulated host. All hosts of a simulation run the same class. */
+/**
+ * The interface through which the simulator drives the software on a host: a node of the store or of a custom
+ * protocol. All hosts in a simulation use the same implementation.
+ */
 export interface HostedNode {
+  /** Handles startup, a timer or a completed disk write. */
   step(input: HostInput): void;
+  /** Handles a message from another node. */
   receive(from: NodeId, message: AnyMessage, now: Tick): void;
-  /** For nodes whose timers have names. */
+  /** Returns a timer's name for the trace, if the node names its timers. */
   timerName?(timer: Timer): string;
-  /** For observers and checkers; it must not change the node. */
+  /** Returns the node's members and records for observers and checkers. Must not have side effects. */
   view?(): NodeView;
-  /** Its state as JSON, for display. */
+  /** Returns the node's state as JSON, for display. */
   ownState?(): string | undefined;
 }
 
-/** An input of a node. `now` is the time of the host's own clock, which never runs backwards. */
+/** A local event for a node. `now` is read from the host's clock, which is monotonic. */
 export type HostInput =
   | { readonly kind: 'started'; readonly now: Tick }
   | { readonly kind: 'elapsed'; readonly now: Tick; readonly timer: Timer }
@@ -23,27 +28,28 @@ export type HostInput =
   /** The snapshot that replaces all entries before index `upTo` is durable. */
   | { readonly kind: 'snapshotted'; readonly now: Tick; readonly upTo: number };
 
-/** Requests of a node to its host during a step. */
+/** The side effects that a node can ask its host for while it handles an input. */
 export interface HostEffects {
-  /** Best effort: the message may be lost, delayed, duplicated or reordered. Never to the node itself. */
+  /** Best effort: the message may be lost, delayed, duplicated or reordered. `to` must be another node. */
   send(to: NodeId, message: AnyMessage): void;
   /** Sends the message to several nodes, in this order. */
   sendAll(to: readonly NodeId[], message: AnyMessage): void;
-  /** Elapses once, after this many ticks of the host's own clock. */
+  /** Sets a one-shot timer that fires after `after` ticks on the host's clock. */
   setTimer(timer: Timer, after: Ticks): void;
   cancelTimer(timer: Timer): void;
-  /** Indexes continue from those found on the disk at the start. */
+  /** Appends a log entry. Indexes are consecutive, continuing from the log recovered at boot. */
   append(index: number, entry: AnyLogEntry): void;
-  /** Entries that replace all those before index `upTo`, which are durable. */
+  /** Writes a snapshot that replaces the log entries before `upTo`. Those entries must be durable. */
   snapshot(upTo: number, entries: readonly AnyLogEntry[]): void;
+  /** Records a diagnostic event in the trace. Does not affect the run. */
   note(note: AnyNote): void;
 }
 
 export interface NodeView {
-  /** Members that it has not removed, including itself, ascending. */
+  /** The members that the node has not removed, including itself, in ascending order. */
   readonly members: readonly number[];
-  /** Its durable records, by key. */
+  /** The node's durable records, ordered by key. */
   readonly records: readonly SurveyedRecord[];
-  /** It has left the group for good. */
+  /** True if the node has permanently left the cluster. */
   readonly hasLeft?: boolean;
 }

@@ -9,36 +9,40 @@ import type { HostedNode } from './hosted-node.ts';
 type RequestAct = Extract<Act, { readonly kind: 'request' }>;
 type SteerAct = Extract<Act, { readonly kind: 'steer' }>;
 
-/** Sends requests to nodes from outside of the hosts, as clients and operators do. */
+/** The simulated clients and operators, which send requests to nodes from outside the cluster. */
 export interface ExternalRequests<Node extends HostedNode> {
-  /** A request that the scenario itself contains. */
+  /** Sends a client request that is scripted in the scenario to `host`. */
   play(act: RequestAct, host: Host<Node>): void;
-  /** A call to the custom protocol on a host. */
+  /** Sends a Maelstrom-style call to the program on `host`. */
   call?(call: ProgramCall, host: Host<Node>): void;
-  /** An event is due that `World.scheduleRequestEvent` scheduled, with the same numbers. */
+  /** Called when an event from `World.scheduleRequestEvent` is due, with the numbers that were passed there. */
   eventDue(eventKind: number, client: number, request: number): void;
 }
 
 /**
- * The software on the simulated hosts, the store or a custom protocol, as the simulator uses it. Optional functions are
- * needed by some acts only.
+ * Plugs the software under test (the store or a custom protocol) into the simulator. Implemented in
+ * `src/hosted`. The optional methods are needed only by scenarios that use the corresponding operations.
  */
 export interface Hosting<Node extends HostedNode> {
   readonly requests: ExternalRequests<Node>;
-  /** Creates the node of a booting host. @param recovered the content of its disk */
+  /** Creates the node for a booting host from the content recovered from its disk. */
   boot(host: Host<Node>, recovered: Recovery, now: Tick): Node;
-  /** Returns what is still known of an unreadable entry of a snapshot. */
+  /** Returns the part of a corrupt snapshot entry that can still be read. */
   readonly unreadable?: (entry: AnyLogEntry) => AnyLogEntry;
-  /** The replicas of a key as one node sees them, the PRIMARY first. */
+  /** Returns the replicas of `key` according to `observer`, primary first. */
   getReplicas?(key: string, observer: Node): readonly NodeId[];
   /**
-   * An operator cancels, pauses or resumes the pending change of the ring.
-   * @param by the host that gets the request
-   * @returns whether a change is pending
+   * Cancels, pauses or resumes the pending ring change, as an operator would.
+   * @param by the host that receives the request
+   * @returns whether a change was pending
    */
   controlRingChange?(by: Host<Node>, how: SteerAct['how']): boolean;
   /** Sends a signal to the process on a host. */
   signal?(host: Host<Node>, name: SignalName): void;
-  /** An operator removes a node from the ring. @param isLost it is lost for good, with all its data */
+  /**
+   * Removes a node from the ring, as an operator would.
+   * @param by the host that receives the request
+   * @param isLost whether the node and its data are declared permanently lost
+   */
   remove?(node: NodeId, by: Host<Node>, isLost: boolean): void;
 }

@@ -12,17 +12,18 @@ import type { HostEffects } from './hosted-node.ts';
 import type { Network, PacketReceiver } from './network/network.ts';
 
 /**
- * Carries out the effects of the node that executes a step: its packets go to the network, its log entries to the disk
- * of its host, and whatever happens later, such as an arrival or a timer, to the event queue.
+ * Executes the side effects that a node requests during a step. Messages go to the network, writes to the
+ * host's disk, and anything that completes later (deliveries, timers, syncs) to the event queue. All nodes
+ * share one instance; `World` sets `steppingHost` to say who is calling.
  */
 export class NodeEffects implements HostEffects, PacketReceiver {
-  /** The host whose node executes a step; undefined between steps. */
+  /** The host whose node is currently running, or undefined between steps. */
   steppingHost: Host | undefined;
   readonly #queue: EventQueue;
   readonly #network: Network;
   readonly #recorder: Recorder;
-  /** Counts how often any timer was set, so that an event can tell whether its timer was set again since. */
-  #lastArming = 0;
+  /** Incremented whenever any timer is set. Timer events carry it, so that stale ones can be ignored. */
+  #timerGeneration = 0;
 
   constructor(queue: EventQueue, network: Network, recorder: Recorder) {
     this.#queue = queue;
@@ -72,24 +73,18 @@ export class NodeEffects implements HostEffects, PacketReceiver {
     this.#recorder.noted(this.#now(), this.#currentHost().nodeId, note);
   }
 
-  // Callbacks of the network.
+  // `PacketReceiver` callbacks, called by the network.
 
   arrive(arrivalTick: number, from: NodeId, to: NodeId, message: AnyMessage, corrupt: boolean): void {
-    this.#queue.push(
-      arrivalTick,
-      corrupt ? EVENT_KIND.arriveCorrupt : EVENT_KIND.arrive,
-      to,
-      from,
-      0,
-      message,
-    );
+    const kind = corrupt ? EVENT_KIND.arriveCorrupt : EVENT_KIND.arrive;
+    this.#queue.push(arrivalTick, kind, to, from, 0, message);
   }
 
   drop(from: NodeId, to: NodeId, message: AnyMessage, reason: DropReason): void {
     this.#recorder.dropped(this.#now(), from, to, message, reason);
   }
 
-  // Scheduling, which faults of disks and clocks need too.
+  // Also called by `Faults`, to reschedule events after a disk or clock fault.
 
   scheduleDiskEvents(host: Host, writes: readonly DueWrite[]): void {
     for (const { kind, index, durableAt } of writes) {
@@ -98,20 +93,14 @@ export class NodeEffects implements HostEffects, PacketReceiver {
     }
   }
 
-  /** @param due the reading of the host's clock at which the timer elapses */
+  /** Sets a timer to fire when the host's clock reads `due`. Queues no event if the clock is frozen before then. */
   scheduleTimer(host: Host, timer: Timer, due: number): void {
-    this.#lastArming = (this.#lastArming + 1) | 0;
-    host.timers.arm(timer, due, this.#lastArming);
+    this.#timerGeneration = (this.#timerGeneration + 1) | 0;
+    host.timers.arm(timer, due, this.#timerGeneration);
     const dueTick = host.clock.toWorldTick(due as Tick, this.#now());
-    if (dueTick !== undefined)
-      this.#queue.push(
-        dueTick + host.slowBy,
-        EVENT_KIND.elapse,
-        host.number,
-        timer,
-        this.#lastArming,
-        undefined,
-      );
+    if (dueTick === undefined) return;
+    const firesAt = dueTick + host.slowBy;
+    this.#queue.push(firesAt, EVENT_KIND.elapse, host.number, timer, this.#timerGeneration, undefined);
   }
 
   #now(): Tick {

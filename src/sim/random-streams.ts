@@ -8,16 +8,18 @@ interface OpenStream {
 }
 
 /**
- * The random streams of one run, by name.
- * A scenario may re-seed the run from a tick on (`Future`): then all streams get new keys at that tick. Two runs of one seed
- * are equal before that tick, and draw different numbers from then on.
+ * Hands out the named random streams of one run, all derived from its seed.
+ *
+ * A scenario can name a "future": an alternative continuation from some tick on. At that tick, every stream
+ * is rekeyed in place. Runs with the same seed but different futures are identical before that tick and
+ * diverge after.
  */
 export class RandomStreams {
   readonly #seed: number;
   readonly #future: Future | undefined;
-  /** All open streams, until they have got the keys of the future. Empty in a run without one. */
+  /** The streams to rekey when the future begins. Empty after that, and in runs without a future. */
   #openStreams: OpenStream[] = [];
-  /** Precedes the names of streams: empty at first, `future/3/` from the start of future 3 on. */
+  /** Prepended to stream names: empty at first, and for example `future/3/` once future 3 has begun. */
   #prefix = '';
 
   constructor(seed: number, future?: Future) {
@@ -26,14 +28,14 @@ export class RandomStreams {
     if (future?.from === 0) this.#switchToFuture(future.number);
   }
 
-  /** @param name of the stream, as a path for its use: `node/n3/gossip`, `network/loss` */
+  /** Opens the stream with a path-like name such as `node/n3/gossip` or `network/loss`. */
   openStream(name: string): RandomStream {
     const stream = { ...openSeededStream(this.#seed, this.#prefix + name) };
     if (this.#future !== undefined && this.#prefix === '') this.#openStreams.push({ name, stream });
     return stream;
   }
 
-  /** Called at the beginning of each tick. */
+  /** Called at the start of each tick. Rekeys the streams if the future begins at `tick`. */
   beginTick(tick: number): void {
     if (this.#future?.from === tick) this.#switchToFuture(this.#future.number);
   }

@@ -1,35 +1,40 @@
-/** Binary logarithm of the number of references on a page. */
+/** log2 of the number of references per page. */
 const PAGE_BITS = 6;
 const PAGE_SIZE = 1 << PAGE_BITS;
-/** Number of pages after the current one that are checked for reuse. */
+/** How many pages after the current one are checked for reuse. */
 const PAGES_TO_CHECK = 4;
 
-/** ReferenceTable that were added at about the same time. */
+/** A block of consecutively added references, which expire together. */
 class Page {
-  /** Allocated at its full length, since an array that grows is copied. */
+  /** Preallocated, to avoid copying as it fills. */
   readonly references: unknown[] = new Array(PAGE_SIZE);
-  /** The latest reference. */
+  /** The reference that was added last. */
   lastReference: unknown;
-  /** The last tick at which one of them is needed. */
+  /** The last tick at which any reference on this page is needed. */
   neededUntil = 0;
 }
 
 /**
- * The objects to which queued events refer, by number, for as long as they are needed. A message to several nodes is
- * stored once, and the many records of the queue contain no pointers for the garbage collector to follow. Pages that
- * are full are not written to any more, since that would cost write barriers (bench: kernel).
+ * Assigns numbers to the objects that queued events refer to, so that `EventQueue` can store events as plain
+ * integers that the garbage collector need not scan.
+ *
+ * References are never freed individually. They are grouped into pages, and a page is replaced once all of
+ * its references have expired. A fresh page is allocated each time, because writing into an old one would
+ * trigger V8's write barrier (measured with the `kernel` benchmark).
  */
 export class ReferenceTable {
   readonly #pages = [new Page()];
-  /** The current page. */
-  #page = this.#pages[0] as Page;
-  /** The number of the latest reference. */
+  #currentPage = this.#pages[0] as Page;
+  /** The number of the last reference added: `(pageIndex << PAGE_BITS) + offset`. */
   #lastNumber = 0;
 
-  /** @returns the number of the reference, valid up to tick `until` */
+  /**
+   * Stores a reference and returns its number, which stays valid through tick `until`. Consecutive calls with
+   * the same object, such as a message sent to many nodes, share one number.
+   */
   hold(reference: unknown, now: number, until: number): number {
-    if (reference !== this.#page.lastReference) this.#add(reference, now);
-    const page = this.#page;
+    if (reference !== this.#currentPage.lastReference) this.#add(reference, now);
+    const page = this.#currentPage;
     if (until > page.neededUntil) page.neededUntil = until;
     return this.#lastNumber;
   }
@@ -41,12 +46,12 @@ export class ReferenceTable {
   #add(reference: unknown, now: number): void {
     this.#lastNumber += 1;
     if ((this.#lastNumber & (PAGE_SIZE - 1)) === 0) this.#startPage(now);
-    const page = this.#page;
+    const page = this.#currentPage;
     page.references[this.#lastNumber & (PAGE_SIZE - 1)] = reference;
     page.lastReference = reference;
   }
 
-  /** Starts a new page, reusing an expired one if there is one among the next. */
+  /** Starts a new page in place of the nearest expired one, or at the end if none of the next few has expired. */
   #startPage(now: number): void {
     const pages = this.#pages;
     const fullPageIndex = (this.#lastNumber >> PAGE_BITS) - 1;
@@ -55,8 +60,8 @@ export class ReferenceTable {
       const candidateIndex = (fullPageIndex + ahead) % pages.length;
       if ((pages[candidateIndex] as Page).neededUntil < now) pageIndex = candidateIndex;
     }
-    this.#page = new Page();
-    pages[pageIndex] = this.#page;
+    this.#currentPage = new Page();
+    pages[pageIndex] = this.#currentPage;
     this.#lastNumber = pageIndex << PAGE_BITS;
   }
 }

@@ -18,10 +18,7 @@ type Candidates<Host> = {
   readonly includesCrashed: boolean;
 };
 
-/**
- * Resolves a host selector when its act is executed. Shared by the simulator and by torture runs on real
- * processes.
- */
+/** Resolves a host selector when its act is executed. Shared by the simulator and by torture runs on real processes. */
 export function selectHosts<Host extends { readonly state: string }>(
   selector: HostSelector,
   { host, idle, replicas, selected, includesCrashed }: Candidates<Host>,

@@ -8,31 +8,35 @@ import { firstNodeId } from './identity.ts';
 import { World } from './world.ts';
 
 /**
- * One run of a scenario, tick by tick; its events go to the recorder.
- * Within a tick: deliveries and steps of nodes, in the order in which they were caused; then nodes that start;
- * then the acts of the scenario. Events that these make due at once are processed before the next tick.
+ * Runs a scenario tick by tick and sends all events to the recorder. This is the simulator's entry point.
+ *
+ * Each tick has a fixed order: queued events (deliveries, timers, disk syncs) in FIFO order, then hosts that
+ * boot, then the scenario's acts (scheduled faults and requests), and finally any events that these queued
+ * for the same tick.
  */
 export class Simulation<Node extends HostedNode> {
   readonly world: World<Node>;
   readonly #scenario: Scenario;
   readonly #recorder: Recorder;
   readonly #faultInjector: FaultInjector<Node>;
-  readonly #starts: readonly HostPlan[];
-  #startedHosts = 0;
-  #playedActs = 0;
+  readonly #hostsByStartTick: readonly HostPlan[];
+  #nextHostIndex = 0;
+  #nextActIndex = 0;
 
-  /** @param open creates the software that the hosts run; called before the first event */
-  constructor(scenario: Scenario, recorder: Recorder, open: (world: World<Node>) => Hosting<Node>) {
+  /** @param createHosting creates the software that the hosts run; called once, before the first event */
+  constructor(scenario: Scenario, recorder: Recorder, createHosting: (world: World<Node>) => Hosting<Node>) {
     this.#scenario = scenario;
     this.#recorder = recorder;
-    this.world = new World(scenario, recorder, open);
+    this.world = new World(scenario, recorder, createHosting);
     this.#faultInjector = new FaultInjector(this.world, recorder);
     for (const { number } of scenario.hosts)
       recorder.rare({ kind: 'host-created', tick: 0 as Tick, node: firstNodeId(number) });
-    this.#starts = [...scenario.hosts].sort((a, b) => a.startTick - b.startTick || a.number - b.number);
+    this.#hostsByStartTick = [...scenario.hosts].sort(
+      (a, b) => a.startTick - b.startTick || a.number - b.number,
+    );
   }
 
-  /** Whether all ticks were simulated. */
+  /** Whether the scenario's end tick has been reached. */
   get isOver(): boolean {
     return this.world.now >= this.#scenario.endTick;
   }
@@ -49,21 +53,21 @@ export class Simulation<Node extends HostedNode> {
 
   #startHosts(): void {
     const { world } = this;
-    let next = this.#starts[this.#startedHosts];
-    while (next !== undefined && next.startTick === world.now) {
-      world.start(world.host(next.number));
-      this.#startedHosts += 1;
-      next = this.#starts[this.#startedHosts];
+    let plan = this.#hostsByStartTick[this.#nextHostIndex];
+    while (plan !== undefined && plan.startTick === world.now) {
+      world.start(world.host(plan.number));
+      this.#nextHostIndex += 1;
+      plan = this.#hostsByStartTick[this.#nextHostIndex];
     }
   }
 
   #playActs(): void {
     const { acts } = this.#scenario;
-    let act = acts[this.#playedActs];
+    let act = acts[this.#nextActIndex];
     while (act !== undefined && act.at === this.world.now) {
       this.#faultInjector.play(act);
-      this.#playedActs += 1;
-      act = acts[this.#playedActs];
+      this.#nextActIndex += 1;
+      act = acts[this.#nextActIndex];
     }
   }
 
@@ -73,14 +77,14 @@ export class Simulation<Node extends HostedNode> {
     return this.end();
   }
 
-  /** Adds the final state of running nodes to the trace, if the scenario has expectations. */
+  /** Finishes the run. If the scenario has expectations to check, adds the nodes' final state to the trace. */
   end(): World<Node> {
-    if (this.#scenario.expectations.length > 0) this.#survey();
+    if (this.#scenario.expectations.length > 0) this.#recordFinalState();
     return this.world;
   }
 
-  /** Records the members and records of each running node, for the checkers. */
-  #survey(): void {
+  /** Records each live node's member list and stored records, for the checkers. */
+  #recordFinalState(): void {
     for (const { node, nodeId } of this.world.live()) {
       const view = node?.view?.();
       if (view === undefined || view.hasLeft === true) continue;

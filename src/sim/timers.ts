@@ -1,69 +1,74 @@
 import type { Timer } from '../lib/numbers.ts';
 
-interface ActiveTimer {
-  /** The reading of the host's clock at which it elapses. */
+interface TimerState {
+  /** The reading of the host's clock at which the timer fires. */
   due: number;
-  /**
-   * Each call of `arm` has a number, which its event carries. This is the latest one; undefined once the timer has
-   * elapsed.
-   */
-  arming: number | undefined;
-  /** Number of the `arm` that created the timer; later ones only changed its time. */
-  firstArming: number;
+  /** The generation passed to the latest `arm`, or undefined once the timer has fired. */
+  generation: number | undefined;
+  /** The generation that started the timer. Rescheduling a pending timer does not change it. */
+  firstGeneration: number;
 }
 
 /**
- * The active timers of one host. Most timers are set again as soon as they elapse, so an elapsed timer keeps its
- * entry until `forget`: a `Map` whose entries are often deleted and added again is rebuilt often.
+ * Tracks a host's pending timers.
+ *
+ * Timer events cannot be removed from the event queue. Instead, each `arm` gets a generation number that its
+ * event carries, and events with an outdated generation are ignored.
+ *
+ * Most timers are set again right after they fire, so a fired timer keeps its entry until `removeIfFired`.
+ * Deleting and reinserting would make the `Map` rehash constantly.
  */
 export class Timers {
-  readonly #armed = new Map<Timer, ActiveTimer>();
-  /** The timer that elapsed last. */
-  #elapsed: ActiveTimer | undefined;
+  readonly #states = new Map<Timer, TimerState>();
+  /** The timer that fired most recently. */
+  #lastFired: TimerState | undefined;
 
   /**
-   * Sets a timer, or changes its time.
-   * @param arming the number of this call: it increases, and its lowest 32 bits count
+   * Starts or reschedules a timer.
+   * @param generation a counter that increases with each call and may wrap around at 32 bits
    */
-  arm(timer: Timer, due: number, arming: number): void {
-    const armed = this.#armed.get(timer);
-    if (armed === undefined) {
-      this.#armed.set(timer, { due, arming, firstArming: arming });
+  arm(timer: Timer, due: number, generation: number): void {
+    const state = this.#states.get(timer);
+    if (state === undefined) {
+      this.#states.set(timer, { due, generation, firstGeneration: generation });
       return;
     }
-    if (armed.arming === undefined) armed.firstArming = arming;
-    armed.due = due;
-    armed.arming = arming;
+    if (state.generation === undefined) state.firstGeneration = generation;
+    state.due = due;
+    state.generation = generation;
   }
 
   /**
-   * @returns whether this is the latest arming of an active timer; if so, the timer has elapsed, and `forget`
-   * must follow
+   * Marks the timer as fired and returns true, unless it was canceled or rescheduled since `generation`.
+   * After a true result, the caller runs the timer's handler and then calls `removeIfFired`.
    */
-  elapse(timer: Timer, arming: number): boolean {
-    const armed = this.#armed.get(timer);
-    if (armed === undefined || armed.arming !== arming) return false;
-    armed.arming = undefined;
-    this.#elapsed = armed;
+  elapse(timer: Timer, generation: number): boolean {
+    const state = this.#states.get(timer);
+    if (state === undefined || state.generation !== generation) return false;
+    state.generation = undefined;
+    this.#lastFired = state;
     return true;
   }
 
-  /** Removes the timer that elapsed last, unless it was set again. */
-  forget(timer: Timer): void {
-    if (this.#elapsed?.arming === undefined) this.#armed.delete(timer);
+  /** Removes the timer that just fired, unless its handler set it again. */
+  removeIfFired(timer: Timer): void {
+    if (this.#lastFired?.generation === undefined) this.#states.delete(timer);
   }
 
   cancel(timer: Timer): void {
-    if (this.#armed.get(timer)?.arming !== undefined) this.#armed.delete(timer);
+    if (this.#states.get(timer)?.generation !== undefined) this.#states.delete(timer);
   }
 
   clear(): void {
-    this.#armed.clear();
+    this.#states.clear();
   }
 
-  /** Active timers with their due times, in the order in which they were set. */
-  inOrder(): readonly (readonly [Timer, number])[] {
-    const all = [...this.#armed].sort(([, a], [, b]) => (a.firstArming - b.firstArming) | 0);
-    return all.map(([timer, { due }]) => [timer, due]);
+  /** Returns the pending timers with their due times, in the order in which they were started. */
+  inOrder(): readonly (readonly [timer: Timer, due: number])[] {
+    // `| 0` keeps the comparison correct when generations wrap around.
+    const sortedTimers = [...this.#states].sort(
+      ([, a], [, b]) => (a.firstGeneration - b.firstGeneration) | 0,
+    );
+    return sortedTimers.map(([timer, { due }]) => [timer, due]);
   }
 }

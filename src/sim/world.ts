@@ -1,7 +1,7 @@
 import { assert, missing, must } from '../lib/assert.ts';
 import type { NodeId, Tick, Timer } from '../lib/numbers.ts';
+import type { Act } from '../scenario/act.ts';
 import type { DiskAtRestart } from '../scenario/faults/hosts/host-controls.ts';
-import { findOldestCopyAge } from '../scenario/faults/oldest-copy.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { AnyMessage } from '../trace/custom-protocol.ts';
 import type { Recorder } from '../trace/recorder.ts';
@@ -20,21 +20,19 @@ import { Network } from './network/network.ts';
 import { NodeEffects } from './node-effects.ts';
 import { RandomStreams } from './random-streams.ts';
 
-/** A request to a node from outside of the hosts. `now` is the time by the clock of its host. */
+/** A callback through which a client or operator calls into a node. `now` is read from the host's clock. */
 type NodeRequest<Node> = (node: Node, now: Tick) => void;
 
-/**
- * Ticks until an entry is durable on a sound disk. In the profile `classic`, replies are due within the same
- * tick.
- */
+/** Ticks until a log entry is durable on a healthy disk. The `classic` profile needs replies within the same tick. */
 const DISK_LATENCY: Readonly<Record<Scenario['profile'], number>> = { classic: 0, lan: 2, drill: 2 };
 
-/** Value of the field `b` of an event that was already delayed at a slow host; in others it is 0. */
-const DELAYED = 1;
+/** Stored in an event's `b` field once a slow host has delayed it, so that it is not delayed twice. */
+const ALREADY_DELAYED = 1;
 
 /**
- * The simulated world: its hosts, its network and its time. It boots and crashes hosts, and passes each event that is
- * due to the node that it concerns. `EVENT_KIND` says what the fields `a` and `b` of each event mean.
+ * The simulated world: hosts, network and time. Boots and crashes hosts, and dispatches each due event to its
+ * node. `Simulation` drives it tick by tick. See `EVENT_KIND` for the meaning of the event fields `a` and
+ * `b`.
  */
 export class World<Node extends HostedNode> {
   readonly hosts: readonly Host<Node>[];
@@ -45,8 +43,8 @@ export class World<Node extends HostedNode> {
   readonly #recorder: Recorder;
   readonly #queue = new EventQueue();
 
-  /** @param open creates the software that the hosts run; called before the first event */
-  constructor(scenario: Scenario, recorder: Recorder, open: (world: World<Node>) => Hosting<Node>) {
+  /** @param createHosting creates the software that the hosts run; called once, before the first event */
+  constructor(scenario: Scenario, recorder: Recorder, createHosting: (world: World<Node>) => Hosting<Node>) {
     const { seed, future, hosts, profile } = scenario;
     this.random = new RandomStreams(seed, future);
     this.#recorder = recorder;
@@ -54,29 +52,29 @@ export class World<Node extends HostedNode> {
     this.effects = new NodeEffects(this.#queue, this.network, recorder);
     const maxCopyAge = findOldestCopyAge(scenario.acts);
     this.hosts = hosts.map((plan) => createHost(this.random, plan, DISK_LATENCY[profile], maxCopyAge));
-    this.hosting = open(this);
+    this.hosting = createHosting(this);
   }
 
   get now(): Tick {
     return this.#queue.now as Tick;
   }
 
-  /** Host `number`, 1 … N. */
+  /** Returns the host with this number, counting from 1. */
   host(number: number): Host<Node> {
     return must(this.hosts[number - 1], 'host', number);
   }
 
-  /** The host of a current or former node. */
-  getHostOfNode(identity: number): Host<Node> {
-    return this.hosts[hostNumber(identity, this.hosts.length) - 1] as Host<Node>;
+  /** Returns the host of a current or former node. */
+  getHostOfNode(nodeId: number): Host<Node> {
+    return this.hosts[hostNumber(nodeId, this.hosts.length) - 1] as Host<Node>;
   }
 
-  /** Hosts that are up, ascending. */
+  /** Returns the hosts that are up and not paused, in ascending order. */
   live(): readonly Host<Node>[] {
     return this.hosts.filter((host) => host.state === 'up');
   }
 
-  /** Processes all events of this tick, including those that follow from them. */
+  /** Processes all events of the current tick, including any that they queue for the same tick. */
   processDueEvents(): void {
     const queue = this.#queue;
     while (queue.pop()) this.#dispatch(queue.kind, queue.host, queue.a, queue.b, queue.reference());
@@ -104,7 +102,7 @@ export class World<Node extends HostedNode> {
     this.#step(host, { kind: 'started', now: host.clock.read(this.now) });
   }
 
-  /** The host receives and sends nothing until it is restarted. Everything that is not durable is lost. */
+  /** Crashes a host. It loses everything that is not durable, and sends and receives nothing until restarted. */
   crash(host: Host<Node>): void {
     if (host.state === 'crashed' || host.state === 'waiting') return;
     host.state = 'crashed';
@@ -114,37 +112,37 @@ export class World<Node extends HostedNode> {
     this.#recorder.rare({ kind: 'host-crashed', tick: this.now, node: host.nodeId });
   }
 
-  /** Restarts the host after this many ticks, unless it was restarted before. */
+  /** Schedules a restart in `after` ticks. It is skipped if the host has restarted by then. */
   startLater(host: Host<Node>, after: number): void {
     this.#queue.push(this.now + after, EVENT_KIND.start, host.number, 0, host.boots, undefined);
   }
 
-  /** Queues the events that waited while the host was paused, in order. */
+  /** Requeues, in order, the events that were deferred while the host was paused. */
   requeueDeferredEvents(host: Host<Node>): void {
     for (const { kind, target, a, b, reference } of host.deferredEvents)
       this.#queue.push(this.now, kind, target, a, b, reference);
     host.deferredEvents.length = 0;
   }
 
-  /** Calls a node at once, even if its host is paused. */
+  /** Calls the host's node synchronously, even if the host is paused. */
   call(host: Host<Node>, request: NodeRequest<Node>): void {
-    request(this.#nodeToStep(host), host.clock.read(this.now));
+    request(this.#beginStep(host), host.clock.read(this.now));
     this.effects.steppingHost = undefined;
   }
 
-  /** Sends a request, which the host processes as soon as it is running; never, if it is down. */
+  /** Delivers a request now. A paused or slow host defers it, and a host that is down drops it. */
   request(host: Host<Node>, request: NodeRequest<Node>): void {
     this.#dispatch(EVENT_KIND.request, host.number, 0, 0, request);
   }
 
-  /** Sends a request, which the host processes after the current step. */
+  /** Like `request`, but queues the request for later in this tick, so it is safe to call during a step. */
   requestNext(host: Host<Node>, request: NodeRequest<Node>): void {
     this.#queue.push(this.now, EVENT_KIND.request, host.number, 0, 0, request);
   }
 
   /**
-   * Schedules an event for `hosting.requests`, which gives its three numbers their meaning: what to do, for which client, and
-   * about which request. They are numbers because an object would stay in memory until then.
+   * Schedules a call of `hosting.requests.eventDue` in `after` ticks. The three numbers are opaque to the
+   * world; using numbers instead of a closure keeps pending events cheap.
    */
   scheduleRequestEvent(after: number, eventKind: number, client: number, request: number): void {
     this.#queue.push(this.now + after, EVENT_KIND.external, eventKind, client, request, undefined);
@@ -159,14 +157,16 @@ export class World<Node extends HostedNode> {
   #dispatch(kind: number, target: number, a: number, b: number, reference: unknown): void {
     if (kind === EVENT_KIND.arriveAtAll) return this.#deliverAll(a, reference as Multicast);
     if (kind === EVENT_KIND.external) return this.hosting.requests.eventDue(target, a, b);
-    // The number of a host is the number of its first node, too.
+    // `target` is a node ID or a host number. The lookup works for both: a host's number is its first node's
+    // ID.
     const host = this.getHostOfNode(target);
     if (host.state === 'paused') {
       host.deferredEvents.push({ kind, target, a, b, reference });
       return;
     }
-    if (host.slowBy > 0 && b !== DELAYED && (kind === EVENT_KIND.arrive || kind === EVENT_KIND.request)) {
-      this.#queue.push(this.now + host.slowBy, kind, target, a, DELAYED, reference);
+    const isFromOutside = kind === EVENT_KIND.arrive || kind === EVENT_KIND.request;
+    if (host.slowBy > 0 && isFromOutside && b !== ALREADY_DELAYED) {
+      this.#queue.push(this.now + host.slowBy, kind, target, a, ALREADY_DELAYED, reference);
       return;
     }
     if (kind === EVENT_KIND.arrive)
@@ -183,7 +183,7 @@ export class World<Node extends HostedNode> {
   #handleHostEvent(host: Host<Node>, kind: number, a: number, b: number, reference: unknown): void {
     switch (kind) {
       case EVENT_KIND.elapse:
-        return this.#elapse(host, a as Timer, b);
+        return this.#fireTimer(host, a as Timer, b);
       case EVENT_KIND.append:
         if (host.state === 'up' && host.boots === b) this.#sync(host, a);
         return;
@@ -201,11 +201,11 @@ export class World<Node extends HostedNode> {
     }
   }
 
-  #elapse(host: Host<Node>, timer: Timer, arming: number): void {
-    if (!host.timers.elapse(timer, arming)) return;
+  #fireTimer(host: Host<Node>, timer: Timer, generation: number): void {
+    if (!host.timers.elapse(timer, generation)) return;
     this.#recorder.elapsed(this.now, host.nodeId, timer, host.node?.timerName?.(timer));
     this.#step(host, { kind: 'elapsed', now: host.clock.read(this.now), timer });
-    host.timers.forget(timer);
+    host.timers.removeIfFired(timer);
   }
 
   /** Makes a log entry durable, unless a fault has delayed it, and notifies the node. */
@@ -226,19 +226,30 @@ export class World<Node extends HostedNode> {
     if (host.state !== 'up' || host.nodeId !== to)
       return this.effects.drop(from, to, message, 'receiver-down');
     this.#recorder.received(this.now, to, from, message);
-    this.#nodeToStep(host).receive(from, message, host.clock.read(this.now));
+    this.#beginStep(host).receive(from, message, host.clock.read(this.now));
     this.effects.steppingHost = undefined;
   }
 
   #step(host: Host<Node>, input: HostInput): void {
-    this.#nodeToStep(host).step(input);
+    this.#beginStep(host).step(input);
     this.effects.steppingHost = undefined;
   }
 
-  /** Marks the host as the one whose node executes a step, and returns the node. */
-  #nodeToStep(host: Host<Node>): Node {
+  /** Attributes effects to `host` until `steppingHost` is reset, and returns its node. Steps must not nest. */
+  #beginStep(host: Host<Node>): Node {
     if (this.effects.steppingHost !== undefined) assert(false, 'a node was stepped from inside a step');
     this.effects.steppingHost = host;
     return host.node ?? missing('node of host', host.number);
   }
+}
+
+/** Returns how many ticks of history the disks must keep for the backups that these acts restore. */
+function findOldestCopyAge(acts: readonly Act[]): number {
+  let maxAge = 0;
+  for (const act of acts) {
+    if (act.kind !== 'restart') continue;
+    if (act.disk.kind === 'older') maxAge = Math.max(maxAge, act.disk.ticks);
+    if (act.disk.kind === 'copied') maxAge = Math.max(maxAge, 1, act.disk.ticks);
+  }
+  return maxAge;
 }

@@ -2,21 +2,24 @@ import type { RandomStream } from '../../lib/random.ts';
 import { draw } from '../../lib/random.ts';
 import type { AnyLogEntry } from '../../trace/custom-protocol.ts';
 
-/** The content of a disk as a node finds it at its start, and the damage. */
+/**
+ * What a booting node reads from its disk, plus a report of the damage. A "torn" write was cut short by a
+ * crash; a "rotten" entry was durable but has since been corrupted (bit rot).
+ */
 export interface Recovery {
-  /** The snapshot, then the log, in order. `lost` stands for each unreadable entry. */
+  /** The snapshot's entries followed by the log's. Corrupt entries are replaced by placeholders. */
   readonly entries: readonly AnyLogEntry[];
   /** The index of the next entry to append. Indexes of corrupt entries are not reused. */
   readonly nextIndex: number;
-  /** The index of an incomplete entry that was cut off. It was never acknowledged. */
+  /** The index of the torn log entry that was discarded, if any. That entry was never acknowledged. */
   readonly torn: number | undefined;
-  /** The indexes of durable entries that are unreadable, in order. */
+  /** The indexes of corrupt log entries, ascending. */
   readonly rotten: readonly number[];
-  /** Whether an incomplete snapshot was deleted, and the positions of unreadable entries in the complete one. */
+  /** Whether a torn snapshot was discarded, and the rows (from 1) of corrupt entries in the intact snapshot. */
   readonly snapshot: { readonly torn: boolean; readonly rotten: readonly number[] };
 }
 
-/** Numbers of incomplete entries and snapshots, and of unreadable entries. */
+/** Counts the torn writes and the corrupt entries, across log and snapshot. */
 export function countDamage({ torn, rotten, snapshot }: Recovery): {
   readonly torn: number;
   readonly rotten: number;
@@ -27,7 +30,7 @@ export function countDamage({ torn, rotten, snapshot }: Recovery): {
   };
 }
 
-/** A durable entry. `index` and `row` are the coordinates of the random number that decides whether it rots. */
+/** A durable entry. `index` and `row` together key the random draw that decides whether it gets corrupted. */
 interface StoredEntry {
   readonly entry: AnyLogEntry;
   readonly row: number;
@@ -35,25 +38,28 @@ interface StoredEntry {
   /** The tick at which it became durable. */
   readonly durableSince: number;
   rotten: boolean;
-  /** The random number of each stream for this entry. It stays the same even if the stream gets a new key. */
-  drawnNumbers: Map<RandomStream, number> | undefined;
+  /** Caches this entry's draw from each stream, so that it stays the same when the run is reseeded midway. */
+  cachedDraws: Map<RandomStream, number> | undefined;
 }
 
-/** The row of all entries in the log. Rows of a snapshot count from 1. */
-const IN_LOG = 0;
+/** The `row` of every log entry. Snapshot rows start at 1. */
+const LOG_ROW = 0;
 
-/** The content before a snapshot replaced it, from which copies of that time are restored. */
+/** The disk's content just before a snapshot replaced it at tick `until`. Kept to restore older backups. */
 interface ReplacedContent {
   readonly until: number;
   readonly snapshot: readonly StoredEntry[];
   readonly log: readonly StoredEntry[];
 }
 
-/** The durable content of a disk: it survives crashes, and moves with the disk to another host. */
+/**
+ * The durable data on a simulated disk: one snapshot and the log entries after it. It survives crashes and
+ * can move to another host. `HostDisk` wraps it and adds pending writes and latency.
+ */
 export class DiskContent {
-  /** How many ticks back copies of the disk can be restored; 0: not at all. */
+  /** How many ticks of history to keep for restoring backups. 0 keeps none. */
   readonly maxCopyAge: number;
-  #replaced: readonly ReplacedContent[] = [];
+  #history: readonly ReplacedContent[] = [];
   #snapshot: readonly StoredEntry[] = [];
   /** The entries after the snapshot. */
   #log: StoredEntry[] = [];
@@ -65,21 +71,21 @@ export class DiskContent {
     this.maxCopyAge = maxCopyAge;
   }
 
-  /** The index of the next entry. */
+  /** The index that the next log entry will get. */
   get nextIndex(): number {
     return this.#nextIndex;
   }
 
   write(entry: AnyLogEntry, now: number): void {
-    this.#log.push(createStoredEntry(entry, { index: this.#nextIndex, row: IN_LOG, durableSince: now }));
+    this.#log.push(createStoredEntry(entry, { index: this.#nextIndex, row: LOG_ROW, durableSince: now }));
     this.#nextIndex += 1;
   }
 
-  /** Replaces the snapshot and all entries before `upTo`, which are deleted at once. */
+  /** Replaces the current snapshot, and drops all log entries with an index below `upTo`. */
   writeSnapshot(upTo: number, entries: readonly AnyLogEntry[], now: number): void {
     if (this.maxCopyAge > 0) {
-      const restorable = this.#replaced.filter(({ until }) => until >= now - this.maxCopyAge);
-      this.#replaced = [...restorable, { until: now, snapshot: this.#snapshot, log: this.#log }];
+      const recentHistory = this.#history.filter(({ until }) => until >= now - this.maxCopyAge);
+      this.#history = [...recentHistory, { until: now, snapshot: this.#snapshot, log: this.#log }];
     }
     this.#snapshot = entries.map((entry, row) =>
       createStoredEntry(entry, { index: upTo, row: row + 1, durableSince: now }),
@@ -87,63 +93,65 @@ export class DiskContent {
     this.#log = this.#log.filter(({ index }) => index >= upTo);
   }
 
-  /** A copy of the content at the end of a tick. */
+  /** Returns an independent copy of the content as it was at the end of `tick`. */
   copyAt(tick: number): DiskContent {
     const copy = new DiskContent(this.maxCopyAge);
-    copy.#replaced = this.#replaced;
+    copy.#history = this.#history;
     copy.#snapshot = this.#snapshot;
     copy.#log = this.#log;
     copy.restoreCopy(tick);
-    copy.#replaced = [];
-    copy.#snapshot = copy.#snapshot.map((stored) => ({ ...stored }));
-    copy.#log = copy.#log.map((stored) => ({ ...stored }));
+    copy.#history = [];
+    copy.#snapshot = copy.#snapshot.map((storedEntry) => ({ ...storedEntry }));
+    copy.#log = copy.#log.map((storedEntry) => ({ ...storedEntry }));
     return copy;
   }
 
-  /** Restores a copy that was made at the end of a tick. */
+  /** Rolls the content back to the end of `tick`, like restoring a backup taken then. */
   restoreCopy(tick: number): void {
-    const { snapshot, log } = this.#replaced.find(({ until }) => until > tick) ?? {
+    const { snapshot, log } = this.#history.find(({ until }) => until > tick) ?? {
       snapshot: this.#snapshot,
       log: this.#log,
     };
-    this.#replaced = this.#replaced.filter(({ until }) => until <= tick);
+    this.#history = this.#history.filter(({ until }) => until <= tick);
     this.#snapshot = snapshot;
     this.#log = log.filter(({ durableSince }) => durableSince <= tick);
-    this.#nextIndex = (this.#log.at(-1)?.index ?? (snapshot[0]?.index ?? 0) - 1) + 1;
+    const lastEntry = this.#log.at(-1);
+    // Snapshot entries carry the index at which the log continues.
+    this.#nextIndex = lastEntry === undefined ? (snapshot[0]?.index ?? 0) : lastEntry.index + 1;
     this.#hasTornEntry = false;
     this.#hasTornSnapshot = false;
   }
 
-  /** Leaves an incomplete entry after the last complete one, with a wrong checksum. */
+  /** Simulates a half-written entry at the end of the log. */
   tear(): void {
     this.#hasTornEntry = true;
   }
 
-  /** Leaves an incomplete snapshot beside the last complete one. */
+  /** Simulates a half-written snapshot next to the last complete one. */
   tearSnapshot(): void {
     this.#hasTornSnapshot = true;
   }
 
-  /** Corrupts the share `threshold / 2^32` of the entries for good. Each entry keeps its random number. */
+  /** Permanently corrupts each entry with probability `threshold / 2^32`. Repeated calls pick the same entries. */
   corrupt(random: RandomStream, threshold: number): void {
     if (threshold === 0) return;
-    for (const stored of [...this.#snapshot, ...this.#log])
-      if (drawOnce(stored, random) < threshold) stored.rotten = true;
+    for (const storedEntry of [...this.#snapshot, ...this.#log])
+      if (drawOnce(storedEntry, random) < threshold) storedEntry.rotten = true;
   }
 
   /**
-   * Reads all entries and verifies their checksums. Cuts off an incomplete last entry, and ignores an
-   * incomplete snapshot.
-   * @param unreadable what is still known of an unreadable entry of a snapshot
+   * Reads the disk as a booting node would. Discards a torn last entry or snapshot, and replaces corrupt
+   * entries.
+   * @param salvageEntry returns the part of a corrupt snapshot entry that can still be read
    */
-  recover(unreadable: (entry: AnyLogEntry) => AnyLogEntry = () => UNREADABLE): Recovery {
+  recover(salvageEntry: (entry: AnyLogEntry) => AnyLogEntry = () => UNREADABLE): Recovery {
     const torn = this.#hasTornEntry ? this.#nextIndex : undefined;
     const tornSnapshot = this.#hasTornSnapshot;
     this.#hasTornEntry = false;
     this.#hasTornSnapshot = false;
     return {
       entries: [
-        ...this.#snapshot.map(({ entry, rotten }) => (rotten ? unreadable(entry) : entry)),
+        ...this.#snapshot.map(({ entry, rotten }) => (rotten ? salvageEntry(entry) : entry)),
         ...this.#log.map(({ entry, rotten }) => (rotten ? UNREADABLE : entry)),
       ],
       nextIndex: this.#nextIndex,
@@ -157,19 +165,19 @@ export class DiskContent {
   }
 }
 
-/** Nothing is known of an unreadable entry in the log, not even its key. */
+/** Placeholder for a corrupt entry. Not even its key is known. */
 const UNREADABLE: AnyLogEntry = { kind: 'lost', key: undefined };
 
 function createStoredEntry(
   entry: AnyLogEntry,
   position: Pick<StoredEntry, 'index' | 'row' | 'durableSince'>,
 ): StoredEntry {
-  return { entry, ...position, rotten: false, drawnNumbers: undefined };
+  return { entry, ...position, rotten: false, cachedDraws: undefined };
 }
 
-function drawOnce(stored: StoredEntry, random: RandomStream): number {
-  stored.drawnNumbers ??= new Map();
-  const number = stored.drawnNumbers.get(random) ?? draw(random, stored.index, stored.row, 0, 0);
-  stored.drawnNumbers.set(random, number);
-  return number;
+function drawOnce(storedEntry: StoredEntry, random: RandomStream): number {
+  storedEntry.cachedDraws ??= new Map();
+  const value = storedEntry.cachedDraws.get(random) ?? draw(random, storedEntry.index, storedEntry.row, 0, 0);
+  storedEntry.cachedDraws.set(random, value);
+  return value;
 }

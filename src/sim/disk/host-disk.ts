@@ -8,8 +8,8 @@ import type { Recovery } from './disk-content.ts';
 import { DiskContent } from './disk-content.ts';
 
 /**
- * A write that becomes durable at a known tick: the entry `index`, or the snapshot that replaces all entries before
- * `index`.
+ * A write that is scheduled to become durable at `durableAt`: either log entry `index`, or the snapshot that
+ * replaces all entries before `index`.
  */
 export interface DueWrite {
   readonly kind: 'entry' | 'snapshot';
@@ -20,9 +20,9 @@ export interface DueWrite {
 /** A write that is not durable yet. */
 interface PendingWrite {
   readonly index: number;
-  /** False for a write that found the disk full, and for all writes after it: they wait for space. */
-  isOnDisk: boolean;
-  /** The tick at which it becomes durable; UNKNOWN_TICK if that depends on a fault or an earlier sync. */
+  /** False if the disk was full for this write or an earlier pending one. Such writes wait for space. */
+  hasSpace: boolean;
+  /** When the write becomes durable, or `UNKNOWN_TICK` while it waits for a fault to end or for the next sync. */
   durableAt: number;
 }
 
@@ -40,94 +40,93 @@ const UNKNOWN_TICK = -1;
 const SNAPSHOT_SYNCS = 4;
 
 /**
- * The disk of one host: a log of entries, which become durable in order of index, and a snapshot that replaces the
- * beginning of the log once it is complete.
+ * Simulates a host's disk, including write latency and disk faults. It stores a log whose entries become
+ * durable in index order, and a snapshot that replaces a prefix of the log.
  *
- * Only one sync of the log is active at a time. It includes everything that was appended by the tick at which it
- * begins; later entries wait for the next sync, all together (group commit).
+ * At most one log sync is in flight. A sync covers every entry appended up to the tick in which it starts;
+ * later entries are batched into the next sync (group commit: DeWitt et al., "Implementation techniques for
+ * main memory database systems", SIGMOD 1984).
  *
- * The simulator schedules an event at each tick that `append`, `snapshot`, `sync` or `set` returns. At that tick,
- * `sync` or `syncSnapshot` says whether the write is durable now, and only then the node is notified. Events that a
- * later fault or a crash has made obsolete have no effect.
+ * The disk schedules nothing itself. `append`, `snapshot`, `sync` and `set` return the ticks at which writes
+ * should become durable, and the simulator calls `sync` or `syncSnapshot` at those ticks. If a fault or crash
+ * has intervened, that call is a no-op.
  *
- * A disk has one state (running, stalled or full, with a delay), and may have faults that take effect at a crash or
- * start (torn, rot) until the disk is sound again. Corrupt entries remain corrupt.
- * Source: DeWitt et al., "Implementation techniques for main memory database systems", SIGMOD 1984 (group commit).
+ * The disk is running (possibly slowly), stalled or full. Independently, it can tear writes on a crash and
+ * corrupt entries (bit rot). The `sound` fault clears all of this, but corrupt entries stay corrupt.
  */
 export class HostDisk {
-  /** Ticks of a sync on a sound disk. */
-  readonly #latency: number;
+  /** How long a sync takes on a healthy disk. */
+  readonly #normalSyncTicks: number;
   readonly #random: RandomStream;
   #content: DiskContent;
-  /** The host's own content, while a copy of another disk is in use. */
+  /** The host's own content, set aside while the host runs from a copy of another disk. */
   #ownContent: DiskContent | undefined;
-  /** When the host stopped last. */
+  /** The tick of the host's last crash. */
   #stoppedAt = 0;
-  #pending: PendingEntry[] = [];
+  #pendingEntries: PendingEntry[] = [];
   #snapshot: PendingSnapshot | undefined;
   /** When the current sync began. */
   #syncStartedAt = 0;
   #state: 'running' | 'stall' | 'full' = 'running';
-  /** Ticks of a sync now, which is more than `#latency` on a slow disk. */
-  #delay: number;
+  /** How long a sync takes at present. Greater than `#normalSyncTicks` on a slow disk. */
+  #syncTicks: number;
   #tearsAtCrash = false;
-  /** Entries whose random number is below this become corrupt. */
-  #corruptBelow = 0;
+  /** Entries whose 32-bit random draw is below this value get corrupted. */
+  #corruptionThreshold = 0;
 
   /**
-   * @param latency ticks until an entry is durable on a sound disk; 0: within the same tick
-   * @param maxCopyAge how many ticks before a stop a copy may have been made
+   * @param normalSyncTicks how long a sync takes on a healthy disk; 0 means within the same tick
+   * @param maxCopyAge the age, in ticks, of the oldest backup that `restoreCopy` may be asked for
    */
-  constructor(random: RandomStreams, host: number, latency: number, maxCopyAge = 0) {
-    assert(Number.isSafeInteger(latency) && latency >= 0, `not the latency of a disk: ${latency}`);
+  constructor(random: RandomStreams, host: number, normalSyncTicks: number, maxCopyAge = 0) {
+    assert(
+      Number.isSafeInteger(normalSyncTicks) && normalSyncTicks >= 0,
+      `not the latency of a disk: ${normalSyncTicks}`,
+    );
     this.#random = random.openStream(`disk/n${host}/rot`);
     this.#content = new DiskContent(maxCopyAge);
-    this.#latency = latency;
-    this.#delay = latency;
+    this.#normalSyncTicks = normalSyncTicks;
+    this.#syncTicks = normalSyncTicks;
   }
 
   get isFull(): boolean {
     return this.#state === 'full';
   }
 
-  /** @returns the tick at which the entry becomes durable; undefined if it waits for a sync or for space */
+  /** Starts writing an entry. Returns the tick at which it will be durable, or undefined if not yet known. */
   append(index: number, entry: AnyLogEntry, now: number): number | undefined {
-    const expectedIndex = this.#content.nextIndex + this.#pending.length;
+    const expectedIndex = this.#content.nextIndex + this.#pendingEntries.length;
     assert(index === expectedIndex, 'the log does not continue with entry', index);
-    const durableAt = this.#nextSync(now);
-    const isOnDisk = this.#state !== 'full' && this.#pending.at(-1)?.isOnDisk !== false;
-    this.#pending.push({ index, entry, isOnDisk, durableAt });
+    const durableAt = this.#joinOrStartSync(now);
+    const hasSpace = this.#state !== 'full' && this.#pendingEntries.at(-1)?.hasSpace !== false;
+    this.#pendingEntries.push({ index, entry, hasSpace, durableAt });
     return durableAt === UNKNOWN_TICK ? undefined : durableAt;
   }
 
-  /** @returns the tick at which the snapshot becomes durable; undefined if that is unknown */
+  /** Starts writing a snapshot. Returns the tick at which it will be durable, or undefined if not yet known. */
   snapshot(upTo: number, entries: readonly AnyLogEntry[], now: number): number | undefined {
     assert(this.#snapshot === undefined, 'a snapshot while another one is under way');
     assert(upTo <= this.#content.nextIndex, 'a snapshot of what is not durable, up to', upTo);
-    const durableAt = this.#state === 'running' ? now + SNAPSHOT_SYNCS * this.#delay : UNKNOWN_TICK;
-    this.#snapshot = { index: upTo, entries, isOnDisk: this.#state !== 'full', durableAt };
+    const durableAt = this.#state === 'running' ? now + SNAPSHOT_SYNCS * this.#syncTicks : UNKNOWN_TICK;
+    this.#snapshot = { index: upTo, entries, hasSpace: this.#state !== 'full', durableAt };
     return durableAt === UNKNOWN_TICK ? undefined : durableAt;
   }
 
   /**
-   * Called at a tick at which the entry may become durable.
-   * @returns undefined if it does not; otherwise the writes of the next sync, if one begins now
+   * Makes entry `index` durable if it is due.
+   * @returns undefined if the entry is not due; otherwise the writes of the sync that starts next, if any
    */
   sync(index: number, now: number): readonly DueWrite[] | undefined {
-    const oldestWrite = this.#pending[0];
+    const oldestWrite = this.#pendingEntries[0];
     if (oldestWrite === undefined || oldestWrite.index !== index || !isDue(oldestWrite, now))
       return undefined;
     this.#content.write(oldestWrite.entry, now);
-    this.#pending.shift();
-    return this.#state === 'stall' || this.#pending[0]?.durableAt !== UNKNOWN_TICK
-      ? []
-      : this.#beginSync(now);
+    this.#pendingEntries.shift();
+    const shouldStartSync = this.#state !== 'stall' && this.#pendingEntries[0]?.durableAt === UNKNOWN_TICK;
+    return shouldStartSync ? this.#beginSync(now) : [];
   }
 
-  /**
-   * Called at a tick at which the snapshot that replaces all entries before `upTo` may become durable.
-   * @returns whether it does
-   */
+  /** Makes the pending snapshot for `upTo` durable if it is due, and returns whether it did. */
   syncSnapshot(upTo: number, now: number): boolean {
     const snapshot = this.#snapshot;
     if (snapshot === undefined || snapshot.index !== upTo || !isDue(snapshot, now)) return false;
@@ -136,26 +135,26 @@ export class HostDisk {
     return true;
   }
 
-  /** Applies a fault from now on. @returns writes that become durable at another tick than before, in order */
+  /** Applies a disk fault. Returns the pending writes that it rescheduled, in order. */
   set(fault: DiskFault, now: number): readonly DueWrite[] {
     switch (fault.kind) {
       case 'sound':
-        this.#content.corrupt(this.#random, this.#corruptBelow);
+        this.#content.corrupt(this.#random, this.#corruptionThreshold);
         this.#tearsAtCrash = false;
-        this.#corruptBelow = 0;
-        return this.#setState('running', this.#latency, now);
+        this.#corruptionThreshold = 0;
+        return this.#setState('running', this.#normalSyncTicks, now);
       case 'slow':
         assert(Number.isSafeInteger(fault.ticks) && fault.ticks >= 0, `not a delay: ${fault.ticks}`);
-        return this.#setState('running', Math.max(this.#latency, fault.ticks), now);
+        return this.#setState('running', Math.max(this.#normalSyncTicks, fault.ticks), now);
       case 'stall':
       case 'full':
-        return this.#setState(fault.kind, this.#latency, now);
+        return this.#setState(fault.kind, this.#normalSyncTicks, now);
       case 'torn':
         this.#tearsAtCrash = true;
         return [];
       case 'rot':
-        this.#content.corrupt(this.#random, this.#corruptBelow);
-        this.#corruptBelow = threshold(fault.ratio);
+        this.#content.corrupt(this.#random, this.#corruptionThreshold);
+        this.#corruptionThreshold = threshold(fault.ratio);
         return [];
       default:
         return unreachable(fault);
@@ -163,51 +162,54 @@ export class HostDisk {
   }
 
   /**
-   * The host stops. Durable entries remain, even if the node was not notified; pending ones are lost, but a
-   * torn disk keeps half of the first pending entry and of a pending snapshot.
+   * Handles a crash of the host. Writes that are due survive, even if the node was not yet notified; the rest
+   * are lost. With the `torn` fault, the first pending entry and a pending snapshot are left half-written.
    */
   crash(now: number): void {
-    for (let first = this.#pending[0]; first !== undefined && isDue(first, now); first = this.#pending[0])
-      this.sync(first.index, now);
+    let oldest = this.#pendingEntries[0];
+    while (oldest !== undefined && isDue(oldest, now)) {
+      this.sync(oldest.index, now);
+      oldest = this.#pendingEntries[0];
+    }
     if (this.#snapshot !== undefined) this.syncSnapshot(this.#snapshot.index, now);
-    if (this.#tearsAtCrash && this.#pending[0]?.isOnDisk === true) this.#content.tear();
-    if (this.#tearsAtCrash && this.#snapshot?.isOnDisk === true) this.#content.tearSnapshot();
-    this.#pending = [];
+    if (this.#tearsAtCrash && this.#pendingEntries[0]?.hasSpace === true) this.#content.tear();
+    if (this.#tearsAtCrash && this.#snapshot?.hasSpace === true) this.#content.tearSnapshot();
+    this.#pendingEntries = [];
     this.#snapshot = undefined;
     this.#stoppedAt = now;
     this.#content = this.#ownContent ?? this.#content;
     this.#ownContent = undefined;
   }
 
-  /** Reads the disk for the next start. A disk without writes has no entries and no damage. */
-  recover(unreadable?: (entry: AnyLogEntry) => AnyLogEntry): Recovery {
-    assert(this.#pending.length === 0, 'a host that is up does not recover');
-    this.#content.corrupt(this.#random, this.#corruptBelow);
-    return this.#content.recover(unreadable);
+  /** Reads the disk at boot. See `DiskContent.recover`. */
+  recover(salvageEntry?: (entry: AnyLogEntry) => AnyLogEntry): Recovery {
+    assert(this.#pendingEntries.length === 0, 'a host that is up does not recover');
+    this.#content.corrupt(this.#random, this.#corruptionThreshold);
+    return this.#content.recover(salvageEntry);
   }
 
-  /** Replaces the disk by a new one. The host must be down. */
+  /** Replaces the disk with a blank one. The host must be down. */
   wipe(): void {
-    assert(this.#pending.length === 0, 'the disk of a host that is up cannot be taken out');
+    assert(this.#pendingEntries.length === 0, 'the disk of a host that is up cannot be taken out');
     this.#content = new DiskContent(this.#content.maxCopyAge);
   }
 
-  /** Whether copies of the disk may be restored. */
+  /** Whether the disk keeps the history needed to restore backups. */
   get keepsCopies(): boolean {
     return this.#content.maxCopyAge > 0;
   }
 
-  /** Restores a copy that was made this many ticks before the host stopped. */
+  /** Restores a backup taken `age` ticks before the host's last crash. */
   restoreCopy(age: number): void {
-    assert(this.#pending.length === 0, 'the disk of a host that is up cannot be replaced');
+    assert(this.#pendingEntries.length === 0, 'the disk of a host that is up cannot be replaced');
     assert(age <= this.#content.maxCopyAge, 'no copy was made so long ago:', age);
-    this.#content.corrupt(this.#random, this.#corruptBelow);
+    this.#content.corrupt(this.#random, this.#corruptionThreshold);
     this.#content.restoreCopy(this.#stoppedAt - age);
   }
 
-  /** Uses a copy of another disk's durable content, made at the end of this tick, until the host stops. */
+  /** Switches to a copy of another disk, as of the end of `tick`, until this host next crashes. */
   useCopyOf(other: HostDisk, tick: number): void {
-    assert(this.#pending.length === 0, 'the disk of a host that is up cannot be replaced');
+    assert(this.#pendingEntries.length === 0, 'the disk of a host that is up cannot be replaced');
     this.#ownContent = this.#content;
     this.#content = other.#content.copyAt(tick);
   }
@@ -215,63 +217,63 @@ export class HostDisk {
   /** Swaps the content of two disks. Their faults stay with the hosts, which must both be down. */
   swapWith(other: HostDisk): void {
     assert(
-      this.#pending.length === 0 && other.#pending.length === 0,
+      this.#pendingEntries.length === 0 && other.#pendingEntries.length === 0,
       'the disk of a host that is up cannot be taken out',
     );
-    this.#content.corrupt(this.#random, this.#corruptBelow);
-    other.#content.corrupt(other.#random, other.#corruptBelow);
+    this.#content.corrupt(this.#random, this.#corruptionThreshold);
+    other.#content.corrupt(other.#random, other.#corruptionThreshold);
     const ownContent = this.#content;
     this.#content = other.#content;
     other.#content = ownContent;
   }
 
   /**
-   * When an entry that is appended now becomes durable, if that is known: with the sync that begins at this
-   * tick.
+   * Assigns an entry appended now to the sync that starts in this tick, and returns when that sync completes.
+   * Returns `UNKNOWN_TICK` if the entry has to wait for a fault or an earlier sync.
    */
-  #nextSync(now: number): number {
-    const last = this.#pending.at(-1);
-    if (this.#state !== 'running' || last?.durableAt === UNKNOWN_TICK) return UNKNOWN_TICK;
-    if (last !== undefined && this.#syncStartedAt !== now && this.#delay > 0) return UNKNOWN_TICK;
+  #joinOrStartSync(now: number): number {
+    const lastWrite = this.#pendingEntries.at(-1);
+    if (this.#state !== 'running' || lastWrite?.durableAt === UNKNOWN_TICK) return UNKNOWN_TICK;
+    if (lastWrite !== undefined && this.#syncStartedAt !== now && this.#syncTicks > 0) return UNKNOWN_TICK;
     this.#syncStartedAt = now;
-    return Math.max(now + this.#delay, last?.durableAt ?? 0);
+    return Math.max(now + this.#syncTicks, lastWrite?.durableAt ?? 0);
   }
 
-  /** Begins a sync of all entries that found space on the disk. */
+  /** Starts a sync of all pending entries that are not waiting for space. */
   #beginSync(now: number): readonly DueWrite[] {
     this.#syncStartedAt = now;
-    const durableAt = now + this.#delay;
-    const synced = this.#pending.filter((write) => write.isOnDisk);
-    for (const write of synced) write.durableAt = durableAt;
-    return synced.map(({ index }) => ({ kind: 'entry', index, durableAt }));
+    const durableAt = now + this.#syncTicks;
+    const batch = this.#pendingEntries.filter((write) => write.hasSpace);
+    for (const write of batch) write.durableAt = durableAt;
+    return batch.map(({ index }) => ({ kind: 'entry', index, durableAt }));
   }
 
   /**
-   * Changes the state, and reschedules pending writes: those of the present sync as if they were appended now, the
-   * others with the sync after it.
+   * Changes the state and speed, and reschedules pending writes. Entries of the sync in flight complete no
+   * later than if appended now; the others keep waiting for the next sync.
    */
-  #setState(state: 'running' | 'stall' | 'full', delay: number, now: number): readonly DueWrite[] {
+  #setState(state: 'running' | 'stall' | 'full', syncTicks: number, now: number): readonly DueWrite[] {
     this.#state = state;
-    this.#delay = delay;
-    const isSyncing = this.#pending.some(({ durableAt }) => durableAt !== UNKNOWN_TICK);
+    this.#syncTicks = syncTicks;
+    const isSyncing = this.#pendingEntries.some(({ durableAt }) => durableAt !== UNKNOWN_TICK);
     const rescheduled: DueWrite[] = [];
-    for (const write of this.#pending) {
-      const earliestTick = isSyncing && write.durableAt === UNKNOWN_TICK ? UNKNOWN_TICK : now + delay;
+    for (const write of this.#pendingEntries) {
+      const earliestTick = isSyncing && write.durableAt === UNKNOWN_TICK ? UNKNOWN_TICK : now + syncTicks;
       if (this.#reschedule(write, earliestTick))
         rescheduled.push({ kind: 'entry', index: write.index, durableAt: write.durableAt });
     }
     if (!isSyncing) this.#syncStartedAt = now;
     const snapshot = this.#snapshot;
-    if (snapshot !== undefined && this.#reschedule(snapshot, now + SNAPSHOT_SYNCS * delay))
+    if (snapshot !== undefined && this.#reschedule(snapshot, now + SNAPSHOT_SYNCS * syncTicks))
       rescheduled.push({ kind: 'snapshot', index: snapshot.index, durableAt: snapshot.durableAt });
     return rescheduled;
   }
 
-  /** @returns whether the write becomes durable at another tick than before */
+  /** Updates `write.durableAt` for the current state. Returns true if the write needs a new event. */
   #reschedule(write: PendingWrite, earliestTick: number): boolean {
-    if (this.#state === 'running') write.isOnDisk = true;
+    if (this.#state === 'running') write.hasSpace = true;
     const previousTick = write.durableAt;
-    const isBlocked = this.#state === 'stall' || !write.isOnDisk || earliestTick === UNKNOWN_TICK;
+    const isBlocked = this.#state === 'stall' || !write.hasSpace || earliestTick === UNKNOWN_TICK;
     if (isBlocked) write.durableAt = UNKNOWN_TICK;
     else
       write.durableAt = previousTick === UNKNOWN_TICK ? earliestTick : Math.min(previousTick, earliestTick);
@@ -279,6 +281,6 @@ export class HostDisk {
   }
 }
 
-function isDue(pending: PendingWrite, now: number): boolean {
-  return pending.durableAt !== UNKNOWN_TICK && pending.durableAt <= now;
+function isDue(write: PendingWrite, now: number): boolean {
+  return write.durableAt !== UNKNOWN_TICK && write.durableAt <= now;
 }

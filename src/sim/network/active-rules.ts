@@ -9,21 +9,21 @@ import type { RandomStreams } from '../random-streams.ts';
 import { openLatency } from './latency-shape.ts';
 import { RandomShare } from './random-share.ts';
 
-/** Fault number of rules that are always active. */
+/** The fault number of the network's built-in rules (base loss and latency), which are never removed. */
 export const PERMANENT = -1;
 
 /**
- * Decides about each packet, for one fault. Its random choices depend on the identity of the packet and on
- * streams of this installation only, never on other rules or packets.
+ * An installed network fault, as a per-packet decision function. Its random choices depend only on the
+ * packet's identity and the fault's own random streams, never on other rules or packets.
  */
 interface LinkRule {
   readonly stage: RuleStage;
-  /** Number of the installation. */
+  /** The number under which the fault was installed, or `PERMANENT`. */
   readonly fault: number;
-  readonly judge: PacketRule;
+  readonly decide: PacketRule;
 }
 
-/** The active rules in order: by stage, then by installation. */
+/** The rules that `Network` applies to each packet, sorted by stage (see `RULE_STAGES`), then by installation order. */
 export class ActiveRules {
   #rules: readonly LinkRule[] = [];
   #hasNoFaults = true;
@@ -43,9 +43,9 @@ export class ActiveRules {
       `fault ${rule.fault} is installed already`,
     );
     const stageIndex = RULE_STAGES.indexOf(rule.stage);
-    const earlier = this.#rules.filter((other) => RULE_STAGES.indexOf(other.stage) <= stageIndex);
-    const later = this.#rules.filter((other) => RULE_STAGES.indexOf(other.stage) > stageIndex);
-    this.#set([...earlier, rule, ...later]);
+    const rulesBefore = this.#rules.filter((other) => RULE_STAGES.indexOf(other.stage) <= stageIndex);
+    const rulesAfter = this.#rules.filter((other) => RULE_STAGES.indexOf(other.stage) > stageIndex);
+    this.#set([...rulesBefore, rule, ...rulesAfter]);
   }
 
   remove(fault: number): void {
@@ -63,27 +63,34 @@ export class ActiveRules {
   }
 }
 
-/** Creates the rule of a fault among hosts 1 … `hosts`. */
+/** Builds the rule for `linkFault`, restricted to the links that it names. `fault` selects its random streams. */
 export function createLinkRule(
   random: RandomStreams,
   fault: number,
   linkFault: LinkFault,
-  hosts: number,
+  hostCount: number,
 ): LinkRule {
   assert(Number.isSafeInteger(fault) && fault >= 0, `not the number of a fault: ${fault}`);
-  const kind = getLinkFault(linkFault);
-  const stage = kind.stage(linkFault);
-  const judge = kind.createRule(linkFault, openDraws(random, `network/fault/${fault}/${stage}`, hosts));
-  if (!('links' in linkFault)) return { stage, fault, judge };
-  const links = new LinkMask(linkFault.links, hosts);
-  return { stage, fault, judge: (packet) => (links.covers(packet.from, packet.to) ? judge(packet) : 'pass') };
+  const definition = getLinkFault(linkFault);
+  const stage = definition.stage(linkFault);
+  const decide = definition.createRule(
+    linkFault,
+    createLinkDraws(random, `network/fault/${fault}/${stage}`, hostCount),
+  );
+  if (!('links' in linkFault)) return { stage, fault, decide };
+  const links = new LinkMask(linkFault.links, hostCount);
+  return {
+    stage,
+    fault,
+    decide: (packet) => (links.covers(packet.from, packet.to) ? decide(packet) : 'pass'),
+  };
 }
 
-/** @param name prefix of the rule's random streams, as a path */
-function openDraws(random: RandomStreams, name: string, hosts: number): LinkDraws {
+/** Creates the random sources for one rule. `name` is the path prefix of their streams. */
+function createLinkDraws(random: RandomStreams, name: string, hostCount: number): LinkDraws {
   return {
-    hosts,
-    getHost: (identity) => hostNumber(identity, hosts),
+    hosts: hostCount,
+    getHost: (node) => hostNumber(node, hostCount),
     share: (ratio) => {
       const share = new RandomShare(random.openStream(name), ratio);
       return (packet) => share.includes(packet);
@@ -97,16 +104,16 @@ function openDraws(random: RandomStreams, name: string, hosts: number): LinkDraw
   };
 }
 
-/** A set of directed links between hosts 1 … `hosts`, as two bitmaps by host number. */
+/** A set of directed links, stored as a bitmap of senders and one of receivers. An absent bitmap matches all hosts. */
 class LinkMask {
-  readonly #hosts: number;
+  readonly #hostCount: number;
   readonly #from: Uint8Array | undefined;
   readonly #to: Uint8Array | undefined;
 
-  constructor(links: LinkSet, hosts: number) {
-    this.#hosts = hosts;
-    this.#from = createBitmap(links.from, hosts);
-    this.#to = createBitmap(links.to, hosts);
+  constructor(links: LinkSet, hostCount: number) {
+    this.#hostCount = hostCount;
+    this.#from = createBitmap(links.from, hostCount);
+    this.#to = createBitmap(links.to, hostCount);
   }
 
   /** Whether the set contains the link between the hosts of two nodes. */
@@ -114,16 +121,16 @@ class LinkMask {
     return this.#has(this.#from, from) && this.#has(this.#to, to);
   }
 
-  #has(hosts: Uint8Array | undefined, node: number): boolean {
-    return hosts === undefined || hosts[hostNumber(node, this.#hosts)] === 1;
+  #has(bitmap: Uint8Array | undefined, node: number): boolean {
+    return bitmap === undefined || bitmap[hostNumber(node, this.#hostCount)] === 1;
   }
 }
 
-function createBitmap(members: readonly number[] | undefined, hosts: number): Uint8Array | undefined {
-  if (members === undefined) return undefined;
-  const bits = new Uint8Array(hosts + 1);
-  for (const host of members) {
-    assert(Number.isInteger(host) && host >= 1 && host <= hosts, `no host ${host} among ${hosts}`);
+function createBitmap(hostNumbers: readonly number[] | undefined, hostCount: number): Uint8Array | undefined {
+  if (hostNumbers === undefined) return undefined;
+  const bits = new Uint8Array(hostCount + 1);
+  for (const host of hostNumbers) {
+    assert(Number.isInteger(host) && host >= 1 && host <= hostCount, `no host ${host} among ${hostCount}`);
     bits[host] = 1;
   }
   return bits;

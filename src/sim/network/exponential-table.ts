@@ -1,10 +1,11 @@
 /**
- * The exponential distribution of mean 1, as 257 edges of 256 equally likely cells, in units of 1/65536.
+ * Quantiles of the exponential distribution with mean 1, in units of 1/65536: the 257 edges of 256 equally
+ * likely cells. `latency-shape.ts` samples from this table because `Math.log` can differ between platforms.
  *
- * Edge i of 0 … 255 is −ln(1 − i / 256) · 65536, rounded to the nearest integer (made once, with 50 decimal digits).
- * The true last edge is infinite. The one here closes the table so that a cell chosen uniformly, and then a point
- * chosen uniformly in the cell, has a mean of exactly 1: edge 0 + 2 · (edges 1 … 255) + edge 256 = 2 · 256 · 65536.
- * So the longest value is a little under 7.5 times the mean.
+ * For i = 0 … 255, edge i is −ln(1 − i / 256) · 65536, computed to 50 digits and rounded to the nearest
+ * integer. The true last edge is infinite. It is chosen here so that a uniform point in a uniformly chosen
+ * cell has a mean of exactly 1: edge 0 + 2 · (edges 1 … 255) + edge 256 = 2 · 256 · 65536. The largest sample
+ * is therefore just under 7.5 times the mean.
  */
 // biome-ignore format: a table of numbers, packed
 export const EXPONENTIAL_EDGES: readonly number[] = [
@@ -28,5 +29,5 @@ export const EXPONENTIAL_EDGES: readonly number[] = [
   272557, 291410, 317983, 363409, 483896,
 ];
 
-/** The value 1 in units of the table. */
+/** The fixed-point scale of the table: the entry that represents 1.0. */
 export const EXPONENTIAL_UNIT = 65_536;

@@ -1,82 +1,87 @@
-/** Size of a slot in words: tick, sender, receiver and number of packets. Four slots fill a cache line. */
+/** Size of a slot in 32-bit words: tick, sender, receiver, packet count. Four slots fill a cache line. */
 const SLOT_WORDS = 4;
 const SLOTS_PER_HOST = 4;
 const MIN_HOSTS = 64;
-/** The number of slots that are searched near those of the sender's other links. */
+/** How many adjacent slots to probe before jumping elsewhere by double hashing. */
 const NEARBY_SLOTS = 4;
-/** The table grows if this many slots in a row are taken. */
+/** The table doubles when a lookup probes this many occupied slots. */
 const MAX_PROBES = 24;
 
 /**
- * Numbers the packets of each link within one tick, so that each gets random numbers of its own. The counts are in an
- * open-addressing hash table. A slot with an earlier tick counts as empty, so the table is never cleared. The links of
- * a sender are stored near each other, since a node often sends to several others at once; links that do not fit there
- * may be anywhere (bench: kernel, 100 000 nodes).
+ * Numbers the packets sent on each link within a tick. `Network` uses that index to give every packet its own
+ * random draws.
+ *
+ * The counts live in an open-addressing hash table. A slot stamped with an earlier tick counts as empty, so
+ * the table never needs clearing. A sender's links get adjacent slots where possible, because nodes often
+ * send to several peers at once (measured with the `kernel` benchmark at 100,000 nodes).
  */
 export class LinkCounter {
-  /** Each sender has 2 to the power of this many neighbouring slots. */
-  #bits = 2;
-  #words: Int32Array;
+  /** Each sender has `2 ** #senderShift` adjacent home slots. */
+  #senderShift = 2;
+  #table: Int32Array;
 
-  /** @param hosts approximate number of senders */
-  constructor(hosts: number) {
+  /** @param hostCount the approximate number of senders */
+  constructor(hostCount: number) {
     let capacity = MIN_HOSTS;
-    while (capacity <= hosts) capacity *= 2;
-    this.#words = new Int32Array(capacity * SLOTS_PER_HOST * SLOT_WORDS).fill(-1);
+    while (capacity <= hostCount) capacity *= 2;
+    this.#table = new Int32Array(capacity * SLOTS_PER_HOST * SLOT_WORDS).fill(-1);
   }
 
-  /** The number of earlier calls for the same link and tick. Ticks must not decrease. */
+  /** Counts a packet and returns its index on this link in this tick, from 0. `tick` must never decrease. */
   next(from: number, to: number, tick: number): number {
-    const words = this.#words;
-    const bits = this.#bits;
-    const slot = (((from << bits) + (to & ((1 << bits) - 1))) << 2) & (words.length - 1);
-    if (words[slot] === tick) return this.#search(slot, from, to, tick);
-    words[slot] = tick;
-    words[slot | 1] = from | 0;
-    words[slot | 2] = to | 0;
-    words[slot | 3] = 1;
+    const table = this.#table;
+    const senderShift = this.#senderShift;
+    const homeSlotIndex = (from << senderShift) + (to & ((1 << senderShift) - 1));
+    // `<< 2` multiplies by `SLOT_WORDS`. Slots are aligned, so `slot | 1` is `slot + 1`.
+    const slot = (homeSlotIndex << 2) & (table.length - 1);
+    if (table[slot] === tick) return this.#probe(slot, from, to, tick);
+    table[slot] = tick;
+    table[slot | 1] = from | 0;
+    table[slot | 2] = to | 0;
+    table[slot | 3] = 1;
     return 0;
   }
 
-  /** Finds the slot of the link, or an empty one, if the first slot is taken in this tick. */
-  #search(firstSlot: number, from: number, to: number, tick: number): number {
-    const words = this.#words;
-    const positionMask = words.length - 1;
+  /** Slow path of `next`, for when the home slot is already in use in this tick. */
+  #probe(firstSlot: number, from: number, to: number, tick: number): number {
+    const table = this.#table;
+    const positionMask = table.length - 1;
     let slot = firstSlot;
-    for (let probes = 1; words[slot] === tick; probes += 1) {
-      if (words[slot | 1] === from && words[slot | 2] === to) {
-        const earlierCalls = words[slot | 3] as number;
-        words[slot | 3] = earlierCalls + 1;
+    for (let probes = 1; table[slot] === tick; probes += 1) {
+      if (table[slot | 1] === from && table[slot | 2] === to) {
+        const earlierCalls = table[slot | 3] as number;
+        table[slot | 3] = earlierCalls + 1;
         return earlierCalls;
       }
       if (probes === MAX_PROBES) {
         this.#grow(tick);
         return this.next(from, to, tick);
       }
-      // Neighbouring slots are probably taken, too, so continue further away.
+      // After a few adjacent slots, jump by a link-specific odd stride to get out of a crowded region.
       if (probes < NEARBY_SLOTS) slot = (slot + SLOT_WORDS) & positionMask;
       else slot = (slot + (hashLink(from, to) | 1) * SLOT_WORDS) & positionMask;
     }
-    words[slot] = tick;
-    words[slot | 1] = from;
-    words[slot | 2] = to;
-    words[slot | 3] = 1;
+    table[slot] = tick;
+    table[slot | 1] = from;
+    table[slot | 2] = to;
+    table[slot | 3] = 1;
     return 0;
   }
 
+  /** Doubles the table and reinserts the counts of the current tick. */
   #grow(tick: number): void {
-    const oldWords = this.#words;
-    this.#words = new Int32Array(2 * oldWords.length).fill(-1);
-    this.#bits += 1;
-    for (let oldSlot = 0; oldSlot < oldWords.length; oldSlot += SLOT_WORDS) {
-      if (oldWords[oldSlot] !== tick) continue;
-      for (let packetsLeft = oldWords[oldSlot | 3] as number; packetsLeft > 0; packetsLeft -= 1)
-        this.next(oldWords[oldSlot | 1] as number, oldWords[oldSlot | 2] as number, tick);
+    const oldTable = this.#table;
+    this.#table = new Int32Array(2 * oldTable.length).fill(-1);
+    this.#senderShift += 1;
+    for (let oldSlot = 0; oldSlot < oldTable.length; oldSlot += SLOT_WORDS) {
+      if (oldTable[oldSlot] !== tick) continue;
+      for (let packetsLeft = oldTable[oldSlot | 3] as number; packetsLeft > 0; packetsLeft -= 1)
+        this.next(oldTable[oldSlot | 1] as number, oldTable[oldSlot | 2] as number, tick);
     }
   }
 }
 
 function hashLink(from: number, to: number): number {
-  const h = Math.imul(from, 0x9e3779b1) ^ Math.imul(to, 0x85ebca77);
-  return Math.imul(h ^ (h >>> 15), 0xc2b2ae35) >>> 8;
+  const hash = Math.imul(from, 0x9e3779b1) ^ Math.imul(to, 0x85ebca77);
+  return Math.imul(hash ^ (hash >>> 15), 0xc2b2ae35) >>> 8;
 }

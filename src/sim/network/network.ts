@@ -15,50 +15,53 @@ import { openLatency } from './latency-shape.ts';
 import { LinkCounter } from './link-counter.ts';
 import { RandomShare } from './random-share.ts';
 
-/** Receives the packets that arrive, and notifications of lost ones. `from` and `to` are node numbers. */
+/** Callbacks through which `Network` reports the fate of each packet. `from` and `to` are node IDs. */
 export interface PacketReceiver {
   /**
-   * @param arrivalTick a later tick than the present one
-   * @param corrupt the receiver's checksum will not match
+   * Schedules a delivery.
+   * @param arrivalTick always later than the current tick
+   * @param corrupt whether the packet will fail the receiver's checksum
    */
   arrive(arrivalTick: number, from: number, to: number, message: AnyMessage, corrupt: boolean): void;
   drop(from: number, to: number, message: AnyMessage, reason: DropReason): void;
 }
 
 /**
- * The simulated network between the nodes of hosts 1 … N: decides what happens to each packet.
- * Each random choice is a function of seed, link, tick, number of the packet on that link in that tick,
- * purpose, and installation number of the fault. So adding or removing a fault changes no other random choice.
+ * The simulated network. For each packet sent, it runs the rules of the active faults to decide whether the
+ * packet is dropped, held or duplicated, and when it arrives.
+ *
+ * Every random choice is a pure function of the seed, the packet's identity (link, tick, and index within
+ * that tick) and the stream of the rule that asks. Adding or removing a fault therefore changes no other
+ * random choice.
  */
 export class Network {
   readonly #random: RandomStreams;
-  readonly #hosts: number;
-  /** The share of packets that are lost on all links. */
-  readonly #lostPackets: RandomShare;
-  /** The latency if no fault changes it. */
+  readonly #hostCount: number;
+  /** Network-wide packet loss, set by `setLoss`. */
+  readonly #baseLoss: RandomShare;
+  /** The base latency, which latency faults override. */
   readonly #latency: LatencySource;
   /** The latency in ticks, if it is constant. */
   readonly #constantLatency: number | undefined;
   readonly #activeRules = new ActiveRules();
   readonly #counter: LinkCounter;
-  /** The latency of all packets, while it is constant and no fault is active; then no rule has to be applied. */
-  #commonLatency: number | undefined;
-  /** Packets that a fault holds back, in order of sending. */
+  /** The latency of every packet while it is constant and there is no fault or loss, so that rules can be skipped. */
+  #fastPathLatency: number | undefined;
+  /** Packets held back by a `hold` fault, in the order sent. */
   #heldPackets: { readonly packet: Packet; readonly message: AnyMessage }[] = [];
   /** Reused for every packet, so that the common case allocates nothing. */
   readonly #packet = createPacket(0, 0, 0 as Tick, 0);
 
-  /** @param hosts the largest host number */
-  constructor(random: RandomStreams, latency: LatencyShape, hosts: number) {
+  constructor(random: RandomStreams, latency: LatencyShape, hostCount: number) {
     this.#random = random;
-    this.#hosts = hosts;
-    this.#counter = new LinkCounter(hosts);
-    const lost = new RandomShare(random.openStream('network/loss'), NEVER);
-    this.#lostPackets = lost;
+    this.#hostCount = hostCount;
+    this.#counter = new LinkCounter(hostCount);
+    const baseLoss = new RandomShare(random.openStream('network/loss'), NEVER);
+    this.#baseLoss = baseLoss;
     this.#activeRules.add({
       stage: 'loss',
       fault: PERMANENT,
-      judge: (packet) => (lost.includes(packet) ? 'loss' : 'pass'),
+      decide: (packet) => (baseLoss.includes(packet) ? 'loss' : 'pass'),
     });
     const getLatency = openLatency(latency, random, 'network/latency');
     this.#latency = getLatency;
@@ -67,7 +70,7 @@ export class Network {
     this.#activeRules.add({
       stage: 'latency',
       fault: PERMANENT,
-      judge: (packet) => {
+      decide: (packet) => {
         packet.latency = getLatency(packet);
         return 'pass';
       },
@@ -75,11 +78,11 @@ export class Network {
     this.#rulesChanged();
   }
 
-  /** Sends a packet. Ticks must not decrease from call to call. `receiver` is notified of each arrival or loss. */
+  /** Sends a packet and reports each resulting arrival or drop to `receiver`. `sentAt` must never decrease. */
   send(from: number, to: number, sentAt: Tick, message: AnyMessage, receiver: PacketReceiver): void {
     const indexInTick = this.#counter.next(from, to, sentAt);
-    if (this.#commonLatency !== undefined) {
-      receiver.arrive(sentAt + this.#commonLatency, from, to, message, false);
+    if (this.#fastPathLatency !== undefined) {
+      receiver.arrive(sentAt + this.#fastPathLatency, from, to, message, false);
       return;
     }
     const packet = this.#packet;
@@ -95,49 +98,52 @@ export class Network {
   }
 
   /**
-   * Sends a packet to several nodes, if all get the same latency.
-   * @returns the tick of arrival; undefined if the packets must be sent one by one
+   * Fast path for a multicast whose packets all arrive in the same tick. The caller schedules the delivery.
+   * @returns the arrival tick, or undefined if the caller must `send` each packet separately
    */
   sendToAll(from: number, to: readonly number[], sentAt: Tick): number | undefined {
-    if (this.#commonLatency === undefined) return undefined;
+    if (this.#fastPathLatency === undefined) return undefined;
     for (const node of to) this.#counter.next(from, node, sentAt);
-    return sentAt + this.#commonLatency;
+    return sentAt + this.#fastPathLatency;
   }
 
-  /** Sets the share of packets that are lost on all links; NEVER: none. */
+  /** Sets the network-wide loss rate. `NEVER` turns loss off. */
   setLoss(ratio: Ratio): void {
-    this.#lostPackets.set(ratio);
+    this.#baseLoss.set(ratio);
     this.#rulesChanged();
   }
 
-  /** @param fault installation number, for its random streams and its removal; unique among active faults */
+  /**
+   * Activates a fault. Its number `fault` must be unique among active faults; it selects the fault's random
+   * streams.
+   */
   install(fault: number, linkFault: LinkFault): void {
-    this.#activeRules.add(createLinkRule(this.#random, fault, linkFault, this.#hosts));
+    this.#activeRules.add(createLinkRule(this.#random, fault, linkFault, this.#hostCount));
     this.#rulesChanged();
   }
 
-  /** Ends a fault, and releases packets that only it held back. Does nothing if there is no such fault. */
+  /** Ends a fault, if it is active, and releases the packets that no other fault holds. */
   remove(fault: number, now: Tick, receiver: PacketReceiver): void {
     this.#activeRules.remove(fault);
     this.#rulesChanged();
-    this.#release(now, receiver);
+    this.#releaseHeldPackets(now, receiver);
   }
 
-  /** Ends all faults and the loss of packets. */
+  /** Ends all faults and the network-wide loss. */
   clear(now: Tick, receiver: PacketReceiver): void {
     this.#activeRules.clear();
-    this.#lostPackets.set(NEVER);
+    this.#baseLoss.set(NEVER);
     this.#rulesChanged();
-    this.#release(now, receiver);
+    this.#releaseHeldPackets(now, receiver);
   }
 
   #rulesChanged(): void {
-    const needsRandomNumbers = !this.#activeRules.hasNoFaults || !this.#lostPackets.isEmpty;
-    this.#commonLatency = needsRandomNumbers ? undefined : this.#constantLatency;
+    const needsRules = !this.#activeRules.hasNoFaults || !this.#baseLoss.isEmpty;
+    this.#fastPathLatency = needsRules ? undefined : this.#constantLatency;
   }
 
-  /** Held packets pass through all active rules again; another rule may hold them further. */
-  #release(now: Tick, receiver: PacketReceiver): void {
+  /** Runs the held packets through the active rules again. A remaining rule may hold them once more. */
+  #releaseHeldPackets(now: Tick, receiver: PacketReceiver): void {
     const heldPackets = this.#heldPackets;
     this.#heldPackets = [];
     for (const held of heldPackets) {
@@ -146,20 +152,20 @@ export class Network {
     }
   }
 
-  /** `#applyRules` for the common case that no fault is active: calls the permanent rules directly (bench: kernel). */
+  /** Faster equivalent of `#applyRules` for the common case that no fault is active. */
   #applyPermanentRules(packet: Packet, message: AnyMessage, receiver: PacketReceiver): void {
     const { from, to, sentAt } = packet;
-    if (this.#lostPackets.includes(packet)) return receiver.drop(from, to, message, 'loss');
+    if (this.#baseLoss.includes(packet)) return receiver.drop(from, to, message, 'loss');
     receiver.arrive(sentAt + this.#latency(packet), from, to, message, false);
   }
 
-  /** Applies all rules from `firstRule` on. */
+  /** Runs a packet through the rules from index `firstRule` on, and delivers it if all of them pass it. */
   #applyRules(packet: Packet, message: AnyMessage, firstRule: number, receiver: PacketReceiver): void {
     const { rules } = this.#activeRules;
     for (let ruleIndex = firstRule; ruleIndex < rules.length; ruleIndex += 1) {
       const rule = rules[ruleIndex];
       if (rule === undefined) break;
-      const verdict = rule.judge(packet);
+      const verdict = rule.decide(packet);
       if (verdict === 'pass') continue;
       if (verdict === 'hold') {
         this.#heldPackets.push({ packet: copyPacket(packet), message });
@@ -182,7 +188,7 @@ export function createPacket(from: number, to: number, sentAt: Tick, indexInTick
   return { from, to, sentAt, indexInTick, corrupt: false, leavesAt: sentAt, extraDelay: 0, latency: 0 };
 }
 
-/** A copy that can be stored, since packets are reused. */
+/** Copies a packet so that it can outlive the reused `#packet` object. */
 function copyPacket(original: Packet): Packet {
   const copy = createPacket(original.from, original.to, original.sentAt, original.indexInTick);
   copy.corrupt = original.corrupt;
@@ -191,7 +197,7 @@ function copyPacket(original: Packet): Packet {
   return copy;
 }
 
-/** A duplicate with the same content, and with random choices of its own from now on. */
+/** Copies a packet and gives the copy a new identity, so that it gets its own random draws. */
 function duplicatePacket(original: Packet, fault: number): Packet {
   const copy = copyPacket(original);
   copy.indexInTick = absorb(original.indexInTick, fault + 1);

@@ -5,11 +5,12 @@ import { threshold } from '../../lib/ratio.ts';
 import type { Packet } from '../../scenario/faults/links/link-rule.ts';
 
 /**
- * A random share of all packets. Whether it includes a packet depends only on the identity of the packet, so the
- * choice can be repeated.
+ * Selects a random fraction of all packets, for example the 5% that a lossy link drops. Membership is a pure
+ * function of the packet's identity, so asking twice about a packet gives the same answer.
  */
 export class RandomShare {
   readonly #stream: RandomStream;
+  /** A packet is selected if its 32-bit random draw is below this value. */
   #threshold: number;
 
   constructor(stream: RandomStream, ratio: Ratio) {
