@@ -5,18 +5,19 @@ import type { LinkFault } from './faults/link-faults.ts';
 import type { HostSelector } from './host-selector.ts';
 
 /**
- * A change that the scenario makes at a tick, after the deliveries and steps of that tick. `number` identifies
- * the act in random choices, so that leaving out one act changes no other.
+ * One scheduled step of a scenario: a fault, the end of a fault, or a request from a client or operator. It
+ * runs at tick `at`, after that tick's queued events. `number` keys the act's random choices, so removing one
+ * act (as shrinking does) leaves the choices of the others unchanged.
  */
 export type Act = { readonly at: number; readonly number: number } & Action;
 
-/** What an act does: all of it but its time and number. */
+/** What an act does, without its tick and number. */
 export type Action =
   | { readonly kind: 'set-loss'; readonly loss: Ratio }
-  /** `fault` is the number of the installation, for its removal. */
+  /** Activates a network fault. `fault` is the ID by which `remove-fault` ends it. */
   | { readonly kind: 'install-fault'; readonly fault: number; readonly linkFault: LinkFault }
   | { readonly kind: 'remove-fault'; readonly fault: number }
-  /** Cuts hosts off from all others, until the fault is removed. `oneWay`: packets to them still arrive. */
+  /** Partitions the hosts from all others until `fault` is removed. With `oneWay`, they still receive packets. */
   | {
       readonly kind: 'isolate';
       readonly fault: number;
@@ -24,37 +25,37 @@ export type Action =
       readonly oneWay: boolean;
     }
   | (HostAction & { readonly hosts: HostSelector })
-  /** Changes the course of the pending ring change, if there is one. */
+  /** Cancels, pauses or resumes the pending ring change, if there is one. */
   | { readonly kind: 'steer'; readonly how: Steering }
-  /** Ends all faults: all hosts run, with correct clocks and sound disks, and no ring change is paused. */
+  /** Ends all faults: repairs the network, clocks and disks, brings all hosts up and resumes a paused ring change. */
   | { readonly kind: 'heal' }
   | {
       readonly kind: 'request';
-      /** Number of the client operation in the scenario, counted from 0. */
+      /** The index of this client request within the scenario, from 0. */
       readonly request: number;
       readonly operation: Operation;
-      /** The written value, or the one that a read should return. */
+      /** For a write, the value written. For a read, the value that it should return. */
       readonly expected: string | null;
-      /** The read should find nothing. If `expected` is null and this is missing, the result is not checked. */
+      /** The read should find no value. Without this flag, a null `expected` means that the result is not checked. */
       readonly absent?: true;
-      /** The host that gets the request; by default a random running one. */
+      /** The host that receives the request. Defaults to a random live host. */
       readonly by?: number;
     }
-  /** A client calls a program that speaks the protocol of Maelstrom. */
+  /** A client calls a program that speaks the Maelstrom protocol. */
   | ({ readonly kind: 'call' } & ProgramCall);
 
-/** A request to a program that speaks the protocol of Maelstrom. */
+/** A client request to a program that speaks the Maelstrom protocol (Jepsen's JSON workbench). */
 export interface ProgramCall {
-  /** Number of the client. It waits for one reply at a time: a call during the wait is skipped. */
+  /** The client's number. A client has one call in flight at most; a call made while it waits is skipped. */
   readonly client: number;
-  /** The host that gets the call. */
+  /** The host that receives the call. */
   readonly by: number;
-  /** The message as JSON, without its number. */
+  /** The message body as JSON, without its message ID. */
   readonly body: string;
   readonly timeoutTicks: number;
-  /** The call reads the final state, and is never skipped. */
+  /** Marks a read of the final state, which is never skipped. */
   readonly isFinal?: true;
 }
 
-/** A pending change of the ring is undone, paused or resumed. */
+/** An operator command for a pending ring change: `halt` pauses it and `go-on` resumes it. */
 export type Steering = 'cancel' | 'halt' | 'go-on';

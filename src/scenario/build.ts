@@ -1,5 +1,5 @@
 import { expandActs, findLastActTick } from './expand/acts.ts';
-import type { Expansion } from './expand/expansion.ts';
+import type { ExpansionContext } from './expand/expansion.ts';
 import { planSchedule } from './expand/schedule.ts';
 import { planWorkload } from './expand/workload.ts';
 import type { ScenarioFile } from './file/scenario-fields.ts';
@@ -10,51 +10,51 @@ import type { HostPlan, Scenario, SettingsOverrides } from './scenario.ts';
 import { SERVICES } from './services.ts';
 import { drawSwarm } from './swarm.ts';
 
-/** What a file lists in `zones` for a host without a zone. */
+/** The value in `cluster.zones` for a host that has no zone. */
 const NO_ZONE = 'none';
 
-/** Builds the scenario of a file and a seed: all random choices are made, and all faults are expanded. */
+/**
+ * Builds a runnable scenario from a parsed file and a seed: draws the random parts, fills in defaults, and
+ * expands the file's faults into acts (single scheduled steps).
+ */
 export function buildScenario(file: ScenarioFile, seed: number): Scenario {
-  const complete = drawSwarm(file, seed);
-  const expansion = createExpansion(complete, seed);
-  const schedule = planSchedule(complete, findLastActTick(complete, expansion));
+  const fileWithSwarm = drawSwarm(file, seed);
+  const context: ExpansionContext = { seed, nodes: fileWithSwarm.cluster.nodes };
+  const schedule = planSchedule(fileWithSwarm, findLastActTick(fileWithSwarm, context));
   const { heal, endTick } = schedule;
   return {
-    title: complete.title,
-    why: complete.why,
-    source: complete.source,
-    grading: complete.grading,
+    title: fileWithSwarm.title,
+    why: fileWithSwarm.why,
+    source: fileWithSwarm.source,
+    grading: fileWithSwarm.grading,
     seed,
-    profile: complete.profile,
-    settings: mergeSettings(complete),
-    hosts: planHosts(complete),
-    ...planProtocol(complete),
-    network: { latency: complete.network.latency },
-    workload: planWorkload(complete),
-    acts: expandActs(complete, expansion, schedule),
+    profile: fileWithSwarm.profile,
+    settings: mergeSettings(fileWithSwarm),
+    hosts: planHosts(fileWithSwarm),
+    ...planProtocol(fileWithSwarm),
+    network: { latency: fileWithSwarm.network.latency },
+    workload: planWorkload(fileWithSwarm),
+    acts: expandActs(fileWithSwarm, context, schedule),
     heal: heal === undefined ? undefined : { at: heal.at, convergeTicks: heal.convergeTicks },
     endTick,
-    expectations: complete.expect,
-    remarks: complete.remarks,
+    expectations: fileWithSwarm.expect,
+    remarks: fileWithSwarm.remarks,
   };
 }
 
+/** Returns the `protocol` field, which is absent when the hosts run the built-in store. */
 function planProtocol({ protocol, services, onError }: ScenarioFile): Pick<Scenario, 'protocol'> {
   const file = services === undefined ? protocol : SERVICES;
   if (file === undefined) return {};
-  const customProtocol = typeof file === 'string' ? { file } : toProtocol(file);
+  const customProtocol = typeof file === 'string' ? { file } : toCommandProtocol(file);
   return { protocol: onError === undefined ? customProtocol : { ...customProtocol, onError } };
 }
 
-function toProtocol({ command, ...others }: Exclude<ScenarioFile['protocol'], string | undefined>) {
-  return { file: command, ...others };
+function toCommandProtocol({ command, ...options }: Exclude<ScenarioFile['protocol'], string | undefined>) {
+  return { file: command, ...options };
 }
 
-function createExpansion(file: ScenarioFile, seed: number): Expansion {
-  return { seed, nodes: file.cluster.nodes };
-}
-
-/** The quorum is the majority of the replicas, unless the file has another one. */
+/** Merges the shorthands in `cluster` into the settings. Explicit settings win; the quorum defaults to a majority. */
 function mergeSettings({ settings, cluster }: ScenarioFile): SettingsOverrides {
   const { replicas, tokens, consistency } = cluster;
   return {
@@ -65,6 +65,7 @@ function mergeSettings({ settings, cluster }: ScenarioFile): SettingsOverrides {
   };
 }
 
+/** Lists all hosts. A Maelstrom program gets one extra host for each of Maelstrom's built-in services. */
 function planHosts(file: ScenarioFile): readonly HostPlan[] {
   if (file.services !== undefined) return planServices(file);
   const nodes = planNodes(file);
@@ -92,10 +93,7 @@ function planNodes({ cluster, faults }: ScenarioFile): readonly HostPlan[] {
   });
 }
 
-/**
- * Zones, weights and cluster names apply to the hosts in turn, starting again if there are fewer of them than
- * hosts.
- */
+/** Assigns a host its zone, weight and cluster name, round-robin from the lists in the file. */
 function planPlacement(
   { zones, weights, names }: ScenarioFile['cluster'],
   index: number,
@@ -110,6 +108,10 @@ function planPlacement(
   };
 }
 
+/**
+ * `starts` is one tick for all hosts, a tick per host, or batches of `together` hosts that start `every`
+ * ticks apart.
+ */
 function getStartTick(starts: ScenarioFile['cluster']['starts'], index: number): number {
   if (typeof starts === 'number') return starts;
   if (Array.isArray(starts)) return starts[index] ?? 0;

@@ -1,17 +1,17 @@
-/** The checkers that the field `expect` of a scenario can name, and what each demands. */
+/** The checkers (functions that judge a finished run) that a scenario's `expect` section can name. */
 import { WORKLOAD_NAMES } from './maelstrom/call-workload.ts';
 
-/** The verdict that a checker must reach in a scenario. */
+/** One entry of `expect`: the verdict that a checker must reach. */
 export interface Expectation {
   readonly checker: CheckerName;
   /**
-   * `holds` or `broken`; for `register` the strongest model that must hold, for `availability` the smallest
-   * share, for `staleness` `at most 100 ticks`.
+   * Usually `holds` or `broken`. For `register` it can be the strongest consistency model that must hold, for
+   * `availability` a minimum fraction, and for `staleness` a bound such as `at most 100 ticks`.
    */
   readonly wanted: string;
 }
 
-/** The names of all checkers, as scenarios use them. */
+/** The names of all checkers, as written in scenario files. */
 export const CHECKER_NAMES = [
   'acknowledged-writes',
   'no-fabricated-value',
@@ -41,7 +41,7 @@ export const CHECKER_NAMES = [
 
 export type CheckerName = (typeof CHECKER_NAMES)[number];
 
-/** The requirement of each checker, in one line for help and docs. */
+/** A one-line description of what each checker verifies, for help and docs. */
 export const CHECKER_MEANINGS: Readonly<Record<CheckerName, string>> = {
   'acknowledged-writes': 'an acknowledged write is never lost',
   'no-fabricated-value': 'only values that were written are read or stored',
@@ -84,7 +84,7 @@ export const CHECKER_MEANINGS: Readonly<Record<CheckerName, string>> = {
   'txn-rw-register': 'transactions on registers have the claimed isolation level',
 };
 
-/** Checkers for any protocol. They need only what clients saw, and notes about members and decisions. */
+/** Checkers that also work for custom protocols. They need only client histories and the events that nodes report. */
 export const PROTOCOL_CHECKERS: readonly CheckerName[] = [
   'register',
   'expected-reads',
@@ -99,10 +99,10 @@ export const PROTOCOL_CHECKERS: readonly CheckerName[] = [
   ...WORKLOAD_NAMES,
 ];
 
-/** Checkers that always apply to services. */
+/** Checkers that always run for scenarios with `services`, whether or not `expect` lists them. */
 export const REQUIRED_SERVICE_CHECKERS: readonly CheckerName[] = ['always'];
 
-/** Checkers that always apply to the store. */
+/** Checkers that always run for the built-in store, whether or not `expect` lists them. */
 export const REQUIRED_STORE_CHECKERS: readonly CheckerName[] = [
   'one-outcome',
   'unique-versions',

@@ -3,11 +3,11 @@ import type { Scenario } from './scenario.ts';
 import { formatHostNames } from './services.ts';
 
 /**
- * The names of a scenario's hosts for display and programs, in order: n1 …, shop1 …, or n0 … and lin-kv for
- * programs.
+ * Returns the display names of a scenario's hosts, in order: n1, n2, … by default, shop1, shop2, … for a
+ * service named `shop`, and Maelstrom's names (such as n0 and lin-kv) for Maelstrom programs.
  */
 export function listHostNames({ hosts, protocol }: Pick<Scenario, 'hosts' | 'protocol'>): readonly string[] {
   if (protocol?.speaks === undefined) return formatHostNames(hosts);
-  const programs = hosts.filter(({ service }) => service === undefined).length;
-  return hosts.map(({ number, service }) => service ?? getNodeName(number, programs));
+  const nodeCount = hosts.filter(({ service }) => service === undefined).length;
+  return hosts.map(({ number, service }) => service ?? getNodeName(number, nodeCount));
 }

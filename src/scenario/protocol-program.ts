@@ -1,78 +1,85 @@
-/** A custom protocol as the simulator sees it. `protocol.ts` has the interface that its author sees. */
+/**
+ * The simulator's view of a custom protocol: user code that hosts run instead of the built-in store. See
+ * `protocol.ts` for the API that the protocol's author sees.
+ */
 import type { SignalName } from './faults/hosts/host-controls.ts';
 import type { Handlers, NodeContext } from './protocol.ts';
 import type { ServiceHost } from './services.ts';
 import type { ProgramRunner } from './stepped-program.ts';
 
-/** The custom protocol of a scenario. */
+/** The custom protocol that a scenario names. */
 export interface CustomProtocol {
   /**
-   * As in the scenario: a path relative to its folder. With `speaks` it is a command, whose paths are relative
-   * to that folder, too.
+   * The protocol's source file, or its command line if `speaks` is set. Paths are relative to the scenario's
+   * folder.
    */
   readonly file: string;
-  /** The protocol that a program in any language speaks on its standard input and output. */
+  /** Set for an external program in any language: the protocol that it speaks on stdin and stdout. */
   readonly speaks?: 'maelstrom';
-  /** Environment variables of that program. */
+  /** Environment variables for the external program. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Starts that program. Set when the scenario is run, since a scenario alone cannot. */
+  /** Launches the external program. Attached just before the run; not part of the scenario file. */
   readonly runner?: ProgramRunner;
-  /** An uncaught exception crashes the node; without this, it ends the run. */
+  /**
+   * Makes an uncaught exception crash the node, optionally restarting it after some ticks. By default it ends
+   * the run.
+   */
   readonly onError?: 'crash' | { readonly restart: number };
-  /** Set when the file has been loaded, since a scenario alone cannot run it. */
+  /** The loaded code of `file`. Attached just before the run; not part of the scenario file. */
   readonly program?: ProtocolProgram;
 }
 
+/** A loaded custom protocol, with optional hooks for running its code in a sandbox. */
 export interface ProtocolProgram {
-  /** Starts one node. @param hosts all hosts of the scenario */
+  /** Starts one node and returns its handlers. `hosts` lists all hosts of the scenario. */
   readonly start: (node: NodeContext, hosts: readonly ServiceHost[]) => Handlers;
-  /** The name of a host for display; undefined if it has none of its own. */
+  /** Returns a host's display name, or undefined to use the default. */
   readonly getHostName?: (host: number, hosts: readonly ServiceHost[]) => string | undefined;
-  /** The position of an error in the files, as `file:line:column`; empty if it is unknown. */
+  /** Returns where in the user's files an error was thrown, as `file:line:column`, or an empty string if unknown. */
   readonly locateError: (error: unknown) => string;
-  /** Lets a node act, and then processes its promises. Undefined if there are none. */
+  /** Runs one step of a node, then drains its pending promise callbacks. Absent if the program uses no promises. */
   readonly runStep?: (node: NodeRuntime, step: () => void) => void;
-  /** Delivers a signal to the process of a node, within a step. */
+  /** Delivers a signal to a node's process. Called within a step. */
   readonly signal?: (node: NodeRuntime, name: SignalName) => void;
-  /** Releases the resources of a node whose host has restarted, or whose run has ended. */
+  /** Releases a node's resources after its host has restarted or the run has ended. */
   readonly discard?: (node: NodeRuntime, isRunOver: boolean) => void;
   /**
-   * Simulates a part of a run, which stops by itself when it is late.
-   * @param limitMs additional time, unless the machine is busy
-   * @returns false if it was ended because of an endless loop
+   * Calls `play` under a watchdog against endless loops. `play` simulates until `isLate` returns true.
+   * @param limitMs the extra time that `play` gets to return, which may be extended on a busy machine
+   * @returns false if `play` had to be aborted
    */
   readonly runWithTimeLimit?: (play: (isLate: () => boolean) => void, limitMs: number) => boolean;
   /**
-   * The position of an endless loop, in the form of `locateError`.
-   * @returns undefined if there was none this time
+   * Runs `play` again to locate an endless loop. Returns a position as `locateError` does, or undefined if
+   * the loop did not recur.
    */
   readonly locateEndlessLoop?: (play: () => void) => string | undefined;
-  /** The texts of `sometimes` in the files, by position, which nodes note when they are reached. */
+  /** The labels of all `sometimes` assertions in the user's files, in source order. */
   readonly goals?: readonly string[];
-  /** Whether the files may call `always`. */
+  /** Whether the user's files may contain `always` assertions. */
   readonly hasAlways?: boolean;
-  /** Parses JSON into objects of the context in which the program runs. */
+  /** `JSON.parse` that creates its objects in the program's own JavaScript context. */
   readonly parseJson?: (text: string) => unknown;
 }
 
-/** The node whose code is running. The code can only use the clock, randomness and timers of this node. */
+/** The currently running node, which backs the simulated clock, randomness and timers that user code sees. */
 export interface NodeRuntime {
-  /** The same object at each start of its host, and for no other host or run. */
+  /** Identifies the host: the same object across restarts, and unique to this host and run. */
   readonly hostKey: object;
-  /** The time by the clock of its host. Unit: ticks. */
+  /** The time on the host's clock, in ticks. */
   readonly now: number;
-  /** Whether the disk of its host has no space for anything new. */
+  /** Whether the host's disk is full. */
   readonly isDiskFull: boolean;
-  /** An integer from 0 on. @param below at most 2^21 */
+  /** Returns a random integer in [0, below). `below` must be at most 2^21. */
   random(below: number): number;
-  /** Calls `callback` once, after this many ticks. @param name for the trace @returns a number for `stopTimer` */
+  /** Calls `callback` once after `after` ticks, and returns an ID for `stopTimer`. `name` appears in the trace. */
   startTimer(name: string, after: number, callback: () => void): number;
   stopTimer(timer: number): void;
+  /** Records a line of text in the trace. */
   note(text: string): void;
-  /** An assertion was true. */
   recordPassedAssertion(assertion: string): void;
-  /** An assertion was false. @param place in the files */
+  /** `place` is the assertion's position in the user's files. */
   recordFailedAssertion(assertion: string, place: string): void;
-  /** The fact must become true before the run ends. @param error thrown otherwise */
+  /** Requires `condition` to become true before the run ends, and throws `error` otherwise. */
   expectEventually(condition: () => unknown, error: Error): void;
 }

@@ -1,52 +1,44 @@
-/** Chooses the parser for a testcase by the ending of its file: classic (`.conf`) or scenario (YAML, JSON). */
+/** Parses a testcase, choosing the format by file extension: classic (`.conf`) or scenario (YAML or JSON). */
 import { buildClassic } from './classic/build.ts';
 import { parseClassic } from './classic/testcase.ts';
 import type { Scenario } from './scenario.ts';
 import type { ProcessPlan } from './services.ts';
 
-/** A valid testcase, from which a seed makes a scenario. */
+/** A validated testcase, which can build a scenario for any seed. */
 export interface ParsedTestcase {
-  /** The seed in the file; undefined for a classic testcase, which has none. */
+  /** The file's seed. Undefined for classic testcases, which have none. */
   readonly seed: number | undefined;
-  /**
-   * A file with a custom protocol, relative to the folder of the testcase. Its scenarios can run only with its
-   * program.
-   */
+  /** The custom protocol's file, relative to the testcase. The caller must load it to run the scenarios. */
   readonly protocol?: string;
-  /** Services with different programs, one entry for each program. Their scenarios need them, too. */
+  /** The distinct programs that services run, which the caller must also load. */
   readonly services?: readonly ProcessPlan[];
-  /** The command that the hosts run, whose paths are relative to the folder of the testcase. */
+  /** The command of an external program that the hosts run. Its paths are relative to the testcase. */
   readonly command?: string;
-  /** @param seed by default that of the file, or else 1 */
+  /** Builds the scenario. `seed` defaults to the file's seed, or else `DEFAULT_SEED`. */
   readonly build: (seed?: number) => Scenario;
 }
 
-/** Parses one kind of testcase. @throws ScenarioError */
+/** Parses one testcase format. Throws a `ScenarioError` if the text is invalid. */
 export type TestcaseParser = (text: string, file: string) => ParsedTestcase;
 
-/** The seed of a run if neither the caller nor the testcase has one. */
+/** Used if neither the caller nor the testcase gives a seed. */
 export const DEFAULT_SEED = 1;
 const YAML_ENDINGS = ['.yaml', '.yml'];
 const SCENARIO_ENDINGS = [...YAML_ENDINGS, '.json'];
 export const CLASSIC_ENDINGS: readonly string[] = ['.conf'];
 export const TESTCASE_ENDINGS: readonly string[] = [...CLASSIC_ENDINGS, ...SCENARIO_ENDINGS];
-/**
- * Endings of the files in a folder that count as testcases. JSON files have to be named, since results of runs
- * are JSON, too.
- */
+/** The extensions to look for when scanning a folder. JSON is excluded, because run results are JSON files too. */
 export const FOLDER_ENDINGS: readonly string[] = [...CLASSIC_ENDINGS, ...YAML_ENDINGS];
 
-/**
- * Whether a file is a scenario, which needs the scenario parser; all others are classic. Case does not matter.
- */
+/** Returns whether the extension (in any case) is that of a scenario file. All other files count as classic. */
 export function isScenarioFile(file: string): boolean {
   const name = file.toLowerCase();
   return SCENARIO_ENDINGS.some((ending) => name.endsWith(ending));
 }
 
 /**
- * Parses a testcase by the ending of its name. The parser of scenario files, `readScenarioFile` in
- * file/read.ts, is passed in, since loading it takes as long as a whole classic run.
+ * Parses a testcase of either format. The scenario parser (`readScenarioFile`) is passed in so that callers
+ * can load it lazily: importing it takes as long as an entire classic run.
  */
 export function readTestcase(text: string, file: string, parseScenarioFile: TestcaseParser): ParsedTestcase {
   return isScenarioFile(file) ? parseScenarioFile(text, file) : readClassic(text, file);

@@ -5,60 +5,61 @@ export interface Place {
   readonly column: number;
 }
 
-/** An error in a testcase. */
-export interface ScenarioMistake {
+/** One error found in a testcase. */
+export interface Diagnostic {
   readonly place: Place;
   readonly problem: string;
-  /** The allowed values, as a text that follows "allowed: ". */
+  /** A description of the valid values, printed after "allowed: ". */
   readonly allowed: string;
-  /** Names and indexes from the whole file down to the field; missing if the text itself is invalid. */
+  /** The keys and indexes that lead to the offending field. Absent for syntax errors. */
   readonly path?: readonly (string | number)[];
 }
 
-/** An error in a field of a testcase. */
-export type FieldMistake = ScenarioMistake & Required<Pick<ScenarioMistake, 'path'>>;
+/** An error that belongs to a specific field. */
+export type FieldDiagnostic = Diagnostic & Required<Pick<Diagnostic, 'path'>>;
 
-/** With more errors than this, it is probably the wrong file. */
-const MAX_SHOWN = 20;
+/** Limit on the errors listed in a message. A file with more is probably not a testcase at all. */
+const MAX_SHOWN_ERRORS = 20;
 
-/** Errors in a testcase. Printed with their positions and what is allowed, without a stack; exit status 3. */
+/** Thrown for an invalid testcase. The CLI prints the message without a stack trace and exits with status 3. */
 export class ScenarioError extends Error {
   override readonly name = 'ScenarioError';
-  /** Position of the first error. */
+  /** The position of the first error. */
   readonly place: Place;
   readonly allowed: string;
-  /** All errors in fields; empty if the text itself is invalid. */
-  readonly mistakes: readonly FieldMistake[];
+  /** All errors that belong to a field, which excludes syntax errors. */
+  readonly mistakes: readonly FieldDiagnostic[];
 
-  /**
-   * @param all errors, beginning with this one, with a line in the message for each; by default only this one
-   */
+  /** Takes the first error and, optionally, the full list starting with it. The message has a line per error. */
   constructor(
     place: Place,
     problem: string,
     allowed: string,
-    all: readonly ScenarioMistake[] = [{ place, problem, allowed }],
+    diagnostics: readonly Diagnostic[] = [{ place, problem, allowed }],
   ) {
-    const hidden = all.length - MAX_SHOWN;
+    const hiddenCount = diagnostics.length - MAX_SHOWN_ERRORS;
     const hiddenText =
-      hidden > 0 ? [`${place.file}: ${hidden} more, to be shown when these are corrected`] : [];
-    super([...all.slice(0, MAX_SHOWN).map(formatMistake), ...hiddenText].join('\n'));
+      hiddenCount > 0 ? [`${place.file}: ${hiddenCount} more, to be shown when these are corrected`] : [];
+    super([...diagnostics.slice(0, MAX_SHOWN_ERRORS).map(formatDiagnostic), ...hiddenText].join('\n'));
     this.place = place;
     this.allowed = allowed;
-    this.mistakes = all.filter((mistake): mistake is FieldMistake => mistake.path !== undefined);
+    this.mistakes = diagnostics.filter(
+      (diagnostic): diagnostic is FieldDiagnostic => diagnostic.path !== undefined,
+    );
   }
 }
 
-/** @throws ScenarioError with all errors, each once, in the order of the file; returns if there are none */
-export function throwMistakes(mistakes: readonly ScenarioMistake[]): void {
-  const ordered = mistakes.toSorted(({ place: a }, { place: b }) => a.line - b.line || a.column - b.column);
-  const lines = ordered.map(formatMistake);
-  const firstOfEachLine = ordered.filter((_, index) => lines.indexOf(lines[index] ?? '') === index);
-  const [first] = firstOfEachLine;
-  if (first !== undefined)
-    throw new ScenarioError(first.place, first.problem, first.allowed, firstOfEachLine);
+/** Throws a `ScenarioError` with the given errors, deduplicated and in file order. No-op for an empty list. */
+export function throwIfErrors(diagnostics: readonly Diagnostic[]): void {
+  const sorted = diagnostics.toSorted(({ place: a }, { place: b }) => a.line - b.line || a.column - b.column);
+  const messages = sorted.map(formatDiagnostic);
+  const unique = sorted.filter(
+    (diagnostic, index) => messages.indexOf(formatDiagnostic(diagnostic)) === index,
+  );
+  const [first] = unique;
+  if (first !== undefined) throw new ScenarioError(first.place, first.problem, first.allowed, unique);
 }
 
-function formatMistake({ place, problem, allowed }: ScenarioMistake): string {
+function formatDiagnostic({ place, problem, allowed }: Diagnostic): string {
   return `${place.file}:${place.line}:${place.column}: ${problem}; allowed: ${allowed}`;
 }

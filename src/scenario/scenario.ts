@@ -8,46 +8,47 @@ import type { CustomProtocol } from './protocol-program.ts';
 import type { ProcessPlan } from './services.ts';
 import type { WorkloadPlan } from './workload.ts';
 
-/** A complete and checked testcase, with everything that the simulator needs. */
+/** The complete plan of one simulated run, built from a testcase and a seed. It is all that the simulator needs. */
 export interface Scenario {
-  /** What it claims or shows. */
+  /** The claim that the scenario tests. */
   readonly title: string;
-  /** Why the claim should hold, and its source; empty if the file does not say. */
+  /** Why the claim should hold. Empty if the file does not say. */
   readonly why: string;
+  /** Where the claim comes from, such as a paper. May be empty. */
   readonly source: string;
-  /** The subject for which a classic testcase is graded; undefined for all others. */
+  /** Which grader scores the run, for classic (`.conf`) testcases. */
   readonly grading: ClassicGrading | undefined;
   readonly seed: number;
-  /** Replaces the random choices of the seed from some tick on, to explore what else could have happened. */
+  /** Reseeds the run from some tick on, to explore what else could have happened. */
   readonly future?: Future;
-  /** The profile of the nodes' settings, and what this scenario changes in them. */
+  /** The named set of default settings for the nodes, which `settings` overrides. */
   readonly profile: Profile;
   readonly settings: SettingsOverrides;
   readonly hosts: readonly HostPlan[];
-  /** What the hosts run; by default the store. */
+  /** User code that the hosts run instead of the built-in store. */
   readonly protocol?: CustomProtocol;
   readonly network: { readonly latency: LatencyShape };
   readonly workload: WorkloadPlan | undefined;
-  /** By time; acts of one tick in the given order. */
+  /** The scheduled faults and requests, sorted by tick. Acts of the same tick run in array order. */
   readonly acts: readonly Act[];
-  /** When all faults end, and how many ticks later everything must have converged. */
+  /** When all faults end, and how many ticks the cluster then has to converge. */
   readonly heal: { readonly at: number; readonly convergeTicks: number } | undefined;
   /** The first tick that is not simulated. */
   readonly endTick: number;
   readonly expectations: readonly Expectation[];
-  /** Notes for the reader, such as names in a classic testcase that were ignored. */
+  /** Notes for the user, such as settings of a classic testcase that were ignored. */
   readonly remarks: readonly string[];
 }
 
-/** One of the possible futures of a run. */
+/** An alternative continuation of a run, with different random numbers from some tick on. */
 export interface Future {
-  /** Random choices before this tick are those of the seed, later ones those of the future. */
+  /** The first tick with different random numbers. */
   readonly from: number;
-  /** Futures with different numbers have only their past in common. */
+  /** Selects the continuation. Different numbers give independent ones. */
   readonly number: number;
 }
 
-/** The subjects for which classic testcases are graded. */
+/** The graders of classic testcases. */
 export type ClassicGrading =
   | 'create'
   | 'read'
@@ -59,24 +60,24 @@ export type ClassicGrading =
 
 /** A simulated machine: when it starts, and what it runs. */
 export interface HostPlan {
-  /** 1 … N. The first node of a host has the number of the host. */
+  /** From 1 to N. Also the ID of the host's first node. */
   readonly number: number;
   readonly startTick: number;
-  /** Whether new nodes contact this one to join the cluster: a seed node. */
+  /** Whether this is a seed node, which new nodes contact to join the cluster. */
   readonly introducer: boolean;
-  /** The host starts later, and joins the ring once the owners agree; by default it is a founder. */
+  /** Set if the host joins the running cluster later instead of being a founding member. */
   readonly joins?: true;
-  /** Hosts of one zone are expected to fail together; by default there are no zones. */
+  /** The failure domain. Hosts in one zone are expected to fail together. */
   readonly zone?: string;
-  /** The name of the cluster in its configuration; by default that of the settings. */
+  /** The cluster name that the host is configured with. Defaults to the one in the settings. */
   readonly cluster?: string;
-  /** Factor of its number of tokens; 1 by default. */
+  /** Multiplies the host's number of tokens on the ring. Defaults to 1. */
   readonly weight?: number;
-  /** The program that it runs, if the scenario has services. */
+  /** The program that the host runs, in a scenario with `services`. */
   readonly process?: ProcessPlan;
-  /** The service that it offers to the programs on the other hosts; undefined if it runs a program itself. */
+  /** Set if the host provides one of Maelstrom's built-in services instead of running a node. */
   readonly service?: ServiceName;
 }
 
-/** Settings that a scenario changes, by name. */
+/** The settings in which a scenario differs from its profile. */
 export type SettingsOverrides = Partial<Settings>;

@@ -1,22 +1,25 @@
-/** Replaces the file of a protocol if hosts run services, since each service has its own file. */
+/**
+ * The placeholder for `protocol.file` in scenarios whose hosts run services (ordinary server programs), since
+ * each service names its own program.
+ */
 export const SERVICES = 'services';
 
-/** Servers that need no file, with their default ports. */
+/** The built-in simulated servers, with their default ports. */
 export const SERVER_PORTS = { redis: 6379 } as const;
 export type ServerName = keyof typeof SERVER_PORTS;
 
-/** The program of a host that runs a service. */
-export type ProcessPlan = ProcessFields & (OwnProgram | UsedServer | Command);
+/** The process that a service's host runs: a Node.js file, a built-in server or an external command. */
+export type ProcessPlan = ProcessFields & (FileProgram | BuiltInServer | ExternalCommand);
 
-interface OwnProgram {
-  /** Relative to the folder of the scenario. */
+interface FileProgram {
+  /** Relative to the scenario's folder. */
   readonly file: string;
   readonly use?: never;
   readonly command?: never;
   readonly prepare?: never;
 }
 
-interface UsedServer {
+interface BuiltInServer {
   readonly use: ServerName;
   readonly file?: never;
   readonly command?: never;
@@ -24,10 +27,10 @@ interface UsedServer {
 }
 
 /** A program in any language, whose sockets are simulated. */
-interface Command {
-  /** Its paths are relative to the folder of the scenario. */
+interface ExternalCommand {
+  /** Paths in the command are relative to the scenario's folder. */
   readonly command: string;
-  /** Fills the folder of its host, which each run then gets a copy of. */
+  /** A command that populates the host's folder once. Each run gets a copy of the result. */
   readonly prepare?: string;
   readonly file?: never;
   readonly use?: never;
@@ -35,13 +38,16 @@ interface Command {
 
 interface ProcessFields {
   readonly service: string;
-  /** The port of its service; the environment variable PORT. */
+  /** The port to listen on, passed as the environment variable PORT. */
   readonly port?: number;
   readonly env?: Readonly<Record<string, string>>;
   readonly args?: readonly string[];
 }
 
-/** Identifies the code that a host runs, which services may share. A file named `redis` is not the server. */
+/**
+ * Returns a key that is equal for services with the same program. The prefixes keep a file named `redis`
+ * apart from the built-in server.
+ */
 export function getProgramKey(plan: ProcessPlan): string {
   if (plan.file !== undefined) return plan.file;
   if (plan.use !== undefined) return `use:${plan.use}`;
@@ -50,26 +56,29 @@ export function getProgramKey(plan: ProcessPlan): string {
     : `${plan.prepare} && command:${plan.command}`;
 }
 
-/** The data about a host of a scenario that processes can read. */
+/** The part of a host's plan that programs can see. */
 export interface ServiceHost {
   readonly number: number;
   readonly process?: ProcessPlan;
 }
 
-/** Uses the names of services in a human-readable line, instead of `n3` and `node 3`. */
+/** Matches `n3` or `node 3`, but not the escape sequence `\n3`. */
+const DEFAULT_HOST_NAME = /(?<!\\)\bn(?:ode )?(\d+)\b/g;
+/** Matches " notes: " before a note of the runtime, which starts with a verb. Other notes are program output. */
+const RUNTIME_NOTE_PREFIX =
+  / notes: (?=(?:asks|asked|breaks|exits|keeps|replies|waits) |gets (?:SIG|[A-Z-]+ \/)|is ended by SIG)/;
+
+/** Rewords a human-readable trace line for services: `n3 notes: hello` becomes `shop1 prints: hello`. */
 export function nameHosts(line: string, hosts: readonly ServiceHost[]): string {
   if (hosts[0]?.process === undefined) return line;
   const names = formatHostNames(hosts);
   return line
-    .replace(/(?<!\\)\bn(?:ode )?(\d+)\b/g, (defaultName, number) => names[Number(number) - 1] ?? defaultName)
-    .replace(
-      / notes: (?=(?:asks|asked|breaks|exits|keeps|replies|waits) |gets (?:SIG|[A-Z-]+ \/)|is ended by SIG)/,
-      ' ',
-    )
+    .replace(DEFAULT_HOST_NAME, (defaultName, number) => names[Number(number) - 1] ?? defaultName)
+    .replace(RUNTIME_NOTE_PREFIX, ' ')
     .replace(' notes: ', ' prints: ');
 }
 
-/** The hosts of a service `shop` are named shop1, shop2 …; hosts without a service n1, n2 … */
+/** Names the hosts of a service `shop` shop1, shop2, …, and hosts without a service n1, n2, … */
 export function formatHostNames(hosts: readonly ServiceHost[]): readonly string[] {
   const counts = new Map<string, number>();
   return hosts.map(({ number, process }) => {

@@ -1,57 +1,52 @@
 /**
- * A program with standard input and output, in virtual time: it only runs during `run`. All calls are
- * synchronous, as in the simulator, and none throws because of what the program does.
+ * An external process that runs in virtual time and talks over stdin and stdout. It is frozen except during
+ * `run`. All methods are synchronous, like the simulator, and none throws because the program misbehaves.
  */
 export interface SteppedProgram {
-  /** Writes a line, without its end, to the standard input. The program reads it in the next `run`. */
+  /** Queues a line (without its newline) for stdin. The program reads it during the next `run`. */
   write(line: string): void;
   /**
-   * Runs the program until it can only wait, for input or for a later time.
-   * @param now virtual time since the start of the run, in nanoseconds; never decreases
+   * Runs the program until it blocks on input or on a timer.
+   * @param now virtual nanoseconds since the start of the run; must never decrease
    */
   run(now: number): ProgramStep;
   /**
-   * Announces that `run` follows with the same `now`, so that several programs can already run at the same
-   * time. Optional, since it only saves time.
+   * An optional optimization: starts the next `run` early, so that several programs can run in parallel.
+   * `run` must follow with the same `now`.
    */
   begin?(now: number): void;
-  /** Kills the program with all processes that it has started. May be called repeatedly, and after its end. */
+  /** Kills the program and all its child processes. Idempotent, and safe after the program has exited. */
   kill(): void;
 }
 
+/** The result of one `SteppedProgram.run`. */
 export interface ProgramStep {
-  /** Complete lines that it wrote to its standard output in this step, without their ends. */
+  /** The complete lines written to stdout during this step, without newlines. */
   readonly lines: readonly string[];
-  /**
-   * When it continues without input, by the same clock as `now`; undefined if it waits only for input, or has
-   * ended.
-   */
+  /** When the program's next timer is due, on the same clock as `now`. Undefined if it has none or has exited. */
   readonly wakeAt: number | undefined;
-  /**
-   * How it ended, for display, such as `exit status 1` or `more than 1024 MiB of memory`; undefined while it
-   * runs.
-   */
+  /** Why the program ended, such as `exit status 1` or `more than 1024 MiB of memory`. Undefined while it is alive. */
   readonly ended?: string;
 }
 
-/** Starts and ends the programs of a run. */
+/** Launches and cleans up the external programs of one run. */
 export interface ProgramRunner {
-  /** @throws CustomProtocolError if it cannot be started */
+  /** Launches a program. Throws a `CustomProtocolError` if it cannot be started. */
   start(options: ProgramOptions): SteppedProgram;
-  /** The last output of a node to its standard error; empty if there is none. */
+  /** Returns the end of a node's stderr output, or an empty string. */
   lastErrorOutput(node: string): string;
-  /** From now on, the standard error of all nodes is stored in this folder when a run ends. */
+  /** Saves the stderr output of all nodes in `folder` whenever a run ends. */
   saveLogs(folder: string): void;
-  /** Ends all programs of the run, and deletes their files. */
+  /** Kills all programs of the run and deletes their files. */
   end(): void;
 }
 
 export interface ProgramOptions {
-  /** Its name in messages, such as `n0`. */
+  /** The node's name in messages, such as `n0`. */
   readonly node: string;
-  /** Whether it finds the files of its earlier incarnations in its folder. */
+  /** Whether the files from the node's earlier boots are kept. */
   readonly keepsFolder: boolean;
-  /** Seed of 32 bits for its randomness, as far as that can be controlled. */
+  /** A 32-bit seed for those of the program's random sources that can be controlled. */
   readonly seed: number;
   /** Environment variables from the scenario. */
   readonly env: Readonly<Record<string, string>>;

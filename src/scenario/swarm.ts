@@ -13,32 +13,37 @@ import { SWARM_FAULTS, SWARM_KINDS } from './swarm/kinds.ts';
 import { SwarmRandom } from './swarm/swarm-random.ts';
 
 /**
- * Chooses everything that a swarm file leaves open: topology, settings, network, workload and additional
- * faults. What the file specifies is kept. A file without `swarm` is returned unchanged. Source: Groce et al.,
- * "Swarm testing", ISSTA 2012.
+ * Turns a scenario file with a `swarm` section into a concrete one: draws from the seed whichever of cluster,
+ * settings, network and workload the file leaves out, and adds random faults. Other files are returned
+ * unchanged.
+ *
+ * Swarm testing (Groce et al., ISSTA 2012) enables only a random subset of fault kinds in each run, which
+ * finds more bugs than always enabling all of them.
  */
 export function drawSwarm(file: ScenarioFile, seed: number): ScenarioFile {
   const { swarm, fieldsInFile } = file;
-  // Services get only a network and faults; the other choices apply to the store.
-  const isService = file.services !== undefined;
+  // Scenarios with services only get a random network and faults. The other sections configure the store.
+  const hasServices = file.services !== undefined;
   if (swarm === undefined) return file;
   const draws = new SwarmRandom(seed);
   const completeFile: ScenarioFile = {
     ...file,
-    ...(isService || fieldsInFile.includes('cluster') ? {} : { cluster: drawCluster(file, swarm, draws) }),
-    ...(isService || fieldsInFile.includes('settings') ? {} : { settings: drawSettings(swarm, draws) }),
+    ...(hasServices || fieldsInFile.includes('cluster') ? {} : { cluster: drawCluster(file, swarm, draws) }),
+    ...(hasServices || fieldsInFile.includes('settings') ? {} : { settings: drawSettings(swarm, draws) }),
     ...(fieldsInFile.includes('network') ? {} : { network: drawNetwork(swarm, draws) }),
-    ...(isService || fieldsInFile.includes('workload') ? {} : { workload: drawWorkload(file, swarm, draws) }),
-    ...(isService || fieldsInFile.includes('expect') ? {} : { expect: REQUIRED_EXPECTATIONS }),
+    ...(hasServices || fieldsInFile.includes('workload')
+      ? {}
+      : { workload: drawWorkload(file, swarm, draws) }),
+    ...(hasServices || fieldsInFile.includes('expect') ? {} : { expect: DEFAULT_EXPECTATIONS }),
   };
   return { ...completeFile, faults: [...completeFile.faults, ...drawFaults(completeFile, swarm, draws)] };
 }
 
-/** Hosts are shuffled by sorting them by random numbers below this, which is large, so that ties are rare. */
+/** Hosts are shuffled by sorting on random keys below this bound, which is large enough to make ties rare. */
 const MAX_SORT_KEY = 0x10_0000;
 
-/** Expectations that hold under any faults. */
-const REQUIRED_EXPECTATIONS: ScenarioFile['expect'] = [
+/** Invariants that must hold under any faults. */
+const DEFAULT_EXPECTATIONS: ScenarioFile['expect'] = [
   { checker: 'no-fabricated-value', wanted: 'holds' },
   { checker: 'unique-versions', wanted: 'holds' },
   { checker: 'one-outcome', wanted: 'holds' },
@@ -51,7 +56,7 @@ function drawCluster(file: ScenarioFile, ranges: SwarmRanges, draws: SwarmRandom
   const { settings } = file;
   return {
     nodes,
-    // A file that sets these by name keeps them.
+    // Do not draw values that the file sets in `settings`.
     ...(settings.replicas === undefined ? { replicas } : {}),
     ...(settings.tokensPerNode === undefined ? { tokens } : {}),
     starts: {
@@ -62,14 +67,14 @@ function drawCluster(file: ScenarioFile, ranges: SwarmRanges, draws: SwarmRandom
   };
 }
 
-/** Suspicion and removal are multiples of the gossip interval on which they depend. */
+/** Draws the gossip settings, and scales the failure detector's timeouts to match. */
 function drawSettings(ranges: SwarmRanges, draws: SwarmRandom): ScenarioFile['settings'] {
-  const gossip = draws.integer('gossip', ranges.gossip);
+  const gossipInterval = draws.integer('gossip', ranges.gossip);
   return {
-    gossipIntervalTicks: gossip,
+    gossipIntervalTicks: gossipInterval,
     gossipFanout: draws.integer('fanout', ranges.fanout),
-    suspectAfterTicks: 6 * gossip,
-    removeAfterTicks: 16 * gossip,
+    suspectAfterTicks: 6 * gossipInterval,
+    removeAfterTicks: 16 * gossipInterval,
   } as ScenarioFile['settings'];
 }
 
@@ -100,8 +105,8 @@ function drawShareUpTo(maxShare: Ratio, name: string, draws: SwarmRandom): Ratio
 }
 
 /**
- * Clients finish at about the same time as the faults: later operations tell little, and would prevent
- * convergence.
+ * Draws a workload that finishes at about the time the faults heal. Later operations would test little, and
+ * would keep the cluster from converging.
  */
 function drawWorkload(
   file: ScenarioFile,
@@ -129,7 +134,7 @@ function drawWorkload(
   };
 }
 
-/** Every host of a service may be affected, but no client, since clients report the results. */
+/** Lets faults hit any service host but no client, since the clients report the results. */
 function chooseServiceTargets(file: ScenarioFile, draws: SwarmRandom): SwarmTargets {
   const victims = planServices({ services: file.services ?? {} }).map(({ number }) => number);
   const untouched = Array.from({ length: file.cluster.nodes }, (_, index) => index + 1).slice(victims.length);
@@ -146,7 +151,7 @@ function getHealTick(file: ScenarioFile): number {
   return file.heal?.at ?? SWARM_HEAL_TICK;
 }
 
-/** The seed turns each kind on or off, and an enabled kind occurs once or several times. */
+/** Enables each allowed kind of fault by a coin flip, and draws one or more faults of each enabled kind. */
 function drawFaults(file: ScenarioFile, ranges: SwarmRanges, draws: SwarmRandom): readonly Fault[] {
   const targets = chooseTargets(file, ranges, draws);
   return SWARM_KINDS.flatMap((kind) => {
@@ -161,13 +166,14 @@ function isEnabled(kind: SwarmKind, ranges: SwarmRanges, draws: SwarmRandom): bo
 }
 
 /**
- * The same few hosts are affected all the time, apart from new ones. With `majority` they are less than half,
- * and so few that every key keeps a quorum among the others, however many faults are active at once.
+ * Picks the victims (the hosts that faults may hit during the whole run) and the hosts that join late. With
+ * `majority`, the victims are a minority, and few enough that every key keeps a quorum even if all of them
+ * fail.
  */
 function chooseTargets(file: ScenarioFile, ranges: SwarmRanges, draws: SwarmRandom): SwarmTargets {
   const { nodes } = file.cluster;
   if (file.services !== undefined) return chooseServiceTargets(file, draws);
-  const order = Array.from({ length: nodes }, (_, index) => ({
+  const shuffledHosts = Array.from({ length: nodes }, (_, index) => ({
     number: index + 1,
     sortKey: draws.dice(`victim/n${index + 1}`).below(MAX_SORT_KEY),
   }))
@@ -177,20 +183,20 @@ function chooseTargets(file: ScenarioFile, ranges: SwarmRanges, draws: SwarmRand
   const quorum = file.settings.quorum ?? Math.floor(replicas / 2) + 1;
   const maxVictims = Math.max(0, Math.min(Math.floor((nodes - 1) / 2), replicas - quorum));
   const victimCount = ranges.majority ? maxVictims : nodes;
-  const possibleNewcomers = order.filter((number) => !file.cluster.introducers.includes(number));
+  const possibleNewcomers = shuffledHosts.filter((number) => !file.cluster.introducers.includes(number));
   const newcomers = isEnabled('join', ranges, draws)
     ? possibleNewcomers.slice(-Math.floor((nodes - 1) / 2))
     : [];
-  const victims = order.slice(0, victimCount).filter((number) => !newcomers.includes(number));
-  return { victims, untouched: order.slice(victimCount), newcomers, healAt: getHealTick(file) };
+  const victims = shuffledHosts.slice(0, victimCount).filter((number) => !newcomers.includes(number));
+  return { victims, untouched: shuffledHosts.slice(victimCount), newcomers, healAt: getHealTick(file) };
 }
 
-/** Act numbers of random faults begin above those of any file. */
-const FIRST_BLOCK = 1_000_000;
+/** Generated entries are numbered from this index, far above those written in a file. */
+const FIRST_ENTRY_INDEX = 1_000_000;
 const MAX_PER_KIND = 50;
-const MAX_DURATION = 600;
+const MAX_FAULT_TICKS = 600;
 
-/** Draws the entries for one occurrence of a kind of fault. @param nth counts its occurrences from 0 */
+/** Draws the entries for the `nth` fault (from 0) of a kind. */
 function drawFault(
   kind: SwarmKind,
   nth: number,
@@ -198,7 +204,8 @@ function drawFault(
   draws: SwarmRandom,
 ): readonly Fault[] {
   const faultDraws = draws.forPart(`${kind}/${nth}`);
-  const number = (FIRST_BLOCK + SWARM_KINDS.indexOf(kind) * MAX_PER_KIND + nth) * NUMBERS_PER_ENTRY;
+  const entryIndex = FIRST_ENTRY_INDEX + SWARM_KINDS.indexOf(kind) * MAX_PER_KIND + nth;
+  const number = entryIndex * NUMBERS_PER_ENTRY;
   const period = drawPeriod(targets.healAt, faultDraws);
   const followUp = { at: period.until, number: number + NUMBERS_PER_ENTRY / 2 };
   const entries = SWARM_FAULTS[kind]({
@@ -208,16 +215,16 @@ function drawFault(
     followUp,
     draws: faultDraws,
   });
-  // A test verifies that each of them is a valid entry.
+  // The generators are loosely typed. A test checks that all their entries are valid.
   return entries as readonly object[] as readonly Fault[];
 }
 
-/** Begins after an eighth of the time, when the group has formed, and ends by heal. */
+/** Draws when a fault is active: after the first eighth of the time, so the cluster can form, and up to `healTick`. */
 function drawPeriod(healTick: number, draws: SwarmRandom): { readonly at: number; readonly until: number } {
   const earliestTick = Math.floor(healTick / 8);
   const at = Math.min(
     healTick - 1,
     earliestTick + draws.dice('at').below(Math.max(1, healTick - earliestTick)),
   );
-  return { at, until: Math.min(healTick, at + 1 + draws.dice('for').below(MAX_DURATION)) };
+  return { at, until: Math.min(healTick, at + 1 + draws.dice('for').below(MAX_FAULT_TICKS)) };
 }

@@ -1,76 +1,75 @@
-/** The plan of the simulated clients: how many there are, what they request, and how fast. */
 import type { Level } from '../core/operation.ts';
 import type { Selection } from '../core/watch/watch-event.ts';
 import type { Ratio } from '../lib/ratio.ts';
 
 /** How simulated clients choose keys and operations. */
 type WorkloadKind =
-  /** Reads and writes of unique values, which linearizability checkers can judge best. */
+  /** Reads and writes of unique values, which are the easiest to check for linearizability. */
   | 'registers'
   /** Create, read, update and delete. */
   | 'crud'
-  /** Registers, nearly all on one key. */
+  /** Like `registers`, with nearly all operations on one key. */
   | 'hot-key'
-  /** Registers, with keys chosen by Zipf's law. */
+  /** Like `registers`, with Zipf-distributed keys. */
   | 'zipf'
-  /** Registers, one key after the other: each client goes through all of them, from a position of its own. */
+  /** Like `registers`, with each client scanning the keys in order from its own starting point. */
   | 'sequential'
-  /** Registers, alternating: eight keys by Zipf's law, eight in sequence. */
+  /** Like `registers`, alternating between eight Zipf-distributed keys and eight sequential ones. */
   | 'mixed'
-  /** Keys that are created and deleted again and again. */
+  /** Keys are repeatedly created and deleted. */
   | 'churn'
-  /** Registers with compare-and-swap of the value that the client saw last. */
+  /** Like `registers`, with compare-and-set against the value that the client last saw. */
   | 'cas'
-  /** Numbers: a client reads one, and increments it if it has not changed. */
+  /** A client reads a number and increments it with compare-and-set. */
   | 'counters';
 
-/** Clients that only watch. */
+/** Clients that subscribe to changes and send no other requests. */
 export interface WatchPlan {
   readonly watchers: number;
   readonly selection: Selection;
-  /** Number of events that a watcher accepts before it has processed any. */
+  /** How many unprocessed events a watcher can buffer. */
   readonly room: number;
-  /** Time that a watcher needs for each event. */
+  /** How long a watcher takes to process an event. */
   readonly thinkTicks: number;
 }
 
+/** Describes the simulated clients of a scenario: how many there are, what they request, and how fast. */
 export interface WorkloadPlan {
   readonly kind: WorkloadKind;
   readonly clients: number;
   readonly keys: number;
-  /** Number of operations of all clients together. */
+  /** The total number of operations across all clients. */
   readonly operations: number;
-  /** Share of reads among the operations of `registers`, `hot-key`, `zipf`, `sequential` and `mixed`. */
+  /** The fraction of reads, for the kinds `registers`, `hot-key`, `zipf`, `sequential` and `mixed`. */
   readonly reads: Ratio;
-  /** Number of keys in one request, each an operation of its own; 1 by default. */
+  /** Keys per request, each counted as one operation. Defaults to 1. */
   readonly batch?: number;
-  /** Share of requests that list keys; none by default. */
+  /** The fraction of requests that list keys. Defaults to none. */
   readonly lists?: Ratio;
   readonly startTick: number;
   /**
-   * `closed`: a client waits for its reply, then pauses. `open`: it sends a request every `everyTicks`, without
-   * waiting.
+   * `closed`: a client waits for each reply, then pauses for `thinkTicks`. `open`: a client's requests are
+   * due every `everyTicks`, however long the replies take.
    */
   readonly loop:
     | { readonly kind: 'closed'; readonly thinkTicks: number }
     | { readonly kind: 'open'; readonly everyTicks: number };
-  /** Time after which a client gives up; the result of a write is then unknown to it. */
+  /** How long a client waits for a reply. A write that times out has an unknown outcome. */
   readonly timeoutTicks: number;
-  /** How often a client retries after a definite failure. Writes with an unknown result are never repeated. */
+  /** How many times a client retries after a definite failure. Writes with an unknown outcome are never retried. */
   readonly retries: number;
   /**
-   * `any`: a random running node each time. `one`: client i always uses host i mod N. `owner`: all operations
-   * on a key go through one host.
+   * Which node a client contacts. `any`: a random live node each time. `one`: client i always uses host i mod
+   * N. `owner`: all operations on a key go through the same host.
    */
   readonly coordinator: 'any' | 'one' | 'owner';
   /** Each key is written by one client only; the others only read it. */
   readonly singleWriter: boolean;
-  /** Consistency level of the clients; by default that of the nodes' settings. */
+  /** The clients' consistency level. Defaults to the one in the nodes' settings. */
   readonly level?: Level;
-  /** Level of conditional writes, as clients over HTTP use it; by default `level`. */
+  /** The consistency level of conditional writes. Defaults to `level`. */
   readonly conditions?: Level;
-  /** Clients that only watch; undefined if there are none. */
   readonly watch?: WatchPlan;
-  /** Time to live of half of all written values; none by default. */
+  /** If set, half of all writes carry this time to live, in ticks. */
   readonly ttl?: number;
 }

@@ -10,22 +10,26 @@ import { chooseSettings } from './settings.ts';
 import type { ClassicTestcase, CrudTest } from './testcase.ts';
 import { getStartDelay, STARTS_PER_TICK, TIMELINE } from './timeline.ts';
 
-/** An act without a number, at the tick that applies to a small group. */
+/** An act before it is numbered and shifted by the start delay of a large cluster. */
 type UnnumberedAct = { readonly at: number } & Action;
 
 const INVALID_KEY = 'invalidKey' as Key;
-/** Ranks on the preference list of a key, whose PRIMARY has rank 0. */
+/** Positions in a key's list of replicas. The primary has rank 0. */
 const SECONDARY = 1;
 const TERTIARY = 2;
-/** DELETE deletes the 2nd to the 51st pair. */
+/** The DELETE test deletes the 2nd through the 51st pair. */
 const FIRST_DELETED_INDEX = 1;
 const DELETED_COUNT = 50;
 
-/** The scenario of a classic testcase and a seed. */
+/**
+ * Builds the scenario for a classic (`.conf`) testcase. These come from the course project that the store
+ * grew out of, and follow a fixed script (see `TIMELINE`): either a membership test or a key-value (CRUD)
+ * test.
+ */
 export function buildClassic(testcase: ClassicTestcase, seed: number): Scenario {
   const { nodes, crud } = testcase;
   const delay = getStartDelay(nodes);
-  const drafts = crud === undefined ? createMembershipActs(testcase, seed) : createStoreActs(crud, seed);
+  const acts = crud === undefined ? createMembershipActs(testcase, seed) : createStoreActs(crud, seed);
   return {
     title: formatTitle(testcase),
     why: 'a testcase of the course that the store comes from',
@@ -37,7 +41,7 @@ export function buildClassic(testcase: ClassicTestcase, seed: number): Scenario 
     hosts: Array.from({ length: nodes }, (_, index) => planHost(index)),
     network: { latency: { kind: 'uniform', min: 1, max: 1 } },
     workload: undefined,
-    acts: drafts.map((draft, number): Act => ({ ...draft, at: draft.at + delay, number })),
+    acts: acts.map((act, number): Act => ({ ...act, at: act.at + delay, number })),
     heal: undefined,
     endTick: TIMELINE.end + delay,
     expectations: [],
@@ -50,20 +54,20 @@ function planHost(index: number): HostPlan {
 }
 
 function createMembershipActs(testcase: ClassicTestcase, seed: number): readonly UnnumberedAct[] {
-  const loss: readonly UnnumberedAct[] = [
+  const lossActs: readonly UnnumberedAct[] = [
     { kind: 'set-loss', at: TIMELINE.lossOpens, loss: testcase.dropProbability },
     { kind: 'set-loss', at: TIMELINE.lossCloses, loss: NEVER },
   ];
-  const failure: UnnumberedAct = {
+  const crashAct: UnnumberedAct = {
     kind: 'crash',
     at: TIMELINE.nodesFail,
     hosts: { kind: 'numbers', numbers: drawVictims(testcase, seed) },
   };
-  const acts = testcase.dropMessages ? [...loss, failure] : [failure];
+  const acts = testcase.dropMessages ? [...lossActs, crashAct] : [crashAct];
   return acts.sort((a, b) => a.at - b.at);
 }
 
-/** One random node, or half of the group: consecutive ones, from a random node in the lower half on. */
+/** Picks the nodes to crash: a single random node, or half of all nodes, consecutive from a start in the lower half. */
 function drawVictims({ nodes, singleFailure }: ClassicTestcase, seed: number): readonly number[] {
   const dice = new Dice(openStream(seed, 'scenario/victims'));
   if (singleFailure) return [dice.below(nodes) + 1];
@@ -72,49 +76,49 @@ function drawVictims({ nodes, singleFailure }: ClassicTestcase, seed: number): r
   return Array.from({ length: half }, (_, index) => firstIndex + index + 1);
 }
 
-function createStoreActs(verb: CrudTest, seed: number): readonly UnnumberedAct[] {
+function createStoreActs(crudTest: CrudTest, seed: number): readonly UnnumberedAct[] {
   const pairs = drawPairs(seed);
-  const client = new ClientActs();
+  const requests = new RequestFactory();
   const creates = pairs.map(({ key, value }) =>
-    client.request(TIMELINE.create, { kind: 'create', key, value }, value),
+    requests.request(TIMELINE.create, { kind: 'create', key, value }, value),
   );
-  switch (verb) {
+  switch (crudTest) {
     case 'create':
       return creates;
     case 'delete':
-      return [...creates, ...createDeleteActs(pairs, client)];
+      return [...creates, ...createDeleteActs(pairs, requests)];
     case 'read': {
       const { key, value } = must(pairs[0], 'the first pair');
-      return [...creates, ...createReplicaFailureActs(key, { kind: 'read', key }, value, client)];
+      return [...creates, ...createReplicaFailureActs(key, { kind: 'read', key }, value, requests)];
     }
     case 'update': {
       const { key } = must(pairs[1], 'the second pair');
       const value = 'newValue';
-      return [...creates, ...createReplicaFailureActs(key, { kind: 'update', key, value }, value, client)];
+      return [...creates, ...createReplicaFailureActs(key, { kind: 'update', key, value }, value, requests)];
     }
     default:
-      return unreachable(verb);
+      return unreachable(crudTest);
   }
 }
 
-function createDeleteActs(pairs: readonly Pair[], client: ClientActs): readonly UnnumberedAct[] {
+function createDeleteActs(pairs: readonly Pair[], requests: RequestFactory): readonly UnnumberedAct[] {
   return [
     ...pairs
       .slice(FIRST_DELETED_INDEX, FIRST_DELETED_INDEX + DELETED_COUNT)
-      .map(({ key, value }) => client.request(TIMELINE.operate, { kind: 'delete', key }, value)),
-    client.request(TIMELINE.operate, { kind: 'delete', key: INVALID_KEY }, null),
+      .map(({ key, value }) => requests.request(TIMELINE.operate, { kind: 'delete', key }, value)),
+    requests.request(TIMELINE.operate, { kind: 'delete', key: INVALID_KEY }, null),
   ];
 }
 
 /**
- * The five tests of READ and UPDATE: all replicas up, one down, two down, recovered, and another node down with
- * a missing key.
+ * Scripts the READ and UPDATE tests. Runs `operation` with all replicas up, one down, two down, after
+ * recovery and with a non-replica down, and finally tries a key that does not exist.
  */
 function createReplicaFailureActs(
   key: Key,
   operation: Operation,
   expected: string,
-  client: ClientActs,
+  requests: RequestFactory,
 ): readonly UnnumberedAct[] {
   const crashReplicas = (at: number, ranks: readonly number[]): UnnumberedAct => ({
     kind: 'crash',
@@ -122,30 +126,34 @@ function createReplicaFailureActs(
     hosts: { kind: 'replicas', key, ranks },
   });
   const { operate, tertiaryFails, twoReplicasFail, recovered, bystanderFails } = TIMELINE;
-  const invalid: Operation =
+  const invalidOperation: Operation =
     operation.kind === 'update'
       ? { kind: 'update', key: INVALID_KEY, value: 'invalidValue' }
       : { kind: 'read', key: INVALID_KEY };
   return [
-    client.request(operate, operation, expected),
+    requests.request(operate, operation, expected),
     crashReplicas(tertiaryFails, [TERTIARY]),
-    client.request(tertiaryFails, operation, expected),
+    requests.request(tertiaryFails, operation, expected),
     crashReplicas(twoReplicasFail, [TERTIARY, SECONDARY]),
-    client.request(twoReplicasFail, operation, expected),
-    client.request(recovered, operation, expected),
+    requests.request(twoReplicasFail, operation, expected),
+    requests.request(recovered, operation, expected),
     { kind: 'crash', at: bystanderFails, hosts: { kind: 'bystander', key } },
-    client.request(bystanderFails, operation, expected),
-    client.request(bystanderFails, invalid, invalid.kind === 'update' ? invalid.value : null),
+    requests.request(bystanderFails, operation, expected),
+    requests.request(
+      bystanderFails,
+      invalidOperation,
+      invalidOperation.kind === 'update' ? invalidOperation.value : null,
+    ),
   ];
 }
 
-/** Numbers the client operations of a scenario. */
-class ClientActs {
-  #requests = 0;
+/** Creates client request acts with consecutive request numbers. */
+class RequestFactory {
+  #nextNumber = 0;
 
   request(at: number, operation: Operation, expected: string | null): UnnumberedAct {
-    const request = this.#requests;
-    this.#requests += 1;
+    const request = this.#nextNumber;
+    this.#nextNumber += 1;
     return { kind: 'request', at, request, operation, expected };
   }
 }
@@ -173,7 +181,7 @@ const KEY_CHARACTERS = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrst
 const KEY_LENGTH = 5;
 const DISTINCT_VALUES = 100;
 
-/** One hundred pairs with distinct random keys, ordered by the bytes of the keys. */
+/** Generates the test data: `PAIR_COUNT` key-value pairs with distinct random keys, sorted by key. */
 export function drawPairs(seed: number): readonly Pair[] {
   const dice = new Dice(openStream(seed, 'scenario/pairs'));
   const pairs = new Map<string, Pair>();

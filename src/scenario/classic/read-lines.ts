@@ -1,7 +1,7 @@
-import type { Place, ScenarioMistake } from '../scenario-error.ts';
+import type { Diagnostic, Place } from '../scenario-error.ts';
 import { ScenarioError } from '../scenario-error.ts';
 
-/** One `NAME: value` line of a `.conf` file, with the positions of both. */
+/** One `NAME: value` line of a `.conf` file, with the source positions of the name and the value. */
 export interface ConfLine {
   readonly name: string;
   readonly value: string;
@@ -9,53 +9,60 @@ export interface ConfLine {
   readonly valuePlace: Place;
 }
 
-const ALLOWED = 'lines of the form NAME: value, blank lines and # comments';
-/** Indentation, name, separator and value: `  MAX_NNB: 10`. */
-const LINE = /^(\s*)([^:\s]+)(\s*:\s*)(.*?)\s*$/;
+const ALLOWED_SYNTAX = 'lines of the form NAME: value, blank lines and # comments';
+/** Captures the indentation, name, separator and value of a line such as `MAX_NNB: 10`. */
+const SETTING_PATTERN = /^(\s*)([^:\s]+)(\s*:\s*)(.*?)\s*$/;
+/** Matches any control character except a tab. */
+const CONTROL_CHARACTER = /[^\P{Cc}\t]/u;
+const BYTE_ORDER_MARK = /^\uFEFF/;
+const MAX_QUOTED_LENGTH = 40;
 
-/** The lines of a `.conf` file, and the errors of invalid ones. */
+/** The well-formed lines of a `.conf` file, and an error for each malformed one. */
 interface ConfLines {
   readonly lines: readonly ConfLine[];
-  readonly mistakes: readonly ScenarioMistake[];
+  readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Splits a `.conf` file into its settings. @throws ScenarioError if it is not text */
+/**
+ * Splits a classic `.conf` testcase into `NAME: value` lines, skipping blank lines and comments.
+ * @throws ScenarioError if the file contains a control character, which suggests that it is binary
+ */
 export function readConfLines(text: string, file: string): ConfLines {
   const lines: ConfLine[] = [];
-  const mistakes: ScenarioMistake[] = [];
+  const diagnostics: Diagnostic[] = [];
   text
-    .replace(/^\uFEFF/, '')
+    .replace(BYTE_ORDER_MARK, '')
     .split(/\r?\n/)
-    .forEach((raw, index) => {
+    .forEach((rawLine, index) => {
       const getPlace = (column: number): Place => ({ file, line: index + 1, column });
-      const controlCharacter = raw.search(/[^\P{Cc}\t]/u);
-      if (controlCharacter !== -1)
+      const controlCharIndex = rawLine.search(CONTROL_CHARACTER);
+      if (controlCharIndex !== -1)
         throw new ScenarioError(
-          getPlace(controlCharacter + 1),
+          getPlace(controlCharIndex + 1),
           'not a text file: a control character',
-          ALLOWED,
+          ALLOWED_SYNTAX,
         );
-      const line = raw.replace(/(^|\s)#.*$/, '').trimEnd();
+      const line = rawLine.replace(/(^|\s)#.*$/, '').trimEnd();
       if (line === '') return;
-      const match = LINE.exec(line);
+      const match = SETTING_PATTERN.exec(line);
       if (match === null) {
         const place = getPlace(line.search(/\S/) + 1);
-        mistakes.push({ place, problem: `cannot read “${shorten(line)}”`, allowed: ALLOWED });
+        diagnostics.push({ place, problem: `cannot read “${truncate(line)}”`, allowed: ALLOWED_SYNTAX });
         return;
       }
       const [, indent = '', name = '', separator = '', value = ''] = match;
-      const nameAt = indent.length + 1;
+      const nameColumn = indent.length + 1;
       lines.push({
         name,
         value,
-        namePlace: getPlace(nameAt),
-        valuePlace: getPlace(nameAt + name.length + separator.length),
+        namePlace: getPlace(nameColumn),
+        valuePlace: getPlace(nameColumn + name.length + separator.length),
       });
     });
-  return { lines, mistakes };
+  return { lines, diagnostics };
 }
 
-function shorten(text: string): string {
+function truncate(text: string): string {
   const trimmed = text.trim();
-  return trimmed.length <= 40 ? trimmed : `${trimmed.slice(0, 40)}…`;
+  return trimmed.length <= MAX_QUOTED_LENGTH ? trimmed : `${trimmed.slice(0, MAX_QUOTED_LENGTH)}…`;
 }

@@ -2,46 +2,51 @@ import type { Settings } from '../../core/settings.ts';
 import type { Ticks } from '../../core/time.ts';
 import type { ClassicTestcase } from './testcase.ts';
 
-/** The largest group that uses the detector `heartbeat`, as the course program does. */
+/** Clusters up to this size use the default `heartbeat` failure detector, like the original course program. */
 const MAX_HEARTBEAT_NODES = 25;
-/** The largest group that uses the detector `waves`. Its lists grow with the group, so larger ones use SWIM. */
+/** Clusters up to this size use the `waves` detector. Its messages grow with the cluster, so larger ones use SWIM. */
 const MAX_WAVES_NODES = 1000;
 
-/** The settings of a classic testcase, by the size of its group. All clocks agree, and nodes do not restart. */
+/**
+ * Picks and tunes the failure detector for a classic (`.conf`) testcase, based on the cluster size. The
+ * tuning assumes what classic testcases guarantee: clocks agree and nodes never restart.
+ */
 export function chooseSettings({
   nodes,
   crud,
   dropMessages,
 }: Pick<ClassicTestcase, 'nodes' | 'crud' | 'dropMessages'>): Partial<Settings> {
   if (nodes <= MAX_HEARTBEAT_NODES) return {};
-  // Lossy groups of any size use waves: each lost reply would make SWIM send thousands of messages about a suspicion
-  // and its refutation.
+  // Lossy clusters of any size use waves: with SWIM, each lost reply would trigger thousands of messages to
+  // spread and then refute a suspicion.
   const isLossy = crud === undefined && dropMessages;
   return nodes <= MAX_WAVES_NODES || isLossy ? getWavesSettings(nodes) : SWIM_SETTINGS;
 }
 
 /**
- * A heartbeat reaches nearly all nodes after 3 + log₂ N ticks: with the usual 5 ticks until a suspicion, most members
- * would be suspected again and again. `32 - clz32(N - 1)` is log₂ N, rounded up.
+ * A heartbeat needs about 3 + log₂ N ticks to reach nearly all nodes. With the default timeout of 5 ticks,
+ * healthy members would be suspected constantly.
  */
 function getWavesSettings(nodes: number): Partial<Settings> {
-  return { detector: 'waves', suspectAfterTicks: (3 + 32 - Math.clz32(nodes - 1)) as Ticks };
+  const ceilLog2 = 32 - Math.clz32(nodes - 1);
+  return { detector: 'waves', suspectAfterTicks: (3 + ceilLog2) as Ticks };
 }
 
-/** SWIM, tuned to remove a failed member as fast as a small group does, even if half of all members fail at once. */
+/** SWIM, tuned to remove failed members as fast as a small cluster does, even if half of them fail at once. */
 export const SWIM_SETTINGS: Partial<Settings> = {
   detector: 'swim',
   probeInStep: true,
-  // A reply takes two ticks, and all nodes must know of a failure within 35.
+  // A round trip takes two ticks, and every node must learn of a failure within 35 ticks.
   probeIntervalTicks: 5 as Ticks,
   suspicionMultiplier: 0.5,
   suspicionMaxMultiplier: 1,
   // No confirmations are needed, so nodes need not spread their own suspicions.
   suspicionConfirmations: 0,
-  // Hosts are never slow; if half of the group fails, a node must not take itself for the cause.
+  // Hosts are never slow here. When half of the cluster fails, a node must not conclude that it is itself
+  // unhealthy.
   healthLimit: 0,
-  // Room for the rumours about thousands of nodes that fail at once.
+  // Leaves room for gossip about thousands of simultaneous failures.
   rumoursPerMessage: 1_000,
-  // Below the 51 ticks between the start of the last node and the first write, so that all nodes know all by then.
+  // The first write comes 51 ticks after the last node starts. All nodes must know each other by then.
   introductionTicks: 40 as Ticks,
 };

@@ -1,8 +1,8 @@
 import { must } from '../../lib/assert.ts';
 import type { Ratio } from '../../lib/ratio.ts';
 import { NEVER, parseRatio } from '../../lib/ratio.ts';
-import type { ScenarioMistake } from '../scenario-error.ts';
-import { throwMistakes } from '../scenario-error.ts';
+import type { Diagnostic } from '../scenario-error.ts';
+import { throwIfErrors } from '../scenario-error.ts';
 import type { ConfLine } from './read-lines.ts';
 import { readConfLines } from './read-lines.ts';
 
@@ -11,22 +11,23 @@ export type CrudTest = 'create' | 'read' | 'update' | 'delete';
 
 /** The settings of a classic `.conf` testcase. */
 export interface ClassicTestcase {
-  /** MAX_NNB: number of nodes. */
+  /** MAX_NNB: the number of nodes. */
   readonly nodes: number;
-  /** SINGLE_FAILURE: one node fails, not half of them. Membership scenario only. */
+  /** SINGLE_FAILURE: crash one node instead of half of them. Membership test only. */
   readonly singleFailure: boolean;
-  /** DROP_MSG: packets get lost for a while. Membership scenario only. */
+  /** DROP_MSG: drop packets for a while. Membership test only. */
   readonly dropMessages: boolean;
-  /** MSG_DROP_PROB: share of lost packets. Membership scenario only. */
+  /** MSG_DROP_PROB: the fraction of packets to drop. Membership test only. */
   readonly dropProbability: Ratio;
-  /** CRUD_TEST: the key-value scenario; without it the membership scenario runs. */
+  /** CRUD_TEST: which key-value test to run. If undefined, the membership test runs. */
   readonly crud: CrudTest | undefined;
-  /** Settings that were accepted but have no effect, in words. */
+  /** Warnings about settings that were accepted but have no effect. */
   readonly remarks: readonly string[];
 }
 
+/** How to parse one setting. `parse` returns undefined for invalid text; `allowed` describes valid text in errors. */
 interface Field<T> {
-  readonly fallback: T | undefined;
+  readonly defaultValue: T | undefined;
   readonly allowed: string;
   readonly parse: (text: string) => T | undefined;
 }
@@ -38,64 +39,64 @@ const CRUD_TESTS: Readonly<Record<string, CrudTest>> = {
   UPDATE: 'update',
   DELETE: 'delete',
 };
-const FLAG: Field<boolean> = {
-  fallback: false,
+const BOOLEAN_FIELD: Field<boolean> = {
+  defaultValue: false,
   allowed: '0 or 1',
-  parse: (text) => (text === '0' ? false : text === '1' ? true : undefined),
+  parse: (text) => (text === '0' || text === '1' ? text === '1' : undefined),
 };
 
-/** All settings of a classic testcase, for checks, defaults and messages. */
+/** The settings that a classic testcase may contain. */
 const FIELDS = {
   MAX_NNB: {
-    fallback: undefined,
+    defaultValue: undefined,
     allowed: `a whole number from 1 to ${MAX_GROUP_SIZE}`,
-    parse: (text) =>
-      /^\d{1,5}$/.test(text) && Number(text) >= 1 && Number(text) <= MAX_GROUP_SIZE
-        ? Number(text)
-        : undefined,
+    parse: (text) => {
+      const count = Number(text);
+      return /^\d{1,5}$/.test(text) && count >= 1 && count <= MAX_GROUP_SIZE ? count : undefined;
+    },
   } satisfies Field<number>,
-  SINGLE_FAILURE: FLAG,
-  DROP_MSG: FLAG,
+  SINGLE_FAILURE: BOOLEAN_FIELD,
+  DROP_MSG: BOOLEAN_FIELD,
   MSG_DROP_PROB: {
-    fallback: NEVER,
+    defaultValue: NEVER,
     allowed: 'a probability from 0 to 1 with at most six decimals',
     parse: parseRatio,
   } satisfies Field<Ratio>,
   CRUD_TEST: {
-    fallback: undefined,
+    defaultValue: undefined,
     allowed: Object.keys(CRUD_TESTS).join(', '),
     parse: (text) => (Object.hasOwn(CRUD_TESTS, text) ? CRUD_TESTS[text] : undefined),
   } satisfies Field<CrudTest>,
 };
 
-const NAMES = Object.keys(FIELDS).join(', ');
+const FIELD_NAMES = Object.keys(FIELDS).join(', ');
 const MEMBERSHIP_ONLY = ['SINGLE_FAILURE', 'DROP_MSG', 'MSG_DROP_PROB'];
 
 /**
- * Parses a classic testcase.
- * @throws ScenarioError with all errors, each with line, column and what is allowed
+ * Parses a classic testcase: a `.conf` file in the format of the course project that the store grew out of.
+ * @throws ScenarioError listing every error with its position and the allowed values
  */
 export function parseClassic(text: string, file: string): ClassicTestcase {
   const confLines = readConfLines(text, file);
-  const mistakes = [...confLines.mistakes];
-  const lines = groupByName(confLines.lines, mistakes);
-  const isAllRead = mistakes.length === 0;
-  const crud = readField(lines, 'CRUD_TEST', FIELDS.CRUD_TEST, mistakes);
-  const nodes = readField(lines, 'MAX_NNB', FIELDS.MAX_NNB, mistakes);
+  const diagnostics = [...confLines.diagnostics];
+  const lines = groupByName(confLines.lines, diagnostics);
+  const areLinesValid = diagnostics.length === 0;
+  const crud = readField(lines, 'CRUD_TEST', FIELDS.CRUD_TEST, diagnostics);
+  const nodes = readField(lines, 'MAX_NNB', FIELDS.MAX_NNB, diagnostics);
   const testcase = {
-    singleFailure: readField(lines, 'SINGLE_FAILURE', FIELDS.SINGLE_FAILURE, mistakes) ?? false,
-    dropMessages: readField(lines, 'DROP_MSG', FIELDS.DROP_MSG, mistakes) ?? false,
-    dropProbability: readField(lines, 'MSG_DROP_PROB', FIELDS.MSG_DROP_PROB, mistakes) ?? NEVER,
+    singleFailure: readField(lines, 'SINGLE_FAILURE', FIELDS.SINGLE_FAILURE, diagnostics) ?? false,
+    dropMessages: readField(lines, 'DROP_MSG', FIELDS.DROP_MSG, diagnostics) ?? false,
+    dropProbability: readField(lines, 'MSG_DROP_PROB', FIELDS.MSG_DROP_PROB, diagnostics) ?? NEVER,
     crud,
   };
-  // Not reported if some line is invalid, since that line may have been meant as MAX_NNB.
-  if (!lines.has('MAX_NNB') && isAllRead) {
-    // The last line; a line feed at its end does not begin another one.
-    const line = Math.max(1, text.split('\n').length - (text.endsWith('\n') ? 1 : 0));
+  // Skip this error if any line is malformed, since that line may be a misspelled MAX_NNB.
+  if (!lines.has('MAX_NNB') && areLinesValid) {
+    // Point at the last line. A trailing newline does not start another line.
+    const lastLine = Math.max(1, text.split('\n').length - (text.endsWith('\n') ? 1 : 0));
     const { allowed } = FIELDS.MAX_NNB;
-    mistakes.push({ place: { file, line, column: 1 }, problem: 'MAX_NNB is missing', allowed });
+    diagnostics.push({ place: { file, line: lastLine, column: 1 }, problem: 'MAX_NNB is missing', allowed });
   }
-  throwMistakes(mistakes);
+  throwIfErrors(diagnostics);
   return { nodes: must(nodes, 'MAX_NNB'), ...testcase, remarks: listRemarks(testcase, lines) };
 }
 
@@ -111,18 +112,18 @@ function listRemarks(
   return losesNothing ? ['DROP_MSG loses nothing: MSG_DROP_PROB is 0, as it is if not given'] : [];
 }
 
-/** The line of each setting. Unknown and repeated names are added to `mistakes`. */
-function groupByName(lines: readonly ConfLine[], mistakes: ScenarioMistake[]): ReadonlyMap<string, ConfLine> {
+/** Indexes the lines by setting name. Reports unknown and duplicate names in `diagnostics`. */
+function groupByName(lines: readonly ConfLine[], diagnostics: Diagnostic[]): ReadonlyMap<string, ConfLine> {
   const linesByName = new Map<string, ConfLine>();
   for (const line of lines) {
     const { name, namePlace: place } = line;
     const earlierLine = linesByName.get(name);
     if (!Object.hasOwn(FIELDS, name))
-      mistakes.push({ place, problem: `unknown name ${name}`, allowed: NAMES });
+      diagnostics.push({ place, problem: `unknown name ${name}`, allowed: FIELD_NAMES });
     else if (earlierLine === undefined) linesByName.set(name, line);
     else {
       const problem = `${name} is given again (first in line ${earlierLine.namePlace.line})`;
-      mistakes.push({ place, problem, allowed: 'each name once' });
+      diagnostics.push({ place, problem, allowed: 'each name once' });
     }
   }
   return linesByName;
@@ -132,14 +133,14 @@ function readField<T>(
   lines: ReadonlyMap<string, ConfLine>,
   name: string,
   field: Field<T>,
-  mistakes: ScenarioMistake[],
+  diagnostics: Diagnostic[],
 ): T | undefined {
   const line = lines.get(name);
-  if (line === undefined) return field.fallback;
+  if (line === undefined) return field.defaultValue;
   const value = field.parse(line.value);
   if (value === undefined) {
     const problem = line.value === '' ? 'has no value' : `cannot be “${line.value}”`;
-    mistakes.push({ place: line.valuePlace, problem: `${name} ${problem}`, allowed: field.allowed });
+    diagnostics.push({ place: line.valuePlace, problem: `${name} ${problem}`, allowed: field.allowed });
   }
   return value;
 }

@@ -1,20 +1,21 @@
-/** Times of the classic scenarios, from the original course program. Unit: ticks. */
+/** The ticks at which things happen in classic (`.conf`) testcases, taken from the original course program. */
 export const TIMELINE = {
-  /** Begin of the packet loss in the membership scenario. */
+  /** Packet loss starts (membership test). */
   lossOpens: 50,
   lossCloses: 300,
-  /** The failure in the membership scenario. */
+  /** Nodes crash (membership test). */
   nodesFail: 100,
-  /** All pairs are created. By then the group is complete and stable. */
+  /** All key-value pairs are created. The cluster is complete and stable by then. */
   create: 100,
   /** First reads, updates and deletes. */
   operate: 150,
-  /** One replica fails, which is not detected yet: two of three still reply. */
+  /** One replica crashes. The failure is not yet detected, but two of three replicas still answer. */
   tertiaryFails: 175,
-  /** Two replicas fail, which is not detected yet: there is no quorum. */
+  /** Two replicas crash. The failures are not yet detected, so there is no quorum. */
   twoReplicasFail: 225,
-  /** By then the failures are detected, and there are three replicas again. */
+  /** The failures have been detected, and the key has three replicas again. */
   recovered: 275,
+  /** A node that is not a replica of the key crashes. */
   bystanderFails: 285,
   end: 700,
 } as const;
@@ -24,7 +25,7 @@ export const STARTS_PER_TICK = 4;
 /** All nodes must have started before this tick. */
 const STARTED_BEFORE = 50;
 
-/** Number of ticks by which a large group does everything later, so that all nodes have started by then. */
+/** Returns how many ticks to shift the timeline by, so that all nodes of a large cluster have time to start. */
 export function getStartDelay(nodes: number): number {
   return Math.max(0, Math.floor((nodes - 1) / STARTS_PER_TICK) - (STARTED_BEFORE - 1));
 }

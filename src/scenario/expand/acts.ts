@@ -1,4 +1,4 @@
-/** Expands the network, the faults and the calls of a scenario file to one list of acts, ordered by time. */
+/** Expands the `network`, `faults` and `maelstrom` sections of a scenario file into acts (single scheduled steps). */
 import type { Act } from '../act.ts';
 import { UNNUMBERED_REQUEST } from '../faults/compound/operation.ts';
 import { expandFault } from '../faults/forms.ts';
@@ -6,36 +6,40 @@ import type { LinkFault } from '../faults/link-faults.ts';
 import type { NetworkPlan } from '../file/network-fields.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import { planCalls } from './calls.ts';
-import type { Expansion, UnnumberedAct } from './expansion.ts';
+import type { ExpansionContext, UnnumberedAct } from './expansion.ts';
 import { firstActNumber } from './expansion.ts';
 import type { Schedule } from './schedule.ts';
 
-/** Number of the act that ends all faults. Those of the entries of a file begin at 1000. */
+/** The number of the final `heal` act. Acts from entries in `faults` are numbered from 1000. */
 export const HEAL_ACT_NUMBER = 999;
 
-/** The faults that `network` can name. The index of each is the number of the act that installs it. */
+/** The faults that the `network` section can enable. A fault's index is the number of the act that installs it. */
 export const NETWORK_FAULTS = ['loss', 'duplicate', 'corrupt', 'reorder', 'bandwidth'] as const;
 
-/** All acts of a file by time; those of one tick in the order of the file, with the end of all faults last. */
-export function expandActs(file: ScenarioFile, expansion: Expansion, { heal }: Schedule): readonly Act[] {
-  const acts = [...createNetworkActs(file.network), ...planCalls(file, expansion)];
+/**
+ * Returns all acts of a file, sorted by tick. Acts of the same tick keep their file order, with the final
+ * heal last.
+ */
+export function expandActs(
+  file: ScenarioFile,
+  context: ExpansionContext,
+  { heal }: Schedule,
+): readonly Act[] {
+  const acts = [...createNetworkActs(file.network), ...planCalls(file, context)];
   file.faults.forEach((fault, index) => {
-    const first = firstActNumber(fault, index);
-    acts.push(
-      ...expandFault(fault, first, expansion).map(
-        (draft, index): Act => ({ ...draft, number: first + index }),
-      ),
-    );
+    const firstNumber = firstActNumber(fault, index);
+    const faultActs = expandFault(fault, firstNumber, context);
+    acts.push(...faultActs.map((act, offset): Act => ({ ...act, number: firstNumber + offset })));
   });
   if (heal?.play === true) acts.push({ kind: 'heal', at: heal.at, number: HEAL_ACT_NUMBER });
   return numberRequests(acts.sort((a, b) => a.at - b.at));
 }
 
-/** The latest tick of all acts in the file. */
-export function findLastActTick(file: ScenarioFile, expansion: Expansion): number {
+/** Returns the last tick at which any entry in `faults` does something, or 0 if there are none. */
+export function findLastActTick(file: ScenarioFile, context: ExpansionContext): number {
   const ticks = file.faults.flatMap((fault, index) => [
     fault.at,
-    ...expandFault(fault, firstActNumber(fault, index), expansion).map(({ at }: UnnumberedAct) => at),
+    ...expandFault(fault, firstActNumber(fault, index), context).map(({ at }: UnnumberedAct) => at),
   ]);
   return ticks.reduce((last, at) => Math.max(last, at), 0);
 }
@@ -54,7 +58,7 @@ function createNetworkFault(
   kind: (typeof NETWORK_FAULTS)[number],
   network: NetworkPlan,
 ): LinkFault | undefined {
-  const links = {};
+  const links = {}; // No `from` or `to`: all links.
   switch (kind) {
     case 'loss':
     case 'duplicate':
@@ -71,7 +75,7 @@ function createNetworkFault(
   }
 }
 
-/** Requests without a number in the file count on from those before them. */
+/** Gives each request that the file left unnumbered its index among all requests. */
 function numberRequests(acts: readonly Act[]): readonly Act[] {
   let requestCount = 0;
   return acts.map((act) => {

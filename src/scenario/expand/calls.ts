@@ -1,4 +1,4 @@
-/** Draws the requests and partitions of a Maelstrom test from the seed, as acts. */
+/** Generates the client requests and network partitions of a Maelstrom test (Jepsen's workbench) from the seed. */
 import { Dice, openStream } from '../../lib/random.ts';
 import type { Act } from '../act.ts';
 import { CALL_TIMEOUT_TICKS } from '../faults/compound/call.ts';
@@ -10,20 +10,21 @@ import type { CallBody, CallPlan, CallWorkload } from '../maelstrom/call-workloa
 import { listNodeNames } from '../maelstrom/node-names.ts';
 import { WORKLOADS } from '../maelstrom/workloads.ts';
 import { shuffle } from './choose-hosts.ts';
-import type { Expansion, UnnumberedAct } from './expansion.ts';
+import type { ExpansionContext, UnnumberedAct } from './expansion.ts';
 
-/** Numbers of acts that no entry of a file has: those of calls and partitions. */
+/** First act numbers for generated calls and partitions, far above those of the entries in `faults`. */
 const FIRST_CALL_NUMBER = 1_000_000_000;
 const FIRST_PARTITION_NUMBER = 1_900_000_000;
 
-/** Time of the topology messages, before the first request, when all nodes run. Unit: ticks. */
+/** The tick at which setup messages such as `topology` are sent: after all nodes are up, before the first request. */
 const TOPOLOGY_TICK = 500;
-/** Time to converge before the final reads. Unit: ticks. Source: `gen/sleep 10` in maelstrom/core.clj. */
+/** How long the cluster may converge before the final reads. Source: `gen/sleep 10` in maelstrom/core.clj. */
 const RECOVERY_TICKS = 10_000;
-/** Parts of a tick in which the times of requests are drawn. */
+/** Request times are drawn at this sub-tick resolution, so that high rates do not suffer from rounding. */
 const FRACTIONS_PER_TICK = 1000;
+const TICKS_PER_SECOND = 1000;
 
-/** When the clients of Maelstrom stop, and how long the run continues. */
+/** Returns the tick at which the clients stop (`at`), and how much longer the run must continue. */
 export function planCallTimes({ workload, start, ticks }: MaelstromFields): {
   readonly at: number;
   readonly convergeTicks: number;
@@ -36,85 +37,88 @@ export function planCallTimes({ workload, start, ticks }: MaelstromFields): {
 }
 
 /**
- * The requests of Maelstrom's clients, and its partitions, as acts: each can be left out without changing the
- * others.
+ * Returns the client calls and partitions of the file's `maelstrom` section as acts (scheduled steps). They
+ * are fixed before the run, so shrinking can remove any of them without affecting the others.
  */
-export function planCalls(file: ScenarioFile, expansion: Expansion): readonly Act[] {
+export function planCalls(file: ScenarioFile, context: ExpansionContext): readonly Act[] {
   const { maelstrom } = file;
   if (maelstrom === undefined) return [];
-  const { nodes } = expansion;
+  const { nodes } = context;
   const { clients = nodes } = maelstrom;
   const plan: CallPlan = { ...maelstrom, nodes: listNodeNames(nodes), clients };
   const { createSetupCall, createGenerator, finalCalls = [] }: CallWorkload = WORKLOADS[maelstrom.workload];
   const timeoutTicks = chooseTimeout(file);
   const { at: endTick } = planCallTimes(maelstrom);
-  const drafts: UnnumberedAct[] = [];
-  const addCall = (at: number, client: number, body: CallBody, isFinal: boolean): void => {
+  const callActs: UnnumberedAct[] = [];
+  const addCall = (at: number, client: number, body: CallBody, options: { isFinal?: true } = {}): void => {
     const host = ((client - 1) % nodes) + 1;
     const message = { client, by: host, body: JSON.stringify(body), timeoutTicks };
-    drafts.push({ kind: 'call', at, ...message, ...(isFinal ? { isFinal } : {}) });
+    callActs.push({ kind: 'call', at, ...message, ...options });
   };
   if (createSetupCall !== undefined)
-    for (let node = 1; node <= nodes; node += 1) addCall(TOPOLOGY_TICK, node, createSetupCall(plan), false);
-  const dice = new Dice(openStream(expansion.seed, 'maelstrom/calls'));
+    for (let node = 1; node <= nodes; node += 1) addCall(TOPOLOGY_TICK, node, createSetupCall(plan));
+  const dice = new Dice(openStream(context.seed, 'maelstrom/calls'));
   const drawCall = createGenerator(plan);
   const clientNumbers = Array.from({ length: clients }, (_, index) => index + 1);
   let clientOrder: readonly number[] = [];
-  for (const [callIndex, at] of drawTimes(maelstrom, endTick, expansion).entries()) {
-    // All clients take turns, in another order each time.
+  for (const [callIndex, at] of drawCallTicks(maelstrom, endTick, context).entries()) {
+    // Clients take turns, in an order that is reshuffled for each round.
     const turnIndex = callIndex % clients;
     if (turnIndex === 0)
-      clientOrder = shuffle(clientNumbers, expansion, FIRST_CALL_NUMBER + callIndex, 'order');
-    addCall(at, clientOrder[turnIndex] ?? 1, drawCall(dice), false);
+      clientOrder = shuffle(clientNumbers, context, FIRST_CALL_NUMBER + callIndex, 'order');
+    addCall(at, clientOrder[turnIndex] ?? 1, drawCall(dice));
   }
   for (const body of finalCalls)
-    for (const client of clientNumbers) addCall(endTick + RECOVERY_TICKS, client, body, true);
+    for (const client of clientNumbers) addCall(endTick + RECOVERY_TICKS, client, body, { isFinal: true });
   return [
-    ...drafts.map((draft, index): Act => ({ ...draft, number: FIRST_CALL_NUMBER + index })),
-    ...planPartitions(maelstrom, endTick, expansion),
+    ...callActs.map((act, index): Act => ({ ...act, number: FIRST_CALL_NUMBER + index })),
+    ...planPartitions(maelstrom, endTick, context),
   ];
 }
 
-/** The timeout of clients. For `lin-kv` it is ten times the latency, and at least a second. */
+/** Returns the client timeout. For `lin-kv` it is ten times the latency, but at least one second. */
 function chooseTimeout({ maelstrom, network }: ScenarioFile): number {
   if (maelstrom?.workload !== 'lin-kv') return CALL_TIMEOUT_TICKS;
-  return Math.max(1000, 10 * estimateMaxLatency(network.latency, 1));
+  return Math.max(TICKS_PER_SECOND, 10 * estimateMaxLatency(network.latency, 1));
 }
 
-/** Random intervals between zero and twice the mean, from the start on. */
-function drawTimes(
+/** Draws the ticks of all calls, at `rate` calls per second. Gaps are uniform between zero and twice the mean. */
+function drawCallTicks(
   { start, rate }: MaelstromFields,
   endTick: number,
-  expansion: Expansion,
+  context: ExpansionContext,
 ): readonly number[] {
   if (rate === 0) return [];
-  const dice = new Dice(openStream(expansion.seed, 'maelstrom/times'));
-  const meanInterval = (1000 * FRACTIONS_PER_TICK) / rate;
-  const times: number[] = [];
+  const dice = new Dice(openStream(context.seed, 'maelstrom/times'));
+  const meanInterval = (TICKS_PER_SECOND * FRACTIONS_PER_TICK) / rate;
+  const ticks: number[] = [];
   for (let at = start * FRACTIONS_PER_TICK; ; ) {
     at += dice.below(Math.max(1, Math.floor(2 * meanInterval) + 1));
     const tick = Math.floor(at / FRACTIONS_PER_TICK);
-    if (tick >= endTick) return times;
-    times.push(tick);
+    if (tick >= endTick) return ticks;
+    ticks.push(tick);
   }
 }
 
 const SHAPES = Object.keys(PARTITION_SHAPES) as readonly (keyof typeof PARTITION_SHAPES)[];
 
-/** Consecutive partitions of random shapes. Source: `partition-package` in jepsen/nemesis/combined.clj. */
+/**
+ * Alternates healthy periods with partitions of random shapes. Both last `partitions` ticks on average.
+ * Source: `partition-package` in jepsen/nemesis/combined.clj.
+ */
 function planPartitions(
   { partitions, start }: MaelstromFields,
   endTick: number,
-  expansion: Expansion,
+  context: ExpansionContext,
 ): readonly Act[] {
-  if (partitions === undefined || expansion.nodes < 2) return [];
+  if (partitions === undefined || context.nodes < 2) return [];
   const acts: Act[] = [];
-  const dice = new Dice(openStream(expansion.seed, 'maelstrom/partitions'));
+  const dice = new Dice(openStream(context.seed, 'maelstrom/partitions'));
   const drawDuration = (): number => 1 + Math.floor((dice.below(2000) * partitions) / 1000);
   for (let at = start + drawDuration(); at < endTick; at += drawDuration()) {
     const until = Math.min(at + drawDuration(), endTick);
     const number = FIRST_PARTITION_NUMBER + acts.length;
-    for (const partition of drawPartitionShape(dice.pick(SHAPES), false, number, expansion)) {
+    for (const partition of drawPartitionShape(dice.pick(SHAPES), false, number, context)) {
       const fault = FIRST_PARTITION_NUMBER + acts.length;
       acts.push({ kind: 'install-fault', at, number: fault, fault, linkFault: partition });
       acts.push({ kind: 'remove-fault', at: until, number: fault + 1, fault });

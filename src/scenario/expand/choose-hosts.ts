@@ -1,14 +1,14 @@
-/** Resolves how a fault names its hosts, such as `all` or `{ random: 2 }`, to their numbers. */
+/** Resolves the host expressions of a scenario file, such as `all` or `{ random: 2 }`, to host numbers. */
 import type { Key } from '../../core/ids.ts';
 import { Dice, openStream } from '../../lib/random.ts';
 import type { AnyHosts, FixedHosts } from '../file/hosts.ts';
 import type { HostSelector } from '../host-selector.ts';
-import type { Expansion } from './expansion.ts';
+import type { ExpansionContext } from './expansion.ts';
 
-/** The role of chosen hosts within one fault. Each choice has a random stream of its own. */
+/** What a random choice within a fault is for. Each purpose has its own stream, so the choices are independent. */
 type Purpose = 'hosts' | 'from' | 'to' | 'order' | 'second order';
 
-const STREAMS: Readonly<Record<Purpose, string>> = {
+const STREAM_NAMES: Readonly<Record<Purpose, string>> = {
   hosts: 'scenario/fault/hosts',
   from: 'scenario/fault/from',
   to: 'scenario/fault/to',
@@ -16,31 +16,31 @@ const STREAMS: Readonly<Record<Purpose, string>> = {
   'second order': 'scenario/fault/second-order',
 };
 
-/** All hosts, 1 … N. */
-export function listHosts(expansion: Expansion): readonly number[] {
-  return Array.from({ length: expansion.nodes }, (_, index) => index + 1);
+/** Returns all host numbers, 1 … N. */
+export function listHosts(context: ExpansionContext): readonly number[] {
+  return Array.from({ length: context.nodes }, (_, index) => index + 1);
 }
 
 /**
- * The hosts that a file names or chooses. Random ones depend only on the seed and the number of the fault.
- * Ascending, unless the file lists them.
+ * Resolves hosts that are known before the run. An explicit list keeps its order; other results are
+ * ascending. A random choice depends only on the seed, `actNumber` and `purpose`.
  */
 export function chooseHosts(
   hosts: FixedHosts,
-  expansion: Expansion,
+  context: ExpansionContext,
   actNumber: number,
   purpose: Purpose = 'hosts',
 ): readonly number[] {
   if (Array.isArray(hosts)) return hosts;
-  const allHosts = listHosts(expansion);
+  const allHosts = listHosts(context);
   if (hosts === 'all' || !('random' in hosts)) return allHosts;
-  return shuffle(allHosts, expansion, actNumber, purpose)
+  return shuffle(allHosts, context, actNumber, purpose)
     .slice(0, hosts.random)
     .sort((a, b) => a - b);
 }
 
-/** The same as `chooseHosts`, for hosts that are only known during the run. */
-export function createSelector(hosts: AnyHosts, expansion: Expansion, actNumber: number): HostSelector {
+/** Like `chooseHosts`, but also accepts hosts that can only be resolved during the run, such as a key's replicas. */
+export function createSelector(hosts: AnyHosts, context: ExpansionContext, actNumber: number): HostSelector {
   if (typeof hosts === 'object' && 'replicas-of' in hosts) {
     return { kind: 'replicas', key: hosts['replicas-of'] as Key, ranks: hosts.ranks };
   }
@@ -48,24 +48,24 @@ export function createSelector(hosts: AnyHosts, expansion: Expansion, actNumber:
     return { kind: 'bystander', key: hosts['bystander-of'] as Key };
   if (typeof hosts === 'object' && 'chosen-by' in hosts)
     return { kind: 'chosen-by', act: hosts['chosen-by'] };
-  return { kind: 'numbers', numbers: chooseHosts(hosts, expansion, actNumber) };
+  return { kind: 'numbers', numbers: chooseHosts(hosts, context, actNumber) };
 }
 
-/** A random permutation by Fisher and Yates. */
+/** Returns a shuffled copy of `items` (Fisher-Yates). */
 export function shuffle(
   items: readonly number[],
-  expansion: Expansion,
+  context: ExpansionContext,
   actNumber: number,
   purpose: Purpose,
 ): readonly number[] {
-  const dice = new Dice(openStream(expansion.seed, STREAMS[purpose]), actNumber);
+  const dice = new Dice(openStream(context.seed, STREAM_NAMES[purpose]), actNumber);
   const shuffled = [...items];
   for (let lastIndex = shuffled.length - 1; lastIndex > 0; lastIndex -= 1) {
     const chosenIndex = dice.below(lastIndex + 1);
-    const [a, b] = [shuffled[lastIndex], shuffled[chosenIndex]];
-    if (a === undefined || b === undefined) continue;
-    shuffled[lastIndex] = b;
-    shuffled[chosenIndex] = a;
+    [shuffled[lastIndex], shuffled[chosenIndex]] = [
+      shuffled[chosenIndex] as number,
+      shuffled[lastIndex] as number,
+    ];
   }
   return shuffled;
 }

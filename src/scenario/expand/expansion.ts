@@ -1,29 +1,32 @@
-/** An entry of `faults` in a file expands into acts. These are the parts that all kinds of entries share. */
+/**
+ * Each entry in a scenario file's `faults` list expands into acts: single scheduled steps, such as "install
+ * this fault" and "remove it". This file has the types and functions that all kinds of entries use for that.
+ */
 import type { Action } from '../act.ts';
 import type { LinkFault } from '../faults/link-faults.ts';
 
-/** An act without a number. */
+/** An act that has not been assigned its number yet. */
 export type UnnumberedAct = { readonly at: number } & Action;
 
-/** The data on which the expansion of a fault to acts depends, besides the fault itself. */
-export interface Expansion {
+/** The context that is needed to expand an entry into acts. */
+export interface ExpansionContext {
   readonly seed: number;
-  /** Number of hosts, 1 … N. */
+  /** The number of hosts, which are numbered from 1. */
   readonly nodes: number;
 }
 
-/** Each entry of a file has this many act numbers of its own. */
+/** The size of the range of act numbers reserved for each entry. */
 export const NUMBERS_PER_ENTRY = 1000;
 
 /**
- * The first act number of an entry, by default from its position, so that its random choices do not depend on
- * other entries.
+ * Returns an entry's first act number: its explicit `number`, or else the start of the range for its
+ * position. Act numbers key random choices, so separate ranges keep the entries independent.
  */
 export function firstActNumber(entry: { readonly number?: number }, index: number): number {
   return entry.number ?? (index + 1) * NUMBERS_PER_ENTRY;
 }
 
-/** A fault of links, with its end. */
+/** When a network fault starts and ends, and optionally the ID that the file gives it. */
 interface FaultPeriod {
   readonly at: number;
   readonly until?: number;
@@ -31,9 +34,10 @@ interface FaultPeriod {
 }
 
 /**
- * The acts that install faults of links, and remove each at `until`. A fault is named by the number of the act that
- * installs it, unless the entry names the first one.
- * @param usedNumbers how many act numbers from `firstNumber` on the entry has used already
+ * Returns the acts that install network faults at `entry.at` and, if `entry.until` is set, remove them again.
+ * A fault's ID is the number of the act that installs it, except that `entry.fault` overrides the entry's
+ * first ID.
+ * @param usedNumbers how many act numbers the entry has already used, counting from `firstNumber`
  */
 export function installFaults(
   entry: FaultPeriod,
@@ -41,12 +45,10 @@ export function installFaults(
   faults: readonly LinkFault[],
   usedNumbers = 0,
 ): readonly UnnumberedAct[] {
+  const numbersPerFault = entry.until === undefined ? 1 : 2;
   return faults.flatMap((linkFault, index): readonly UnnumberedAct[] => {
-    const numbersPerFault = entry.until === undefined ? 1 : 2;
-    const fault =
-      index === 0 && usedNumbers === 0 && entry.fault !== undefined
-        ? entry.fault
-        : firstNumber + usedNumbers + index * numbersPerFault;
+    const offset = usedNumbers + index * numbersPerFault;
+    const fault = offset === 0 ? (entry.fault ?? firstNumber) : firstNumber + offset;
     const install: UnnumberedAct = { kind: 'install-fault', at: entry.at, fault, linkFault };
     return entry.until === undefined
       ? [install]

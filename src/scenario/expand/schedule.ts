@@ -1,4 +1,3 @@
-/** Derives when the faults of a scenario heal and when its run ends, where the file does not say. */
 import type { Profile } from '../../core/profiles.ts';
 import { estimateMaxLatency } from '../faults/links/latency.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
@@ -6,27 +5,30 @@ import type { WorkloadPlan } from '../workload.ts';
 import { planCallTimes } from './calls.ts';
 import { planWorkload } from './workload.ts';
 
-/** Time for convergence. The profile `lan` has longer intervals, so it needs more. */
+/** Default time that the cluster gets to converge. The `lan` profile has longer intervals, so it needs more. */
 const CONVERGE_TICKS: Readonly<Record<Profile, number>> = { classic: 1000, lan: 20_000, drill: 1000 };
-/** When the faults of a swarm end, by default. */
+/** The default tick at which the faults of a swarm (a randomly generated scenario) end. */
 export const SWARM_HEAL_TICK = 3000;
 
-/** The ticks at which all faults of a file and the run end. */
+/** When the faults of a scenario heal and when its run ends. */
 export interface Schedule {
-  /** `play`: an act ends all faults at this tick. Otherwise faults stay, and only the time to converge begins. */
+  /**
+   * Convergence is expected within `convergeTicks` after `at`. If `play` is true, a `heal` act ends all
+   * faults at that tick; otherwise they stay active.
+   */
   readonly heal: { readonly at: number; readonly convergeTicks: number; readonly play: boolean } | undefined;
   readonly endTick: number;
 }
 
-/** @param lastActTick the latest tick of an act */
+/**
+ * Computes the heal time and the end of the run, using defaults where the file does not specify them.
+ * @param lastActTick the last tick at which an entry in `faults` does something
+ */
 export function planSchedule(file: ScenarioFile, lastActTick: number): Schedule {
-  const calls = file.maelstrom === undefined ? undefined : planCallTimes(file.maelstrom);
-  const convergeTicks = file.converge ?? calls?.convergeTicks ?? CONVERGE_TICKS[file.profile];
-  const planned =
-    file.heal ??
-    (calls === undefined ? undefined : { at: calls.at, play: true }) ??
-    (file.swarm === undefined ? undefined : { at: SWARM_HEAL_TICK, play: true });
-  const heal = planned === undefined ? undefined : { ...planned, convergeTicks };
+  const callTimes = file.maelstrom === undefined ? undefined : planCallTimes(file.maelstrom);
+  const convergeTicks = file.converge ?? callTimes?.convergeTicks ?? CONVERGE_TICKS[file.profile];
+  const healTime = file.heal ?? getDefaultHeal(file, callTimes?.at);
+  const heal = healTime === undefined ? undefined : { ...healTime, convergeTicks };
   if (file.end !== undefined) return { heal, endTick: file.end };
   if (heal !== undefined) return { heal, endTick: heal.at + convergeTicks };
   const workload = planWorkload(file);
@@ -35,10 +37,16 @@ export function planSchedule(file: ScenarioFile, lastActTick: number): Schedule 
   return { heal, endTick: Math.max(lastActTick, busyUntil) + CONVERGE_TICKS[file.profile] };
 }
 
-/** Approximate end of a workload: a round of four messages for each operation of a client, and its pause. */
-function estimateWorkloadEnd(plan: WorkloadPlan, delay: number): number {
+/** Maelstrom tests heal when their clients stop, and swarms at a fixed tick. Other scenarios do not heal. */
+function getDefaultHeal(file: ScenarioFile, callsEndTick: number | undefined): ScenarioFile['heal'] {
+  if (callsEndTick !== undefined) return { at: callsEndTick, play: true };
+  return file.swarm === undefined ? undefined : { at: SWARM_HEAL_TICK, play: true };
+}
+
+/** Estimates when a workload ends. A closed-loop operation is assumed to take four message hops plus think time. */
+function estimateWorkloadEnd(plan: WorkloadPlan, latency: number): number {
   const operationsPerClient = Math.ceil(plan.operations / plan.clients);
   const ticksPerOperation =
-    plan.loop.kind === 'open' ? plan.loop.everyTicks : plan.loop.thinkTicks + 4 * delay;
+    plan.loop.kind === 'open' ? plan.loop.everyTicks : plan.loop.thinkTicks + 4 * latency;
   return plan.startTick + operationsPerClient * Math.max(1, ticksPerOperation);
 }

@@ -3,18 +3,21 @@ import type { Selection } from '../../core/watch/watch-event.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { WatchPlan, WorkloadPlan } from '../workload.ts';
 
-/** Timeouts are longer than that of the coordinator, so that most results are definite. */
+/** Per-profile defaults. Client timeouts exceed the coordinator's, so that most requests get a definite result. */
 const DEFAULT_TIMES: Readonly<
   Record<Profile, { readonly startTick: number; readonly timeoutTicks: number }>
 > = {
   classic: { startTick: 50, timeoutTicks: 40 },
-  // After some rounds of gossip, all nodes know each other.
+  // Leaves time for enough gossip rounds that all nodes know each other.
   lan: { startTick: 5000, timeoutTicks: 300 },
   drill: { startTick: 300, timeoutTicks: 300 },
 };
-const THINK_TICKS = 10;
+const DEFAULT_THINK_TICKS = 10;
 
-/** The workload of a file, with the defaults of its profile. */
+/**
+ * Converts the file's `workload` section into a plan for the simulated clients, filling in defaults. With
+ * `every`, clients send at a fixed rate (open loop); otherwise each waits for its reply (closed loop).
+ */
 export function planWorkload(file: ScenarioFile): WorkloadPlan | undefined {
   if (file.workload === undefined) return undefined;
   const { start, timeout, think, every, watch, ...unchangedFields } = file.workload;
@@ -26,7 +29,7 @@ export function planWorkload(file: ScenarioFile): WorkloadPlan | undefined {
     timeoutTicks: timeout ?? timeoutTicks,
     loop:
       every === undefined
-        ? { kind: 'closed', thinkTicks: think ?? THINK_TICKS }
+        ? { kind: 'closed', thinkTicks: think ?? DEFAULT_THINK_TICKS }
         : { kind: 'open', everyTicks: every },
   };
 }

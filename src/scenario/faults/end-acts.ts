@@ -1,10 +1,13 @@
-/** Which act ends which fault. Shrinking and formatting treat the two as one. */
+/**
+ * Pairs the act (scheduled step) that starts a fault with the act that ends it, such as a crash with its
+ * restart. Shrinking and formatting treat such a pair as a unit.
+ */
 import type { Act, Action } from '../act.ts';
 import type { HostSelector } from '../host-selector.ts';
 import type { HostAction } from './host-faults.ts';
 import { getHostFault, HOST_FAULTS } from './host-faults.ts';
 
-/** Whether an act only ends what another one began. */
+/** Returns whether `end` ends the fault that `begin` started. */
 export function isEndOf(end: Act, begin: Act): boolean {
   switch (begin.kind) {
     case 'install-fault':
@@ -23,15 +26,16 @@ export function isEndOf(end: Act, begin: Act): boolean {
   }
 }
 
-/** Whether an act only ends other faults. */
+/** Returns whether an act is of a kind that ends a fault, such as `resume` or `remove-fault`. */
 export function isEndAct(act: Action): boolean {
   if (act.kind === 'set-loss') return act.loss.numerator === 0;
   return act.kind === 'remove-fault' || Object.values(HOST_FAULTS).some((fault) => isEndAction(act, fault));
 }
 
 /**
- * An act of another kind ends the fault whatever its fields are: a crashed host restarts, with its disk or
- * without.
+ * Returns whether `end` ends host faults of the given kind. If the ending act has a different kind, its
+ * fields do not matter: any restart ends a crash. If it has the same kind, its fields must match: only `slow`
+ * by 0 ends `slow`.
  */
 function isEndAction(
   end: Action,
@@ -39,7 +43,9 @@ function isEndAction(
 ): end is Extract<Action, { readonly kind: HostAction['kind'] }> {
   const endAction = getHostFault({ kind }).endAction?.();
   if (endAction === undefined || end.kind !== endAction.kind) return false;
-  return end.kind !== kind || JSON.stringify({ ...end, ...endAction }) === JSON.stringify(end);
+  if (end.kind !== kind) return true;
+  // Overwriting with the fields of `endAction` changes nothing if they already match.
+  return JSON.stringify({ ...end, ...endAction }) === JSON.stringify(end);
 }
 
 function hasSameHosts(

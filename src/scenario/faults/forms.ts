@@ -1,7 +1,11 @@
-/** Brings faults of hosts, faults of links and compound ones into one form: the fields of an entry, and its acts. */
+/**
+ * Adapts host faults, link faults and compound faults to one interface, called a form. A form describes one
+ * kind of entry in a scenario file's `faults` list: its fields, and how it expands into acts (single
+ * scheduled steps).
+ */
 import { must } from '../../lib/assert.ts';
 import { chooseHosts, createSelector } from '../expand/choose-hosts.ts';
-import type { Expansion, UnnumberedAct } from '../expand/expansion.ts';
+import type { ExpansionContext, UnnumberedAct } from '../expand/expansion.ts';
 import { installFaults } from '../expand/expansion.ts';
 import type { FieldKit, FieldValues } from '../file/field-kit.ts';
 import type { FieldSchemas } from '../file/schema-builders.ts';
@@ -26,7 +30,7 @@ import { LINK_FAULTS } from './link-faults.ts';
 import type { LinkFields, SimpleLinkFault } from './links/link-fault.ts';
 import type { LinkSet } from './links/link-rule.ts';
 
-/** Faults that consist of others, and entries that cause no fault, by the name of their field. */
+/** Faults composed of other faults, and entries that are not faults, keyed by their field name in a file. */
 const COMPOUND_FAULTS = {
   partition,
   oneWay,
@@ -47,26 +51,26 @@ type Faults = typeof HOST_FAULTS & typeof LINK_FAULTS & typeof COMPOUND_FAULTS;
 type FieldsOf<F> = F extends { readonly fields: (kit: FieldKit) => infer Fields extends FieldSchemas }
   ? Fields
   : never;
-/** One checked and complete entry of `faults` in a file; `what` is the name of the fault. */
+/** A validated entry of `faults`, with defaults filled in. `what` is the name of its form. */
 export type Fault = {
   readonly [What in keyof Faults]: EntryTimes & FieldValues<FieldsOf<Faults[What]>> & { readonly what: What };
 }[keyof Faults];
 
 type Form = CompoundFault<FieldSchemas>;
 
-/** All forms of an entry, by the name of the field that identifies it. */
+/** All forms, keyed by the field name that identifies them in an entry. */
 export const FAULT_FORMS: Readonly<Record<string, Form>> = {
   ...mapForms(HOST_FAULTS, createHostForm),
   ...mapForms(LINK_FAULTS, createLinkForm),
   ...(COMPOUND_FAULTS as object),
 };
 
-/** The compiler cannot know that an entry has the fields of its form. */
+/** Converts each fault definition to a form. The cast erases each definition's specific field types. */
 function mapForms<F>(faults: object, createForm: (fault: F) => Form): Readonly<Record<string, Form>> {
   return Object.fromEntries(Object.entries(faults).map(([what, fault]) => [what, createForm(fault as F)]));
 }
 
-/** Creates an act, and at `until` the act that ends the fault for the same hosts. */
+/** A host fault expands into one act that starts it and, at `until`, one that ends it on the same hosts. */
 function createHostForm({
   hosts,
   action,
@@ -76,40 +80,41 @@ function createHostForm({
   return {
     ...rest,
     end: endAction === undefined ? 'once' : 'until',
-    acts: (entry, firstNumber, expansion) => {
-      const chosen = createSelector(hosts(entry), expansion, firstNumber);
-      const begin = { ...action(entry), at: entry.at, hosts: chosen };
-      if (endAction === undefined || entry.until === undefined) return [begin];
+    acts: (entry, firstNumber, context) => {
+      const selector = createSelector(hosts(entry), context, firstNumber);
+      const startAct = { ...action(entry), at: entry.at, hosts: selector };
+      if (endAction === undefined || entry.until === undefined) return [startAct];
       const sameHosts =
-        chosen.kind === 'numbers' ? chosen : ({ kind: 'chosen-by', act: firstNumber } as const);
-      return [begin, { ...endAction(entry), at: entry.until, hosts: sameHosts }];
+        selector.kind === 'numbers' ? selector : ({ kind: 'chosen-by', act: firstNumber } as const);
+      return [startAct, { ...endAction(entry), at: entry.until, hosts: sameHosts }];
     },
   };
 }
 
+/** A link fault expands into one act that installs it and, at `until`, one that removes it. */
 function createLinkForm({ createFault, ...rest }: SimpleLinkFault<FieldSchemas, LinkFault>): Form {
   return {
     ...rest,
     end: 'links',
-    acts: (entry, firstNumber, expansion) =>
+    acts: (entry, firstNumber, context) =>
       installFaults(entry, firstNumber, [
-        createFault(entry, (sides) => chooseLinks(sides, firstNumber, expansion)),
+        createFault(entry, (sides) => chooseLinks(sides, firstNumber, context)),
       ]),
   };
 }
 
-function chooseLinks({ from, to }: LinkFields, firstNumber: number, expansion: Expansion): LinkSet {
+function chooseLinks({ from, to }: LinkFields, firstNumber: number, context: ExpansionContext): LinkSet {
   return {
-    ...(from === undefined ? {} : { from: chooseHosts(from, expansion, firstNumber, 'from') }),
-    ...(to === undefined ? {} : { to: chooseHosts(to, expansion, firstNumber, 'to') }),
+    ...(from === undefined ? {} : { from: chooseHosts(from, context, firstNumber, 'from') }),
+    ...(to === undefined ? {} : { to: chooseHosts(to, context, firstNumber, 'to') }),
   };
 }
 
-/** The acts of one entry of a file. The n-th gets the number `firstNumber` + n. */
+/** Expands one entry of `faults`. The caller numbers the acts consecutively from `firstNumber`. */
 export function expandFault(
   fault: Fault,
   firstNumber: number,
-  expansion: Expansion,
+  context: ExpansionContext,
 ): readonly UnnumberedAct[] {
-  return must(FAULT_FORMS[fault.what], 'fault', fault.what).acts(fault, firstNumber, expansion);
+  return must(FAULT_FORMS[fault.what], 'fault', fault.what).acts(fault, firstNumber, context);
 }

@@ -11,16 +11,18 @@ import { restart } from './hosts/restart.ts';
 import { signal } from './hosts/signal.ts';
 import { slow } from './hosts/slow.ts';
 
-/** All faults of hosts, by their name in a file. */
+/** The registry of faults that affect hosts rather than network links, keyed by their name in a scenario file. */
 export const HOST_FAULTS = { crash, restart, pause, resume, slow, clock, disk, signal, leave, dismiss };
 
-/** An act on some hosts, without its time and the hosts. */
+/** What a host fault does, such as `{ kind: 'pause' }`, without its tick and target hosts. */
 export type HostAction = ReturnType<(typeof HOST_FAULTS)[keyof typeof HOST_FAULTS]['action']>;
 
-const FAULTS = new Map<string, unknown>(Object.values(HOST_FAULTS).map((fault) => [fault.kind, fault]));
+const FAULTS_BY_KIND = new Map<string, unknown>(
+  Object.values(HOST_FAULTS).map((fault) => [fault.kind, fault]),
+);
 
-/** The definition of the fault to which an act belongs. */
+/** Returns the definition of the fault that handles actions of this kind. */
 export function getHostFault({ kind }: Pick<HostAction, 'kind'>) {
-  // The compiler cannot know that the act belongs to the fault of the same kind.
-  return must(FAULTS.get(kind), 'fault', kind) as HostFault<FieldSchemas, HostAction, HostAction>;
+  // TypeScript cannot correlate `kind` with the matching definition, hence the cast.
+  return must(FAULTS_BY_KIND.get(kind), 'fault', kind) as HostFault<FieldSchemas, HostAction, HostAction>;
 }

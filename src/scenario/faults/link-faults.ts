@@ -12,23 +12,27 @@ import type { Partition } from './links/partition.ts';
 import { partition } from './links/partition.ts';
 import { reorder } from './links/reorder.ts';
 
-/** All simple faults of links, by their name in a file. */
+/**
+ * The registry of network faults that map one-to-one to an entry in a scenario file, keyed by their name
+ * there. Partitions are not listed: their entries can expand into several faults (see
+ * `compound/partition.ts`).
+ */
 export const LINK_FAULTS = { loss, duplicate, corrupt, reorder, latency, clog, bandwidth, packet };
 
-/** A fault of the network, from its installation to its removal. */
+/** Any network fault that the simulator can install. */
 export type LinkFault = ReturnType<(typeof LINK_FAULTS)[keyof typeof LINK_FAULTS]['createFault']> | Partition;
 
-const KINDS = new Map<string, unknown>(
+const FAULTS_BY_KIND = new Map<string, unknown>(
   [...Object.values(LINK_FAULTS), partition].map((fault) => [fault.kind, fault]),
 );
 
-/** The links that a fault affects, unless it separates groups of hosts. */
+/** Returns the links that a fault affects. Partitions have groups of hosts instead. */
 export function getLinks(fault: Exclude<LinkFault, Partition>): LinkSet {
   return 'links' in fault ? fault.links : { from: [fault.from], to: [fault.to] };
 }
 
-/** The definition of a fault. */
+/** Returns the definition for faults of this kind. */
 export function getLinkFault({ kind }: Pick<LinkFault, 'kind'>) {
-  // The compiler cannot know that the definition belongs to the fault of the same kind.
-  return must(KINDS.get(kind), 'fault', kind) as LinkFaultDefinition<LinkFault>;
+  // TypeScript cannot correlate `kind` with the matching definition, hence the cast.
+  return must(FAULTS_BY_KIND.get(kind), 'fault', kind) as LinkFaultDefinition<LinkFault>;
 }

@@ -3,74 +3,80 @@ import type { CheckerName } from '../expectation.ts';
 import { PROTOCOL_CHECKERS } from '../expectation.ts';
 import { SERVICES } from '../services.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
-import type { ReportMistake } from './with-check.ts';
+import type { ReportError } from './with-check.ts';
 
-/** Faults that change the ring of the store, or refer to it. */
+/** Entries of `faults` that only make sense for the built-in store's ring. */
 const RING_FAULTS = ['leave', 'dismiss', 'change', 'primary'];
 
 const NO_PROGRAM = 'Maelstrom requests without a program that replies to them';
 const EXPECTED_PROGRAM = 'protocol: { command, speaks: maelstrom } beside it';
 
 /**
- * Refuses fields that only apply to the store if hosts run a custom protocol, since they would have no effect.
+ * Checks that a scenario file's fields fit the software that its hosts run: the built-in store, a custom
+ * protocol, a Maelstrom program or services. Store-only fields would otherwise be silently ignored.
  */
-export function checkProtocol(file: ScenarioFile, reportMistake: ReportMistake): void {
+export function checkProtocol(file: ScenarioFile, reportError: ReportError): void {
   const { protocol, services, onError, expect, faults, fieldsInFile, cluster, workload, maelstrom } = file;
-  if (services !== undefined) checkServices(file, reportMistake);
-  checkSignals(file, reportMistake);
+  if (services !== undefined) checkServices(file, reportError);
+  checkSignals(file, reportError);
+  // `protocol` is an object only for Maelstrom programs.
   if (typeof protocol !== 'object') {
-    if (maelstrom !== undefined) reportMistake(['maelstrom'], NO_PROGRAM, EXPECTED_PROGRAM);
+    if (maelstrom !== undefined) reportError(['maelstrom'], NO_PROGRAM, EXPECTED_PROGRAM);
     faults.forEach(({ what }, index) => {
-      if (what === 'call') reportMistake(['faults', index, 'call'], NO_PROGRAM, EXPECTED_PROGRAM);
+      if (what === 'call') reportError(['faults', index, 'call'], NO_PROGRAM, EXPECTED_PROGRAM);
     });
   }
   if (protocol === undefined && services === undefined) {
     if (onError !== undefined)
-      reportMistake(['onError'], 'onError without protocol or services', 'onError together with one of them');
+      reportError(['onError'], 'onError without protocol or services', 'onError together with one of them');
     return;
   }
-  const name = typeof protocol === 'object' ? protocol.command : (protocol ?? SERVICES);
-  const expected = `fields that apply to any protocol, or a scenario without ${name}`;
+  const protocolName = typeof protocol === 'object' ? protocol.command : (protocol ?? SERVICES);
+  const allowed = `fields that apply to any protocol, or a scenario without ${protocolName}`;
   if (fieldsInFile.includes('settings'))
-    reportMistake(['settings'], `settings of the store, but the hosts run ${name}`, expected);
-  for (const part of ['replicas', 'tokens', 'consistency'] as const)
-    if (cluster[part] !== undefined)
-      reportMistake(['cluster', part], `${part} of the store, but the hosts run ${name}`, expected);
-  for (const part of ['lists', 'watch'] as const)
-    if (workload?.[part] !== undefined)
-      reportMistake(['workload', part], `${part} is only for the store, but the hosts run ${name}`, expected);
+    reportError(['settings'], `settings of the store, but the hosts run ${protocolName}`, allowed);
+  for (const field of ['replicas', 'tokens', 'consistency'] as const)
+    if (cluster[field] !== undefined)
+      reportError(['cluster', field], `${field} of the store, but the hosts run ${protocolName}`, allowed);
+  for (const field of ['lists', 'watch'] as const)
+    if (workload?.[field] !== undefined)
+      reportError(
+        ['workload', field],
+        `${field} is only for the store, but the hosts run ${protocolName}`,
+        allowed,
+      );
   const applicableCheckers: readonly CheckerName[] =
     typeof protocol === 'object' ? [...PROTOCOL_CHECKERS, 'availability'] : PROTOCOL_CHECKERS;
   for (const { checker } of expect)
     if (!applicableCheckers.includes(checker))
-      reportMistake(
+      reportError(
         ['expect', checker],
-        `${checker} judges only the store, but the hosts run ${name}`,
+        `${checker} judges only the store, but the hosts run ${protocolName}`,
         either(applicableCheckers),
       );
   faults.forEach(({ what }, index) => {
     if (RING_FAULTS.includes(what))
-      reportMistake(
+      reportError(
         ['faults', index, what],
-        `${what} is only for the ring of the store, but the hosts run ${name}`,
-        expected,
+        `${what} is only for the ring of the store, but the hosts run ${protocolName}`,
+        allowed,
       );
   });
 }
 
-/** Only programs of Node have simulated signals. */
-function checkSignals({ services, faults }: ScenarioFile, reportMistake: ReportMistake): void {
+/** Signals are only simulated for services (Node.js programs). */
+function checkSignals({ services, faults }: ScenarioFile, reportError: ReportError): void {
   faults.forEach(({ what }, index) => {
     if (what === 'signal' && services === undefined)
-      reportMistake(['faults', index, what], 'a signal without services', 'crash or restart');
+      reportError(['faults', index, what], 'a signal without services', 'crash or restart');
   });
 }
 
-/** Each service has its own number of hosts. */
-function checkServices({ protocol, fieldsInFile }: ScenarioFile, reportMistake: ReportMistake): void {
-  if (protocol !== undefined) reportMistake(['protocol'], 'a protocol beside services', 'one of the two');
+/** `services` replaces both `protocol` and `cluster`: each service declares its own program and hosts. */
+function checkServices({ protocol, fieldsInFile }: ScenarioFile, reportError: ReportError): void {
+  if (protocol !== undefined) reportError(['protocol'], 'a protocol beside services', 'one of the two');
   if (fieldsInFile.includes('cluster'))
-    reportMistake(
+    reportError(
       ['cluster'],
       'a cluster beside services',
       'hosts of each service, such as shop: { file: shop.js, hosts: 2 }',

@@ -1,17 +1,16 @@
-/** The schema of `cluster` in a scenario file. */
 import type { HostSchemas } from './hosts.ts';
 import { integer, LEVELS, oneOf, text, tick } from './scalars.ts';
 import { choice, listOf, objectOf, optional } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
-/** The most hosts that a scenario may have. */
+/** The maximum number of hosts in a scenario. */
 export const MAX_GROUP_SIZE = 10_000;
 export const DEFAULT_NODES = 5;
-/** The replication factor and the quorum that all profiles have. */
+/** The replication factor and quorum of all profiles. */
 export const DEFAULT_REPLICAS = 3;
 export const DEFAULT_QUORUM = 2;
 
-/** The number of hosts, and when they start. */
+/** Builds the schema of a scenario file's `cluster` section: the hosts, when they start, and how data is replicated. */
 export function clusterField({ hostList }: HostSchemas) {
   const startsInGroups = objectOf({
     together: optional(integer(1, MAX_GROUP_SIZE), 'number of hosts that start at once', 4),
@@ -21,12 +20,10 @@ export function clusterField({ hostList }: HostSchemas) {
   const starts = choice(
     'a tick, a list with one for each host, or { together, every }',
     [tick, tickPerHost, startsInGroups],
-    (input) =>
-      Array.isArray(input)
-        ? tickPerHost
-        : typeof input === 'object' && input !== null
-          ? startsInGroups
-          : tick,
+    (input) => {
+      if (Array.isArray(input)) return tickPerHost;
+      return typeof input === 'object' && input !== null ? startsInGroups : tick;
+    },
   );
   return withCheck(
     objectOf({
@@ -52,16 +49,16 @@ export function clusterField({ hostList }: HostSchemas) {
         'consistency level of operations that name none; quorum by default',
       ),
     }),
-    ({ nodes, starts: startTicks, zones = [], weights = [], names = [] }, reportMistake) => {
+    ({ nodes, starts: startTicks, zones = [], weights = [], names = [] }, reportError) => {
       const checkLength = (name: string, values: readonly unknown[]) => {
         if (values.length > nodes)
-          reportMistake([name], `${values.length} ${name} for ${nodes} hosts`, `at most ${nodes}`);
+          reportError([name], `${values.length} ${name} for ${nodes} hosts`, `at most ${nodes}`);
       };
       checkLength('zones', zones);
       checkLength('weights', weights);
       checkLength('names', names);
       if (Array.isArray(startTicks) && startTicks.length !== nodes) {
-        reportMistake(
+        reportError(
           ['starts'],
           `${startTicks.length} starts for ${nodes} hosts`,
           `a list of ${nodes} ticks, one for each host`,

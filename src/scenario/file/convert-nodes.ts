@@ -4,33 +4,29 @@ import type { Place } from '../scenario-error.ts';
 import { ScenarioError } from '../scenario-error.ts';
 import type { LocatedContent, PositionTree } from './positions.ts';
 
-/** Maximum depth of lists and maps in a testcase. */
+/** The maximum nesting depth of lists and maps in a testcase. */
 export const MAX_DEPTH = 40;
 const MAX_VALUES = 200_000;
 const MAX_ALIASES = 1000;
-const LIMITS = `at most ${MAX_VALUES} values, ${MAX_ALIASES} aliases and ${MAX_DEPTH} levels, what aliases stand for included`;
+const ALLOWED_SIZE = `at most ${MAX_VALUES} values, ${MAX_ALIASES} aliases and ${MAX_DEPTH} levels, what aliases stand for included`;
 
 /**
- * Converts the nodes of the parser to plain values with their positions.
- * @throws ScenarioError if there are too many
+ * Converts the `yaml` package's syntax tree into plain JavaScript values, plus a parallel tree of source
+ * positions for error messages.
+ * @param getPlace maps an offset in the text to a line and column
+ * @throws ScenarioError if the document exceeds a size limit
  */
 export function convertNodes(
   document: Document.Parsed,
   contents: ParsedNode,
   getPlace: (offset: number) => Place,
 ): LocatedContent {
-  const { value, branch } = new NodeConverter(document, getPlace).convert(contents, undefined, 0);
-  return { value, positions: branch };
-}
-
-interface LocatedValue {
-  readonly value: unknown;
-  readonly branch: PositionTree;
+  return new NodeConverter(document, getPlace).convert(contents, undefined, 0);
 }
 
 /**
- * Counts the converted values. An alias is a copy of the value that it names, so a few lines could expand to
- * more than fits into memory.
+ * Holds the counters of one conversion. Aliases are expanded by copying, so without limits a few lines could
+ * exhaust memory (the "billion laughs" attack).
  */
 class NodeConverter {
   readonly #document: Document.Parsed;
@@ -43,32 +39,33 @@ class NodeConverter {
     this.#getPlace = getPlace;
   }
 
-  convert(parsedNode: ParsedNode, name: Place | undefined, depth: number): LocatedValue {
-    const value = this.#getPlace(parsedNode.range[0]);
+  /** Converts a node recursively. `namePlace` is the position of its key, if it is a value in a map. */
+  convert(parsedNode: ParsedNode, namePlace: Place | undefined, depth: number): LocatedContent {
+    const place = this.#getPlace(parsedNode.range[0]);
     this.#valueCount += 1;
     if (isAlias(parsedNode)) this.#aliasCount += 1;
     if (this.#valueCount > MAX_VALUES || this.#aliasCount > MAX_ALIASES || depth > MAX_DEPTH) {
-      throw new ScenarioError(value, 'too much for a testcase', LIMITS);
+      throw new ScenarioError(place, 'too much for a testcase', ALLOWED_SIZE);
     }
-    const node = this.#resolve(parsedNode, value);
+    const node = this.#resolveAlias(parsedNode, place);
     const members = new Map<string, PositionTree>();
-    const branch: PositionTree = { value, name, members };
-    if (isScalar(node)) return { value: toPlainValue(node.value, node.source), branch };
+    const positions: PositionTree = { value: place, name: namePlace, members };
+    if (isScalar(node)) return { value: toPlainValue(node.value, node.source), positions };
     if (isSeq<ParsedNode>(node)) {
       const list = node.items.map((item, index) => {
         const converted = this.convert(item, undefined, depth + 1);
-        members.set(String(index), converted.branch);
+        members.set(String(index), converted.positions);
         return converted.value;
       });
-      return { value: list, branch };
+      return { value: list, positions };
     }
     const map = isMap<ParsedNode, ParsedNode | null>(node)
       ? this.#convertMap(node.items, members, depth)
       : null;
-    return { value: map, branch };
+    return { value: map, positions };
   }
 
-  #resolve(parsedNode: ParsedNode, place: Place): Node {
+  #resolveAlias(parsedNode: ParsedNode, place: Place): Node {
     const node = isAlias(parsedNode) ? parsedNode.resolve(this.#document) : parsedNode;
     if (node === undefined) throw new ScenarioError(place, 'an alias of nothing', 'names of anchors above');
     return node;
@@ -76,26 +73,29 @@ class NodeConverter {
 
   #convertMap(
     items: readonly { readonly key: ParsedNode; readonly value: ParsedNode | null }[],
-    parts: Map<string, PositionTree>,
+    members: Map<string, PositionTree>,
     depth: number,
   ): unknown {
     const map: Record<string, unknown> = Object.create(null);
     for (const { key, value } of items) {
       const namePlace = this.#getPlace(key.range[0]);
-      const name = isScalar(key) ? String(key.value) : '';
       if (!isScalar(key)) throw new ScenarioError(namePlace, 'a name that is no text', 'plain names');
+      const name = String(key.value);
       const converted =
         value === null
-          ? { value: null, branch: { value: namePlace, name: namePlace, members: new Map() } }
+          ? { value: null, positions: { value: namePlace, name: namePlace, members: new Map() } }
           : this.convert(value, namePlace, depth + 1);
       map[name] = converted.value;
-      parts.set(name, converted.branch);
+      members.set(name, converted.positions);
     }
     return map;
   }
 }
 
-/** Only integers become numbers: fractions remain text, to be parsed exactly. */
+/**
+ * Keeps plain integers as numbers. Other numbers stay source text, so that `0.1` can be parsed as an exact
+ * fraction.
+ */
 function toPlainValue(value: unknown, source: string | undefined): unknown {
   if (typeof value !== 'number') return value;
   return Number.isSafeInteger(value) && String(value) === source ? value : (source ?? String(value));

@@ -1,15 +1,16 @@
-/** The schema of `expect` in a scenario file: which verdict or limit each checker can be asked for. */
+/** The schema of a scenario file's `expect` section, which maps checker names to the verdicts that they must reach. */
 import * as v from 'valibot';
 import { either } from '../../lib/words.ts';
 import type { Expectation } from '../expectation.ts';
 import { CHECKER_NAMES } from '../expectation.ts';
 import { parseShare } from './exact-ratio.ts';
-import type { ValueDescription } from './schema-builders.ts';
+import type { Json, ValueDescription } from './schema-builders.ts';
 
-/** Verdicts that may be expected of every checker. */
+/** The verdicts that can be expected of any checker: it passes (`holds`) or finds a violation (`broken`). */
 const VERDICTS = ['holds', 'broken'];
 /**
- * Further expectations for the register checker: the strongest model that must hold, or the guarantee of the level.
+ * Extra values for the `register` checker: the consistency model that must hold, or `promised` for whatever
+ * the configured consistency level guarantees.
  */
 const REGISTER_EXPECTATIONS = [
   'promised',
@@ -22,7 +23,7 @@ const REGISTER_EXPECTATIONS = [
   'convergent',
 ];
 
-/** Isolation levels of transactions; strict-serializable by default. */
+/** Extra values for the transaction checkers. The default is `strict-serializable`. */
 export const ISOLATION_LEVELS = [
   'read-uncommitted',
   'read-committed',
@@ -31,10 +32,10 @@ export const ISOLATION_LEVELS = [
   'strict-serializable',
 ];
 
-/** Share of operations that must succeed while there is a majority of replicas. */
+/** Suggested values for `availability`, the fraction of operations that must succeed. Any share is accepted. */
 const AVAILABILITY_SHARES = ['1/4', '1/2', '3/4', '9/10', '99/100'];
 
-/** Greatest age of values that are read. */
+/** Values for `staleness`: a verdict, or an upper bound on how old a read value may be. */
 const STALENESS_PATTERN = /^(holds|broken|at most [0-9]{1,7} ticks)$/;
 
 const description: ValueDescription = {
@@ -42,20 +43,19 @@ const description: ValueDescription = {
   json: {
     type: 'object',
     additionalProperties: false,
-    properties: Object.fromEntries(
-      CHECKER_NAMES.map((checker) => [
-        checker,
-        checker === 'staleness'
-          ? { pattern: STALENESS_PATTERN.source }
-          : checker === 'availability'
-            ? { anyOf: [{ enum: listExpectations(checker) }, { type: ['string', 'number'] }] }
-            : { enum: listExpectations(checker) },
-      ]),
-    ),
+    properties: Object.fromEntries(CHECKER_NAMES.map((checker) => [checker, getJsonSchema(checker)])),
   },
 };
 
-/** Checkers with what is expected of them, in the order of the file. */
+function getJsonSchema(checker: string): Json {
+  if (checker === 'staleness') return { pattern: STALENESS_PATTERN.source };
+  const listedValues = { enum: listExpectations(checker) };
+  return checker === 'availability'
+    ? { anyOf: [listedValues, { type: ['string', 'number'] }] }
+    : listedValues;
+}
+
+/** Parses the `expect` map into a list of expectations, in file order. */
 export const expectField = v.pipe(
   v.custom<Readonly<Record<string, unknown>>>(
     (input) => typeof input === 'object' && input !== null && !Array.isArray(input),
@@ -69,6 +69,7 @@ export const expectField = v.pipe(
       ];
       const checker = CHECKER_NAMES.find((checkerName) => checkerName === name);
       if (checker === undefined) {
+        // `expected: 'never'` is how valibot marks an unknown key; `convertIssue` relies on it.
         addIssue({
           input: name,
           expected: 'never',
@@ -79,7 +80,7 @@ export const expectField = v.pipe(
       }
       const wanted =
         listExpectations(checker).find((expectation) => expectation === value) ??
-        matchPattern(checker, value);
+        parseCustomBound(checker, value);
       if (wanted !== undefined) expectations.push({ checker, wanted });
       else
         addIssue({
@@ -93,7 +94,7 @@ export const expectField = v.pipe(
   v.metadata({ description }),
 );
 
-/** All expectations that a checker allows. */
+/** Returns the values to suggest for a checker. `availability` and `staleness` also accept other bounds. */
 export function listExpectations(checker: string): readonly string[] {
   if (checker === 'availability') return [...VERDICTS, ...AVAILABILITY_SHARES];
   if (checker === 'staleness') return [...VERDICTS, 'at most 100 ticks'];
@@ -101,8 +102,8 @@ export function listExpectations(checker: string): readonly string[] {
   return checker === 'register' ? [...VERDICTS, ...REGISTER_EXPECTATIONS] : VERDICTS;
 }
 
-/** Expectations that match a pattern. */
-function matchPattern(checker: string, value: unknown): string | undefined {
+/** Accepts an arbitrary bound for `availability` or `staleness`. Returns undefined for anything else. */
+function parseCustomBound(checker: string, value: unknown): string | undefined {
   if (checker === 'availability') return parseShare(value) === undefined ? undefined : String(value);
   return checker === 'staleness' && typeof value === 'string' && STALENESS_PATTERN.test(value)
     ? value

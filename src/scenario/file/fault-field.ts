@@ -1,4 +1,4 @@
-/** The schema of one entry of `faults` in a scenario file, put together from the fields of all faults. */
+/** Builds the schema of one entry in a scenario file's `faults` list from the definitions of all faults. */
 import * as v from 'valibot';
 import { findSimilarName } from '../../lib/similar-name.ts';
 import type { CompoundFault, EntryTimes } from '../faults/compound/compound-fault.ts';
@@ -19,7 +19,7 @@ const LAST_FIELDS = {
     'names the fault for its random draws; 1000 × its place in the list by default',
   ),
 };
-/** The fields that end a fault, by `FaultEnd`. Help lists some before `number`, and some after it. */
+/** The fields that each `FaultEnd` adds, split around `LAST_FIELDS` because help lists fields in schema order. */
 const END_FIELDS: Readonly<
   Record<CompoundFault<FieldSchemas>['end'], readonly [before: FieldSchemas, after: FieldSchemas]>
 > = {
@@ -31,25 +31,29 @@ const END_FIELDS: Readonly<
   ],
 };
 
+/** The schema of one kind of entry, such as `crash`, with its help text. */
 interface Form {
   readonly meaning: string;
-  /** The names of its fields. */
+  /** The names of all fields that the entry may have. */
   readonly names: readonly string[];
   readonly schema: Schema;
 }
 
-/** All forms of a fault in a file with this many hosts: used for checks and help. */
-export function createFaultForms(nodes: number, hosts?: readonly string[]): Readonly<Record<string, Form>> {
-  const kit = createFieldKit(nodes, hosts);
+/** Builds the schema of every kind of entry, keyed by fault name, for a file with `nodes` hosts. */
+export function createFaultForms(
+  nodes: number,
+  hostNames?: readonly string[],
+): Readonly<Record<string, Form>> {
+  const kit = createFieldKit(nodes, hostNames);
   const forms = Object.entries(FAULT_FORMS).map(([what, { meaning, fields, end }]) => {
     const [before, after] = END_FIELDS[end];
     const entries: FieldSchemas = { ...FIRST_FIELDS, ...fields(kit), ...before, ...LAST_FIELDS, ...after };
     const schema = v.pipe(
-      withCheck(objectOf(entries), (values, reportMistake) => {
+      withCheck(objectOf(entries), (values, reportError) => {
         const entry = values as EntryTimes & typeof values;
         const { at, until } = entry;
         if (until !== undefined && until <= at)
-          reportMistake(['until'], `it ends at ${until} and begins at ${at}`, `a tick after ${at}`);
+          reportError(['until'], `it ends at ${until} and begins at ${at}`, `a tick after ${at}`);
       }),
       v.transform((values) => ({ ...values, what })),
     );
@@ -58,28 +62,30 @@ export function createFaultForms(nodes: number, hosts?: readonly string[]): Read
   return Object.fromEntries(forms);
 }
 
-/** One entry of the list. Its form is determined by the one field that names a fault. */
-export function faultField(nodes: number, hosts?: readonly string[]) {
-  const forms = createFaultForms(nodes, hosts);
+/** Builds the schema of an entry of any kind. The field that names a fault selects the form to validate against. */
+export function faultField(nodes: number, hostNames?: readonly string[]) {
+  const forms = createFaultForms(nodes, hostNames);
   const names = Object.keys(forms);
-  const options = Object.values(forms).map((form) => form.schema);
-  const field = choice(`one of ${names.join(', ')}, and at`, options, (input) => {
+  const schemas = Object.values(forms).map((form) => form.schema);
+  const field = choice(`one of ${names.join(', ')}, and at`, schemas, (input) => {
     if (typeof input !== 'object' || input === null || Array.isArray(input))
       return rejectValue(`a fault: { at: tick, ${names[0]}: … }`);
     const namesInEntry = Object.keys(input);
     const faultNames = namesInEntry.filter((name) => name in forms);
-    const [first] = faultNames;
-    // A field like `disk` is a fault of its own, or a field of another fault: `restart: n2, disk: lost`.
+    // `disk` is both a fault and a field of others (`restart: n2, disk: lost`), so pick the form that accepts
+    // all the fault names in the entry.
     const mainName = faultNames.find((name) =>
       faultNames.every((other) => forms[name]?.names.includes(other)),
     );
     const form = mainName === undefined ? undefined : forms[mainName];
     if (form !== undefined) return form.schema;
-    return first === undefined ? reportNoFault(namesInEntry, names) : reportTwoFaults(faultNames);
+    return faultNames.length === 0
+      ? rejectMissingFault(namesInEntry, names)
+      : rejectMultipleFaults(faultNames);
   });
   return v.pipe(
     field,
-    v.transform((faultNames) => faultNames as Fault),
+    v.transform((entry) => entry as Fault),
   );
 }
 
@@ -87,23 +93,24 @@ function rejectValue(allowed: string): Schema {
   return v.custom<unknown>(() => false, allowed);
 }
 
-function reportNoFault(namesInEntry: readonly string[], names: readonly string[]): Schema {
-  const unknown = namesInEntry.find((name) => !['at', 'until', 'number', 'fault'].includes(name));
-  return withCheck(v.unknown(), (_, reportMistake) => {
-    if (unknown === undefined) return reportMistake([], 'no fault is named', names.join(', '));
-    const similarName = findSimilarName(unknown, names);
-    reportMistake(
-      [unknown],
-      `unknown fault ${unknown}${similarName === undefined ? '' : ` (did you mean ${similarName}?)`}`,
+/** Returns a schema that always fails, suggesting a fault name if the entry seems to contain a typo. */
+function rejectMissingFault(namesInEntry: readonly string[], names: readonly string[]): Schema {
+  const unknownName = namesInEntry.find((name) => !['at', 'until', 'number', 'fault'].includes(name));
+  return withCheck(v.unknown(), (_, reportError) => {
+    if (unknownName === undefined) return reportError([], 'no fault is named', names.join(', '));
+    const similarName = findSimilarName(unknownName, names);
+    reportError(
+      [unknownName],
+      `unknown fault ${unknownName}${similarName === undefined ? '' : ` (did you mean ${similarName}?)`}`,
       names.join(', '),
       'name',
     );
   });
 }
 
-function reportTwoFaults(faultNames: readonly string[]): Schema {
-  return withCheck(v.unknown(), (_, reportMistake) => {
-    reportMistake(
+function rejectMultipleFaults(faultNames: readonly string[]): Schema {
+  return withCheck(v.unknown(), (_, reportError) => {
+    reportError(
       [faultNames[1] ?? ''],
       `${faultNames.join(' and ')} in one entry`,
       'one fault an entry',

@@ -19,25 +19,25 @@ import type { FieldSchemas } from './schema-builders.ts';
 import { choice, described, listOf, objectOf, optional, scalar, valueOrObject } from './schema-builders.ts';
 import { requireOne, withCheck } from './with-check.ts';
 
-/** Numbers of acts, and names of faults for their removal. */
+/** The schema of an act number or a fault ID. */
 export const actNumber = integer(0, 2_000_000_000);
-/** The field `until` of faults of links. */
+/** The schema of the `until` field of network faults. */
 export const linkUntil = described(tick, 'when it ends; by default at heal or at the end of the run');
 
 /**
- * The schemas from which faults build their fields, for a file with `nodes` hosts, which may have `names`. Faults get
- * them as a parameter instead of importing them: every run loads the faults, and loading valibot takes as long as a
- * whole classic run.
+ * Bundles the schemas and schema builders from which fault definitions build their fields, for a file with
+ * `nodes` hosts. Faults receive this kit as a parameter instead of importing it, because every run loads the
+ * faults, and loading valibot takes as long as an entire classic run.
  */
-export function createFieldKit(nodes: number, names?: readonly string[]) {
-  const hosts = hostSchemas(nodes, names);
+export function createFieldKit(nodes: number, hostNames?: readonly string[]) {
+  const hosts = hostSchemas(nodes, hostNames);
   const links = {
     from: optional(hosts.fixedHosts, 'senders; all hosts by default'),
     to: optional(hosts.fixedHosts, 'receivers; all hosts by default'),
   };
   return {
     ...hosts,
-    /** Two fields that choose links. A missing side means all hosts. */
+    /** The fields `from` and `to`, which select links. An omitted side means all hosts. */
     links,
     listOf,
     level: oneOf(LEVELS),
@@ -68,5 +68,5 @@ export function createFieldKit(nodes: number, names?: readonly string[]) {
 }
 
 export type FieldKit = ReturnType<typeof createFieldKit>;
-/** The values of these fields, checked and complete. */
+/** The parsed values of the given field schemas, with defaults applied. */
 export type FieldValues<Fields extends FieldSchemas> = v.InferOutput<v.StrictObjectSchema<Fields, undefined>>;

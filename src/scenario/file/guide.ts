@@ -4,7 +4,7 @@ import { PARTITION_SHAPES } from '../faults/compound/partition-shapes.ts';
 import { listExpectations } from './expectation-fields.ts';
 import type { LEVELS } from './scalars.ts';
 
-/** Explanations that belong to no single field, and an example of a whole file. */
+/** Returns the closing lines of `help scenario`: profiles, levels, partition shapes, checkers and an example file. */
 export function formatGuide(): readonly string[] {
   return [
     'Profiles:',
@@ -25,7 +25,7 @@ export function formatGuide(): readonly string[] {
     'Checkers, for expect, and what each demands:',
     ...formatRows(Object.fromEntries(CHECKER_NAMES.map((checker) => [checker, CHECKER_MEANINGS[checker]]))),
     `Each may be asked to say ${either(listExpectations('convergence'))}; besides,`,
-    ...formatRows(FURTHER_EXPECTATIONS),
+    ...formatRows(EXTRA_EXPECTATIONS),
     '',
     [
       `Every run is judged by ${REQUIRED_STORE_CHECKERS.join(', ')}, whether the file names them or not:`,
@@ -40,7 +40,7 @@ export function formatGuide(): readonly string[] {
   ];
 }
 
-/** What each profile of settings is for, in one line. */
+/** A one-line description of each settings profile. */
 export const PROFILES = {
   drill:
     'a cluster with disks: gossip every 25 ticks, suspicion after 125, removal after 375; hosts come back, replicas compare what they hold',
@@ -49,7 +49,7 @@ export const PROFILES = {
     'the classic testcases: gossip in each tick, suspicion after 5, removal after 20; no disk to wait for, and a failed node stays failed',
 };
 
-/** What each consistency level does and guarantees, in one line. */
+/** A one-line description of each consistency level and its guarantees. */
 export const LEVEL_MEANINGS: Readonly<Record<(typeof LEVELS)[number], string>> = {
   one: 'a write is one durable copy, a read asks one replica; all replicas agree in the end',
   quorum:
@@ -59,17 +59,18 @@ export const LEVEL_MEANINGS: Readonly<Record<(typeof LEVELS)[number], string>> =
   cas: 'consensus on the key: compare-and-set, create if absent, update if present; one copy, and conditions are exact',
 };
 
-const FURTHER_EXPECTATIONS = {
-  register: `promised, which is what the level promises, or the strongest model that must hold: ${formatFurther('register')}`,
-  availability: `the least share of operations that must be answered: ${formatFurther('availability')}`,
+/** Help for the checkers that accept values other than `holds` and `broken`. */
+const EXTRA_EXPECTATIONS = {
+  register: `promised, which is what the level promises, or the strongest model that must hold: ${formatExtraValues('register')}`,
+  availability: `the least share of operations that must be answered: ${formatExtraValues('availability')}`,
 };
 
-function formatFurther(checker: string): string {
-  const usual = ['promised', ...listExpectations('convergence')];
-  return either(listExpectations(checker).filter((wanted) => !usual.includes(wanted)));
+function formatExtraValues(checker: string): string {
+  const commonValues = ['promised', ...listExpectations('convergence')];
+  return either(listExpectations(checker).filter((wanted) => !commonValues.includes(wanted)));
 }
 
-/** A whole scenario file, for the end of the help. */
+/** A complete example scenario, shown at the end of the help. */
 export const EXAMPLE = `title: An acknowledged write survives the crash of any one replica
 why: W=2 of N=3, so one copy remains, and stabilization restores the third
 source: DeCandia et al., Dynamo, SOSP 2007, §4.5 and §4.6

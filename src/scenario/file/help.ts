@@ -1,4 +1,4 @@
-/** Derives `help scenario` and the JSON Schema for editors from the schema of scenario files. */
+/** Generates the text of `help scenario` and the JSON Schema for editors from the valibot schema of scenario files. */
 import { MAX_GROUP_SIZE } from './cluster-fields.ts';
 import { createFaultForms } from './fault-field.ts';
 import { formatGuide } from './guide.ts';
@@ -9,10 +9,10 @@ import type { Json } from './schema-builders.ts';
 
 const JSON_SCHEMA_DIALECT = 'https://json-schema.org/draft/2020-12/schema';
 const INDENT = '  ';
-/** Fields of all faults. */
+/** Fields common to the entries of `faults`, which the help explains once instead of for each fault. */
 const SHARED_FIELDS = ['at', 'until', 'number', 'fault'];
 
-/** All fields of a scenario file, for `help scenario`: one line for each, of any length. */
+/** Returns the text of `help scenario`, with one unwrapped line per field. */
 export function helpScenario(): string {
   const outline = createOutline(scenarioFields(MAX_GROUP_SIZE));
   const forms = Object.entries(createFaultForms(MAX_GROUP_SIZE));
@@ -30,7 +30,7 @@ export function helpScenario(): string {
     '',
     ...forms.flatMap(([what, { meaning, names, schema }]) => [
       `${INDENT}${what}${names.includes('until') ? ' [until]' : ''}: ${meaning}`,
-      ...formatFields(withoutShared(createOutline(schema)), INDENT.repeat(2)),
+      ...formatFields(withoutSharedFields(createOutline(schema)), INDENT.repeat(2)),
     ]),
     '',
     ...formatGuide(),
@@ -38,7 +38,7 @@ export function helpScenario(): string {
   ].join('\n');
 }
 
-/** A JSON Schema for editors, from the same table as the checks. */
+/** Returns the JSON Schema of scenario files, for completion and validation in editors. */
 export function scenarioJsonSchema(): Json {
   return {
     $schema: JSON_SCHEMA_DIALECT,
@@ -47,7 +47,7 @@ export function scenarioJsonSchema(): Json {
   };
 }
 
-function withoutShared(outline: Outline): Outline {
+function withoutSharedFields(outline: Outline): Outline {
   return outline.kind === 'group'
     ? { ...outline, fields: outline.fields.filter(({ name }) => !SHARED_FIELDS.includes(name)) }
     : outline;
@@ -58,19 +58,19 @@ function formatFields(outline: Outline, indent: string): readonly string[] {
 }
 
 function formatField(field: OutlineField, indent: string): readonly string[] {
-  const { name, meaning, required, fallback, value } = field;
-  const defaultText = required
-    ? ', required'
-    : fallback === undefined || isEmpty(fallback)
-      ? ''
-      : `, else ${formatValue(fallback)}`;
+  const { name, meaning, value } = field;
   const allowed = getAllowedValues(value);
   const description = allowed === '' || allowed === meaning ? meaning : `${meaning}: ${allowed}`;
-  const inner = value.kind === 'choice' ? value.options.find(isLarge) : value;
+  const nestedOutline = value.kind === 'choice' ? value.options.find(needsOwnLines) : value;
   return [
-    `${indent}${name}: ${description}${defaultText}`,
-    ...(inner === undefined ? [] : formatFields(inner, indent + INDENT)),
+    `${indent}${name}: ${description}${formatDefault(field)}`,
+    ...(nestedOutline === undefined ? [] : formatFields(nestedOutline, indent + INDENT)),
   ];
+}
+
+function formatDefault({ required, fallback }: OutlineField): string {
+  if (required) return ', required';
+  return fallback === undefined || isEmptyCollection(fallback) ? '' : `, else ${formatValue(fallback)}`;
 }
 
 function getAllowedValues(outline: Outline): string {
@@ -78,20 +78,20 @@ function getAllowedValues(outline: Outline): string {
   return outline.kind === 'choice' ? outline.allowed : '';
 }
 
-/** Whether an object needs lines of its own in the help. */
-function isLarge(outline: Outline): boolean {
+/** Returns whether an object has too many fields to be summarized inline. */
+function needsOwnLines(outline: Outline): boolean {
   return outline.kind === 'group' && outline.fields.length > 3;
 }
 
-function isEmpty(value: unknown): boolean {
+function isEmptyCollection(value: unknown): boolean {
   return typeof value === 'object' && value !== null && Object.keys(value).length === 0;
 }
 
+/** Formats a default value in YAML flow style. */
 function formatValue(value: unknown): string {
   if (value === '') return 'nothing';
   if (Array.isArray(value)) return `[${value.map(formatValue).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return String(value);
-  return `{ ${Object.entries(value)
-    .map(([name, part]) => `${name}: ${formatValue(part)}`)
-    .join(', ')} }`;
+  const entries = Object.entries(value).map(([name, member]) => `${name}: ${formatValue(member)}`);
+  return `{ ${entries.join(', ')} }`;
 }

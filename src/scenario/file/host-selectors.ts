@@ -1,24 +1,25 @@
-/** The schemas of hosts that an entry describes instead of naming them: all, a random one, the replicas of a key. */
+/** Schemas for selecting hosts in a scenario file without naming them: all, a random one, or the replicas of a key. */
 import * as v from 'valibot';
 import { either } from '../../lib/words.ts';
 import { integer, key } from './scalars.ts';
 import { choice, described, listOf, objectOf, scalar } from './schema-builders.ts';
 
-const RANKS = ['primary', 'secondary', 'tertiary'];
+const RANK_NAMES = ['primary', 'secondary', 'tertiary'];
 const MAX_RANKS = 100;
-const MAX_ACT = 2_000_000_000;
+const MAX_ACT_NUMBER = 2_000_000_000;
 
+/** A position in a key's list of replicas, given by name or as an index from 0. */
 const rank = scalar<number>(
   (input) => {
-    const rankIndex = typeof input === 'string' ? RANKS.indexOf(input) : -1;
+    const rankIndex = typeof input === 'string' ? RANK_NAMES.indexOf(input) : -1;
     if (rankIndex !== -1) return rankIndex;
     return typeof input === 'number' && Number.isInteger(input) && input >= 0 && input < MAX_RANKS
       ? input
       : undefined;
   },
   {
-    allowed: `${either(RANKS)}, or a place counted from 0`,
-    json: { anyOf: [{ enum: RANKS }, { type: 'integer', minimum: 0 }] },
+    allowed: `${either(RANK_NAMES)}, or a place counted from 0`,
+    json: { anyOf: [{ enum: RANK_NAMES }, { type: 'integer', minimum: 0 }] },
   },
 );
 const rankList = listOf(rank, 'a list of places: primary, secondary, tertiary, 3 …', 1);
@@ -32,13 +33,13 @@ const ranks = choice(
   (input) => (Array.isArray(input) ? rankList : oneRank),
 );
 
-/** All hosts. */
+/** The keyword `all`. */
 export const allHosts = scalar<'all'>((input) => (input === 'all' ? 'all' : undefined), {
   allowed: 'all',
   json: { const: 'all' },
 });
 
-/** A random host. */
+/** The keyword `random`, shorthand for `{ random: 1 }`. */
 export const oneRandomHost = v.pipe(
   scalar<'random'>((input) => (input === 'random' ? 'random' : undefined), {
     allowed: 'random',
@@ -47,16 +48,18 @@ export const oneRandomHost = v.pipe(
   v.transform(() => ({ random: 1 })),
 );
 
-/** Replicas of a key, as the group sees them at that time. */
+/** Selects replicas of a key by rank, as the cluster sees them when the fault starts. */
 export const replicasOfKey = objectOf({
   'replicas-of': described(key, 'a key'),
   ranks: described(ranks, 'places on its preference list: primary, secondary, tertiary, 3 …'),
 });
 
+/** Selects a live host that is not a replica of the key. */
 export const bystanderOfKey = objectOf({
   'bystander-of': described(key, 'a key: the first live host that is no replica of it'),
 });
 
+/** Selects the same hosts as an earlier act (a scheduled step of the scenario). */
 export const chosenByAct = objectOf({
-  'chosen-by': described(integer(0, MAX_ACT), 'the number of an earlier act: the hosts that it chose'),
+  'chosen-by': described(integer(0, MAX_ACT_NUMBER), 'the number of an earlier act: the hosts that it chose'),
 });

@@ -4,25 +4,26 @@ import { integer } from './scalars.ts';
 import { choice, described, listOf, objectOf, scalar } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
-/** The ways to name hosts of a group of `nodes`: n1 … nN. @param customNames further names of the hosts, in order */
+/**
+ * Builds the schemas for referring to hosts in a scenario file with `nodes` hosts. Names parse to host
+ * numbers.
+ * @param customNames names accepted in addition to n1 … nN, in host order
+ */
 export function hostSchemas(nodes: number, customNames: readonly string[] = []) {
-  const defaultNames = nodes === 1 ? 'n1, the only host' : `a host, n1 to n${nodes}`;
-  const allowedNames =
-    customNames.length === 0
-      ? defaultNames
-      : customNames.includes('n0')
-        ? `a node, n0 to n${nodes - 1}`
-        : `a host: ${customNames.join(', ')}`;
-  const host = scalar<number>((input) => readName(input, customNames) ?? readHost(input, nodes), {
-    allowed: allowedNames,
-    json: { type: 'string', pattern: '^[a-z][a-z-]*(0|[1-9][0-9]*)$' },
-  });
+  const allowedNames = describeHostNames(nodes, customNames);
+  const host = scalar<number>(
+    (input) => parseCustomName(input, customNames) ?? parseDefaultName(input, nodes),
+    {
+      allowed: allowedNames,
+      json: { type: 'string', pattern: '^[a-z][a-z-]*(0|[1-9][0-9]*)$' },
+    },
+  );
   const hostList = withCheck(
     listOf(host, `a list of hosts, each ${allowedNames}`, 1),
-    (hosts, reportMistake) => {
+    (hosts, reportError) => {
       hosts.forEach((number, index) => {
         if (hosts.indexOf(number) < index)
-          reportMistake([index], `n${number} is named again`, 'each host once');
+          reportError([index], `n${number} is named again`, 'each host once');
       });
     },
   );
@@ -44,7 +45,7 @@ export function hostSchemas(nodes: number, customNames: readonly string[] = []) 
       return isMap(input) ? randomHosts : singleHost;
     },
   );
-  /** Hosts that may be chosen during the run. */
+  /** Also allows selectors that are resolved during the run. */
   const anyHosts = choice(
     `${allowedNames}, a list of hosts, all, random, { random: count }, { replicas-of: key, ranks: […] } or { bystander-of: key }`,
     [singleHost, hostList, allHosts, oneRandomHost, randomHosts, replicasOfKey, bystanderOfKey, chosenByAct],
@@ -62,16 +63,24 @@ export function hostSchemas(nodes: number, customNames: readonly string[] = []) 
 }
 
 export type HostSchemas = ReturnType<typeof hostSchemas>;
-/** Hosts as in a file: by name, or how to choose them. */
+/** Hosts that are known before the run: a list of numbers, `all`, or a random count. */
 export type FixedHosts = v.InferOutput<HostSchemas['fixedHosts']>;
+/** `FixedHosts`, or a selector that is resolved during the run. */
 export type AnyHosts = v.InferOutput<HostSchemas['anyHosts']>;
 
-function readHost(input: unknown, nodes: number): number | undefined {
+function describeHostNames(nodes: number, customNames: readonly string[]): string {
+  if (customNames.length === 0) return nodes === 1 ? 'n1, the only host' : `a host, n1 to n${nodes}`;
+  // Maelstrom programs number their nodes from 0.
+  if (customNames.includes('n0')) return `a node, n0 to n${nodes - 1}`;
+  return `a host: ${customNames.join(', ')}`;
+}
+
+function parseDefaultName(input: unknown, nodes: number): number | undefined {
   const number = typeof input === 'string' && /^n[1-9]\d{0,5}$/.test(input) ? Number(input.slice(1)) : 0;
   return number >= 1 && number <= nodes ? number : undefined;
 }
 
-function readName(input: unknown, names: readonly string[]): number | undefined {
+function parseCustomName(input: unknown, names: readonly string[]): number | undefined {
   const index = typeof input === 'string' ? names.indexOf(input) : -1;
   return index === -1 ? undefined : index + 1;
 }

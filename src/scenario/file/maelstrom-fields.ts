@@ -4,8 +4,8 @@ import { duration, integer, oneOf, tick } from './scalars.ts';
 import { described, objectOf, optional } from './schema-builders.ts';
 
 /**
- * The workload of clients of programs, with the defaults of Maelstrom. Source: `opt-spec` in
- * maelstrom/core.clj.
+ * The schema of a scenario file's `maelstrom` section, which configures the client workload for programs that
+ * speak the protocol of Jepsen's Maelstrom. The defaults are Maelstrom's (`opt-spec` in maelstrom/core.clj).
  */
 export const maelstromField = objectOf({
   workload: described(oneOf(WORKLOAD_NAMES), 'workload of Maelstrom'),

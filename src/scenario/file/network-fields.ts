@@ -1,4 +1,4 @@
-/** The schema of `network` in a scenario file. */
+/** The schema of a scenario file's `network` section. Network faults reuse `latency` and `bandwidth`. */
 import * as v from 'valibot';
 import type { LatencyShape } from '../faults/links/latency-shape.ts';
 import { integer, share } from './scalars.ts';
@@ -8,9 +8,9 @@ import { withCheck } from './with-check.ts';
 const delay = integer(1, 1_000_000, ' of ticks');
 const range = withCheck(
   objectOf({ min: described(delay, 'minimum delay'), max: described(delay, 'maximum delay') }),
-  ({ min, max }, reportMistake) => {
+  ({ min, max }, reportError) => {
     if (max < min)
-      reportMistake(['max'], `the longest, ${max}, is below the shortest, ${min}`, `at least ${min}`);
+      reportError(['max'], `the longest, ${max}, is below the shortest, ${min}`, `at least ${min}`);
   },
 );
 const constant = v.pipe(
@@ -34,7 +34,7 @@ const bimodal = v.pipe(
   v.transform((values): LatencyShape => ({ kind: 'bimodal', ...values })),
 );
 
-/** The latency of packets. The keys of the input select the distribution. */
+/** A latency distribution. The keys of the input select which one. */
 export const latency = choice(
   'ticks, { min, max }, { mean } or { fast: { min, max }, slow: { min, max }, tail: share }',
   [constant, uniform, exponential, bimodal],
@@ -55,7 +55,7 @@ export const bandwidth = objectOf({
   queue: optional(integer(0, 1_000_000), 'queue length of a link; excess packets are dropped', 1000),
 });
 
-/** The baseline conditions of the network, from the first tick until `heal`. */
+/** The baseline network conditions. The latency applies throughout the run, and the other fields until `heal`. */
 export const networkField = objectOf({
   latency: optional(latency, 'delay of packets', 1),
   loss: optional(share, 'share of packets that are lost'),

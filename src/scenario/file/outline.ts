@@ -1,41 +1,43 @@
-/** Reads the structure of a valibot schema into plain data, from which help and the JSON Schema are written. */
+/** Introspects a valibot schema into plain data, from which `help scenario` and the JSON Schema are generated. */
 import * as v from 'valibot';
 import { unreachable } from '../../lib/assert.ts';
 import type { FieldSchemas, Json, Schema, ValueDescription } from './schema-builders.ts';
 import { getMetadata } from './schema-builders.ts';
 
-/** The structure of a schema, for help and JSON Schema. */
+/** The structure of a schema: a single value (`atom`), a union (`choice`), an object (`group`), a list or a map. */
 export type Outline =
   | { readonly kind: 'atom'; readonly about: ValueDescription }
   | { readonly kind: 'choice'; readonly allowed: string; readonly options: readonly Outline[] }
   | { readonly kind: 'group'; readonly fields: readonly OutlineField[] }
   | { readonly kind: 'list'; readonly item: Outline }
-  /** An object with arbitrary names, whose values have the same type. */
+  /** A map with arbitrary keys and values of one type. */
   | { readonly kind: 'named'; readonly item: Outline };
 
 export interface OutlineField {
   readonly name: string;
   readonly meaning: string;
   readonly required: boolean;
-  /** The default value, as in a file; undefined if there is none. */
+  /** The default value in file syntax, or undefined if there is none. */
   readonly fallback: unknown;
   readonly value: Outline;
 }
 
-/** Looks through the wrappers of a schema for its structure and description. */
+/** Builds the outline of a schema. Metadata from `schema-builders.ts` takes precedence over valibot's structure. */
 export function createOutline(schema: Schema): Outline {
   const { description, options, allowed = '' } = getMetadata(schema);
   if (description !== undefined) return { kind: 'atom', about: description };
   if (options !== undefined) return { kind: 'choice', allowed, options: options.map(createOutline) };
-  const core = unwrapSchema(schema);
-  if ('entries' in core)
-    return { kind: 'group', fields: Object.entries(core.entries as FieldSchemas).map(createField) };
-  if ('item' in core) return { kind: 'list', item: createOutline(core.item as Schema) };
-  if (core.type === 'record') return { kind: 'named', item: createOutline((core as NamedSchema).value) };
-  return { kind: 'atom', about: { allowed: core.expects, json: {} } };
+  const innerSchema = unwrapSchema(schema);
+  if ('entries' in innerSchema)
+    return { kind: 'group', fields: Object.entries(innerSchema.entries as FieldSchemas).map(createField) };
+  if ('item' in innerSchema) return { kind: 'list', item: createOutline(innerSchema.item as Schema) };
+  if (innerSchema.type === 'record')
+    return { kind: 'named', item: createOutline((innerSchema as RecordSchema).value) };
+  return { kind: 'atom', about: { allowed: innerSchema.expects, json: {} } };
 }
 
-type NamedSchema = Schema & { readonly value: Schema };
+type RecordSchema = Schema & { readonly value: Schema };
+
 function createField([name, schema]: readonly [string, Schema]): OutlineField {
   const required = schema.type !== 'exact_optional';
   const { wrapped = schema, default: fallback } = schema as {
@@ -51,7 +53,7 @@ function createField([name, schema]: readonly [string, Schema]): OutlineField {
   };
 }
 
-/** The schema below checks and transformations, which has the structure. */
+/** Strips optional wrappers and pipes to find the underlying object, array or record schema, if there is one. */
 function unwrapSchema(schema: Schema): Schema {
   const { wrapped, pipe } = schema as {
     readonly wrapped?: Schema;
@@ -59,13 +61,13 @@ function unwrapSchema(schema: Schema): Schema {
   };
   if (wrapped !== undefined) return unwrapSchema(wrapped);
   if (pipe === undefined) return schema;
-  const inner = pipe
+  const innerSchemas = pipe
     .filter((part): part is Schema => part.kind === 'schema' && part !== schema)
     .map(unwrapSchema);
-  return inner.find((part) => 'entries' in part || 'item' in part || part.type === 'record') ?? schema;
+  return innerSchemas.find((part) => 'entries' in part || 'item' in part || part.type === 'record') ?? schema;
 }
 
-/** The equivalent part of a JSON Schema. */
+/** Converts an outline to a JSON Schema. */
 export function toJsonSchema(outline: Outline): Json {
   switch (outline.kind) {
     case 'atom':

@@ -2,74 +2,75 @@ import * as v from 'valibot';
 import { assert } from '../../lib/assert.ts';
 import { findSimilarName } from '../../lib/similar-name.ts';
 import { getNodeName } from '../maelstrom/node-names.ts';
-import { throwMistakes } from '../scenario-error.ts';
+import { throwIfErrors } from '../scenario-error.ts';
 import { checkFile } from './check.ts';
 import { DEFAULT_NODES, MAX_GROUP_SIZE } from './cluster-fields.ts';
-import { convertIssue, removeConsequences } from './mistake.ts';
+import { convertIssue, removeFollowOnErrors } from './diagnostics.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import { scenarioFields } from './scenario-fields.ts';
 import { findHostNames } from './service-fields.ts';
 import { readYaml } from './yaml-text.ts';
 
 /**
- * Parses a scenario file, YAML or JSON.
- * @param file its name in messages
- * @throws ScenarioError with all errors; parts are checked against each other once each is valid by itself
+ * Parses and validates a scenario file in YAML or JSON. Cross-field checks run only if every field is valid.
+ * @param file the file name to show in error messages
+ * @throws ScenarioError listing all errors found
  */
 export function parseScenario(text: string, file: string): ScenarioFile {
-  const { value, positions, mistakes } = readYaml(text, file);
-  const result = v.safeParse(getSchema(value), value);
+  const { value: content, positions, diagnostics } = readYaml(text, file);
+  const result = v.safeParse(getSchema(content), content);
   if (!result.success)
-    throwMistakes([
-      ...mistakes,
-      ...removeConsequences(result.issues.flatMap((issue) => convertIssue(issue, positions))),
+    throwIfErrors([
+      ...diagnostics,
+      ...removeFollowOnErrors(result.issues.flatMap((issue) => convertIssue(issue, positions))),
     ]);
   assert(result.success, 'issues are mistakes');
-  assert(typeof value === 'object' && value !== null, 'a file that fits the schema is a map');
+  assert(typeof content === 'object' && content !== null, 'a file that fits the schema is a map');
   const { cluster } = result.output;
-  const nodes = findHostNames(value)?.length ?? cluster.nodes;
-  const parsed: ScenarioFile = {
+  const nodes = findHostNames(content)?.length ?? cluster.nodes;
+  const scenarioFile: ScenarioFile = {
     ...result.output,
     cluster: { ...cluster, nodes },
-    fieldsInFile: Object.keys(value),
+    fieldsInFile: Object.keys(content),
   };
-  throwMistakes([...mistakes, ...checkFile(parsed, positions)]);
-  return parsed;
+  throwIfErrors([...diagnostics, ...checkFile(scenarioFile, positions)]);
+  return scenarioFile;
 }
 
-/** The schema for the last group size, since a shrink or sweep parses similar files again and again. */
-let schemaCache = { group: `${DEFAULT_NODES}`, fields: scenarioFields(DEFAULT_NODES) };
+/** The most recently built schema. Shrinking and sweeps parse many files with the same hosts. */
+let schemaCache = { cacheKey: `${DEFAULT_NODES}`, fields: scenarioFields(DEFAULT_NODES) };
 
-function getSchema(value: unknown): ReturnType<typeof scenarioFields> {
-  const names = findHostNames(value) ?? listNodeNames(value);
-  const group = names?.join(' ') ?? `${findGroupSize(value)}`;
-  if (group !== schemaCache.group)
-    schemaCache = { group, fields: scenarioFields(names?.length ?? findGroupSize(value), names) };
+/** Returns the schema for a file. It validates host names, so the hosts must first be read from the raw content. */
+function getSchema(content: unknown): ReturnType<typeof scenarioFields> {
+  const names = findHostNames(content) ?? findMaelstromNodeNames(content);
+  const cacheKey = names?.join(' ') ?? `${guessHostCount(content)}`;
+  if (cacheKey !== schemaCache.cacheKey)
+    schemaCache = { cacheKey, fields: scenarioFields(names?.length ?? guessHostCount(content), names) };
   return schemaCache.fields;
 }
 
-/** Programs that speak Maelstrom have names of their own. */
-function listNodeNames(value: unknown): readonly string[] | undefined {
-  if (getMember(getMember(value, 'protocol'), 'speaks') === undefined) return undefined;
-  const nodes = findGroupSize(value);
+/** Returns the node names (n0, n1, …) in host order if the file runs a Maelstrom program. */
+function findMaelstromNodeNames(content: unknown): readonly string[] | undefined {
+  if (getMember(getMember(content, 'protocol'), 'speaks') === undefined) return undefined;
+  const nodes = guessHostCount(content);
   return Array.from({ length: nodes }, (_, index) => getNodeName(index + 1, nodes));
 }
 
-/** Minimum number of hosts in a file, as far as it is known before the file is checked. */
-function findGroupSize(value: unknown): number {
-  const cluster = getMember(value, 'cluster');
+/** Returns the number of hosts (for a swarm, the minimum), as far as the unvalidated content tells. */
+function guessHostCount(content: unknown): number {
+  const cluster = getMember(content, 'cluster');
   if (cluster !== undefined)
-    return parseSize(getMember(cluster, 'nodes') ?? findMisspeltNodes(cluster)) ?? DEFAULT_NODES;
-  const swarm = getMember(value, 'swarm');
+    return parseHostCount(getMember(cluster, 'nodes') ?? findMisspelledNodes(cluster)) ?? DEFAULT_NODES;
+  const swarm = getMember(content, 'swarm');
   if (swarm === undefined || swarm === false) return DEFAULT_NODES;
   const nodes = getMember(swarm, 'nodes');
-  return parseSize(getMember(nodes, 'min')) ?? parseSize(nodes) ?? DEFAULT_MIN_SWARM_NODES;
+  return parseHostCount(getMember(nodes, 'min')) ?? parseHostCount(nodes) ?? DEFAULT_MIN_SWARM_NODES;
 }
 
 const DEFAULT_MIN_SWARM_NODES = 3;
 
-/** The value of a name that is probably meant to be `nodes`. */
-function findMisspeltNodes(cluster: unknown): unknown {
+/** Returns the value of a key that looks like a typo of `nodes`, so that the typo causes no further errors. */
+function findMisspelledNodes(cluster: unknown): unknown {
   if (typeof cluster !== 'object' || cluster === null) return undefined;
   const name = findSimilarName('nodes', Object.keys(cluster));
   return name === undefined ? undefined : getMember(cluster, name);
@@ -81,8 +82,8 @@ function getMember(value: unknown, name: string): unknown {
     : undefined;
 }
 
-/** An invalid size is reported as such, and not as unknown hosts. */
-function parseSize(value: unknown): number | undefined {
+/** An invalid count maps to the maximum, so that it is reported once and not as many unknown hosts. */
+function parseHostCount(value: unknown): number | undefined {
   if (value === undefined) return undefined;
   return typeof value === 'number' && Number.isInteger(value) && value >= 1
     ? Math.min(value, MAX_GROUP_SIZE)

@@ -1,29 +1,30 @@
 import type { Place } from '../scenario-error.ts';
 
-/** The position of a value in a testcase file, and the values in it. */
+/** Source positions for a parsed value and, recursively, its members. Used to point error messages at a field. */
 export interface PositionTree {
   readonly value: Place;
-  /** The position of its name; undefined for list items and the whole file. */
+  /** The position of the value's key. Undefined for list items and the root. */
   readonly name: Place | undefined;
+  /** The children, by key or list index. */
   readonly members: ReadonlyMap<string, PositionTree>;
 }
 
-/** The content of a file as plain values, with their positions. Names never refer to a prototype. */
+/** A file's content as plain values, with their positions. Maps have no prototype, so any key is safe. */
 export interface LocatedContent {
   readonly value: unknown;
   readonly positions: PositionTree;
 }
 
-/** Names and indexes from the whole file down to one value. */
+/** The keys and list indexes that lead from the root of a file to a value. */
 export type Path = readonly (string | number)[];
 
-/** The position of the name or value at the end of a path, or of the nearest one around it if it is missing. */
+/** Returns the position of the key or value at `path`. If it does not exist, returns that of its closest ancestor. */
 export function findPlace(root: PositionTree, path: Path, part: 'name' | 'value'): Place {
-  let branch = root;
-  for (const step of path) {
-    const next = branch.members.get(String(step));
-    if (next === undefined) return branch.value;
-    branch = next;
+  let tree = root;
+  for (const key of path) {
+    const child = tree.members.get(String(key));
+    if (child === undefined) return tree.value;
+    tree = child;
   }
-  return part === 'name' ? (branch.name ?? branch.value) : branch.value;
+  return part === 'name' ? (tree.name ?? tree.value) : tree.value;
 }

@@ -4,12 +4,17 @@ import { getProgramKey } from '../services.ts';
 import { parseScenario } from './parse.ts';
 import { planServices } from './service-fields.ts';
 
-/** Reads a scenario file, YAML or JSON. @throws ScenarioError */
+/**
+ * Parses a YAML or JSON scenario file. The result lists the programs that the caller must load, and builds a
+ * scenario for any seed.
+ * @throws ScenarioError if the file is invalid
+ */
 export function readScenarioFile(text: string, file: string): ParsedTestcase {
-  const parsed = parseScenario(text, file);
-  const { seed, protocol } = parsed;
+  const scenarioFile = parseScenario(text, file);
+  const { seed, protocol } = scenarioFile;
+  // Services that run the same program share one entry.
   const programs = new Map(
-    planServices(parsed).flatMap(({ process }) =>
+    planServices(scenarioFile).flatMap(({ process }) =>
       process === undefined ? [] : [[getProgramKey(process), process]],
     ),
   );
@@ -18,6 +23,6 @@ export function readScenarioFile(text: string, file: string): ParsedTestcase {
     ...(typeof protocol === 'string' ? { protocol } : {}),
     ...(typeof protocol === 'object' ? { command: protocol.command } : {}),
     seed,
-    build: (runSeed = seed) => buildScenario(parsed, runSeed),
+    build: (runSeed = seed) => buildScenario(scenarioFile, runSeed),
   };
 }

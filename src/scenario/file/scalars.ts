@@ -1,4 +1,4 @@
-/** The schemas of single values in scenario files: numbers, times, shares, texts and words. */
+/** Schemas for the scalar values in scenario files: numbers, times, ratios, strings and keywords. */
 
 import type { Level } from '../../core/operation.ts';
 import { either } from '../../lib/words.ts';
@@ -7,7 +7,7 @@ import { scalar } from './schema-builders.ts';
 
 const MAX_TICK = 100_000_000;
 
-/** An integer in `min` … `max`. */
+/** An integer from `min` to `max`. `unit` is inserted into error messages, for example ` of ticks`. */
 export function integer(min: number, max: number, unit = '') {
   const allowed = `a whole number${unit} from ${min} to ${max}`;
   return scalar<number>(
@@ -19,13 +19,14 @@ export function integer(min: number, max: number, unit = '') {
   );
 }
 
-/** A time, counted from the first tick of the run. */
+/** A point in time, in ticks since the start of the run. */
 export const tick = integer(0, MAX_TICK, ' of ticks');
 /** A duration of at least one tick. */
 export const duration = integer(1, MAX_TICK, ' of ticks');
 /** A duration that may be zero. */
 export const durationOrZero = integer(0, MAX_TICK, ' of ticks');
 
+/** A fraction from 0 to 1, such as `1%` or `1/3`, parsed exactly. */
 export const share = scalar(parseShare, {
   allowed: ALLOWED_SHARES,
   json: {
@@ -36,7 +37,7 @@ export const share = scalar(parseShare, {
   },
 });
 
-/** The speed of a clock. */
+/** The speed of a clock relative to true time, such as `11/10`. */
 export const clockRate = scalar(parseRate, {
   allowed: 'how fast it runs, exact and more than 0: 11/10 or 1.1',
   json: {
@@ -52,11 +53,13 @@ export const boolean = scalar<boolean>((input) => (typeof input === 'boolean' ? 
   json: { type: 'boolean' },
 });
 
+/** A flag that is either `true` or omitted. */
 export const trueOnly = scalar<true>((input) => (input === true ? true : undefined), {
   allowed: 'true',
   json: { const: true },
 });
 
+/** A string of `min` to `max` characters. Numbers are accepted too, since YAML parses an unquoted `42` as one. */
 export function text(max: number, min = 0) {
   return scalar<string>(
     (input) => {
@@ -72,13 +75,13 @@ export function text(max: number, min = 0) {
   );
 }
 
-/** The name of a key in the store. */
+/** A key in the store. */
 export const key = text(1000, 1);
 
 /** Consistency levels of operations. */
 export const LEVELS = ['one', 'quorum', 'linearizable', 'cas'] as const satisfies readonly Level[];
 
-/** One of several words. */
+/** One of the given keywords. */
 export function oneOf<const W extends string>(words: readonly W[]) {
   return scalar<W>((input) => words.find((word) => word === input), {
     allowed: either(words),

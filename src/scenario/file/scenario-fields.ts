@@ -13,6 +13,7 @@ import { settingsField } from './settings-fields.ts';
 import { swarmField } from './swarm-fields.ts';
 import { workloadField } from './workload-fields.ts';
 
+/** The classic testcases whose grading a scenario can use. */
 const GRADINGS = [
   'create',
   'read',
@@ -33,12 +34,12 @@ const healPlan = objectOf({
 });
 const heal = valueOrObject('a tick, or { at, play }', healAt, healPlan);
 
-const programOf = objectOf({
+const programCommand = objectOf({
   command: described(text(1000, 1), 'command that starts a node; paths begin at the folder of the testcase'),
   speaks: described(oneOf(['maelstrom']), 'protocol that it speaks on standard input and output'),
   env: optional(recordOf(text(10_000), 'variables and their values'), 'its environment'),
 });
-const protocol = valueOrObject('a file, or { command, speaks, env }', text(1000, 1), programOf);
+const protocol = valueOrObject('a file, or { command, speaks, env }', text(1000, 1), programCommand);
 
 const onError = valueOrObject(
   'crash, or { restart: ticks }',
@@ -47,12 +48,13 @@ const onError = valueOrObject(
 );
 
 /**
- * The schema of a scenario file, from which checks, defaults, help and the JSON Schema for editors are derived.
- * @param nodes number of hosts in the file, so that the names of hosts can be checked
- * @param names of the hosts, if they run services
+ * Builds the top-level schema of a scenario file. Validation, defaults, `help scenario` and the JSON Schema
+ * for editors are all derived from it.
+ * @param nodes the number of hosts in the file, against which host names are checked
+ * @param hostNames the hosts' custom names, if they run services or Maelstrom programs
  */
-export function scenarioFields(nodes: number, names?: readonly string[]) {
-  const hosts = hostSchemas(nodes, names);
+export function scenarioFields(nodes: number, hostNames?: readonly string[]) {
+  const hosts = hostSchemas(nodes, hostNames);
   return objectOf({
     title: described(text(200, 1), 'the claim that the scenario tests'),
     why: optional(text(4000), 'why the claim should hold', ''),
@@ -75,7 +77,7 @@ export function scenarioFields(nodes: number, names?: readonly string[]) {
     workload: optional(workloadField, 'what simulated clients do; without it there are none'),
     maelstrom: optional(maelstromField, 'what clients of Maelstrom ask of programs'),
     faults: optional(
-      listOf(faultField(nodes, names), 'a list of faults; for random ones, swarm: true beside it'),
+      listOf(faultField(nodes, hostNames), 'a list of faults; for random ones, swarm: true beside it'),
       'what goes wrong, in any order',
       [],
     ),
@@ -89,8 +91,8 @@ export function scenarioFields(nodes: number, names?: readonly string[]) {
   });
 }
 
-/** The content of a scenario file, complete: with defaults, hosts as numbers and shares as fractions. */
+/** A validated scenario file, with defaults filled in, hosts as numbers and shares as exact fractions. */
 export type ScenarioFile = v.InferOutput<ReturnType<typeof scenarioFields>> & {
-  /** Names of fields that the file itself has; a swarm draws the others. */
+  /** The top-level fields that the file sets explicitly. A swarm (random scenario) leaves these unchanged. */
   readonly fieldsInFile: readonly string[];
 };

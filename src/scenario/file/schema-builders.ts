@@ -1,40 +1,44 @@
-/** Builds the schemas (valibot) of scenario files. Each carries its allowed values in words, for messages and help. */
+/**
+ * Builders for the valibot schemas of scenario files. Each schema carries a human-readable description of its
+ * allowed values, which is used in error messages and in `help scenario`.
+ */
 import * as v from 'valibot';
 
 export type Schema = v.GenericSchema<unknown, unknown>;
 
-/** The schemas of the fields of an object, by their names. */
+/** The schemas of an object's fields, by field name. */
 export type FieldSchemas = Readonly<Record<string, Schema>>;
 
-/** A part of a JSON Schema for editors. */
+/** A fragment of a JSON Schema. */
 export type Json = { readonly [name: string]: unknown };
 
-/** Describes what a schema allows, for help and for JSON Schema. */
+/** Describes the values that a schema accepts, for people and as a JSON Schema. */
 export interface ValueDescription {
-  /** The allowed values, in words. */
+  /** Human-readable, such as `true or false`. */
   readonly allowed: string;
   readonly json: Json;
 }
 
-/** Returns the metadata of a schema, even if it is wrapped as optional. */
+/** Returns a schema's metadata, looking through an `optional` wrapper. */
 export function getMetadata(schema: Schema): SchemaMetadata {
   const { wrapped } = schema as { readonly wrapped?: Schema };
   return v.getMetadata(wrapped ?? schema) as SchemaMetadata;
 }
 
+/** The metadata that the builders attach: `description` for a scalar, `options` and `allowed` for a choice. */
 export interface SchemaMetadata {
   readonly description?: ValueDescription;
   readonly options?: readonly Schema[];
   readonly allowed?: string;
 }
 
-/** The values that a schema allows, in words. */
+/** Returns the human-readable description of the values that a schema accepts. */
 function getAllowed(schema: Schema | undefined): string | undefined {
-  const notes = schema === undefined ? {} : getMetadata(schema);
-  return notes.description?.allowed ?? notes.allowed;
+  const metadata = schema === undefined ? {} : getMetadata(schema);
+  return metadata.description?.allowed ?? metadata.allowed;
 }
 
-/** A value parsed by a function, which returns undefined if it is not allowed. */
+/** A single value, converted by `parse`, which returns undefined to reject the input. */
 export function scalar<T>(parse: (input: unknown) => T | undefined, description: ValueDescription) {
   return v.pipe(
     v.unknown(),
@@ -48,7 +52,7 @@ export function scalar<T>(parse: (input: unknown) => T | undefined, description:
   );
 }
 
-/** An object with these fields and no others. */
+/** An object with exactly these fields. Unknown keys are errors. */
 export function objectOf<const E extends FieldSchemas>(entries: E) {
   const names = Object.keys(entries).join(', ');
   const allowed = `{ ${names} }`;
@@ -58,6 +62,7 @@ export function objectOf<const E extends FieldSchemas>(entries: E) {
       allowed,
     ),
     v.strictObject(entries, (issue) => {
+      // valibot sets `expected` to `never` for an unknown key, and to the quoted key for a missing one.
       if (issue.expected === 'never') return names;
       const missingField = /^"(.*)"$/.exec(issue.expected ?? '')?.[1];
       return missingField === undefined ? allowed : (getAllowed(entries[missingField]) ?? names);
@@ -65,7 +70,10 @@ export function objectOf<const E extends FieldSchemas>(entries: E) {
   );
 }
 
-/** The schema that matches the type of the input. `options` lists all of them for help. */
+/**
+ * A union. `choose` picks the schema from the input's shape, so that errors refer to the intended option
+ * only. `options` lists all alternatives for help.
+ */
 export function choice<const S extends Schema>(
   allowed: string,
   options: readonly S[],
@@ -77,23 +85,23 @@ export function choice<const S extends Schema>(
   );
 }
 
-/** A plain value, or an object. */
+/** A choice between a scalar shorthand and an object form. */
 export function valueOrObject<const Plain extends Schema, const Group extends Schema>(
   allowed: string,
-  plain: Plain,
-  named: Group,
+  valueSchema: Plain,
+  objectSchema: Group,
 ) {
-  return choice<Plain | Group>(allowed, [plain, named], (input) =>
-    typeof input === 'object' && input !== null ? named : plain,
+  return choice<Plain | Group>(allowed, [valueSchema, objectSchema], (input) =>
+    typeof input === 'object' && input !== null ? objectSchema : valueSchema,
   );
 }
 
-/** A schema with a description. */
+/** Attaches a help text to a schema. Use this for required fields. */
 export function described<const S extends Schema>(schema: S, meaning: string) {
   return v.pipe(schema, v.description(meaning));
 }
 
-/** A field that a file may leave out. @param fallback its value then, as a file would write it */
+/** An optional field with a help text. `defaultValue` is in file syntax, and is parsed like any input. */
 export function optional<const S extends Schema>(
   schema: S,
   meaning: string,
@@ -101,24 +109,24 @@ export function optional<const S extends Schema>(
 export function optional<const S extends Schema, const D extends v.Default<S, never>>(
   schema: S,
   meaning: string,
-  fallback: D,
+  defaultValue: D,
 ): v.ExactOptionalSchema<S, D>;
-export function optional(schema: Schema, meaning: string, fallback?: unknown): Schema {
-  return v.exactOptional(described(schema, meaning), fallback);
+export function optional(schema: Schema, meaning: string, defaultValue?: unknown): Schema {
+  return v.exactOptional(described(schema, meaning), defaultValue);
 }
 
-/** An object with arbitrary names. */
+/** A map with arbitrary keys and values of one schema. */
 export function recordOf<const S extends Schema>(
   item: S,
   allowed: string,
-  name: v.GenericSchema<unknown, string> = v.string(),
+  keySchema: v.GenericSchema<unknown, string> = v.string(),
 ) {
   return v.pipe(
     v.custom<Record<string, unknown>>(
       (input) => typeof input === 'object' && input !== null && !Array.isArray(input),
       allowed,
     ),
-    v.record(name as v.GenericSchema<string, string>, item),
+    v.record(keySchema as v.GenericSchema<string, string>, item),
   );
 }
 

@@ -1,4 +1,7 @@
-/** The schemas of `services` and `clients` in a scenario file, and the hosts that they stand for. */
+/**
+ * The schemas of a scenario file's `services` and `clients` sections (programs that run on simulated hosts),
+ * and the expansion of these sections into hosts.
+ */
 import * as v from 'valibot';
 import type { HostPlan } from '../scenario.ts';
 import type { ProcessPlan, ServerName } from '../services.ts';
@@ -6,9 +9,9 @@ import { formatHostNames, SERVER_PORTS } from '../services.ts';
 import { integer, text, tick } from './scalars.ts';
 import { choice, described, listOf, objectOf, optional, recordOf, scalar } from './schema-builders.ts';
 
-/** The default name of clients. */
+/** The name of the client when `clients` is just a file. */
 const DEFAULT_CLIENT_NAME = 'client';
-/** When clients start; services listen by then. Unit: ticks. */
+/** The default start tick of clients, which leaves services time to start listening. */
 const CLIENT_START_TICK = 100;
 const MAX_HOSTS = 1000;
 
@@ -17,21 +20,21 @@ const server = scalar<ServerName>((input) => (input === 'redis' ? input : undefi
   json: { enum: Object.keys(SERVER_PORTS) },
 });
 const file = described(text(1000, 1), 'file with its code, TypeScript or JavaScript');
-const fields = {
+const processFields = {
   hosts: optional(integer(1, MAX_HOSTS), 'number of hosts, each with a process of its own', 1),
   port: optional(integer(1, 65_535), 'port to listen at, as PORT in its environment'),
   env: optional(recordOf(text(10_000), 'variables and their values'), 'its environment'),
   args: optional(listOf(text(10_000), 'a list of texts'), 'its arguments'),
 };
 const start = optional(tick, 'when its hosts start', 0);
-const ownService = objectOf({ file, ...fields, start });
-const usedServer = objectOf({
+const fileService = objectOf({ file, ...processFields, start });
+const builtInService = objectOf({
   use: described(server, 'a server that needs no file: redis, a small simulated one'),
   hosts: optional(integer(1, MAX_HOSTS), 'number of hosts, each with a server of its own', 1),
   port: optional(integer(1, 65_535), 'port to listen at', SERVER_PORTS.redis),
   start,
 });
-const { args: _, ...commandFields } = fields;
+const { args: _, ...commandFields } = processFields;
 const command = objectOf({
   command: described(
     text(1000, 1),
@@ -44,13 +47,18 @@ const command = objectOf({
   ...commandFields,
   start,
 });
-const service = choice('{ file }, { command } or { use }', [ownService, command, usedServer], (input) => {
-  if (typeof input !== 'object' || input === null) return ownService;
-  return 'use' in input ? usedServer : 'command' in input ? command : ownService;
-});
+const service = choice(
+  '{ file }, { command } or { use }',
+  [fileService, command, builtInService],
+  (input) => {
+    if (typeof input !== 'object' || input === null) return fileService;
+    if ('use' in input) return builtInService;
+    return 'command' in input ? command : fileService;
+  },
+);
 const client = objectOf({
   file,
-  ...fields,
+  ...processFields,
   start: optional(tick, 'when its hosts start', CLIENT_START_TICK),
 });
 const clientFile = v.pipe(
@@ -77,8 +85,9 @@ interface ServicesFile {
   readonly clients?: Client | Readonly<Record<string, Client>>;
 }
 
-/** The hosts of services and clients, in the order of the file; undefined if it has no services. */
+/** Returns a host for each instance of each service and client, in file order with services first. */
 export function planServices({ services = {}, clients = {} }: ServicesFile): readonly HostPlan[] {
+  // `clients` is either a single client or a map of clients by name.
   const clientsByName =
     typeof clients['file'] === 'string' ? { [DEFAULT_CLIENT_NAME]: clients as Client } : clients;
   const allServices = Object.entries({ ...services, ...(clientsByName as Readonly<Record<string, Client>>) });
@@ -89,15 +98,18 @@ export function planServices({ services = {}, clients = {} }: ServicesFile): rea
     .map((plan, index) => ({ number: index + 1, introducer: index === 0, ...plan }));
 }
 
-/** The names of hosts for faults, as far as they are known before the file is checked. */
+/**
+ * Derives the host names (shop1, shop2, …) from the unvalidated file content, because the schema needs them
+ * to validate faults. Returns undefined if the file has no `services`.
+ */
 export function findHostNames(value: unknown): readonly string[] | undefined {
   if (typeof value !== 'object' || value === null || !('services' in value)) return undefined;
   const { services, clients } = value as Readonly<Record<string, unknown>>;
   const clientsByName = typeof clients === 'string' ? { [DEFAULT_CLIENT_NAME]: {} } : clients;
-  const plans = [services, clientsByName].flatMap((group) =>
+  const entries = [services, clientsByName].flatMap((group) =>
     typeof group === 'object' && group !== null ? Object.entries(group) : [],
   );
-  const hosts = plans.flatMap(([service, plan]) => {
+  const hosts = entries.flatMap(([service, plan]) => {
     const count = Number((plan as { readonly hosts?: unknown } | null)?.hosts ?? 1);
     const length = Number.isInteger(count) && count > 0 ? Math.min(count, MAX_HOSTS) : 1;
     return Array.from({ length }, (): ProcessPlan => ({ service, file: '' }));

@@ -1,4 +1,4 @@
-/** The schema of `settings` in a scenario file: the range and a line of help for each setting of the store. */
+/** The schema of a scenario file's `settings` section: the valid range and help text of each setting of the store. */
 import * as v from 'valibot';
 import type { Settings } from '../../core/settings.ts';
 import type { SettingsOverrides } from '../scenario.ts';
@@ -6,8 +6,11 @@ import { integer, LEVELS, oneOf, text } from './scalars.ts';
 import { objectOf, optional, scalar } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
+const TEBIBYTE = 1_099_511_627_776;
+const MAX_INT32 = 0x7fff_ffff;
+
 const ticks = (min: number) => integer(min, 1_000_000, ' of ticks');
-/** The parser keeps a number with a fraction as its text. */
+/** A decimal number. The YAML reader passes non-integers as strings. */
 const multiplier = scalar<number>(
   (input) => {
     const value = typeof input === 'number' || typeof input === 'string' ? Number(input) : Number.NaN;
@@ -15,11 +18,11 @@ const multiplier = scalar<number>(
   },
   { allowed: 'a number from 0.5 to 1000', json: { type: 'number', minimum: 0.5, maximum: 1000 } },
 );
-const onOff = scalar<boolean>((input) => ON_OFF.get(input), {
+const onOff = scalar<boolean>((input) => ON_OFF_VALUES.get(input), {
   allowed: 'on or off',
   json: { enum: ['on', 'off', 1, 0, true, false] },
 });
-const ON_OFF = new Map<unknown, boolean>([
+const ON_OFF_VALUES = new Map<unknown, boolean>([
   ['on', true],
   ['off', false],
   [true, true],
@@ -130,7 +133,7 @@ const FIELDS = {
     integer(1, 10_000),
     'nodes that a new ring needs, with those that are joining, before it accepts writes',
   ),
-  offersAtOnce: optional(integer(1, 0x7fff_ffff), 'maximum number of records offered to one node at once'),
+  offersAtOnce: optional(integer(1, MAX_INT32), 'maximum number of records offered to one node at once'),
   fenceEpochs: optional(onOff, 'refuse requests of an earlier epoch of the ring'),
   jointQuorums: optional(
     onOff,
@@ -161,7 +164,7 @@ const FIELDS = {
   fenceRestarts: optional(onOff, 'a replica ignores writes that are addressed to its previous incarnation'),
   versionNamesLife: optional(onOff, 'a version includes the incarnation of its writer'),
   versionsByClock: optional(onOff, "versions are timestamps of the coordinator's clock (last write wins)"),
-  hintBytes: optional(integer(0, 1_099_511_627_776), 'maximum size of the hints on a node, in bytes'),
+  hintBytes: optional(integer(0, TEBIBYTE), 'maximum size of the hints on a node, in bytes'),
   hintReplayTicks: optional(ticks(1), 'interval between batches of hints for one owner'),
   cacheCoherence: optional(
     oneOf(['off', 'ttl', 'validate', 'invalidate', 'update', 'lease']),
@@ -172,7 +175,7 @@ const FIELDS = {
     'what a coordinator prefetches',
   ),
   cacheEntries: optional(integer(1, 10_000_000), 'maximum number of entries in the cache of a coordinator'),
-  cacheBytes: optional(integer(1, 1_099_511_627_776), 'maximum size of the cached keys and values, in bytes'),
+  cacheBytes: optional(integer(1, TEBIBYTE), 'maximum size of the cached keys and values, in bytes'),
   cacheTtlTicks: optional(ticks(1), 'how long a cache entry is valid without a lease'),
   leaseTicks: optional(ticks(1), 'how long a cache entry is valid with a lease'),
   leaseMarginTicks: optional(
@@ -184,7 +187,7 @@ const FIELDS = {
     'maximum number of values per replica, with LRU eviction; 0: no limit',
   ),
   capacityBytes: optional(
-    integer(0, 1_099_511_627_776),
+    integer(0, TEBIBYTE),
     'maximum size of the keys and values of a replica, in bytes; 0: no limit',
   ),
   prefetchDepth: optional(integer(1, 64), 'number of keys to prefetch after a read'),
@@ -196,9 +199,9 @@ const FIELDS = {
   acknowledgeDurable: optional(onOff, 'a replica acknowledges a write only when it is durable'),
 } satisfies Readonly<Record<keyof Settings, unknown>>;
 
-/** Settings that override those of the profile. The unit is in the name. */
+/** Overrides for individual settings of the scenario's profile. See `Settings` for details on each. */
 export const settingsField = v.pipe(
-  withCheck(objectOf(FIELDS), (values, reportMistake) => {
+  withCheck(objectOf(FIELDS), (values, reportError) => {
     const { suspectAfterTicks, removeAfterTicks } = values;
     if (
       suspectAfterTicks !== undefined &&
@@ -206,7 +209,7 @@ export const settingsField = v.pipe(
       removeAfterTicks < suspectAfterTicks
     ) {
       const problem = `members are removed after ${removeAfterTicks} ticks, before they are suspected`;
-      reportMistake(['removeAfterTicks'], problem, `at least suspectAfterTicks, ${suspectAfterTicks}`);
+      reportError(['removeAfterTicks'], problem, `at least suspectAfterTicks, ${suspectAfterTicks}`);
     }
   }),
   v.transform((values) => values as SettingsOverrides),

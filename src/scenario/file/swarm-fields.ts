@@ -1,4 +1,7 @@
-/** The schema of `swarm` in a scenario file: the ranges from which each seed draws its configuration. */
+/**
+ * The schema of a scenario file's `swarm` section. In swarm testing, each seed draws its own cluster,
+ * network, workload and faults; this section gives the ranges to draw from.
+ */
 import * as v from 'valibot';
 import { DEFAULT_SWARM_KINDS, SWARM_KINDS } from '../swarm/kinds.ts';
 import { MAX_GROUP_SIZE } from './cluster-fields.ts';
@@ -6,18 +9,18 @@ import { boolean, integer, oneOf, share } from './scalars.ts';
 import { described, listOf, objectOf, optional, valueOrObject } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
-/** A number, or a range from which the seed chooses. */
+/** A `{ min, max }` range within the given limits. A single number is shorthand for a range of one value. */
 function range(min: number, max: number, unit = '') {
-  const number = integer(min, max, unit);
+  const bound = integer(min, max, unit);
   const singleValue = v.pipe(
-    number,
+    bound,
     v.transform((value) => ({ min: value, max: value })),
   );
   const minToMax = withCheck(
-    objectOf({ min: described(number, 'the least'), max: described(number, 'the most') }),
-    (values, reportMistake) => {
+    objectOf({ min: described(bound, 'the least'), max: described(bound, 'the most') }),
+    (values, reportError) => {
       if (values.max < values.min)
-        reportMistake(
+        reportError(
           ['max'],
           `the most, ${values.max}, is below the least, ${values.min}`,
           `at least ${values.min}`,
@@ -27,7 +30,7 @@ function range(min: number, max: number, unit = '') {
   return valueOrObject(`a whole number${unit} from ${min} to ${max}, or { min, max }`, singleValue, minToMax);
 }
 
-const kinds = listOf(oneOf(SWARM_KINDS), `a list of ${SWARM_KINDS.join(', ')}`);
+const faultKinds = listOf(oneOf(SWARM_KINDS), `a list of ${SWARM_KINDS.join(', ')}`);
 const ticks = range(1, 1_000_000, ' of ticks');
 
 const ranges = objectOf({
@@ -51,17 +54,17 @@ const ranges = objectOf({
     min: 100,
     max: 400,
   }),
-  faults: optional(kinds, 'kinds of faults; the seed turns each on or off', [...DEFAULT_SWARM_KINDS]),
+  faults: optional(faultKinds, 'kinds of faults; the seed turns each on or off', [...DEFAULT_SWARM_KINDS]),
   most: optional(integer(1, 50), 'most faults of one kind', 3),
   majority: optional(boolean, 'every key always keeps a quorum of replicas that no fault touches', true),
 });
 
 const trueOrFalse = v.pipe(
   boolean,
-  v.transform((on) => (on ? v.parse(ranges, {}) : undefined)),
+  v.transform((isEnabled) => (isEnabled ? v.parse(ranges, {}) : undefined)),
 );
 
-/** The seed chooses everything that the file does not specify. */
+/** `true` enables a swarm with the default ranges, and `false` parses to undefined. */
 export const swarmField = valueOrObject('true, false or ranges to draw from', trueOrFalse, ranges);
 
 export type SwarmRanges = v.InferOutput<typeof ranges>;

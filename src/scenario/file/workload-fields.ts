@@ -2,7 +2,7 @@ import { boolean, duration, durationOrZero, integer, LEVELS, oneOf, share, text,
 import { objectOf, optional } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
-/** Clients that watch keys. */
+/** The schema of `workload.watch`: clients that subscribe to changes of keys. */
 const watchField = withCheck(
   objectOf({
     watchers: optional(integer(1, 1000), 'number of watchers', 1),
@@ -11,13 +11,16 @@ const watchField = withCheck(
     room: optional(integer(1, 1_000_000), 'events that a watcher accepts at once', 16),
     think: optional(durationOrZero, 'ticks that it needs for each', 1),
   }),
-  ({ prefix, key }, reportMistake) => {
+  ({ prefix, key }, reportError) => {
     if (prefix !== undefined && key !== undefined)
-      reportMistake(['key'], 'prefix and key in one watch', 'one of them');
+      reportError(['key'], 'prefix and key in one watch', 'one of them');
   },
 );
 
-/** The workload of simulated clients. */
+/**
+ * The schema of a scenario file's `workload` section, which configures the simulated clients of the store.
+ * `planWorkload` fills in the defaults that depend on the profile.
+ */
 export const workloadField = withCheck(
   objectOf({
     kind: optional(
@@ -56,20 +59,20 @@ export const workloadField = withCheck(
     ttl: optional(duration, 'time to live of half of all written values'),
     singleWriter: optional(boolean, 'each key is written by one client only', false),
   }),
-  (values, reportMistake) => {
+  (values, reportError) => {
     const { batch = 1 } = values;
     if (batch > values.keys)
-      reportMistake(['batch'], `${batch} keys at once of ${values.keys}`, `at most keys, ${values.keys}`);
+      reportError(['batch'], `${batch} keys at once of ${values.keys}`, `at most keys, ${values.keys}`);
     if (batch > 1 && values.kind === 'counters')
-      reportMistake(
+      reportError(
         ['batch'],
         'counters that are incremented together',
         'one at a time: a client goes on from what it read',
       );
     if (batch > 1 && values.coordinator === 'owner')
-      reportMistake(['batch'], 'keys of several owners at once', 'coordinator any or one beside a batch');
+      reportError(['batch'], 'keys of several owners at once', 'coordinator any or one beside a batch');
     if (values.think !== undefined && values.every !== undefined) {
-      reportMistake(
+      reportError(
         ['every'],
         'think and every in one workload',
         'think for a closed loop, or every for an open one',

@@ -1,13 +1,13 @@
 import type { CST, Document } from 'yaml';
 import { Composer, LineCounter, Parser } from 'yaml';
-import type { Place, ScenarioMistake } from '../scenario-error.ts';
-import { ScenarioError, throwMistakes } from '../scenario-error.ts';
+import type { Diagnostic, Place } from '../scenario-error.ts';
+import { ScenarioError, throwIfErrors } from '../scenario-error.ts';
 import { convertNodes, MAX_DEPTH } from './convert-nodes.ts';
 import type { LocatedContent } from './positions.ts';
 
 const ALLOWED_FORM = 'one YAML 1.2 or JSON document';
 
-/** The allowed syntax, by the code of an error. The parser's message says what is wrong. */
+/** The "allowed" hint for specific error codes of the `yaml` package. */
 const ALLOWED_BY_CODE: Readonly<Record<string, string>> = {
   DUPLICATE_KEY: 'each name once',
   TAG_RESOLVE_FAILED: 'values without tags',
@@ -18,43 +18,44 @@ const ALLOWED_BY_CODE: Readonly<Record<string, string>> = {
 /** Errors after which the rest of the file is still parsed correctly. */
 const RECOVERABLE_ERRORS = ['DUPLICATE_KEY', 'TAG_RESOLVE_FAILED'];
 
-/** The content of a file, with its syntax errors. */
+/** A parsed file, with any recoverable syntax errors. */
 export interface YamlFile extends LocatedContent {
-  readonly mistakes: readonly ScenarioMistake[];
+  readonly diagnostics: readonly Diagnostic[];
 }
 
 /**
- * Parses YAML or JSON into plain values with their positions.
- * @throws ScenarioError if the file is empty, or has an error after which the rest cannot be parsed
+ * Parses YAML or JSON into plain values with their source positions.
+ * @throws ScenarioError if the file is empty or has an unrecoverable syntax error
  */
 export function readYaml(text: string, file: string): YamlFile {
-  const lines = new LineCounter();
+  const lineCounter = new LineCounter();
   const getPlace = (offset: number): Place => {
-    const { line, col } = lines.linePos(offset);
+    const { line, col } = lineCounter.linePos(offset);
     return { file, line: Math.max(1, line), column: Math.max(1, col) };
   };
-  const document = parseDocument(text, file, lines);
+  const document = parseDocument(text, file, lineCounter);
   const fileStart: Place = { file, line: 1, column: 1 };
   if (document === undefined) throw new ScenarioError(fileStart, 'the file is empty', ALLOWED_FORM);
-  const problems = [...document.errors, ...document.warnings].sort((a, b) => a.pos[0] - b.pos[0]);
-  const fatalIndex = problems.findIndex(({ code }) => !RECOVERABLE_ERRORS.includes(code));
-  const mistakes = problems
-    .slice(0, fatalIndex === -1 ? problems.length : fatalIndex + 1)
+  const parserErrors = [...document.errors, ...document.warnings].sort((a, b) => a.pos[0] - b.pos[0]);
+  // Errors after the first fatal one are probably its consequences, so they are dropped.
+  const fatalIndex = parserErrors.findIndex(({ code }) => !RECOVERABLE_ERRORS.includes(code));
+  const diagnostics = parserErrors
+    .slice(0, fatalIndex === -1 ? parserErrors.length : fatalIndex + 1)
     .map(({ code, message, pos }) => ({
       place: getPlace(pos[0]),
       problem: message.split('\n')[0] ?? code,
       allowed: ALLOWED_BY_CODE[code] ?? ALLOWED_FORM,
     }));
-  if (fatalIndex !== -1) throwMistakes(mistakes);
+  if (fatalIndex !== -1) throwIfErrors(diagnostics);
   const { contents } = document;
   if (contents === null) throw new ScenarioError(fileStart, 'the file is empty', ALLOWED_FORM);
-  return { ...convertNodes(document, contents, getPlace), mistakes };
+  return { ...convertNodes(document, contents, getPlace), diagnostics };
 }
 
-/** @throws ScenarioError if there is more than one document, or one that is nested too deeply */
-function parseDocument(text: string, file: string, lines: LineCounter): Document.Parsed | undefined {
+/** Parses the text's only document. Throws a `ScenarioError` if it is nested too deeply or followed by another. */
+function parseDocument(text: string, file: string, lineCounter: LineCounter): Document.Parsed | undefined {
   const composer = new Composer({
-    lineCounter: lines,
+    lineCounter,
     stringKeys: true,
     logLevel: 'error',
     resolveKnownTags: false,
@@ -63,28 +64,28 @@ function parseDocument(text: string, file: string, lines: LineCounter): Document
     merge: false,
   });
   const documents: Document.Parsed[] = [];
-  for (const token of new Parser(lines.addNewLine).parse(text)) {
-    const place = isTooDeep(token) ? { file, line: 1, column: 1 } : undefined;
-    if (place !== undefined) throw new ScenarioError(place, 'nested too deep', `at most ${MAX_DEPTH} levels`);
+  for (const token of new Parser(lineCounter.addNewLine).parse(text)) {
+    if (isTooDeep(token))
+      throw new ScenarioError({ file, line: 1, column: 1 }, 'nested too deep', `at most ${MAX_DEPTH} levels`);
     documents.push(...composer.next(token));
   }
   documents.push(...composer.end(true, text.length));
   const [first, second] = documents;
   if (second !== undefined && first?.errors.length === 0) {
-    const { line, col: column } = lines.linePos(second.range[0]);
+    const { line, col: column } = lineCounter.linePos(second.range[0]);
     throw new ScenarioError({ file, line, column }, 'another document begins', 'one document a file');
   }
   return first;
 }
 
 /**
- * Whether a token is nested more deeply than any testcase. The parser is recursive without a limit, and V8 may
- * abort near the end of its stack, so this checks the depth first, iteratively.
+ * Checks the nesting depth iteratively. The `yaml` package recurses without a limit, and V8 can abort the
+ * process when it nearly runs out of stack.
  */
 function isTooDeep(token: CST.Token): boolean {
   let level: readonly CST.Token[] = [token];
   for (let depth = 0; level.length > 0; depth += 1) {
-    // Each level of the content is two levels of tokens: a list or map, and its entry.
+    // A generous bound of two tokens per level. `convertNodes` enforces the exact limit.
     if (depth > 2 * MAX_DEPTH) return true;
     level = level.flatMap(listChildren);
   }

@@ -1,4 +1,4 @@
-/** Writes acts back as the entries of `faults` in a scenario file. */
+/** Converts acts (a scenario's scheduled steps) back to the entries of `faults` in a scenario file. */
 import type { Act } from '../act.ts';
 import { NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
 import { formatCall } from '../faults/compound/call.ts';
@@ -11,22 +11,26 @@ import { getLinkFault } from '../faults/link-faults.ts';
 import { formatRatio } from '../file/exact-ratio.ts';
 import type { HostSelector } from '../host-selector.ts';
 
-/** Names and values of a file, in order. */
+/** A map in a scenario file. Keys are written in insertion order. */
 export type Fields = Readonly<Record<string, unknown>>;
 
 /**
- * The entries of a file that expand into these acts. `paired`: a fault and its end are one entry, and the
- * entries are in the order of their numbers, as in the original file; acts of one tick follow that order.
+ * Returns entries that expand to exactly these acts.
+ * @param mergeEnds whether to merge each fault and its end into one entry with `until`, and to sort the
+ * entries by act number as in the original file. This is more readable, but can reorder acts that share a
+ * tick.
  */
-export function formatActs(acts: readonly Act[], paired: boolean): readonly Fields[] {
+export function formatActs(acts: readonly Act[], mergeEnds: boolean): readonly Fields[] {
   const entries: Fields[] = [];
-  const written = new Set<Act>();
+  const mergedEndActs = new Set<Act>();
   const requests = acts.filter((act) => act.kind === 'request');
-  const inOrder = paired ? [...acts].sort((a, b) => a.number - b.number) : acts;
-  for (const act of inOrder) {
-    if (written.has(act)) continue;
-    const endAct = paired ? inOrder.find((other) => !written.has(other) && isUntilOf(other, act)) : undefined;
-    if (endAct !== undefined) written.add(endAct);
+  const orderedActs = mergeEnds ? [...acts].sort((a, b) => a.number - b.number) : acts;
+  for (const act of orderedActs) {
+    if (mergedEndActs.has(act)) continue;
+    const endAct = mergeEnds
+      ? orderedActs.find((candidate) => !mergedEndActs.has(candidate) && isUntilOf(candidate, act))
+      : undefined;
+    if (endAct !== undefined) mergedEndActs.add(endAct);
     const numberField = act.number === (entries.length + 1) * NUMBERS_PER_ENTRY ? {} : { number: act.number };
     const entry =
       act.kind === 'request' ? withoutDefaultNumber(formatAct(act), requests.indexOf(act)) : formatAct(act);
@@ -35,23 +39,23 @@ export function formatActs(acts: readonly Act[], paired: boolean): readonly Fiel
   return entries;
 }
 
-/** Leaves out the number of a request if it would be the default. */
-function withoutDefaultNumber(entry: Fields, count: number): Fields {
-  const { request, ...others } = entry['operation'] as { readonly request: number };
-  return request === count ? { ...entry, operation: others } : entry;
+/** Omits a request's number if it equals the default, which is its index among all requests. */
+function withoutDefaultNumber(entry: Fields, requestIndex: number): Fields {
+  const { request, ...otherFields } = entry['operation'] as { readonly request: number };
+  return request === requestIndex ? { ...entry, operation: otherFields } : entry;
 }
 
 function formatEnd(end: Act): Fields {
   return { until: end.at, ...(end.kind === 'restart' ? formatDiskField(end.disk) : {}) };
 }
 
-/** Whether `end` is what an `until` of `begin` expands into. */
+/** Returns whether `end` is the act that an `until` field on `begin` would expand to. */
 function isUntilOf(end: Act, begin: Act): boolean {
-  const isNext = end.number === begin.number + 1 && end.at > begin.at;
-  return isNext && begin.kind !== 'set-loss' && isEndOf(end, begin);
+  const isNextAct = end.number === begin.number + 1 && end.at > begin.at;
+  return isNextAct && begin.kind !== 'set-loss' && isEndOf(end, begin);
 }
 
-/** Formats an act as an entry of a file's faults, without its number. */
+/** Converts one act to an entry of `faults`, without its `number` field. */
 export function formatAct(act: Act): Fields {
   const { at } = act;
   switch (act.kind) {

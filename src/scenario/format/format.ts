@@ -1,4 +1,4 @@
-/** Writes a scenario as YAML. */
+/** Serializes a scenario as YAML, for example to save a shrunk counterexample. */
 import type { Document, YAMLMap } from 'yaml';
 import { isCollection, isMap, isPair, isScalar, isSeq, parseDocument, Document as YamlDocument } from 'yaml';
 import { assert } from '../../lib/assert.ts';
@@ -10,28 +10,29 @@ import { ScenarioError } from '../scenario-error.ts';
 import { formatFields } from './scenario.ts';
 
 const LINE_WIDTH = 120;
-/** Values of up to this length, as JSON, stay in the line of their name. */
+/** A collection is written on one line if its JSON is at most this long. */
 const MAX_INLINE_LENGTH = 100;
-/** A long text that a folded block represents exactly. */
+/** Matches long strings that survive being written as a folded block. */
 const FOLDABLE_TEXT = /^\S\P{Cc}{100,}\S$/u;
 
 /**
- * Formats a scenario as a testcase file that is parsed as an equal one: random choices and expanded acts are
- * written out, each act with its number. A fault and its end are one entry, unless that would change the order
- * of acts.
+ * Returns a scenario file that parses back to an equal scenario, with all random choices and expanded acts
+ * spelled out. Each fault and its end become one entry, unless that would change the order of acts.
  */
 export function formatScenario(playedScenario: Scenario): string {
+  // Strip the loaded program and its runner, which exist only at run time.
   const { protocol, ...rest } = playedScenario;
   const { program: _, runner: __, ...protocolFields } = protocol ?? { file: '' };
   const scenario = protocol === undefined ? rest : { ...rest, protocol: protocolFields };
-  const readable = formatAsYaml(scenario, true);
-  if (isReadBack(readable, scenario)) return readable;
-  const exact = formatAsYaml(scenario, false);
-  assert(isReadBack(exact, scenario), 'a scenario is not read back as it was written');
-  return exact;
+  const readableText = formatAsYaml(scenario, { mergeEnds: true });
+  if (roundTrips(readableText, scenario)) return readableText;
+  const exactText = formatAsYaml(scenario, { mergeEnds: false });
+  assert(roundTrips(exactText, scenario), 'a scenario is not read back as it was written');
+  return exactText;
 }
 
-function isReadBack(text: string, scenario: Scenario): boolean {
+/** Returns whether `text` parses back to `scenario`. */
+function roundTrips(text: string, scenario: Scenario): boolean {
   try {
     const parsedScenario = buildScenario(parseScenario(text, 'the written scenario'), scenario.seed);
     return canonicalScenario(parsedScenario) === canonicalScenario(scenario);
@@ -41,21 +42,21 @@ function isReadBack(text: string, scenario: Scenario): boolean {
   }
 }
 
-function formatAsYaml(scenario: Scenario, paired: boolean): string {
-  const document = new YamlDocument(formatFields(scenario, paired), {
+function formatAsYaml(scenario: Scenario, { mergeEnds }: { readonly mergeEnds: boolean }): string {
+  const document = new YamlDocument(formatFields(scenario, mergeEnds), {
     aliasDuplicateObjects: false,
     version: '1.2',
   });
   return printDocument(document);
 }
 
-/** Prints YAML in the layout of the testcases. */
+/** Serializes a YAML document in the style of the files in `testcases/`. */
 export function printDocument(document: Document): string {
   setLayout(document);
   return document.toString({ lineWidth: LINE_WIDTH, flowCollectionPadding: true });
 }
 
-/** Lines of their own for top-level names, long texts and list entries; everything else stays in one line. */
+/** Folds long strings, puts each fault on its own line, and writes short collections inline. */
 function setLayout(document: Document): void {
   if (!isMap(document.contents)) return;
   for (const pair of document.contents.items) {
@@ -69,7 +70,7 @@ function setLayout(document: Document): void {
   }
 }
 
-/** Equal texts for equal scenarios: leaves out undefined values. */
+/** Returns a string that is the same for equal scenarios. The JSON round trip drops undefined values. */
 function canonicalScenario(scenario: Scenario): string {
   return canonicalText(JSON.parse(JSON.stringify(scenario)));
 }
@@ -77,26 +78,26 @@ function canonicalScenario(scenario: Scenario): string {
 /** Both sides of a comparison use the same seed, so its value does not matter. */
 const ANY_SEED = 1;
 
-/** Removes fields of a scenario file that have their default value. */
+/** Removes every field of a scenario file that makes no difference, by deleting each in turn and reparsing. */
 export function withoutDefaults(text: string): string {
   const document = parseDocument(text);
-  const meaning = canonicalMeaning(text);
-  if (meaning === undefined || !isMap(document.contents)) return text;
-  const shorten = ({ items }: YAMLMap): void => {
+  const originalScenario = tryCanonicalize(text);
+  if (originalScenario === undefined || !isMap(document.contents)) return text;
+  const removeDefaults = ({ items }: YAMLMap): void => {
     for (const pair of [...items]) {
       const index = items.indexOf(pair);
       items.splice(index, 1);
-      if (canonicalMeaning(printDocument(document)) === meaning) continue;
+      if (tryCanonicalize(printDocument(document)) === originalScenario) continue;
       items.splice(index, 0, pair);
-      if (isMap(pair.value)) shorten(pair.value);
+      if (isMap(pair.value)) removeDefaults(pair.value);
     }
   };
-  shorten(document.contents);
+  removeDefaults(document.contents);
   return printDocument(document);
 }
 
-/** Equal for texts of equal scenarios; undefined if a text is invalid. */
-function canonicalMeaning(text: string): string | undefined {
+/** Returns the canonical form of the scenario in `text`, or undefined if the text is invalid. */
+function tryCanonicalize(text: string): string | undefined {
   try {
     const scenario = buildScenario(parseScenario(text, 'the shortened scenario'), ANY_SEED);
     return canonicalScenario(scenario);

@@ -1,18 +1,24 @@
 import type { Fields } from './acts.ts';
 
-const HOST = /^n([1-9]\d*)$/;
+const DEFAULT_HOST_NAME = /^n([1-9]\d*)$/;
 
-/** Uses the names of the hosts in an entry of a file's faults. @param names of the hosts, in order */
+/**
+ * Replaces the default host names (n1, n2, …) in an entry of `faults` with custom ones, such as `shop1`.
+ * @param names the custom names, in host order
+ */
 export function renameHosts(entry: Fields, names: readonly string[]): Fields {
   const rename = (value: unknown): unknown => {
-    if (typeof value === 'string') return names[Number(HOST.exec(value)?.[1]) - 1] ?? value;
+    if (typeof value === 'string') {
+      const match = DEFAULT_HOST_NAME.exec(value);
+      return match === null ? value : (names[Number(match[1]) - 1] ?? value);
+    }
     if (Array.isArray(value)) return value.map(rename);
     if (typeof value !== 'object' || value === null) return value;
-    return mapFields(value as Fields, (_, part) => rename(part));
+    return mapFields(value as Fields, (_, member) => rename(member));
   };
-  // Only `by` names a host in a request; all other texts are data.
+  // In a client request, only `by` is a host. Other strings are user data that may merely look like one.
   const renameBy = (fields: Fields): Fields =>
-    mapFields(fields, (name, part) => (name === 'by' ? rename(part) : part));
+    mapFields(fields, (name, member) => (name === 'by' ? rename(member) : member));
   if ('call' in entry) return renameBy(entry);
   return mapFields(entry, (name, value) =>
     name === 'operation' ? renameBy(value as Fields) : rename(value),

@@ -12,19 +12,19 @@ import { formatAct, formatActs } from './acts.ts';
 import { renameHosts } from './rename-hosts.ts';
 
 /**
- * All fields that a file needs to be parsed as this scenario.
- * @param paired whether a fault and its end are one entry, as people write them
+ * Converts a scenario back to the top-level fields of a scenario file: the inverse of `buildScenario`.
+ * @param mergeEnds whether to write each fault and its end as one entry, as a person would
  */
-export function formatFields(scenario: Scenario, paired: boolean): Fields {
+export function formatFields(scenario: Scenario, mergeEnds: boolean): Fields {
   const { title, why, source, grading, seed, profile, settings, workload, heal, expectations, remarks } =
     scenario;
-  const { file, speaks, env, onError } = scenario.protocol ?? {};
-  const networkActs = paired ? scenario.acts.filter(isNetworkAct) : [];
+  const { file, onError } = scenario.protocol ?? {};
+  const networkActs = mergeEnds ? scenario.acts.filter(isNetworkAct) : [];
   const healAct = scenario.acts.find((act) => isHealAct(act, scenario));
   const joins = formatJoins(scenario);
   const faultActs = scenario.acts.filter((act) => !networkActs.includes(act) && act !== healAct);
   const names = listHostNames(scenario);
-  const faults = formatActs(faultActs, paired).map((entry) => renameHosts(entry, names));
+  const faults = formatActs(faultActs, mergeEnds).map((entry) => renameHosts(entry, names));
   return {
     title,
     ...(why === '' ? {} : { why }),
@@ -33,12 +33,7 @@ export function formatFields(scenario: Scenario, paired: boolean): Fields {
     seed,
     profile,
     ...(Object.keys(settings).length === 0 ? {} : { settings: { ...settings } }),
-    ...(file === undefined || file === SERVICES
-      ? {}
-      : {
-          protocol:
-            speaks === undefined ? file : { command: file, speaks, ...(env === undefined ? {} : { env }) },
-        }),
+    ...formatProtocol(scenario),
     ...(file === SERVICES ? { services: formatServices(scenario) } : {}),
     ...(onError === undefined ? {} : { onError }),
     ...(file === SERVICES ? {} : { cluster: formatCluster(scenario) }),
@@ -62,19 +57,26 @@ export function formatFields(scenario: Scenario, paired: boolean): Fields {
   };
 }
 
-/** Hosts that join later have entries of their own, with numbers above all others. */
+function formatProtocol({ protocol }: Scenario): Fields {
+  if (protocol === undefined || protocol.file === SERVICES) return {};
+  const { file, speaks, env } = protocol;
+  if (speaks === undefined) return { protocol: file };
+  return { protocol: { command: file, speaks, ...(env === undefined ? {} : { env }) } };
+}
+
+/** Returns a `join` entry for each host that joins late, numbered above all other entries. */
 function formatJoins({ acts, hosts }: Scenario): readonly Fields[] {
-  const firstEntry =
-    Math.ceil((acts.reduce((max, { number }) => Math.max(max, number), 0) + 1) / NUMBERS_PER_ENTRY) + 1;
+  const maxActNumber = acts.reduce((max, { number }) => Math.max(max, number), 0);
+  const firstEntryIndex = Math.ceil((maxActNumber + 1) / NUMBERS_PER_ENTRY) + 1;
   const joiningHosts = hosts.filter(({ joins }) => joins === true);
   return joiningHosts.map(({ number, startTick }, index) => ({
     at: startTick,
     join: `n${number}`,
-    number: (firstEntry + index) * NUMBERS_PER_ENTRY,
+    number: (firstEntryIndex + index) * NUMBERS_PER_ENTRY,
   }));
 }
 
-/** By default this many hosts start in each tick: see the field `starts` in `file/cluster-fields.ts`. */
+/** Must match the default of `starts` in `file/cluster-fields.ts`. */
 const DEFAULT_STARTS_PER_TICK = 4;
 
 function getDefaultStartTick(index: number): number {
@@ -101,7 +103,7 @@ function formatCluster(scenario: Scenario): Fields {
   };
 }
 
-/** Clients are listed among the services, with the time of their start. */
+/** Groups the hosts by service. Clients are written as services too, with an explicit start tick. */
 function formatServices({ hosts }: Scenario): Fields {
   const names = new Set(hosts.flatMap(({ process }) => process?.service ?? []));
   return Object.fromEntries(
@@ -109,8 +111,8 @@ function formatServices({ hosts }: Scenario): Fields {
       const serviceHosts = hosts.filter(({ process }) => process?.service === name);
       const { service: _, ...fields } = serviceHosts[0]?.process ?? {};
       const start = serviceHosts[0]?.startTick ?? 0;
-      const count = serviceHosts.length === 1 ? {} : { hosts: serviceHosts.length };
-      return [name, { ...fields, ...count, ...(start === 0 ? {} : { start }) }];
+      const hostsField = serviceHosts.length === 1 ? {} : { hosts: serviceHosts.length };
+      return [name, { ...fields, ...hostsField, ...(start === 0 ? {} : { start }) }];
     }),
   );
 }
@@ -156,7 +158,7 @@ function formatWatch({ watchers, selection, room, thinkTicks }: WatchPlan): Fiel
   return { watchers, ...(isSingleKey === true ? { key: prefix } : { prefix }), room, think: thinkTicks };
 }
 
-/** Whether an act belongs to `network`, apart from its latency. */
+/** Returns whether an act came from the file's `network` section rather than from `faults`. */
 function isNetworkAct(act: Act): boolean {
   if (act.kind !== 'install-fault' || act.at !== 0 || act.fault !== act.number) return false;
   const { linkFault } = act;
@@ -169,6 +171,7 @@ function formatNetworkAct(act: Act): Fields {
   return { reorder: { share: formatRatio(act.linkFault.ratio), by: act.linkFault.by } };
 }
 
+/** Returns whether an act came from the file's top-level `heal` field. */
 function isHealAct(act: Act, { heal }: Scenario): boolean {
   return act.kind === 'heal' && act.at === heal?.at && act.number === HEAL_ACT_NUMBER;
 }

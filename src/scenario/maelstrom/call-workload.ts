@@ -1,8 +1,8 @@
-/** The workloads of Maelstrom by name, and the interface by which each generates the requests of clients. */
+/** The names and types of the client workloads of Maelstrom, Jepsen's workbench for distributed systems. */
 import type { Json } from '../../lib/json.ts';
 import type { Dice } from '../../lib/random.ts';
 
-/** The workloads of Maelstrom. Source: doc/workloads.md of jepsen-io/maelstrom. */
+/** Source: doc/workloads.md in jepsen-io/maelstrom. */
 export const WORKLOAD_NAMES = [
   'echo',
   'unique-ids',
@@ -18,32 +18,32 @@ export const WORKLOAD_NAMES = [
 
 export type MaelstromWorkload = (typeof WORKLOAD_NAMES)[number];
 
-/** The body of a request, without the number of the message. */
+/** The body of a request, without its message ID. */
 export type CallBody = { readonly type: string } & { readonly [name: string]: Json };
 
-/** Parameters of the requests of a workload. */
+/** The parameters from which a workload generates its requests. */
 export interface CallPlan {
-  /** Names of the nodes, in order. */
+  /** The node names, from n0 up. */
   readonly nodes: readonly string[];
   readonly clients: number;
   readonly topology: TopologyName;
-  /** Number of keys of transactions. */
+  /** How many keys transactions use at a time. */
   readonly keyCount: number;
   readonly maxTxnLength: number;
   readonly maxWritesPerKey: number;
 }
 
-/** Topologies that `broadcast` suggests to nodes. */
+/** The topologies that the `broadcast` workload can suggest to nodes. */
 export const TOPOLOGIES = ['grid', 'line', 'total', 'tree', 'tree2', 'tree3', 'tree4'] as const;
 
 export type TopologyName = (typeof TOPOLOGIES)[number];
 
-/** One workload of Maelstrom: the requests of its clients. */
+/** Generates the client requests of one workload. */
 export interface CallWorkload {
-  /** Creates the request that each node gets before all others. */
+  /** Creates the request that each node receives before any other. */
   readonly createSetupCall?: (plan: CallPlan) => CallBody;
-  /** Starts a run. @returns a function that generates the requests one by one */
+  /** Returns a stateful generator for one run, which yields the next request on each call. */
   readonly createGenerator: (plan: CallPlan) => (dice: Dice) => CallBody;
-  /** The final reads of each client, after all faults have ended and nodes had time to converge. */
+  /** Requests that each client sends last, after all faults have ended and the nodes have had time to converge. */
   readonly finalCalls?: readonly CallBody[];
 }

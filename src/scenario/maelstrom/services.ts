@@ -1,4 +1,8 @@
-/** The services of Maelstrom, each on a host of its own to which nodes send messages. */
+/**
+ * Maelstrom's built-in services: three key-value stores (linearizable, sequentially consistent and
+ * last-write-wins) and a timestamp oracle. Each runs on an extra host, and the nodes under test call it by
+ * name.
+ */
 export const SERVICES = ['lin-kv', 'seq-kv', 'lww-kv', 'lin-tso'] as const;
 
 export type ServiceName = (typeof SERVICES)[number];

@@ -1,63 +1,65 @@
-/** The topologies of Maelstrom's workload `broadcast`: which nodes are told that they are neighbours. */
+/** Topologies for Maelstrom's `broadcast` workload, which tells each node who its neighbors are. */
 
 import type { ProgramCall } from '../act.ts';
 import type { TopologyName } from './call-workload.ts';
 import { getNodeName } from './node-names.ts';
 
-type Neighbours = Readonly<Record<string, readonly string[]>>;
+/** Maps each node name to the names of its neighbors. */
+type Topology = Readonly<Record<string, readonly string[]>>;
 
-/** The neighbours of each node. Source: the topologies of maelstrom/workload/broadcast.clj. */
-export function createTopology(name: TopologyName, nodes: readonly string[]): Neighbours {
-  const isNeighbour = NEIGHBOURS[name](nodes.length);
+/** Builds the named topology. Source: maelstrom/workload/broadcast.clj. */
+export function createTopology(name: TopologyName, nodes: readonly string[]): Topology {
+  const areNeighbors = NEIGHBOR_TESTS[name](nodes.length);
   return Object.fromEntries(
     nodes.map((node, index) => [
       node,
-      nodes.filter((_, other) => other !== index && isNeighbour(index, other)),
+      nodes.filter((_, otherIndex) => otherIndex !== index && areNeighbors(index, otherIndex)),
     ]),
   );
 }
 
-type AreNeighbours = (a: number, b: number) => boolean;
+/** Tells whether the nodes at two different indexes are neighbors. */
+type NeighborTest = (a: number, b: number) => boolean;
 
-const NEIGHBOURS: Readonly<Record<TopologyName, (count: number) => AreNeighbours>> = {
+const NEIGHBOR_TESTS: Readonly<Record<TopologyName, (count: number) => NeighborTest>> = {
   line: () => (a, b) => Math.abs(a - b) === 1,
   grid: (count) => {
     let side = 1;
     while (side * side < count) side += 1;
-    const getRow = (at: number) => Math.floor(at / side);
+    const getRow = (index: number) => Math.floor(index / side);
     return (a, b) => Math.abs(a - b) === side || (Math.abs(a - b) === 1 && getRow(a) === getRow(b));
   },
-  tree: () => areInTree(2),
-  tree2: () => areInTree(2),
-  tree3: () => areInTree(3),
-  tree4: () => areInTree(4),
+  tree: () => createTreeTest(2),
+  tree2: () => createTreeTest(2),
+  tree3: () => createTreeTest(3),
+  tree4: () => createTreeTest(4),
   total: () => () => true,
 };
 
-/** The children of node i begin at i · branches + 1. */
-function areInTree(branches: number): AreNeighbours {
+/** A tree in heap layout: the children of node i start at i · branches + 1. */
+function createTreeTest(branches: number): NeighborTest {
   const isParent = (a: number, b: number) => Math.floor((b - 1) / branches) === a;
   return (a, b) => (b > a ? isParent(a, b) : isParent(b, a));
 }
 
 const TOPOLOGY_PREFIX = '{"type":"topology",';
 
-/** Whether a call tells a program its neighbours. */
+/** Returns whether a call is a `topology` message. */
 export function isTopology({ body }: Pick<ProgramCall, 'body'>): boolean {
   return body.startsWith(TOPOLOGY_PREFIX);
 }
 
 /**
- * The body of a call after one host is removed, and those above it have moved down by one. Only a topology
- * contains names of nodes: the neighbours of the removed node become neighbours of each other, so that no node
- * is cut off.
+ * Rewrites a call's body for a scenario from which `removedHost` was deleted, with later hosts renumbered.
+ * Only topology messages contain node names. The removed node's neighbors are linked to each other, so that
+ * the graph stays connected.
  */
 export function withoutNode(body: string, removedHost: number, hosts: number): string {
   if (!isTopology({ body })) return body;
-  const { topology } = JSON.parse(body) as { readonly topology: Neighbours };
+  const { topology } = JSON.parse(body) as { readonly topology: Topology };
   const removedName = getNodeName(removedHost, hosts);
-  const formerNeighbours = topology[removedName] ?? [];
-  const names = new Map(
+  const removedNeighbors = topology[removedName] ?? [];
+  const newNames = new Map(
     Array.from({ length: hosts }, (_, index) => index + 1)
       .filter((host) => host !== removedHost)
       .map((host) => [
@@ -65,19 +67,15 @@ export function withoutNode(body: string, removedHost: number, hosts: number): s
         getNodeName(host > removedHost ? host - 1 : host, hosts - 1),
       ]),
   );
+  const getNewName = (node: string): string => newNames.get(node) ?? node;
   const remaining = Object.entries(topology)
     .filter(([node]) => node !== removedName)
-    .map(([node, neighbours]) => {
-      const allNeighbours = formerNeighbours.includes(node)
-        ? [...neighbours, ...formerNeighbours]
-        : neighbours;
-      const otherNeighbours = new Set(
-        allNeighbours.filter((other) => other !== removedName && other !== node),
-      );
-      return [
-        names.get(node) ?? node,
-        [...otherNeighbours].map((other) => names.get(other) ?? other),
-      ] as const;
+    .map(([node, oldNeighbors]) => {
+      const addedNeighbors = removedNeighbors.includes(node) ? removedNeighbors : [];
+      const neighbors = new Set([...oldNeighbors, ...addedNeighbors]);
+      neighbors.delete(removedName);
+      neighbors.delete(node);
+      return [getNewName(node), [...neighbors].map(getNewName)] as const;
     });
   return JSON.stringify({ type: 'topology', topology: Object.fromEntries(remaining) });
 }

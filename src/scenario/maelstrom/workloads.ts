@@ -1,74 +1,75 @@
-/** Generates the requests of clients for each workload of Maelstrom. */
+/** Generates the client requests for each workload of Maelstrom, Jepsen's workbench for distributed systems. */
 import type { Dice } from '../../lib/random.ts';
 import type { CallBody, CallPlan, CallWorkload, MaelstromWorkload } from './call-workload.ts';
 import { createTopology } from './topology.ts';
 
 const READ: CallBody = { type: 'read' };
 
-/** Half of the requests read, the others write 0, 1, 2 … */
-function createReadOrWrite(write: (value: number) => CallBody): CallWorkload['createGenerator'] {
+/** Half of the requests are reads. The others write the unique values 0, 1, 2, … */
+function createReadOrWrite(createWrite: (value: number) => CallBody): CallWorkload['createGenerator'] {
   return () => {
-    let next = 0;
+    let writeCount = 0;
     return (dice) => {
       if (dice.below(2) === 0) return READ;
-      next += 1;
-      return write(next - 1);
+      writeCount += 1;
+      return createWrite(writeCount - 1);
     };
   };
 }
 
-function createCounterWorkload(delta: (dice: Dice) => number): CallWorkload {
+function createCounterWorkload(drawDelta: (dice: Dice) => number): CallWorkload {
   return {
-    createGenerator: () => (dice) => (dice.below(2) === 0 ? READ : { type: 'add', delta: delta(dice) }),
+    createGenerator: () => (dice) => (dice.below(2) === 0 ? READ : { type: 'add', delta: drawDelta(dice) }),
     finalCalls: [READ],
   };
 }
 
 /**
- * Number of requests to one key before the next one, since long histories of a key take long to check. Source:
+ * Clients move on to a new key after this many requests, because long histories are slow to check. Source:
  * jepsen/tests/linearizable_register.clj.
  */
 const REQUESTS_PER_KEY = 20;
-const VALUES = 5;
+const DISTINCT_VALUES = 5;
 
 const linKv: CallWorkload = {
   createGenerator: ({ nodes, clients }) => {
     const concurrentKeys = Math.max(1, Math.floor(clients / (2 * nodes.length)));
-    let count = 0;
+    let requestCount = 0;
     return (dice) => {
-      const key =
-        Math.floor(count / (REQUESTS_PER_KEY * concurrentKeys)) * concurrentKeys + (count % concurrentKeys);
-      count += 1;
-      const value = () => dice.below(VALUES);
+      const round = Math.floor(requestCount / (REQUESTS_PER_KEY * concurrentKeys));
+      const key = round * concurrentKeys + (requestCount % concurrentKeys);
+      requestCount += 1;
+      const drawValue = () => dice.below(DISTINCT_VALUES);
       if (dice.below(2) === 0) return { type: 'read', key };
       return dice.below(3) === 0
-        ? { type: 'write', key, value: value() }
-        : { type: 'cas', key, from: value(), to: value() };
+        ? { type: 'write', key, value: drawValue() }
+        : { type: 'cas', key, from: drawValue(), to: drawValue() };
     };
   },
 };
 
-/** Number of concurrent logs, and of requests before a client chooses other logs to read. */
-const LOGS = 4;
+/** The number of logs in use at a time. */
+const ACTIVE_LOGS = 4;
+/** On average, one in this many requests assigns the client a new set of logs to poll. */
 const REQUESTS_PER_ASSIGNMENT = 8;
 
 const kafka: CallWorkload = {
   createGenerator: ({ maxWritesPerKey }) => {
-    let sent = 0;
+    let sentCount = 0;
     return (dice) => {
-      const firstLog = Math.floor(sent / (LOGS * maxWritesPerKey)) * LOGS;
-      const key = () => `${firstLog + dice.below(LOGS)}`;
+      const firstLog = Math.floor(sentCount / (ACTIVE_LOGS * maxWritesPerKey)) * ACTIVE_LOGS;
+      const drawKey = () => `${firstLog + dice.below(ACTIVE_LOGS)}`;
       if (dice.below(REQUESTS_PER_ASSIGNMENT) === 0)
-        return { type: 'assign', keys: [...new Set([key(), key(), key()])].sort() };
+        return { type: 'assign', keys: [...new Set([drawKey(), drawKey(), drawKey()])].sort() };
       if (dice.below(2) === 0) return { type: 'poll' };
-      sent += 1;
-      return { type: 'send', key: key(), msg: sent };
+      sentCount += 1;
+      return { type: 'send', key: drawKey(), msg: sentCount };
     };
   },
   finalCalls: [{ type: 'poll-all' }],
 };
 
-/** The requests of clients in each workload of Maelstrom. */
+/** All workloads, by name. */
 export const WORKLOADS: Readonly<Record<MaelstromWorkload, CallWorkload>> = {
   broadcast: {
     createSetupCall: ({ topology, nodes }) => ({
@@ -87,18 +88,17 @@ export const WORKLOADS: Readonly<Record<MaelstromWorkload, CallWorkload>> = {
   kafka,
   'lin-kv': linKv,
   'pn-counter': createCounterWorkload((dice) => dice.below(10) - 5),
-  'txn-list-append': { createGenerator: drawTransactions('append') },
-  'txn-rw-register': { createGenerator: drawTransactions('w') },
+  'txn-list-append': { createGenerator: createTransactionGenerator('append') },
+  'txn-rw-register': { createGenerator: createTransactionGenerator('w') },
   'unique-ids': { createGenerator: () => () => ({ type: 'generate' }) },
 };
 
 /**
- * Random transactions on a few keys at a time. A key is replaced by a new one after enough writes. The first
- * key is chosen half of the time, the next a quarter, and so on. Source: `wr-txns` in elle/rw_register.clj and
- * its exponential distribution.
- * @param write name of the write operation
+ * Generates random transactions over `keyCount` active keys. A key is retired after `maxWritesPerKey` writes.
+ * Keys are exponentially distributed: the first is picked half of the time, the second a quarter, and so on.
+ * Source: `wr-txns` in elle/rw_register.clj.
  */
-function drawTransactions(write: 'append' | 'w'): (plan: CallPlan) => (dice: Dice) => CallBody {
+function createTransactionGenerator(writeOp: 'append' | 'w'): (plan: CallPlan) => (dice: Dice) => CallBody {
   return ({ keyCount, maxTxnLength, maxWritesPerKey }) => {
     const activeKeys = Array.from({ length: keyCount }, (_, key) => ({ key, writes: 0 }));
     let newestKey = keyCount - 1;
@@ -112,7 +112,7 @@ function drawTransactions(write: 'append' | 'w'): (plan: CallPlan) => (dice: Dic
         newestKey += 1;
         activeKeys[index] = { key: newestKey, writes: 0 };
       }
-      return [write, chosenKey.key, chosenKey.writes];
+      return [writeOp, chosenKey.key, chosenKey.writes];
     };
     return (dice) => ({
       type: 'txn',

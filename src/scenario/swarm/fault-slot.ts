@@ -1,40 +1,40 @@
-/** What a swarm gives a fault to draw its entry from: a period, the hosts that it may affect, and random choices. */
+/** The interface between a swarm (a randomly generated scenario) and the generators of individual faults. */
 import type { SwarmRandom } from './swarm-random.ts';
 
-/** The hosts that a swarm may affect, and until when. */
+/** The hosts that a swarm's faults may hit, and the tick by which they must end. */
 export interface SwarmTargets {
-  /** Hosts that may fail, in random order. */
+  /** The hosts that faults may hit, in random order. */
   readonly victims: readonly number[];
-  /** Hosts that must not fail. */
+  /** The hosts that must stay healthy. */
   readonly untouched: readonly number[];
-  /** Hosts that may start late and join. */
+  /** The hosts that may start late and join the cluster. */
   readonly newcomers: readonly number[];
   readonly healAt: number;
 }
 
-/** A fault that a swarm still has to draw: the `nth` of its kind, from 0. `number` is that of the act. */
+/** The input for generating one fault. */
 export interface FaultSlot extends SwarmTargets {
+  /** The index of this fault among those of its kind, from 0. */
   readonly nth: number;
+  /** The fault's start, end and act number, ready to be spread into an entry. */
   readonly period: { readonly at: number; readonly until: number; readonly number: number };
-  /** Time and act number for a second entry, which begins when the period ends. */
+  /** The start and act number for an optional second entry, which begins when the period ends. */
   readonly followUp: { readonly at: number; readonly number: number };
-  /** Random choices, each by a name of its own. */
+  /** Random numbers reserved for this fault. */
   readonly draws: SwarmRandom;
 }
 
-/** An entry of a file whose fields are not known yet, since each fault has its own type. */
+/** A generated entry for a scenario's `faults` list. `what` names the fault; the other fields depend on it. */
 export interface DrawnEntry {
   readonly what: string;
   readonly at: number;
   readonly [field: string]: unknown;
 }
 
-/**
- * Returns the faults that are drawn: one, two that belong together, or none if no host may be affected in this way.
- */
+/** Generates one fault, as one or two entries. Returns none if the slot does not allow this fault. */
 export type DrawFault = (slot: FaultSlot) => readonly DrawnEntry[];
 
-/** Chooses one of the victims for `draw`. Nothing is drawn if no host may fail. */
+/** Wraps a generator that needs a randomly picked victim. Generates nothing if there are no victims. */
 export function withVictim(
   draw: (slot: FaultSlot & { readonly victim: number }) => readonly DrawnEntry[],
 ): DrawFault {
@@ -42,17 +42,17 @@ export function withVictim(
     slot.victims.length === 0 ? [] : draw({ ...slot, victim: slot.draws.pick('host', slot.victims) });
 }
 
-/** Some of the victims. */
+/** Returns a random, nonempty subset of the victims. */
 export function drawVictims({ victims, draws }: FaultSlot): readonly number[] {
   return victims.slice(0, 1 + draws.dice('count').below(victims.length));
 }
 
-/** A random delay in ticks. */
+/** Returns a random delay of 1 to 40 ticks. */
 export function drawTicks({ draws }: FaultSlot): number {
   return 1 + draws.dice('by').below(40);
 }
 
-/** A random share of packets, from 1 % on. */
+/** Returns a random fraction from 1% to `maxPercent`. */
 export function drawShare({ draws }: FaultSlot, { maxPercent }: { readonly maxPercent: number }) {
   return { numerator: 1 + draws.dice('share').below(maxPercent), denominator: 100 };
 }

@@ -27,7 +27,7 @@ import { drawLatency } from '../faults/links/latency.ts';
 import { drawLoss } from '../faults/links/loss.ts';
 import { drawReorder } from '../faults/links/reorder.ts';
 
-/** Default choices of a swarm. Adding one would change every such run. */
+/** The fault kinds that a swarm uses unless its file lists others. Adding one would change existing runs. */
 const DEFAULT_FAULTS = {
   crash: drawCrash,
   pause: drawPause,
@@ -47,8 +47,9 @@ const DEFAULT_FAULTS = {
 };
 
 /**
- * All faults that a swarm may choose, in the order of their numbers: add new ones at the end. Some may affect
- * any host, lose durable data or change the owners of the ring, which not every guarantee tolerates.
+ * The generators for all fault kinds that a swarm (a randomly generated scenario) can use. The order
+ * determines act numbers, so append new kinds at the end. The non-default kinds can hit any host, lose
+ * durable data or change the ring's owners, which not every guarantee tolerates.
  */
 export const SWARM_FAULTS = {
   ...DEFAULT_FAULTS,

@@ -3,29 +3,30 @@ import { Dice, openStream } from '../../lib/random.ts';
 export type Range = { readonly min: number; readonly max: number };
 
 /**
- * The random choices of a swarm. Each has a stream by name, so that a new choice does not change the others.
+ * The source of randomness for a swarm (a randomly generated scenario). Each choice has a name and its own
+ * seeded stream, so adding a choice never changes the others, and the same name always gives the same result.
  */
 export class SwarmRandom {
   readonly #seed: number;
   readonly #prefix: string;
 
-  /** @param prefix prefix of the names, a path that ends with a slash */
+  /** @param prefix prepended to all names; empty or ending in a slash */
   constructor(seed: number, prefix = '') {
     this.#seed = seed;
     this.#prefix = prefix;
   }
 
-  /** The choices about one part. */
+  /** Returns a source whose names are scoped under `part`. */
   forPart(part: string): SwarmRandom {
     return new SwarmRandom(this.#seed, `${this.#prefix}${part}/`);
   }
 
-  /** The random numbers for one choice. */
+  /** Returns a fresh generator for the named choice. */
   dice(name: string): Dice {
     return new Dice(openStream(this.#seed, `swarm/${this.#prefix}${name}`));
   }
 
-  /** Uniform in min … max. */
+  /** Returns a uniform integer from `min` to `max`, inclusive. */
   integer(name: string, { min, max }: Range): number {
     return min + this.dice(name).below(max - min + 1);
   }

@@ -1,12 +1,14 @@
-/** The entry `call`: a single request of a client to a Maelstrom program, at a given tick. */
 import type { ProgramCall } from '../../act.ts';
 import type { FieldKit } from '../../file/field-kit.ts';
 import { compoundFault } from './compound-fault.ts';
 
-/** Timeout of a client of Maelstrom. Unit: ticks. Source: `default-timeout` in maelstrom/client.clj. */
+/** Default timeout of a Maelstrom client. Source: `default-timeout` in maelstrom/client.clj. */
 export const CALL_TIMEOUT_TICKS = 5000;
 
-/** A single call of a client to a program. */
+/**
+ * Defines the `call` entry of a scenario's `faults` list: a client sends one request to a Maelstrom program
+ * at a given tick. It is not a fault, but is scheduled like one.
+ */
 export const call = compoundFault({
   meaning: 'a client sends one request to a program, in the words of Maelstrom',
   end: 'once',
@@ -26,10 +28,13 @@ export const call = compoundFault({
 });
 
 function defineFields({ scalar, host, optional, described, duration, integer, trueOnly }: FieldKit) {
-  const body = scalar<string>((input) => (typeof input === 'string' && hasType(input) ? input : undefined), {
-    allowed: 'JSON with a type: \'{"type":"read"}\'',
-    json: { type: 'string' },
-  });
+  const body = scalar<string>(
+    (input) => (typeof input === 'string' && isJsonWithType(input) ? input : undefined),
+    {
+      allowed: 'JSON with a type: \'{"type":"read"}\'',
+      json: { type: 'string' },
+    },
+  );
   return {
     call: described(body, 'body of the message, as JSON'),
     client: optional(integer(1, 100_000), 'client that sends it, and waits for the reply', 1),
@@ -39,7 +44,7 @@ function defineFields({ scalar, host, optional, described, duration, integer, tr
   };
 }
 
-function hasType(text: string): boolean {
+function isJsonWithType(text: string): boolean {
   try {
     const value = JSON.parse(text) as { readonly type?: unknown } | null;
     return typeof value === 'object' && typeof value?.type === 'string';
@@ -48,7 +53,7 @@ function hasType(text: string): boolean {
   }
 }
 
-/** Formats a call as the fields of a file. */
+/** Converts a call back to the fields of a scenario file, omitting defaults. */
 export function formatCall(act: ProgramCall): Readonly<Record<string, unknown>> {
   const { client, by, body, timeoutTicks, isFinal } = act;
   return {

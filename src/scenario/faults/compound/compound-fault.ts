@@ -1,45 +1,51 @@
-import type { Expansion, UnnumberedAct } from '../../expand/expansion.ts';
+import type { ExpansionContext, UnnumberedAct } from '../../expand/expansion.ts';
 import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { FieldSchemas } from '../../file/schema-builders.ts';
-import type { ReportMistake } from '../../file/with-check.ts';
+import type { ReportError } from '../../file/with-check.ts';
 
-/** When an entry of a file begins, and how it is identified. */
+/** The scheduling fields that all entries in a scenario's `faults` list share. */
 export type EntryTimes = {
   readonly at: number;
   readonly until?: number;
-  /** The number of its first act. */
+  /** The number of the entry's first act. Act numbers key random choices. */
   readonly number?: number;
-  /** The name by which `remove` ends it; for faults of links. */
+  /** For network faults: the ID by which a `remove` entry can end the fault. */
   readonly fault?: number;
 };
 
+/**
+ * How an entry ends. `once`: it has no separate end. `until`: at the tick in its `until` field. `links`: at
+ * `until`, or when a `remove` entry names it.
+ */
 export type FaultEnd = 'once' | 'until' | 'links';
 
-/** An entry of a file that expands into other faults, or into acts that are not faults, such as requests. */
+/**
+ * Defines a kind of entry in a scenario's `faults` list that expands into arbitrary acts (single scheduled
+ * steps): several simpler faults, or something that is not a fault, such as a client request.
+ */
 export interface CompoundFault<Fields extends FieldSchemas> {
-  /** One line for `help scenario`. */
+  /** A one-line description for `help scenario`. */
   readonly meaning: string;
-  /** How it ends. `once`: it is over at once. `until`: at that field. `links`: also by `remove`, which names its `fault`. */
   readonly end: FaultEnd;
-  /** Its own fields, besides those for its time. */
+  /** Builds the schemas of the entry's own fields, in addition to `EntryTimes`. */
   readonly fields: (kit: FieldKit) => Fields;
-  /** Checks the fields against each other. */
+  /** Validates constraints that involve several fields. */
   readonly check?: (
     entry: EntryTimes & FieldValues<Fields>,
-    reportMistake: ReportMistake,
-    expansion: Expansion,
+    reportError: ReportError,
+    context: ExpansionContext,
   ) => void;
-  /** The acts that the entry stands for. @param firstNumber the number of the first act; the others count up from it */
+  /** Expands the entry. The returned acts will be numbered consecutively from `firstNumber`. */
   readonly acts: (
     entry: EntryTimes & FieldValues<Fields>,
     firstNumber: number,
-    expansion: Expansion,
+    context: ExpansionContext,
   ) => readonly UnnumberedAct[];
-  /** Whether the fault causes no failures, so that it may come after `heal`. */
+  /** Set if the entry breaks nothing, so that it may be scheduled after the scenario's `heal`. */
   readonly isHarmless?: true;
 }
 
-/** Returns the fault unchanged, with types inferred from `fields`. */
+/** Identity function that infers the types of the callbacks from `fields`. */
 export function compoundFault<Fields extends FieldSchemas>(
   fault: CompoundFault<Fields>,
 ): CompoundFault<Fields> {

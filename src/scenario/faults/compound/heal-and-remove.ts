@@ -1,6 +1,6 @@
-/** The entries that end other faults: all of them, or one fault of links. */
 import { compoundFault } from './compound-fault.ts';
 
+/** Defines the `heal` entry of a scenario's `faults` list, which ends all active faults. */
 export const heal = compoundFault({
   meaning: 'ends all faults at this moment, besides the heal of the whole file',
   end: 'once',
@@ -9,6 +9,7 @@ export const heal = compoundFault({
   isHarmless: true,
 });
 
+/** Defines the `remove` entry, which ends the one network fault whose `fault` field has the given ID. */
 export const remove = compoundFault({
   meaning: 'ends a fault of links early',
   end: 'once',

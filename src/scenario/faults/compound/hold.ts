@@ -1,19 +1,19 @@
-/** The fault `hold`: all packets from and to some hosts wait until it ends. */
 import { chooseHosts } from '../../expand/choose-hosts.ts';
 import { installFaults } from '../../expand/expansion.ts';
 import { withVictim } from '../../swarm/fault-slot.ts';
 import type { LinkFault } from '../link-faults.ts';
 import { compoundFault } from './compound-fault.ts';
 
+/** Defines the `hold` fault of scenario files: packets from and to some hosts are buffered until the fault ends. */
 export const hold = compoundFault({
   meaning: 'packets from and to these hosts wait, and continue in order when it ends',
   end: 'until',
   fields: ({ fixedHosts, described }) => ({ hold: described(fixedHosts, 'which hosts') }),
-  acts: (entry, firstNumber, expansion) =>
-    installFaults(entry, firstNumber, holdLinks(chooseHosts(entry.hold, expansion, firstNumber))),
+  acts: (entry, firstNumber, context) =>
+    installFaults(entry, firstNumber, holdLinks(chooseHosts(entry.hold, context, firstNumber))),
 });
 
-/** Holds back all packets from and to these hosts. */
+/** Returns the two link faults that hold all outgoing and all incoming packets of `hosts`. */
 export function holdLinks(hosts: readonly number[]): readonly LinkFault[] {
   return [
     { kind: 'hold', links: { from: hosts } },
@@ -21,5 +21,5 @@ export function holdLinks(hosts: readonly number[]): readonly LinkFault[] {
   ];
 }
 
-/** For swarms: holds the packets of one host. */
+/** Generator for swarms (random scenarios): holds the packets of one host. */
 export const drawHold = withVictim(({ period, victim }) => [{ what: 'hold', ...period, hold: [victim] }]);

@@ -1,8 +1,10 @@
-/** The entry `join`: a host starts late, and joins the running cluster. */
 import type { DrawFault } from '../../swarm/fault-slot.ts';
 import { compoundFault } from './compound-fault.ts';
 
-/** It needs no act, since the plan of the host has its start. */
+/**
+ * Defines the `join` entry of a scenario's `faults` list: a host starts late and joins the running cluster.
+ * It expands to no acts, because `buildScenario` turns it into the host's start tick.
+ */
 export const join = compoundFault({
   meaning: 'a host starts only now',
   end: 'once',
@@ -11,7 +13,7 @@ export const join = compoundFault({
   isHarmless: true,
 });
 
-/** For swarms: the next of the hosts that may start late. */
+/** Generator for swarms (random scenarios): starts the next of the hosts reserved for late joins, if any is left. */
 export const drawJoin: DrawFault = ({ period: { at, number }, newcomers, nth }) => {
   const newcomer = newcomers[nth];
   return newcomer === undefined ? [] : [{ what: 'join', at, number, join: newcomer }];

@@ -1,8 +1,11 @@
-/** The fault `oneWay`: an asymmetric partition, in which packets pass in one direction only. */
 import { chooseHosts } from '../../expand/choose-hosts.ts';
 import { installFaults } from '../../expand/expansion.ts';
 import { compoundFault } from './compound-fault.ts';
 
+/**
+ * Defines the `oneWay` fault of scenario files: an asymmetric partition that drops packets from the `from`
+ * hosts to the `to` hosts, but not the reverse. A host on both sides counts as a sender.
+ */
 export const oneWay = compoundFault({
   meaning: 'links are cut in one direction',
   end: 'links',
@@ -12,9 +15,9 @@ export const oneWay = compoundFault({
       'which links',
     ),
   }),
-  acts: (entry, firstNumber, expansion) => {
-    const from = chooseHosts(entry.oneWay.from, expansion, firstNumber, 'from');
-    const to = chooseHosts(entry.oneWay.to, expansion, firstNumber, 'to').filter(
+  acts: (entry, firstNumber, context) => {
+    const from = chooseHosts(entry.oneWay.from, context, firstNumber, 'from');
+    const to = chooseHosts(entry.oneWay.to, context, firstNumber, 'to').filter(
       (host) => !from.includes(host),
     );
     return installFaults(entry, firstNumber, [{ kind: 'partition', groups: [from, to], oneWay: true }]);

@@ -1,11 +1,10 @@
-/** The entry `operation`: a single request of a client to the store, at a given tick. */
 import type { Key } from '../../../core/ids.ts';
 import type { Level, Operation } from '../../../core/operation.ts';
 import type { Ticks } from '../../../core/time.ts';
 import { must } from '../../../lib/assert.ts';
 import type { Act } from '../../act.ts';
 import type { FieldKit } from '../../file/field-kit.ts';
-import type { ReportMistake } from '../../file/with-check.ts';
+import type { ReportError } from '../../file/with-check.ts';
 import { compoundFault } from './compound-fault.ts';
 
 const VERBS = ['create', 'read', 'update', 'put', 'delete', 'cas'] as const;
@@ -20,10 +19,13 @@ type OperationFields = { readonly [verb in (typeof VERBS)[number]]?: string } & 
   readonly expect?: string | null;
 };
 
-/** The number of a request to which the file gives none. `expandActs` replaces it. */
+/** Placeholder for a request that the file does not number. `expandActs` assigns the real number. */
 export const UNNUMBERED_REQUEST = -1;
 
-/** A single request of a client. */
+/**
+ * Defines the `operation` entry of a scenario's `faults` list: a client sends one request to the store at a
+ * given tick. It is not a fault, but is scheduled like one.
+ */
 export const operation = compoundFault({
   meaning: 'a client sends one request',
   end: 'once',
@@ -73,13 +75,13 @@ function defineFields({
   const by = choice('any or a host', [anyHost, host], (input) =>
     typeof input === 'string' && input !== 'any' ? host : anyHost,
   );
-  const expected = choice('the value that it should find, or null', [value, nullOnly], (input) =>
+  const expectedValue = choice('the value that it should find, or null', [value, nullOnly], (input) =>
     input === null ? nullOnly : value,
   );
   const valueOrNull = choice('a value, or null', [value, nullOnly], (input) =>
     input === null ? nullOnly : value,
   );
-  const field = withCheck(
+  const operationField = withCheck(
     objectOf({
       create: optional(key, 'writes a key that must not exist'),
       read: optional(key, 'reads a key'),
@@ -93,39 +95,43 @@ function defineFields({
       sloppy: optional(trueOnly, 'a write that counts hints for absent replicas; it promises nothing'),
       ttl: optional(duration, 'time to live of the written value'),
       by: optional(by, 'host that the client asks; any: a random one that is up', 'any'),
-      expect: optional(expected, 'value that a read must find, for the checker expected-reads; null: none'),
+      expect: optional(
+        expectedValue,
+        'value that a read must find, for the checker expected-reads; null: none',
+      ),
       request: optional(actNumber, 'number of the operation, from 0'),
     }),
     checkVerb,
   );
-  return { operation: described(field, 'what it asks for') };
+  return { operation: described(operationField, 'what it asks for') };
 }
 
-function checkVerb(fields: OperationFields, reportMistake: ReportMistake): void {
+/** Checks that the operation has exactly one verb, and only the fields that this verb takes. */
+function checkVerb(fields: OperationFields, reportError: ReportError): void {
   const [verb, secondVerb] = VERBS.filter((name) => fields[name] !== undefined);
-  if (verb === undefined) return reportMistake([], 'nothing is asked', ALLOWED_VERBS);
+  if (verb === undefined) return reportError([], 'nothing is asked', ALLOWED_VERBS);
   if (secondVerb !== undefined)
-    return reportMistake([secondVerb], `${verb} and ${secondVerb} in one operation`, ALLOWED_VERBS);
+    return reportError([secondVerb], `${verb} and ${secondVerb} in one operation`, ALLOWED_VERBS);
   if (verb !== 'read' && verb !== 'delete' && fields.expect !== undefined)
-    reportMistake(['expect'], `${verb} finds nothing`, 'expect with read');
+    reportError(['expect'], `${verb} finds nothing`, 'expect with read');
   if (verb === 'cas') {
     if (fields.from === undefined || fields.value === undefined)
-      reportMistake(['cas'], 'cas without both sides', 'from and value beside it, null for nothing');
+      reportError(['cas'], 'cas without both sides', 'from and value beside it, null for nothing');
     return;
   }
-  if (fields.from !== undefined) reportMistake(['from'], `${verb} expects nothing`, 'from with cas');
-  const writes = verb !== 'read' && verb !== 'delete';
-  if (writes && fields.value === undefined)
-    reportMistake([verb], `${verb} without a value`, 'a value beside it');
-  if (writes && fields.value === null)
-    reportMistake(['value'], `${verb} of nothing`, 'a text; null with cas only');
-  if (!writes && fields.ttl !== undefined)
-    reportMistake(['ttl'], `${verb} takes no ttl`, 'a ttl with create, update, put or cas');
-  if (!writes && fields.value !== undefined)
-    reportMistake(['value'], `${verb} takes no value`, 'a value with create, update or put');
+  if (fields.from !== undefined) reportError(['from'], `${verb} expects nothing`, 'from with cas');
+  const isWrite = verb !== 'read' && verb !== 'delete';
+  if (isWrite && fields.value === undefined)
+    reportError([verb], `${verb} without a value`, 'a value beside it');
+  if (isWrite && fields.value === null)
+    reportError(['value'], `${verb} of nothing`, 'a text; null with cas only');
+  if (!isWrite && fields.ttl !== undefined)
+    reportError(['ttl'], `${verb} takes no ttl`, 'a ttl with create, update, put or cas');
+  if (!isWrite && fields.value !== undefined)
+    reportError(['value'], `${verb} takes no value`, 'a value with create, update or put');
 }
 
-/** Null for a deletion, and for a read, which writes nothing. */
+/** Returns the value that an operation writes, or null for a read or delete. */
 export function getWrittenValue(operation: Operation): string | null {
   return operation.kind === 'read' || operation.kind === 'delete' ? null : operation.value;
 }
@@ -153,23 +159,19 @@ function toBaseOperation(fields: OperationFields): Operation {
   return { kind: 'read', key: must(fields.read, 'the key of an operation') as Key };
 }
 
-/** Formats a request as the fields of a file. */
+/** Converts a request back to the fields of a scenario file. */
 export function formatRequest(
   act: Extract<Act, { readonly kind: 'request' }>,
 ): Readonly<Record<string, unknown>> {
-  const clientOperation = act.operation;
+  const { operation: clientOperation, by, expected, absent, request } = act;
   const writtenValue = getWrittenValue(clientOperation);
-  return {
-    [clientOperation.kind]: clientOperation.key,
-    ...(clientOperation.kind === 'cas'
-      ? { from: clientOperation.expected, value: clientOperation.value }
-      : {}),
-    ...(clientOperation.kind === 'cas' || writtenValue === null ? {} : { value: writtenValue }),
-    ...(clientOperation.level === undefined ? {} : { level: clientOperation.level }),
-    ...(clientOperation.sloppy === true ? { sloppy: true } : {}),
-    ...('ttl' in clientOperation && clientOperation.ttl !== undefined ? { ttl: clientOperation.ttl } : {}),
-    ...(act.by === undefined ? {} : { by: `n${act.by}` }),
-    ...(writtenValue === null && (act.expected !== null || act.absent) ? { expect: act.expected } : {}),
-    request: act.request,
-  };
+  const fields: Record<string, unknown> = { [clientOperation.kind]: clientOperation.key };
+  if (clientOperation.kind === 'cas') fields['from'] = clientOperation.expected;
+  if (clientOperation.kind === 'cas' || writtenValue !== null) fields['value'] = writtenValue;
+  if (clientOperation.level !== undefined) fields['level'] = clientOperation.level;
+  if (clientOperation.sloppy === true) fields['sloppy'] = true;
+  if ('ttl' in clientOperation && clientOperation.ttl !== undefined) fields['ttl'] = clientOperation.ttl;
+  if (by !== undefined) fields['by'] = `n${by}`;
+  if (writtenValue === null && (expected !== null || absent)) fields['expect'] = expected;
+  return { ...fields, request };
 }

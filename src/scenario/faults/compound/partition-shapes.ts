@@ -1,8 +1,8 @@
 import { listHosts, shuffle } from '../../expand/choose-hosts.ts';
-import type { Expansion } from '../../expand/expansion.ts';
+import type { ExpansionContext } from '../../expand/expansion.ts';
 import type { LinkFault } from '../link-faults.ts';
 
-/** The shapes of partitions with their descriptions. Source: the partitions of Jepsen's nemesis. */
+/** The named partition shapes, with their help texts. Modeled on the partitions of Jepsen's nemesis. */
 export const PARTITION_SHAPES = {
   majority: 'two groups, and one of them is more than half of all',
   minority: 'two halves, with one host apart where the number is odd: no group is more than half',
@@ -16,48 +16,45 @@ export function createPartition(groups: readonly (readonly number[])[], oneWay: 
   return { kind: 'partition', groups, oneWay };
 }
 
-/** Assigns hosts to the groups of a shape, in random order. */
+/** Returns the link faults that create a partition of the given shape, with hosts assigned to groups at random. */
 export function drawPartitionShape(
   shape: PartitionShape,
   oneWay: boolean,
   firstNumber: number,
-  expansion: Expansion,
+  context: ExpansionContext,
 ): readonly LinkFault[] {
-  const order = shuffle(listHosts(expansion), expansion, firstNumber, 'order');
-  const size = order.length;
-  const minority = Math.floor((size - 1) / 2);
+  const hosts = shuffle(listHosts(context), context, firstNumber, 'order');
+  const size = hosts.length;
+  const minoritySize = Math.floor((size - 1) / 2);
   switch (shape) {
     case 'majority':
-      return [createPartition([order.slice(0, minority), order.slice(minority)], oneWay)];
+      return [createPartition([hosts.slice(0, minoritySize), hosts.slice(minoritySize)], oneWay)];
     case 'minority': {
-      // Two halves if possible; else three parts, none of them more than half.
+      // With an odd number of hosts, the leftover host forms a third group, so that no group has a majority.
       const half = Math.floor(size / 2);
-      const groups = [order.slice(0, half), order.slice(half, 2 * half), order.slice(2 * half)];
-      return [
-        createPartition(
-          groups.filter((group) => group.length > 0),
-          oneWay,
-        ),
-      ];
+      const groups = [hosts.slice(0, half), hosts.slice(half, 2 * half), hosts.slice(2 * half)];
+      const nonEmptyGroups = groups.filter((group) => group.length > 0);
+      return [createPartition(nonEmptyGroups, oneWay)];
     }
     case 'bridge':
-      return [createPartition([order.slice(1, 1 + minority), order.slice(1 + minority)], oneWay)];
+      // The first host is in neither group, so it keeps its links to both.
+      return [createPartition([hosts.slice(1, 1 + minoritySize), hosts.slice(1 + minoritySize)], oneWay)];
     case 'ring-of-majorities':
-      return createMajorityRing(order);
+      return createMajorityRing(hosts);
   }
 }
 
 /**
- * Each host can reach its neighbours on a ring, which are a majority together with itself, and a different one
- * for each.
+ * Arranges the hosts in a ring and cuts all links except those to near neighbors. Each host then reaches a
+ * majority (counting itself), but a different one.
  */
-function createMajorityRing(order: readonly number[]): readonly LinkFault[] {
-  const size = order.length;
-  const neighboursPerSide = Math.ceil(Math.floor(size / 2) / 2);
-  return order.flatMap((host, index): readonly LinkFault[] => {
-    const unreachableHosts = order.filter((_, other) => {
-      const distance = Math.abs(other - index);
-      return Math.min(distance, size - distance) > neighboursPerSide;
+function createMajorityRing(hosts: readonly number[]): readonly LinkFault[] {
+  const size = hosts.length;
+  const neighborsPerSide = Math.ceil(Math.floor(size / 2) / 2);
+  return hosts.flatMap((host, index): readonly LinkFault[] => {
+    const unreachableHosts = hosts.filter((_, otherIndex) => {
+      const distance = Math.abs(otherIndex - index);
+      return Math.min(distance, size - distance) > neighborsPerSide;
     });
     return unreachableHosts.length === 0
       ? []

@@ -1,10 +1,10 @@
 import type { Key } from '../../../core/ids.ts';
 import { either } from '../../../lib/words.ts';
 import { createSelector, listHosts } from '../../expand/choose-hosts.ts';
-import type { Expansion, UnnumberedAct } from '../../expand/expansion.ts';
+import type { ExpansionContext, UnnumberedAct } from '../../expand/expansion.ts';
 import { installFaults } from '../../expand/expansion.ts';
 import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
-import type { ReportMistake } from '../../file/with-check.ts';
+import type { ReportError } from '../../file/with-check.ts';
 import type { HostSelector } from '../../host-selector.ts';
 import type { DrawFault, DrawnEntry, FaultSlot } from '../../swarm/fault-slot.ts';
 import { drawTicks, drawVictims, withVictim } from '../../swarm/fault-slot.ts';
@@ -15,37 +15,40 @@ import type { PartitionShape } from './partition-shapes.ts';
 import { createPartition, drawPartitionShape, PARTITION_SHAPES } from './partition-shapes.ts';
 
 const SHAPES = Object.keys(PARTITION_SHAPES) as readonly PartitionShape[];
-const ALLOWED = `groups of hosts [[n1], [n2, n3]], ${SHAPES.join(', ')}, { isolate: hosts } or { isolate-primary: key }`;
+const ALLOWED_VALUES = `groups of hosts [[n1], [n2, n3]], ${SHAPES.join(', ')}, { isolate: hosts } or { isolate-primary: key }`;
 
 type PartitionEntry = EntryTimes & FieldValues<ReturnType<typeof defineFields>>;
 type Period = { readonly at: number; readonly until?: number };
 
-/** Cuts hosts off from each other, once or repeatedly: in named groups, or in a shape with random groups. */
+/**
+ * Defines the `partition` fault of scenario files. The groups are listed explicitly, drawn at random for a
+ * named shape, or formed by isolating some hosts. With `flapping`, the partition repeatedly starts and heals.
+ */
 export const partition = compoundFault({
   meaning: `network partition: hosts of different groups do not reach each other; ${either(SHAPES)}: the seed chooses the groups`,
   end: 'links',
   fields: defineFields,
-  check: (entry, reportMistake) => {
+  check: (entry, reportError) => {
     if (entry.flapping !== undefined && entry.until === undefined)
-      reportMistake([], 'flapping without an end', 'flapping together with until');
+      reportError([], 'flapping without an end', 'flapping together with until');
     if (entry.oneWay && entry.partition === 'ring-of-majorities')
-      reportMistake(['oneWay'], 'a ring of majorities has no earlier and later groups', 'false');
+      reportError(['oneWay'], 'a ring of majorities has no earlier and later groups', 'false');
   },
-  acts: (entry, firstNumber, expansion) => {
+  acts: (entry, firstNumber, context) => {
     const periods = listPeriods(entry);
     const { partition: split, oneWay } = entry;
     if (typeof split === 'object' && !Array.isArray(split)) {
       const hosts: HostSelector =
         'isolate' in split
-          ? createSelector(split.isolate, expansion, firstNumber)
+          ? createSelector(split.isolate, context, firstNumber)
           : { kind: 'replicas', key: split['isolate-primary'] as Key, ranks: [0] };
-      return isolateHosts(entry, firstNumber, hosts, expansion, periods);
+      return isolateHosts(entry, firstNumber, hosts, context, periods);
     }
     const faults =
       typeof split === 'string'
-        ? drawPartitionShape(split, oneWay, firstNumber, expansion)
+        ? drawPartitionShape(split, oneWay, firstNumber, context)
         : [createPartition(split, oneWay)];
-    return repeatFaults(entry, firstNumber, faults, periods);
+    return installForEachPeriod(entry, firstNumber, faults, periods);
   },
 });
 
@@ -64,16 +67,16 @@ function defineFields({
   duration,
 }: FieldKit) {
   const shape = scalar<PartitionShape>((input) => SHAPES.find((name) => name === input), {
-    allowed: ALLOWED,
+    allowed: ALLOWED_VALUES,
     json: { enum: SHAPES },
   });
   const groups = withCheck(
     listOf(hostList, 'at least two groups of hosts: [[n1], [n2, n3]]', 2),
-    refuseOverlap,
+    checkNoOverlap,
   );
   const isolate = objectOf({ isolate: described(anyHosts, 'hosts that are cut off from all others') });
   const primary = objectOf({ 'isolate-primary': described(key, 'a key: its PRIMARY replica is cut off') });
-  const split = choice(ALLOWED, [groups, shape, isolate, primary], (input) => {
+  const split = choice(ALLOWED_VALUES, [groups, shape, isolate, primary], (input) => {
     if (Array.isArray(input)) return groups;
     if (typeof input !== 'object' || input === null) return shape;
     return 'isolate-primary' in input ? primary : isolate;
@@ -82,41 +85,44 @@ function defineFields({
     every: described(duration, 'ticks from one partition to the next'),
     for: described(duration, 'ticks that each lasts'),
   });
-  const flapping = withCheck(times, (values, reportMistake) => {
+  const flapping = withCheck(times, (values, reportError) => {
     if (values.for >= values.every)
-      reportMistake(['for'], 'it lasts until the next one begins', `less than every, ${values.every}`);
+      reportError(['for'], 'it lasts until the next one begins', `less than every, ${values.every}`);
   });
   return {
-    partition: described(split, ALLOWED),
+    partition: described(split, ALLOWED_VALUES),
     oneWay: optional(boolean, 'cut only links from an earlier group to a later one', false),
     flapping: optional(flapping, 'a partition that comes and goes; needs until'),
   };
 }
 
-function refuseOverlap(groups: readonly (readonly number[])[], reportMistake: ReportMistake): void {
+function checkNoOverlap(groups: readonly (readonly number[])[], reportError: ReportError): void {
   groups.forEach((group, groupIndex) => {
     group.forEach((host, index) => {
       const firstIndex = groups.findIndex((other) => other.includes(host));
       if (firstIndex < groupIndex)
-        reportMistake([groupIndex, index], `n${host} is in two groups`, 'each host in at most one group');
+        reportError([groupIndex, index], `n${host} is in two groups`, 'each host in at most one group');
     });
   });
 }
 
-/** Isolates hosts that are known now, or those that are chosen during the run. */
+/**
+ * Returns the acts that cut `hosts` off from the rest in each period. Hosts with known numbers become an
+ * ordinary partition; other selectors need an `isolate` act, which resolves them during the run.
+ */
 function isolateHosts(
   entry: PartitionEntry,
   firstNumber: number,
   hosts: HostSelector,
-  expansion: Expansion,
+  context: ExpansionContext,
   periods: readonly Period[],
 ): readonly UnnumberedAct[] {
   if (hosts.kind === 'numbers') {
-    const others = listHosts(expansion).filter((host) => !hosts.numbers.includes(host));
-    return repeatFaults(
+    const otherHosts = listHosts(context).filter((host) => !hosts.numbers.includes(host));
+    return installForEachPeriod(
       entry,
       firstNumber,
-      [createPartition([hosts.numbers, others], entry.oneWay)],
+      [createPartition([hosts.numbers, otherHosts], entry.oneWay)],
       periods,
     );
   }
@@ -130,22 +136,24 @@ function isolateHosts(
   });
 }
 
-function repeatFaults(
+function installForEachPeriod(
   entry: PartitionEntry,
   firstNumber: number,
   faults: readonly LinkFault[],
   periods: readonly Period[],
 ): readonly UnnumberedAct[] {
-  const drafts: UnnumberedAct[] = [];
+  const acts: UnnumberedAct[] = [];
   for (const period of periods) {
-    const faultName = entry.fault === undefined ? {} : { fault: entry.fault };
-    drafts.push(...installFaults({ ...period, ...faultName }, firstNumber, faults, drafts.length));
+    const faultId = entry.fault === undefined ? {} : { fault: entry.fault };
+    acts.push(...installFaults({ ...period, ...faultId }, firstNumber, faults, acts.length));
   }
-  return drafts;
+  return acts;
 }
 
+/** Returns the periods in which the partition is active: a single one, unless it flaps. */
 function listPeriods({ at, until, flapping }: PartitionEntry): readonly Period[] {
-  if (flapping === undefined || until === undefined) return until === undefined ? [{ at }] : [{ at, until }];
+  if (until === undefined) return [{ at }];
+  if (flapping === undefined) return [{ at, until }];
   const periods: Period[] = [];
   for (let start = at; start < until; start += flapping.every) {
     periods.push({ at: start, until: Math.min(until, start + flapping.for) });
@@ -153,7 +161,8 @@ function listPeriods({ at, until, flapping }: PartitionEntry): readonly Period[]
   return periods;
 }
 
-/** Separates victims from the others; if all hosts are victims, a partition of any shape. */
+// Generators for swarms (randomly generated scenarios). Victims are the hosts that a swarm may disturb.
+/** Separates some victims from the untouched hosts. If every host is a victim, picks a random shape instead. */
 function drawPartitionFault(slot: FaultSlot): DrawnEntry {
   const partition =
     slot.untouched.length === 0
@@ -164,23 +173,23 @@ function drawPartitionFault(slot: FaultSlot): DrawnEntry {
 
 export const drawPartition = withVictim((slot) => [drawPartitionFault(slot)]);
 
-/** For swarms: a partition that is there for half of the time. */
+/** A flapping partition that is active half of the time. */
 export const drawFlapping = withVictim((slot) => {
-  const half = drawTicks(slot);
-  return [{ ...drawPartitionFault(slot), flapping: { every: 2 * half, for: half } }];
+  const halfPeriod = drawTicks(slot);
+  return [{ ...drawPartitionFault(slot), flapping: { every: 2 * halfPeriod, for: halfPeriod } }];
 });
 
-/** For swarms: one host is cut off from all others. */
+/** Cuts one host off from all others. */
 export const drawIsolation = withVictim(({ period, victim }) => [
   { what: 'partition', ...period, partition: { isolate: [victim] }, oneWay: false },
 ]);
 
-/** For swarms: the packets of one host reach nobody, while it still receives. */
+/** Drops the outgoing packets of one host, which still receives. */
 export const drawOneWay = withVictim(({ period, victim }) => [
   { what: 'partition', ...period, partition: { isolate: [victim] }, oneWay: true },
 ]);
 
-/** The primary replica is only known during the run, and can be any host. */
+/** Isolates the primary replica of key `k0`. That can be any host, not only a victim. */
 export const drawIsolatedPrimary: DrawFault = ({ period }) => [
   { what: 'partition', ...period, partition: { 'isolate-primary': 'k0' }, oneWay: false },
 ];

@@ -1,6 +1,9 @@
-/** The fault `set-loss`: one loss rate for the whole network, as classic testcases have it. */
 import { compoundFault } from './compound-fault.ts';
 
+/**
+ * Defines the `set-loss` fault of scenario files, which sets one loss rate for the whole network. Classic
+ * (`.conf`) testcases use it; the `loss` fault is the more flexible alternative.
+ */
 export const setLoss = compoundFault({
   meaning: 'every link loses a share of packets from now on (classic testcases)',
   end: 'once',

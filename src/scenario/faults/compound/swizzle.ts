@@ -4,9 +4,12 @@ import { drawVictims, withVictim } from '../../swarm/fault-slot.ts';
 import { compoundFault } from './compound-fault.ts';
 import { holdLinks } from './hold.ts';
 
+/** Holding a host installs two link faults and removes both. */
+const ACTS_PER_HOST = 4;
 /**
- * Holds back the packets of hosts one by one, and releases them in another order, the last when the fault ends.
- * Source: FoundationDB's "swizzle-clogging" (Zhou et al., SIGMOD 2021).
+ * Defines the `swizzle` fault of scenario files: holds the packets of several hosts one by one in random
+ * order, then releases them one by one in another order, ending at `until`. Modeled on FoundationDB's
+ * "swizzle-clogging" (Zhou et al., SIGMOD 2021).
  */
 export const swizzle = compoundFault({
   meaning: 'links of hosts are clogged one by one in random order, and opened in another',
@@ -16,28 +19,29 @@ export const swizzle = compoundFault({
     every: optional(duration, 'ticks from one host to the next', 50),
     until,
   }),
-  check: ({ at, every, swizzle: hosts, until }, reportMistake, expansion) => {
-    const count = chooseHosts(hosts, expansion, 0).length;
-    const min = at + (2 * count - 1) * every;
-    if (until < min)
-      reportMistake(
+  check: ({ at, every, swizzle: hosts, until }, reportError, context) => {
+    const hostCount = chooseHosts(hosts, context, 0).length;
+    const minUntil = at + (2 * hostCount - 1) * every;
+    if (until < minUntil)
+      reportError(
         ['until'],
-        `no time to clog and unclog ${count} hosts`,
-        `at least ${min}, or a shorter every`,
+        `no time to clog and unclog ${hostCount} hosts`,
+        `at least ${minUntil}, or a shorter every`,
       );
   },
-  acts: (entry, firstNumber, expansion) => {
-    const hosts = chooseHosts(entry.swizzle, expansion, firstNumber);
-    const releaseOrder = shuffle(hosts, expansion, firstNumber, 'second order');
-    return shuffle(hosts, expansion, firstNumber, 'order').flatMap((host, index) => {
+  acts: (entry, firstNumber, context) => {
+    const hosts = chooseHosts(entry.swizzle, context, firstNumber);
+    const releaseOrder = shuffle(hosts, context, firstNumber, 'second order');
+    return shuffle(hosts, context, firstNumber, 'order').flatMap((host, index) => {
       const at = entry.at + index * entry.every;
-      const until = entry.until - (hosts.length - 1 - releaseOrder.indexOf(host)) * entry.every;
-      return installFaults({ at, until }, firstNumber + 4 * index, holdLinks([host]));
+      const laterReleases = hosts.length - 1 - releaseOrder.indexOf(host);
+      const until = entry.until - laterReleases * entry.every;
+      return installFaults({ at, until }, firstNumber + ACTS_PER_HOST * index, holdLinks([host]));
     });
   },
 });
 
-/** For swarms: swizzles some hosts, unless the period is too short for them. */
+/** Generator for swarms (random scenarios): swizzles some hosts, unless the period is too short. */
 export const drawSwizzle = withVictim((slot) => {
   const hosts = [...drawVictims(slot)];
   const every = Math.floor((slot.period.until - slot.period.at) / (2 * hosts.length));

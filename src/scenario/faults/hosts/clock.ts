@@ -1,4 +1,3 @@
-/** The fault `clock`: the clock of a host is off, drifts, jumps or stops. */
 import { withVictim } from '../../swarm/fault-slot.ts';
 import { formatTicks } from '../format-fault.ts';
 import type { ClockFault } from './host-controls.ts';
@@ -11,6 +10,10 @@ export interface SetClock {
 
 const MAX_OFFSET_TICKS = 1_000_000_000;
 
+/**
+ * Defines the `clock` fault of scenario files: a host's clock gets an offset, drifts, jumps or freezes.
+ * `sound` restores a healthy clock. `HostClock` in the simulator implements the effect.
+ */
 export const clock = hostFault({
   kind: 'set-clock',
   meaning: 'the clock of a host is wrong',
@@ -45,8 +48,10 @@ export const clock = hostFault({
     return setClock({ kind: freeze === undefined ? 'sound' : 'freeze' });
   },
   formatEntry: ({ clock: fault }, hosts) => {
-    const drift = fault.kind === 'drift' ? `${fault.numerator}/${fault.denominator}` : true;
-    return { clock: { host: hosts, [fault.kind]: 'ticks' in fault ? fault.ticks : drift } };
+    let value: number | string | true = true;
+    if ('ticks' in fault) value = fault.ticks;
+    if (fault.kind === 'drift') value = `${fault.numerator}/${fault.denominator}`;
+    return { clock: { host: hosts, [fault.kind]: value } };
   },
   apply: (controls, host, action) => controls.setClock(host, action.clock),
   endAction: () => setClock({ kind: 'sound' }),
@@ -71,7 +76,7 @@ function setClock(fault: ClockFault): SetClock {
   return { kind: 'set-clock', clock: fault };
 }
 
-/** For swarms: up to 1000 ticks off, 80 to 120 % of the speed, or frozen. */
+/** Generator for swarms (random scenarios): an offset or step of up to ±1000 ticks, 80–120% speed, or a freeze. */
 export const drawClock = withVictim(({ period, victim, draws }) => {
   const shift = draws.dice('ticks').below(2001) - 1000;
   const drift = { numerator: 80 + draws.dice('drift').below(41), denominator: 100 };

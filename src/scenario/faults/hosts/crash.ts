@@ -1,8 +1,11 @@
-/** The fault `crash`, and the crashes that swarms draw, which differ in the disk that the host restarts with. */
 import { withVictim } from '../../swarm/fault-slot.ts';
 import { hostFault } from './host-fault.ts';
 import { defineDiskField, restartWith } from './restart.ts';
 
+/**
+ * Defines the `crash` fault of scenario files: a power failure. If the entry has `until`, the hosts restart
+ * then, and its `disk` field says what they find on their disks.
+ */
 export const crash = hostFault({
   kind: 'crash',
   meaning: 'power fails, and what is not durable is lost; the hosts start again at until',
@@ -15,35 +18,34 @@ export const crash = hostFault({
   endAction: (entry) => restartWith(entry?.disk ?? 'kept'),
 });
 
-/** For swarms: the host restarts with its disk. */
+// Generators for swarms (randomly generated scenarios). They differ in the disk that the host restarts with.
+/** The host restarts with its disk intact. */
 export const drawCrash = withVictim(({ period, victim }) => [
   { what: 'crash', ...period, crash: [victim], disk: 'kept' },
 ]);
 
-/** For swarms: the host restarts with an empty disk. */
+/** The host restarts with a blank disk. */
 export const drawLostDisk = withVictim(({ period, victim }) => [
   { what: 'crash', ...period, crash: [victim], disk: 'lost' },
 ]);
 
-/** As when a backup is restored, or a disk loses writes that it had acknowledged. */
+/** The host restarts with an old backup, or equivalently with a disk that lost acknowledged writes. */
 export const drawOlderDisk = withVictim(({ period, victim, draws }) => [
   { what: 'crash', ...period, crash: [victim], disk: { older: 1 + draws.dice('age').below(1_000) } },
 ]);
 
-/** As when a disk is moved to another host that is down. */
+/** Two hosts crash and get each other's disks. The second restarts a tick earlier, while the first is still down. */
 export const drawSwappedDisks = withVictim(({ period, followUp, victims, victim }) => {
   const otherVictim = victims.find((host) => host !== victim);
   if (otherVictim === undefined || period.until - period.at < 2) return [];
-  const swapBack = { ...period, until: period.until - 1, number: followUp.number };
+  const earlierRestart = { ...period, until: period.until - 1, number: followUp.number };
   return [
     { what: 'crash', ...period, crash: [victim], disk: 'kept' },
-    { what: 'crash', ...swapBack, crash: [otherVictim], disk: { swapped: victim } },
+    { what: 'crash', ...earlierRestart, crash: [otherVictim], disk: { swapped: victim } },
   ];
 });
 
-/**
- * As when a node is started from a copy of its data on another machine, while it runs or after it has failed.
- */
+/** The host restarts from a copy of another host's disk, so it runs a clone of that host's node. */
 export const drawCopiedDisk = withVictim(({ period, victims, victim, draws }) => {
   const otherVictim = victims.find((host) => host !== victim);
   if (otherVictim === undefined) return [];

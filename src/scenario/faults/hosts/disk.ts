@@ -1,4 +1,3 @@
-/** The fault `disk`: the disk of a host is slow, stalled, full, or damages entries of its write-ahead log. */
 import { formatPercent } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import { withVictim } from '../../swarm/fault-slot.ts';
@@ -11,6 +10,11 @@ export interface SetDisk {
   readonly disk: DiskFault;
 }
 
+/**
+ * Defines the `disk` fault of scenario files: a host's disk is slow, stalled or full, tears writes in a
+ * crash, or corrupts entries (`rot`). `sound` restores a healthy disk. `HostDisk` in the simulator implements
+ * the effect.
+ */
 export const disk = hostFault({
   kind: 'set-disk',
   meaning: 'the disk of a host is slow, full or damaged',
@@ -39,8 +43,10 @@ export const disk = hostFault({
     return setDisk({ kind: torn === undefined ? 'sound' : 'torn' });
   },
   formatEntry: ({ disk: fault }, hosts) => {
-    const rot = fault.kind === 'rot' ? formatRatio(fault.ratio) : true;
-    return { disk: { host: hosts, [fault.kind]: fault.kind === 'slow' ? fault.ticks : rot } };
+    let value: unknown = true;
+    if (fault.kind === 'slow') value = fault.ticks;
+    if (fault.kind === 'rot') value = formatRatio(fault.ratio);
+    return { disk: { host: hosts, [fault.kind]: value } };
   },
   apply: (controls, host, action) => controls.setDisk(host, action.disk),
   endAction: () => setDisk({ kind: 'sound' }),
@@ -69,15 +75,15 @@ function setDisk(fault: DiskFault): SetDisk {
   return { kind: 'set-disk', disk: fault };
 }
 
-/** For swarms: a fault of the disk that loses no durable entry. */
+/** Generator for swarms (random scenarios): any disk fault that loses no durable data. */
 export const drawDisk = withVictim(({ period, victim, draws }) => {
   const slow = 1 + draws.dice('slow').below(50);
-  const yes = true as const;
-  const diskFields = draws.pick('what', [{ slow }, { stall: yes }, { full: yes }, { torn: yes }]);
+  const variants = [{ slow }, { stall: true }, { full: true }, { torn: true }] as const;
+  const diskFields = draws.pick('what', variants);
   return [{ what: 'disk', ...period, disk: { host: [victim], ...diskFields } }];
 });
 
-/** For swarms: bit rot, together with a crash, since a host finds corrupt entries only when it restarts. */
+/** Generator for swarms: bit rot combined with a crash, since a node only notices corruption when it restarts. */
 export const drawRot = withVictim(({ period, followUp, victim, draws }) => {
   const rot = { numerator: 1, denominator: 1 + draws.dice('share').below(40) };
   return [

@@ -1,13 +1,16 @@
-/** The entry `dismiss`: an operator removes a dead host from the ring. */
 import { withVictim } from '../../swarm/fault-slot.ts';
 import { hostFault } from './host-fault.ts';
 
 export interface Dismiss {
   readonly kind: 'dismiss';
-  /** The hosts are lost for good, with all records that only they had. */
+  /** Declares the hosts permanently lost, along with any records that only they stored. */
   readonly lost?: true;
 }
 
+/**
+ * Defines the `dismiss` entry of a scenario's `faults` list: an operator asks another node to remove a host,
+ * typically a dead one, from the ring.
+ */
 export const dismiss = hostFault({
   kind: 'dismiss',
   meaning: 'an operator removes hosts from the ring that are lost for good',
@@ -24,7 +27,7 @@ export const dismiss = hostFault({
   findObstacle: () => 'operators of real clusters are not played yet',
 });
 
-/** For swarms: removes one host. */
+/** Generator for swarms (random scenarios): removes one host from the ring. */
 export const drawDismiss = withVictim(({ period: { at, number }, victim }) => [
   { what: 'dismiss', at, number, dismiss: [victim] },
 ]);

@@ -1,14 +1,17 @@
 import type { Ratio } from '../../../lib/ratio.ts';
 
-/** The operations on a host that faults can use. Simulated hosts execute them at once, real processes asynchronously. */
+/**
+ * The primitive operations that host faults are built from. The simulator implements them synchronously;
+ * torture runs implement them asynchronously on real processes, hence the `Result` parameter.
+ */
 export interface HostControls<Host, Result> {
-  /** A power failure: everything that is not durable is lost. */
+  /** Simulates a power failure: everything that is not durable is lost. */
   crash(host: Host): Result;
   /** Restarts the host. If it is up, it crashes first. */
   restart(host: Host, disk: DiskAtRestart): Result;
   pause(host: Host): Result;
   resume(host: Host): Result;
-  /** Delays each packet and request by this many ticks; 0: by none. */
+  /** Delays each incoming packet and request by `byTicks`. 0 ends the delay. */
   slow(host: Host, byTicks: number): Result;
   setClock(host: Host, clock: ClockFault): Result;
   setDisk(host: Host, disk: DiskFault): Result;
@@ -18,7 +21,7 @@ export interface HostControls<Host, Result> {
   leave(host: Host): Result;
   /**
    * Asks another host to remove this one from the ring.
-   * @param isLost it is lost for good, with all its records
+   * @param isLost whether the host and its records are declared permanently lost
    */
   dismiss(host: Host, isLost: boolean): Result;
 }
@@ -26,43 +29,38 @@ export interface HostControls<Host, Result> {
 export const SIGNAL_NAMES = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGUSR2', 'SIGKILL'] as const;
 export type SignalName = (typeof SIGNAL_NAMES)[number];
 
-/** The content of a host's disk when the host restarts. */
+/** What a host finds on its disk when it restarts. */
 export type DiskAtRestart =
   | { readonly kind: 'kept' }
   | { readonly kind: 'lost' }
+  /** The disk has been exchanged with that of host `with`. */
   | { readonly kind: 'swapped'; readonly with: number }
-  /** A copy that was made this many ticks before the host stopped. */
+  /** A backup taken `ticks` before the host went down. */
   | { readonly kind: 'older'; readonly ticks: number }
-  /**
-   * A copy of another host's disk, made this many ticks ago: until it stops, this host runs a second process of
-   * the node there.
-   */
+  /** A copy of the disk of host `of`, taken `ticks` ago. The host runs a clone of that node until it next crashes. */
   | { readonly kind: 'copied'; readonly of: number; readonly ticks: number };
 
-/** The state of a host's clock from now on. */
+/** A change to a host's clock. `sound` restores a healthy clock. */
 export type ClockFault =
   | { readonly kind: 'sound' }
-  /** Ahead by this many ticks; negative: behind. */
+  /** Runs `ticks` ahead of true time, or behind if negative. */
   | { readonly kind: 'offset'; readonly ticks: number }
   /** Runs at `numerator / denominator` of the normal speed. */
   | { readonly kind: 'drift'; readonly numerator: number; readonly denominator: number }
-  /**
-   * Jumps once. A node never sees time run backwards: after a step back the clock stops until time has
-   * caught up.
-   */
+  /** Jumps once. Time never runs backward for a node: after a backward step, the clock stands still to catch up. */
   | { readonly kind: 'step'; readonly ticks: number }
   | { readonly kind: 'freeze' };
 
-/** The state of a host's disk from now on. */
+/** A change to a host's disk. `sound` restores a healthy disk. */
 export type DiskFault =
   | { readonly kind: 'sound' }
-  /** Entries become durable after this many ticks only; a crash before that loses them. */
+  /** Entries take `ticks` to become durable. A crash before then loses them. */
   | { readonly kind: 'slow'; readonly ticks: number }
-  /** Nothing becomes durable until the disk is sound again. */
+  /** Nothing becomes durable until the stall ends. */
   | { readonly kind: 'stall' }
-  /** No further entry can be written. */
+  /** New entries wait until there is space again. */
   | { readonly kind: 'full' }
-  /** A crash leaves the first pending entry incomplete. */
+  /** A crash leaves the first pending entry half-written. */
   | { readonly kind: 'torn' }
-  /** At the next start, this share of the durable entries is unreadable. */
+  /** Bit rot: this fraction of the durable entries is corrupt at the next boot. */
   | { readonly kind: 'rot'; readonly ratio: Ratio };

@@ -3,58 +3,65 @@ import type { AnyHosts } from '../../file/hosts.ts';
 import type { FieldSchemas } from '../../file/schema-builders.ts';
 import type { HostControls } from './host-controls.ts';
 
-/** A variant of a union. */
+/** Any member of a union that is discriminated by `kind`. */
 export interface Tagged {
   readonly kind: string;
 }
 
-/** The definition of one fault of hosts. `Action` is the act on some of them, without its time and the hosts. */
+/**
+ * Defines a fault that affects hosts, such as a crash or a slow disk: its syntax in scenario files, its
+ * effect, and how tools describe and shrink it. All definitions are listed in `HOST_FAULTS`.
+ *
+ * An "entry" is an item of a file's `faults` list. `Action` is what happens to a host when the fault starts,
+ * and `End` is what happens when it ends.
+ */
 export interface HostFault<Fields extends FieldSchemas, Action extends Tagged, End extends Tagged = never> {
   readonly kind: Action['kind'];
-  /** One line for `help scenario`. */
+  /** A one-line description for `help scenario`. */
   readonly meaning: string;
-  /** Its own fields, besides those for its time. */
+  /** Builds the schemas of the entry's own fields, in addition to `at` and `until`. */
   readonly fields: (kit: FieldKit) => Fields;
-  /** The hosts that an entry names. */
+  /** Returns the hosts that an entry targets. */
   readonly hosts: (entry: FieldValues<Fields>) => AnyHosts;
-  /** The act that begins the fault. */
+  /** Returns the action that starts the fault. */
   readonly action: (entry: FieldValues<Fields>) => Action;
-  /** Formats the act as the fields of a file. @param hosts as a file names them */
+  /** Converts an action back to an entry. `hosts` is already in file syntax. */
   readonly formatEntry: (action: Action, hosts: unknown) => Readonly<Record<string, unknown>>;
-  /** Does it to one host, simulated or real. */
+  /** Applies the action to one host, simulated or real. */
   readonly apply: <Host, Result>(controls: HostControls<Host, Result>, host: Host, action: Action) => Result;
-  /** The act that ends the fault at `until`; undefined if the fault happens in an instant. */
+  /** Returns the action that ends the fault at `until`. Absent for instantaneous faults. */
   readonly endAction?: (entry?: FieldValues<Fields>) => End;
-  /** The fault also applies to hosts that are down. */
+  /** Set if the fault also applies to crashed hosts. */
   readonly affectsDownHosts?: true;
-  /** Whether the fault causes no failures, so that it may come after `heal`. */
+  /** Set if the entry breaks nothing, so that it may be scheduled after the scenario's `heal`. */
   readonly isHarmless?: true;
-  /** The fields that identify its event in a trace, if they are not those of the act. */
+  /** Returns the fields that identify the action's event in a trace, if they differ from the action's own. */
   readonly eventFields?: (action: Action) => Readonly<Record<string, unknown>>;
-  /** The state from now on, without a verb, to follow the name of a host, its clock or its disk. */
+  /** Describes the new state of the host, clock or disk as a phrase without a verb, such as `5 ticks ahead`. */
   readonly describe?: (action: Action) => string | undefined;
-  /** For shrinking: how severe it is, from 1, and a less severe variant. */
+  /** Lets the shrinker weaken the action. Returns undefined if it has no weaker variants. */
   readonly severity?: (action: Action) => Severity<Action> | undefined;
-  /** Buttons of the player for this fault. */
+  /** Buttons that trigger this fault in the dashboard's interactive player. */
   readonly buttons?: readonly PlayerButton<NoInfer<Action>>[];
-  /** Why the fault is impossible for real processes; undefined if it is possible. */
+  /** Returns the reason why the action cannot be applied to real processes, or undefined if it can. */
   readonly findObstacle?: (action: Action) => string | undefined;
 }
 
-/** How strong a fault is, as a number from 1 that shrinking tries to lower. */
+/** The strength of a fault, from 1 up, which the shrinker tries to lower. */
 export interface Severity<Fault> {
   readonly current: number;
-  readonly reduceTo: (to: number) => Fault;
+  /** Returns the same fault with a lower strength. */
+  readonly reduceTo: (level: number) => Fault;
 }
 
 export interface PlayerButton<Action> {
   readonly label: string;
-  /** The effect on the host, to follow its name. */
+  /** A phrase to follow the host's name, such as `crashes`. */
   readonly effect: string;
   readonly action: Action;
 }
 
-/** Returns the fault unchanged, with types inferred from `fields`. */
+/** Identity function that infers the types of the callbacks from `fields`. */
 export function hostFault<Fields extends FieldSchemas, Action extends Tagged, End extends Tagged = never>(
   fault: HostFault<Fields, Action, End>,
 ): HostFault<Fields, Action, End> {

@@ -1,7 +1,10 @@
-/** The entry `leave`: a host is decommissioned, and hands its keys to the others first. */
 import { withVictim } from '../../swarm/fault-slot.ts';
 import { hostFault } from './host-fault.ts';
 
+/**
+ * Defines the `leave` entry of a scenario's `faults` list: a host hands its keys over and leaves the ring
+ * gracefully.
+ */
 export const leave = hostFault({
   kind: 'leave',
   meaning: 'hosts hand over their keys and leave the ring; needs the setting agreedRing',
@@ -13,7 +16,7 @@ export const leave = hostFault({
   isHarmless: true,
 });
 
-/** For swarms: a host leaves, and joins again by a restart at the end of the period. */
+/** Generator for swarms (random scenarios): a host leaves, then rejoins by restarting at the end of the period. */
 export const drawLeave = withVictim(({ period: { at, number }, followUp, victim }) => [
   { what: 'leave', at, number, leave: [victim] },
   { what: 'restart', ...followUp, restart: [victim], disk: 'kept' },

@@ -1,7 +1,7 @@
-/** The fault `pause`, as by SIGSTOP or a long garbage collection, and `resume`, which ends it. */
 import { withVictim } from '../../swarm/fault-slot.ts';
 import { hostFault } from './host-fault.ts';
 
+/** Defines the `pause` fault of scenario files: the process freezes, as with SIGSTOP or a long garbage collection. */
 export const pause = hostFault({
   kind: 'pause',
   meaning: 'the process is paused: packets and timers wait',
@@ -14,9 +14,10 @@ export const pause = hostFault({
   endAction: () => ({ kind: 'resume' }) as const,
 });
 
-/** For swarms: pauses one host. */
+/** Generator for swarms (random scenarios): pauses one host. */
 export const drawPause = withVictim(({ period, victim }) => [{ what: 'pause', ...period, pause: [victim] }]);
 
+/** Defines the `resume` entry, which ends a pause. */
 export const resume = hostFault({
   kind: 'resume',
   meaning: 'a paused process continues',

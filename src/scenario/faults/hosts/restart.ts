@@ -1,4 +1,3 @@
-/** The fault `restart`, and its field `disk`: what a host finds on its disk when it starts again. */
 import { must } from '../../../lib/assert.ts';
 import type { FieldKit } from '../../file/field-kit.ts';
 import { formatTicks } from '../format-fault.ts';
@@ -10,15 +9,19 @@ export interface Restart {
   readonly disk: DiskAtRestart;
 }
 
-type DiskField = 'kept' | 'lost' | OtherDisk;
+/** The `disk` field as written in a scenario file. `DiskAtRestart` is its normalized form. */
+type DiskField = 'kept' | 'lost' | ReplacedDisk;
 
-interface OtherDisk {
+interface ReplacedDisk {
   readonly swapped?: number;
   readonly older?: number;
   readonly copied?: number;
 }
 
-/** The field `disk` of all faults after which hosts restart. */
+/**
+ * Builds the schema of the `disk` field, which `crash` and `restart` share: what a host finds on its disk at
+ * restart.
+ */
 export function defineDiskField(kit: FieldKit) {
   const { scalar, withCheck, objectOf, host, optional, valueOrObject, duration } = kit;
   const allowed = 'kept, lost, { swapped: host }, { older: ticks } or { copied: host }';
@@ -29,7 +32,7 @@ export function defineDiskField(kit: FieldKit) {
       json: { enum: ['kept', 'lost'] },
     },
   );
-  const otherDisk = objectOf({
+  const replacedDisk = objectOf({
     swapped: optional(host, 'host whose disk it gets'),
     older: optional(
       duration,
@@ -37,20 +40,19 @@ export function defineDiskField(kit: FieldKit) {
     ),
     copied: optional(host, 'host of whose node it runs a second process, from a copy of the disk'),
   });
-  const diskField = valueOrObject(allowed, keptOrLost, withCheck(otherDisk, checkDiskField(kit)));
+  const diskField = valueOrObject(allowed, keptOrLost, withCheck(replacedDisk, checkDiskField(kit)));
   return optional(diskField, 'what is on the disk when the host starts again', 'kept');
 }
 
-/** Allows `older` beside `copied`: the copy of another disk may be an older one. */
+/** Requires exactly one of `swapped`, `older` and `copied`, except that `older` may accompany `copied`. */
 function checkDiskField({ requireOne }: FieldKit): ReturnType<FieldKit['requireOne']> {
-  return (values, reportMistake) =>
-    requireOne('copied' in values ? ['swapped', 'copied'] : ['swapped', 'older', 'copied'])(
-      values,
-      reportMistake,
-    );
+  return (values, reportError) => {
+    const exclusiveFields = 'copied' in values ? ['swapped', 'copied'] : ['swapped', 'older', 'copied'];
+    requireOne(exclusiveFields)(values, reportError);
+  };
 }
 
-/** The act that restarts a host with the disk that the field `disk` describes. */
+/** Returns the restart action for a value of the `disk` field. */
 export function restartWith(disk: DiskField): Restart {
   return { kind: 'restart', disk: toDiskAtRestart(disk) };
 }
@@ -62,7 +64,7 @@ function toDiskAtRestart(disk: DiskField): DiskAtRestart {
   return { kind: 'swapped', with: must(disk.swapped, 'the host of a swapped disk') };
 }
 
-/** The field `disk` as a file has it; no field if the disk is unchanged. */
+/** Converts back to the `disk` field of a scenario file. Omits the field for the default, `kept`. */
 export function formatDiskField(disk: DiskAtRestart): { readonly disk?: unknown } {
   switch (disk.kind) {
     case 'kept':
@@ -78,6 +80,7 @@ export function formatDiskField(disk: DiskAtRestart): { readonly disk?: unknown 
   }
 }
 
+/** Defines the `restart` fault of scenario files: hosts boot again, crashing first if they are still up. */
 export const restart = hostFault({
   kind: 'restart',
   meaning: 'hosts start again; one that is up crashes first',

@@ -1,4 +1,3 @@
-/** The fault `signal`: the process of a service gets a signal, as when it is stopped for a deployment. */
 import { either } from '../../../lib/words.ts';
 import type { SignalName } from './host-controls.ts';
 import { SIGNAL_NAMES } from './host-controls.ts';
@@ -9,6 +8,10 @@ export interface Signal {
   readonly name: SignalName;
 }
 
+/**
+ * Defines the `signal` fault of scenario files: a simulated service (a Node.js program) receives a POSIX
+ * signal, as when it is stopped for a deployment.
+ */
 export const signal = hostFault({
   kind: 'signal',
   meaning:

@@ -1,4 +1,3 @@
-/** The fault `slow`: a host handles each packet and request some ticks late. */
 import { drawTicks, withVictim } from '../../swarm/fault-slot.ts';
 import { formatTicks } from '../format-fault.ts';
 import { hostFault } from './host-fault.ts';
@@ -9,6 +8,7 @@ export interface Slow {
   readonly byTicks: number;
 }
 
+/** Defines the `slow` fault of scenario files: a host handles each packet and request `by` ticks late. */
 export const slow = hostFault({
   kind: 'slow',
   meaning: 'everything that arrives at the host is delayed',
@@ -27,7 +27,7 @@ export const slow = hostFault({
   findObstacle: () => 'a process cannot be made slow from outside; give its links a latency',
 });
 
-/** For swarms: slows one host. */
+/** Generator for swarms (random scenarios): slows down one host. */
 export const drawSlow = withVictim((slot) => [
   { what: 'slow', ...slot.period, slow: [slot.victim], by: drawTicks(slot) },
 ]);

@@ -1,10 +1,9 @@
-/** The fault `bandwidth`: a link carries only so many packets in a tick. */
 import { assert } from '../../../lib/assert.ts';
 import { formatLinks } from '../format-fault.ts';
 import { linkFault } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';
 
-/** A link transfers this many packets per tick. Others wait in a queue, and are lost if it is full. */
+/** Each link carries `packetsPerTick` packets per tick. Up to `queue` more wait their turn; the rest are dropped. */
 export interface Bandwidth {
   readonly kind: 'bandwidth';
   readonly links: LinkSet;
@@ -14,6 +13,7 @@ export interface Bandwidth {
 
 const DEFAULT_QUEUE_LENGTH = 1000;
 
+/** Defines the `bandwidth` fault of scenario files, which limits the throughput of network links. */
 export const bandwidth = linkFault({
   kind: 'bandwidth',
   meaning: 'the capacity of a link is limited',
@@ -37,20 +37,21 @@ export const bandwidth = linkFault({
   formatEntry: ({ packetsPerTick, queue }, links) => ({ bandwidth: { packetsPerTick, queue }, ...links }),
   stage: () => 'bandwidth',
   /**
-   * A link is a sequence of departure slots, `packetsPerTick` for each tick, so slot s belongs to tick ⌊s /
-   * packetsPerTick⌋. Its only state is the first free slot. This is the only rule with state, so what happens
-   * to a packet depends on earlier ones on the same link; it makes no random choices.
+   * Models a link as a sequence of departure slots, `rate` per tick, so slot s departs in tick `floor(s /
+   * rate)`. Each packet takes the link's next free slot. This is the only stateful rule: a packet's fate
+   * depends on earlier packets on the same link.
    */
   createRule: ({ packetsPerTick: rate, queue }, { hosts }) => {
     assert(Number.isInteger(rate) && rate >= 1, `a link carries at least one packet a tick, not ${rate}`);
     assert(Number.isInteger(queue) && queue >= 0, `not the length of a queue: ${queue}`);
-    const firstFree = new Map<number, number>();
+    const nextSlotByLink = new Map<number, number>();
     return (packet) => {
-      const link = packet.from * (hosts + 1) + packet.to;
-      const free = firstFree.get(link) ?? 0;
-      if (free - (packet.leavesAt + 1) * rate >= queue) return 'queue-full';
-      const slot = Math.max(free, packet.leavesAt * rate);
-      firstFree.set(link, slot + 1);
+      const linkKey = packet.from * (hosts + 1) + packet.to;
+      const nextSlot = nextSlotByLink.get(linkKey) ?? 0;
+      const queueLength = nextSlot - (packet.leavesAt + 1) * rate;
+      if (queueLength >= queue) return 'queue-full';
+      const slot = Math.max(nextSlot, packet.leavesAt * rate);
+      nextSlotByLink.set(linkKey, slot + 1);
       packet.leavesAt = Math.floor(slot / rate);
       return 'pass';
     };

@@ -1,14 +1,17 @@
-/** The fault `clog`: packets wait at a link until it ends. The compound faults `hold` and `swizzle` consist of it. */
 import { formatLinks } from '../format-fault.ts';
 import { linkFault } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';
 
-/** Holds packets back at the sender while any such fault covers their link, and then releases them in order. */
+/** Buffers packets at the sender while any such fault covers their link, then releases them in order. */
 export interface Hold {
   readonly kind: 'hold';
   readonly links: LinkSet;
 }
 
+/**
+ * Defines the `clog` fault of scenario files, which stalls network links without losing packets. The compound
+ * faults `hold` and `swizzle` are built from it.
+ */
 export const clog = linkFault({
   kind: 'hold',
   meaning: 'packets wait at the link, and continue in order when it ends',

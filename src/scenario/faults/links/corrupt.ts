@@ -1,16 +1,16 @@
-/** The fault `corrupt`: a share of the packets arrives damaged. */
 import type { Ratio } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import { describeShare, linkFault, shareSeverity } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';
 
-/** The packet arrives with a wrong checksum: it is counted, but the node never gets it. */
+/** The fraction `ratio` of packets arrives with a bad checksum. They appear in the trace but never reach the node. */
 export interface Corrupt {
   readonly kind: 'corrupt';
   readonly links: LinkSet;
   readonly ratio: Ratio;
 }
 
+/** Defines the `corrupt` fault of scenario files, which damages a random fraction of the packets on some links. */
 export const corrupt = linkFault({
   kind: 'corrupt',
   meaning: 'packets arrive damaged and are discarded',

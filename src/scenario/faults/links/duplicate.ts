@@ -1,4 +1,3 @@
-/** The fault `duplicate`: a share of the packets arrives twice. */
 import type { Ratio } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import type { DrawFault } from '../../swarm/fault-slot.ts';
@@ -6,13 +5,14 @@ import { drawShare } from '../../swarm/fault-slot.ts';
 import { describeShare, linkFault, shareSeverity } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';
 
-/** Two such faults on one link may result in four packets. */
+/** The fraction `ratio` of packets arrives twice. Faults stack: two on one link can yield four copies. */
 export interface Duplicate {
   readonly kind: 'duplicate';
   readonly links: LinkSet;
   readonly ratio: Ratio;
 }
 
+/** Defines the `duplicate` fault of scenario files, which duplicates a random fraction of the packets on some links. */
 export const duplicate = linkFault({
   kind: 'duplicate',
   meaning: 'packets arrive twice',
@@ -25,8 +25,8 @@ export const duplicate = linkFault({
   formatEntry: ({ ratio }, links) => ({ duplicate: formatRatio(ratio), ...links }),
   stage: () => 'duplicate',
   createRule: ({ ratio }, draws) => {
-    const isDoubled = draws.share(ratio);
-    return (packet) => (isDoubled(packet) ? 'duplicate' : 'pass');
+    const isDuplicated = draws.share(ratio);
+    return (packet) => (isDuplicated(packet) ? 'duplicate' : 'pass');
   },
   describe: (fault, names) => describeShare(fault, 'delivered twice', names),
   canDelayHeartbeats: () => false,
@@ -34,7 +34,7 @@ export const duplicate = linkFault({
   streamFault: 'TCP hands nothing over twice',
 });
 
-/** For swarms: on all links, not only those of victims, since it loses no packet. */
+/** Generator for swarms (random scenarios). Duplication loses nothing, so it is applied to all links. */
 export const drawDuplicate: DrawFault = (slot) => [
   { what: 'duplicate', ...slot.period, duplicate: drawShare(slot, { maxPercent: 20 }) },
 ];

@@ -1,4 +1,3 @@
-/** The fault `latency`, and how the shapes of latency are formatted and estimated. */
 import { formatPercent } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import type { DrawFault } from '../../swarm/fault-slot.ts';
@@ -8,13 +7,17 @@ import type { LatencyShape, Span } from './latency-shape.ts';
 import { linkFault } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';
 
-/** If several such faults cover a link, the last one applies. */
+/** Replaces the latency of some links. If several such faults cover a link, the last one installed wins. */
 export interface Latency {
   readonly kind: 'latency';
   readonly links: LinkSet;
   readonly shape: LatencyShape;
 }
 
+/** The simulator's exponential latencies stay below this multiple of their mean. */
+const MAX_TAIL_FACTOR = 8;
+
+/** Defines the `latency` fault of scenario files, which changes the latency distribution of some links. */
 export const latency = linkFault({
   kind: 'latency',
   meaning: 'packets take longer, or shorter',
@@ -27,18 +30,19 @@ export const latency = linkFault({
   formatEntry: ({ shape }, links) => ({ latency: formatLatency(shape), ...links }),
   stage: () => 'latency',
   createRule: ({ shape }, draws) => {
-    const drawLatencyOf = draws.latency(shape);
+    const sampleLatency = draws.latency(shape);
     return (packet) => {
-      packet.latency = drawLatencyOf(packet);
+      packet.latency = sampleLatency(packet);
       return 'pass';
     };
   },
   describe: ({ shape, links }, names) => `latency of ${describeLatency(shape)} ${formatLinks(links, names)}`,
-  canDelayHeartbeats: ({ shape }, suspectAfterTicks) => estimateMaxLatency(shape, 8) >= suspectAfterTicks,
+  canDelayHeartbeats: ({ shape }, suspectAfterTicks) =>
+    estimateMaxLatency(shape, MAX_TAIL_FACTOR) >= suspectAfterTicks,
   streamFault: ({ shape }) => ({ latency: shape }),
 });
 
-/** Formats the latency as in a file. */
+/** Converts a latency distribution back to its syntax in a scenario file. */
 export function formatLatency(shape: LatencyShape): unknown {
   switch (shape.kind) {
     case 'uniform':
@@ -50,6 +54,7 @@ export function formatLatency(shape: LatencyShape): unknown {
   }
 }
 
+/** Describes a latency distribution for people, for example as `1 to 5 ticks`. */
 export function describeLatency(shape: LatencyShape): string {
   switch (shape.kind) {
     case 'uniform':
@@ -68,7 +73,8 @@ function describeSpan({ min, max }: Span): string {
 }
 
 /**
- * @param tailFactor factor between the longest latency and the mean of an exponential one; below 8 in the simulator
+ * Estimates the longest latency of a distribution.
+ * @param tailFactor the multiple of the mean to assume for an exponential distribution
  */
 export function estimateMaxLatency(shape: LatencyShape, tailFactor: number): number {
   switch (shape.kind) {
@@ -81,7 +87,7 @@ export function estimateMaxLatency(shape: LatencyShape, tailFactor: number): num
   }
 }
 
-/** For swarms: on all links, not only those of victims, since it loses no packet. */
+/** Generator for swarms (random scenarios). Latency loses nothing, so it is applied to all links. */
 export const drawLatency: DrawFault = (slot) => [
   { what: 'latency', ...slot.period, latency: { kind: 'uniform', min: 1, max: drawTicks(slot) } },
 ];

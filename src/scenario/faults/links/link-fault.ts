@@ -1,10 +1,10 @@
-/** The interface that each file of a link fault implements, and what those with a share of packets have in common. */
+/** The interfaces that network fault definitions implement, and functions that those definitions share. */
 import type { Ratio } from '../../../lib/ratio.ts';
 import { formatPercent } from '../../../lib/ratio.ts';
 import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { FixedHosts } from '../../file/hosts.ts';
 import type { FieldSchemas } from '../../file/schema-builders.ts';
-import type { ReportMistake } from '../../file/with-check.ts';
+import type { ReportError } from '../../file/with-check.ts';
 import type { HostNames } from '../format-fault.ts';
 import { formatLinks } from '../format-fault.ts';
 import type { Severity, Tagged } from '../hosts/host-fault.ts';
@@ -12,81 +12,79 @@ import type { LatencyShape } from './latency-shape.ts';
 import type { LinkDraws, LinkSet, PacketRule, RuleStage } from './link-rule.ts';
 
 /**
- * The effect on the byte stream between two real processes. TCP still delivers everything, once and in order.
+ * How a network fault translates to a TCP connection between real processes, in torture runs. TCP still
+ * delivers every byte once and in order.
  */
 export interface StreamFault {
   /** No data passes. */
   readonly isCut?: true;
   readonly latency?: LatencyShape;
-  /** This share of the packets has to be resent. */
+  /** The fraction of packets that must be retransmitted. */
   readonly lost?: Ratio;
   readonly packetsPerTick?: number;
 }
 
-/** The definition of one fault of links, which lasts from its installation to its removal. */
+/** Defines how one kind of network fault behaves while it is installed, and how tools describe and shrink it. */
 export interface LinkFaultDefinition<Fault extends Tagged> {
   readonly kind: Fault['kind'];
-  /** Its position among the active rules. */
+  /** Returns the stage at which the fault's rule runs. See `RULE_STAGES`. */
   readonly stage: (fault: Fault) => RuleStage;
-  /** Decides about packets, if there are `links` only about those on them. */
+  /** Creates the per-packet rule. If the fault has `links`, the rule is only called for packets on those links. */
   readonly createRule: (fault: Fault, draws: LinkDraws) => PacketRule;
-  /** Formats the fault as the fields of a file. @param links its `links`, as `from` and `to` */
+  /** Converts the fault back to an entry of a scenario file. `links` holds its `from` and `to` in file syntax. */
   readonly formatEntry: (fault: Fault, links: object) => Readonly<Record<string, unknown>>;
-  /** Describes the fault without a verb, to follow `from now on` and `no longer`. */
+  /** Describes the fault as a phrase without a verb, such as `5% of packets lost everywhere`. */
   readonly describe: (fault: Fault, names: HostNames) => string;
   /**
-   * Whether it may hold back the heartbeats of a node, so that others remove it.
+   * Returns whether the fault can delay heartbeats long enough that a healthy node is declared dead.
    * @param suspectAfterTicks ticks of silence before a node is suspected
    */
   readonly canDelayHeartbeats: (fault: Fault, suspectAfterTicks: number) => boolean;
-  /** For shrinking; undefined if there is no less severe variant. */
+  /** Lets the shrinker weaken the fault. Returns undefined if it has no weaker variants. */
   readonly severity?: (fault: Fault) => Severity<Fault> | undefined;
-  /** Its effect on real processes, or why it is impossible for them. */
+  /** The fault's effect on real connections, or a string that explains why it cannot be applied to them. */
   readonly streamFault: ((fault: Fault) => StreamFault) | string;
 }
 
-/** A fault of links that a file describes directly. */
+/** A network fault that corresponds to exactly one entry in a scenario file's `faults` list. */
 export interface SimpleLinkFault<Fields extends FieldSchemas, Fault extends Tagged>
   extends LinkFaultDefinition<Fault> {
-  /** One line for `help scenario`. */
+  /** A one-line description for `help scenario`. */
   readonly meaning: string;
-  /** Its own fields, besides those for its time. */
+  /** Builds the schemas of the entry's own fields, in addition to `at` and `until`. */
   readonly fields: (kit: FieldKit) => Fields;
-  /** Checks the fields against each other, and against its start. */
-  readonly check?: (
-    entry: { readonly at: number } & FieldValues<Fields>,
-    reportMistake: ReportMistake,
-  ) => void;
-  /** @param chooseLinks converts the fields `from` and `to` to links */
+  /** Validates constraints that involve several fields. */
+  readonly check?: (entry: { readonly at: number } & FieldValues<Fields>, reportError: ReportError) => void;
+  /** Builds the fault from an entry. `chooseLinks` resolves the fields `from` and `to` to host numbers. */
   readonly createFault: (entry: FieldValues<Fields>, chooseLinks: (sides: LinkFields) => LinkSet) => Fault;
 }
 
-/** Links as in a file. */
+/** A set of links as written in a scenario file. An omitted side means all hosts. */
 export interface LinkFields {
   readonly from?: FixedHosts;
   readonly to?: FixedHosts;
 }
 
-/** Returns the fault unchanged, with types inferred from `fields`. */
+/** Identity function that infers the types of the callbacks from `fields`. */
 export function linkFault<Fields extends FieldSchemas, Fault extends Tagged>(
   fault: SimpleLinkFault<Fields, Fault>,
 ): SimpleLinkFault<Fields, Fault> {
   return fault;
 }
 
-/** A fault that affects a share of all packets on some links. */
+/** A fault that affects a random fraction (share) of the packets on some links. */
 interface ShareFault {
   readonly links: LinkSet;
   readonly ratio: Ratio;
 }
 
-/** @param effect past participle that says what happens to these packets, such as `lost` */
+/** Implements `describe` for such a fault. `effect` says what happens to the packets, for example `lost`. */
 export function describeShare({ links, ratio }: ShareFault, effect: string, names: HostNames): string {
   return `${formatPercent(ratio)} of packets ${effect} ${formatLinks(links, names)}`;
 }
 
-/** For shrinking: the fault becomes weaker with a smaller share of packets. */
+/** Implements `severity` for such a fault: weakens it by lowering the numerator of its ratio. */
 export function shareSeverity<Fault extends ShareFault>(fault: Fault): Severity<Fault> {
-  const { numerator, denominator } = fault.ratio;
-  return { current: numerator, reduceTo: (to) => ({ ...fault, ratio: { numerator: to, denominator } }) };
+  const { numerator: current, denominator } = fault.ratio;
+  return { current, reduceTo: (numerator) => ({ ...fault, ratio: { numerator, denominator } }) };
 }

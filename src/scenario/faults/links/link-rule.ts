@@ -3,11 +3,14 @@ import type { Ratio } from '../../../lib/ratio.ts';
 import type { LatencyShape } from './latency-shape.ts';
 
 /**
- * The order of the rules. Holds come first, so that waiting packets have not been processed yet. A cut link
- * needs no random choice. Loss precedes duplication and queues, so that a lost packet is lost with all its
- * copies, and takes no space. Corruption precedes duplication, so that copies are corrupt, too. Duplication
- * precedes all delays, so that each copy has its own. Latency comes last, since it applies to packets when they
- * leave the queue for bandwidth.
+ * The order in which the simulated network applies the rules of active faults to a packet.
+ *
+ * - Holds come first, so that a released packet passes through the other rules exactly once.
+ * - Partitions come next, because they need no random draw.
+ * - Loss precedes duplication and bandwidth, so that a lost packet leaves no copies and takes no queue space.
+ * - Corruption precedes duplication, so that copies are corrupt too.
+ * - Duplication precedes all delays, so that each copy is delayed independently.
+ * - Latency comes last, because it counts from when a packet leaves the bandwidth queue.
  */
 export const RULE_STAGES = [
   'hold',
@@ -23,56 +26,53 @@ export const RULE_STAGES = [
 export type RuleStage = (typeof RULE_STAGES)[number];
 
 /**
- * `pass` continues with the next rule, perhaps after changing the packet; `hold` keeps it; all others except
- * `duplicate` drop it.
+ * A rule's verdict. `pass` continues with the next rule, `hold` buffers the packet, and `duplicate` continues
+ * with two copies. The remaining values drop the packet and give the reason.
  */
 export type PacketDecision = 'pass' | 'hold' | 'duplicate' | 'loss' | 'partition' | 'queue-full';
 
 /**
- * A packet on its way, as the rules see and change it. `from` and `to` are node numbers.
- * A packet is identified by (from, to, sentAt, indexInTick), which never change, however long it waits. All
- * random choices about it depend on these. The network reuses one object for all packets that are not held or
- * duplicated. Rules do not see the content.
+ * The metadata of a packet in flight, which rules read and modify. Rules never see the payload.
+ *
+ * The node IDs `from` and `to`, `sentAt` and `indexInTick` identify the packet and key all random choices
+ * about it. Rules must not change these, and must not keep the object, because the network reuses it.
  */
 export interface Packet {
   from: number;
   to: number;
   sentAt: Tick;
-  /** Number of earlier packets on this link in the same tick; a duplicate has an index of its own. */
+  /** The packet's index among those sent on this link in this tick. A duplicate gets a hashed index. */
   indexInTick: number;
   corrupt: boolean;
-  /** The tick at which it leaves the sender. */
+  /** The tick at which the packet leaves the sender, after any hold or bandwidth queue. */
   leavesAt: number;
-  /** Additional delay after the queue. Unit: ticks. */
+  /** Ticks of delay added on top of the latency, for example by reordering. */
   extraDelay: number;
-  /** Latency. Unit: ticks. */
+  /** Ticks in transit. */
   latency: number;
 }
 
-/**
- * Decides about a packet by its fields, the state of the rule and random choices of its own, but never by other
- * rules.
- */
+/** Decides what happens to a packet, and may modify it. A rule must not depend on other rules. */
 export type PacketRule = (packet: Packet) => PacketDecision;
 
 /**
- * Random choices of an installed fault. Each is a function of the packet, the seed and the number of the
- * installation.
+ * What the simulator gives a fault to build its rule from: the host layout and seeded random sources. Each
+ * random value is a pure function of the seed, the fault's ID and the packet's identity.
  */
 export interface LinkDraws {
-  /** Number of hosts, 1 … N. */
+  /** The number of hosts, which are numbered from 1. */
   readonly hosts: number;
-  /** The number of the host on which a node runs. */
+  /** Returns the number of the host on which a node runs. */
   getHost(node: number): number;
-  /** Whether a packet belongs to a random share of all packets. */
+  /** Returns a predicate that selects the fraction `ratio` of packets. */
   share(ratio: Ratio): (packet: Packet) => boolean;
-  /** An integer from 1 to `max`. */
+  /** Returns a function that draws an integer from 1 to `max` for each packet. */
   integerUpTo(max: number): (packet: Packet) => number;
-  /** A latency in ticks. */
+  /** Returns a function that draws a latency, in ticks, for each packet. */
   latency(shape: LatencyShape): (packet: Packet) => number;
 }
 
-/** Directed links between hosts. A missing side means all hosts. */
+/** All directed links from a host in `from` to a host in `to`. An omitted side means all hosts. */
 export interface LinkSet {
   readonly from?: readonly number[];
   readonly to?: readonly number[];

@@ -1,4 +1,3 @@
-/** The fault `loss`: a share of the packets is lost. */
 import type { Ratio } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import { drawShare, withVictim } from '../../swarm/fault-slot.ts';
@@ -11,6 +10,7 @@ export interface Loss {
   readonly ratio: Ratio;
 }
 
+/** Defines the `loss` fault of scenario files, which drops a random fraction of the packets on some links. */
 export const loss = linkFault({
   kind: 'loss',
   meaning: 'packets are lost',
@@ -28,7 +28,7 @@ export const loss = linkFault({
   streamFault: ({ ratio }) => ({ lost: ratio }),
 });
 
-/** For swarms: up to half of the packets from one host, or to it. */
+/** Generator for swarms (random scenarios): drops up to half of one host's outgoing or incoming packets. */
 export const drawLoss = withVictim((slot) => {
   const side = slot.draws.coin('side') ? { from: [slot.victim] } : { to: [slot.victim] };
   return [{ what: 'loss', ...slot.period, loss: drawShare(slot, { maxPercent: 50 }), ...side }];

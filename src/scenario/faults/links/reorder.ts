@@ -1,4 +1,3 @@
-/** The fault `reorder`: a share of the packets is delayed, so that later ones overtake them. */
 import { assert } from '../../../lib/assert.ts';
 import type { Ratio } from '../../../lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
@@ -9,8 +8,8 @@ import { describeShare, linkFault, shareSeverity } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';
 
 /**
- * Delays this share of packets by 1 … `by` ticks, so that later ones overtake them. The delay comes after any
- * queue for bandwidth, so a delayed packet blocks no others.
+ * Delays the fraction `ratio` of packets by 1 to `by` ticks. The delay is added after any bandwidth queue, so
+ * a delayed packet blocks no others.
  */
 export interface Reorder {
   readonly kind: 'reorder';
@@ -19,6 +18,7 @@ export interface Reorder {
   readonly by: number;
 }
 
+/** Defines the `reorder` fault of scenario files, which delays random packets so that later ones overtake them. */
 export const reorder = linkFault({
   kind: 'reorder',
   meaning: 'later packets overtake earlier ones',
@@ -38,9 +38,9 @@ export const reorder = linkFault({
   createRule: ({ ratio, by }, draws) => {
     assert(Number.isInteger(by) && by >= 1, `a reordered packet is at least one tick late: ${by}`);
     const isLate = draws.share(ratio);
-    const lateness = draws.integerUpTo(by);
+    const drawDelay = draws.integerUpTo(by);
     return (packet) => {
-      if (isLate(packet)) packet.extraDelay += lateness(packet);
+      if (isLate(packet)) packet.extraDelay += drawDelay(packet);
       return 'pass';
     };
   },
@@ -50,7 +50,7 @@ export const reorder = linkFault({
   streamFault: 'TCP hands everything over in order',
 });
 
-/** For swarms: on all links, not only those of victims, since it loses no packet. */
+/** Generator for swarms (random scenarios). Reordering loses nothing, so it is applied to all links. */
 export const drawReorder: DrawFault = (slot) => [
   { what: 'reorder', ...slot.period, reorder: drawShare(slot, { maxPercent: 20 }), by: drawTicks(slot) },
 ];

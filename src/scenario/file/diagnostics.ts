@@ -1,0 +1,131 @@
+/** Converts valibot's issues into user-facing errors with a source position, a problem and the allowed values. */
+import type * as v from 'valibot';
+import { findSimilarName } from '../../lib/similar-name.ts';
+import type { FieldDiagnostic } from '../scenario-error.ts';
+import type { Path, PositionTree } from './positions.ts';
+import { findPlace } from './positions.ts';
+import { CUSTOM_PROBLEM } from './with-check.ts';
+
+/** An error in a field of a scenario file. */
+export interface SchemaDiagnostic extends FieldDiagnostic {
+  /** For a missing key: the path of the map that lacks it, joined by spaces. */
+  readonly missingIn?: string;
+  /** For an unknown key: the path of the map that contains it, joined by spaces. */
+  readonly unknownIn?: string;
+}
+
+/** Drops "missing key" errors for maps that also have an unknown key, which is probably a typo of the missing one. */
+export function removeFollowOnErrors(diagnostics: readonly SchemaDiagnostic[]): readonly SchemaDiagnostic[] {
+  const mapsWithUnknownNames = new Set(diagnostics.map(({ unknownIn }) => unknownIn));
+  return diagnostics.filter(
+    ({ missingIn }) => missingIn === undefined || !mapsWithUnknownNames.has(missingIn),
+  );
+}
+
+const MAX_SHOWN_LENGTH = 40;
+
+/** Converts one valibot issue to one or more errors. The schemas put the allowed values in `issue.message`. */
+export function convertIssue(
+  issue: v.BaseIssue<unknown>,
+  positions: PositionTree,
+): readonly SchemaDiagnostic[] {
+  const items = issue.path ?? [];
+  const path = items.map(({ key }) => (typeof key === 'number' ? key : String(key)));
+  const lastItem = items.at(-1);
+  if (lastItem?.origin === 'key' && issue.expected === 'never')
+    return findUnknownNames(lastItem, path.slice(0, -1), issue.message, positions);
+  return [createDiagnostic(issue, path, positions)];
+}
+
+/**
+ * Reports every unknown key of a map, since valibot reports only the first.
+ * @param allowed the valid keys, separated by commas
+ */
+function findUnknownNames(
+  firstUnknown: v.IssuePathItem,
+  path: Path,
+  allowed: string,
+  positions: PositionTree,
+): readonly SchemaDiagnostic[] {
+  const allowedNames = allowed.split(', ');
+  const names = new Set([String(firstUnknown.key), ...Object.keys(firstUnknown.input as object)]);
+  return [...names]
+    .filter((name) => !allowedNames.includes(name))
+    .map((name) => {
+      const similarName = findSimilarName(name, allowedNames);
+      const hint = similarName === undefined ? '' : ` (did you mean ${similarName}?)`;
+      return {
+        path: [...path, name],
+        place: findPlace(positions, [...path, name], 'name'),
+        problem: `unknown name ${truncate(name)}${hint}`,
+        allowed,
+        unknownIn: path.join(' '),
+      };
+    });
+}
+
+function createDiagnostic(
+  issue: v.BaseIssue<unknown>,
+  path: Path,
+  positions: PositionTree,
+): SchemaDiagnostic {
+  const isAboutName = issue.path?.at(-1)?.origin === 'key';
+  const getPlace = (part: 'name' | 'value') => findPlace(positions, path, part);
+  const allowed = issue.message;
+  if (issue.expected === CUSTOM_PROBLEM)
+    return { path, place: getPlace(isAboutName ? 'name' : 'value'), problem: issue.received, allowed };
+  const name = formatName(path);
+  if (isAboutName)
+    return {
+      path,
+      place: getPlace('value'),
+      problem: `${name} is missing`,
+      allowed,
+      missingIn: path.slice(0, -1).join(' '),
+    };
+  const problem =
+    issue.input === null
+      ? `${name} has no value`
+      : `${name} cannot be ${formatInput(issue.input)}${suggestCorrection(issue.input, allowed)}`;
+  return { path, place: getPlace('value'), problem, allowed };
+}
+
+/** Time units that users may write by accident. A tick is one millisecond. */
+const TICKS_PER_UNIT: Readonly<Record<string, number>> = {
+  ms: 1,
+  s: 1_000,
+  m: 60_000,
+  min: 60_000,
+  h: 3_600_000,
+};
+
+/** Returns a hint to append to an error: the tick count for a value like `5s`, or the nearest allowed word. */
+function suggestCorrection(input: unknown, allowed: string): string {
+  if (typeof input !== 'string') return '';
+  const [, digits = '', unit = ''] = /(?:^|\s)(\d+(?:\.\d+)?) ?([a-z]+)$/.exec(input) ?? [];
+  const ticks = Number(digits) * (TICKS_PER_UNIT[unit] ?? Number.NaN);
+  if (allowed.includes('ticks') && Number.isInteger(ticks))
+    return ` (write ${ticks}: a tick is one millisecond)`;
+  const words = allowed.split(/, | or /);
+  if (words.length < 2 || input.length < 3) return '';
+  const similarWord = findSimilarName(input, words);
+  return similarWord === undefined ? '' : ` (did you mean ${similarWord}?)`;
+}
+
+function formatName(path: Path): string {
+  const lastKey = path.at(-1);
+  if (lastKey === undefined) return 'the file';
+  if (typeof lastKey === 'string') return lastKey;
+  return `item ${lastKey + 1} of ${formatName(path.slice(0, -1))}`;
+}
+
+function formatInput(input: unknown): string {
+  if (Array.isArray(input)) return input.length === 0 ? 'an empty list' : 'a list';
+  if (typeof input === 'object' && input !== null) return `{ ${truncate(Object.keys(input).join(', '))} }`;
+  return typeof input === 'string' ? `“${truncate(input)}”` : String(input);
+}
+
+function truncate(text: string): string {
+  const line = text.replace(/\s+/g, ' ');
+  return line.length <= MAX_SHOWN_LENGTH ? line : `${line.slice(0, MAX_SHOWN_LENGTH)}…`;
+}
