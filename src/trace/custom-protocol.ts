@@ -2,29 +2,34 @@ import type { LogEntry } from '../core/log-entry.ts';
 import type { Message } from '../core/message.ts';
 import type { Note } from '../core/note.ts';
 
-/** A message between nodes of a custom protocol: any JSON. The kind `guest` is part of the released trace format. */
+/**
+ * A message of a custom protocol (user code that runs instead of the store). `text` is arbitrary JSON. The
+ * kind name `guest` is part of the released trace format.
+ */
 interface CustomMessage {
   readonly kind: 'guest';
   readonly text: string;
+  /** Declared so that `inEpoch` can be read from any `AnyMessage`. */
   readonly inEpoch?: never;
 }
 
-/** Notes that a custom protocol adds to the trace: human-readable text, decisions as JSON, and results of assertions. */
+/** What a custom protocol can add to the trace: free text, decisions and assertion results. */
 type CustomNote =
   | { readonly kind: 'said'; readonly text: string }
   | { readonly kind: 'decided'; readonly matter: string; readonly outcome: string }
-  /** An assertion by `always` was true. Each incarnation records it once. */
+  /** An `always` assertion passed. Recorded once per assertion and boot. */
   | { readonly kind: 'claim-held'; readonly claim: string }
-  /** An assertion by `always` was false. `place` is its position in the code. */
+  /** An `always` assertion failed. `place` is its source position. */
   | { readonly kind: 'claim-failed'; readonly claim: string; readonly place: string };
 
-/** An entry that a custom protocol stores on disk, as JSON. */
+/** An entry that a custom protocol writes to disk, as JSON. */
 interface CustomLogEntry {
   readonly kind: 'guest';
   readonly text: string;
 }
 
-/** Messages of simulated nodes: of the store or of a custom protocol. */
+// The simulator and the trace handle both the built-in store and custom protocols through these unions.
+
 export type AnyMessage = Message | CustomMessage;
 export type AnyNote = Note | CustomNote;
 export type AnyLogEntry = LogEntry | CustomLogEntry;

@@ -1,31 +1,31 @@
 import { absorb, finish } from '../lib/hash.ts';
 
-/** Number of events between two checkpoints; a power of two. */
+/** The number of events between checkpoints. Must be a power of two. */
 const CHECKPOINT_EVENTS = 4096;
-/** The number of events that are buffered and then hashed together; a power of two, at most `CHECKPOINT_EVENTS`. */
+/** Events are buffered and hashed in batches of this size. Must be a power of two, at most `CHECKPOINT_EVENTS`. */
 const BATCH_EVENTS = 256;
-/** The size of a buffered event in words: tick and kind, sender and receiver, a hash of the content, and the node. */
+/** The size of a packed event in 32-bit words: tick and kind, node mixed with peer, content hash, and node. */
 export const EVENT_WORDS = 4;
-/** Index of the word with the node. */
+/** The index of the word that holds just the node. It is for readers, and is not hashed. */
 export const NODE_WORD = 3;
 const KIND_BITS = 5;
 
-/** The kind of a buffered event, from its first word. */
+/** Extracts the kind from the first word of a packed event. */
 export function unpackKind(tickAndKind: number): number {
   return tickAndKind & ((1 << KIND_BITS) - 1);
 }
 
-/** The tick of a buffered event, from its first word. */
+/** Extracts the tick from the first word of a packed event. */
 export function unpackTick(tickAndKind: number): number {
   return tickAndKind >>> KIND_BITS;
 }
 
-/** Receives buffered events, from word `from` to before word `to`. */
+/** Observes batches of packed events without allocating. A batch is `words[from]` up to, but excluding, `words[to]`. */
 export interface EventReader {
   read(words: Int32Array, from: number, to: number): void;
 }
 
-/** The digest after `events` events, the last of them at `tick`. */
+/** The digest after the first `events` events, the last of which happened at `tick`. */
 export interface Checkpoint {
   readonly events: number;
   readonly tick: number;
@@ -33,70 +33,70 @@ export interface Checkpoint {
 }
 
 /**
- * A running hash of all events of a run, in order, in two halves of 32 bits. Equal digests mean equal runs. If
- * digests differ, the first differing checkpoint is an upper bound for the first differing event.
+ * A running 64-bit hash of all events of a run, used to verify that a seed reproduces the same run. When two
+ * runs differ, comparing their periodic checkpoints narrows down where they first diverged. Not
+ * cryptographic.
  */
 export class Digest {
   readonly checkpoints: Checkpoint[] = [];
-  /** The buffered events. */
   readonly #buffer = new Int32Array(BATCH_EVENTS * EVENT_WORDS);
   readonly #reader: EventReader | undefined;
-  #events = 0;
-  #hashedEvents = 0;
-  // The initial values are the first two of SHA-256. Any would do, but recorded digests depend on them.
+  #eventCount = 0;
+  #hashedCount = 0;
+  // The first two initial values of SHA-256. They are arbitrary, but recorded digests depend on them.
   #high = 0x6a09e667;
   #low = 0xbb67ae85 | 0;
 
-  /** @param reader receives all hashed events, in batches */
+  /** @param reader receives each batch of events before it is hashed */
   constructor(reader?: EventReader) {
     this.#reader = reader;
   }
 
   /**
    * Adds an event.
-   * @param kind a number below 32
-   * @param tick only its lowest 27 bits are hashed
-   * @param node the node to which the event happened
-   * @param peerOrNumber the other node of a packet, or the number of a timer, entry or kind of rare event
+   * @param kind must be below 32
+   * @param tick only the low 27 bits are hashed
+   * @param node the node at which the event happened
+   * @param peerOrNumber the other node of a packet, or else a timer, log index or event code
    */
   add(kind: number, tick: number, node: number, peerOrNumber: number, contentHash: number): void {
-    const events = this.#events;
-    const offset = (events & (BATCH_EVENTS - 1)) * EVENT_WORDS;
+    const eventCount = this.#eventCount;
+    const offset = (eventCount & (BATCH_EVENTS - 1)) * EVENT_WORDS;
     const buffer = this.#buffer;
     buffer[offset] = kind ^ (tick << KIND_BITS);
-    // The 16-bit halves of the peer are swapped, so that a packet and its reply differ.
+    // Swap the peer's 16-bit halves, so that the XOR differs between a packet and its reply.
     buffer[offset | 1] = node ^ ((peerOrNumber << 16) | (peerOrNumber >>> 16));
     buffer[offset | 2] = contentHash | 0;
     buffer[offset | 3] = node | 0;
-    this.#events = events + 1;
+    this.#eventCount = eventCount + 1;
     if (offset === (BATCH_EVENTS - 1) * EVENT_WORDS) this.#hashFullBuffer(tick);
   }
 
   get events(): number {
-    return this.#events;
+    return this.#eventCount;
   }
 
-  /** Hashes the buffered events, and passes them to the reader. */
+  /** Hashes any buffered events and passes them to the reader. */
   flush(): void {
-    if (this.#hashedEvents < this.#events) this.#hashBuffer();
+    if (this.#hashedCount < this.#eventCount) this.#hashBuffer();
   }
 
-  /** Sixteen hexadecimal digits. */
+  /** Returns the digest of all events so far, as 16 hex digits. */
   toString(): string {
     this.flush();
-    return hex(finish(this.#high ^ this.#events)) + hex(finish(this.#low));
+    return toHex(finish(this.#high ^ this.#eventCount)) + toHex(finish(this.#low));
   }
 
   #hashFullBuffer(tick: number): void {
     this.#hashBuffer();
-    if ((this.#events & (CHECKPOINT_EVENTS - 1)) === 0)
-      this.checkpoints.push({ events: this.#events, tick, digest: this.toString() });
+    if ((this.#eventCount & (CHECKPOINT_EVENTS - 1)) === 0)
+      this.checkpoints.push({ events: this.#eventCount, tick, digest: this.toString() });
   }
 
   #hashBuffer(): void {
     const buffer = this.#buffer;
-    const from = (this.#hashedEvents & (BATCH_EVENTS - 1)) * EVENT_WORDS;
-    const to = from + (this.#events - this.#hashedEvents) * EVENT_WORDS;
+    const from = (this.#hashedCount & (BATCH_EVENTS - 1)) * EVENT_WORDS;
+    const to = from + (this.#eventCount - this.#hashedCount) * EVENT_WORDS;
     this.#reader?.read(buffer, from, to);
     let high = this.#high;
     let low = this.#low;
@@ -109,10 +109,10 @@ export class Digest {
     }
     this.#high = high;
     this.#low = low;
-    this.#hashedEvents = this.#events;
+    this.#hashedCount = this.#eventCount;
   }
 }
 
-function hex(word: number): string {
+function toHex(word: number): string {
   return (word >>> 0).toString(16).padStart(8, '0');
 }

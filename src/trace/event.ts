@@ -8,32 +8,29 @@ import type { Selection, WatchEvent, WatchPosition } from '../core/watch/watch-e
 import type { Ratio } from '../lib/ratio.ts';
 import type { AnyMessage, AnyNote } from './custom-protocol.ts';
 
-/**
- * Why a packet did not reach a node: it was lost, its host was down, its link was cut, its checksum was wrong
- * on arrival, or the queue of its link was full.
- */
+/** Why a packet was dropped: random loss, a receiver that is down, a partition, a bad checksum or a full link queue. */
 export type DropReason = 'loss' | 'receiver-down' | 'partition' | 'corrupt' | 'queue-full';
 
-/** An event of a run. `tick` is the time of the simulation, `node` the node that it happened to. */
+/** One entry in the trace of a run. `tick` is simulation time, and `node` is the node at which it happened. */
 export type TraceEvent = RareEvent | PacketEvent;
 
 /**
- * The events that users and checkers care about: faults, requests, replies and notes. They are rare compared to
- * packets, so each one is allocated as an object.
+ * The events that users and checkers care about: faults, requests, replies and notes. They are far less
+ * frequent than packets, so they are always allocated as objects.
  */
 export type RareEvent =
   | { readonly kind: 'host-created'; readonly tick: Tick; readonly node: NodeId }
   | { readonly kind: 'host-started'; readonly tick: Tick; readonly node: NodeId }
-  /** Until it stops, the host runs a second process of this other node, from a copy of its disk. */
+  /** The host has booted from a copy of another disk, and runs a clone of node `of` until it next crashes. */
   | { readonly kind: 'node-copied'; readonly tick: Tick; readonly node: NodeId; readonly of: NodeId }
   | { readonly kind: 'host-crashed'; readonly tick: Tick; readonly node: NodeId }
   | { readonly kind: 'host-paused'; readonly tick: Tick; readonly node: NodeId }
   | { readonly kind: 'host-resumed'; readonly tick: Tick; readonly node: NodeId }
-  /** Every input of the host is delayed by this many ticks from now on; 0 ends the delay. */
+  /** The host's inputs are delayed by `byTicks` from now on. 0 ends the delay. */
   | { readonly kind: 'host-slowed'; readonly tick: Tick; readonly node: NodeId; readonly byTicks: number }
   | { readonly kind: 'clock-changed'; readonly tick: Tick; readonly node: NodeId; readonly fault: string }
   | { readonly kind: 'disk-changed'; readonly tick: Tick; readonly node: NodeId; readonly fault: string }
-  /** A booting node found damaged entries in its log: `torn` incomplete ones and `rotten` unreadable ones. */
+  /** A booting node found `torn` half-written entries and `rotten` corrupt ones on its disk. */
   | {
       readonly kind: 'disk-damaged';
       readonly tick: Tick;
@@ -41,6 +38,7 @@ export type RareEvent =
       readonly torn: number;
       readonly rotten: number;
     }
+  /** A network fault starts. `fault` is its ID and `name` its kind. */
   | {
       readonly kind: 'fault-installed';
       readonly tick: Tick;
@@ -50,12 +48,12 @@ export type RareEvent =
       readonly groups?: readonly (readonly number[])[];
     }
   | { readonly kind: 'fault-removed'; readonly tick: Tick; readonly fault: number }
-  /** Records and members of a running node at the end of the run. For checkers; taken without changing the node. */
+  /** The final state of a live node, captured for the checkers at the end of the run. */
   | {
       readonly kind: 'surveyed';
       readonly tick: Tick;
       readonly node: NodeId;
-      /** Members that it has not removed, including itself, ascending. */
+      /** The members that the node has not removed, including itself, in ascending order. */
       readonly members: readonly number[];
       readonly records: readonly SurveyedRecord[];
     }
@@ -63,10 +61,10 @@ export type RareEvent =
   | { readonly kind: 'healed'; readonly tick: Tick }
   /** Each packet is lost with this probability from now on. */
   | { readonly kind: 'loss-changed'; readonly tick: Tick; readonly loss: Ratio }
-  /** A node has recorded a note about what it did or decided. */
+  /** A node reports something that it did or decided. Notes exist only for the trace. */
   | { readonly kind: 'noted'; readonly tick: Tick; readonly node: NodeId; readonly note: AnyNote }
   /**
-   * A client sends a request to a coordinator. `expected` is the written value, or the one that a read should
+   * A client sends a request to a coordinator. `expected` is the value written, or the one that a read should
    * return.
    */
   | {
@@ -76,10 +74,10 @@ export type RareEvent =
       readonly request: RequestId;
       readonly operation: Operation;
       readonly expected: string | null;
-      /** The client of a workload; undefined if the scenario itself contains the request. */
+      /** The workload client that sent the request. Undefined if the request is scripted in the scenario. */
       readonly client?: number;
     }
-  /** A client has given up waiting, so it does not know the result of its operation. */
+  /** A client has timed out, so the outcome of its request is unknown. */
   | { readonly kind: 'gave-up'; readonly tick: Tick; readonly request: RequestId; readonly client: number }
   | {
       readonly kind: 'replied';
@@ -88,7 +86,7 @@ export type RareEvent =
       readonly request: RequestId;
       readonly outcome: OperationResult;
     }
-  /** A client lists keys at a coordinator. */
+  /** A client asks a coordinator for a page of keys. */
   | {
       readonly kind: 'keys-requested';
       readonly tick: Tick;
@@ -104,7 +102,7 @@ export type RareEvent =
       readonly request: RequestId;
       readonly page: KeyPage;
     }
-  /** A client begins to watch keys at a coordinator. `watch` is unique within the run. */
+  /** A client starts watching keys through a coordinator. The ID `watch` is unique within the run. */
   | {
       readonly kind: 'watch-opened';
       readonly tick: Tick;
@@ -133,10 +131,10 @@ export type RareEvent =
       /** Unique within the run. */
       readonly call: number;
       readonly text: string;
-      /** The call reads the final state. */
+      /** Marks a read of the final state. */
       readonly isFinal?: true;
     }
-  /** The reply to a call. Without text, the call has timed out. */
+  /** A call has ended. `text` is the reply, and is absent if the call timed out. */
   | {
       readonly kind: 'returned';
       readonly tick: Tick;
@@ -145,15 +143,15 @@ export type RareEvent =
       readonly call: number;
       readonly text?: string;
     }
-  /** An act of the scenario was impossible, for example because too few nodes were up. */
+  /** A scheduled step of the scenario could not be executed, for example because too few nodes were up. */
   | { readonly kind: 'act-skipped'; readonly tick: Tick; readonly act: string; readonly reason: string };
 
-/** A durable record of the node, and the replicas that should have it according to the node's ring. */
+/** A record in a node's final state, with the replicas that should store it according to that node's ring. */
 export interface SurveyedRecord extends StoredRecord {
   readonly replicas: readonly NodeId[];
 }
 
-/** Frequent events, which are allocated as objects only if there is a listener. */
+/** High-volume events: packets, timers and disk syncs. Allocated as objects only if a listener wants them. */
 export type PacketEvent =
   | {
       readonly kind: 'sent';
@@ -183,8 +181,8 @@ export type PacketEvent =
       readonly tick: Tick;
       readonly node: NodeId;
       readonly timer: Timer;
-      /** For timers of a custom protocol. */
+      /** The timer's name, in custom protocols. */
       readonly name?: string;
     }
-  /** The log entry with this index is durable. */
+  /** The log entry with this index has become durable. */
   | { readonly kind: 'appended'; readonly tick: Tick; readonly node: NodeId; readonly index: number };

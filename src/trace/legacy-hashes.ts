@@ -11,13 +11,14 @@ import { hashRecord, hashVersion, keyVersion } from './fields/record.ts';
 import type { LegacyHashLayouts } from './fields/table.ts';
 
 /**
- * How the older kinds of messages are hashed; `LegacyHashLayouts` explains the forms. The numbers are arbitrary seeds,
- * frozen because recorded digests depend on them. New kinds need no entry here.
+ * Custom hash layouts for the message kinds that predate the default layout; see `LegacyHashLayouts` for the
+ * notation. The numbers are arbitrary seeds. Do not change anything in this file: recorded digests (the
+ * hashes that identify runs) depend on it. New kinds need no entry.
  */
 export const LEGACY_MESSAGE_HASHES: LegacyHashLayouts<SingleMessage> = {
   join: 1,
   joined: 20,
-  // Most messages are gossip, so this avoids the loop over the fields.
+  // Gossip is by far the most frequent message, so it bypasses the generic loop over fields.
   gossip: ({ members, cluster }) => hashCluster(heartbeatsField.digest(2, members), cluster),
   waves: ({ waves, cluster }) => hashCluster(wavesField.digest(26, waves), cluster),
   refused: 60,
@@ -63,14 +64,14 @@ export const LEGACY_MESSAGE_HASHES: LegacyHashLayouts<SingleMessage> = {
   offered: 10,
   compare: 11,
   compared: ({ round, ring, counter, settled, nodes, slices, omittedSlices }) => {
-    const head = absorb(absorb(absorb(12, round), ring), counter * 2 + (settled ? 1 : 0));
-    const slicesHash = slices.reduce((h, { slice, floor, entries }) => {
-      const hash = absorb(absorb(h, slice), floor === undefined ? 0 : hashVersion(floor));
-      return entries.reduce(keyVersion.digest, hash);
-    }, head);
+    const headerHash = absorb(absorb(absorb(12, round), ring), counter * 2 + (settled ? 1 : 0));
+    const withSlices = slices.reduce((hash, { slice, floor, entries }) => {
+      const withFloor = absorb(absorb(hash, slice), floor === undefined ? 0 : hashVersion(floor));
+      return entries.reduce(keyVersion.digest, withFloor);
+    }, headerHash);
     return nodes.reduce(
-      (h, { treeNode, high, low }) => absorb(absorb(absorb(h, treeNode), high), low),
-      omittedSlices.reduce(absorb, slicesHash),
+      (hash, { treeNode, high, low }) => absorb(absorb(absorb(hash, treeNode), high), low),
+      omittedSlices.reduce(absorb, withSlices),
     );
   },
   borrow: [81, 'key', 'queryNumber', 'incarnation', 'isRead', 'known'],
@@ -94,13 +95,13 @@ type OperationNote = Extract<Note, { readonly kind: 'operation-judged' | 'operat
 const hashOperationNote =
   (code: number) =>
   ({ request, verb, key, value, success, version, cached }: OperationNote): number => {
-    const text = hashText(verb, hashText(key, hashText(value ?? '', value === null ? 1 : 0)));
-    const hash = absorb(absorb(absorb(code, request), success ? 1 : 0), text);
+    const contentHash = hashText(verb, hashText(key, hashText(value ?? '', value === null ? 1 : 0)));
+    const hash = absorb(absorb(absorb(code, request), success ? 1 : 0), contentHash);
     const withVersion = absorb(hash, version === undefined ? 0 : hashVersion(version));
     return cached === true ? absorb(withVersion, 1) : withVersion;
   };
 
-/** Legacy hash layouts of notes. */
+/** Custom hash layouts for notes, the events that nodes report about themselves. */
 export const LEGACY_NOTE_HASHES: LegacyHashLayouts<AnyNote> = {
   'operation-judged': hashOperationNote(0x17),
   'operation-decided': hashOperationNote(0x18),
@@ -112,7 +113,7 @@ export const LEGACY_NOTE_HASHES: LegacyHashLayouts<AnyNote> = {
   'copy-kept': [0x4a, 'prefetched', 'key'],
 };
 
-/** Legacy hash layouts of rare events. The recorder itself hashes their kind, tick and node. */
+/** Custom hash layouts for rare (non-packet) events. The recorder hashes their kind, tick and node separately. */
 export const LEGACY_EVENT_HASHES: LegacyHashLayouts<RareEvent, 'kind' | 'tick' | 'node'> = {
   'host-created': 0,
   'host-started': 0,
@@ -133,25 +134,25 @@ export const LEGACY_EVENT_HASHES: LegacyHashLayouts<RareEvent, 'kind' | 'tick' |
   'act-skipped': [0, 'reason', 'act'],
   surveyed: ({ members, records }) =>
     records.reduce(
-      (h, record) => absorb(record.replicas.reduce(absorb, h), hashRecord(record)),
+      (hash, record) => absorb(record.replicas.reduce(absorb, hash), hashRecord(record)),
       members.reduce(absorb, members.length),
     ),
   'keys-requested': ({ listing, request }) => hashListing(listing) ^ request,
   'keys-replied': ({ page, request }) => {
     if (page.kind === 'failed') return hashText(page.reason, 3) ^ request;
     const next = page.next === undefined ? 4 : hashText(page.next, 5);
-    return page.keys.reduce((h, key) => hashText(key, h), next) ^ request;
+    return page.keys.reduce((hash, key) => hashText(key, hash), next) ^ request;
   },
-  'watch-opened': ({ selection: what, watch, after = [] }) =>
-    position.digest(selection.digest(watch, what), after),
+  'watch-opened': ({ selection: watchedKeys, watch, after = [] }) =>
+    position.digest(selection.digest(watch, watchedKeys), after),
   'watch-told': ({ told, watch }) => hashWatchEvent(told) ^ watch,
   'watch-closed': ({ watch }) => watch,
 };
 
 function hashOperation(operation: Operation): number {
   const value = 'value' in operation ? (operation.value ?? '') : '';
-  const written = hashText(operation.kind, hashText(operation.key, hashText(value, 12)));
-  const withExpected = operation.kind === 'cas' ? hashText(operation.expected ?? '', written) : written;
+  const baseHash = hashText(operation.kind, hashText(operation.key, hashText(value, 12)));
+  const withExpected = operation.kind === 'cas' ? hashText(operation.expected ?? '', baseHash) : baseHash;
   const withLevel = operation.level === undefined ? withExpected : hashText(operation.level, withExpected);
   const hash = operation.sloppy === true ? absorb(withLevel, 1) : withLevel;
   const ttl = 'ttl' in operation ? operation.ttl : undefined;

@@ -1,6 +1,6 @@
 const CHUNK_CHARACTERS = 65_536;
 
-/** Collects lines, and passes them on in chunks of about 64 KiB, so that logs of any length need little memory. */
+/** Batches lines into chunks of about 64 KiB for `emit`, so that long logs need few writes and little memory. */
 export class LineBuffer {
   readonly #emit: (chunk: string) => void;
   #pending = '';
@@ -9,13 +9,13 @@ export class LineBuffer {
     this.#emit = emit;
   }
 
-  /** @param line without its newline */
+  /** Appends `line` and a newline. */
   add(line: string): void {
     this.#pending += `${line}\n`;
     if (this.#pending.length >= CHUNK_CHARACTERS) this.flush();
   }
 
-  /** Emits the rest. */
+  /** Emits any buffered text. Must be called after the last line. */
   flush(): void {
     if (this.#pending === '') return;
     this.#emit(this.#pending);

@@ -7,8 +7,9 @@ import { storedRecord, version } from './fields/record.ts';
 import { epoch, ringChangeRequest, vote } from './fields/ring.ts';
 
 /**
- * One entry of the write-ahead log, as it is stored on disks. Kinds are encoded by their index, so add new ones at the
- * end. Any other change needs another `FORMAT_VERSION` of the data folder.
+ * The on-disk codec for entries of the store's write-ahead log; see `LogEntry` for their meaning. Kinds are
+ * encoded by index, so append new ones at the end. Any other change requires a new `FORMAT_VERSION` for the
+ * data folder.
  */
 export const logEntryField = unionByIndex<LogEntry>({
   put: { record: storedRecord },

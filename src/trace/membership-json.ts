@@ -3,21 +3,23 @@ import type { Waves } from '../core/membership/waves/waves.ts';
 
 /** Duplicated from `core`, because `trace` may import only its types. The type annotation keeps the two in sync. */
 const RECORD_WORDS: typeof RecordWords = 6;
-/** The states of a member in SWIM, by their numbers in a record. */
+/** A member's states in the SWIM failure detector, indexed by their encoding. */
 const STANDINGS = ['alive', 'suspected', 'down'] as const;
 
-/** One record of a SWIM message as JSON. */
+/** One member record of a SWIM message, unpacked. */
 interface MemberRecordJson {
   readonly member: number;
   readonly incarnation: number;
+  /** Incremented each time the member refutes a suspicion. */
   readonly refutation: number;
+  /** The member's zone and weight, packed. */
   readonly seat: number;
   readonly standing: (typeof STANDINGS)[number];
-  /** The node whose probe got no reply; 0 if none is named. */
+  /** The node whose probe went unanswered, or 0 if none is named. */
   readonly accuser: number;
 }
 
-/** The records of a SWIM message as JSON, in order. */
+/** Unpacks the member records of a SWIM message, which take `RECORD_WORDS` words each. */
 export function memberRecordsToJson(words: Int32Array): readonly MemberRecordJson[] {
   return Array.from({ length: words.length / RECORD_WORDS }, (_, index) => {
     const [member = 0, incarnation = 0, refutation = 0, seat = 0, standing = 0, accuser = 0] = words.subarray(
@@ -28,14 +30,14 @@ export function memberRecordsToJson(words: Int32Array): readonly MemberRecordJso
 }
 
 /**
- * When the newest heartbeat of a member was sent, according to these waves; undefined if they do not contain the
- * member.
+ * Returns the tick of a member's newest heartbeat, or undefined if `waves` has none. `Waves` holds one bitmap
+ * per recent tick, oldest first, of the nodes that have sent a heartbeat in that tick or later.
  */
 export function findNewestHeartbeat(
   { newestTick, count, wordsPerWave, words, start }: Waves,
   member: number,
 ): number | undefined {
-  // Each word has the bits of 32 members: member 70 is bit 6 of word 2.
+  // 32 members per word: member 70 is bit 6 of word 2.
   const wordIndex = member >>> 5;
   if (wordIndex >= wordsPerWave) return undefined;
   for (let age = 0; age < count; age += 1) {
@@ -45,12 +47,12 @@ export function findNewestHeartbeat(
   return undefined;
 }
 
-/** All members in these waves, with the age of their newest heartbeats in ticks. */
+/** Returns a `[member, age]` pair for each member in `waves`, where `age` is the ticks since its newest heartbeat. */
 export function wavesToJson(waves: Waves): number[][] {
   const members: number[][] = [];
   for (let member = 0; member < 32 * waves.wordsPerWave; member += 1) {
-    const beat = findNewestHeartbeat(waves, member);
-    if (beat !== undefined) members.push([member, waves.newestTick - beat]);
+    const sentAt = findNewestHeartbeat(waves, member);
+    if (sentAt !== undefined) members.push([member, waves.newestTick - sentAt]);
   }
   return members;
 }

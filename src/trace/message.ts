@@ -6,7 +6,7 @@ import { list, maybe } from './fields/compound.ts';
 import type { Field } from './fields/field.ts';
 import type { Table } from './fields/table.ts';
 import { formatByTable, hashByTable, unionFromTable } from './fields/table.ts';
-import { formatFew } from './format/record.ts';
+import { formatShortList } from './format/record.ts';
 import { LEGACY_MESSAGE_HASHES } from './legacy-hashes.ts';
 import { MEMBERSHIP_MESSAGES } from './messages/membership.ts';
 import { OWNERSHIP_MESSAGES } from './messages/ownership.ts';
@@ -14,7 +14,7 @@ import { REPAIR_MESSAGES } from './messages/repair.ts';
 import { REQUEST_MESSAGES } from './messages/requests.ts';
 import { WATCH_AND_CACHE_MESSAGES } from './messages/watch-and-cache.ts';
 
-/** All messages between nodes, by subject. */
+/** The definitions of the store's messages, grouped by subsystem. */
 export const MESSAGE_FAMILIES = {
   members: MEMBERSHIP_MESSAGES,
   operations: { ...REQUEST_MESSAGES, ...WATCH_AND_CACHE_MESSAGES },
@@ -23,8 +23,8 @@ export const MESSAGE_FAMILIES = {
 };
 
 /**
- * All messages between nodes. Every node in a cluster must use the same codes and fields, so nodes compare
- * `MESSAGE_FORMAT` when they connect.
+ * The definition (code, fields and text) of every message between nodes of the store. All nodes in a cluster
+ * must agree on the codes and fields, so they compare `MESSAGE_FORMAT` when they connect.
  */
 export const MESSAGES: Table<SingleMessage> = {
   ...MEMBERSHIP_MESSAGES,
@@ -45,12 +45,12 @@ const epochField = maybe(uint);
  * message is addressed to, then the content.
  */
 export const messageField: Field<Message> = {
-  write: (writer, value) => {
-    const isBundle = value.kind === 'bundle';
+  write: (writer, message) => {
+    const isBundle = message.kind === 'bundle';
     flag.write(writer, isBundle);
-    epochField.write(writer, value.inEpoch);
-    if (isBundle) bundleField.write(writer, value.messages);
-    else singleMessageField.write(writer, value);
+    epochField.write(writer, message.inEpoch);
+    if (isBundle) bundleField.write(writer, message.messages);
+    else singleMessageField.write(writer, message);
   },
   read: (reader) => {
     const isBundle = flag.read(reader);
@@ -61,37 +61,43 @@ export const messageField: Field<Message> = {
     if (epoch !== undefined) content.inEpoch = epoch;
     return content;
   },
-  digest: (h, value) => absorb(h, hashMessage(value)),
-  toJson: (value) => {
-    const { kind, inEpoch: epoch } = value;
+  digest: (hash, message) => absorb(hash, hashMessage(message)),
+  toJson: (message) => {
+    const { kind, inEpoch: epoch } = message;
     const content =
       kind === 'bundle'
         ? // The name `letters` is part of the released trace format.
-          { kind, letters: value.messages.map(messageField.toJson) }
-        : singleMessageField.toJson(value);
+          { kind, letters: message.messages.map(messageField.toJson) }
+        : singleMessageField.toJson(message);
     return epoch === undefined ? content : { ...(content as object), inEpoch: epoch };
   },
 };
 
-const hashSingleMessage = hashByTable(MESSAGES, LEGACY_MESSAGE_HASHES, 0x100);
+// Arbitrary hash seeds. Recorded digests depend on them.
+const MESSAGE_SEED_OFFSET = 0x100;
+const CUSTOM_MESSAGE_SEED = 90;
+const BUNDLE_SEED = 43;
 
-/** A 32-bit hash of the message. Heartbeat lists are very frequent, so only a sample of each is hashed. */
+const hashSingleMessage = hashByTable(MESSAGES, LEGACY_MESSAGE_HASHES, MESSAGE_SEED_OFFSET);
+
+/** Returns a 32-bit hash of a message, for the run's digest. Kind `guest` is a message of a custom protocol. */
 export function hashMessage(message: AnyMessage): number {
-  if (message.kind === 'guest') return hashText(message.text, 90);
+  if (message.kind === 'guest') return hashText(message.text, CUSTOM_MESSAGE_SEED);
   const hash =
     message.kind === 'bundle'
-      ? message.messages.reduce((h, part) => absorb(h, hashMessage(part)), 43)
+      ? message.messages.reduce((seed, part) => absorb(seed, hashMessage(part)), BUNDLE_SEED)
       : hashSingleMessage(message);
   return message.inEpoch === undefined ? hash : absorb(hash, message.inEpoch);
 }
 
-/** A short human-readable description of the message. */
+/** Returns a short human-readable description of a message. */
 export function formatMessage(message: AnyMessage): string {
   if (message.kind === 'guest') return message.text;
   if (message.kind !== 'bundle') return formatByTable(MESSAGES, message);
-  return `${message.messages.length} messages: ${formatFew(message.messages.map(formatMessage))}`;
+  return `${message.messages.length} messages: ${formatShortList(message.messages.map(formatMessage))}`;
 }
 
+/** Converts a message to its form in `trace.ndjson`. */
 export function messageToJson(message: AnyMessage): unknown {
   return message.kind === 'guest'
     ? { kind: message.kind, body: JSON.parse(message.text) }

@@ -6,9 +6,9 @@ import { rareEventToJson } from './rare-event.ts';
 export type { TimerNames };
 
 /**
- * One event as one line of `trace.ndjson`, without its newline. Keys have a fixed order: `kind`, `tick`,
- * `node`, then those of the event. A heartbeat list is a list of [node, incarnation, heartbeat, age], without
- * members that have no news; a timer is its purpose and instance.
+ * Serializes an event as one line of `trace.ndjson`, without the newline. Keys have a fixed order: `kind`,
+ * `tick`, `node`, then the event's own.
+ * @param timers decodes the store's numeric timer IDs into a purpose and an instance
  */
 export function formatEventLine(event: TraceEvent, timers: TimerNames): string {
   return JSON.stringify(eventToJson(event, timers));
@@ -21,9 +21,9 @@ function eventToJson(event: TraceEvent, timers: TimerNames): object {
       return { kind, tick, node: event.node, to: event.to, message: messageToJson(event.message) };
     case 'dropped': {
       const { node, to, reason, message } = event;
-      // Version 0.1.0 wrote this name, and users' scripts may depend on it.
-      const cause = reason === 'receiver-down' ? 'deaf' : reason;
-      return { kind, tick, node, to, reason: cause, message: messageToJson(message) };
+      // Version 0.1.0 wrote `deaf` for this reason, and users' scripts may depend on it.
+      const reasonName = reason === 'receiver-down' ? 'deaf' : reason;
+      return { kind, tick, node, to, reason: reasonName, message: messageToJson(message) };
     }
     case 'received':
       return { kind, tick, node: event.node, from: event.from, message: messageToJson(event.message) };

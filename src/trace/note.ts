@@ -22,7 +22,11 @@ const operationFields = {
   cached: optional(trueIfPresent),
 };
 
-/** Fields and texts of the notes that nodes record about themselves. Each text follows the name of the node. */
+/**
+ * The code, fields and text of every kind of note. A note is an event that a node reports about itself,
+ * purely for the trace. Each text is written to follow the node's name. See `Note` in `core` for what the
+ * kinds mean.
+ */
 export const NOTES: Table<AnyNote> = {
   'group-started': { code: 0x11, fields: {}, text: () => 'starts the group' },
   'join-requested': {
@@ -169,6 +173,7 @@ export const NOTES: Table<AnyNote> = {
     fields: { key, holder: node },
     text: (note) => `waited until the lease of ${nodeName(note.holder)} on ${keyName(note.key)} was over`,
   },
+  // The remaining kinds come from custom protocols.
   said: { code: 0x60, fields: { text }, text: (note) => note.text },
   decided: {
     code: 0x61,
@@ -183,8 +188,10 @@ export const NOTES: Table<AnyNote> = {
   },
 };
 
+/** The codec of a note. */
 export const noteField = unionFromTable(NOTES);
 
+/** Returns a 32-bit hash of a note, for the run's digest. */
 export const hashNote = hashByTable(NOTES, LEGACY_NOTE_HASHES);
 
 function formatOperation({

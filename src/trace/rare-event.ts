@@ -22,8 +22,8 @@ const ratio = object<Ratio>(
 const surveyedRecord = object<SurveyedRecord>({ ...RECORD_FIELDS, replicas: list(node) });
 
 /**
- * Events of hosts and links, and the requests, replies and notes of clients and nodes. All have a tick, and
- * most a node.
+ * The code, fields and text of every `RareEvent`: faults, client requests and replies, and notes from nodes.
+ * The hash and JSON form are derived from this table. `kind`, `tick` and `node` are handled separately.
  */
 export const RARE_EVENTS: Table<RareEvent, 'kind' | 'tick' | 'node'> = {
   'host-created': { code: 1, fields: {}, text: ({ node }) => `${nodeName(node)} is set up` },
@@ -82,8 +82,8 @@ export const RARE_EVENTS: Table<RareEvent, 'kind' | 'tick' | 'node'> = {
     code: 14,
     fields: { client: optional(uint), request, operation, expected: value },
     text: (event) => {
-      const who = event.client === undefined ? 'the scenario' : `client ${event.client}`;
-      return `${who} asks ${nodeName(event.node)}: ${formatOperation(event.operation)} (operation ${event.request})`;
+      const sender = event.client === undefined ? 'the scenario' : `client ${event.client}`;
+      return `${sender} asks ${nodeName(event.node)}: ${formatOperation(event.operation)} (operation ${event.request})`;
     },
   },
   'gave-up': {
@@ -118,8 +118,8 @@ export const RARE_EVENTS: Table<RareEvent, 'kind' | 'tick' | 'node'> = {
     code: 25,
     fields: { request, page: keyPage },
     text: (event) => {
-      const found = event.page.kind === 'ok' ? `${event.page.keys.length} keys` : event.page.reason;
-      return `${nodeName(event.node)} answers listing ${event.request}: ${found}`;
+      const resultText = event.page.kind === 'ok' ? `${event.page.keys.length} keys` : event.page.reason;
+      return `${nodeName(event.node)} answers listing ${event.request}: ${resultText}`;
     },
   },
   'watch-opened': {
@@ -156,12 +156,13 @@ export const RARE_EVENTS: Table<RareEvent, 'kind' | 'tick' | 'node'> = {
 
 const rareEventField = unionFromTable(RARE_EVENTS);
 
-/** A 32-bit hash of everything except kind, tick and node. */
+/** Returns a 32-bit hash of an event's fields other than `kind`, `tick` and `node`. */
 export const hashRareEvent = hashByTable(RARE_EVENTS, {
   ...LEGACY_EVENT_HASHES,
   noted: (event) => hashNote(event.note),
 });
 
+/** Converts an event to its form in `trace.ndjson`. */
 export function rareEventToJson(event: RareEvent): object {
   const { kind, tick } = event;
   const node = 'node' in event ? event.node : undefined;

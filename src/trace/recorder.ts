@@ -10,15 +10,15 @@ import { hashNote } from './note.ts';
 import { hashRareEvent, RARE_EVENTS } from './rare-event.ts';
 
 export interface RecorderOptions {
-  /** Called for every rare event, in order. */
+  /** Called in order for every rare event: faults, requests, replies and notes, but not packets or timers. */
   readonly onRareEvent?: (event: RareEvent) => void;
-  /** Called for every event, in order. Without it, no objects are created for packets. */
+  /** Called in order for every event. Setting it makes the recorder allocate an object for each packet. */
   readonly onEvent?: (event: TraceEvent) => void;
-  /** Receives all events as numbers, in batches; `digest.flush()` passes on the rest. */
+  /** Receives all events in packed form, in batches. Call `digest.flush()` to deliver the last batch. */
   readonly reader?: EventReader;
 }
 
-// Kinds of events in the digest.
+// Event kinds as they are packed into the digest.
 export const SENT = 1;
 const DROPPED = 2;
 export const RECEIVED = 3;
@@ -34,12 +34,15 @@ const DROP_CODES: Readonly<Record<DropReason, number>> = {
   'queue-full': 5,
 };
 
-/** Records all events of a run: always in the digest, and for listeners if there are any. */
+/**
+ * The sink for all events of a run. Adds each event to the digest (the hash that identifies the run) and
+ * passes it to any listeners. Listeners never affect the digest.
+ */
 export class Recorder {
   readonly digest: Digest;
-  /** Number of packets that were sent, including lost ones. */
+  /** The number of packets sent, including those that were later dropped. */
   sentCount = 0;
-  /** Number of packets that reached a node. */
+  /** The number of packets delivered to a node. */
   receivedCount = 0;
   #lastSentMessage: AnyMessage | undefined;
   #lastSentHash = 0;
@@ -53,7 +56,7 @@ export class Recorder {
   }
 
   sent(tick: Tick, node: NodeId, to: NodeId, message: AnyMessage): void {
-    // A round of gossip sends the same message to several peers.
+    // Cache the hash, because a gossip round sends the same message to several peers.
     if (message !== this.#lastSentMessage) {
       this.#lastSentMessage = message;
       this.#lastSentHash = hashMessage(message);
@@ -63,9 +66,9 @@ export class Recorder {
     this.#onEvent?.({ kind: 'sent', tick, node, to, message } satisfies PacketEvent);
   }
 
-  /** Records one message to several nodes as several packets. */
+  /** Records a multicast as one packet per receiver. */
   sentAll(tick: Tick, node: NodeId, to: readonly NodeId[], message: AnyMessage): void {
-    for (let nth = 0; nth < to.length; nth += 1) this.sent(tick, node, to[nth] as NodeId, message);
+    for (let index = 0; index < to.length; index += 1) this.sent(tick, node, to[index] as NodeId, message);
   }
 
   dropped(tick: Tick, node: NodeId, to: NodeId, message: AnyMessage, reason: DropReason): void {
@@ -79,7 +82,7 @@ export class Recorder {
     this.#onEvent?.({ kind: 'received', tick, node, from, message } satisfies PacketEvent);
   }
 
-  /** @param name set for timers of a custom protocol */
+  /** Records that a timer fired. Only timers of custom protocols have a `name`. */
   elapsed(tick: Tick, node: NodeId, timer: Timer, name?: string): void {
     this.digest.add(ELAPSED, tick, node, timer, 0);
     if (this.#onEvent === undefined) return;
@@ -87,14 +90,15 @@ export class Recorder {
     this.#onEvent(name === undefined ? event : { ...event, name });
   }
 
+  /** Records that a log entry became durable. */
   appended(tick: Tick, node: NodeId, index: number): void {
     this.digest.add(APPENDED, tick, node, index, 0);
     this.#onEvent?.({ kind: 'appended', tick, node, index } satisfies PacketEvent);
   }
 
   /**
-   * Records what a node reports about itself. Large groups have millions of suspicions, so those are treated like
-   * packets, not like rare events.
+   * Records a note: an event that a node reports about itself. Large clusters produce millions of suspicion
+   * notes, so those skip `onRareEvent`, like packets do.
    */
   noted(tick: Tick, node: NodeId, note: AnyNote): void {
     this.digest.add(RARE, tick, node, RARE_EVENTS.noted.code, hashNote(note));

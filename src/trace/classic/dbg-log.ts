@@ -8,12 +8,13 @@ import { HEADER } from './read-log.ts';
 
 const INTRODUCER = 1;
 
-type Requested = Extract<RareEvent, { kind: 'requested' }>;
+type RequestedEvent = Extract<RareEvent, { kind: 'requested' }>;
 type OperationNote = Extract<Note, { kind: 'operation-judged' | 'operation-decided' }>;
 
 /**
- * Writes `dbg.log`: a line `131`, then a line ` ADDRESS [TICK] TEXT` for each event that this log has. Pass it every
- * rare event of a run in order, then call `end`. Above 1 000 nodes only joins at the introducer are logged.
+ * Writes `dbg.log` in the format of the university course that the classic testcases come from: the header
+ * line `131`, then one ` ADDRESS [TICK] TEXT` line per logged event. Call `add` for each event of the run in
+ * order, then `end`. In clusters above `MAX_DETAILED_GROUP` nodes, only the introducer logs joins.
  */
 export class DbgLog {
   readonly #lines: LineBuffer;
@@ -28,14 +29,13 @@ export class DbgLog {
     switch (event.kind) {
       case 'host-created':
         this.#hostCount += 1;
-        // The program of the university course logs each host twice: for its membership node (MP1) and for its
-        // store (MP2).
+        // The course program logs each host twice: once for membership (MP1) and once for the store (MP2).
         this.#log(event, 'APP');
         return this.#log(event, 'APP MP2');
       case 'host-crashed':
         return this.#log(event, `Node failed at time=${event.tick}`);
       case 'noted':
-        if (event.note.kind === 'member-joined' && !this.#logsJoinsOf(event.node)) return;
+        if (event.note.kind === 'member-joined' && !this.#shouldLogJoinsAt(event.node)) return;
         return this.#log(event, formatNote(event.note, event.tick));
       case 'requested':
         return this.#log(event, formatRequest(event));
@@ -45,12 +45,12 @@ export class DbgLog {
     }
   }
 
-  /** Emits the last chunk. */
+  /** Flushes the remaining output. */
   end(): void {
     this.#lines.flush();
   }
 
-  #logsJoinsOf(observer: number): boolean {
+  #shouldLogJoinsAt(observer: number): boolean {
     return this.#hostCount <= MAX_DETAILED_GROUP || observer === INTRODUCER;
   }
 
@@ -59,7 +59,7 @@ export class DbgLog {
   }
 }
 
-/** @returns undefined for a note that the classic log does not have */
+/** Formats a note (an event that a node reports about itself). Returns undefined if the classic log omits it. */
 function formatNote(note: AnyNote, tick: number): string | undefined {
   switch (note.kind) {
     case 'group-started':
@@ -83,7 +83,7 @@ function formatNote(note: AnyNote, tick: number): string | undefined {
   }
 }
 
-function formatRequest({ operation, expected, tick }: Requested): string {
+function formatRequest({ operation, expected, tick }: RequestedEvent): string {
   const value = getWrittenValue(operation) ?? expected;
   const valueText = value === null ? '' : ` VALUE: ${value}`;
   return `${operation.kind.toUpperCase()} OPERATION KEY: ${operation.key}${valueText} at time: ${tick}`;
@@ -93,9 +93,10 @@ function getWrittenValue(operation: Operation): string | null {
   return operation.kind === 'create' || operation.kind === 'update' ? operation.value : null;
 }
 
-/** The lines of deletes and of failed reads have no value. */
+/** Formats the result of an operation. Deletes and failed reads are logged without a value. */
 function formatResult({ verb, success, request, key, value }: OperationNote, tick: number): string {
   const hasNoValue = value === null || verb === 'delete' || (verb === 'read' && !success);
+  const valueText = hasNoValue ? '' : `, value=${value}`;
   const result = success ? 'success' : 'fail';
-  return `${verb} ${result} at time ${tick}, transID=${request}, key=${key}${hasNoValue ? '' : `, value=${value}`}`;
+  return `${verb} ${result} at time ${tick}, transID=${request}, key=${key}${valueText}`;
 }

@@ -1,30 +1,33 @@
-/** Lines `from` … `before` − 1 of a text, counted from 1. */
+/** A half-open range of line numbers, counted from 1: `from` is included and `before` is not. */
 export interface LineNumbers {
   readonly from: number;
   readonly before: number;
 }
 
-/** Extracts some lines of a text that arrives in arbitrary chunks. */
+/**
+ * Filters a text that is streamed in arbitrary chunks down to a range of lines. Used to grade one of several
+ * runs in a log.
+ */
 export class LineRange {
   readonly #from: number;
   readonly #before: number;
-  /** The line in which the next piece begins, counted from 1. */
-  #line = 1;
+  /** The number of the line in which the next chunk starts. */
+  #currentLine = 1;
 
   constructor({ from, before }: LineNumbers) {
     this.#from = from;
     this.#before = before;
   }
 
-  /** @returns the part of the piece that is in these lines */
-  take(piece: string): string {
-    let start = this.#line >= this.#from ? 0 : piece.length;
-    let end = this.#line >= this.#before ? 0 : piece.length;
-    for (let lineEnd = piece.indexOf('\n'); lineEnd >= 0; lineEnd = piece.indexOf('\n', lineEnd + 1)) {
-      this.#line += 1;
-      if (this.#line === this.#from) start = lineEnd + 1;
-      if (this.#line === this.#before) end = lineEnd + 1;
+  /** Consumes the next chunk and returns the part of it that lies within the range, which may be empty. */
+  take(chunk: string): string {
+    let start = this.#currentLine >= this.#from ? 0 : chunk.length;
+    let end = this.#currentLine >= this.#before ? 0 : chunk.length;
+    for (let lineEnd = chunk.indexOf('\n'); lineEnd >= 0; lineEnd = chunk.indexOf('\n', lineEnd + 1)) {
+      this.#currentLine += 1;
+      if (this.#currentLine === this.#from) start = lineEnd + 1;
+      if (this.#currentLine === this.#before) end = lineEnd + 1;
     }
-    return piece.slice(start, end);
+    return chunk.slice(start, end);
   }
 }

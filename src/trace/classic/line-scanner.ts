@@ -1,20 +1,24 @@
+// Character codes.
 const ZERO = 48;
 const NINE = 57;
 const DOT = 46;
 const COLON = 58;
-const BLANK = 32;
+const SPACE = 32;
 const TAB = 9;
 
-/** Returned if there is no number or address at this position. */
+/** Returned by `readNumber` and `readNode` if the text does not match. */
 export const NO_MATCH = -1;
 
-/** Parses one line of a text from left to right, by character codes, without copying. */
+/**
+ * A cursor for parsing one line of a classic log from left to right. It works on character codes within the
+ * larger text and is reused for every line, because logs can have millions of lines.
+ */
 export class LineScanner {
   #text = '';
   #position = 0;
   #end = 0;
 
-  /** @param end one past the last character of the line */
+  /** Points the scanner at the line from `start` up to, but excluding, `end`. */
   begin(text: string, start: number, end: number): void {
     this.#text = text;
     this.#position = start;
@@ -25,23 +29,23 @@ export class LineScanner {
     return this.#position >= this.#end;
   }
 
-  /** Skips blanks and tabs. */
+  /** Skips spaces and tabs. */
   skipBlanks(): void {
     for (; this.#position < this.#end; this.#position += 1) {
       const code = this.#text.charCodeAt(this.#position);
-      if (code !== BLANK && code !== TAB) return;
+      if (code !== SPACE && code !== TAB) return;
     }
   }
 
-  /** Skips `literal`. @returns false, without moving, if the text is different */
+  /** Skips `literal` and returns true if it comes next. Otherwise returns false without moving. */
   skipText(literal: string): boolean {
-    const next = this.#position + literal.length;
-    if (next > this.#end || !this.#text.startsWith(literal, this.#position)) return false;
-    this.#position = next;
+    const endPosition = this.#position + literal.length;
+    if (endPosition > this.#end || !this.#text.startsWith(literal, this.#position)) return false;
+    this.#position = endPosition;
     return true;
   }
 
-  /** Reads an unsigned decimal integer; `NO_MATCH` if there is none. */
+  /** Reads an unsigned decimal integer, or returns `NO_MATCH`. */
   readNumber(): number {
     const start = this.#position;
     let value = 0;
@@ -55,42 +59,49 @@ export class LineScanner {
   }
 
   /**
-   * Reads the node of an address `7.0.0.0:0`; `NO_MATCH` if there is none. The original program spreads numbers above
-   * 255 over the bytes, lowest first (`44.1.0.0:0` is node 300), and this one writes them in the first place. Both
-   * are accepted.
+   * Reads an address such as `7.0.0.0:0` and returns its node ID, or `NO_MATCH`. Node 300 may be written as
+   * `300.0.0.0:0`, as Orrery does, or in little-endian bytes as `44.1.0.0:0`, as the original course program
+   * does.
    */
   readNode(): number {
     let value = 0;
     let weight = 1;
     for (let byteIndex = 0; byteIndex < 4; byteIndex += 1) {
       const part = this.readNumber();
-      if (part === NO_MATCH || !this.#takeCode(byteIndex === 3 ? COLON : DOT)) return NO_MATCH;
+      if (part === NO_MATCH || !this.#skipChar(byteIndex === 3 ? COLON : DOT)) return NO_MATCH;
       value += part * weight;
       weight *= 256;
     }
     return this.readNumber() === 0 && value > 0 ? value : NO_MATCH;
   }
 
-  /** Reads the text before the next `mark`, and skips the mark. Undefined, without moving, if there is none. */
-  readUntil(mark: string): string | undefined {
-    const first = mark.charCodeAt(0);
-    const last = this.#end - mark.length;
+  /**
+   * Returns the text before the next `delimiter` and moves past it. Returns undefined, without moving, if not
+   * found.
+   */
+  readUntil(delimiter: string): string | undefined {
+    const firstCharCode = delimiter.charCodeAt(0);
+    const lastPosition = this.#end - delimiter.length;
     const text = this.#text;
-    for (let markPosition = this.#position; markPosition <= last; markPosition += 1) {
-      if (text.charCodeAt(markPosition) !== first || !text.startsWith(mark, markPosition)) continue;
-      const textBeforeMark = text.slice(this.#position, markPosition);
-      this.#position = markPosition + mark.length;
-      return textBeforeMark;
+    for (let delimiterPosition = this.#position; delimiterPosition <= lastPosition; delimiterPosition += 1) {
+      if (
+        text.charCodeAt(delimiterPosition) !== firstCharCode ||
+        !text.startsWith(delimiter, delimiterPosition)
+      )
+        continue;
+      const prefix = text.slice(this.#position, delimiterPosition);
+      this.#position = delimiterPosition + delimiter.length;
+      return prefix;
     }
     return undefined;
   }
 
-  /** Reads the rest of the line. */
+  /** Returns the rest of the line. */
   readRest(): string {
     return this.#text.slice(this.#position, this.#end);
   }
 
-  #takeCode(code: number): boolean {
+  #skipChar(code: number): boolean {
     if (this.#position >= this.#end || this.#text.charCodeAt(this.#position) !== code) return false;
     this.#position += 1;
     return true;

@@ -1,10 +1,13 @@
 import type { OperationKind } from '../../core/operation.ts';
 
-/** One record of a `dbg.log`, from this or another program. `node` is the acting node, 1 … N. */
+/**
+ * One parsed line of `dbg.log`, the log format of the classic (university course) testcases. The log may come
+ * from Orrery or from another implementation. `node` is the node that logged the line.
+ */
 export type LogRecord =
-  /** `APP` */
+  /** The line `APP`: a node's membership layer was created. */
   | { readonly kind: 'app'; readonly node: number; readonly tick: number }
-  /** `APP MP2` */
+  /** The line `APP MP2`: a node's key-value store was created. */
   | { readonly kind: 'app-store'; readonly node: number; readonly tick: number }
   | { readonly kind: 'group-started'; readonly node: number; readonly tick: number }
   | { readonly kind: 'join-requested'; readonly node: number; readonly tick: number }
@@ -13,6 +16,7 @@ export type LogRecord =
   | OperationRecord
   | AnswerRecord;
 
+/** `node` has added `member` to its member list, or removed it. */
 export interface MemberRecord {
   readonly kind: 'joined' | 'removed';
   readonly node: number;
@@ -20,7 +24,7 @@ export interface MemberRecord {
   readonly member: number;
 }
 
-/** A request to `node`, the coordinator. `value` is the written or expected one. */
+/** A client request to the coordinator `node`. `value` is the value to write, or the one that a read should return. */
 export interface OperationRecord {
   readonly kind: 'operation';
   readonly node: number;

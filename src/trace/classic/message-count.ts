@@ -6,27 +6,28 @@ import { MAX_DETAILED_GROUP } from './log-line.ts';
 
 const INITIAL_TICKS = 1024;
 const TICKS_PER_LINE = 10;
-/** Packs two counts into one number. Larger than the number of packets of any node in one tick. */
+/** Multiplier that packs two counts into one cache key. Must exceed any node's packet count in one tick. */
 const PAIR_BASE = 0x200_0000;
 
 /**
- * Counts the packets that nodes 1 … N send and receive in each tick, or in all for more than 1 000 nodes. Formatted
- * as `msgcount.log`.
+ * Counts the packets that each node sends and receives, for `msgcount.log` of classic runs. Counts are per
+ * tick, or only totals in clusters above `MAX_DETAILED_GROUP` nodes. Reads the digest's packed events, so
+ * packets never need to become objects.
  */
 export class MessageCount implements EventReader {
-  readonly #nodes: number;
-  readonly #detailed: boolean;
-  /** N counts for each tick, or only N counts for a large group. */
+  readonly #nodeCount: number;
+  readonly #isPerTick: boolean;
+  /** Indexed by `tick * nodeCount + node - 1`, or by `node - 1` if only totals are kept. */
   #sent: Uint32Array;
   #received: Uint32Array;
-  /** The texts of pairs that occurred before, by `sent * PAIR_BASE + received`. */
+  /** Cache for `#formatPair`, keyed by `sent * PAIR_BASE + received`. */
   readonly #formattedPairs = new Map<number, string>();
 
-  constructor(nodes: number) {
-    assert(Number.isInteger(nodes) && nodes >= 1, `cannot count the messages of ${nodes} nodes`);
-    this.#nodes = nodes;
-    this.#detailed = nodes <= MAX_DETAILED_GROUP;
-    const cells = this.#detailed ? nodes * INITIAL_TICKS : nodes;
+  constructor(nodeCount: number) {
+    assert(Number.isInteger(nodeCount) && nodeCount >= 1, `cannot count the messages of ${nodeCount} nodes`);
+    this.#nodeCount = nodeCount;
+    this.#isPerTick = nodeCount <= MAX_DETAILED_GROUP;
+    const cells = this.#isPerTick ? nodeCount * INITIAL_TICKS : nodeCount;
     this.#sent = new Uint32Array(cells);
     this.#received = new Uint32Array(cells);
   }
@@ -36,10 +37,9 @@ export class MessageCount implements EventReader {
       const tickAndKind = words[eventOffset] as number;
       const kind = unpackKind(tickAndKind);
       if (kind !== SENT && kind !== RECEIVED) continue;
-      const cell =
-        (this.#detailed ? unpackTick(tickAndKind) * this.#nodes : 0) +
-        (words[eventOffset + NODE_WORD] as number) -
-        1;
+      const node = words[eventOffset + NODE_WORD] as number;
+      const rowStart = this.#isPerTick ? unpackTick(tickAndKind) * this.#nodeCount : 0;
+      const cell = rowStart + node - 1;
       if (cell >= this.#sent.length) this.#grow(cell);
       const counts = kind === SENT ? this.#sent : this.#received;
       counts[cell] = (counts[cell] as number) + 1;
@@ -47,36 +47,36 @@ export class MessageCount implements EventReader {
   }
 
   /**
-   * The text of `msgcount.log` for ticks 0 … endTick − 1, node by node. For a run of twelve ticks:
+   * Yields the text of `msgcount.log` for the ticks before `endTick`, one chunk per node. For twelve ticks:
    * ```
    * node   1  (   0,    0) (   0,    3) (   4,    4) (   3,    3) … ten pairs
    *           (   3,    2) (   3,    5)
    * node   1 sent_total     31  recv_total     30
    *
    * ```
-   * Each pair is (sent, received) in one tick. For a large group there are only the line of totals and the empty line.
+   * Each pair is (sent, received) in one tick. Large clusters get only the totals line and the blank line.
    */
   *chunks(endTick: number): Generator<string> {
-    for (let node = 1; node <= this.#nodes; node += 1) {
-      const name = `node ${String(node).padStart(3)} `;
+    for (let node = 1; node <= this.#nodeCount; node += 1) {
+      const label = `node ${String(node).padStart(3)} `;
       const sent = String(this.#sumCounts(this.#sent, node)).padStart(6);
       const received = String(this.#sumCounts(this.#received, node)).padStart(6);
-      const table = this.#detailed ? this.#formatTable(name, node, endTick) : '';
-      yield `${table}${name}sent_total ${sent}  recv_total ${received}\n\n`;
+      const table = this.#isPerTick ? this.#formatTable(label, node, endTick) : '';
+      yield `${table}${label}sent_total ${sent}  recv_total ${received}\n\n`;
     }
   }
 
-  #formatTable(name: string, node: number, endTick: number): string {
+  #formatTable(label: string, node: number, endTick: number): string {
     let text = '';
     for (let tick = 0; tick < endTick; tick += 1) {
-      if (tick % TICKS_PER_LINE === 0) text += tick === 0 ? name : `\n${' '.repeat(name.length)}`;
-      const cell = tick * this.#nodes + node - 1;
+      if (tick % TICKS_PER_LINE === 0) text += tick === 0 ? label : `\n${' '.repeat(label.length)}`;
+      const cell = tick * this.#nodeCount + node - 1;
       text += this.#formatPair(this.#sent[cell] ?? 0, this.#received[cell] ?? 0);
     }
     return text === '' ? '' : `${text}\n`;
   }
 
-  /** Most pairs occur in many ticks, so each is formatted once. */
+  /** Cached, because the same few pairs occur in most ticks. */
   #formatPair(sent: number, received: number): string {
     const pairKey = sent * PAIR_BASE + received;
     const formatted = this.#formattedPairs.get(pairKey);
@@ -88,7 +88,7 @@ export class MessageCount implements EventReader {
 
   #sumCounts(counts: Uint32Array, node: number): number {
     let total = 0;
-    for (let cell = node - 1; cell < counts.length; cell += this.#nodes) total += counts[cell] as number;
+    for (let cell = node - 1; cell < counts.length; cell += this.#nodeCount) total += counts[cell] as number;
     return total;
   }
 

@@ -3,37 +3,37 @@ import type { LineScanner } from './line-scanner.ts';
 import { NO_MATCH } from './line-scanner.ts';
 import type { LogRecord } from './log-record.ts';
 
-const VERBS: readonly { readonly verb: OperationKind; readonly operation: string }[] = [
-  { verb: 'create', operation: 'CREATE OPERATION KEY: ' },
-  { verb: 'read', operation: 'READ OPERATION KEY: ' },
-  { verb: 'update', operation: 'UPDATE OPERATION KEY: ' },
-  { verb: 'delete', operation: 'DELETE OPERATION KEY: ' },
+const VERBS: readonly { readonly verb: OperationKind; readonly requestPrefix: string }[] = [
+  { verb: 'create', requestPrefix: 'CREATE OPERATION KEY: ' },
+  { verb: 'read', requestPrefix: 'READ OPERATION KEY: ' },
+  { verb: 'update', requestPrefix: 'UPDATE OPERATION KEY: ' },
+  { verb: 'delete', requestPrefix: 'DELETE OPERATION KEY: ' },
 ];
 
 /**
- * Parses the line at the scanner's position.
- * @param defaultNode the node whose line has no address; `NO_MATCH` if every line must have one
- * @returns undefined if the line is not a record, or if its text has another tick than its brackets
+ * Parses one line of a classic `dbg.log`, which has the form `ADDRESS [TICK] TEXT`.
+ * @param defaultNode the node to assume if the address is missing; by default the address is required
+ * @returns undefined if the line is not recognized, or if a time in its text disagrees with `[TICK]`
  */
-export function parseLogLine(line: LineScanner, defaultNode = NO_MATCH): LogRecord | undefined {
-  line.skipBlanks();
-  const address = line.readNode();
+export function parseLogLine(scanner: LineScanner, defaultNode = NO_MATCH): LogRecord | undefined {
+  scanner.skipBlanks();
+  const address = scanner.readNode();
   const node = address === NO_MATCH ? defaultNode : address;
   if (node === NO_MATCH) return undefined;
-  line.skipBlanks();
-  if (!line.skipText('[')) return undefined;
-  const tick = line.readNumber();
-  if (tick === NO_MATCH || !line.skipText(']')) return undefined;
-  line.skipBlanks();
-  if (line.skipText('server: ')) return parseAnswer(line, 'server', node, tick);
-  if (line.skipText('coordinator: ')) return parseAnswer(line, 'coordinator', node, tick);
-  if (line.skipText('Node ')) return parseMember(line, node, tick);
-  for (const { verb, operation } of VERBS)
-    if (line.skipText(operation)) return parseOperation(line, verb, node, tick);
-  return parseState(line.readRest(), node, tick);
+  scanner.skipBlanks();
+  if (!scanner.skipText('[')) return undefined;
+  const tick = scanner.readNumber();
+  if (tick === NO_MATCH || !scanner.skipText(']')) return undefined;
+  scanner.skipBlanks();
+  if (scanner.skipText('server: ')) return parseAnswer(scanner, 'server', node, tick);
+  if (scanner.skipText('coordinator: ')) return parseAnswer(scanner, 'coordinator', node, tick);
+  if (scanner.skipText('Node ')) return parseMember(scanner, node, tick);
+  for (const { verb, requestPrefix } of VERBS)
+    if (scanner.skipText(requestPrefix)) return parseOperation(scanner, verb, node, tick);
+  return parseStartup(scanner.readRest(), node, tick);
 }
 
-function parseState(text: string, node: number, tick: number): LogRecord | undefined {
+function parseStartup(text: string, node: number, tick: number): LogRecord | undefined {
   switch (text) {
     case 'APP':
       return { kind: 'app', node, tick };
@@ -48,59 +48,61 @@ function parseState(text: string, node: number, tick: number): LogRecord | undef
   }
 }
 
-function parseMember(line: LineScanner, node: number, tick: number): LogRecord | undefined {
-  if (line.skipText('failed at time')) return parseFailure(line, node, tick);
-  const member = line.readNode();
+/** Parses the text after `Node `: a failure, or `ADDRESS joined at time 12`, or the same with `removed`. */
+function parseMember(scanner: LineScanner, node: number, tick: number): LogRecord | undefined {
+  if (scanner.skipText('failed at time')) return parseFailure(scanner, node, tick);
+  const member = scanner.readNode();
   if (member === NO_MATCH) return undefined;
-  const kind = line.skipText(' joined at time ') ? 'joined' : 'removed';
-  if (kind === 'removed' && !line.skipText(' removed at time ')) return undefined;
-  return line.readNumber() === tick && line.atEnd ? { kind, node, tick, member } : undefined;
+  const kind = scanner.skipText(' joined at time ') ? 'joined' : 'removed';
+  if (kind === 'removed' && !scanner.skipText(' removed at time ')) return undefined;
+  return scanner.readNumber() === tick && scanner.atEnd ? { kind, node, tick, member } : undefined;
 }
 
-/** `=100`, or ` = 100`: the assignment writes single and multiple failures differently. */
-function parseFailure(line: LineScanner, node: number, tick: number): LogRecord | undefined {
-  line.skipBlanks();
-  if (!line.skipText('=')) return undefined;
-  line.skipBlanks();
-  return line.readNumber() === tick && line.atEnd ? { kind: 'failed', node, tick } : undefined;
+/** Accepts both `=100` and ` = 100`, because the course program spaces single and multiple failures differently. */
+function parseFailure(scanner: LineScanner, node: number, tick: number): LogRecord | undefined {
+  scanner.skipBlanks();
+  if (!scanner.skipText('=')) return undefined;
+  scanner.skipBlanks();
+  return scanner.readNumber() === tick && scanner.atEnd ? { kind: 'failed', node, tick } : undefined;
 }
 
+/** Parses a result such as `read success at time 150, transID=3, key=k, value=v`. The value is optional. */
 function parseAnswer(
-  line: LineScanner,
+  scanner: LineScanner,
   kind: 'server' | 'coordinator',
   node: number,
   tick: number,
 ): LogRecord | undefined {
-  const verb = readVerb(line);
+  const verb = readVerb(scanner);
   if (verb === undefined) return undefined;
-  const success = line.skipText(' success at time ');
-  if (!success && !line.skipText(' fail at time ')) return undefined;
-  if (line.readNumber() !== tick || !line.skipText(', transID=')) return undefined;
-  const sign = line.skipText('-') ? -1 : 1;
-  const digits = line.readNumber();
-  if (digits === NO_MATCH || !line.skipText(', key=')) return undefined;
+  const success = scanner.skipText(' success at time ');
+  if (!success && !scanner.skipText(' fail at time ')) return undefined;
+  if (scanner.readNumber() !== tick || !scanner.skipText(', transID=')) return undefined;
+  const sign = scanner.skipText('-') ? -1 : 1;
+  const digits = scanner.readNumber();
+  if (digits === NO_MATCH || !scanner.skipText(', key=')) return undefined;
   const transId = sign * digits;
-  const key = line.readUntil(', value=');
+  const key = scanner.readUntil(', value=');
   return key === undefined
-    ? { kind, node, tick, verb, success, transId, key: line.readRest(), value: null }
-    : { kind, node, tick, verb, success, transId, key, value: line.readRest() };
+    ? { kind, node, tick, verb, success, transId, key: scanner.readRest(), value: null }
+    : { kind, node, tick, verb, success, transId, key, value: scanner.readRest() };
 }
 
-function readVerb(line: LineScanner): OperationKind | undefined {
-  for (const { verb } of VERBS) if (line.skipText(verb)) return verb;
+function readVerb(scanner: LineScanner): OperationKind | undefined {
+  for (const { verb } of VERBS) if (scanner.skipText(verb)) return verb;
   return undefined;
 }
 
-/** The rest is `k VALUE: v at time: 100`, or has no value. */
+/** Parses `k VALUE: v at time: 100`, or `k at time: 100` for a request without a value. */
 function parseOperation(
-  line: LineScanner,
+  scanner: LineScanner,
   verb: OperationKind,
   node: number,
   tick: number,
 ): LogRecord | undefined {
-  const keyBeforeValue = line.readUntil(' VALUE: ');
-  const keyOrValue = line.readUntil(' at time: ');
-  if (keyOrValue === undefined || line.readNumber() !== tick || !line.atEnd) return undefined;
+  const keyBeforeValue = scanner.readUntil(' VALUE: ');
+  const keyOrValue = scanner.readUntil(' at time: ');
+  if (keyOrValue === undefined || scanner.readNumber() !== tick || !scanner.atEnd) return undefined;
   return keyBeforeValue === undefined
     ? { kind: 'operation', node, tick, verb, key: keyOrValue, value: null }
     : { kind: 'operation', node, tick, verb, key: keyBeforeValue, value: keyOrValue };

@@ -3,24 +3,29 @@ import { LineScanner, NO_MATCH } from './line-scanner.ts';
 import type { LogRecord } from './log-record.ts';
 import { parseLogLine } from './parse-log-line.ts';
 
-/** The program of the assignment writes its first record, ` [0] APP` of the first node, without an address. */
+/** The course program writes its very first record, ` [0] APP`, without an address. It belongs to this node. */
 export const FIRST_NODE = 1;
 
 /** The first line of each log. */
 export const HEADER = '131';
-/** The beginning of a line, address and tick, with any blanks after them: `7.0.0.0:0 [12] `. */
+/** Matches the start of a line, `7.0.0.0:0 [12] `, with any spacing. */
 const ADDRESS_AND_TICK = /^([\d.]+:\d+)\s*(\[\d+\])\s*/;
 
+const TAB = 9;
+const CARRIAGE_RETURN = 13;
+const SPACE = 32;
+
 /**
- * Parses a `dbg.log` of any program, in arbitrary chunks. Unknown lines are counted; blank lines and the header
- * `131`, which may be missing, are not. Any line endings, leading whitespace and colour codes are accepted.
+ * A streaming parser for `dbg.log`, the log format of the classic (university course) testcases. Call `feed`
+ * with chunks of any size, then `end`. It is lenient, since logs come from other implementations: it accepts
+ * CRLF, indentation, color codes and a missing header, and counts the lines that it does not recognize.
  */
 export class LogReader {
   readonly #onRecord: (record: LogRecord) => void;
   readonly #onLine: ((line: string) => void) | undefined;
   readonly #gluedLine: number | undefined;
-  readonly #line = new LineScanner();
-  #rest = '';
+  readonly #scanner = new LineScanner();
+  #partialLine = '';
   #lineCount = 0;
   #recordCount = 0;
   #unknownLineCount = 0;
@@ -29,8 +34,9 @@ export class LogReader {
   #hasHeader = false;
 
   /**
-   * @param onLine called for every line that is not blank, record or not, as `ADDRESS [TICK] TEXT`
-   * @param gluedLine number of a line that ends with the header of the next log
+   * @param onLine called for every nonblank line except the header, with its spacing normalized
+   * @param gluedLine the number of a line that has the next log's header stuck to its end, which happens when
+   * logs without a trailing newline are concatenated
    */
   constructor(onRecord: (record: LogRecord) => void, onLine?: (line: string) => void, gluedLine?: number) {
     this.#onRecord = onRecord;
@@ -38,16 +44,17 @@ export class LogReader {
     this.#gluedLine = gluedLine;
   }
 
+  /** The number of records parsed so far. */
   get records(): number {
     return this.#recordCount;
   }
 
-  /** Number of lines that are not records. */
+  /** The number of unrecognized lines so far. */
   get unknown(): number {
     return this.#unknownLineCount;
   }
 
-  /** The number of the last line, counted from 1, including blank lines. */
+  /** The number of the line read last, counting from 1 and including blank lines. */
   get line(): number {
     return this.#lineCount;
   }
@@ -56,28 +63,28 @@ export class LogReader {
     return this.#hasHeader;
   }
 
-  feed(piece: string): void {
-    const text = removeTerminalCodes(this.#rest + piece);
+  feed(chunk: string): void {
+    const text = removeTerminalCodes(this.#partialLine + chunk);
     let start = 0;
     for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
       this.#readLine(text, start, end);
       start = end + 1;
     }
-    this.#rest = text.slice(start);
+    this.#partialLine = text.slice(start);
   }
 
   /**
-   * Whether the log was cut off within a line. If its records begin with a newline, the last one has none and is
-   * still complete.
+   * After `end`: whether the log seems truncated, that is, it ends in an unterminated line that is not a
+   * valid record.
    */
   get isCutOff(): boolean {
     return this.#isCutOff;
   }
 
-  /** Parses a last line without a newline. */
+  /** Finishes the log by parsing any unterminated last line. */
   end(): void {
-    const lastLine = this.#rest;
-    this.#rest = '';
+    const lastLine = this.#partialLine;
+    this.#partialLine = '';
     const recordsBefore = this.#recordCount;
     this.#readLine(lastLine, 0, lastLine.length);
     this.#isCutOff = lastLine.trim() !== '' && this.#recordCount === recordsBefore;
@@ -96,8 +103,8 @@ export class LogReader {
       return;
     }
     this.#onLine?.(text.slice(start, end).trimStart().replace(ADDRESS_AND_TICK, '$1 $2 '));
-    this.#line.begin(text, start, end);
-    const record = parseLogLine(this.#line, this.#recordCount === 0 ? FIRST_NODE : NO_MATCH);
+    this.#scanner.begin(text, start, end);
+    const record = parseLogLine(this.#scanner, this.#recordCount === 0 ? FIRST_NODE : NO_MATCH);
     if (record === undefined) {
       this.#unknownLineCount += 1;
       return;
@@ -107,7 +114,7 @@ export class LogReader {
   }
 }
 
-/** All records of a text, and the number of other lines. */
+/** Parses a whole log, and returns its records and the number of unrecognized lines. */
 export function readLog(text: string): { readonly records: LogRecord[]; readonly unknown: number } {
   const records: LogRecord[] = [];
   const reader = new LogReader((record) => records.push(record));
@@ -116,7 +123,6 @@ export function readLog(text: string): { readonly records: LogRecord[]; readonly
   return { records, unknown: reader.unknown };
 }
 
-/** Blank, tab or carriage return. */
 function isBlank(code: number): boolean {
-  return code === 32 || code === 13 || code === 9;
+  return code === SPACE || code === CARRIAGE_RETURN || code === TAB;
 }

@@ -3,11 +3,11 @@ import type { LineNumbers } from './line-range.ts';
 import type { LogRecord } from './log-record.ts';
 import { FIRST_NODE, HEADER, LogReader } from './read-log.ts';
 
-/** One of several consecutive runs in a log. */
+/** The line range of one run within a log, and a summary of what happened in it. */
 export interface LoggedRun extends LineNumbers {
   /**
-   * Number of the line that ends with the header of the next run, counted from 1 at the first line of this run.
-   * Undefined if the log ends with a newline.
+   * If the run lacks a trailing newline, the number of its last line (from 1, within the run), which has the
+   * next run's header stuck to its end.
    */
   readonly gluedLine: number | undefined;
   /** The kinds of operations in the run. */
@@ -16,33 +16,36 @@ export interface LoggedRun extends LineNumbers {
   readonly failed: ReadonlySet<number>;
 }
 
-/** The first record of each run, as some programs write it without an address. */
-const UNNAMED_START = /^\[\d+\]\s*APP$/;
+/** Matches a run's first record as some programs write it, without an address. */
+const START_WITHOUT_ADDRESS = /^\[\d+\]\s*APP$/;
 
 /**
- * Finds the runs of a log that arrives in arbitrary chunks. A run begins where a node starts again after a tick above
- * 0. So neither concatenated logs of all nodes nor duplicated lines count as several runs.
+ * Splits a classic `dbg.log` that may contain several concatenated runs, so that each can be graded
+ * separately. Call `feed` with chunks of any size, then `end`.
+ *
+ * A new run starts when a node logs its startup a second time after the clock has advanced. So neither
+ * duplicated lines nor per-node logs appended to each other are mistaken for several runs.
  */
 export class RunFinder {
-  readonly #runs: OpenRun[] = [];
+  readonly #runs: RunState[] = [];
   readonly #reader = new LogReader(
     (record) => this.#add(record),
     (line) => {
-      this.#previous = this.#last;
-      this.#last = { text: line, number: this.#reader.line };
-      if (UNNAMED_START.test(line)) this.#startNode(FIRST_NODE);
+      this.#previousLine = this.#currentLine;
+      this.#currentLine = { text: line, number: this.#reader.line };
+      if (START_WITHOUT_ADDRESS.test(line)) this.#startNode(FIRST_NODE);
     },
   );
 
-  /** The last two lines that are not blank. */
-  #previous = { text: '', number: 0 };
-  #last = { text: '', number: 0 };
+  /** The last two nonblank lines. */
+  #previousLine = { text: '', number: 0 };
+  #currentLine = { text: '', number: 0 };
 
-  feed(piece: string): void {
-    this.#reader.feed(piece);
+  feed(chunk: string): void {
+    this.#reader.feed(chunk);
   }
 
-  /** @returns the runs in order; empty for a text without records */
+  /** Finishes the log and returns its runs in order. A log without records has none. */
   end(): readonly LoggedRun[] {
     this.#reader.end();
     return this.#runs.map((run, i) => ({
@@ -63,25 +66,26 @@ export class RunFinder {
   }
 
   #startNode(node: number): void {
-    const last = this.#runs.at(-1);
-    const run = last === undefined || (last.hasTicked && last.started.has(node)) ? this.#beginRun() : last;
+    const lastRun = this.#runs.at(-1);
+    const isNewRun = lastRun === undefined || (lastRun.hasTicked && lastRun.started.has(node));
+    const run = isNewRun ? this.#beginRun() : lastRun;
     run.started.add(node);
   }
 
   /**
-   * The line that ends with the header of the next run, which happens when a log has no trailing newline. Later
-   * runs have a header only if the first run does.
+   * Called when a new run starts. Returns the `gluedLine` of the run before it. Later runs are assumed to
+   * have a header only if the first one does.
    */
-  #findGluedLine(run: OpenRun): number | undefined {
-    const { text, number } = this.#previous;
+  #findGluedLine(run: RunState): number | undefined {
+    const { text, number } = this.#previousLine;
     const isGlued = this.#reader.hasHeader && text !== HEADER && text.endsWith(HEADER);
     return isGlued ? number - run.from + 1 : undefined;
   }
 
-  #beginRun(): OpenRun {
-    const last = this.#runs.at(-1);
-    if (last !== undefined) last.gluedLine = this.#findGluedLine(last);
-    const run: OpenRun = {
+  #beginRun(): RunState {
+    const lastRun = this.#runs.at(-1);
+    if (lastRun !== undefined) lastRun.gluedLine = this.#findGluedLine(lastRun);
+    const run: RunState = {
       // The first run includes the lines before its first record.
       from: this.#runs.length === 0 ? 1 : this.#reader.line,
       verbs: new Set(),
@@ -95,12 +99,12 @@ export class RunFinder {
   }
 }
 
-interface OpenRun {
+interface RunState {
   readonly from: number;
   readonly verbs: Set<OperationKind>;
   readonly failed: Set<number>;
   readonly started: Set<number>;
-  /** A record with a tick above 0 has been seen. */
+  /** Whether the run has a record with a tick above 0. */
   hasTicked: boolean;
   gluedLine: number | undefined;
 }

@@ -2,9 +2,9 @@ import type { RareEvent } from '../event.ts';
 import { formatAddress, formatLogLine } from './log-line.ts';
 
 /**
- * The line of `stats.log` for an event, without its newline. This log lists the records that stabilization moved:
- * `3.0.0.0:0 [201] #STATSLOG# 12 records sent to 5.0.0.0:0`.
- * @returns undefined for all other events
+ * Formats an event for `stats.log`, the classic log of records that are moved or dropped during rebalancing.
+ * For example: `3.0.0.0:0 [201] #STATSLOG# 12 records sent to 5.0.0.0:0`.
+ * @returns the line without its newline, or undefined if this log omits the event
  */
 export function formatStatsLine(event: RareEvent): string | undefined {
   if (event.kind !== 'noted') return undefined;

@@ -1,6 +1,8 @@
 import { absorb, hashText } from '../../lib/hash.ts';
 import type { Field } from './field.ts';
 
+// Codecs for primitive values. Each `Field` defines a type's binary encoding, its hash and its JSON form.
+
 /** An integer from 0 to 2^53 − 1. */
 export const uint: Field<number> = {
   write: (writer, value) => writer.uint(value),
@@ -19,7 +21,7 @@ export const int32: Field<number> = {
 export const text: Field<string> = {
   write: (writer, value) => writer.text(value),
   read: (reader) => reader.text(),
-  digest: (h, value) => hashText(value, h),
+  digest: (hash, value) => hashText(value, hash),
   toJson: (value) => value,
 };
 
@@ -29,45 +31,45 @@ export const flag: Field<boolean> = {
     const byte = reader.byte();
     return byte > 1 ? reader.refuse(`a flag is ${byte}`) : byte === 1;
   },
-  digest: (h, value) => absorb(h, value ? 1 : 0),
+  digest: (hash, value) => absorb(hash, value ? 1 : 0),
   toJson: (value) => value,
 };
 
-/** For an optional property whose only value is `true`. */
+/** For an optional property that is either `true` or absent. */
 export const trueIfPresent: Field<true> = {
   write: (writer) => writer.byte(1),
   read: (reader) => reader.byte() === 1 || reader.refuse('not true'),
-  digest: (h) => absorb(h, 1),
+  digest: (hash) => absorb(hash, 1),
   toJson: (value) => value,
 };
 
-/** One of several words, stored by its index: add new ones at the end. */
-export function oneOf<const Word extends string>(words: readonly Word[]): Field<Word> {
+/** A string enum, encoded as its index in `values`. Only append to the list, or existing encodings change. */
+export function oneOf<const Value extends string>(values: readonly Value[]): Field<Value> {
   return {
-    write: (writer, word) => writer.byte(words.indexOf(word)),
+    write: (writer, value) => writer.byte(values.indexOf(value)),
     read: (reader) => {
       const byte = reader.byte();
-      return words[byte] ?? reader.refuse(`there is no word ${byte}`);
+      return values[byte] ?? reader.refuse(`there is no word ${byte}`);
     },
-    digest: (h, word) => absorb(h, words.indexOf(word) + 1),
-    toJson: (word) => word,
+    digest: (hash, value) => absorb(hash, values.indexOf(value) + 1),
+    toJson: (value) => value,
   };
 }
 
 /**
- * Restricts a field to some of its values: `check` refuses the others when they are read.
- * @param allowedValues the allowed values, for the message
+ * Restricts a field to a subtype. Reading fails for values that `isAllowed` rejects.
+ * @param allowedValues describes the valid values in the error message
  */
 export function narrow<General, T extends General>(
   field: Field<General>,
-  check: (value: General) => value is T,
+  isAllowed: (value: General) => value is T,
   allowedValues: string,
 ): Field<T> {
   return {
     ...field,
     read: (reader) => {
       const value = field.read(reader);
-      return check(value) ? value : reader.refuse(`not ${allowedValues}: ${String(value)}`);
+      return isAllowed(value) ? value : reader.refuse(`not ${allowedValues}: ${String(value)}`);
     },
   };
 }

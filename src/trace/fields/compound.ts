@@ -2,7 +2,7 @@ import { absorb } from '../../lib/hash.ts';
 import { flag } from './basic.ts';
 import type { Field } from './field.ts';
 
-/** The field of an optional property, which may be missing in its object. */
+/** Marks a property that may be absent from its object. Only valid inside `object` and the union builders. */
 export interface OptionalField<T> {
   readonly optional: Field<T>;
 }
@@ -11,7 +11,7 @@ export function optional<T>(field: Field<T>): OptionalField<T> {
   return { optional: field };
 }
 
-/** A value or `undefined`, which is left out of JSON. */
+/** A value or `undefined`, encoded with a presence byte. `undefined` is omitted from JSON. */
 export function maybe<T>(field: Field<T>): Field<T | undefined> {
   return {
     write: (writer, value) => {
@@ -19,7 +19,7 @@ export function maybe<T>(field: Field<T>): Field<T | undefined> {
       if (value !== undefined) field.write(writer, value);
     },
     read: (reader) => (flag.read(reader) ? field.read(reader) : undefined),
-    digest: (h, value) => (value === undefined ? absorb(h, 0) : field.digest(h, value)),
+    digest: (hash, value) => (value === undefined ? absorb(hash, 0) : field.digest(hash, value)),
     toJson: (value) => (value === undefined ? undefined : field.toJson(value)),
   };
 }
@@ -29,11 +29,12 @@ export function orNull<T>(field: Field<T>): Field<T | undefined> {
   return { ...maybe(field), toJson: (value) => (value === undefined ? null : field.toJson(value)) };
 }
 
-/** A field that is left out of JSON. */
+/** Keeps a field's encoding and hash, but omits it from JSON. */
 export function omittedFromJson<T>(field: Field<T>): Field<T> {
   return { ...field, toJson: () => undefined };
 }
 
+/** An array, encoded as its length followed by its elements. */
 export function list<T>(field: Field<T>): Field<readonly T[]> {
   return {
     write: (writer, values) => {
@@ -42,11 +43,11 @@ export function list<T>(field: Field<T>): Field<readonly T[]> {
     },
     read: (reader) => {
       const values: T[] = [];
-      for (let left = reader.count(1); left > 0; left -= 1) values.push(field.read(reader));
+      for (let remaining = reader.count(1); remaining > 0; remaining -= 1) values.push(field.read(reader));
       return values;
     },
-    digest: (h, values) => {
-      let hash = h;
+    digest: (seed, values) => {
+      let hash = seed;
       for (const value of values) hash = field.digest(hash, value);
       return hash;
     },

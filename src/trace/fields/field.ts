@@ -1,4 +1,4 @@
-/** Writes consecutive values as bytes; implemented by the `Writer` of live nodes. */
+/** A sink for binary encoding. Implemented by `Writer` in `src/live/codec`. */
 export interface ByteWriter {
   byte(value: number): void;
   /** An integer from 0 to 2^53 − 1. */
@@ -7,29 +7,29 @@ export interface ByteWriter {
   text(value: string): void;
 }
 
-/** Reads what a `ByteWriter` wrote, and rejects anything else. */
+/** Decodes what a `ByteWriter` wrote. Every method throws on malformed input. */
 export interface ByteReader {
   byte(): number;
   uint(): number;
   int32(): number;
   text(): string;
-  /** Reads the length of a list whose elements each take at least this many bytes. */
-  count(leastBytes: number): number;
-  /** Rejects a value that is well-formed but invalid. */
-  refuse(what: string): never;
+  /** Reads a list's length, and checks that the remaining input can hold that many elements. */
+  count(minElementBytes: number): number;
+  /** Throws a decoding error for a value that is well-formed but invalid. */
+  refuse(reason: string): never;
 }
 
 /**
- * How values of one type are encoded: as bytes between nodes and on disks, as a hash in digests, and as JSON in
- * `trace.ndjson`.
+ * A codec for one type. It defines three representations together: bytes for the network and disk, a hash for
+ * the run's digest, and JSON for `trace.ndjson`. Codecs compose, see `object` and `list`.
  */
 export interface Field<T> {
   readonly write: (writer: ByteWriter, value: T) => void;
   readonly read: (reader: ByteReader) => T;
-  /** Adds the value to the hash `h`. */
-  readonly digest: (h: number, value: T) => number;
-  /** The value for JSON.stringify. Members that are `undefined` are left out. */
+  /** Mixes the value into `hash` and returns the new hash. */
+  readonly digest: (hash: number, value: T) => number;
+  /** Converts the value for `JSON.stringify`. Returning undefined omits the property. */
   readonly toJson: (value: T) => unknown;
-  /** The name of the member in JSON, if it differs from that of the field. */
+  /** The property's name in JSON, if it differs from its name in the code. */
   readonly jsonName?: string;
 }

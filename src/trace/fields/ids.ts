@@ -6,9 +6,14 @@ import { narrow, text, uint } from './basic.ts';
 import { orNull } from './compound.ts';
 import type { Field } from './field.ts';
 
-const isNode = (value: number): value is NodeId => value >= 1 && value <= 0x7fff_ffff;
-/** A seat is `zone * 1024 + weight`, with a weight of at least 1; see `core/membership/seat.ts`. */
-const isSeat = (value: number): value is Seat => value % 1024 >= 1 && value < 0x4000_0000;
+// Codecs for the store's identifier types. Decoding validates their ranges.
+
+const MAX_NODE_ID = 0x7fff_ffff;
+const SEAT_LIMIT = 0x4000_0000;
+
+const isNode = (value: number): value is NodeId => value >= 1 && value <= MAX_NODE_ID;
+/** A seat packs a node's zone and weight as `zone * 1024 + weight`, with weight ≥ 1. See `core/membership/seat.ts`. */
+const isSeat = (value: number): value is Seat => value % 1024 >= 1 && value < SEAT_LIMIT;
 const isNotNegative = <T extends number>(value: number): value is T => value >= 0;
 
 export const node = narrow(uint, isNode, 'a node');
@@ -16,13 +21,16 @@ export const seat = narrow(uint, isSeat, 'a seat');
 export const tick: Field<Tick> = narrow(uint, isNotNegative<Tick>, 'a tick');
 
 export const request: Field<RequestId> = narrow(uint, isNotNegative<RequestId>, 'a request');
-/** A request number, or none for messages of repairs. */
+/** A request ID, or undefined in repair messages that belong to no client request. */
 export const maybeRequest: Field<RequestId | undefined> = {
   ...orNull(request),
-  digest: (h, value) => absorb(h, value ?? -1),
+  digest: (hash, value) => absorb(hash, value ?? -1),
 };
 
-/** The number of a client request; negative for a request that the sender made itself. */
+/**
+ * A request ID as a sign byte and a magnitude. Negative IDs mark requests that a node made itself, such as
+ * prefetches.
+ */
 export const signedRequest: Field<RequestId> = {
   ...request,
   write: (writer, value) => {
@@ -32,10 +40,13 @@ export const signedRequest: Field<RequestId> = {
   read: (reader) => (reader.byte() === 1 ? 0 - reader.uint() : reader.uint()) as RequestId,
 };
 
-/** A key, hashed separately and then added as one word. */
+/** A key. It is hashed on its own, and the result is mixed into the running hash. */
 export const key: Field<Key> = {
   ...narrow(text, (value): value is Key => typeof value === 'string', 'a key'),
-  digest: (h, value) => absorb(h, hashText(value, 0)),
+  digest: (hash, value) => absorb(hash, hashText(value, 0)),
 };
-/** A key whose characters are added to the hash one by one, as older digests require. */
+/**
+ * A key whose characters are mixed directly into the running hash. Recorded digests depend on which variant
+ * is used.
+ */
 export const keyByCharacters: Field<Key> = { ...key, digest: text.digest };

@@ -8,22 +8,25 @@ import { key, node } from './ids.ts';
 import { object } from './object.ts';
 import { keyVersion, version } from './record.ts';
 
-// Fields of listings and watches.
+// Codecs for listings (requests for a page of keys) and watches (subscriptions to changes).
 
 export const listing = object<Listing>(
   { prefix: text, after: maybe(key), limit: atLeastOne },
-  { digest: (h, value) => absorb(h, hashListing(value)) },
+  { digest: (hash, value) => absorb(hash, hashListing(value)) },
 );
 
 export function hashListing({ prefix, after, limit }: Listing): number {
   return absorb(hashText(prefix, after === undefined ? 1 : hashText(after, 2)), limit);
 }
 
+/** One key in a replica's reply to a listing. `live` is not hashed. */
 export const listedKey = object<ListedKey>({ key, version, live: flag }, { digest: keyVersion.digest });
+/** The keys that a watch covers: all with a prefix, or a single one. */
 export const selection = object<Selection>(
   { prefix: text, isSingleKey: optional({ ...trueIfPresent, jsonName: 'exactly' }) },
-  { digest: (h, { prefix, isSingleKey }) => absorb(hashText(prefix, h), isSingleKey === true ? 1 : 0) },
+  { digest: (hash, { prefix, isSingleKey }) => absorb(hashText(prefix, hash), isSingleKey === true ? 1 : 0) },
 );
+/** How far a watch has read each member's stream of changes. */
 export const position: Field<WatchPosition> = list(
   object<WatchPosition[number]>({ member: node, incarnation: uint, upTo: uint }),
 );

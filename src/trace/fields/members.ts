@@ -10,15 +10,16 @@ import { node, seat, tick } from './ids.ts';
 const MIN_ROW_BYTES = 3 + 2 * 4;
 /** Duplicated from `core`, because `trace` may import only its types. */
 const NO_NEWS: typeof NoNews = -1;
-/** The seat of a member without a zone and with weight 1. */
-const PLAIN_SEAT = 1;
+/** A seat packs a member's zone and weight. The default is no zone and weight 1. */
+const DEFAULT_SEAT = 1;
 
 /**
- * The codec of a heartbeat list. Each row has node, incarnation, seat, heartbeat and the tick at which it was
- * sent. `words` is a buffer shared by many lists, so only this list's slice is encoded.
+ * The codec of a heartbeat list, which nodes gossip to detect failures. Each row has a member's node ID,
+ * incarnation, seat, heartbeat and the tick at which that heartbeat was sent. In the shared buffer `words`, a
+ * list occupies `2 * rows` words from `start`: all heartbeats, then all ticks.
  *
- * The JSON form has one row per member with a known heartbeat: node, incarnation, heartbeat, age in ticks, and the
- * seat unless it is the default.
+ * The JSON form has one array per member with a known heartbeat: node, incarnation, heartbeat, age in ticks,
+ * and the seat unless it is the default.
  */
 export const heartbeatsField: Field<HeartbeatList> = {
   write: (writer, { memberRows, createdAt, words, start }) => {
@@ -63,7 +64,7 @@ export const heartbeatsField: Field<HeartbeatList> = {
       memberRows.incarnations[row] ?? 0,
       words[start + row] ?? NO_NEWS,
       createdAt - (words[start + rows + row] ?? 0),
-      ...(memberRows.seats[row] === PLAIN_SEAT ? [] : [memberRows.seats[row]]),
+      ...(memberRows.seats[row] === DEFAULT_SEAT ? [] : [memberRows.seats[row]]),
     ]).filter(([, , heartbeat]) => heartbeat !== NO_NEWS);
   },
 };
@@ -83,7 +84,10 @@ export const memberRecordsField: Field<Int32Array> = {
   toJson: memberRecordsToJson,
 };
 
-/** The codec of `Waves`. `words` is a shared buffer, so only the slice from `start` is encoded. */
+/**
+ * The codec of `Waves`: for each recent tick, a bitmap of the nodes that have sent a heartbeat since then.
+ * `words` is a shared buffer, so only the slice from `start` is encoded.
+ */
 export const wavesField: Field<Waves> = {
   write: (writer, { newestTick, count, wordsPerWave, words, start }) => {
     writer.uint(newestTick);
@@ -99,7 +103,7 @@ export const wavesField: Field<Waves> = {
       reader.refuse(`${words.length} words are not a multiple of the wave size ${wordsPerWave}`);
     return { newestTick, count, wordsPerWave, words, start: 0 };
   },
-  // The newest wave contains only the sender, so the one before it is hashed.
+  // Hashes only a sample. The newest wave contains just the sender, so the one before it is more informative.
   digest: (hash, { newestTick, count, wordsPerWave, words, start }) => {
     const secondNewest = start + Math.max(0, count - 2) * wordsPerWave;
     return absorb(absorb(absorb(hash, newestTick), words[start] ?? 0), words[secondNewest] ?? 0);

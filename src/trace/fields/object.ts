@@ -3,22 +3,23 @@ import { absorb } from '../../lib/hash.ts';
 import type { OptionalField } from './compound.ts';
 import type { Field } from './field.ts';
 
+/** The codec for one property: an `OptionalField` if the property is optional, and otherwise a plain `Field`. */
 type FieldOf<T, Name extends keyof T> =
   Record<never, never> extends Pick<T, Name> ? OptionalField<Exclude<T[Name], undefined>> : Field<T[Name]>;
 
-/** The fields of an object, in the order in which they are encoded. A missing property does not compile. */
+/** A codec for every property of `T`, in encoding order. Leaving one out is a compile error. */
 export type Fields<T> = { readonly [Name in keyof T]-?: FieldOf<T, Name> };
 
 export type Kind = { readonly kind: string };
 export type Variant<T extends Kind, K extends T['kind']> = Extract<T, { readonly kind: K }>;
 
-/** The fields of each variant of a union by `kind`. A missing variant does not compile. */
+/** The property codecs for every variant of a discriminated union. Leaving one out is a compile error. */
 type Variants<T extends Kind> = { readonly [K in T['kind']]: Fields<Omit<Variant<T, K>, 'kind'>> };
 
 /**
- * The field for an object. By default its JSON is an object with the same members, and its hash includes all fields in
+ * Builds the codec of an object type from the codecs of its properties, which are encoded and hashed in
  * order.
- * @param overrides replace the default JSON or hash
+ * @param overrides replaces the default hash or JSON form
  */
 export function object<T extends object>(
   fields: Fields<T>,
@@ -28,8 +29,8 @@ export function object<T extends object>(
 }
 
 /**
- * The field for a union by `kind`, encoded as the index of the kind in one byte, and then its fields. Add new kinds
- * at the end.
+ * Builds the codec of a discriminated union: one byte for the variant's index, then its properties. Only
+ * append variants, or existing encodings change.
  */
 export function unionByIndex<T extends Kind>(variants: Variants<T>): Field<T> {
   return unionByCode(
@@ -37,7 +38,7 @@ export function unionByIndex<T extends Kind>(variants: Variants<T>): Field<T> {
   );
 }
 
-/** The field for a union by `kind`, encoded as the code of the kind in one byte, and then its fields. */
+/** Like `unionByIndex`, but each variant has an explicit code. */
 export function unionByCode<T extends Kind>(
   variants: readonly { readonly kind: string; readonly code: number; readonly fields: object }[],
 ): Field<T> {
@@ -59,24 +60,23 @@ export function unionByCode<T extends Kind>(
       const variant = byCode[code] ?? reader.refuse(`there is no kind ${code}`);
       return variant.read(reader);
     },
-    digest: (h, value) => {
+    digest: (hash, value) => {
       const variant = byKind.get(value.kind) ?? missing('kind', value.kind);
-      return variant.field.digest(absorb(h, variant.code), value);
+      return variant.field.digest(absorb(hash, variant.code), value);
     },
     toJson: (value) => (byKind.get(value.kind) ?? missing('kind', value.kind)).field.toJson(value),
   };
 }
 
-/** A field with its name. */
-interface Column {
+interface Property {
   readonly name: string;
   readonly field: Field<unknown>;
   readonly isOptional: boolean;
 }
 
 function createObjectField<T extends object>(fields: object, kind?: string): Field<T> {
-  const columns = Object.entries<Field<unknown> | OptionalField<unknown>>(fields as never).map(
-    ([name, field]): Column =>
+  const properties = Object.entries<Field<unknown> | OptionalField<unknown>>(fields as never).map(
+    ([name, field]): Property =>
       'optional' in field
         ? { name, field: field.optional, isOptional: true }
         : { name, field, isOptional: false },
@@ -86,28 +86,29 @@ function createObjectField<T extends object>(fields: object, kind?: string): Fie
   let codec: BinaryCodec<T> | undefined;
   const getCodec = (): BinaryCodec<T> => {
     if (codec !== undefined) return codec;
-    codec = compileCodec<T>(columns, kind);
+    codec = compileCodec<T>(properties, kind);
+    // Replace the stubs below, so that later calls go straight to the generated functions.
     return Object.assign(objectField, codec);
   };
   const objectField: Field<T> = {
     write: (writer, value) => getCodec().write(writer, value),
     read: (reader) => getCodec().read(reader),
-    digest: (h, value) => {
+    digest: (seed, value) => {
       const values = value as Readonly<Record<string, unknown>>;
-      let hash = h;
-      for (const { name, field, isOptional } of columns) {
-        const part = values[name];
-        if (!isOptional || part !== undefined) hash = field.digest(hash, part);
+      let hash = seed;
+      for (const { name, field, isOptional } of properties) {
+        const propertyValue = values[name];
+        if (!isOptional || propertyValue !== undefined) hash = field.digest(hash, propertyValue);
       }
       return hash;
     },
     toJson: (value) => {
-      const line: Record<string, unknown> = kind === undefined ? {} : { kind };
+      const json: Record<string, unknown> = kind === undefined ? {} : { kind };
       const values = value as Readonly<Record<string, unknown>>;
-      for (const { name, field, isOptional } of columns)
+      for (const { name, field, isOptional } of properties)
         if (!isOptional || values[name] !== undefined)
-          line[field.jsonName ?? name] = field.toJson(values[name]);
-      return line;
+          json[field.jsonName ?? name] = field.toJson(values[name]);
+      return json;
     },
   };
   return objectField;
@@ -119,8 +120,8 @@ type BinaryCodec<T> = Pick<Field<T>, 'write' | 'read'>;
  * Generates `write` and `read` functions that access each field by name. A loop over the table would make the
  * property access megamorphic, which is several times slower in V8.
  */
-function compileCodec<T>(columns: readonly Column[], kind: string | undefined): BinaryCodec<T> {
-  const variables = columns.map(({ name, isOptional }, index) => ({
+function compileCodec<T>(properties: readonly Property[], kind: string | undefined): BinaryCodec<T> {
+  const variables = properties.map(({ name, isOptional }, index) => ({
     name: JSON.stringify(name),
     field: `f${index}`,
     isOptional,
@@ -146,5 +147,5 @@ function compileCodec<T>(columns: readonly Column[], kind: string | undefined): 
       read: (reader) => { const row = { ${emptyProperties.join(', ')} }; ${reads.join(' ')} return row; },
     };`,
   );
-  return createCodec(...columns.map(({ field }) => field)) as BinaryCodec<T>;
+  return createCodec(...properties.map(({ field }) => field)) as BinaryCodec<T>;
 }

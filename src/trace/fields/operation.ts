@@ -9,37 +9,42 @@ import { position } from './listing.ts';
 import { object, unionByIndex } from './object.ts';
 import { value, version } from './record.ts';
 
+// Codecs for client requests to the store and for their results.
+
 export const verb = oneOf(['create', 'update', 'put', 'delete', 'read', 'cas']);
 
-const ttl = optional(narrow(uint, (span): span is Ticks => span >= 0, 'a span of ticks'));
+const ttl = optional(narrow(uint, (ticks): ticks is Ticks => ticks >= 0, 'a span of ticks'));
 const requestOptions = {
   level: optional(oneOf(['one', 'quorum', 'linearizable', 'cas'])),
   token: optional(object<Token>({ id: text, repeated: flag })),
   sloppy: optional(flag),
 };
 
-/** An operation that a client requests from a coordinator. */
+/** An operation that a client asks a coordinator to perform. */
 export const operation = unionByIndex<Operation>({
   create: { key, value: text, ttl, ...requestOptions },
   read: { key, ...requestOptions },
   update: { key, value: text, ttl, ...requestOptions },
   put: { key, value: text, ttl, ...requestOptions },
   delete: { key, ...requestOptions },
-  // JSON leaves `sloppy` out, since a compare-and-set uses consensus, for which hints never count.
+  // `sloppy` is omitted from JSON here: compare-and-set uses consensus, where it has no effect.
   cas: { key, expected: value, value, ttl, ...requestOptions, sloppy: optional(omittedFromJson(flag)) },
 });
 
+/** The result of an operation. */
 export const outcome = unionByIndex<OperationResult>({
   ok: { value, expires: optional(omittedFromJson(tick)) },
   failed: { reason: oneOf(['not-found', 'exists', 'mismatch', 'unavailable', 'token-reused']) },
   unknown: { reason: oneOf(['timeout', 'partial-write']) },
 });
 
+/** The result of a request to list keys. */
 export const keyPage = unionByIndex<KeyPage>({
   ok: { keys: list(key), next: maybe(key) },
   failed: { reason: oneOf(['unavailable']) },
 });
 
+/** An event that a watch sends to its client. */
 export const watchEvent = unionByIndex<WatchEvent>({
   changed: { key, value, version: orNull(version) },
   reached: { position },

@@ -9,30 +9,32 @@ import { key, node, tick } from './ids.ts';
 import type { Fields } from './object.ts';
 import { object } from './object.ts';
 
-// Fields of versions and stored records.
+// Codecs for the store's records and their versions.
 
 export const version = object<Version>(
   { counter: uint, writer: node, incarnation: uint, expired: optional(trueIfPresent) },
-  { digest: (h, value) => absorb(h, hashVersion(value)) },
+  { digest: (hash, value) => absorb(hash, hashVersion(value)) },
 );
 
 export function hashVersion({ counter, writer, incarnation, expired }: Version): number {
   const hash = absorb(absorb(absorb(1, counter), writer), incarnation);
-  // Inverted, so that the tombstone of an expired value has another hash than the value. Recorded digests depend on it.
+  // Invert the hash, so that an expired value's tombstone differs from the value. Recorded digests depend on
+  // this.
   return expired === true ? ~hash : hash;
 }
 
-/** The value of a record: a text, or null for a tombstone. */
+/** A record's value: a string, or null for a tombstone. */
 export const value: Field<string | null> = {
   write: (writer, content) => {
     writer.byte(content === null ? 0 : 1);
     if (content !== null) writer.text(content);
   },
   read: (reader) => (reader.byte() === 0 ? null : reader.text()),
-  digest: (h, content) => hashText(content ?? '', absorb(h, content === null ? 1 : 0)),
+  digest: (hash, content) => hashText(content ?? '', absorb(hash, content === null ? 1 : 0)),
   toJson: (content) => content,
 };
 
+/** The most recent compare-and-set writes of a key, kept so that a retried write is not applied twice. */
 const lineage = object<Lineage>({
   recent: list(object({ id: text, version })),
   forgotten: optional(version),
@@ -47,10 +49,10 @@ export const RECORD_FIELDS: Fields<StoredRecord> = {
 };
 
 export const storedRecord = object<StoredRecord>(RECORD_FIELDS, {
-  digest: (h, value) => absorb(h, hashRecord(value)),
+  digest: (hash, value) => absorb(hash, hashRecord(value)),
 });
 
-/** Hashes a record without its lineage, which follows from the rest. */
+/** Hashes a record. The lineage is skipped, because it follows from the earlier writes. */
 export function hashRecord({ key, version, value, expires }: StoredRecord): number {
   const keyAndValueHash = hashText(key, hashText(value ?? '', value === null ? 1 : 0));
   const hash = absorb(keyAndValueHash, hashVersion(version));
@@ -59,7 +61,7 @@ export function hashRecord({ key, version, value, expires }: StoredRecord): numb
 
 export const keyVersion = object<KeyVersion>({ key, version });
 
-/** The incarnations that a request is addressed to. */
+/** The incarnation (boot number) of each node that a request is meant for. Other incarnations ignore the request. */
 export const targetIncarnations = optional(
   omittedFromJson(list(object<NodeIncarnation>({ node, incarnation: uint }))),
 );

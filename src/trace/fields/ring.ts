@@ -9,7 +9,9 @@ import { node, seat } from './ids.ts';
 import { object, unionByIndex } from './object.ts';
 import { version } from './record.ts';
 
-// Fields of epochs, of votes on them, and of ring change requests.
+// Codecs for ring membership. An epoch is one numbered set of ring owners; nodes agree on the next epoch by
+
+// Paxos.
 
 const owner = object<Owner>({ id: node, seat, since: uint, stays: optional(uint) });
 
@@ -18,17 +20,20 @@ const owners = list(owner);
 export const epoch = object<Epoch>(
   { cluster: text, number: uint, owners, target: optional(owners), paused: optional(trueIfPresent) },
   {
-    digest: (h, { cluster, number, owners: own, target = [], paused }) => {
-      const hash = absorb(absorb(hashText(cluster, h), number), paused === true ? 1 : 0);
-      return owners.digest(owners.digest(hash, own), target);
+    digest: (seed, { cluster, number, owners: currentOwners, target = [], paused }) => {
+      const hash = absorb(absorb(hashText(cluster, seed), number), paused === true ? 1 : 0);
+      return owners.digest(owners.digest(hash, currentOwners), target);
     },
   },
 );
 
+/** A Paxos proposal for an epoch that a node has accepted. */
 export const accepted = object<NonNullable<EpochVote['accepted']>>({ ballot: version, epoch });
 
+/** A node's durable Paxos state for the epoch with number `slot`. */
 export const vote = object<EpochVote>({ slot: uint, promised: version, accepted: optional(accepted) });
 
+/** A request to change the ring's owners. Its hash is custom, because recorded digests depend on it. */
 export const ringChangeRequest: Field<RingChangeRequest> = {
   ...unionByIndex<RingChangeRequest>({
     join: { node, seat, replaces: optional(list(node)) },
@@ -36,12 +41,16 @@ export const ringChangeRequest: Field<RingChangeRequest> = {
     cancel: { epoch: uint },
     halt: { epoch: uint, halt: flag },
   }),
-  digest: (h, value) => {
-    const hash = hashText(value.kind, h);
-    if (value.kind === 'leave')
-      return absorb(absorb(hash, value.lost === true ? -value.node : value.node), value.epoch);
-    if (value.kind === 'join')
-      return (value.replaces ?? []).reduce(absorb, absorb(absorb(hash, value.node), value.seat));
-    return absorb(absorb(hash, value.epoch), value.kind === 'halt' && value.halt ? 1 : 0);
+  digest: (seed, request) => {
+    const hash = hashText(request.kind, seed);
+    if (request.kind === 'leave') {
+      const signedNode = request.lost === true ? -request.node : request.node;
+      return absorb(absorb(hash, signedNode), request.epoch);
+    }
+    if (request.kind === 'join') {
+      const joinHash = absorb(absorb(hash, request.node), request.seat);
+      return (request.replaces ?? []).reduce(absorb, joinHash);
+    }
+    return absorb(absorb(hash, request.epoch), request.kind === 'halt' && request.halt ? 1 : 0);
   },
 };

@@ -3,20 +3,25 @@ import type { Field } from './field.ts';
 import type { Fields, Kind, Variant } from './object.ts';
 import { object, unionByCode } from './object.ts';
 
-/** One kind of a union: its fields, and its human-readable text. */
+/** Describes one variant of a discriminated union, such as one kind of message. */
 interface KindDefinition<T extends Kind, Implied extends PropertyKey = 'kind'> {
-  /** Identifies the kind in encoded messages. It is never reused, even if the kind is removed. */
+  /** Identifies the variant in the binary encoding. Never reuse a code, even of a removed variant. */
   readonly code: number;
   readonly fields: Fields<Omit<T, Implied>>;
+  /** Formats a value for people. */
   readonly text: (value: T) => string;
 }
 
-/** A definition for each kind. @template Implied properties of the union that are not fields */
+/**
+ * A definition for every variant of the union `T`. Messages, notes and trace events each have such a table,
+ * from which their codec, hash and text are derived.
+ * @template Implied properties that are handled elsewhere and so have no entry in `fields`
+ */
 export type Table<T extends Kind, Implied extends PropertyKey = 'kind'> = {
   readonly [K in T['kind']]: KindDefinition<Variant<T, K>, Implied>;
 };
 
-/** The field for a union: encodes the code of the kind, and then its fields. */
+/** Builds the codec of a union: the variant's code, then its fields. */
 export function unionFromTable<T extends Kind, Implied extends PropertyKey>(
   table: Table<T, Implied>,
 ): Field<T> {
@@ -25,9 +30,12 @@ export function unionFromTable<T extends Kind, Implied extends PropertyKey>(
 }
 
 /**
- * Legacy hash layouts, frozen because recorded digests and flight records depend on them. A layout is the first word
- * that is hashed, the first word and the names of the fields in this order, or a function. With only a first word, all
- * fields of the table follow in order.
+ * Overrides how older variants are hashed. Frozen, because recorded digests and flight records depend on it.
+ * A layout is one of:
+ *
+ * - a number: the seed, followed by all fields in table order;
+ * - `[seed, ...names]`: the seed, followed by just these fields;
+ * - a function that computes the hash.
  */
 export type LegacyHashLayouts<T extends Kind, Implied extends PropertyKey = 'kind'> = {
   readonly [K in T['kind']]?: LegacyHashLayout<Variant<T, K>, Exclude<keyof Variant<T, K>, Implied>>;
@@ -35,8 +43,9 @@ export type LegacyHashLayouts<T extends Kind, Implied extends PropertyKey = 'kin
 type LegacyHashLayout<T, Name = string> = number | readonly [number, ...Name[]] | ((value: T) => number);
 
 /**
- * Returns a function that hashes a value: the sum of `codeOffset` and the code of its kind, then all fields.
- * @param legacyLayouts kinds that are hashed in another way
+ * Builds a hash function for a union. By default it hashes all fields, seeded with `codeOffset` plus the
+ * variant's code.
+ * @param legacyLayouts the variants that are hashed differently
  */
 export function hashByTable<T extends Kind, Implied extends PropertyKey>(
   table: Table<T, Implied>,
@@ -44,28 +53,28 @@ export function hashByTable<T extends Kind, Implied extends PropertyKey>(
   codeOffset = 0,
 ): (value: T) => number {
   const definitions = Object.entries(table as unknown as Readonly<Record<string, KindDefinition<T>>>);
-  const digests = new Map(
+  const hashersByKind = new Map(
     definitions.map(([kind, { code, fields }]) => {
       const layout =
         (legacyLayouts as Readonly<Record<string, LegacyHashLayout<T>>>)[kind] ?? codeOffset + code;
       if (typeof layout === 'function') return [kind, layout];
-      const [word, ...names] = typeof layout === 'number' ? [layout, ...Object.keys(fields)] : layout;
+      const [seed, ...names] = typeof layout === 'number' ? [layout, ...Object.keys(fields)] : layout;
       const hashedFields = Object.fromEntries(
         names.map((name) => [name, fields[name as keyof typeof fields]]),
       );
       const { digest } = object<T>(hashedFields as unknown as Fields<T>);
-      return [kind, (value: T) => digest(word, value)];
+      return [kind, (value: T) => digest(seed, value)];
     }),
   );
-  return (value) => (digests.get(value.kind) ?? missing('kind', value.kind))(value);
+  return (value) => (hashersByKind.get(value.kind) ?? missing('kind', value.kind))(value);
 }
 
-/** Formats a value as human-readable text. */
+/** Formats a value with the `text` function of its variant. */
 export function formatByTable<T extends Kind, Implied extends PropertyKey>(
   table: Table<T, Implied>,
   value: T,
 ): string {
-  // The compiler cannot know that the definition matches this kind.
+  // TypeScript cannot correlate `kind` with the matching definition, hence the cast.
   const definition = table[value.kind as T['kind']] as unknown as KindDefinition<T, Implied>;
   return definition.text(value);
 }

@@ -7,7 +7,7 @@ import { NOTES } from '../note.ts';
 import { RARE_EVENTS } from '../rare-event.ts';
 import { nodeName } from './name.ts';
 
-const DROP_REASONS: Readonly<Record<DropReason, string>> = {
+const DROP_REASON_TEXTS: Readonly<Record<DropReason, string>> = {
   loss: 'lost on the way',
   'receiver-down': 'the receiver is down',
   partition: 'the link is cut',
@@ -15,11 +15,12 @@ const DROP_REASONS: Readonly<Record<DropReason, string>> = {
   'queue-full': 'the queue of the link is full',
 };
 
+/** Explains why a packet was dropped. */
 export function formatDrop(reason: DropReason): string {
-  return DROP_REASONS[reason];
+  return DROP_REASON_TEXTS[reason];
 }
 
-/** Formats an event as one human-readable line, without its tick. */
+/** Formats a trace event as one human-readable line, without its tick. */
 export function formatEvent(event: TraceEvent, timers: TimerNames): string {
   switch (event.kind) {
     case 'sent':
@@ -27,7 +28,7 @@ export function formatEvent(event: TraceEvent, timers: TimerNames): string {
     case 'received':
       return `${nodeName(event.node)} ← ${nodeName(event.from)}  ${formatMessage(event.message)}`;
     case 'dropped':
-      return `${nodeName(event.node)} ✗ ${nodeName(event.to)}  ${formatMessage(event.message)}: ${DROP_REASONS[event.reason]}`;
+      return `${nodeName(event.node)} ✗ ${nodeName(event.to)}  ${formatMessage(event.message)}: ${DROP_REASON_TEXTS[event.reason]}`;
     case 'elapsed':
       return `${nodeName(event.node)} timer ${event.name ?? formatTimer(event.timer, timers)}`;
     case 'appended':
@@ -37,15 +38,18 @@ export function formatEvent(event: TraceEvent, timers: TimerNames): string {
   }
 }
 
+/** Formats any event other than a packet, timer or disk sync. */
 export function formatRareEvent(event: RareEvent): string {
   return formatByTable(RARE_EVENTS, event);
 }
 
+/** Formats a note (an event that a node reports about itself), without the node's name. */
 export function formatNote(note: AnyNote): string {
   return formatByTable(NOTES, note);
 }
 
 function formatTimer(timer: Timer, { getPurpose, getInstance }: TimerNames): string {
   const instance = getInstance(timer);
-  return `${getPurpose(timer) ?? 'unknown'}${instance === 0 ? '' : ` ${instance}`}`;
+  const purpose = getPurpose(timer) ?? 'unknown';
+  return instance === 0 ? purpose : `${purpose} ${instance}`;
 }

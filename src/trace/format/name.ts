@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 
-// Names of nodes, keys, values and versions in human-readable text.
+// Formats nodes, keys, values and versions for human-readable output. User data is truncated and sanitized.
 
 const MAX_CHARACTERS = 40;
 const MAX_BODY_CHARACTERS = 160;
@@ -11,50 +11,50 @@ export function nodeName(node: NodeId | number): string {
   return `n${node}`;
 }
 
-/** Formats a value: `'red'`, shortened if it is long. A tombstone is `no value`. */
+/** Formats a value in quotes, truncated if it is long. A tombstone is `no value`. */
 export function valueName(value: string | null): string {
   return value === null ? 'no value' : `'${shorten(value, MAX_CHARACTERS)}'`;
 }
 
-/** JSON of a program's message, shortened if it is long. */
+/** Formats the JSON body of a program's message, truncated if it is long. */
 export function bodyName(text: string): string {
   return shorten(text, MAX_BODY_CHARACTERS);
 }
 
-/** The headers of a key that is a whole HTTP request. They are left out, since the first line identifies it. */
-const HEADERS = /(?<=^[A-Z]+ \/[^\n]*)\n.*$/s;
+/** Matches everything after the first line of a key that is a whole HTTP request. */
+const HTTP_HEADERS = /(?<=^[A-Z]+ \/[^\n]*)\n.*$/s;
 
-/** A key, shortened if it is long. */
+/** Formats a key, truncated if it is long. An HTTP request is reduced to its first line. */
 export function keyName(key: string): string {
-  return shorten(key.replace(HEADERS, ''), MAX_CHARACTERS);
+  return shorten(key.replace(HTTP_HEADERS, ''), MAX_CHARACTERS);
 }
 
-/** The printable beginning of a text, with `…` if there is more. */
+/** Sanitizes `text` and truncates it to `maxCharacters`, appending `…` if anything was cut. */
 export function shorten(text: string, maxCharacters: number): string {
   const printableText = printable(text);
   return printableText.length <= maxCharacters ? printableText : `${printableText.slice(0, maxCharacters)}…`;
 }
 
-/** Counter, writer and incarnation: `640@n4.1`; a plus marks the end of an expired value. */
+/**
+ * Formats a version as counter@writer.incarnation, such as `640@n4.1`. A trailing `+` marks an expired value.
+ */
 export function versionName({ counter, writer, incarnation, expired }: Version): string {
   return `${counter}@${nodeName(writer)}.${incarnation}${expired === true ? '+' : ''}`;
 }
 
-/**
- * Replaces characters that would control a terminal, such as escape codes and changes of direction, by a visible
- * symbol.
- */
+/** Replaces characters that could manipulate a terminal, such as escape codes and bidi overrides, with U+FFFD. */
 export function printable(text: string): string {
   let result = '';
-  for (const letter of text) {
-    const code = letter.codePointAt(0) ?? 0;
-    const isControl = code < 0x20 || (code >= 0x7f && code < 0xa0) || changesDirection(code);
-    result += isControl ? '�' : letter;
+  for (const char of text) {
+    const code = char.codePointAt(0) ?? 0;
+    const isControl = code < 0x20 || (code >= 0x7f && code < 0xa0) || isLayoutControl(code);
+    result += isControl ? '�' : char;
   }
   return result;
 }
 
-function changesDirection(code: number): boolean {
+/** Matches Unicode's bidirectional marks, overrides and isolates, and its line and paragraph separators. */
+function isLayoutControl(code: number): boolean {
   return (
     (code >= 0x200e && code <= 0x200f) ||
     (code >= 0x2028 && code <= 0x202e) ||

@@ -3,32 +3,34 @@ import type { KeyVersion } from '../../core/version.ts';
 import { memberRecordsToJson } from '../membership-json.ts';
 import { keyName, nodeName, valueName, versionName } from './name.ts';
 
-const MAX_TEXTS = 3;
+const MAX_LISTED_ITEMS = 3;
 
-/** Joins the first three texts, and adds how many others there are. */
-export function formatFew(texts: readonly string[]): string {
-  if (texts.length === 0) return 'nothing';
-  const more = texts.length > MAX_TEXTS ? ` and ${texts.length - MAX_TEXTS} more` : '';
-  return texts.slice(0, MAX_TEXTS).join(', ') + more;
+/** Formats an abbreviated list: `a, b, c and 2 more`, or `nothing` if it is empty. */
+export function formatShortList(items: readonly string[]): string {
+  if (items.length === 0) return 'nothing';
+  const moreText = items.length > MAX_LISTED_ITEMS ? ` and ${items.length - MAX_LISTED_ITEMS} more` : '';
+  return items.slice(0, MAX_LISTED_ITEMS).join(', ') + moreText;
 }
 
+/** Formats a stored record with its version: `k = 'red' as 640@n4.1`. */
 export function formatRecord(record: StoredRecord | undefined): string {
   if (record === undefined) return 'nothing';
   return `${keyName(record.key)} = ${valueName(record.value)} as ${versionName(record.version)}`;
 }
 
+/** Formats an abbreviated list of keys with their versions. */
 export function formatKeyVersions(entries: readonly KeyVersion[]): string {
-  return formatFew(entries.map(({ key, version }) => `${keyName(key)} as ${versionName(version)}`));
+  return formatShortList(entries.map(({ key, version }) => `${keyName(key)} as ${versionName(version)}`));
 }
 
-/** Formats the records of a SWIM message without the first one, which is always that of the sender. */
+/** Formats the member updates in a message of the SWIM failure detector, skipping the sender's own (always first). */
 export function formatMembers(words: Int32Array): string {
-  return formatFew(
+  return formatShortList(
     memberRecordsToJson(words)
       .slice(1)
       .map(({ member, standing, incarnation, refutation, accuser }) => {
-        const by = accuser === 0 ? '' : ` by ${nodeName(accuser)}`;
-        return `${nodeName(member)} ${standing}${by} (${incarnation}.${refutation})`;
+        const accuserText = accuser === 0 ? '' : ` by ${nodeName(accuser)}`;
+        return `${nodeName(member)} ${standing}${accuserText} (${incarnation}.${refutation})`;
       }),
   );
 }

@@ -9,14 +9,17 @@ import { formatMembers } from '../format/record.ts';
 
 const cluster = optional(text);
 
-/** Messages of the failure detectors. */
+/**
+ * Wire codes, fields and trace texts for the messages of the three failure detectors: heartbeat gossip, waves
+ * and SWIM (from `probe` on). The message types are documented in `core`.
+ */
 export const MEMBERSHIP_MESSAGES = {
   join: {
     code: 0,
     fields: {
       incarnation: uint,
       beat: uint,
-      seat: optional({ ...seat, digest: (h, word) => h ^ word }),
+      seat: optional({ ...seat, digest: (hash, value) => hash ^ value }),
       cluster,
     },
     text: ({ incarnation, beat }) => `join (incarnation ${incarnation}, beat ${beat})`,

@@ -10,14 +10,20 @@ import { accepted, epoch, ringChangeRequest } from '../fields/ring.ts';
 import type { Table } from '../fields/table.ts';
 import { nodeName, versionName } from '../format/name.ts';
 
+/** In a Paxos rejection: the higher ballot that the sender has already promised. */
 const higher = optional(version);
 const processIdentity = object<ProcessIdentity>({ incarnation: uint, nonce: { ...uint, jsonName: 'name' } });
 
-/** Messages about the owners of the ring, and about which process runs as which owner. */
+/**
+ * Wire codes, fields and trace texts for the messages by which nodes agree on the ring's owners, one numbered
+ * epoch at a time, using Paxos. `claim` and `claimed` decide which process may run as a given node. The
+ * message types are documented in `core`.
+ */
 export const OWNERSHIP_MESSAGES = {
   epoch: { code: 12, fields: { number: uint }, text: ({ number }) => `knows epoch ${number}` },
   ring: { code: 13, fields: { epoch }, text: (message) => `ring of ${formatEpoch(message.epoch)}` },
   'ring-wanted': { code: 14, fields: {}, text: () => 'ring wanted' },
+  // A ring change request. The kind name is part of the released trace format.
   wish: {
     code: 15,
     fields: { wish: ringChangeRequest },
@@ -99,9 +105,9 @@ function formatRingChangeRequest(request: RingChangeRequest): string {
 }
 
 function formatEpoch({ number, owners, target, paused }: Epoch): string {
-  const next = target === undefined ? '' : `, soon ${formatOwners(target)}`;
-  const state = paused === true ? ', paused' : '';
-  return `epoch ${number}: ${formatOwners(owners)}${next}${state}`;
+  const targetText = target === undefined ? '' : `, soon ${formatOwners(target)}`;
+  const pausedText = paused === true ? ', paused' : '';
+  return `epoch ${number}: ${formatOwners(owners)}${targetText}${pausedText}`;
 }
 
 function formatOwners(owners: readonly Owner[]): string {

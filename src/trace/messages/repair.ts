@@ -9,16 +9,22 @@ import type { Table } from '../fields/table.ts';
 import { keyName, nodeName } from '../format/name.ts';
 import { formatKeyVersions, formatRecord } from '../format/record.ts';
 
+/** The 64-bit hash of one node of the Merkle tree that anti-entropy compares. */
 const treeHash = object<TreeHash>(
   { treeNode: uint, high: int32, low: int32 },
   { toJson: ({ treeNode, high, low }) => [treeNode, high, low] },
 );
 
-/** The last key of a page; undefined before the first page and after the last. */
-const cursor = { ...maybe(keyByCharacters), digest: (h: number, key = '') => hashText(key, h) };
+/** A paging cursor: the last key of a page, or undefined before the first page and after the last. */
+const cursor = { ...maybe(keyByCharacters), digest: (hash: number, key = '') => hashText(key, hash) };
+/** The keys and versions in one slice (a fixed part of the key space). */
 const sliceList = object<SliceList>({ slice: uint, floor: optional(version), entries: list(keyVersion) });
 
-/** Messages that restore all replicas of each key. */
+/**
+ * Wire codes, fields and trace texts for the messages that restore missing replicas: hinted handoff (`hint`),
+ * rebalancing (`offer`), recovery after disk damage (`recall`) and anti-entropy (`compare`). The message
+ * types are documented in `core`.
+ */
 export const REPAIR_MESSAGES = {
   hint: {
     code: 33,
@@ -80,10 +86,10 @@ export const REPAIR_MESSAGES = {
     },
     text: ({ round, nodes, slices }) => {
       if (nodes.length + slices.length === 0) return `compared: all the same (round ${round})`;
-      const held = formatKeyVersions(slices.flatMap(({ entries }) => entries));
+      const entriesText = formatKeyVersions(slices.flatMap(({ entries }) => entries));
       return slices.length === 0
         ? `compared: ${nodes.length} hashes below what differs (round ${round})`
-        : `compared: ${slices.length} slices differ, holds ${held} (round ${round})`;
+        : `compared: ${slices.length} slices differ, holds ${entriesText} (round ${round})`;
     },
   },
 } satisfies Partial<Table<SingleMessage>>;

@@ -8,15 +8,21 @@ import { storedRecord, targetIncarnations, version } from '../fields/record.ts';
 import type { Table } from '../fields/table.ts';
 import { formatListing } from '../format/listing.ts';
 import { keyName, versionName } from '../format/name.ts';
-import { formatFew, formatRecord } from '../format/record.ts';
+import { formatRecord, formatShortList } from '../format/record.ts';
 
+/** What a replica did with a write. */
 const judgement = oneOf(['applied', 'absent', 'exists', 'superseded', 'promised']);
 
 const writeVerb = oneOf(['create', 'update', 'put', 'delete']);
 const replicas = list(node);
+/** In a Paxos rejection: the higher ballot that the replica has already promised. */
 const higher = optional(version);
 
-/** Messages between a coordinator and the replicas of a key, for clients and for repairs. */
+/**
+ * Wire codes, fields and trace texts for the messages between a coordinator and the replicas of a key: writes
+ * (`replicate`), reads (`fetch`), repair (`store`), Paxos for compare-and-set (`prepare`, `accept`) and key
+ * listings (`scan`). Each is followed by its reply. The message types are documented in `core`.
+ */
 export const REQUEST_MESSAGES = {
   replicate: {
     code: 22,
@@ -54,15 +60,17 @@ export const REQUEST_MESSAGES = {
     code: 27,
     fields: { request: maybeRequest, records: list(storedRecord), incarnations: targetIncarnations },
     text: ({ records, request }) => {
-      const why = request === undefined ? 'stabilization' : `read repair, operation ${request}`;
-      return `store ${formatFew(records.map(formatRecord))} (${why})`;
+      const purpose = request === undefined ? 'stabilization' : `read repair, operation ${request}`;
+      return `store ${formatShortList(records.map(formatRecord))} (${purpose})`;
     },
   },
   stored: {
     code: 28,
     fields: { request, promised: optional(version) },
-    text: ({ promised, request }) =>
-      `${promised === undefined ? 'stored' : 'not stored, a higher ballot is promised'} (read repair, operation ${request})`,
+    text: ({ promised, request }) => {
+      const result = promised === undefined ? 'stored' : 'not stored, a higher ballot is promised';
+      return `${result} (read repair, operation ${request})`;
+    },
   },
   prepare: {
     code: 29,
@@ -101,7 +109,7 @@ export const REQUEST_MESSAGES = {
     fields: { request, keys: list(listedKey), done: flag },
     text: ({ request, keys, done }) => {
       const names = keys.map(({ key, live }) => `${keyName(key)}${live ? '' : ' deleted'}`);
-      return `scanned: ${formatFew(names)}${done ? ', no more' : ''} (listing ${request})`;
+      return `scanned: ${formatShortList(names)}${done ? ', no more' : ''} (listing ${request})`;
     },
   },
 } satisfies Partial<Table<SingleMessage>>;

@@ -9,7 +9,11 @@ import { formatSelection } from '../format/listing.ts';
 import { keyName, valueName, versionName } from '../format/name.ts';
 import { formatRecord } from '../format/record.ts';
 
-/** Messages of watches and caches. */
+/**
+ * Wire codes, fields and trace texts for two groups of messages. Watches poll nodes for changed keys
+ * (`follow`) and then read them (`peek`). Coordinators fill their caches (`borrow`), and replicas invalidate
+ * them (`revoke`). The message types are documented in `core`.
+ */
 export const WATCH_AND_CACHE_MESSAGES = {
   follow: {
     code: 37,
@@ -21,12 +25,12 @@ export const WATCH_AND_CACHE_MESSAGES = {
     code: 38,
     fields: { watch: request, incarnation: uint, after: uint, upTo: uint, changed: list(keyVersion) },
     text: ({ watch, changed, upTo }) =>
-      `followed: ${keyNames(changed.map(({ key }) => key))} up to change ${upTo} (watch ${watch})`,
+      `followed: ${formatKeys(changed.map(({ key }) => key))} up to change ${upTo} (watch ${watch})`,
   },
   peek: {
     code: 39,
     fields: { watch: request, poll: uint, keys: list(key) },
-    text: ({ watch, keys }) => `peek at ${keyNames(keys)} (watch ${watch})`,
+    text: ({ watch, keys }) => `peek at ${formatKeys(keys)} (watch ${watch})`,
   },
   peeked: {
     code: 40,
@@ -37,9 +41,9 @@ export const WATCH_AND_CACHE_MESSAGES = {
       absentKeys: { ...list(key), jsonName: 'nothing' },
     },
     text: ({ watch, records, absentKeys }) => {
-      const held = records.map(({ key, version }) => `${keyName(key)} as ${versionName(version)}`);
-      const missing = absentKeys.map((key) => `nothing of ${keyName(key)}`);
-      return `peeked: ${[...held, ...missing].join(', ')} (watch ${watch})`;
+      const recordTexts = records.map(({ key, version }) => `${keyName(key)} as ${versionName(version)}`);
+      const absentTexts = absentKeys.map((key) => `nothing of ${keyName(key)}`);
+      return `peeked: ${[...recordTexts, ...absentTexts].join(', ')} (watch ${watch})`;
     },
   },
   borrow: {
@@ -67,16 +71,16 @@ export const WATCH_AND_CACHE_MESSAGES = {
       willNotify: { ...flag, jsonName: 'shared' },
     },
     text: ({ record, isUnchanged, willNotify, queryNumber }) => {
-      const what = isUnchanged === true ? 'the same' : formatRecord(record);
-      return `lent ${what}${willNotify ? ', and will report changes' : ''} (${formatQuery(queryNumber)})`;
+      const recordText = isUnchanged === true ? 'the same' : formatRecord(record);
+      return `lent ${recordText}${willNotify ? ', and will report changes' : ''} (${formatQuery(queryNumber)})`;
     },
   },
   revoke: {
     code: 49,
     fields: { key, version, record: optional(storedRecord) },
     text: ({ key, version, record }) => {
-      const now = record === undefined ? '' : `: it is ${valueName(record.value)}`;
-      return `revoke copies of ${keyName(key)} older than ${versionName(version)}${now}`;
+      const valueText = record === undefined ? '' : `: it is ${valueName(record.value)}`;
+      return `revoke copies of ${keyName(key)} older than ${versionName(version)}${valueText}`;
     },
   },
   revoked: {
@@ -96,6 +100,6 @@ function formatQuery(queryNumber: number): string {
   return queryNumber < 0 ? 'prefetch' : `operation ${queryNumber}`;
 }
 
-function keyNames(keys: readonly string[]): string {
+function formatKeys(keys: readonly string[]): string {
   return keys.length === 0 ? 'nothing' : keys.map(keyName).join(', ');
 }
