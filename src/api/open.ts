@@ -87,7 +87,9 @@ function openObject(scenario: Scenario, folder: string): OpenedScenario {
       commandFor: (seed) => `run(scenario, { seed: ${seed} })`,
     };
   } catch (error) {
-    throw error instanceof ScenarioError && error.mistakes.length > 0 ? createValidationError(error) : error;
+    throw error instanceof ScenarioError && error.diagnostics.length > 0
+      ? createValidationError(error)
+      : error;
   }
 }
 
@@ -119,7 +121,7 @@ function stringifyScenario(fields: object): string {
 }
 
 /** Lists all validation errors by field path, since a scenario object has no line numbers. */
-function createValidationError({ mistakes }: ScenarioError): Error {
+function createValidationError({ diagnostics: mistakes }: ScenarioError): Error {
   const lines = mistakes.map(
     ({ path, problem, allowed }) => `  ${formatFieldPath(path)}: ${problem}; allowed: ${allowed}`,
   );

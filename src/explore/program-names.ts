@@ -1,6 +1,6 @@
 import { listHostNames } from '../scenario/host-names.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { nameHosts } from '../scenario/services.ts';
+import { rewordForServices } from '../scenario/services.ts';
 import { hostNumber } from '../sim/identity.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { isService } from './explain/format-services.ts';
@@ -17,7 +17,7 @@ export function createRenamer(scenario: Scenario): (text: string) => string {
   if (protocol?.speaks !== undefined) return renameNodes(scenario);
   if (hosts[0]?.process === undefined) return (text) => text;
   const rename = renameNodes(scenario);
-  return (text) => nameHosts(rename(text), hosts);
+  return (text) => rewordForServices(rename(text), hosts);
 }
 
 /**

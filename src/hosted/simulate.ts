@@ -81,7 +81,7 @@ export function endSimulation(simulation: Simulation<ServedNode>): void {
 
 function endPrograms(world: World<ServedNode>): void {
   if (world.hosting instanceof MaelstromHosting) return world.hosting.end();
-  for (const { node } of world.live()) if (node instanceof ProtocolNode) node.end();
+  for (const { node } of world.liveHosts()) if (node instanceof ProtocolNode) node.end();
 }
 
 /** Creates the request queue, and starts the clients of the workload if there is one. */

@@ -14,7 +14,7 @@ export interface Log {
 /**
  * Creates a logger that writes to stderr synchronously, so that the last lines before a crash are not lost.
  */
-export function openLog(level: Configuration['logLevel']): Log {
+export function createLogger(level: Configuration['logLevel']): Log {
   const stream = destination({ dest: STANDARD_ERROR, sync: true });
   // Keep the server running if the process that reads stderr exits (EPIPE).
   stream.on('error', () => {});

@@ -23,17 +23,17 @@ export type TestcaseParser = (text: string, file: string) => ParsedTestcase;
 
 /** Used if neither the caller nor the testcase gives a seed. */
 export const DEFAULT_SEED = 1;
-const YAML_ENDINGS = ['.yaml', '.yml'];
-const SCENARIO_ENDINGS = [...YAML_ENDINGS, '.json'];
-export const CLASSIC_ENDINGS: readonly string[] = ['.conf'];
-export const TESTCASE_ENDINGS: readonly string[] = [...CLASSIC_ENDINGS, ...SCENARIO_ENDINGS];
+const YAML_EXTENSIONS = ['.yaml', '.yml'];
+const SCENARIO_EXTENSIONS = [...YAML_EXTENSIONS, '.json'];
+export const CLASSIC_EXTENSIONS: readonly string[] = ['.conf'];
+export const TESTCASE_EXTENSIONS: readonly string[] = [...CLASSIC_EXTENSIONS, ...SCENARIO_EXTENSIONS];
 /** The extensions to look for when scanning a folder. JSON is excluded, because run results are JSON files too. */
-export const FOLDER_ENDINGS: readonly string[] = [...CLASSIC_ENDINGS, ...YAML_ENDINGS];
+export const FOLDER_SCAN_EXTENSIONS: readonly string[] = [...CLASSIC_EXTENSIONS, ...YAML_EXTENSIONS];
 
 /** Returns whether the extension (in any case) is that of a scenario file. All other files count as classic. */
 export function isScenarioFile(file: string): boolean {
   const name = file.toLowerCase();
-  return SCENARIO_ENDINGS.some((ending) => name.endsWith(ending));
+  return SCENARIO_EXTENSIONS.some((ending) => name.endsWith(ending));
 }
 
 /**

@@ -28,7 +28,7 @@ export class ScenarioError extends Error {
   readonly place: Place;
   readonly allowed: string;
   /** All errors that belong to a field, which excludes syntax errors. */
-  readonly mistakes: readonly FieldDiagnostic[];
+  readonly diagnostics: readonly FieldDiagnostic[];
 
   /** Takes the first error and, optionally, the full list starting with it. The message has a line per error. */
   constructor(
@@ -43,7 +43,7 @@ export class ScenarioError extends Error {
     super([...diagnostics.slice(0, MAX_SHOWN_ERRORS).map(formatDiagnostic), ...hiddenText].join('\n'));
     this.place = place;
     this.allowed = allowed;
-    this.mistakes = diagnostics.filter(
+    this.diagnostics = diagnostics.filter(
       (diagnostic): diagnostic is FieldDiagnostic => diagnostic.path !== undefined,
     );
   }

@@ -69,7 +69,7 @@ const RUNTIME_NOTE_PREFIX =
   / notes: (?=(?:asks|asked|breaks|exits|keeps|replies|waits) |gets (?:SIG|[A-Z-]+ \/)|is ended by SIG)/;
 
 /** Rewords a human-readable trace line for services: `n3 notes: hello` becomes `shop1 prints: hello`. */
-export function nameHosts(line: string, hosts: readonly ServiceHost[]): string {
+export function rewordForServices(line: string, hosts: readonly ServiceHost[]): string {
   if (hosts[0]?.process === undefined) return line;
   const names = formatHostNames(hosts);
   return line

@@ -109,7 +109,10 @@ export class FaultInjector<Node extends HostedNode> {
   ): SelectedHosts<Host<Node>> {
     return selectHosts(selector, {
       host: (n) => this.#world.host(n),
-      idle: selector.kind === 'bystander' ? this.#world.live().filter((host) => host.openRequests === 0) : [],
+      idle:
+        selector.kind === 'bystander'
+          ? this.#world.liveHosts().filter((host) => host.openRequests === 0)
+          : [],
       replicas: 'key' in selector ? this.#findReplicas(selector.key, actNumber) : [],
       selected: this.#selectedHosts,
       includesCrashed,
@@ -125,7 +128,7 @@ export class FaultInjector<Node extends HostedNode> {
   }
 
   #drawLiveHost(actNumber: number): Host<Node> | undefined {
-    const liveHosts = this.#world.live();
+    const liveHosts = this.#world.liveHosts();
     if (liveHosts.length === 0) return undefined;
     return must(liveHosts[scale(draw(this.#random, actNumber, 0, 0, 0), liveHosts.length)], 'a live host');
   }

@@ -71,7 +71,7 @@ export class Faults<Node extends HostedNode> implements HostControls<Host<Node>,
    * @param isLost whether the node and its data are declared permanently lost
    */
   dismiss(host: Host<Node>, isLost: boolean): void {
-    const operatorHost = this.#world.live().find((candidate) => candidate !== host);
+    const operatorHost = this.#world.liveHosts().find((candidate) => candidate !== host);
     if (operatorHost !== undefined) return this.#world.hosting.remove?.(host.nodeId, operatorHost, isLost);
     this.#recorder.rare({
       kind: 'act-skipped',

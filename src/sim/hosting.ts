@@ -28,7 +28,7 @@ export interface Hosting<Node extends HostedNode> {
   /** Creates the node for a booting host from the content recovered from its disk. */
   boot(host: Host<Node>, recovered: Recovery, now: Tick): Node;
   /** Returns the part of a corrupt snapshot entry that can still be read. */
-  readonly unreadable?: (entry: AnyLogEntry) => AnyLogEntry;
+  readonly salvageEntry?: (entry: AnyLogEntry) => AnyLogEntry;
   /** Returns the replicas of `key` according to `observer`, primary first. */
   getReplicas?(key: string, observer: Node): readonly NodeId[];
   /**

@@ -85,7 +85,7 @@ export class Simulation<Node extends HostedNode> {
 
   /** Records each live node's member list and stored records, for the checkers. */
   #recordFinalState(): void {
-    for (const { node, nodeId } of this.world.live()) {
+    for (const { node, nodeId } of this.world.liveHosts()) {
       const view = node?.view?.();
       if (view === undefined || view.hasLeft === true) continue;
       const { members, records } = view;

@@ -70,7 +70,7 @@ export class World<Node extends HostedNode> {
   }
 
   /** Returns the hosts that are up and not paused, in ascending order. */
-  live(): readonly Host<Node>[] {
+  liveHosts(): readonly Host<Node>[] {
     return this.hosts.filter((host) => host.state === 'up');
   }
 
@@ -89,7 +89,7 @@ export class World<Node extends HostedNode> {
   /** Boots a host, for the first time or after a crash. */
   start(host: Host<Node>, diskAtRestart: DiskAtRestart = { kind: 'kept' }): void {
     assert(host.state === 'waiting' || host.state === 'crashed', 'a host is running:', host.number);
-    const recovered = readDisk(host, diskAtRestart, this.hosts, this.now, this.hosting.unreadable);
+    const recovered = readDisk(host, diskAtRestart, this.hosts, this.now, this.hosting.salvageEntry);
     this.#recordDamage(host, recovered);
     host.state = 'up';
     host.boots += 1;

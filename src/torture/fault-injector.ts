@@ -108,7 +108,7 @@ export class RealFaultInjector {
         return this.#skip(act, 'the lossy window of the classic testcases has no counterpart');
       default: {
         const fault = getHostFault(act);
-        const reason = fault.findObstacle?.(act);
+        const reason = fault.getUnsupportedReason?.(act);
         if (reason !== undefined) return this.#skip(act, reason);
         const selection = await this.#selectHosts(act.hosts, act.number);
         if ('skipReason' in selection) return this.#skip(act, selection.skipReason);

@@ -35,7 +35,7 @@ export function benchRingChanges(): readonly Figure[] {
 function figures(nodes: number, change: Change): readonly Figure[] {
   const seen = new Movement();
   const world = simulate(scenarioOf(nodes, change), new Recorder({ onEvent: (event) => seen.hear(event) }));
-  const after = [...(world.live()[0]?.node?.view?.()?.members ?? [])];
+  const after = [...(world.liveHosts()[0]?.node?.view?.()?.members ?? [])];
   const ideal = newcomers(
     Array.from({ length: nodes }, (_, index) => index + 1),
     after,

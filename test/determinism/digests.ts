@@ -8,7 +8,7 @@ import { testcaseName } from '../../src/cli/testcase/testcase-name.ts';
 import { must } from '../../src/lib/assert.ts';
 import { buildClassic } from '../../src/scenario/classic/build.ts';
 import { parseClassic } from '../../src/scenario/classic/testcase.ts';
-import { CLASSIC_ENDINGS } from '../../src/scenario/read.ts';
+import { CLASSIC_EXTENSIONS } from '../../src/scenario/read.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 /** Digest of each run, by testcase and seed. */
@@ -29,7 +29,7 @@ type Named = Pick<Testcase, 'name' | 'build'>;
 /** Every classic file of `testcases/`, in order of their names. */
 export const classicTestcases: readonly Named[] = findTestcases(
   [join(repositoryRoot, 'testcases')],
-  CLASSIC_ENDINGS,
+  CLASSIC_EXTENSIONS,
 ).map((file) => {
   const testcase = parseClassic(readTestcaseText(file), file);
   return { name: testcaseName(file), build: (seed) => buildClassic(testcase, seed) };

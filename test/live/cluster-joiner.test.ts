@@ -5,7 +5,7 @@ import { ClusterJoiner } from '../../src/live/cluster-joiner.ts';
 import { readConfiguration } from '../../src/live/configuration.ts';
 import { MESSAGE_FORMAT } from '../../src/live/grpc/frame.ts';
 import { HttpClient } from '../../src/live/http-client.ts';
-import { openLog } from '../../src/live/log.ts';
+import { createLogger } from '../../src/live/log.ts';
 import { toStorageError } from '../../src/live/storage/storage-error.ts';
 import { until } from './running.ts';
 
@@ -30,7 +30,7 @@ function openJoiner() {
       configuration: readConfiguration([]),
       folder: { isFounder: false, node: nodeId(1), replicas: undefined, updateIdentity },
       address: '127.0.0.1:1',
-      log: openLog('silent'),
+      log: createLogger('silent'),
       httpClient: new HttpClient({ token: undefined, tls: undefined }),
     },
     {

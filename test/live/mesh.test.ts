@@ -13,7 +13,7 @@ import { AddressBook } from '../../src/live/grpc/address-book.ts';
 import type { Frame } from '../../src/live/grpc/frame.ts';
 import { loadTalkMethod, MESSAGE_FORMAT } from '../../src/live/grpc/frame.ts';
 import { Mesh } from '../../src/live/grpc/mesh.ts';
-import { openLog } from '../../src/live/log.ts';
+import { createLogger } from '../../src/live/log.ts';
 import { messageField } from '../../src/trace/message.ts';
 import { until } from './running.ts';
 
@@ -56,7 +56,7 @@ function openMesh(receive: (from: NodeId, message: Message) => void = () => {}, 
     method: loadTalkMethod(),
     route: (to) => to,
     addressBook: new AddressBook([]),
-    log: openLog('silent'),
+    log: createLogger('silent'),
     tracing: undefined,
     tls: () => undefined,
     replicas: () => cluster.replicas,

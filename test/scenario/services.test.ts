@@ -2,7 +2,7 @@ import test from 'ava';
 import { buildScenario } from '../../src/scenario/build.ts';
 import { parseScenario } from '../../src/scenario/file/parse.ts';
 import { formatScenario } from '../../src/scenario/format/format.ts';
-import { nameHosts } from '../../src/scenario/services.ts';
+import { rewordForServices } from '../../src/scenario/services.ts';
 import { assertSame } from './assert-same.ts';
 
 const TEXT = `title: a
@@ -54,7 +54,7 @@ faults: [{ at: 10, crash: n0 }]
 test('a line break in a message is not taken for the name of a host', (t) => {
   const { hosts } = buildScenario(parseScenario(TEXT, 'x.yaml'), 1);
   t.is(
-    nameHosts(String.raw`n1 → n3  {"data":"$1\r\n3\r\n"}`, hosts),
+    rewordForServices(String.raw`n1 → n3  {"data":"$1\r\n3\r\n"}`, hosts),
     String.raw`shop1 → redis1  {"data":"$1\r\n3\r\n"}`,
   );
 });

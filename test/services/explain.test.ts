@@ -3,7 +3,7 @@ import { run } from '../../src/api/index.ts';
 import { chooseRowToExplain, recordRun } from '../../src/explore/explain/recording.ts';
 import { explainFailure } from '../../src/explore/explain/story.ts';
 import { must } from '../../src/lib/assert.ts';
-import { nameHosts } from '../../src/scenario/services.ts';
+import { rewordForServices } from '../../src/scenario/services.ts';
 import { runInMacrotask } from '../../src/sweep/run-in-macrotask.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { loadPrograms } from './run-programs.ts';
@@ -43,7 +43,9 @@ test('the story of a claim tells what Redis was asked, and which other hosts cra
     const story = explainFailure(recording, row, must(row.witness, 'a witness'));
     return story.lines.map(({ tick, text }) => `${tick < 500 ? 'before' : 'after'}: ${text}`);
   });
-  const told = lines.map((line) => nameHosts(line, scenario.hosts)).filter((line) => /redis1/.test(line));
+  const told = lines
+    .map((line) => rewordForServices(line, scenario.hosts))
+    .filter((line) => /redis1/.test(line));
   t.deepEqual(told, [
     'before: redis1: replies to shop1: INCR visits → 1',
     'after: redis1 crashes',

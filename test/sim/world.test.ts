@@ -43,7 +43,7 @@ test('a crashed host neither sends nor receives, and its timers do not elapse', 
   t.true(unheard.length > 0);
   for (const event of unheard) t.like(event, { to: 3, reason: 'receiver-down' });
   t.deepEqual(
-    world.live().map(({ number }) => number),
+    world.liveHosts().map(({ number }) => number),
     [1, 2, 4, 5],
   );
 });
@@ -167,5 +167,5 @@ test('every operation gets one reply', (t) => {
     answered.toSorted((a, b) => a - b),
     keys.map((_, n) => n),
   );
-  t.true(world.live().every(({ openRequests }) => openRequests === 0));
+  t.true(world.liveHosts().every(({ openRequests }) => openRequests === 0));
 });

@@ -1,7 +1,7 @@
 import { copyFileSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, extname, join, sep } from 'node:path';
 import { count } from '../../lib/words.ts';
-import { DEFAULT_SEED, FOLDER_ENDINGS } from '../../scenario/read.ts';
+import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS } from '../../scenario/read.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { makeFolder } from '../make-folder.ts';
@@ -11,7 +11,7 @@ import { loadTestcase } from '../testcase/testcase.ts';
 import { badInput } from '../user-error.ts';
 
 /** Extensions of the source files that scenarios refer to: protocols, services and programs. */
-const CODE_ENDINGS = ['.ts', '.js', '.mjs', '.py'];
+const CODE_EXTENSIONS = ['.ts', '.js', '.mjs', '.py'];
 
 export interface ExamplesOptions {
   /** Example files or folders. Empty means all. */
@@ -96,7 +96,7 @@ function listFilesToCopy(name: string): readonly string[] {
   const isFolder = statSync(path).isDirectory();
   const folder = isFolder ? path : dirname(path);
   const shouldCopy = (file: string): boolean =>
-    isFolder ? isExample(file) : file === path || CODE_ENDINGS.includes(extname(file));
+    isFolder ? isExample(file) : file === path || CODE_EXTENSIONS.includes(extname(file));
   return readdirSync(folder, { recursive: isFolder, encoding: 'utf8' })
     .map((file) => join(folder, file))
     .filter(shouldCopy)
@@ -104,5 +104,5 @@ function listFilesToCopy(name: string): readonly string[] {
 }
 
 function isExample(file: string): boolean {
-  return [...FOLDER_ENDINGS, ...CODE_ENDINGS].includes(extname(file));
+  return [...FOLDER_SCAN_EXTENSIONS, ...CODE_EXTENSIONS].includes(extname(file));
 }

@@ -5,7 +5,7 @@ import { getPointsVerdict } from '../../explore/verdict.ts';
 import { must } from '../../lib/assert.ts';
 import type { Grade } from '../../report/terminal/grade.ts';
 import { formatGrades } from '../../report/terminal/grade.ts';
-import { CLASSIC_ENDINGS, FOLDER_ENDINGS, isScenarioFile } from '../../scenario/read.ts';
+import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS, isScenarioFile } from '../../scenario/read.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { InternalError } from '../internal-error.ts';
@@ -38,7 +38,7 @@ export interface GradeOptions {
 export async function grade(options: GradeOptions): Promise<ExitStatus> {
   const paths = options.paths.length > 0 ? options.paths : [relative('', examplesFolder()) || '.'];
   requireClassicTestcases(paths);
-  const testcases = loadTestcases(paths, CLASSIC_ENDINGS);
+  const testcases = loadTestcases(paths, CLASSIC_EXTENSIONS);
   const paint = await choosePaint(options.colour);
   const progress = new ProgressLine(testcases.length * options.runs);
   const grades = testcases.map((testcase) => gradeTestcase(testcase, options, progress));
@@ -65,7 +65,7 @@ const NO_POINTS_HINT = 'scenarios have no points; run them without grade, or swe
 /** Throws if a path contains only scenarios, which have no points. */
 function requireClassicTestcases(paths: readonly string[]): void {
   for (const path of paths) {
-    const files = findTestcases([path], FOLDER_ENDINGS);
+    const files = findTestcases([path], FOLDER_SCAN_EXTENSIONS);
     if (!files.some((file) => !isScenarioFile(file)))
       throw badInput(`${path}: ${NO_POINTS_HINT}; allowed: classic testcases, *.conf`);
   }

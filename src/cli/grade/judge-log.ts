@@ -83,10 +83,10 @@ function judgeRecords(
   );
   feedLog((chunk) => reader.feed(chunk));
   reader.end();
-  if (reader.records === 0) throw notALogError(file);
+  if (reader.recordCount === 0) throw notALogError(file);
   const grader = strict ? Grader.fromRecords(subject, records) : courseGrader;
   const points = grader.table();
-  const counts = { records: reader.records, unknown: reader.unknown };
+  const counts = { records: reader.recordCount, unknown: reader.unknownLineCount };
   const sizeRemarks = createSizeRemarks(points, grader.nodes, assignedNodes);
   const pointsVerdict = getPointsVerdict(points);
   const verdict = pointsVerdict === 'holds' && sizeRemarks.length > 0 ? 'undecided' : pointsVerdict;

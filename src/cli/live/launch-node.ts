@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Configuration } from '../../live/configuration.ts';
 import { toKebabCase } from '../../live/configuration.ts';
 import type { ControllerOptions } from '../../live/controller/worker-pool.ts';
-import { formatRecordPath } from '../../live/flight/record-files.ts';
+import { getRecordPath } from '../../live/flight/record-files.ts';
 import type { NodeSetting } from '../../live/node-settings.ts';
 import { SETTINGS } from '../../live/node-settings.ts';
 import { programFile, WORKER_FLAGS } from '../home.ts';
@@ -47,7 +47,7 @@ export function createNodeLauncher(
 }
 
 function createFlightFlags({ flight }: Configuration, nodeNumber: number): readonly string[] {
-  return flight === undefined ? [] : ['--flight', formatRecordPath(flight, nodeNumber)];
+  return flight === undefined ? [] : ['--flight', getRecordPath(flight, nodeNumber)];
 }
 
 /**

@@ -2,7 +2,7 @@ import { constants } from 'node:os';
 import type { Configuration } from '../../live/configuration.ts';
 import type { FaultCommand } from '../../live/fault-injection/fault-injection.ts';
 import type { Log } from '../../live/log.ts';
-import { openLog } from '../../live/log.ts';
+import { createLogger } from '../../live/log.ts';
 import { ServeError } from '../../live/serve-error.ts';
 import type { RunningServer } from '../../live/server.ts';
 import { openServer } from '../../live/server.ts';
@@ -41,7 +41,7 @@ export async function serve(flags: Flags): Promise<ExitStatus> {
   process.on('SIGXFSZ', () => {});
   // Node's deprecation warnings are of no use to operators, and would break the JSON log.
   process.noDeprecation = true;
-  const log = openLog(configuration.logLevel);
+  const log = createLogger(configuration.logLevel);
   let isUp = false;
   void stopped.then(() => (isUp ? undefined : exitWithin(ABORT_TIMEOUT_MS, SIGTERM_STATUS)));
   try {

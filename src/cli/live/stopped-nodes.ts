@@ -2,7 +2,7 @@ import { count } from '../../lib/words.ts';
 import { readConfiguration } from '../../live/configuration.ts';
 import { ServeError } from '../../live/serve-error.ts';
 import type { InitialValue } from '../../live/storage/offline.ts';
-import { createFilledFolder, readStoppedNodes } from '../../live/storage/offline.ts';
+import { readStoppedNodes, restoreFolder } from '../../live/storage/offline.ts';
 import { readSnapshot, SnapshotWriter, verifySnapshot } from '../backup/snapshot-file.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
@@ -44,7 +44,7 @@ export async function restoreStopped(
   const { cluster, storage } = readConfiguration([{ formatName: (name) => `--${name}`, values: settings }]);
   makeFolder(dataFolder);
   await withUserErrors(dataFolder, () =>
-    createFilledFolder(dataFolder, cluster, storage === 'memory' ? undefined : storage, readValues(file)),
+    restoreFolder(dataFolder, cluster, storage === 'memory' ? undefined : storage, readValues(file)),
   );
   out.line(`${dataFolder}: ${count(keyCount, 'key')}; to begin a cluster with them:`);
   out.line(`  ${applicationCommand()} serve --data ${quote(dataFolder)}`);

@@ -4,7 +4,7 @@ import { formatJUnit } from '../../report/junit.ts';
 import type { SweepReport } from '../../report/sweep-result.ts';
 import { formatSweepJson } from '../../report/sweep-result.ts';
 import { formatSweep } from '../../report/terminal/sweep.ts';
-import { FOLDER_ENDINGS } from '../../scenario/read.ts';
+import { FOLDER_SCAN_EXTENSIONS } from '../../scenario/read.ts';
 import type { Executor } from '../../sweep/backlog.ts';
 import type { JournalHeader, StoredJournal } from '../../sweep/journal.ts';
 import { Journal } from '../../sweep/journal.ts';
@@ -46,7 +46,7 @@ function rejectCustomProtocolsOnQueue(testcases: readonly Testcase[], queue: str
  * continue later.
  */
 export async function sweepTestcases(flags: SweepFlags): Promise<ExitStatus> {
-  const testcases = findTestcases(flags.paths, FOLDER_ENDINGS).map(loadTestcase);
+  const testcases = findTestcases(flags.paths, FOLDER_SCAN_EXTENSIONS).map(loadTestcase);
   const paint = await choosePaint(flags.colour);
   const folder = join(flags.out, 'sweep', formatSweepName(flags.paths));
   const resumedJournal = flags.resume ? readJournalToResume(folder) : undefined;

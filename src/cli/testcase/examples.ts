@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, extname, join, relative, resolve, sep } from 'node:path';
-import { FOLDER_ENDINGS } from '../../scenario/read.ts';
+import { FOLDER_SCAN_EXTENSIONS } from '../../scenario/read.ts';
 import { homeFolder } from '../home.ts';
 import { TESTCASES_FOLDER } from './testcase-name.ts';
 
@@ -15,7 +15,7 @@ export function examplesFolder(): string {
 /** Lists the example testcases, as sorted paths relative to `examplesFolder`. */
 export function listExamples(): readonly string[] {
   return readdirSync(examplesFolder(), { recursive: true, encoding: 'utf8' })
-    .filter((path) => FOLDER_ENDINGS.includes(extname(path)))
+    .filter((path) => FOLDER_SCAN_EXTENSIONS.includes(extname(path)))
     .map((path) => path.split(sep).join('/'))
     .sort();
 }

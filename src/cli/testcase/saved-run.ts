@@ -1,7 +1,7 @@
 /** Reads an earlier run's output folder, to find the testcase and seed that reproduce the run. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
-import { TESTCASE_ENDINGS } from '../../scenario/read.ts';
+import { TESTCASE_EXTENSIONS } from '../../scenario/read.ts';
 import { explainSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
 import { examplesFolder } from './examples.ts';
@@ -81,6 +81,6 @@ export function findTestcaseOfRun(
   if (file !== undefined) return [join(folder, file)].find(existsSync);
   // Without a path, look the name up among the examples, and then in ./testcases.
   return [examplesFolder(), TESTCASES_FOLDER]
-    .flatMap((parent) => TESTCASE_ENDINGS.map((ending) => join(parent, testcase + ending)))
+    .flatMap((parent) => TESTCASE_EXTENSIONS.map((ending) => join(parent, testcase + ending)))
     .find(existsSync);
 }

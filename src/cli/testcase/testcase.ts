@@ -5,7 +5,7 @@ import { ProgramError } from '../../programs/program-error.ts';
 import { CommandRunner } from '../../programs/program-runner.ts';
 import { readScenarioFile } from '../../scenario/file/read.ts';
 import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
-import { DEFAULT_SEED, FOLDER_ENDINGS, isScenarioFile, readTestcase } from '../../scenario/read.ts';
+import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS, isScenarioFile, readTestcase } from '../../scenario/read.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { SERVICES } from '../../scenario/services.ts';
 import type { TestcaseText } from '../../sweep/worker.ts';
@@ -42,7 +42,7 @@ export interface Testcase {
  */
 export function loadTestcases(
   paths: readonly string[],
-  extensions: readonly string[] = FOLDER_ENDINGS,
+  extensions: readonly string[] = FOLDER_SCAN_EXTENSIONS,
 ): readonly Testcase[] {
   const byName = new Map<string, Testcase>();
   const errors: string[] = [];

@@ -121,7 +121,7 @@ export class StoreHosting implements Hosting<StoreNode> {
     return { incarnation: 1, name: 1 + draw(random, boots, 0, 0, 0) };
   }
 
-  unreadable(entry: AnyLogEntry): AnyLogEntry {
+  salvageEntry(entry: AnyLogEntry): AnyLogEntry {
     return lostEntry(entry as LogEntry);
   }
 
@@ -153,7 +153,7 @@ export class StoreHosting implements Hosting<StoreNode> {
 
   /** An operator reads the ring before changing it, and may send the change to a node that is behind. */
   #findNewestEpoch(): Epoch | undefined {
-    const epochs = this.#world.live().flatMap(({ node }) => node?.epoch ?? []);
+    const epochs = this.#world.liveHosts().flatMap(({ node }) => node?.epoch ?? []);
     return epochs.reduce<Epoch | undefined>(
       (newest, epoch) => (epoch.number > (newest?.number ?? 0) ? epoch : newest),
       undefined,

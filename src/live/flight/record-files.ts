@@ -3,7 +3,7 @@ import { format, join, parse } from 'node:path';
 import { compareText } from '../../lib/order.ts';
 
 /** Returns the path of one worker's flight record: `all-n1.rec` for `cluster --flight all.rec`. */
-export function formatRecordPath(flightPath: string, workerNumber: number): string {
+export function getRecordPath(flightPath: string, workerNumber: number): string {
   const { dir, name, ext } = parse(flightPath);
   return format({ dir, name: `${name}-n${workerNumber}`, ext });
 }

@@ -14,8 +14,8 @@ import { computeEtag } from '../rest/etag.ts';
 import type { KvRoutes } from '../rest/kv.ts';
 import { parseKey } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
-import type { Response } from '../rest/reply.ts';
-import { formatPosition, parseStart, requireRing } from '../rest/watch-position.ts';
+import type { ResponseWriter } from '../rest/reply.ts';
+import { formatPosition, parseWatchStart, requireRing } from '../rest/watch-position.ts';
 import type { Watchers } from '../runtime/watchers.ts';
 import type { ServerSpan, SpanResult, Tracing } from '../tracing/tracing.ts';
 
@@ -154,7 +154,7 @@ function watch(watchers: Watchers, call: WatchCall): void {
   const { key, prefix = '', after } = call.request;
   const selection: Selection = key === undefined ? { prefix } : { prefix: parseKey(key), isSingleKey: true };
   const ring = requireRing(watchers);
-  const watchRequest = { selection, ...parseStart(after === '' ? undefined : after, ring, Date.now()) };
+  const watchRequest = { selection, ...parseWatchStart(after === '' ? undefined : after, ring, Date.now()) };
   const watcher = watchers.open(watchRequest, {
     send: (events) => events.map((event) => call.write(toWatchMessage(event, ring.cluster))).every(Boolean),
     end: () => call.end(),
@@ -255,7 +255,7 @@ function toStatusError(error: unknown, report: StoreOptions['reportError']) {
 }
 
 /** A stand-in for an HTTP response. It captures what the REST handler writes and passes that to `onReply`. */
-class ResponseCollector implements Response {
+class ResponseCollector implements ResponseWriter {
   readonly #call: UnaryCall;
   readonly #onReply: (result: HttpResult) => void;
   #status = 0;

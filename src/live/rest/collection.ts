@@ -7,7 +7,7 @@ import { must } from '../../lib/assert.ts';
 import { compareText } from '../../lib/order.ts';
 import { LIMITS } from '../limits.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
-import { Parameters } from './parameters.ts';
+import { QueryParameters } from './parameters.ts';
 import { badRequest, Problem } from './problem.ts';
 import { replyJson, replyProblem } from './reply.ts';
 
@@ -19,7 +19,7 @@ const MAX_REMOTE_VALUES = 256;
 
 /** `GET /kv?key=a&key=b` reads several keys; `GET /kv?prefix=p` lists keys, page by page. */
 export function handleCollection(requestQueue: RequestQueue, response: ServerResponse, query: string): void {
-  const parameters = new Parameters(query, PARAMETERS);
+  const parameters = new QueryParameters(query, PARAMETERS);
   const { keys } = parameters;
   if (keys.length === 0) return listKeys(requestQueue, response, parameters);
   if (keys.length > LIMITS.keysPerRequest)
@@ -30,7 +30,7 @@ export function handleCollection(requestQueue: RequestQueue, response: ServerRes
 }
 
 /** Replies with one page of keys, and with their values if requested. `timeout_ms` covers both steps together. */
-function listKeys(requestQueue: RequestQueue, response: ServerResponse, parameters: Parameters): void {
+function listKeys(requestQueue: RequestQueue, response: ServerResponse, parameters: QueryParameters): void {
   const { prefix, after, limit, values, level = 'quorum', timeoutMs = requestQueue.timeoutMs } = parameters;
   const deadline = performance.now() + timeoutMs;
   const timer = setTimeout(() => replyProblem(response, keysMayBeMissing()), timeoutMs);
@@ -100,7 +100,7 @@ function fillPage(
 function readKeys(
   requestQueue: RequestQueue,
   keys: readonly Key[],
-  { level, timeoutMs }: Pick<Parameters, 'level' | 'timeoutMs'>,
+  { level, timeoutMs }: Pick<QueryParameters, 'level' | 'timeoutMs'>,
   onReply: (results: readonly KeyResult[]) => void,
 ): void {
   const reads = keys.map(
@@ -111,7 +111,7 @@ function readKeys(
   );
 }
 
-function formatResults(results: readonly KeyResult[], { expires: showsExpiry }: Parameters): string {
+function formatResults(results: readonly KeyResult[], { expires: showsExpiry }: QueryParameters): string {
   const parts = results.map(([key, result]) => `${JSON.stringify(key)}:${formatResult(result, showsExpiry)}`);
   return `{${parts.join(',')}}`;
 }

@@ -23,6 +23,6 @@ export function matchesEtag(header: string, value: string | null): boolean {
  * Whether an If-None-Match header matches `value`. Uses weak comparison (RFC 9110, §13.1.2), because a
  * compressing proxy may have added a `W/` prefix to the ETag.
  */
-export function isUnchanged(header: string, value: string): boolean {
+export function matchesIfNoneMatch(header: string, value: string): boolean {
   return matchesEtag(header.replaceAll(/(?<=^|[, ])W\//g, ''), value);
 }

@@ -5,7 +5,7 @@ import type { AccessControl } from './access-control.ts';
 import type { KvRoutes } from './kv.ts';
 import type { PlainRequest } from './plain-request.ts';
 import { PlainRequestReader } from './plain-request.ts';
-import type { Response } from './reply.ts';
+import type { ResponseWriter } from './reply.ts';
 import { replyError } from './reply.ts';
 
 export interface FastPathOptions {
@@ -57,7 +57,7 @@ export function createFastPath(options: FastPathOptions): (socket: Socket) => vo
  * One fast-path connection. It handles one request at a time, and doubles as the response object for that
  * request.
  */
-class Connection implements Response {
+class Connection implements ResponseWriter {
   readonly #socket: Socket;
   readonly #options: FastPathOptions;
   readonly #onReleased: () => void;

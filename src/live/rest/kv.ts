@@ -7,12 +7,12 @@ import { formatVersion } from '../../core/version.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import type { DecisionNote } from '../runtime/runtime.ts';
 import { ENVELOPE_BYTES, parseJson } from './body.ts';
-import { computeEtag, isUnchanged, matchesEtag } from './etag.ts';
+import { computeEtag, matchesEtag, matchesIfNoneMatch } from './etag.ts';
 import { findLossyNumber } from './lossy-number.ts';
-import { exceedsBytes, Parameters, parseKeyInPath } from './parameters.ts';
+import { exceedsBytes, parseKeyInPath, QueryParameters } from './parameters.ts';
 import { badRequest, Problem } from './problem.ts';
-import type { Response } from './reply.ts';
-import { replyJson, replyProblem, replyUnchanged } from './reply.ts';
+import type { ResponseWriter } from './reply.ts';
+import { replyJson, replyNotModified, replyProblem } from './reply.ts';
 
 export interface KvOptions {
   readonly requestQueue: RequestQueue;
@@ -39,11 +39,11 @@ export interface KvRequest {
 /** A parsed request for one key, together with its response. */
 interface KeyExchange {
   readonly key: Key;
-  readonly parameters: Parameters;
+  readonly parameters: QueryParameters;
   /** Overall timeout of the request, including retries. */
   readonly timeoutMs: number;
   readonly request: KvRequest;
-  readonly response: Response;
+  readonly response: ResponseWriter;
 }
 
 /**
@@ -61,11 +61,11 @@ export class KvRoutes {
    * @param path the part of the URL path after `/kv/`
    * @throws Problem if the request is invalid; a returned promise may also reject with one
    */
-  handle(request: KvRequest, response: Response, path: string, query: string): void | Promise<void> {
+  handle(request: KvRequest, response: ResponseWriter, path: string, query: string): void | Promise<void> {
     const { method } = request;
     const key = parseKeyInPath(path);
     const allowed = method === 'GET' || method === 'HEAD' ? READ_PARAMETERS : WRITE_PARAMETERS;
-    const parameters = new Parameters(query, allowed, request.headers);
+    const parameters = new QueryParameters(query, allowed, request.headers);
     const timeoutMs = parameters.timeoutMs ?? this.#options.requestQueue.timeoutMs;
     const exchange = { key, parameters, timeoutMs, request, response };
     switch (method) {
@@ -94,8 +94,8 @@ export class KvRoutes {
         const headers = ['etag', computeEtag(value)];
         if (version !== undefined) headers.push('record-version', formatVersion(version));
         if (expires !== undefined) headers.push('record-expires', String(expires));
-        if (ifNoneMatch !== undefined && isUnchanged(ifNoneMatch, value))
-          return replyUnchanged(response, headers);
+        if (ifNoneMatch !== undefined && matchesIfNoneMatch(ifNoneMatch, value))
+          return replyNotModified(response, headers);
         const body = `{"found":true,"value":${value},"node_id":${this.#options.node()}}`;
         return replyJson(response, 200, body, headers);
       }
@@ -304,11 +304,11 @@ function isFirstAttempt({ headers }: KvRequest): boolean {
 }
 
 /** Applies the consistency level requested by the client, if any. */
-function withLevel(operation: Operation, { level }: Parameters): Operation {
+function withLevel(operation: Operation, { level }: QueryParameters): Operation {
   return level === undefined ? operation : { level, ...operation };
 }
 
-const pickTtl = ({ ttl }: Parameters) => (ttl === undefined ? {} : { ttl });
+const pickTtl = ({ ttl }: QueryParameters) => (ttl === undefined ? {} : { ttl });
 
 function keyExists(key: Key, status: 409 | 412): Problem {
   return new Problem(status, 'It exists', `${key} holds a value; a plain PUT replaces it`);
@@ -331,7 +331,7 @@ function valueChanged(key: Key): Problem {
   );
 }
 
-function replyAbsent(response: Response): void {
+function replyAbsent(response: ResponseWriter): void {
   replyJson(response, 404, '{"found":false}');
 }
 
@@ -340,7 +340,7 @@ function replyAbsent(response: Response): void {
  * `note` is present if some have not yet.
  */
 function replySuccess(
-  response: Response,
+  response: ResponseWriter,
   status: number,
   decision: DecisionNote | undefined,
   etag: string | undefined,
@@ -356,7 +356,7 @@ function replySuccess(
  * Replies with 503 to an operation that did not complete in time. Its `outcome` is `failed` if it definitely
  * did not take effect, and `unknown` if it may have, or still may.
  */
-function replyPartial(response: Response, result: OperationResult, replicas: number): void {
+function replyPartial(response: ResponseWriter, result: OperationResult, replicas: number): void {
   const outcome = result.kind === 'failed' ? 'failed' : 'unknown';
   const detail =
     outcome === 'failed'

@@ -23,7 +23,7 @@ import {
   describeStatus,
   dumpRecords,
 } from './pages.ts';
-import { Parameters } from './parameters.ts';
+import { QueryParameters } from './parameters.ts';
 import { Problem } from './problem.ts';
 import { json } from './reply.ts';
 import type { RingChanges } from './ring-changes.ts';
@@ -110,7 +110,7 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
       ),
     ],
     handle: ({ node }, { query }) =>
-      json(dumpRecords(node, query === '' ? undefined : new Parameters(query, ['key', 'limit']))),
+      json(dumpRecords(node, query === '' ? undefined : new QueryParameters(query, ['key', 'limit']))),
   },
   'GET /metrics': {
     summary: 'Metrics for Prometheus',

@@ -3,7 +3,7 @@ import type { Configuration } from '../configuration.ts';
 import type { HttpClient } from '../http-client.ts';
 import type { LiveNode } from '../live-node.ts';
 import type { MemoryLimit } from '../memory-limit.ts';
-import type { Parameters } from './parameters.ts';
+import type { QueryParameters } from './parameters.ts';
 import { parseKeyInPath } from './parameters.ts';
 import { Problem } from './problem.ts';
 import type { HttpReply } from './reply.ts';
@@ -84,7 +84,10 @@ const MAX_DUMP_CHARACTERS = 1_000_000;
  * @param filter limits the dump to the given keys or to the first `limit` keys. A filtered dump also lists
  * versions, including those of deleted keys.
  */
-export function dumpRecords({ id, runtime }: LiveNode, filter?: Pick<Parameters, 'keys' | 'limit'>): unknown {
+export function dumpRecords(
+  { id, runtime }: LiveNode,
+  filter?: Pick<QueryParameters, 'keys' | 'limit'>,
+): unknown {
   const limit = filter?.limit ?? Number.POSITIVE_INFINITY;
   const hasKeys = filter !== undefined && filter.keys.length > 0;
   const selectedKeys = hasKeys ? filter.keys.slice(0, limit) : (runtime?.node?.firstKeys(limit) ?? []);

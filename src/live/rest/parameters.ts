@@ -13,7 +13,7 @@ export const LEVELS = ['one', 'quorum', 'linearizable', 'cas'] as const satisfie
  * Typed access to a request's query parameters. The constructor throws a 400 `Problem` for a parameter that
  * is not in `allowed`, and each getter throws one for an invalid value.
  */
-export class Parameters {
+export class QueryParameters {
   /** Undefined if the query string is empty. */
   readonly #searchParams: URLSearchParams | undefined;
   /** The request's `Idempotency-Key`, which makes a retried compare-and-set write apply at most once. */

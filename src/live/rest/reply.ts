@@ -4,7 +4,7 @@ import { Problem } from './problem.ts';
 type Headers = readonly string[];
 
 /** The subset of `ServerResponse` that handlers use. The fast path and the gRPC adapter implement it too. */
-export interface Response {
+export interface ResponseWriter {
   /** True once the client has disconnected. */
   readonly destroyed: boolean;
   readonly writableEnded: boolean;
@@ -26,10 +26,10 @@ export interface HttpReply {
 export const json = (value: unknown, status = 200): HttpReply => ({ status, body: JSON.stringify(value) });
 
 export function sendReply(
-  response: Response,
+  response: ResponseWriter,
   { status = 200, body, headers = NO_HEADERS, type }: HttpReply,
 ): void {
-  if (status === 304) replyUnchanged(response, headers);
+  if (status === 304) replyNotModified(response, headers);
   else replyJson(response, status, body, headers, type);
 }
 
@@ -37,7 +37,7 @@ const NO_HEADERS: Headers = [];
 
 /** Sends a complete response, unless one was already sent. The content `type` defaults to JSON. */
 export function replyJson(
-  response: Response,
+  response: ResponseWriter,
   status: number,
   body: string,
   headers = NO_HEADERS,
@@ -52,13 +52,13 @@ export function replyJson(
 }
 
 /** Sends 304 Not Modified, which has no body and no Content-Length. */
-export function replyUnchanged(response: Response, headers: Headers): void {
+export function replyNotModified(response: ResponseWriter, headers: Headers): void {
   if (response.writableEnded) return;
   response.writeHead(304, ['cache-control', 'no-cache', ...headers]);
   response.end('');
 }
 
-export function replyProblem(response: Response, problem: Problem): void {
+export function replyProblem(response: ResponseWriter, problem: Problem): void {
   const retryHeader = problem.status === 503 ? ['retry-after', '1'] : [];
   const headers = [...retryHeader, ...problem.headers];
   replyJson(response, problem.status, problem.body, headers, 'application/problem+json');
@@ -68,7 +68,7 @@ export function replyProblem(response: Response, problem: Problem): void {
  * Responds to an error thrown by a handler. Anything but a `Problem` is a bug: it is passed to `report` and
  * becomes a 500.
  */
-export function replyError(response: Response, error: unknown, report: (error: unknown) => void): void {
+export function replyError(response: ResponseWriter, error: unknown, report: (error: unknown) => void): void {
   if (error instanceof Problem) return replyProblem(response, error);
   report(error);
   replyProblem(

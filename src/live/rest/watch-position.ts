@@ -62,7 +62,7 @@ export function requireRing({ ring, count }: Watchers): WatchedRing {
  * Parses where a watch starts: after a position token, with new changes only (`now`), or by default with all
  * current values. Throws `Problem` if the token cannot be used.
  */
-export function parseStart(
+export function parseWatchStart(
   text: string | undefined,
   ring: WatchedRing,
   nowMs: number,

@@ -4,9 +4,9 @@ import type { Selection, WatchEvent } from '../../core/watch/watch-event.ts';
 import type { Watchers } from '../runtime/watchers.ts';
 import { computeEtag } from './etag.ts';
 import { startEventStream } from './event-stream.ts';
-import { Parameters, parseKey } from './parameters.ts';
+import { parseKey, QueryParameters } from './parameters.ts';
 import { badRequest } from './problem.ts';
-import { formatPosition, parseStart, requireRing } from './watch-position.ts';
+import { formatPosition, parseWatchStart, requireRing } from './watch-position.ts';
 
 /**
  * Handles `GET /watch?key=k` and `GET /watch?prefix=p`: streams changes as server-sent events.
@@ -24,12 +24,12 @@ export function handleWatch(
   query: string,
   headers: IncomingHttpHeaders,
 ): void {
-  const parameters = new Parameters(query, ['key', 'prefix', 'after']);
+  const parameters = new QueryParameters(query, ['key', 'prefix', 'after']);
   const lastEventId = headers['last-event-id'];
   const after = typeof lastEventId === 'string' && lastEventId !== '' ? lastEventId : parameters.position;
   const selection = parseSelection(parameters);
   const ring = requireRing(watchers);
-  const watchRequest = { selection, ...parseStart(after, ring, Date.now()) };
+  const watchRequest = { selection, ...parseWatchStart(after, ring, Date.now()) };
   startEventStream(response, () => watcher.close());
   if (response.writableEnded) return;
   const watcher = watchers.open(watchRequest, {
@@ -39,7 +39,7 @@ export function handleWatch(
   response.on('drain', () => watcher.resume());
 }
 
-function parseSelection(parameters: Parameters): Selection {
+function parseSelection(parameters: QueryParameters): Selection {
   const { keys, prefix } = parameters;
   const [key] = keys;
   if (key === undefined) return { prefix };

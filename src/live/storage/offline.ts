@@ -80,7 +80,7 @@ export interface InitialValue {
  * new cluster, which other nodes can join.
  * @throws StorageError if the folder already belongs to a node
  */
-export async function createFilledFolder(
+export async function restoreFolder(
   path: string,
   cluster: string,
   storage: StorageName | undefined,

@@ -45,17 +45,17 @@ export class LogReader {
   }
 
   /** The number of records parsed so far. */
-  get records(): number {
+  get recordCount(): number {
     return this.#recordCount;
   }
 
   /** The number of unrecognized lines so far. */
-  get unknown(): number {
+  get unknownLineCount(): number {
     return this.#unknownLineCount;
   }
 
   /** The number of the line read last, counting from 1 and including blank lines. */
-  get line(): number {
+  get lineNumber(): number {
     return this.#lineCount;
   }
 
@@ -120,7 +120,7 @@ export function readLog(text: string): { readonly records: LogRecord[]; readonly
   const reader = new LogReader((record) => records.push(record));
   reader.feed(text);
   reader.end();
-  return { records, unknown: reader.unknown };
+  return { records, unknown: reader.unknownLineCount };
 }
 
 function isBlank(code: number): boolean {

@@ -32,7 +32,7 @@ export class RunFinder {
     (record) => this.#add(record),
     (line) => {
       this.#previousLine = this.#currentLine;
-      this.#currentLine = { text: line, number: this.#reader.line };
+      this.#currentLine = { text: line, number: this.#reader.lineNumber };
       if (START_WITHOUT_ADDRESS.test(line)) this.#startNode(FIRST_NODE);
     },
   );
@@ -87,7 +87,7 @@ export class RunFinder {
     if (lastRun !== undefined) lastRun.gluedLine = this.#findGluedLine(lastRun);
     const run: RunState = {
       // The first run includes the lines before its first record.
-      from: this.#runs.length === 0 ? 1 : this.#reader.line,
+      from: this.#runs.length === 0 ? 1 : this.#reader.lineNumber,
       verbs: new Set(),
       failed: new Set(),
       started: new Set(),

@@ -85,7 +85,7 @@ function build({ seed, nodes, changes }: Plan): {
 /** The nodes that hold each key at the end of the run. */
 function holders(world: ReturnType<typeof simulate>): ReadonlyMap<string, readonly number[]> {
   const found = new Map<string, number[]>();
-  for (const host of world.live())
+  for (const host of world.liveHosts())
     for (const k of getStore(host.node)?.heldKeys() ?? [])
       found.set(k, [...(found.get(k) ?? []), host.number]);
   return found;
@@ -129,7 +129,7 @@ test('when the ring is quiet, exactly the replicas of a key hold it', (t) => {
       const { scenario, rings } = build(plan);
       const world = simulate(scenario, new Recorder());
       t.deepEqual(
-        world.live().map(({ number }) => number),
+        world.liveHosts().map(({ number }) => number),
         rings.at(-1)?.toSorted((a, b) => a - b),
       );
       t.deepEqual(sorted(holders(world)), sorted(owners(rings.at(-1) ?? [])));

@@ -7,7 +7,7 @@ import test from 'ava';
 import { AccessControl } from '../../../src/live/rest/access-control.ts';
 import { createFastPath } from '../../../src/live/rest/fast-path.ts';
 import type { KvRoutes } from '../../../src/live/rest/kv.ts';
-import type { Response } from '../../../src/live/rest/reply.ts';
+import type { ResponseWriter } from '../../../src/live/rest/reply.ts';
 
 const IDLE_MS = 2_000;
 /** Larger than the buffers of both ends of a connection. */
@@ -50,7 +50,7 @@ async function askForBody(t: ExecutionContext) {
 /** Both ends of a connection to a fast path that always replies with the same body. */
 async function open(t: ExecutionContext): Promise<{ readonly client: Socket; readonly server: Socket }> {
   const kv = {
-    handle: (_: unknown, response: Response) => {
+    handle: (_: unknown, response: ResponseWriter) => {
       response.writeHead(200, ['content-length', `${BODY.length}`]);
       response.end(BODY);
     },

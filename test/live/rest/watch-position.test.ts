@@ -1,6 +1,6 @@
 import test from 'ava';
 import { nodeId } from '../../../src/core/ids.ts';
-import { formatPosition, parseStart } from '../../../src/live/rest/watch-position.ts';
+import { formatPosition, parseWatchStart } from '../../../src/live/rest/watch-position.ts';
 
 const RING = { cluster: 'orrery/1', members: [5, 7] };
 const POSITION = [{ member: nodeId(5), incarnation: 2, upTo: 9 }];
@@ -13,17 +13,17 @@ const decoded = (text: string) =>
 
 test('a position is valid in its own cluster, and refused with 410 by another one', (t) => {
   const text = formatPosition(POSITION, RING.cluster, NOW);
-  t.deepEqual(parseStart(text, RING, NOW), { after: POSITION });
-  t.deepEqual(parseStart(text, { ...RING, members: [8] }, NOW), { after: POSITION });
-  const error = t.throws(() => parseStart(text, { ...RING, cluster: 'orrery/2' }, NOW));
+  t.deepEqual(parseWatchStart(text, RING, NOW), { after: POSITION });
+  t.deepEqual(parseWatchStart(text, { ...RING, members: [8] }, NOW), { after: POSITION });
+  const error = t.throws(() => parseWatchStart(text, { ...RING, cluster: 'orrery/2' }, NOW));
   t.like(error, { status: 410, title: 'Of another cluster' });
 });
 
 test('a position of 0.1.0 is valid if one of its members is in the ring, else refused with 410', (t) => {
   const text = encoded([NOW, [[5, 2, 9]]]);
-  t.deepEqual(parseStart(text, RING, NOW), { after: POSITION });
+  t.deepEqual(parseWatchStart(text, RING, NOW), { after: POSITION });
   t.like(
-    t.throws(() => parseStart(text, { ...RING, members: [8] }, NOW)),
+    t.throws(() => parseWatchStart(text, { ...RING, members: [8] }, NOW)),
     { status: 410 },
   );
 });

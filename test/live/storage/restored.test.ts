@@ -1,7 +1,7 @@
 import test from 'ava';
 import { DataFolder } from '../../../src/live/storage/folder.ts';
 import type { InitialValue } from '../../../src/live/storage/offline.ts';
-import { createFilledFolder, readStoppedNodes } from '../../../src/live/storage/offline.ts';
+import { readStoppedNodes, restoreFolder } from '../../../src/live/storage/offline.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';
@@ -14,7 +14,7 @@ async function* values(count: number, isCut = false): AsyncGenerator<InitialValu
 
 test('a folder from a backup does not replace newer values of a running cluster', async (t) => {
   const data = temporaryFolder(t);
-  await createFilledFolder(data, 'orrery', undefined, values(3));
+  await restoreFolder(data, 'orrery', undefined, values(3));
   const running = await openLoneServer(t);
   t.is((await send('PUT', `http://${running.address}/kv/k1`, '{"value":"new"}')).status, 200);
   const restored = await openLoneServer(t, { data, replicas: undefined, join: [running.address] });
@@ -29,7 +29,7 @@ test('a folder from a backup does not replace newer values of a running cluster'
 
 test('a folder from a backup begins a cluster, with the replication factor that is given', async (t) => {
   const data = temporaryFolder(t);
-  await createFilledFolder(data, 'orrery', undefined, values(3));
+  await restoreFolder(data, 'orrery', undefined, values(3));
   const { address } = await openLoneServer(t, { data, replicas: 2 });
   const { body } = await until('a value', async () => {
     const answer = await send('GET', `http://${address}/status`);
@@ -41,13 +41,13 @@ test('a folder from a backup begins a cluster, with the replication factor that 
 
 test('a folder with a part of a backup is refused, and the same restore begins anew', async (t) => {
   const data = temporaryFolder(t);
-  await t.throwsAsync(createFilledFolder(data, 'orrery', undefined, values(2_500, true)));
+  await t.throwsAsync(restoreFolder(data, 'orrery', undefined, values(2_500, true)));
   const options = { path: data, storage: undefined, cluster: 'orrery', node: undefined, replicas: undefined };
   await t.throwsAsync(DataFolder.open(options), { message: /restore was interrupted/ });
   await t.throwsAsync(readStoppedNodes(data), { message: /restore was interrupted/ });
-  await createFilledFolder(data, 'orrery', undefined, values(2_600));
+  await restoreFolder(data, 'orrery', undefined, values(2_600));
   t.is((await readStoppedNodes(data)).records.length, 2_600);
-  await t.throwsAsync(createFilledFolder(data, 'orrery', undefined, values(1)), {
+  await t.throwsAsync(restoreFolder(data, 'orrery', undefined, values(1)), {
     message: /already belongs/,
   });
 });

@@ -149,8 +149,8 @@ test('the pieces in which a text arrives do not matter', (t) => {
       }
       reader.end();
       t.deepEqual(records, whole.records);
-      t.is(reader.records, LINES.length);
-      t.is(reader.unknown, 1);
+      t.is(reader.recordCount, LINES.length);
+      t.is(reader.unknownLineCount, 1);
     }),
     { seed: 1, numRuns: 50 },
   );

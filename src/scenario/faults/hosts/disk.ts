@@ -67,7 +67,7 @@ export const disk = hostFault({
         return `rotting (${formatPercent(fault.ratio)} of its entries cannot be read at the next start)`;
     }
   },
-  findObstacle: ({ disk: { kind } }) =>
+  getUnsupportedReason: ({ disk: { kind } }) =>
     kind === 'torn' || kind === 'rot' ? 'what the system has taken is whole after a kill' : undefined,
 });
 

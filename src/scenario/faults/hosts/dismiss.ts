@@ -24,7 +24,7 @@ export const dismiss = hostFault({
   apply: (controls, host, { lost }) => controls.dismiss(host, lost === true),
   isHarmless: true,
   affectsDownHosts: true,
-  findObstacle: () => 'operators of real clusters are not played yet',
+  getUnsupportedReason: () => 'operators of real clusters are not played yet',
 });
 
 /** Generator for swarms (random scenarios): removes one host from the ring. */

@@ -44,7 +44,7 @@ export interface HostFault<Fields extends FieldSchemas, Action extends Tagged, E
   /** Buttons that trigger this fault in the dashboard's interactive player. */
   readonly buttons?: readonly PlayerButton<NoInfer<Action>>[];
   /** Returns the reason why the action cannot be applied to real processes, or undefined if it can. */
-  readonly findObstacle?: (action: Action) => string | undefined;
+  readonly getUnsupportedReason?: (action: Action) => string | undefined;
 }
 
 /** The strength of a fault, from 1 up, which the shrinker tries to lower. */

@@ -113,6 +113,6 @@ export const restart = hostFault({
     { label: 'Restart', effect: 'starts again', action: restartWith('kept') },
     { label: 'Restart, disk lost', effect: 'starts with an empty disk', action: restartWith('lost') },
   ],
-  findObstacle: ({ disk }) =>
+  getUnsupportedReason: ({ disk }) =>
     disk.kind === 'swapped' ? 'disks of real nodes are locked by their owners' : undefined,
 });

@@ -31,5 +31,5 @@ export const signal = hostFault({
   action: ({ name }): Signal => ({ kind: 'signal', name }),
   formatEntry: ({ name }, hosts) => ({ signal: hosts, name }),
   apply: (controls, host, { name }) => controls.signal(host, name),
-  findObstacle: () => 'only simulated services get signals',
+  getUnsupportedReason: () => 'only simulated services get signals',
 });

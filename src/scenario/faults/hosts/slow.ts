@@ -24,7 +24,7 @@ export const slow = hostFault({
   eventFields: ({ byTicks }) => ({ kind: 'host-slowed', byTicks }),
   describe: ({ byTicks }) => (byTicks === 0 ? undefined : `every input waits ${formatTicks(byTicks)}`),
   severity: (action) => ({ current: action.byTicks, reduceTo: (byTicks) => ({ ...action, byTicks }) }),
-  findObstacle: () => 'a process cannot be made slow from outside; give its links a latency',
+  getUnsupportedReason: () => 'a process cannot be made slow from outside; give its links a latency',
 });
 
 /** Generator for swarms (random scenarios): slows down one host. */
