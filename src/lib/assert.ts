@@ -1,35 +1,38 @@
 /**
- * An invariant of this program is violated: a bug of ours, not an error of a user or the network. The run ends with
- * exit status 70.
+ * Signals a bug in this program, as opposed to bad input or a network failure. The CLI exits with status 70.
  */
 export class InvariantError extends Error {
   override readonly name = 'InvariantError';
 }
 
 /**
- * Throws an InvariantError unless the condition holds.
- * @param actual the value found, which is appended to the message. A parameter of its own, since a text that is
- * composed for each call costs more than most conditions.
+ * Throws an `InvariantError` unless `condition` is true.
+ * @param actual the offending value, appended to the message. Passing it separately avoids building a string
+ * on every call.
  */
 export function assert(condition: boolean, message: string, actual?: number | string): asserts condition {
   if (!condition) throw new InvariantError(actual === undefined ? message : `${message} ${actual}`);
 }
 
-/** Closes a `switch` over a union: adding a variant without a case fails to compile. */
+/** For the `default` case of an exhaustive `switch`. Fails to compile if a variant is not handled. */
 export function unreachable(value: never): never {
   throw new InvariantError(`unreachable variant: ${JSON.stringify(value)}`);
 }
 
 /**
- * Returns `value`, or throws an InvariantError that `what` is missing.
- * @param which number or name of the missing one, for the message
+ * Returns `value`, or throws an `InvariantError` such as "missing ballot 3" if it is undefined.
+ * @param description names the value in the error message
+ * @param id an optional number or name to append to the message
  */
-export function must<T>(value: T | undefined, what: string, which?: number | string): T {
-  if (value === undefined) missing(what, which);
+export function must<T>(value: T | undefined, description: string, id?: number | string): T {
+  if (value === undefined) missing(description, id);
   return value;
 }
 
-/** Throws an InvariantError: `value ?? missing('what')` is `must` without a function call in the usual case. */
-export function missing(what: string, which?: number | string): never {
-  throw new InvariantError(`missing ${what}${which === undefined ? '' : ` ${which}`}`);
+/**
+ * Throws the same error as `must`. In hot code, `value ?? missing('…')` avoids a call when the value is
+ * present.
+ */
+export function missing(description: string, id?: number | string): never {
+  throw new InvariantError(`missing ${description}${id === undefined ? '' : ` ${id}`}`);
 }

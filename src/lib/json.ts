@@ -1,9 +1,9 @@
 import { compareText } from './order.ts';
 
-/** Any JSON value. `null` is a value; `undefined` stands for no value. */
+/** Any JSON value. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
 
-/** Returns the same text for equal values, whatever the order of their members. */
+/** Serializes a value to JSON with sorted object keys, so that deeply equal values give the same string. */
 export function canonicalText(value: Json): string {
   if (value === null || typeof value !== 'object') return JSON.stringify(value);
   if (isList(value)) return `[${value.map(canonicalText).join(',')}]`;
@@ -11,7 +11,7 @@ export function canonicalText(value: Json): string {
   return `{${members.map(([name, member]) => `${JSON.stringify(name)}:${canonicalText(member)}`).join(',')}}`;
 }
 
-/** Parses a text; `undefined` if it is not JSON. */
+/** Like `JSON.parse`, but returns undefined instead of throwing on invalid input. */
 export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -20,7 +20,7 @@ export function tryParseJson(text: string): unknown {
   }
 }
 
-/** `Array.isArray` does not narrow a union with a readonly array. */
+/** A type guard for JSON arrays. `Array.isArray` does not narrow a union that contains a readonly array. */
 export function isList(value: Json): value is readonly Json[] {
   return Array.isArray(value);
 }

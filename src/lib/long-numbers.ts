@@ -1,17 +1,17 @@
-// Finds numbers in JSON that have more digits than a JavaScript number can hold, such as 64-bit identifiers.
+// Functions for preserving JSON numbers that `JSON.parse` would round, such as 64-bit IDs.
 
-// Character codes, since comparing these is faster than a regular expression.
+// Character codes, which are faster to test than a regular expression.
 const ZERO = 48;
 const NINE = 57;
 const DECIMAL_POINT = 46;
-/** A JavaScript number is exact up to this many decimal digits. */
+/** A JavaScript number preserves any decimal with up to this many digits. */
 const EXACT_DIGITS = 15;
-/** From this many characters on, a number may be rounded. */
+/** The length of the shortest number literal that might be rounded. */
 const MIN_ROUNDED_LENGTH = EXACT_DIGITS + 1;
 
 /**
- * Whether a text contains a number of 16 characters or more. For speed only every 16th character is looked at: such a
- * number must cover one of them.
+ * A fast check for whether `text` has a run of 16 or more digits and decimal points. It probes only every
+ * 16th character, because such a run must cover one of them.
  */
 export function hasLongNumber(text: string): boolean {
   for (let position = MIN_ROUNDED_LENGTH - 1; position < text.length; position += MIN_ROUNDED_LENGTH) {
@@ -19,7 +19,7 @@ export function hasLongNumber(text: string): boolean {
     let afterNumber = position;
     while (isDigitOrPoint(text.charCodeAt(beforeNumber))) beforeNumber--;
     while (isDigitOrPoint(text.charCodeAt(afterNumber))) afterNumber++;
-    // Both are positions beside the number, so it is one character shorter than their distance.
+    // Both indexes are just outside the run, so their distance is its length plus one.
     if (afterNumber - beforeNumber > MIN_ROUNDED_LENGTH) return true;
   }
   return false;
@@ -30,9 +30,9 @@ function isDigitOrPoint(charCode: number): boolean {
 }
 
 /**
- * Puts quotes around the numbers in a JSON text that a JavaScript number cannot hold, so that they are parsed as texts:
- * `{"id":12345678901234567890}` becomes `{"id":"12345678901234567890"}`. String literals are matched too, so that
- * digits inside them stay as they are.
+ * Quotes the numbers in a JSON text that would be rounded, so that they parse as strings:
+ * `{"id":12345678901234567890}` becomes `{"id":"12345678901234567890"}`. The pattern also matches string
+ * literals, in order to skip the digits inside them.
  */
 export function keepLongNumbers(text: string): string {
   return text.replace(/"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g, (token) =>
@@ -40,9 +40,9 @@ export function keepLongNumbers(text: string): string {
   );
 }
 
-/** Whether a text is a number that a JavaScript number cannot hold exactly. */
+/** Returns whether `text` is a long decimal literal that does not survive a round trip through `Number`. */
 export function isRounded(text: string): boolean {
   if (text.length <= EXACT_DIGITS || !/^-?\d+(\.\d+)?$/.test(text)) return false;
-  const shortest = text.includes('.') ? text.replace(/\.?0+$/, '') : text;
-  return String(Number(text)) !== shortest;
+  const withoutTrailingZeros = text.includes('.') ? text.replace(/\.?0+$/, '') : text;
+  return String(Number(text)) !== withoutTrailingZeros;
 }

@@ -1,10 +1,13 @@
-/** The index of the first number that is not below `value`, by binary search; the length if there is none. */
-export function lowerBound(ascending: ArrayLike<number>, value: number): number {
+/**
+ * Binary search: returns the index of the first element that is at least `value`, or the length if there is
+ * none.
+ */
+export function lowerBound(sortedValues: ArrayLike<number>, value: number): number {
   let low = 0;
-  let high = ascending.length;
+  let high = sortedValues.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if ((ascending[middle] as number) < value) low = middle + 1;
+    if ((sortedValues[middle] as number) < value) low = middle + 1;
     else high = middle;
   }
   return low;

@@ -1,6 +1,6 @@
 import { must } from './assert.ts';
 
-const NONE = -1;
+const NO_SLOT = -1;
 const MIN_SLOTS = 16;
 
 interface Entry<K, V> {
@@ -9,7 +9,7 @@ interface Entry<K, V> {
   bytes: number;
 }
 
-/** Limits of a cache. */
+/** The maximum number of entries, and their maximum total size. */
 interface Limits {
   readonly entries: number;
   readonly bytes: number;
@@ -22,15 +22,15 @@ interface Limits {
  */
 export class Lru<K, V> {
   readonly #limits: Limits;
-  readonly #slots = new Map<K, number>();
+  readonly #slotByKey = new Map<K, number>();
   readonly #entries: (Entry<K, V> | undefined)[] = [];
   /** For each slot, the slot of the next newer entry, or NONE. */
   #newer = new Int32Array(MIN_SLOTS);
   /** For each slot, the slot of the next older entry, or NONE. */
   #older = new Int32Array(MIN_SLOTS);
   readonly #freeSlots: number[] = [];
-  #newest = NONE;
-  #oldest = NONE;
+  #newestSlot = NO_SLOT;
+  #oldestSlot = NO_SLOT;
   #bytes = 0;
 
   constructor(limits: Limits) {
@@ -38,7 +38,7 @@ export class Lru<K, V> {
   }
 
   get size(): number {
-    return this.#slots.size;
+    return this.#slotByKey.size;
   }
 
   get bytes(): number {
@@ -47,13 +47,13 @@ export class Lru<K, V> {
 
   /** Returns a value without marking it as used. */
   peek(key: K): V | undefined {
-    const slot = this.#slots.get(key);
+    const slot = this.#slotByKey.get(key);
     return slot === undefined ? undefined : this.#entries[slot]?.value;
   }
 
   /** Returns a value and marks it as most recently used. */
   use(key: K): V | undefined {
-    const slot = this.#slots.get(key);
+    const slot = this.#slotByKey.get(key);
     if (slot === undefined) return undefined;
     this.#unlink(slot);
     this.#linkAsNewest(slot);
@@ -61,31 +61,31 @@ export class Lru<K, V> {
   }
 
   /**
-   * Inserts or replaces an entry.
-   * @returns the evicted keys, oldest first, including the new key if its entry alone exceeds the limits
+   * Inserts or replaces an entry of size `bytes`, and evicts entries until the cache is within its limits.
+   * @returns the evicted keys, oldest first. Includes `key` itself if the entry is too large for the cache.
    */
   put(key: K, value: V, bytes: number): readonly K[] {
     this.delete(key);
-    const slot = this.#freeSlots.pop() ?? this.#slots.size;
+    const slot = this.#freeSlots.pop() ?? this.#slotByKey.size;
     this.#ensureCapacity(slot);
     this.#entries[slot] = { key, value, bytes };
-    this.#slots.set(key, slot);
+    this.#slotByKey.set(key, slot);
     this.#linkAsNewest(slot);
     this.#bytes += bytes;
-    const evicted: K[] = [];
+    const evictedKeys: K[] = [];
     while (this.size > this.#limits.entries || this.#bytes > this.#limits.bytes) {
-      const oldest = must(this.#entries[this.#oldest], 'an oldest entry').key;
-      this.delete(oldest);
-      evicted.push(oldest);
+      const oldestKey = must(this.#entries[this.#oldestSlot], 'an oldest entry').key;
+      this.delete(oldestKey);
+      evictedKeys.push(oldestKey);
     }
-    return evicted;
+    return evictedKeys;
   }
 
   delete(key: K): boolean {
-    const slot = this.#slots.get(key);
+    const slot = this.#slotByKey.get(key);
     if (slot === undefined) return false;
     this.#unlink(slot);
-    this.#slots.delete(key);
+    this.#slotByKey.delete(key);
     this.#bytes -= this.#entries[slot]?.bytes ?? 0;
     this.#entries[slot] = undefined;
     this.#freeSlots.push(slot);
@@ -93,13 +93,17 @@ export class Lru<K, V> {
   }
 
   clear(): void {
-    for (const key of [...this.#slots.keys()]) this.delete(key);
+    for (const key of [...this.#slotByKey.keys()]) this.delete(key);
   }
 
-  /** The most recently used keys, newest first. */
+  /** Returns up to `limit` keys, most recently used first. */
   newest(limit: number): readonly K[] {
     const keys: K[] = [];
-    for (let slot = this.#newest; slot !== NONE && keys.length < limit; slot = this.#older[slot] ?? NONE)
+    for (
+      let slot = this.#newestSlot;
+      slot !== NO_SLOT && keys.length < limit;
+      slot = this.#older[slot] ?? NO_SLOT
+    )
       keys.push(must(this.#entries[slot], 'an entry in its slot').key);
     return keys;
   }
@@ -115,19 +119,19 @@ export class Lru<K, V> {
   }
 
   #linkAsNewest(slot: number): void {
-    this.#newer[slot] = NONE;
-    this.#older[slot] = this.#newest;
-    if (this.#newest === NONE) this.#oldest = slot;
-    else this.#newer[this.#newest] = slot;
-    this.#newest = slot;
+    this.#newer[slot] = NO_SLOT;
+    this.#older[slot] = this.#newestSlot;
+    if (this.#newestSlot === NO_SLOT) this.#oldestSlot = slot;
+    else this.#newer[this.#newestSlot] = slot;
+    this.#newestSlot = slot;
   }
 
   #unlink(slot: number): void {
-    const newer = this.#newer[slot] ?? NONE;
-    const older = this.#older[slot] ?? NONE;
-    if (newer === NONE) this.#newest = older;
+    const newer = this.#newer[slot] ?? NO_SLOT;
+    const older = this.#older[slot] ?? NO_SLOT;
+    if (newer === NO_SLOT) this.#newestSlot = older;
     else this.#older[newer] = older;
-    if (older === NONE) this.#oldest = newer;
+    if (older === NO_SLOT) this.#oldestSlot = newer;
     else this.#newer[older] = newer;
   }
 }

@@ -1,22 +1,20 @@
 declare const brand: unique symbol;
 
 /**
- * A nominal type: a `T` that only the function beside its declaration creates, so that no other `T` is accepted in
- * its place.
+ * A branded (nominal) type: a `T` at run time, but the compiler does not accept a plain `T` or another brand.
  */
 export type Brand<T, Name extends string> = T & { readonly [brand]: Name };
 
-// Types of numbers that nodes, the simulator and the trace exchange. Each has a type of its own, so that none is used
-// in place of another.
+// Branded number types shared by the store's nodes, the simulator and the trace.
 
 /**
- * The stable identity of a node: an integer in 1 … 2^31 − 1, kept on its disk. A node that lost its disk
- * starts under a new identity. Only what runs the node, the simulator or a server, knows its address.
+ * A node's ID: an integer from 1 to 2^31 − 1 that is stored on its disk and survives restarts. A node that
+ * loses its disk gets a new ID. The simulator or the server maps IDs to addresses.
  */
 export type NodeId = Brand<number, 'NodeId'>;
-/** A moment on one clock. Unit: ticks since that clock began; a safe integer ≥ 0. */
+/** A point in time: a non-negative integer number of ticks on some node's clock. */
 export type Tick = Brand<number, 'Tick'>;
-/** A span of time. Unit: ticks; a safe integer ≥ 0. Live, one tick is one millisecond. */
+/** A duration: a non-negative integer number of ticks. In a live cluster, one tick is one millisecond. */
 export type Ticks = Brand<number, 'Ticks'>;
-/** The number that a node gives to a timer. Setting an active timer again replaces its time. */
+/** A timer ID chosen by the node. Setting a timer that is already active reschedules it. */
 export type Timer = Brand<number, 'Timer'>;

@@ -1,12 +1,9 @@
-/**
- * Removed items leave empty places at the front of the array. It is compacted when they outnumber the items by this.
- */
-const MIN_FREED_PLACES = 512;
+/** The array is compacted once the consumed slots at its front outnumber the remaining items by this many. */
+const COMPACTION_SLACK = 512;
 
-/** A first-in, first-out queue. Removing the first item rarely moves the others. */
+/** A FIFO queue with amortized constant-time `shift`. Items must not be `undefined`. */
 export class Queue<T> {
   #items: (T | undefined)[] = [];
-  /** The index of the first item. */
   #firstIndex = 0;
 
   get length(): number {
@@ -26,7 +23,7 @@ export class Queue<T> {
     if (first === undefined) return undefined;
     this.#items[this.#firstIndex] = undefined;
     this.#firstIndex += 1;
-    if (this.length === 0 || this.#firstIndex > MIN_FREED_PLACES + this.length) {
+    if (this.length === 0 || this.#firstIndex > COMPACTION_SLACK + this.length) {
       this.#items = this.#items.slice(this.#firstIndex);
       this.#firstIndex = 0;
     }

@@ -3,10 +3,11 @@ import { assert, must } from './assert.ts';
 import { absorb, finish } from './hash.ts';
 
 /**
- * The key of one named stream of random numbers.
+ * The key of a named stream of deterministic random numbers.
  *
- * A random number depends on the key and on the coordinates of what it decides (link, tick, number …), not on how
- * many were drawn before. So another draw, packet or fault changes no other decision.
+ * Streams are stateless (counter-based): a number depends only on the key and on "coordinates" that the
+ * caller picks to identify the decision, such as a link and a tick. Adding a draw, packet or fault to a
+ * simulation therefore does not change any other random decision.
  */
 export interface RandomStream {
   readonly high: number;
@@ -16,27 +17,31 @@ export interface RandomStream {
 /** The largest seed: 2^53 − 1. */
 export const MAX_SEED = Number.MAX_SAFE_INTEGER;
 
-/** @param name what the stream decides, as a path: `node/n3/gossip`, `network/loss` */
+/**
+ * Derives a stream from a run's seed and a name.
+ * @param name a path that says what the stream is for, such as `node/n3/gossip` or `network/loss`
+ */
 export function openStream(seed: number, name: string): RandomStream {
   assert(Number.isSafeInteger(seed) && seed >= 0, 'not a safe integer as a seed:', seed);
   const generator = alea(`${seed}/${name}`);
   return { high: generator.int32(), low: generator.int32() };
 }
 
-/** A uniform unsigned 32-bit integer at the coordinates (a, b, c, d) of a stream. */
+/** Returns the uniformly distributed uint32 at the coordinates (a, b, c, d) of a stream. */
 export function draw(stream: RandomStream, a: number, b: number, c: number, d: number): number {
-  const h = absorb(absorb(absorb(absorb(stream.high, a), b), c), d);
-  return finish(h ^ stream.low) >>> 0;
+  const hash = absorb(absorb(absorb(absorb(stream.high, a), b), c), d);
+  return finish(hash ^ stream.low) >>> 0;
 }
 
-/** Maps a 32-bit random number to an integer in [0, bound). Exact; the bias is below bound / 2^32. */
-export function scale(drawn: number, bound: number): number {
-  return Math.floor((drawn * bound) / 0x1_0000_0000);
+/** Maps a random uint32 to an integer in [0, bound). The bias is below bound / 2^32. */
+export function scale(randomValue: number, bound: number): number {
+  return Math.floor((randomValue * bound) / 0x1_0000_0000);
 }
 
 /**
- * A sequential random number generator: successive numbers of one stream, for decisions that need several: shuffles,
- * choices, random texts. Two objects with the same stream and coordinates give the same numbers.
+ * A conventional sequential generator on top of a stream, for decisions that need many numbers, such as
+ * shuffles. Two instances with the same stream and the same coordinates `a` and `b` produce the same
+ * sequence.
  */
 export class Dice {
   readonly #stream: RandomStream;
@@ -50,32 +55,32 @@ export class Dice {
     this.#b = b;
   }
 
-  /** Uniform in [0, bound), 1 ≤ bound ≤ 2^21. */
+  /** Returns a uniformly distributed integer in [0, bound), where 1 ≤ bound ≤ 2^21. */
   below(bound: number): number {
     assert(bound >= 1 && bound <= 0x20_0000, 'cannot draw below', bound);
-    const drawn = draw(this.#stream, this.#a, this.#b, this.#drawnCount, 0);
+    const randomValue = draw(this.#stream, this.#a, this.#b, this.#drawnCount, 0);
     this.#drawnCount += 1;
-    return scale(drawn, bound);
+    return scale(randomValue, bound);
   }
 
+  /** Returns a random element of a non-empty array. */
   pick<T>(items: readonly T[]): T {
     return must(items[this.below(items.length)], 'item to pick');
   }
 }
 
 /**
- * Draws `count` distinct integers from 0 to `bound` - 1, or all of them if there are fewer. Every set is equally
- * likely, and each number takes one draw.
- * @param a, b the coordinates of the decision that the numbers are drawn for; see `draw`
- * Source: Bentley, Floyd, "A sample of brilliance", CACM 1987.
+ * Returns a uniform sample of `count` distinct integers from [0, bound), or all of them if there are fewer.
+ * `a` and `b` are coordinates for `draw`. Uses Floyd's algorithm, which needs one draw per result.
+ * Source: Bentley and Floyd, "A sample of brilliance", CACM 1987.
  */
 export function sampleBelow(bound: number, count: number, stream: RandomStream, a: number, b = 0): number[] {
   const first = Math.max(0, bound - count);
-  // Allocated at its full length, since an array that grows is copied.
-  const taken: number[] = new Array(Math.max(0, bound - first));
+  // Preallocate, to avoid copying as the array grows.
+  const sample: number[] = new Array(Math.max(0, bound - first));
   for (let last = first; last < bound; last += 1) {
-    const drawn = scale(draw(stream, a, last, b, 0), last + 1);
-    taken[last - first] = taken.includes(drawn) ? last : drawn;
+    const candidate = scale(draw(stream, a, last, b, 0), last + 1);
+    sample[last - first] = sample.includes(candidate) ? last : candidate;
   }
-  return taken;
+  return sample;
 }

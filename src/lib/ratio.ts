@@ -1,6 +1,8 @@
 import { assert } from './assert.ts';
 
-/** A probability as an exact fraction, so that no decision depends on rounding. */
+/**
+ * A probability as an exact fraction, so that simulated decisions never depend on floating-point rounding.
+ */
 export interface Ratio {
   readonly numerator: number;
   readonly denominator: number;
@@ -12,7 +14,7 @@ export const NEVER: Ratio = { numerator: 0, denominator: 1 };
 const MAX_DENOMINATOR = 1_000_000;
 const DECIMAL = /^(\d+)(?:\.(\d{1,6}))?$/;
 
-/** Creates a `Ratio`, and asserts that it is between 0 and 1. */
+/** Creates a `Ratio`. Throws unless it is between 0 and 1, with a denominator of at most one million. */
 export function ratio(numerator: number, denominator: number): Ratio {
   assert(
     Number.isInteger(numerator) &&

@@ -1,4 +1,7 @@
-/** One generator of the seedrandom package, without the package's main file: that one draws from Math.random when loaded. */
+/**
+ * Types for seedrandom's Alea generator. It is imported directly because the main module calls `Math.random`
+ * on load.
+ */
 declare module 'seedrandom/lib/alea.js' {
   export default function alea(seed: string): { int32(): number };
 }

@@ -5,7 +5,7 @@ export type ServerEvent = ReadonlyMap<string, string>;
 export class ServerEventParser {
   #incompleteEvent = '';
 
-  /** @returns the events that this chunk completes */
+  /** Adds a chunk of the stream, and returns the events that it completes. */
   push(chunk: string): readonly ServerEvent[] {
     const events = (this.#incompleteEvent + chunk).split('\n\n');
     this.#incompleteEvent = events.pop() ?? '';

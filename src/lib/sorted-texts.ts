@@ -1,14 +1,14 @@
 import { compareText } from './order.ts';
 
-/** The largest number of texts in a block; a larger block is split. New blocks are half full, with room for more. */
+/** A block is split when it grows beyond this size. New blocks start half full. */
 const MAX_BLOCK_SIZE = 512;
 
 /**
- * A sorted set of texts, in code-unit order. It is stored in blocks, so that adding a text costs the same with a
- * million of them.
+ * A set of strings sorted in code-unit order, used as the key index of a replica. It is stored as a list of
+ * small sorted blocks, so that an insertion moves only a few hundred elements even in a set of millions.
  */
 export class SortedTexts<Text extends string> {
-  /** No block is empty. */
+  /** In ascending order. No block is empty. */
   readonly #blocks: Text[][] = [];
 
   constructor(texts: Iterable<Text>) {
@@ -20,7 +20,10 @@ export class SortedTexts<Text extends string> {
   add(text: Text): void {
     const blockIndex = Math.min(this.#findBlock(text), this.#blocks.length - 1);
     const block = this.#blocks[blockIndex];
-    if (block === undefined) return void this.#blocks.push([text]);
+    if (block === undefined) {
+      this.#blocks.push([text]);
+      return;
+    }
     const textIndex = findLowerBound(block.length, (index) => block[index], text);
     if (block[textIndex] === text) return;
     block.splice(textIndex, 0, text);
@@ -38,7 +41,7 @@ export class SortedTexts<Text extends string> {
     if (block.length === 0) this.#blocks.splice(blockIndex, 1);
   }
 
-  /** Iterates from the first text that is not before `start`. The set must not change meanwhile. */
+  /** Yields the strings at or after `start`. The set must not be modified during the iteration. */
   *from(start: string): Iterable<Text> {
     const blockIndex = this.#findBlock(start);
     const block = this.#blocks[blockIndex];
@@ -47,13 +50,19 @@ export class SortedTexts<Text extends string> {
     for (let next = blockIndex + 1; next < this.#blocks.length; next += 1) yield* this.#blocks[next] ?? [];
   }
 
-  /** The first block whose last text is not before this one; the number of blocks if there is none. */
+  /**
+   * Returns the index of the first block whose last string is at or after `text`, or the block count if none
+   * is.
+   */
   #findBlock(text: string): number {
     return findLowerBound(this.#blocks.length, (index) => this.#blocks[index]?.at(-1), text);
   }
 }
 
-/** The index of the first of `count` texts that is not before `text`, by binary search; `count` if there is none. */
+/**
+ * Binary search: returns the first index in [0, count) whose string is at or after `text`, or `count` if none
+ * is.
+ */
 function findLowerBound(count: number, textAt: (index: number) => string | undefined, text: string): number {
   let low = 0;
   let high = count;

@@ -1,11 +1,14 @@
 const ESCAPE = '\u001b';
-/** Control sequences of ECMA-48, such as `ESC[31m` for red, and the titles and links of terminals, `ESC]0;title BEL`. */
-const CONTROL_SEQUENCES = new RegExp(
-  `${ESCAPE}(\\[[0-?]*[ -/]*[@-~]|\\][^\\u0007${ESCAPE}]*(\\u0007|${ESCAPE}\\\\)|[ -/]*[0-Z\\\\^-~])`,
-  'g',
-);
+// The three forms of ECMA-48 escape sequences, without the leading ESC.
+/** Control sequences, such as `[31m` for red. */
+const CSI = '\\[[0-?]*[ -/]*[@-~]';
+/** Operating system commands, such as window titles and links. Terminated by BEL or by ESC and a backslash. */
+const OSC = `\\][^\\u0007${ESCAPE}]*(\\u0007|${ESCAPE}\\\\)`;
+/** Other short sequences, such as `(B` to select a character set. */
+const SHORT_SEQUENCE = '[ -/]*[0-Z\\\\^-~]';
+const CONTROL_SEQUENCES = new RegExp(`${ESCAPE}(${CSI}|${OSC}|${SHORT_SEQUENCE})`, 'g');
 
-/** Removes colours and other control sequences, which programs put anywhere in lines that they log for a terminal. */
+/** Strips ANSI colors and other escape sequences from a program's log output. */
 export function removeTerminalCodes(text: string): string {
   return text.includes(ESCAPE) ? text.replace(CONTROL_SEQUENCES, '') : text;
 }

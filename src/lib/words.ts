@@ -1,7 +1,4 @@
-/**
- * Formats a number with its noun: `1 key`, `2 keys`.
- * @param plural needed only if it is irregular
- */
+/** Formats a number with its noun: `1 key`, `2 keys`. Pass `plural` if it is irregular. */
 export function count(number: number, singular: string, plural = `${singular}s`): string {
   return `${number} ${number === 1 ? singular : plural}`;
 }
@@ -23,8 +20,8 @@ function listWith(conjunction: string, words: readonly string[]): string {
 }
 
 /**
- * Formats numbers in ascending order, with three or more consecutive ones as a range: `3`, `1 and 2`, `1–5`, `1, 4
- * and 7–9`.
+ * Formats numbers in ascending order, collapsing runs of three or more into ranges. For example, `[9, 1, 4,
+ * 7, 8]` becomes `1, 4 and 7–9`.
  */
 export function ranges(numbers: readonly number[]): string {
   const runs: { first: number; last: number }[] = [];
