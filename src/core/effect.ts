@@ -9,39 +9,40 @@ import type { Timer } from './timer.ts';
 import type { WatchEvent } from './watch/watch-event.ts';
 
 /**
- * Everything that a node can ask of its driver, in the order in which it asks. The driver starts each effect
- * before the next input, and never calls `step` from inside one of these functions.
+ * The side effects that a `Node` can request. Its driver (the simulator or the live server) implements them.
+ * The driver must start effects in call order and before the next input, and must not call `Node.step` from
+ * inside one of these methods.
  */
 export interface Effects {
-  /** Best effort: the message may be lost, delayed, repeated or reordered. Never addressed to the node itself. */
+  /** Sends a message to another node. The message may be lost, delayed, duplicated or reordered. */
   send(to: NodeId, message: Message): void;
-  /** Sends the same message to several nodes, in this order. */
+  /** Sends the same message to several nodes, in the given order. */
   sendAll(to: readonly NodeId[], message: Message): void;
-  /** Sets a timer that elapses once, after this many ticks of the node's own clock. */
+  /** Sets a one-shot timer that fires as an `elapsed` input after `after` ticks of the node's own clock. */
   setTimer(timer: Timer, after: Ticks): void;
   cancelTimer(timer: Timer): void;
   /**
-   * Appends an entry to the log. Indexes continue at the recovered log's `nextIndex`. The driver passes the input
-   * `appended` when this entry and all before it are durable.
+   * Appends an entry to the write-ahead log. Indexes continue from `RecoveredLog.nextIndex`. The driver
+   * delivers an `appended` input once this entry and all earlier ones are durable.
    */
   append(index: number, entry: LogEntry): void;
   /**
-   * Writes a snapshot that replaces all entries before index `upTo`, which are durable. The driver deletes those
-   * entries only when the snapshot is durable, and then passes the input `snapshotted`.
+   * Writes a snapshot that replaces the (already durable) entries before index `upTo`. Once the snapshot is
+   * durable, the driver deletes those entries and delivers a `snapshotted` input.
    */
   snapshot(upTo: number, entries: readonly LogEntry[]): void;
-  /** Replies to the input `requested`. */
+  /** Replies to a client operation. */
   reply(request: RequestId, result: OperationResult): void;
   /**
-   * The reply to the input `requested-keys`.
-   * @param getVersion the newest version that a quorum has of a listed key
+   * Replies to a `requested-keys` input.
+   * @param getVersion returns the newest version of a listed key that the quorum reported
    */
   replyKeys(request: RequestId, page: KeyPage, getVersion?: GetVersion): void;
   /**
-   * Sends an event of a watch to its client. Each `changed` event uses up one of the events that the client has asked
-   * for; `reached` does not.
+   * Sends a watch event to its client. Watches are flow-controlled: a `changed` event uses one of the credits
+   * granted by `watch-wanted`, and a `reached` event is free.
    */
   deliver(watch: RequestId, event: WatchEvent): void;
-  /** Reports something for the trace. It has no effect on the run. */
+  /** Adds a diagnostic note to the trace. Notes do not affect the run. */
   note(note: Note): void;
 }

@@ -7,29 +7,36 @@ import type { Tick } from './time.ts';
 import type { Timer } from './timer.ts';
 import type { WatchOptions } from './watch/watch.ts';
 
-/** Everything that can happen to a node. `now` is the node's own clock, which never runs backwards. */
+/**
+ * An event that the driver (the simulator or the live server) passes to `Node.step`. `now` is the node's own
+ * clock, which never runs backward.
+ */
 export type Input =
-  /** The first input of each incarnation. */
+  /** The first input after each boot. */
   | { readonly kind: 'started'; readonly now: Tick }
+  /** A message has arrived from another node. */
   | { readonly kind: 'received'; readonly now: Tick; readonly from: NodeId; readonly message: Message }
+  /** A timer has fired. */
   | { readonly kind: 'elapsed'; readonly now: Tick; readonly timer: Timer }
+  /** A client sends an operation. The node answers with `Effects.reply`. */
   | {
       readonly kind: 'requested';
       readonly now: Tick;
       readonly request: RequestId;
       readonly operation: Operation;
     }
-  /** A client sends several operations together. Each gets its own reply. */
+  /** A client sends a batch of operations. Each gets its own reply. */
   | { readonly kind: 'requested-many'; readonly now: Tick; readonly requests: readonly Request[] }
+  /** A client asks for a page of keys. The node answers with `Effects.replyKeys`. */
   | {
       readonly kind: 'requested-keys';
       readonly now: Tick;
       readonly request: RequestId;
       readonly listing: Listing;
     }
-  /** A client begins to watch keys. The watch ends with `unwatched` or when this node stops. */
+  /** A client starts a watch, which lasts until `unwatched` or until this node stops. */
   | ({ readonly kind: 'watched'; readonly now: Tick } & WatchOptions)
-  /** The client of a watch accepts this many more events. */
+  /** Flow control: the client of a watch is ready for `more` additional events. */
   | {
       readonly kind: 'watch-wanted';
       readonly now: Tick;
@@ -44,7 +51,7 @@ export type Input =
   /** The snapshot that replaces all entries before index `upTo` is durable. */
   | { readonly kind: 'snapshotted'; readonly now: Tick; readonly upTo: number };
 
-/** One operation of a client, with the number that its reply will have. */
+/** One operation of a batch, with the ID that identifies its reply. */
 export interface Request {
   readonly request: RequestId;
   readonly operation: Operation;

@@ -12,21 +12,19 @@ import type { Timer } from './timer.ts';
 import type { WatchEvent } from './watch/watch-event.ts';
 
 /**
- * The effects as the parts of a node see them. A message from the node to itself does not leave it: it is
- * processed at the end of the same step.
+ * Wraps the driver's `Effects` for the components of a `Node`. It queues messages that the node sends to
+ * itself instead of passing them to the network, stamps outgoing messages with the current epoch, and can
+ * batch them. All other effects are forwarded unchanged.
  */
 export class Loopback implements Effects {
   readonly #self: NodeId;
-  /** Messages of the node to itself, which it processes before the step ends. */
-  readonly ownMessages: Message[] = [];
+  /** Messages that the node has sent to itself. `Node` drains this queue before the step ends. */
+  readonly messagesToSelf: Message[] = [];
   readonly #outbox = new Outbox();
   #isBatching = false;
-  /** Adds the epoch to each message; undefined if messages need none. */
+  /** Adds the current epoch to a message. Undefined if epoch fencing is off. */
   readonly #stampEpoch: ((message: Message) => Message) | undefined;
-  /**
-   * The effects of the driver. Set only during a step, because a node must not ask anything of its driver between
-   * steps.
-   */
+  /** The driver's effects. Set only during a step, so that requesting an effect between steps throws. */
   driverEffects: Effects | undefined;
 
   constructor(self: NodeId, stampEpoch?: (message: Message) => Message) {
@@ -34,12 +32,12 @@ export class Loopback implements Effects {
     this.#stampEpoch = stampEpoch;
   }
 
-  /** From now on messages are collected, so that each receiver gets one message with all of them. */
+  /** Starts buffering outgoing messages until `sendBatch`. */
   beginBatch(): void {
     this.#isBatching = true;
   }
 
-  /** Sends the messages of the batch. */
+  /** Stops buffering, and sends one bundle to each receiver. */
   sendBatch(): void {
     this.#isBatching = false;
     this.#outbox.sendAll((to, message) => this.send(to, message));
@@ -50,19 +48,15 @@ export class Loopback implements Effects {
       this.#outbox.add(to, message);
       return;
     }
-    const stamped = this.#stampEpoch === undefined ? message : this.#stampEpoch(message);
-    if (to === this.#self) this.ownMessages.push(stamped);
+    const stamped = this.#stamp(message);
+    if (to === this.#self) this.messagesToSelf.push(stamped);
     else this.#currentEffects().send(to, stamped);
   }
 
-  /** The receivers must not include this node. */
+  /** Sends a message to several nodes, which must not include this node. */
   sendAll(to: readonly NodeId[], message: Message): void {
     if (this.#isBatching) for (const receiver of to) this.#outbox.add(receiver, message);
-    else
-      this.#currentEffects().sendAll(
-        to,
-        this.#stampEpoch === undefined ? message : this.#stampEpoch(message),
-      );
+    else this.#currentEffects().sendAll(to, this.#stamp(message));
   }
 
   setTimer(timer: Timer, after: Ticks): void {
@@ -95,6 +89,10 @@ export class Loopback implements Effects {
 
   note(note: Note): void {
     this.#currentEffects().note(note);
+  }
+
+  #stamp(message: Message): Message {
+    return this.#stampEpoch === undefined ? message : this.#stampEpoch(message);
   }
 
   #currentEffects(): Effects {

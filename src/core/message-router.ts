@@ -9,12 +9,13 @@ import type { TargetIncarnations } from './replication/target-incarnations.ts';
 import { findTargetIncarnation, UNKNOWN_INCARNATION } from './replication/target-incarnations.ts';
 import type { Tick } from './time.ts';
 
-/** Messages between owners about their records. */
+/** All messages about records, as opposed to membership and ring ownership. */
 type ReplicaMessage = Exclude<SingleMessage, OwnershipMessage | MembershipMessage>;
 
 /**
- * Passes each message about records to the part of the node that handles it. A replica that has lost log
- * entries does not reply where they may matter.
+ * Dispatches messages about records to the components of a `Node`. It also guards the replica: a request is
+ * dropped without a reply if it is addressed to another incarnation (boot) of this node, or if a damaged disk
+ * may have lost its key.
  */
 export class MessageRouter {
   readonly #id: NodeId;
@@ -32,7 +33,8 @@ export class MessageRouter {
     switch (message.kind) {
       case 'replicate':
         parts.clock.observe(message.record.version);
-        if (!this.#isTarget(message)) return this.#sendIncarnation(from, message, effects);
+        if (!this.#isAddressedToThisIncarnation(message))
+          return this.#sendIncarnation(from, message, effects);
         if (!this.#mayReply(message, message.record.key, now)) return;
         parts.replica.replicate(from, message, effects);
         return parts.stabilizer.recordArrived(message.record.key, message.replicas, now, effects);
@@ -57,9 +59,9 @@ export class MessageRouter {
         parts.acceptor.accept(from, message, effects);
         return parts.stabilizer.recordArrived(message.record.key, message.replicas, now, effects);
       case 'store':
-        return this.#store(from, message, now, effects);
+        return this.#handleStore(from, message, now, effects);
       case 'scan':
-        return this.#scan(from, message, now, effects);
+        return this.#handleScan(from, message, now, effects);
       case 'scanned':
         return parts.lister.scanned(from, message, effects);
       case 'follow':
@@ -96,7 +98,7 @@ export class MessageRouter {
     }
   }
 
-  #scan(
+  #handleScan(
     from: NodeId,
     { request, listing }: Extract<Message, { kind: 'scan' }>,
     now: Tick,
@@ -115,12 +117,17 @@ export class MessageRouter {
     this.#parts.caching?.receive(from, message, now, effects);
   }
 
-  #store(from: NodeId, message: Extract<Message, { kind: 'store' }>, now: Tick, effects: Effects): void {
+  #handleStore(
+    from: NodeId,
+    message: Extract<Message, { kind: 'store' }>,
+    now: Tick,
+    effects: Effects,
+  ): void {
     const { clock, replica, requests, stabilizer, view } = this.#parts;
     for (const { version } of message.records) clock.observe(version);
     const mayReply = message.records.every(({ key }) => this.#mayReply(message, key, now));
-    // The records are stored in any case. If this node may not reply about them, the request number is left out, so
-    // that the reply does not count towards the quorum of a read.
+    // Always store the records. If this node may not reply, drop the request ID so that the acknowledgement
+    // does not count toward a read quorum.
     const messageToStore = mayReply ? message : { ...message, request: undefined };
     const blockedKeys = replica.store(from, messageToStore, effects);
     if (message.request === undefined)
@@ -128,13 +135,13 @@ export class MessageRouter {
     for (const { key } of message.records) stabilizer.recordArrived(key, view.getReplicas(key), now, effects);
   }
 
-  #isTarget(targets: TargetIncarnations): boolean {
+  #isAddressedToThisIncarnation(targets: TargetIncarnations): boolean {
     return (findTargetIncarnation(targets, this.#id) ?? this.#incarnation) === this.#incarnation;
   }
 
   /**
-   * Replies to a coordinator that does not know the incarnation of this node, so that it can send the write again. A
-   * coordinator that addressed an earlier incarnation gets no reply, since that one may have replied already.
+   * Tells a coordinator that does not know this node's incarnation to resend the write. A write addressed to
+   * an earlier incarnation gets no reply, because that incarnation may already have answered it.
    */
   #sendIncarnation(from: NodeId, message: Extract<Message, { kind: 'replicate' }>, effects: Effects): void {
     if (findTargetIncarnation(message, this.#id) === UNKNOWN_INCARNATION)
@@ -142,8 +149,8 @@ export class MessageRouter {
   }
 
   /**
-   * Whether this node may reply to a request about the key. It may not while leases of an earlier incarnation can be in
-   * use, if the request targets an outdated incarnation, or if its disk may have lost the key.
+   * Returns false if cache leases granted by an earlier incarnation may still be active, if the request
+   * targets an outdated incarnation, or if the disk may have lost the key.
    */
   #mayReply(request: TargetIncarnations, key: Key, now: Tick): boolean {
     const { relearningSource, relearning, caching } = this.#parts;

@@ -9,25 +9,31 @@ import type { KeyVersion, Version } from './version.ts';
 import type { Selection } from './watch/watch-event.ts';
 
 /**
- * How a replica judged a write; only `applied` is an acknowledgement. `superseded`: it holds a newer version.
- * `promised`: it has promised a ballot for the key, so it either refuses or cannot acknowledge the version.
+ * A replica's verdict on a client write. Only `applied` counts as an acknowledgement.
+ *
+ * - `absent`, `exists`: the precondition of an update, delete or create failed.
+ * - `superseded`: the replica has a newer version.
+ * - `promised`: the replica has promised a consensus ballot for the key that rules out this version.
  */
 export type WriteJudgement = 'applied' | 'absent' | 'exists' | 'superseded' | 'promised';
 
-/** A message between two nodes. Deeply immutable, because its sender and many receivers may keep it. */
+/**
+ * A message between two nodes of the store. Messages are deeply immutable, because the simulator passes the
+ * same object to every receiver. `src/trace/messages` defines how each kind is serialized.
+ */
 export type Message = (
   | SingleMessage
-  /** Several messages about operations that a client sent together; processed in order. */
+  /** Messages for one receiver that result from a batch of client operations. Processed in order. */
   | { readonly kind: 'bundle'; readonly messages: readonly SingleMessage[] }
 ) & {
   /**
-   * The epoch that the message is meant for. A node in a later epoch refuses it; a node in an earlier one lets
-   * it wait.
+   * The epoch (numbered ring configuration) that the message was sent in. A receiver in a later epoch rejects
+   * the message; a receiver in an earlier epoch buffers it until it has caught up.
    */
   readonly inEpoch?: number;
 };
 
-/** A message that is no bundle. */
+/** Any message other than a bundle. */
 export type SingleMessage =
   | MembershipMessage
   | OwnershipMessage
@@ -36,10 +42,16 @@ export type SingleMessage =
   | CacheMessage
   | RepairMessage;
 
-/** Messages between a coordinator and replicas about the request of a client. */
+/**
+ * Messages between the coordinator of a client request and the replicas of its key. Requests carry
+ * `TargetIncarnations`, which address one specific boot of each replica.
+ */
 type RequestMessage =
   /**
-   * A client's write, from its coordinator. `replicas` is the preference list of the key as the coordinator sees it.
+   * Asks a replica to apply a client write. `replicas` is the coordinator's preference list for the key.
+   *
+   * Only the targeted incarnation may apply the write: if it refused, the client may already have been told
+   * that the write failed, so a delayed duplicate must not be applied after a restart.
    */
   | ({
       readonly kind: 'replicate';
@@ -48,27 +60,27 @@ type RequestMessage =
       readonly record: StoredRecord;
       readonly replicas: readonly NodeId[];
       /**
-       * Set for level `linearizable`: a replica that holds a newer version acknowledges the write too, which then
-       * counts as overwritten.
+       * Set at level `linearizable`: a replica with a newer version still acknowledges the write, which then
+       * counts as applied and immediately overwritten.
        */
       readonly atomic?: true;
-      // Why a write names target incarnations: if one incarnation refused it, the client may know already that it
-      // failed, so a later incarnation must not apply a delayed copy.
     } & TargetIncarnations)
+  /** The reply to `replicate`. */
   | {
       readonly kind: 'replicated';
       readonly request: RequestId;
       readonly judgement: WriteJudgement;
-      /** The version that was applied, or the newest one that the replica knows of this key. */
+      /** The applied version or, after a refusal, the newest version of the key that the replica knows. */
       readonly version: Version | undefined;
     }
   /**
-   * Reply to a write whose coordinator did not know the incarnation of this replica: the write must be sent again, to
-   * this incarnation.
+   * The reply to a `replicate` whose coordinator did not know this replica's incarnation. The coordinator
+   * resends the write, addressed to `incarnation`.
    */
   | { readonly kind: 'unheard'; readonly request: RequestId; readonly incarnation: number }
-  /** A client's read, from its coordinator. */
+  /** Asks a replica for its record of a key. */
   | ({ readonly kind: 'fetch'; readonly request: RequestId; readonly key: Key } & TargetIncarnations)
+  /** The reply to `fetch`. */
   | {
       readonly kind: 'fetched';
       readonly request: RequestId;
@@ -77,24 +89,24 @@ type RequestMessage =
       readonly promised?: Version;
     }
   /**
-   * Records for a replica that lacks them; it stores those that are newer than its own. With a request number
-   * this is read repair, and the reply is `stored`. Without one it comes from stabilization, and the reply is
-   * `offered`.
+   * Sends records to a replica, which stores any that are newer than its own. With `request` this is a read
+   * repair and the reply is `stored`. Without it this is a background repair and the reply is `offered`.
    */
   | ({
       readonly kind: 'store';
       readonly request: RequestId | undefined;
       readonly records: readonly StoredRecord[];
     } & TargetIncarnations)
+  /** The reply to the `store` of a read repair. */
   | {
       readonly kind: 'stored';
       readonly request: RequestId;
-      /** Set if the record was refused: the promise that forbids it. */
+      /** Set if the record was refused: the promised ballot that blocks it. */
       readonly promised?: Version;
     }
   /**
-   * Phase 1 of a consensus register: promise to store nothing below the ballot, and send your record. Without
-   * a request number it is a repair.
+   * CASPaxos phase 1: asks a replica to promise to store nothing below `ballot`, and to return its record.
+   * `request` is undefined for a repair, which has no client.
    */
   | ({
       readonly kind: 'prepare';
@@ -102,15 +114,19 @@ type RequestMessage =
       readonly key: Key;
       readonly ballot: Version;
     } & TargetIncarnations)
+  /** The reply to `prepare`. */
   | {
       readonly kind: 'promised';
       readonly request: RequestId | undefined;
       readonly ballot: Version;
       readonly record: StoredRecord | undefined;
-      /** Set if there is no promise: the higher ballot that was promised or stored. */
+      /** Set if the promise was refused: the higher ballot that the replica has promised or stored. */
       readonly higher?: Version;
     }
-  /** Phase 2: store the record under its ballot. `verb` is `read` if the record is the one that phase 1 found. */
+  /**
+   * CASPaxos phase 2: asks a replica to store `record`, whose version is the ballot. `verb` is `read` if the
+   * record only rewrites the value found in phase 1.
+   */
   | ({
       readonly kind: 'accept';
       readonly request: RequestId | undefined;
@@ -118,16 +134,17 @@ type RequestMessage =
       readonly record: StoredRecord;
       readonly replicas: readonly NodeId[];
     } & TargetIncarnations)
+  /** The reply to `accept`. */
   | {
       readonly kind: 'accepted';
       readonly request: RequestId | undefined;
       readonly ballot: Version;
-      /** Set if the record was not accepted: the higher ballot that was promised or stored. */
+      /** Set if the record was refused: the higher ballot that the replica has promised or stored. */
       readonly higher?: Version;
     }
   /**
-   * Keep this record for a replica that is away. For a sloppy write, which has a request number, `hinted`
-   * confirms that the hint is durable.
+   * Hinted handoff: asks the receiver to keep `record` for `owner`, a replica that is unreachable. `request`
+   * is set only for sloppy writes, which wait for the reply `hinted`.
    */
   | {
       readonly kind: 'hint';
@@ -135,10 +152,14 @@ type RequestMessage =
       readonly owner: NodeId;
       readonly record: StoredRecord;
     }
+  /** Confirms that the hint of a sloppy write is durable. */
   | { readonly kind: 'hinted'; readonly request: RequestId; readonly owner: NodeId }
-  /** To every member: list your first keys of this range. */
+  /** Asks a member for its first keys in the range of `listing`. Sent to all members. */
   | { readonly kind: 'scan'; readonly request: RequestId; readonly listing: Listing }
-  /** The first keys in order, including tombstones, up to the limit. `done` if there are no more. */
+  /**
+   * The reply to `scan`: sorted keys, including tombstones, up to the limit. `done` is true if no more
+   * follow.
+   */
   | {
       readonly kind: 'scanned';
       readonly request: RequestId;
@@ -146,26 +167,26 @@ type RequestMessage =
       readonly done: boolean;
     };
 
-/** Messages between a watch and the members that report changes to it. */
+/** Messages between the coordinator of a watch and the members that report changes to it. */
 export type WatchMessage =
   /**
-   * For a watch: list up to `limit` keys that changed after the change with number `after`, now or as soon as there
-   * is one.
+   * A long poll for keys that changed after change number `after`. The receiver replies at once if there are
+   * any, and otherwise at the next change.
    */
   | {
       readonly kind: 'follow';
       readonly watch: RequestId;
       readonly selection: Selection;
-      /** The incarnation of the receiver that `after` belongs to. */
+      /** The receiver's incarnation that `after` refers to. Change numbers restart with each incarnation. */
       readonly incarnation: number;
       readonly after: number;
       /**
-       * Maximum number of keys; 0 together with an unknown incarnation only asks for the number of the latest
-       * change.
+       * The maximum number of keys to return. A limit of 0 with an unknown incarnation asks only for the
+       * latest change number.
        */
       readonly limit: number;
     }
-  /** The keys that changed in this incarnation after `after`, up to `upTo`, each once. */
+  /** The reply to `follow`: the keys whose change numbers are in (`after`, `upTo`], without duplicates. */
   | {
       readonly kind: 'followed';
       readonly watch: RequestId;
@@ -174,121 +195,132 @@ export type WatchMessage =
       readonly upTo: number;
       readonly changed: readonly KeyVersion[];
     }
-  /** For a watch: send your durable records of these keys. */
+  /** Asks a replica for its durable records of `keys`, on behalf of a watch. */
   | {
       readonly kind: 'peek';
       readonly watch: RequestId;
       readonly poll: number;
       readonly keys: readonly Key[];
     }
-  /** The reply to `peek`. A key that is in neither list may be among those that the sender has lost. */
+  /** The reply to `peek`. Keys that the sender may have lost to disk damage are in neither list. */
   | {
       readonly kind: 'peeked';
       readonly watch: RequestId;
       readonly poll: number;
       readonly records: readonly StoredRecord[];
-      /** Keys of which the sender holds no record. */
+      /** The keys for which the sender has no record. */
       readonly absentKeys: readonly Key[];
     };
 
-/** Messages between caches and replicas. */
+/** Messages between a coordinator's cache and the replicas. A "copy" is a cached record. */
 export type CacheMessage =
-  /** From a cache: send your durable record of this key, and promise to report when it changes. */
+  /** Asks a replica for its durable record of `key`, and to notify the cache when the record changes. */
   | ({
       readonly kind: 'borrow';
-      /** The number of a client's request, or a negative number for a prefetch. */
+      /** The client's request ID, or a negative number for a prefetch. */
       readonly queryNumber: RequestId;
       /** The incarnation of the sender. */
       readonly incarnation: number;
       readonly key: Key;
-      /** Set if a client waits for the result. */
+      /** Set if a client is waiting for the result. */
       readonly isRead?: true;
-      /** The version that the cache holds already; the replica need not send it again. */
+      /** The version that is already cached. The replica omits the record if it still has this version. */
       readonly known?: Version;
     } & TargetIncarnations)
   /** The reply to `borrow`. */
   | {
       readonly kind: 'lent';
       readonly queryNumber: RequestId;
-      /** The incarnation of the receiver that asked. */
+      /** The incarnation from the `borrow`, so that a restarted cache can ignore old replies. */
       readonly incarnation: number;
       readonly record: StoredRecord | undefined;
-      /** Set if the replica holds the `known` version. */
+      /** Set if the replica still has the `known` version. */
       readonly isUnchanged?: true;
-      /** Whether the sender will report the next change. */
+      /** Whether the sender will send `revoke` when the record next changes. */
       readonly willNotify: boolean;
     }
-  /** To the holder of a copy: this record has a newer version. With coherence `update` the record is included. */
+  /** Tells a cache that the key has a newer version. With coherence `update`, the new record is included. */
   | {
       readonly kind: 'revoke';
       readonly key: Key;
       readonly version: Version;
       readonly record?: StoredRecord;
     }
-  /** The sender uses no copy older than this version any more, nor one that is still on its way to it. */
+  /** The reply to `revoke`: the cache will not use a copy older than `version`, even one still in flight. */
   | { readonly kind: 'revoked'; readonly key: Key; readonly version: Version }
-  /** To another cache: which keys do your clients read? */
+  /** Asks another cache which keys its clients read, in order to prefetch them. */
   | { readonly kind: 'hot-keys-wanted' }
-  /** The most recently read key comes first. */
+  /** The reply to `hot-keys-wanted`, most recently read key first. */
   | { readonly kind: 'hot-keys'; readonly keys: readonly Key[] };
 
-/** Messages between replicas: stabilization, relearning after a damaged disk, and anti-entropy. */
+/**
+ * Background repair between replicas: stabilization (rebalancing after a ring change), relearning (recovery
+ * from a damaged disk) and anti-entropy.
+ */
 type RepairMessage =
-  /** Keys and versions that the receiver should hold. It replies which of them it lacks. */
+  /** Lists keys and versions that the receiver should have. The reply `offered` requests the missing ones. */
   | {
       readonly kind: 'offer';
       readonly entries: readonly KeyVersion[];
-      /** For the next owners of the keys: the highest promised ballots, with or without a record. */
+      /**
+       * The highest promised ballots, which the new owners of the keys must honor. A key may have no record.
+       */
       readonly promises?: readonly KeyVersion[];
     }
-  /** From a replica that has lost log entries: which records should I hold? Lists keys after this one. */
+  /** Sent by a replica that lost log entries: asks for the next page of keys that it should have. */
   | { readonly kind: 'recall'; readonly after: Key | undefined; readonly incarnation: number }
   /**
-   * The reply to `recall`, one page with keys in ascending order. Only sent by replicas that know which keys they have lost
-   * themselves; `members` is the ring as the sender sees it.
+   * The reply to `recall`: one page of keys in ascending order. A replica replies only if it knows which keys
+   * it has lost itself. `members` is the sender's view of the ring.
    */
   | {
       readonly kind: 'recalled';
       readonly after: Key | undefined;
       readonly entries: readonly KeyVersion[];
-      /** The highest promised ballots for keys of this page, with or without a record. */
+      /** The highest promised ballots for the keys in this page. A key may have no record. */
       readonly promises: readonly KeyVersion[];
       /** The last key of the page, if there are more pages. */
       readonly upTo: Key | undefined;
       /**
-       * Set if the sender has lost entries too: its own lost keys of this page. Such a replica has no purge
-       * floors either.
+       * Set if the sender has also lost entries: its lost keys within this page. Such a sender has lost its
+       * purge floors too.
        */
       readonly lostKeys?: readonly Key[];
       readonly members: readonly NodeId[];
     }
-  /** The reply to `offer`: which of the records the sender holds, and which it requests. */
+  /** The reply to `offer` or to a background `store`: the records that the sender has, and those it wants. */
   | { readonly kind: 'offered'; readonly held: readonly KeyVersion[]; readonly wanted: readonly KeyVersion[] }
-  /** Anti-entropy: hashes of the sender's tree over the keys that both nodes own. `round` numbers the request. */
+  /**
+   * Anti-entropy: hashes from the sender's hash tree over the keys that both nodes own. `round` matches the
+   * reply to this request.
+   */
   | {
       readonly kind: 'compare';
       readonly round: number;
-      /** Fingerprint of the ring that the sender sees. */
+      /** A fingerprint of the sender's view of the ring. */
       readonly ring: number;
-      /** The sender will begin no write with a lower counter. */
+      /** The sender promises not to start a write with a lower version counter. */
       readonly counter: number;
       readonly nodes: readonly TreeHash[];
     }
-  /** The reply to `compare`: for each difference the hashes one level below, or the contents of a slice. */
+  /** The reply to `compare`: for each differing tree node, its children's hashes or, for a leaf, its keys. */
   | {
       readonly kind: 'compared';
       readonly round: number;
       readonly ring: number;
       readonly counter: number;
-      /** Whether the sender sees all nodes, has no records to send, and has lost none. */
+      /** True if the sender sees all nodes, has no records left to send, and has no unrecovered losses. */
       readonly settled: boolean;
       readonly nodes: readonly TreeHash[];
       readonly slices: readonly SliceList[];
-      /** Tree nodes of differing slices that did not fit into this message. They are requested again. */
+      /**
+       * The tree nodes of differing slices that did not fit in this message. The receiver asks for them
+       * again.
+       */
       readonly omittedSlices: readonly number[];
     };
 
-/** Kinds of messages between owners, which carry the epoch that they are meant for. */
+/** The kinds of messages that are stamped with `inEpoch`, because their meaning depends on who owns a key. */
 export const KINDS_WITH_EPOCH: ReadonlySet<Message['kind']> = new Set<Message['kind']>([
   'bundle',
   'replicate',
@@ -319,8 +351,8 @@ export const KINDS_WITH_EPOCH: ReadonlySet<Message['kind']> = new Set<Message['k
 ]);
 
 /**
- * One node of a hash tree: its number, counted level by level from the root, and the 64-bit hash of everything
- * below it.
+ * One node of a hash tree: its index in breadth-first order, and the 64-bit hash of its subtree in two
+ * halves.
  */
 export interface TreeHash {
   readonly treeNode: number;
@@ -328,12 +360,12 @@ export interface TreeHash {
   readonly low: number;
 }
 
-/** The keys and versions that a node holds in one slice of the key space. */
+/** The keys and versions that a node stores in one slice (one of the 1,024 hash buckets of the key space). */
 export interface SliceList {
   readonly slice: number;
   /**
-   * The purge floor: the sender has purged the records of this slice that it does not hold, at or below this
-   * version.
+   * The purge floor: the highest version of a tombstone that the sender has purged from this slice. A record
+   * at or below it that is missing from `entries` has been deleted.
    */
   readonly floor?: Version;
   readonly entries: readonly KeyVersion[];

@@ -6,28 +6,29 @@ import type { Owner } from './ownership/epoch.ts';
 import type { RingCache } from './ring/ring-cache.ts';
 import type { Settings } from './settings.ts';
 
-/** Options that the driver gives a node at its start. */
+/** The options that a driver (the simulator or the live server) passes to a `Node` at startup. */
 export interface NodeOptions {
   readonly id: NodeId;
-  /** Increases with each start of the same node, from 1. */
+  /** The boot count of this node: 1 at the first start, and higher after each restart. */
   readonly incarnation: number;
   /**
-   * A nonce that distinguishes this process from others that run on a copy of the same disk: see `identity/`. If
-   * absent, the process runs as the node without asking the others.
+   * A nonce that distinguishes this process from others started from a copy of the same disk (see
+   * `identity/`). If absent, the process assumes the node's ID without asking the other nodes.
    */
   readonly name?: number;
-  /** Zone and weight; by default no zone and weight 1. */
+  /** The node's zone and weight. Defaults to no zone and weight 1. */
   readonly seat?: Seat;
+  /** The seed nodes to contact in order to join the cluster. */
   readonly introducers: readonly NodeId[];
-  /** The owners of the first epoch if the ring is agreed on. The same for all nodes of a cluster. */
+  /** The initial ring owners, used with `agreedRing`. Must be the same on all nodes of a cluster. */
   readonly founders?: readonly Pick<Owner, 'id' | 'seat'>[];
-  /** Nodes that this one replaces, which are gone for good with their disks. */
+  /** Permanently lost nodes that this node replaces in the ring. */
   readonly replaces?: readonly NodeId[];
   readonly settings: Settings;
-  /** A cache of rings, which nodes of one process with the same settings can share. By default the node has its own. */
+  /** A ring cache to share among nodes in one process with the same settings. Defaults to a private cache. */
   readonly rings?: RingCache;
-  /** Opens a random stream of this node: the one with this name below `node/<id>/`. */
+  /** Opens the deterministic random stream `node/<id>/<name>`. */
   readonly openStream: (name: string) => RandomStream;
-  /** The log of earlier incarnations; EMPTY_LOG at the first start. */
+  /** The write-ahead log read from disk, or `EMPTY_LOG` at the first start. */
   readonly recovered: RecoveredLog;
 }

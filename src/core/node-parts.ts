@@ -26,10 +26,10 @@ import { RingView } from './ring/ring-view.ts';
 import type { Tick } from './time.ts';
 import { Watches } from './watch/watches.ts';
 
-/** All parts of one node, in four groups. Each group is built from those before it. */
+/** The components of a `Node`, in four layers. Each layer is constructed from the layers before it. */
 export type NodeParts = StorageParts & ClusterParts & ClientParts & ReplicaParts;
 
-/** What the node keeps on its disk. */
+/** Durable storage. */
 interface StorageParts {
   readonly log: WriteAheadLog;
   readonly store: RecordStore;
@@ -37,15 +37,15 @@ interface StorageParts {
   readonly capacity: CapacityLimit | undefined;
 }
 
-/** Which nodes are up, which of them own the ring, and which hold a key. */
+/** Cluster state: which nodes are up, which own the ring, and which store a given key. */
 interface ClusterParts {
   readonly membership: Membership;
-  /** Undefined if the ring follows the failure detector. */
+  /** Undefined if `agreedRing` is off, so that the ring follows the failure detector. */
   readonly ownership: Ownership | undefined;
   readonly view: RingView;
 }
 
-/** The node as the coordinator of its clients' requests. */
+/** The coordinator role: handles client requests. */
 interface ClientParts {
   readonly clock: VersionClock;
   readonly requests: RequestDispatcher;
@@ -55,7 +55,7 @@ interface ClientParts {
   readonly caching: Caching | undefined;
 }
 
-/** The node as a replica: it serves coordinators, and brings each of its records to the other replicas. */
+/** The replica role: serves coordinators, and keeps the other replicas of its records in sync. */
 interface ReplicaParts {
   readonly replica: Replica;
   readonly acceptor: Acceptor;
@@ -67,18 +67,21 @@ interface ReplicaParts {
   readonly antiEntropy: AntiEntropy | undefined;
 }
 
-/** What the parts need of the node that contains them. */
+/** Callbacks from the components into the `Node` that contains them. */
 interface NodeCallbacks {
-  /** The effects and the time of the step in progress. */
+  /** Forwards to the effects of the current step. */
   readonly effects: Effects;
   readonly now: () => Tick;
   readonly onMemberChanged: MembershipListener;
   readonly onEpochAdopted: (mustDiscardData: boolean) => void;
-  /** Whether this node has done its share of the pending ring change. */
+  /** Whether this node has handed over its records for the pending ring change. */
   readonly hasHandedOver: () => boolean;
 }
 
-/** @param identity set if the process had to prove which node it is; it has read the log already */
+/**
+ * Constructs the components of a node and wires them together.
+ * @param identity set if the process has claimed its node ID from the other owners. Its open log is reused.
+ */
 export function createNodeParts(
   options: NodeOptions,
   identity: Identity | undefined,
@@ -180,7 +183,7 @@ function createReplicaParts(
       : undefined;
   const purgeGuard = antiEntropy?.purgeGuard ?? NO_PURGE_GUARD;
   const acceptor = new Acceptor(store, purgeGuard, settings.keepPromises);
-  const replica = new Replica(store, settings.offerRetryTicks, purgeGuard, acceptor.bindingPromise);
+  const replica = new Replica(store, settings.offerRetryTicks, purgeGuard, acceptor.getPromisedBallot);
   const hintedHandoff = new HintedHandoff({ settings, view, log });
   const relearning = new Relearning({
     id,

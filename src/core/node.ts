@@ -26,9 +26,11 @@ import type { Timer } from './timer.ts';
 import { timerInstance, timerPurpose } from './timer.ts';
 
 /**
- * One node of the store: a pure, synchronous state machine without I/O. The driver passes each input to `step`,
- * and the node calls `effects` for everything that it needs. The same inputs in the same order always lead to
- * the same effects.
+ * One node of the replicated store: a deterministic, synchronous state machine with no I/O.
+ *
+ * A driver (the simulator or the live server) passes one input at a time to `step`, and the node requests
+ * sends, timers and disk writes through `Effects`. The same inputs in the same order always produce the same
+ * effects. This class only routes inputs; the protocols live in the components listed in `NodeParts`.
  */
 export class Node {
   readonly id: NodeId;
@@ -36,10 +38,12 @@ export class Node {
   readonly #effects: Loopback;
   readonly #parts: NodeParts;
   readonly #router: MessageRouter;
-  /** The time of the input in progress. */
+  /** The time of the input being processed. */
   #now: Tick;
 
-  /** @param identity set if the process had to prove which node it is; it has read the log already */
+  /**
+   * @param identity set if the process has claimed its node ID from the other owners. Its open log is reused.
+   */
   constructor(options: NodeOptions, now: Tick, identity?: Identity) {
     const { id, incarnation, settings } = options;
     this.id = id;
@@ -51,13 +55,14 @@ export class Node {
     this.#parts = createNodeParts(options, identity, {
       effects: this.#effects,
       now: () => this.#now,
-      onMemberChanged: (change, member) => this.#memberChanged(change, member),
-      onEpochAdopted: (mustDiscardData) => this.#epochAdopted(mustDiscardData),
+      onMemberChanged: (change, member) => this.#onMemberChanged(change, member),
+      onEpochAdopted: (mustDiscardData) => this.#onEpochAdopted(mustDiscardData),
       hasHandedOver: () => this.#hasHandedOver(),
     });
     this.#router = new MessageRouter(id, incarnation, this.#parts);
   }
 
+  /** Processes one input, including any messages that the node sends to itself along the way. */
   step(input: Input, driverEffects: Effects): void {
     if (input.kind === 'received') return this.receive(input.from, input.message, input.now, driverEffects);
     this.#now = input.now;
@@ -66,7 +71,7 @@ export class Node {
     this.#finishStep();
   }
 
-  /** Does what `step` does with a received message. Most inputs are messages, so this saves an object for each. */
+  /** A fast path for `step` with a `received` input: it avoids allocating an input object per message. */
   receive(from: NodeId, message: Message, now: Tick, driverEffects: Effects): void {
     this.#now = now;
     this.#effects.driverEffects = driverEffects;
@@ -74,14 +79,14 @@ export class Node {
     this.#finishStep();
   }
 
-  // State for observers, such as checkers and status pages. Reading it does not change the node.
+  // Read-only state for observers such as checkers and status pages.
 
-  /** The agreed ring as this node knows it. */
+  /** The current epoch: the latest agreed set of ring owners that this node knows. */
   get epoch(): Epoch | undefined {
     return this.#parts.ownership?.epoch;
   }
 
-  /** The ring leader, and which owners it waits for, as far as this node knows. */
+  /** This node's view of the ring leader, and of the owners that the leader is waiting for. */
   get ringLeader(): ReturnType<Ownership['leaderStatus']> {
     return this.#parts.ownership?.leaderStatus();
   }
@@ -92,22 +97,22 @@ export class Node {
     return this.epoch?.owners.some(({ id }) => id === this.id) === true;
   }
 
-  /** Whether the node was asked to leave the ring and owns nothing any more. */
+  /** Whether the node was asked to leave the ring and no longer owns any part of it. */
   get hasLeft(): boolean {
     return this.#parts.ownership?.hasLeft === true && !this.#parts.view.isMember(this.id);
   }
 
-  /** All members of the ring as this node sees it, ascending. */
+  /** Returns the IDs of the ring members in this node's view, in ascending order. */
   members(): Int32Array {
     return this.#parts.view.members;
   }
 
-  /** The preference list of a key as this node sees the ring now. */
+  /** Returns the replicas of a key in this node's view, in preference order. */
   getReplicas(key: Key): readonly NodeId[] {
     return this.#parts.view.getReplicas(key);
   }
 
-  /** Whether this node has heard of a quorum of the key's replicas since it started, so that they know it too. */
+  /** Returns whether this node has heard from a quorum of the key's replicas since it started. */
   knowsReplicas(key: Key): boolean {
     const { view } = this.#parts;
     for (const { replicas, quorum } of view.getReplicaSets(key)) {
@@ -118,22 +123,22 @@ export class Node {
     return true;
   }
 
-  /** How much longer than usual an operation may take, because its value is large. */
+  /** Returns the extra time that an operation gets for transferring a large value. */
   getTransferTicks(operation: Operation): Ticks {
     return this.#parts.requests.getTransferTicks(operation);
   }
 
-  /** The durable record of a key. */
+  /** Returns the durable record of a key. */
   getRecord(key: Key): StoredRecord | undefined {
     return this.#parts.store.get(key);
   }
 
-  /** The keys of all records, including tombstones, in code-unit order. */
+  /** Returns the keys of all records, including tombstones, in code-unit order. */
   heldKeys(): readonly Key[] {
     return this.#parts.store.keys();
   }
 
-  /** The first keys of durable records, including tombstones. The time does not grow with the number of keys. */
+  /** Returns the first `limit` keys of durable records, including tombstones, without listing all keys. */
   firstKeys(limit: number): readonly Key[] {
     const keys: Key[] = [];
     for (const { key } of this.#parts.store.recordsFrom('')) {
@@ -143,7 +148,7 @@ export class Node {
     return keys;
   }
 
-  /** How many copies the node has cached. */
+  /** The number of records in the node's cache. */
   get copyCount(): number {
     return this.#parts.caching?.cache.size ?? 0;
   }
@@ -152,13 +157,13 @@ export class Node {
     return this.#parts.store;
   }
 
-  // Inputs: each is passed to the parts that it concerns.
+  // Routing of inputs to the components.
 
-  /** Processes the messages that the node has sent to itself, which ends the step. */
+  /** Ends a step by draining the messages that the node has sent to itself. */
   #finishStep(): void {
-    const { ownMessages } = this.#effects;
-    while (ownMessages.length > 0)
-      this.#dispatch(this.id, must(ownMessages.shift(), 'own message'), this.#now);
+    const { messagesToSelf } = this.#effects;
+    while (messagesToSelf.length > 0)
+      this.#dispatch(this.id, must(messagesToSelf.shift(), 'own message'), this.#now);
     this.#effects.driverEffects = undefined;
   }
 
@@ -174,15 +179,16 @@ export class Node {
         parts.ownership?.start(input.now, effects);
         return parts.membership.start(input.now, effects);
       case 'elapsed':
-        return this.#elapsed(input.timer, input.now);
+        return this.#handleTimer(input.timer, input.now);
       case 'requested':
-        return this.#request(input.request, input.operation, input.now);
+        return this.#handleRequest(input.request, input.operation, input.now);
       case 'requested-keys':
         if (!parts.relearning.knowsRing) return effects.replyKeys(input.request, UNAVAILABLE);
         return parts.lister.request(input.request, input.listing, effects);
       case 'requested-many':
         this.#beginBatch();
-        for (const { request, operation } of input.requests) this.#request(request, operation, input.now);
+        for (const { request, operation } of input.requests)
+          this.#handleRequest(request, operation, input.now);
         return this.#sendBatch();
       case 'watched':
       case 'watch-wanted':
@@ -201,7 +207,7 @@ export class Node {
     }
   }
 
-  #request(request: RequestId, operation: Operation, now: Tick): void {
+  #handleRequest(request: RequestId, operation: Operation, now: Tick): void {
     const { relearning, caching, requests } = this.#parts;
     const effects = this.#effects;
     if (!relearning.knowsRing || this.#lacksOwners(operation, now))
@@ -211,12 +217,12 @@ export class Node {
     requests.request(request, operation, now, effects);
   }
 
-  /** Whether a write is refused until the ring has enough owners. Reads, and writes of level `one`, never are. */
+  /** Whether to reject a write because the ring has too few owners. Reads and level `one` are exempt. */
   #lacksOwners({ kind, level = this.#settings.level }: Operation, now: Tick): boolean {
     return kind !== 'read' && level !== 'one' && this.#parts.ownership?.awaitsOwners(now) === true;
   }
 
-  /** Until `#sendBatch`, each receiver gets one message with everything for it. */
+  /** Buffers outgoing messages until `#sendBatch`, which sends one bundle per receiver. */
   #beginBatch(): void {
     this.#effects.beginBatch();
     this.#parts.log.beginBatch();
@@ -227,7 +233,7 @@ export class Node {
     this.#effects.sendBatch();
   }
 
-  #elapsed(timer: Timer, now: Tick): void {
+  #handleTimer(timer: Timer, now: Tick): void {
     const parts = this.#parts;
     const effects = this.#effects;
     const instance = timerInstance(timer);
@@ -248,7 +254,7 @@ export class Node {
       case 'ring':
         return parts.ownership?.elapsed(now, effects);
       case 'operation': {
-        // Only the part that has this request reacts.
+        // Several components share this kind of timer. Each ignores requests that it does not own.
         const request = instance as RequestId;
         parts.caching?.elapsed(request, now, effects);
         parts.watches.elapsed(request, effects);
@@ -265,23 +271,23 @@ export class Node {
   #dispatch(from: NodeId, message: Message, now: Tick): void {
     const parts = this.#parts;
     const effects = this.#effects;
-    // Gossip is checked first, since most messages are gossip. It belongs to no epoch.
+    // Fast path: most messages are gossip, which needs no epoch check.
     if (message.kind === 'gossip' || isMembershipMessage(message))
       return parts.membership.receive(from, message, now, effects);
     if (message.inEpoch !== undefined && parts.ownership?.isForThisEpoch(from, message, effects) === false)
       return;
     if (message.kind === 'bundle') {
       this.#beginBatch();
-      for (const single of message.messages) this.#dispatch(from, single, now);
+      for (const bundled of message.messages) this.#dispatch(from, bundled, now);
       return this.#sendBatch();
     }
     if (isOwnershipMessage(message)) return parts.ownership?.receive(from, message, now, effects);
     return this.#router.receive(from, message, now, effects);
   }
 
-  // Changes of members and epochs: one part reports them, and the others must follow.
+  // Propagation of membership and epoch changes to the other components.
 
-  #memberChanged(change: MemberChange, member: NodeId): void {
+  #onMemberChanged(change: MemberChange, member: NodeId): void {
     const effects = this.#effects;
     effects.note({ kind: NOTE_KINDS[change], member });
     if (change !== 'joined' && change !== 'removed') return;
@@ -289,15 +295,15 @@ export class Node {
     const present = change === 'joined';
     const seat = membership.view.getSeat(member);
     if (this.#settings.rememberMembers) log.append({ kind: 'member', member, present, seat }, effects);
-    if (ownership === undefined) this.#followMembers(change, member);
+    if (ownership === undefined) this.#rebuildRingFromMembers(change, member);
     else if (present) ownership.memberJoined(member, seat, this.#now);
     if (present) return;
     requests.coordinator.memberRemoved(member, effects);
     lister.memberRemoved(member, effects);
   }
 
-  /** Without an agreed ring, a change of members is a change of owners. */
-  #followMembers(change: MemberChange, member: NodeId): void {
+  /** Used when `agreedRing` is off: every membership change is then a ring change. */
+  #rebuildRingFromMembers(change: MemberChange, member: NodeId): void {
     const { view, stabilizer, antiEntropy, caching } = this.#parts;
     view.invalidate();
     stabilizer.ringChanged(this.#effects);
@@ -307,10 +313,11 @@ export class Node {
   }
 
   /**
-   * Another epoch takes effect: open requests are sent again, to the replicas of the new epoch.
-   * @param mustDiscardData this node has not been an owner all the time, so its records may be outdated
+   * Called when a new epoch takes effect. Resends pending requests to the new replicas, and processes the
+   * messages that were buffered for this epoch.
+   * @param mustDiscardData true if this node lost ownership at some point, so that its records may be stale
    */
-  #epochAdopted(mustDiscardData: boolean): void {
+  #onEpochAdopted(mustDiscardData: boolean): void {
     const parts = this.#parts;
     const effects = this.#effects;
     const now = this.#now;
@@ -329,7 +336,9 @@ export class Node {
       this.#dispatch(from, message, now);
   }
 
-  /** Whether the records of this node have reached their next replicas, and no lease on one of them is left. */
+  /**
+   * Whether this node has sent its records to their new replicas, and all cache leases on them have ended.
+   */
   #hasHandedOver(): boolean {
     const { stabilizer, caching } = this.#parts;
     return stabilizer.hasHandedOver && caching?.directory.mayHaveLeases(this.#now) !== true;

@@ -3,23 +3,26 @@ import type { OperationKind } from './operation.ts';
 import type { StoredRecord } from './record.ts';
 import type { Version } from './version.ts';
 
-/** How the view of a member has changed. `cleared`: it is no longer suspected. */
+/** A change in a member's status according to the failure detector. `cleared` means no longer suspected. */
 export type MemberChange = 'joined' | 'suspected' | 'cleared' | 'removed';
 
-/** A report of a node about itself, for the trace. Notes have no effect on the run. */
+/**
+ * A diagnostic event that a node writes to the trace through `Effects.note`. Checkers and reports read notes;
+ * they never affect the run.
+ */
 export type Note =
   | { readonly kind: 'group-started' }
   | { readonly kind: 'join-requested'; readonly introducer: NodeId }
   /** The introducer belongs to another cluster. */
   | { readonly kind: 'join-refused'; readonly introducer: NodeId; readonly cluster: string }
-  /** The other owners have granted that this process is the node, so it starts to work. */
+  /** The other owners have accepted this process's claim to its node ID, so the node starts. */
   | { readonly kind: 'claim-granted'; readonly incarnation: number }
   /**
-   * An owner refuses the claim of this process: `taken`: another process runs as the node; `outdated`: it remembers a
-   * newer disk of the node.
+   * An owner refused this process's claim to its node ID, because another process is running as that node
+   * (`taken`), or because this process has an old copy of the node's disk (`outdated`).
    */
   | { readonly kind: 'claim-refused'; readonly by: NodeId; readonly because: 'taken' | 'outdated' }
-  /** A majority of the owners knows a later process as this node, so this one must end. */
+  /** A majority of the owners have accepted a later process as this node, so this process must exit. */
   | { readonly kind: 'superseded'; readonly incarnation: number }
   | { readonly kind: 'member-joined'; readonly member: NodeId }
   | { readonly kind: 'member-suspected'; readonly member: NodeId }
@@ -30,30 +33,30 @@ export type Note =
       readonly kind: 'owners-given-up';
       readonly owners: readonly NodeId[];
       /**
-       * `arcs` of the ring's `of` arcs have fewer than N − W + 1 replicas left, so that their latest writes may be
-       * lost.
+       * The number of arcs (key ranges), out of a total of `of`, that have fewer than N − W + 1 replicas left
+       * and may have lost their latest writes.
        */
       readonly arcs: number;
       readonly of: number;
     }
-  /** An epoch takes effect at this node. `target` are the owners of a pending change. */
+  /** An epoch took effect on this node. `target` lists the future owners if a ring change is pending. */
   | {
       readonly kind: 'epoch-adopted';
       readonly epoch: number;
       readonly owners: readonly NodeId[];
       readonly target?: readonly NodeId[];
     }
-  /** A replica judged a client's operation. */
+  /** A replica applied or refused a client operation. */
   | OperationNote<'operation-judged'>
-  /** A coordinator knows the result of a client's operation. */
+  /** A coordinator determined the result of a client operation. */
   | OperationNote<'operation-decided'>
-  /** Stabilization sent this many records to `target`. */
+  /** Stabilization (rebalancing) sent this many records to `target`. */
   | { readonly kind: 'records-sent'; readonly target: NodeId; readonly records: number }
-  /** Stabilization dropped a surplus copy after all replicas had confirmed theirs. */
+  /** Stabilization dropped a record that this node no longer owns, after all replicas confirmed having it. */
   | { readonly kind: 'record-dropped'; readonly key: Key }
-  /** The replica has relearned its lost entries from this many members, and answers for all keys again. */
+  /** The replica recovered its lost entries from this many members, and serves all keys again. */
   | { readonly kind: 'losses-relearned'; readonly members: number }
-  /** A hint was stored for a replica that was away, or dropped for the given reason. */
+  /** A hint was stored for `owner`, an unreachable replica. */
   | { readonly kind: 'hint-kept'; readonly owner: NodeId; readonly key: Key }
   | {
       readonly kind: 'hint-dropped';
@@ -63,21 +66,21 @@ export type Note =
     }
   /** Hints for `target` were sent to it. */
   | { readonly kind: 'hints-sent'; readonly target: NodeId; readonly records: number }
-  /** The PRIMARY of a key deleted a value whose time to live had passed. */
+  /** The primary replica of a key deleted a value whose time to live had run out. */
   | { readonly kind: 'record-expired'; readonly key: Key; readonly version: Version }
-  /** A tombstone that no node needs any more was deleted. */
+  /** A tombstone was garbage-collected. */
   | { readonly kind: 'tombstone-purged'; readonly key: Key; readonly version: Version }
-  /** A value was dropped, because another owner has purged the tombstone that had deleted it. */
+  /** A stale value was dropped, because another owner has already purged the tombstone that deleted it. */
   | { readonly kind: 'value-refuted'; readonly key: Key; readonly version: Version }
   /** A snapshot of `to` entries replaced `from` entries of the log. */
   | { readonly kind: 'log-shortened'; readonly from: number; readonly to: number }
   /** A replica at its size limit evicted a value. */
   | { readonly kind: 'record-evicted'; readonly key: Key }
-  /** A coordinator cached a copy, after a read or by prefetching. */
+  /** A coordinator cached a record, after a read or by prefetching. */
   | { readonly kind: 'copy-kept'; readonly key: Key; readonly prefetched: boolean }
-  /** A copy was evicted to make room. */
+  /** A cached record was evicted to make room. */
   | { readonly kind: 'copy-evicted'; readonly key: Key }
-  /** A replica with a newer record waited until the lease of `holder` had expired. */
+  /** A replica with a newer record had to wait for the cache lease of `holder` to expire. */
   | { readonly kind: 'lease-waited-out'; readonly key: Key; readonly holder: NodeId };
 
 interface OperationNote<Kind> {
@@ -90,15 +93,15 @@ interface OperationNote<Kind> {
   readonly value: string | null;
   /** The version of the record that was read or written, if there is one. */
   readonly version?: Version | undefined;
-  /** Only for decisions: the preference list that the coordinator used. */
+  /** `operation-decided` only: the preference list that the coordinator used. */
   readonly replicas?: readonly NodeId[] | undefined;
-  /** Only for decisions on writes: how many replicas are known to hold the record durably. */
+  /** `operation-decided` writes only: the number of replicas known to have stored the record durably. */
   readonly copies?: number | undefined;
-  /** Only for decisions on reads: the coordinator replied from its cache. */
+  /** `operation-decided` reads only: set if the coordinator replied from its cache. */
   readonly cached?: true | undefined;
 }
 
-/** The note of a replica that has read its record of a key for a client's request. */
+/** Creates the note that a replica records when it serves a client read. */
 export function createReadNote(
   request: RequestId,
   key: Key,
@@ -118,8 +121,8 @@ export function createReadNote(
 }
 
 /**
- * The kind of note for each change. A table, since large groups record millions of changes, and texts that are put
- * together at run time are slow to compare.
+ * Maps each member change to its note kind. Large clusters record millions of these notes, and string
+ * literals compare faster than strings concatenated at run time.
  */
 export const NOTE_KINDS = {
   joined: 'member-joined',

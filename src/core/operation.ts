@@ -2,37 +2,33 @@ import type { Key } from './ids.ts';
 import type { Tick, Ticks } from './time.ts';
 
 /**
- * The consistency level of an operation, weakest first. docs/consistency.md says what each promises, and
- * docs/benchmarks.md what it costs.
+ * The consistency level of an operation, weakest first. See docs/consistency.md for the guarantees and
+ * docs/benchmarks.md for the costs.
  */
 export type Level = 'one' | 'quorum' | 'linearizable' | 'cas';
 
-/** An operation that a client sends to a coordinator. */
+/** A read or write of one key, which a client sends to any node. That node becomes its coordinator. */
 export type Operation = OperationVariant & {
-  /** If absent, the `level` of the coordinator's settings counts. */
+  /** Defaults to the coordinator's `Settings.level`. */
   readonly level?: Level;
-  /**
-   * Makes a write idempotent: repeated with the same token, a write through a consensus register is applied
-   * once.
-   */
+  /** Makes a write idempotent: a write that goes through consensus is applied at most once per token. */
   readonly token?: Token;
   /**
-   * For writes: a hint at another node counts as the acknowledgement of a replica that is away. A sloppy write
-   * succeeds where others do not, but guarantees nothing: reads may miss it until the hint was sent to its
-   * owner.
+   * Allows a sloppy quorum: a hint stored on another node counts as an acknowledgement from an unreachable
+   * replica. This improves availability, but reads may miss the write until the hint is delivered.
    */
   readonly sloppy?: boolean;
 };
 
 /** The idempotency key of a write. */
 export interface Token {
-  /** Unique among all operations on the key. A different write with the same id is refused. */
+  /** Must be unique among the operations on a key. A different write with the same ID is rejected. */
   readonly id: string;
-  /** Whether the client may have sent the operation before. */
+  /** True if this may be a retry of an operation that the client has already sent. */
   readonly repeated: boolean;
 }
 
-/** What an operation does. A value with a `ttl` is deleted some time after this many ticks, not at an exact moment. */
+/** The kinds of operations. A value with a `ttl` is deleted at some point after that many ticks. */
 type OperationVariant =
   | { readonly kind: 'create'; readonly key: Key; readonly value: string; readonly ttl?: Ticks }
   | { readonly kind: 'read'; readonly key: Key }
@@ -41,8 +37,8 @@ type OperationVariant =
   | { readonly kind: 'put'; readonly key: Key; readonly value: string; readonly ttl?: Ticks }
   | { readonly kind: 'delete'; readonly key: Key }
   /**
-   * Writes `value` if the key holds `expected`; null stands for no value in both. Always uses a consensus
-   * register.
+   * Compare-and-set: writes `value` if the key's value is `expected`. In both fields, null means no value.
+   * Always goes through consensus.
    */
   | {
       readonly kind: 'cas';
@@ -54,32 +50,29 @@ type OperationVariant =
 
 export type OperationKind = Operation['kind'];
 
-/** The value that an operation writes; null for deletions and reads. */
+/** Returns the value that an operation writes, or null for deletes and reads. */
 export function writtenValue(operation: Operation): string | null {
   return operation.kind === 'read' || operation.kind === 'delete' ? null : operation.value;
 }
 
 /**
- * The result of an operation, and what its client may conclude.
+ * The result of an operation.
  *
  * `failed` is definite: the operation did not happen and never will. `unknown` is indefinite: it may have
- * happened, or may still happen. If in doubt, a node replies `unknown`, because checkers rely on every
- * `failed`.
+ * happened, or may still happen. When in doubt a node must reply `unknown`, because the checkers rely on
+ * `failed` being definite.
  */
 export type OperationResult =
   | {
       readonly kind: 'ok';
       readonly value: string | null;
-      /**
-       * For reads of a value with a time to live: when it expires, by the clock of the coordinator that wrote
-       * it.
-       */
+      /** For a read of a value with a time to live: when it expires, by the writing coordinator's clock. */
       readonly expires?: Tick;
     }
   | { readonly kind: 'failed'; readonly reason: 'not-found' | 'exists' | 'mismatch' | 'unavailable' }
-  /** An earlier operation with the same token wrote something else. */
+  /** An earlier operation used the same token to write a different value. */
   | { readonly kind: 'failed'; readonly reason: 'token-reused' }
   | { readonly kind: 'unknown'; readonly reason: 'timeout' | 'partial-write' };
 
-/** The result of a request that certainly did not happen, because too few replicas could be reached. */
+/** The definite failure that is returned when too few replicas are reachable. */
 export const UNAVAILABLE = { kind: 'failed', reason: 'unavailable' } as const satisfies OperationResult;

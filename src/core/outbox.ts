@@ -1,14 +1,14 @@
 import type { NodeId } from './ids.ts';
 import type { Message, SingleMessage } from './message.ts';
 
-/** The messages in a bundle, or the single message itself. */
+/** Returns the messages in a bundle, or a list of just `message` if it is not a bundle. */
 export function unbundle(message: Message): readonly SingleMessage[] {
   return message.kind === 'bundle' ? message.messages : [message];
 }
 
 /**
- * Collects messages, so that each receiver gets one bundle. Bundles are sent in the order of the first message for
- * each receiver.
+ * Buffers outgoing messages so that each receiver gets a single bundle. Used while a node processes a batch
+ * of client operations. Bundles are sent in the order in which their receivers were first added.
  */
 export class Outbox {
   #messages = new Map<NodeId, SingleMessage[]>();
@@ -19,11 +19,11 @@ export class Outbox {
     else messages.push(...unbundle(message));
   }
 
-  /** Sends everything and empties the outbox. A single message is sent without a bundle. */
+  /** Sends all buffered messages and empties the outbox. A lone message is not wrapped in a bundle. */
   sendAll(send: (to: NodeId, message: Message) => void): void {
-    const all = this.#messages;
+    const messagesByReceiver = this.#messages;
     this.#messages = new Map();
-    for (const [to, messages] of all) {
+    for (const [to, messages] of messagesByReceiver) {
       const [first] = messages;
       send(to, messages.length === 1 && first !== undefined ? first : { kind: 'bundle', messages });
     }

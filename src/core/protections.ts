@@ -1,56 +1,63 @@
 /**
- * Settings that prevent one kind of data loss or wrong reply each. A scenario can turn one off to reproduce the bug
- * that it prevents: `testcases/museum` has a run for each. Live nodes always use `PROTECTED`.
+ * Safety mechanisms of the store, each of which prevents one kind of data loss or wrong reply. A scenario can
+ * turn one off to reproduce that bug; `testcases/museum` has an example of each. Live nodes always use
+ * `PROTECTED`.
  */
 export interface Protections {
-  /** Messages between owners name their epoch, and a node refuses those of an earlier one. */
+  /**
+   * Messages between ring owners carry their epoch (ring configuration number), and stale ones are rejected.
+   */
   readonly fenceEpochs: boolean;
-  /** While the ring changes, a request needs quorums of both rings, not of the next ring alone. */
+  /**
+   * During a ring change, a request needs a quorum in both the old and the new ring, not just in the new one.
+   */
   readonly jointQuorums: boolean;
-  /** The ring leader completes a change when enough of the old owners have sent their records. */
+  /** The ring leader completes a change only after enough old owners have handed over their records. */
   readonly countOldOwners: boolean;
   /** A node that lost ownership discards its data. */
   readonly discardWhenOut: boolean;
-  /** A tombstone is purged when all owners are known to hold it, not when it is old. */
+  /** A tombstone is purged only once all owners are known to have it, rather than by age alone. */
   readonly purgeCompares: boolean;
-  /** A node remembers the highest purged version of each slice of keys, and stores nothing older. */
+  /**
+   * A node remembers the highest purged version in each slice of the key space, and rejects older records.
+   */
   readonly purgeFloor: boolean;
-  /** A read is answered only after a quorum holds the value that it returns (read repair). */
+  /** A read returns a value only after a quorum stores it (read repair). */
   readonly readWriteBack: boolean;
   /**
-   * How many compare-and-set writes a record remembers, so that a repeated one is not applied twice: more than can be
-   * in progress on one key. 0: none.
+   * The number of recent compare-and-set writes that a record lists in order to detect retries. Must exceed
+   * the number of writes that can be in flight for one key. 0 disables the list.
    */
   readonly lineageLength: number;
   /** A replica refuses ballots below the one that it has promised. */
   readonly keepPromises: boolean;
-  /** A replica acknowledges a write once it is durable. */
+  /** A replica acknowledges a write only after it is durable. */
   readonly acknowledgeDurable: boolean;
-  /** A node that restarts begins with the ring that it knew last. */
+  /** A restarted node starts from the last ring that it knew. */
   readonly rememberMembers: boolean;
-  /** A node that was paused does not suspect others because it received nothing during the pause. */
+  /** A node that was paused does not count the pause as silence of the other nodes. */
   readonly excuseByOwnLag: boolean;
-  /** A write names the incarnation of each replica that it is addressed to; other incarnations ignore it. */
+  /** A write is addressed to one incarnation (boot) of each replica, and other incarnations ignore it. */
   readonly fenceRestarts: boolean;
-  /** A version names the incarnation of its writer, which may not know all counters of an earlier incarnation. */
+  /** Versions include the writer's incarnation, because a restarted node may reuse a counter. */
   readonly versionNamesLife: boolean;
   /**
-   * A bug on purpose, so false in `PROTECTED`: the version of a write is the time of the coordinator's clock, even if
+   * A deliberate bug, false in `PROTECTED`: a write takes its version from the coordinator's clock, even if
    * the coordinator has seen a higher version.
    */
   readonly versionsByClock: boolean;
   /**
-   * A bug on purpose, so false in `PROTECTED`: hints count towards the quorum of all writes, not only of sloppy ones.
+   * A deliberate bug, false in `PROTECTED`: hints count toward the quorum of every write, not just sloppy
+   * ones.
    */
   readonly countHints: boolean;
   /**
-   * A replica whose disk has lost entries answers no requests until it has relearned its records from the other
-   * owners.
+   * A replica whose disk lost entries answers no requests until it has recovered them from the other owners.
    */
   readonly vouchForWhole: boolean;
 }
 
-/** The values of all live nodes. */
+/** All protections on, and all deliberate bugs off. */
 export const PROTECTED: Protections = {
   fenceEpochs: true,
   jointQuorums: true,

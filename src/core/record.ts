@@ -6,53 +6,51 @@ import { addTicks } from './time.ts';
 import type { Version } from './version.ts';
 import { compareVersion } from './version.ts';
 
-/** The record of a replica for a key: a value, or a tombstone (`value` is null) after a deletion. */
+/** What a replica stores for a key: a versioned value, or a tombstone (`value` is null) after a delete. */
 export interface StoredRecord {
   readonly key: Key;
   readonly version: Version;
   readonly value: string | null;
-  /** When the value expires, by the clock of the coordinator that wrote it. Absent: never. */
+  /** When the value expires, by the clock of the coordinator that wrote it. Absent if it never expires. */
   readonly expires?: Tick;
-  /** Only for records that were written through a consensus register. */
+  /** Present only if the record was written through consensus (CASPaxos). */
   readonly lineage?: Lineage;
 }
 
-/**
- * The latest writes that led to a record through its consensus register. A repeated write is found here and not
- * applied again.
- */
+/** The most recent consensus writes of a key. A retried write that is listed here is not applied again. */
 export interface Lineage {
   /**
-   * In the order in which they were applied, each with its version. If the client named the write with a token,
-   * an entry with the same version follows, whose id is a fingerprint of what was written.
+   * The writes, oldest first. A write with an idempotency token is followed by an extra entry with the same
+   * version, whose `id` is a fingerprint of the written value.
    */
   readonly recent: readonly { readonly id: string; readonly version: Version }[];
-  /** Writes up to this version may be missing in the list. */
+  /** Writes at or below this version may have been dropped from `recent`. */
   readonly forgotten?: Version;
 }
 
-/** Whether the record's time to live has passed by this clock. */
+/** Returns whether the record's time to live has run out at `now`. */
 export function isExpired(record: StoredRecord | undefined, now: Tick): boolean {
   return record?.expires !== undefined && record.expires <= now;
 }
 
 /**
- * The record as it counts at this time: an expired value is replaced by its tombstone. All nodes derive the same
- * tombstone, which is newer than the expired write but older than every later one, so it deletes no later value.
+ * Returns the record as of `now`: an expired value is replaced by a tombstone. Every node derives the same
+ * tombstone, whose version is just above the expired write, so it cannot delete a later value.
  */
-export function recordAt<Held extends StoredRecord | undefined>(
-  record: Held,
+export function recordAt<MaybeRecord extends StoredRecord | undefined>(
+  record: MaybeRecord,
   now: Tick,
-): Held | StoredRecord {
+): MaybeRecord | StoredRecord {
   if (record === undefined || !isExpired(record, now)) return record;
   return { key: record.key, version: { ...record.version, expired: true }, value: null };
 }
 
+/** Returns whether `a` has a higher version than `b`. Any record is newer than a missing one. */
 export function isNewer(a: StoredRecord, b: StoredRecord | undefined): boolean {
   return b === undefined || compareVersion(a.version, b.version) > 0;
 }
 
-/** The record that a write stores, with its expiry by the clock of the coordinator. */
+/** Creates the record for a write. A time to live counts from `now`, the coordinator's clock. */
 export function createRecord(operation: Operation, version: Version, now: Tick): StoredRecord {
   const value = writtenValue(operation);
   const record = { key: operation.key, version, value };

@@ -3,165 +3,177 @@ import type { Level } from './operation.ts';
 import type { Protections } from './protections.ts';
 import type { Ticks } from './time.ts';
 
-/** How nodes detect failed members. */
+/** The available failure detectors. */
 export type DetectorName = 'heartbeat' | 'waves' | 'swim';
 
 /**
- * All parameters of a node. The unit is in the name or the comment; the reason for a value is beside it in each
- * profile.
+ * The tunable parameters of a store node. `profiles.ts` has the default values and the reasons for them;
+ * scenarios and server flags override individual settings. A prefix such as "SWIM:" marks a setting that only
+ * that failure detector uses.
  */
 export interface Settings extends CacheSettings, Protections {
   /**
-   * `heartbeat` and `waves` gossip heartbeats; `swim` probes members, with a load that does not grow with the
-   * group.
+   * `heartbeat` and `waves` gossip heartbeats. `swim` probes members, so its load per node does not grow with
+   * the cluster.
    */
   readonly detector: DetectorName;
-  /** Name of the cluster. Nodes with another name are refused, and their messages ignored. */
+  /** The cluster name. Nodes with a different name cannot join, and their messages are ignored. */
   readonly cluster: string;
-  /** Heartbeat: interval of the gossip rounds of a node. */
+  /** Heartbeat: the interval between gossip rounds. */
   readonly gossipIntervalTicks: Ticks;
-  /** Number of peers that get gossip in one round. News reaches N nodes in about log₍fanout+1₎ N rounds. */
+  /**
+   * The number of peers to gossip to per round. An update reaches N nodes in about log(N) / log(fanout + 1)
+   * rounds.
+   */
   readonly gossipFanout: number;
-  /** Heartbeat: silence after which a member is suspected and left out of gossip (TFAIL in the course). */
+  /** Heartbeat: how long a member may be silent before it is suspected and left out of gossip (TFAIL). */
   readonly suspectAfterTicks: Ticks;
   /**
-   * Whether silence counts from when the newest known heartbeat was sent, as for `removeAfterTicks`, or from when it
-   * was received.
+   * If true, `suspectAfterTicks` counts from when the latest known heartbeat was sent, as `removeAfterTicks`
+   * does. If false, it counts from when that heartbeat was received.
    */
   readonly suspectBySending: boolean;
-  /** Heartbeat: a member is removed when its newest known heartbeat was sent this long ago (TREMOVE in the course). */
+  /** Heartbeat: a member is removed once its latest known heartbeat was sent this long ago (TREMOVE). */
   readonly removeAfterTicks: Ticks;
-  /** Delay before a join request is repeated. */
+  /** The retry interval for join requests. */
   readonly joinRetryTicks: Ticks;
   /**
-   * Whether the owners agree on each epoch of the ring by consensus. Without it, each node counts the members
-   * that it considers up as owners.
+   * If true, the owners agree on each ring configuration (epoch) by Paxos. If false, each node builds its own
+   * ring from the members that its failure detector knows.
    */
   readonly agreedRing: boolean;
   /**
-   * Interval at which a node checks the ring for pending changes, and for nodes that wait or have an older
-   * epoch. Only with `agreedRing`.
+   * The interval at which a node gossips its epoch and advances ring changes. Only used with `agreedRing`.
    */
   readonly ringIntervalTicks: Ticks;
-  /** Absence after which an owner is removed from the ring. 0: only an operator removes owners. */
+  /** How long an owner may be down before it is removed from the ring. 0 leaves removal to operators. */
   readonly evictAfterTicks: Ticks;
-  /** Absence of a joining node after which its change of the ring is undone. */
+  /** How long a joining node may be down before its ring change is rolled back. */
   readonly joinPatienceTicks: Ticks;
   /**
-   * The number of owners, with those that are joining, that a new ring needs before it accepts writes above level
-   * `one`. 1: it accepts them at once.
+   * The number of owners, including joining ones, that a new ring needs before it accepts writes above level
+   * `one`. With 1, writes are accepted immediately.
    */
   readonly expectedOwners: number;
-  /** Maximum number of records that are offered to one node at once. */
+  /** The maximum number of records offered to one node at a time while rebalancing. */
   readonly offersAtOnce: number;
-  /** N: number of replicas of each key. */
+  /** The replication factor N. */
   readonly replicas: number;
-  /** W and R: number of replicas that must succeed. */
+  /** The quorum size for writes (W) and reads (R). */
   readonly quorum: number;
-  /** Timeout of an operation at its coordinator. */
+  /** How long a coordinator waits for an operation to complete. */
   readonly operationTimeoutTicks: Ticks;
-  /** Number of tokens (virtual nodes) of a node on the ring. */
+  /** The number of ring tokens (virtual nodes) per unit of a node's weight. */
   readonly tokensPerNode: number;
   /**
-   * Delay between a change of the ring and the first offer, so that changes in quick succession are handled
-   * together.
+   * The delay between a ring change and the start of rebalancing, which batches changes in quick succession.
    */
   readonly stabilizeDelayTicks: Ticks;
   /**
-   * Delay of each surviving replica after the previous one, so that only the first one sends records and the
-   * others just confirm.
+   * Staggers rebalancing: each surviving replica waits this much longer than the previous one, so that
+   * normally only the first sends records and the others just verify.
    */
   readonly stabilizeStaggerTicks: Ticks;
-  /** Delay before an offer without a reply is repeated. */
+  /** The retry interval for unanswered offers of records. */
   readonly offerRetryTicks: Ticks;
   /**
-   * Every this many rounds of gossip, one removed member gets a message too, so that the parts of a healed partition
-   * find each other. 0: never.
+   * Gossip to one removed member every this many rounds, so that the sides of a healed partition find each
+   * other again. 0 disables this.
    */
   readonly knockEveryRounds: number;
-  /** SWIM: T, the probe interval of a healthy node; it probes one member in each. */
+  /** SWIM: the protocol period T. A healthy node probes one member per period. */
   readonly probeIntervalTicks: Ticks;
   /**
-   * SWIM: delay before other nodes are asked to probe. The interval must be at least twice as long, or late
-   * replies are missed.
+   * SWIM: how long to wait for a direct reply before probing indirectly. Must be at most half of
+   * `probeIntervalTicks`, or indirect replies arrive too late.
    */
   readonly probeTimeoutTicks: Ticks;
-  /** SWIM: every member is probed by exactly one other in each interval. Requires clocks that agree. */
+  /**
+   * SWIM: coordinates probes so that every member is probed exactly once per period. Needs synchronized
+   * clocks.
+   */
   readonly probeInStep: boolean;
-  /** SWIM: k, the number of nodes that are asked to probe a member that did not reply. */
+  /** SWIM: k, the number of nodes asked to probe a member that did not reply. */
   readonly indirectProbes: number;
-  /** SWIM: α of the shortest time that a suspected member has to refute: α · T · max(1, log₁₀ N). */
+  /** SWIM: α in the minimum suspicion timeout, α · T · max(1, log₁₀ N). */
   readonly suspicionMultiplier: number;
-  /** SWIM: β, how many times longer that is while no other node suspects the member. */
+  /** SWIM: β, the ratio of the maximum suspicion timeout (no confirmations) to the minimum. */
   readonly suspicionMaxMultiplier: number;
-  /** SWIM: K, the number of other nodes that must suspect a member until only the shortest time is left. */
+  /** SWIM: K, the number of independent confirmations that reduce the suspicion timeout to its minimum. */
   readonly suspicionConfirmations: number;
-  /** SWIM: a node that may be slow itself multiplies its intervals and timeouts by up to this number plus one. */
+  /**
+   * SWIM: the cap on the local health score. A node that seems slow scales its timeouts by the score plus
+   * one.
+   */
   readonly healthLimit: number;
-  /** SWIM: λ, a node sends each rumour λ · ⌈log₂(N + 1)⌉ times. */
+  /** SWIM: λ. A node transmits each rumour (membership update) λ · ⌈log₂(N + 1)⌉ times. */
   readonly rumourMultiplier: number;
-  /** SWIM: interval of the messages that carry only rumours, while there are any. */
+  /** SWIM: the interval between dedicated gossip messages while rumours are queued. */
   readonly rumourIntervalTicks: Ticks;
-  /** SWIM: limit of rumours in one message. */
+  /** SWIM: the maximum number of rumours per message. */
   readonly rumoursPerMessage: number;
   /**
-   * SWIM: interval of the full exchanges between a node and one other, for up to 63 members; one interval more
-   * for each doubling of the group.
+   * SWIM: the interval between full member list exchanges with one peer, for up to 63 members. Each doubling
+   * of the cluster adds another interval.
    */
   readonly exchangeIntervalTicks: Ticks;
   /**
-   * SWIM: interval at which a new member asks its introducer for more members, in groups that are too large for
-   * a full exchange. 0: never.
+   * SWIM: the interval at which a new member asks its introducer for more members, when the cluster is too
+   * large for a full exchange. 0 disables this.
    */
   readonly introductionTicks: Ticks;
-  /** SWIM: how long a removed member is remembered and probed, and old rumours that it is alive are ignored. */
+  /**
+   * SWIM: how long a removed member is remembered. Until then it is probed, and stale alive rumours are
+   * ignored.
+   */
   readonly forgetAfterTicks: Ticks;
-  /** Time in which a node compares its records with every other member once. 0: never. */
+  /** The time in which a node compares its records once with every other member. 0 disables anti-entropy. */
   readonly antiEntropyIntervalTicks: Ticks;
-  /** Interval at which a watch polls a member without news. Lost messages are made up for within it. */
+  /**
+   * The interval at which a watch polls an idle member again, which bounds the delay after a lost message.
+   */
   readonly watchIntervalTicks: Ticks;
-  /** Number of keys whose reported versions a watch remembers. A version of another key may be reported twice. */
+  /**
+   * The number of keys for which a watch remembers the last version delivered. Other keys may get duplicates.
+   */
   readonly watchMemoryKeys: number;
   /**
-   * The longest lifetime of a hint, and the shortest of a tombstone. 0: no hints are kept, and tombstones are never
-   * purged.
+   * The maximum lifetime of a hint and the minimum lifetime of a tombstone. 0 disables hinted handoff and the
+   * purging of tombstones.
    */
   readonly hintLifeTicks: Ticks;
-  /**
-   * Whether a read counts all replies of replicas towards its quorum, or only replies with a value, not "not found".
-   */
+  /** If true, every reply counts toward a read quorum. If false, "not found" replies do not count. */
   readonly readCountsAnswers: boolean;
   /**
-   * Whether create, update and delete first ask a read quorum if the key exists, and then write. Otherwise they
-   * are sent to the replicas at once, and each decides by its own record; a refusal is then certain only if all
-   * replicas have replied.
+   * If true, create, update and delete first check with a quorum read whether the key exists. If false, each
+   * replica checks its own record, and a failure is definite only after all replicas have replied.
    */
   readonly judgeByQuorum: boolean;
-  /** Consistency level of requests without one. */
+  /** The default consistency level. */
   readonly level: Level;
   /**
-   * Whether a read asks all replicas at once, or only as many as must reply, and the others after
-   * `nextReplicaTicks`.
+   * If true, a read goes to all replicas at once. If false, it goes to a quorum first, and to the remaining
+   * replicas after `nextReplicaTicks`.
    */
   readonly readAsksAll: boolean;
-  /** Delay before a read asks further replicas. Longer than a round trip in the local network. */
+  /** How long a read waits before it tries more replicas. Should exceed a local round trip. */
   readonly nextReplicaTicks: Ticks;
   /**
-   * Timeout of a ballot that gets no majority. It doubles with each ballot that fails. If it is shorter than two
-   * round trips and two writes to disk, ballots that would have succeeded are repeated.
+   * The timeout of a consensus ballot, which doubles after each timeout. Should exceed two round trips plus
+   * two disk writes, or ballots that would have succeeded are retried.
    */
   readonly ballotPatienceTicks: Ticks;
   /**
-   * After a failed ballot there is a random delay below this times 2^(failed ballots), at most 2^4, so that
-   * competing coordinators do not block each other again.
+   * The base of the randomized exponential backoff after a rejected ballot. The maximum delay doubles with
+   * each rejection, up to 16 times this value.
    */
   readonly ballotBackoffTicks: Ticks;
-  /** Logs of up to this many entries are not replaced by a snapshot. 0: none are. */
+  /** The log is compacted into a snapshot only if it has more entries than this. 0 disables snapshots. */
   readonly snapshotAfterEntries: number;
-  /** A log is replaced by a snapshot when it has this many times more entries than the snapshot would have. */
+  /** The log is compacted when it has this many times as many entries as its snapshot would have. */
   readonly snapshotGrowth: number;
-  /** Maximum size of the keys and values that a node keeps as hints. Unit: bytes, 0 … 2^40. */
+  /** The maximum total size of the keys and values in a node's hints, in bytes (0 to 2^40). */
   readonly hintBytes: number;
-  /** Interval between two batches of hints for one owner, and the timeout of a batch. */
+  /** The interval between batches of hints replayed to one owner, and the timeout of a batch. */
   readonly hintReplayTicks: Ticks;
 }

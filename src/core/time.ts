@@ -3,31 +3,31 @@ import type { Tick, Ticks } from '../lib/numbers.ts';
 
 export type { Tick, Ticks } from '../lib/numbers.ts';
 
-/** A point in time. */
+/** Casts a number to a `Tick`, a point in time. Throws unless it is a non-negative integer. */
 export function tick(value: number): Tick {
   assert(Number.isSafeInteger(value) && value >= 0, 'not a tick:', value);
   return value as Tick;
 }
 
-/** A duration. */
+/** Casts a number to `Ticks`, a duration. Throws unless it is a non-negative integer. */
 export function ticks(value: number): Ticks {
   assert(Number.isSafeInteger(value) && value >= 0, 'not a span of ticks:', value);
   return value as Ticks;
 }
 
-export function addTicks(start: Tick, span: Ticks): Tick {
-  return (start + span) as Tick;
+export function addTicks(start: Tick, duration: Ticks): Tick {
+  return (start + duration) as Tick;
 }
 
 /**
- * Whether tick `a` is later than `b`. Also works if one of them is reduced to its low 32 bits, as long as they are
- * less than 2^31 ticks apart.
+ * Returns whether tick `a` is later than `b`. Uses wraparound arithmetic, so either may be truncated to 32
+ * bits as long as they are less than 2^31 ticks apart.
  */
 export function isAfter(a: number, b: number): boolean {
   return ((a - b) | 0) > 0;
 }
 
-/** The earlier one of two ticks, which must be less than 2^31 ticks apart. */
+/** Returns the earlier of two ticks, which must be less than 2^31 ticks apart. */
 export function earliest(a: number, b: number): number {
   return isAfter(a, b) ? b : a;
 }

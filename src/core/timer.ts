@@ -2,7 +2,7 @@ import type { Timer } from '../lib/numbers.ts';
 
 export type { Timer } from '../lib/numbers.ts';
 
-/** Which part of the node a timer belongs to. The order is part of the digests of runs. */
+/** Identifies the component of a node that a timer belongs to. Reordering this list changes run digests. */
 const PURPOSES = [
   'join',
   'gossip',
@@ -18,24 +18,30 @@ const PURPOSES = [
 type TimerPurpose = (typeof PURPOSES)[number];
 
 /**
- * Encodes the purpose of a timer and its instance in one number. For operations the instance is the request number,
- * which is negative for requests of the node itself.
+ * Creates a timer ID by packing a purpose and an instance into one integer, which avoids an allocation per
+ * timer. For `operation` timers the instance is the request ID, which is negative for the node's own
+ * requests.
  */
 export function timer(purpose: TimerPurpose, instance = 0): Timer {
   return (instance * PURPOSES.length + PURPOSES.indexOf(purpose)) as Timer;
 }
 
-/** The timer of the next round of gossip. */
+/** The timer for the next gossip round. */
 export const GOSSIP = timer('gossip');
 
+/** Extracts the purpose from a timer ID. */
 export function timerPurpose(timer: Timer): TimerPurpose | undefined {
   return PURPOSES[timer - timerInstance(timer) * PURPOSES.length];
 }
 
+/** Extracts the instance from a timer ID. */
 export function timerInstance(timer: Timer): number {
   return Math.floor(timer / PURPOSES.length);
 }
 
-/** Passed to the functions of `trace` that format events, since that room may not run code of the core. */
+/**
+ * Timer decoders to inject into the event formatters of `src/trace`, which may import only types from the
+ * core.
+ */
 export const TIMER_NAMES = { getPurpose: timerPurpose, getInstance: timerInstance };
 export type TimerNames = typeof TIMER_NAMES;

@@ -1,11 +1,12 @@
 import type { Key, NodeId } from './ids.ts';
 
 /**
- * Identifies one write of one key; versions are totally ordered. The writer is the coordinator, with its
- * incarnation. A coordinator never uses a counter twice, so no two writes of a key share a version.
+ * Identifies one write of a key. Versions are totally ordered by their fields, in the order below. `writer`
+ * is the coordinator, and `incarnation` is its boot count; one incarnation never reuses a counter, so
+ * versions are unique. Consensus ballots use the same type.
  *
- * The tombstone of an expired value has the version of its write with `expired`: newer than that write, but
- * older than every later one, so it deletes nothing else.
+ * The tombstone of an expired value has that value's version with `expired` set. It sorts just above the
+ * value and below every later write.
  */
 export interface Version {
   readonly counter: number;
@@ -14,7 +15,10 @@ export interface Version {
   readonly expired?: true;
 }
 
-/** Below 0 if `a` is older, above 0 if it is newer, and 0 only for the same write. */
+/**
+ * Returns a negative number if `a` is older than `b`, a positive number if it is newer, and 0 if they are
+ * equal.
+ */
 export function compareVersion(a: Version, b: Version): number {
   if (a.counter !== b.counter) return a.counter - b.counter;
   if (a.writer !== b.writer) return a.writer - b.writer;
@@ -22,18 +26,21 @@ export function compareVersion(a: Version, b: Version): number {
   return Number(a.expired === true) - Number(b.expired === true);
 }
 
-/** `640@4.1` is counter 640 of node 4 in its first incarnation. A `+` follows for the tombstone of an expired value. */
+/**
+ * Formats a version as `counter@writer.incarnation`, such as `640@4.1`, with a trailing `+` if `expired` is
+ * set.
+ */
 export function formatVersion(version: Version): string {
   return `${version.counter}@${version.writer}.${version.incarnation}${version.expired === true ? '+' : ''}`;
 }
 
-/** One key in one version. */
+/** A key with one of its versions. */
 export interface KeyVersion {
   readonly key: Key;
   readonly version: Version;
 }
 
-/** The keys that have a version, with that version. */
+/** Pairs each key with its version, skipping keys for which `getVersion` returns undefined. */
 export function listVersions(
   keys: readonly Key[],
   getVersion: (key: Key) => Version | undefined,

@@ -5,7 +5,7 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   {
     name: 'lease-not-waited-for',
     file: 'src/core/cache/copy-directory.ts',
-    find: '      revocation.heldBackReplies.push(acknowledgement);\n      return true;',
+    find: '      revocation.delayedReplies.push(acknowledgement);\n      return true;',
     replace: '      continue;',
     breaks: 'a replica replies with a newer record while a lease on the old one is still valid',
   },
@@ -61,8 +61,8 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   {
     name: 'lease-from-the-answer',
     file: 'src/core/cache/cache.ts',
-    find: 'expiresAt: addTicks(requestedAt, lifetime as Ticks)',
-    replace: 'expiresAt: addTicks(addTicks(requestedAt, lifetime as Ticks), lifetime as Ticks)',
+    find: 'expiresAt: addTicks(requestedAt, lifetime)',
+    replace: 'expiresAt: addTicks(addTicks(requestedAt, lifetime), lifetime)',
     breaks: 'a copy is used for longer than its replicas wait for it',
   },
   {

@@ -12,7 +12,7 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'accepted-below-promise',
     file: 'src/core/replication/acceptor.ts',
-    find: 'const higher = isRepeated ? undefined : this.#findHigherBallot(key, version);',
+    find: 'const higher = isDuplicate ? undefined : this.#findHigherBallot(key, version);',
     replace: 'const higher = undefined;',
     breaks: 'a replica accepts a proposal below the ballot that it has promised',
   },
@@ -54,8 +54,8 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'own-request-not-found',
     file: 'src/core/replication/consensus-proposal.ts',
-    find: 'const applied = findAppliedVersion(newest, id);',
-    replace: 'const applied = undefined;',
+    find: 'const appliedVersion = findAppliedVersion(newest, writeId);',
+    replace: 'const appliedVersion = undefined;',
     breaks: 'a proposal that a competing proposer has completed is applied a second time',
   },
   {
@@ -120,8 +120,8 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'put-asks-one',
     file: 'src/core/replication/atomic-register.ts',
-    find: 'if (!pending.quorumOfKey.isReachedBy(',
-    replace: "if (pending.operation.kind === 'read' && !pending.quorumOfKey.isReachedBy(",
+    find: 'if (!pending.keyQuorum.isReachedBy(',
+    replace: "if (pending.operation.kind === 'read' && !pending.keyQuorum.isReachedBy(",
     breaks: 'an atomic put takes the version after the first answer, not after a majority’s newest',
   },
   {

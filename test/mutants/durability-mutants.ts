@@ -5,7 +5,7 @@ export const DURABILITY_MUTANTS: readonly Mutant[] = [
   {
     name: 'acknowledged-before-durable',
     file: 'src/core/durability/write-ahead-log.ts',
-    find: 'if (this.#unsynced.length === 0 || ',
+    find: 'if (this.#unsyncedEntries.length === 0 || ',
     replace: 'if (true || ',
     breaks: 'a replica acknowledges a write before it is durable',
   },
@@ -47,8 +47,8 @@ export const DURABILITY_MUTANTS: readonly Mutant[] = [
   {
     name: 'refusal-not-remembered',
     file: 'src/core/replication/replica.ts',
-    find: 'this.#refusals.find(record) ?? judge(message, knownVersions);',
-    replace: 'judge(message, knownVersions);',
+    find: 'this.#refusals.find(record) ?? judgeReplicate(message, knownVersions);',
+    replace: 'judgeReplicate(message, knownVersions);',
     breaks: 'a replica applies the duplicate of a write that it has refused',
   },
   {

@@ -49,7 +49,7 @@ export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
   {
     name: 'new-life-ignored',
     file: 'src/core/membership/heartbeat-table.ts',
-    find: 'else if (id !== this.self) this.#updateIncarnation(row, list.memberRows, theirRow);',
+    find: 'else if (id !== this.self) this.#updateIncarnation(row, list.memberRows, listRow);',
     replace: '',
     breaks: 'a restarted node is taken for its previous incarnation, so its heartbeats seem old',
   },

@@ -7,14 +7,14 @@ const DECIDING: readonly Mutant[] = [
   {
     name: 'epoch-decided-by-less',
     file: `${OWNERSHIP}/epoch-proposal.ts`,
-    find: 'this.#supporters.size >= this.#majority',
-    replace: 'this.#supporters.size >= this.#majority - 1',
+    find: 'this.#supporters.size >= this.#votesNeeded',
+    replace: 'this.#supporters.size >= this.#votesNeeded - 1',
     breaks: 'an epoch is decided by one voter fewer than a majority',
   },
   {
     name: 'accepted-epoch-ignored',
     file: `${OWNERSHIP}/epoch-proposal.ts`,
-    find: 'this.#acceptedBefore = accepted;',
+    find: 'this.#highestAccepted = accepted;',
     replace: 'accepted.epoch;',
     breaks: 'a proposer proposes its own epoch although another one may have been decided',
   },
@@ -63,7 +63,7 @@ const DECIDING: readonly Mutant[] = [
   {
     name: 'hopeless-change-goes-on',
     file: `${OWNERSHIP}/ring-leader.ts`,
-    find: 'if (this.#hasLostNewcomer(epoch, leaving, now))',
+    find: 'if (this.#hasJoinFailed(epoch, leaving, now))',
     replace: 'if (leaving.length < 0)',
     breaks: 'a change waits for ever for a joining node that is gone',
   },
@@ -103,15 +103,15 @@ const ASKING: readonly Mutant[] = [
   {
     name: 'pending-asks-only-the-next',
     file: 'src/core/replication/key-quorum.ts',
-    find: 'placements.map(',
-    replace: 'placements.slice(-1).map(',
+    find: 'replicaSets.map(',
+    replace: 'replicaSets.slice(-1).map(',
     breaks: 'while a change is pending, a quorum of the next ring is enough',
   },
   {
     name: 'pending-asks-only-the-old',
     file: 'src/core/replication/key-quorum.ts',
-    find: 'placements.map(',
-    replace: 'placements.slice(0, 1).map(',
+    find: 'replicaSets.map(',
+    replace: 'replicaSets.slice(0, 1).map(',
     breaks: 'while a change is pending a quorum of the ring in effect is enough',
   },
   {
@@ -178,7 +178,7 @@ const HANDING_OVER: readonly Mutant[] = [
   {
     name: 'done-before-looking',
     file: 'src/core/repair/stabilizer.ts',
-    find: 'if (this.#isScheduled && this.#stabilizedRing !== this.#view.ring) return false;',
+    find: 'if (this.#isScheduled && this.#plannedRing !== this.#view.ring) return false;',
     replace: '',
     breaks: 'an old owner reports its handover as done before it has planned it',
   },
@@ -199,31 +199,32 @@ const HANDING_OVER: readonly Mutant[] = [
   {
     name: 'reports-of-the-change-before',
     file: `${OWNERSHIP}/ring-leader.ts`,
-    find: 'if (this.#handedOverIn !== epoch) this.#handedOver.clear();',
+    find: 'if (this.#handoverEpoch !== epoch) this.#finishedOwners.clear();',
     replace: '',
     breaks: 'an owner that has handed over once counts in every later change',
   },
   {
     name: 'nothing-handed-over',
     file: 'src/core/repair/stabilizer.ts',
-    find: 'if (ring !== this.#stabilizedRing && !this.#store.isEmpty) {',
+    find: 'if (ring !== this.#plannedRing && !this.#store.isEmpty) {',
     replace:
-      'if (this.#view.epoch?.target !== undefined) this.#stabilizedRing = ring;\n    if (ring !== this.#stabilizedRing && !this.#store.isEmpty) {',
+      'if (this.#view.epoch?.target !== undefined) this.#plannedRing = ring;\n    if (ring !== this.#plannedRing && !this.#store.isEmpty) {',
     breaks: 'while a change is pending nothing is offered to the next replicas',
   },
   {
     name: 'handed-over-to-newcomers-only',
     file: 'src/core/repair/plan-offers.ts',
-    find: 'targets: isMoved ? next.filter((replica) => replica !== self) : [],',
-    replace: 'targets: isMoved ? next.filter((replica) => replica === self && replica !== self) : [],',
+    find: 'targets: isMoved ? nextReplicas.filter((replica) => replica !== self) : [],',
+    replace:
+      'targets: isMoved ? nextReplicas.filter((replica) => replica === self && replica !== self) : [],',
     breaks: 'a replica that stays one is not asked whether it holds what a change hands over',
   },
   {
     name: 'promises-not-handed-over',
     file: 'src/core/repair/stabilizer.ts',
-    find: 'return this.#view.getNextReplicas(key) === undefined ? undefined : this.#store.promisedTo(key);',
+    find: 'return this.#view.getNextReplicas(key) === undefined ? undefined : this.#store.getPromise(key);',
     replace:
-      "return this.#view.getNextReplicas(key) === undefined ? undefined : this.#store.promisedTo('' as Key);",
+      "return this.#view.getNextReplicas(key) === undefined ? undefined : this.#store.getPromise('' as Key);",
     breaks: 'the next replicas of a key do not know what was promised',
   },
   {

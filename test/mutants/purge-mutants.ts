@@ -5,14 +5,14 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'purged-by-age',
     file: 'src/core/repair/tombstone-purge.ts',
-    find: 'const comparedAt = purgeCompares ? allSettledSince(results) : now;',
+    find: 'const comparedAt = purgeCompares ? findOldestSettledComparison(results) : now;',
     replace: 'const comparedAt = now;',
     breaks: 'a tombstone is purged by its age alone, even while a replica is away',
   },
   {
     name: 'unlike-slice-purged',
     file: 'src/core/repair/tombstone-purge.ts',
-    find: '(purgeCompares && isDiffering(slice, results))',
+    find: '(purgeCompares && differsOnAnyMember(slice, results))',
     replace: '(false)',
     breaks: 'a tombstone is purged although its slice differs at another replica',
   },
@@ -26,7 +26,7 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'nobody-is-missing',
     file: 'src/core/repair/full-membership.ts',
-    find: '[...this.#everMet].every((member) => this.#view.isMember(member))',
+    find: '[...this.#everSeenNodes].every((member) => this.#view.isMember(member))',
     replace: 'true',
     breaks: 'tombstones are purged while a removed member, which may come back, is absent',
   },

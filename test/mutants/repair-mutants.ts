@@ -26,15 +26,15 @@ export const REPAIR_MUTANTS: readonly Mutant[] = [
   {
     name: 'newcomer-not-offered',
     file: 'src/core/repair/plan-offers.ts',
-    find: 'targets: after.filter((replica) => replica !== self && !before.includes(replica)),',
+    find: 'targets: newReplicas.filter((replica) => replica !== self && !oldReplicas.includes(replica)),',
     replace: 'targets: [],',
     breaks: 'replicas that stay offer nothing to those that are new',
   },
   {
     name: 'former-owner-silent',
     file: 'src/core/repair/plan-offers.ts',
-    find: 'if (!after.includes(self)) return { targets: after, rank: survivors.length };',
-    replace: 'if (!after.includes(self)) return { targets: [], rank: survivors.length };',
+    find: 'if (!newReplicas.includes(self)) return { targets: newReplicas, rank: survivors.length };',
+    replace: 'if (!newReplicas.includes(self)) return { targets: [], rank: survivors.length };',
     breaks: 'a former owner offers its key to no replica, and so never drops it',
   },
   {
@@ -54,7 +54,7 @@ export const REPAIR_MUTANTS: readonly Mutant[] = [
   {
     name: 'dropped-in-an-old-ring',
     file: 'src/core/repair/stabilizer.ts',
-    find: 'if (this.#stabilizedRing !== this.#view.ring) continue;',
+    find: 'if (this.#plannedRing !== this.#view.ring) continue;',
     replace: '',
     breaks: 'a former owner drops its copy when the replicas of an outdated ring have confirmed',
     escapes:

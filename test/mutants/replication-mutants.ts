@@ -26,8 +26,8 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   {
     name: 'write-back-to-nobody',
     file: 'src/core/replication/read-repair.ts',
-    find: 'stale: replies.filter(({ record }) => isNewer(current, record)).map(({ from }) => from),',
-    replace: 'stale: [],',
+    find: 'staleReplicas: replies.filter(({ record }) => isNewer(current, record)).map(({ from }) => from),',
+    replace: 'staleReplicas: [],',
     breaks: 'read repair takes every replica that replied for up to date',
   },
   {
@@ -61,8 +61,8 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   {
     name: 'doubtful-refusal-is-definite',
     file: 'src/core/replication/pending-operation.ts',
-    find: 'if (this.repeated || mayHaveApplied ||',
-    replace: 'if (this.repeated ||',
+    find: 'if (this.isRetry || mayHaveApplied ||',
+    replace: 'if (this.isRetry ||',
     breaks: 'a refusal counts as definite although the replica may have applied an earlier copy of the write',
   },
   {
@@ -75,7 +75,7 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   {
     name: 'silence-means-absent',
     file: 'src/core/replication/pending-operation.ts',
-    find: "reason: absent ? 'not-found' : 'unavailable' };",
+    find: "reason: isAbsent ? 'not-found' : 'unavailable' };",
     replace: "reason: 'not-found' };",
     breaks: 'a read without a quorum says that the key is not there',
   },
@@ -103,7 +103,7 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   {
     name: 'older-copy-wins',
     file: 'src/core/replication/replica.ts',
-    find: 'else if (isNewer(record, held)) this.#store.put(record, effects);',
+    find: 'else if (isNewer(record, storedRecord)) this.#store.put(record, effects);',
     replace: 'else this.#store.put(record, effects);',
     breaks: 'a copy that comes late replaces what is newer',
   },

@@ -7,8 +7,8 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'first-introducer-only',
     file: 'src/core/membership/introducer-schedule.ts',
-    find: 'this.#contacts[(first + attempt) % length]',
-    replace: 'this.#contacts[first]',
+    find: 'this.#contacts[(firstIndex + attempt) % length]',
+    replace: 'this.#contacts[firstIndex]',
     breaks: 'a newcomer asks one and the same introducer for ever, dead or not',
   },
   {
@@ -57,15 +57,15 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'suspicion-is-removal',
     file: `${SWIM}/suspicions.ts`,
-    find: 'now - begunAt >= suspicionTicks(this.#settings, size, accusers.length - 1),',
-    replace: 'now - begunAt >= suspicionTicks(this.#settings, size, accusers.length - 1) * 0,',
+    find: 'now - startedAt >= suspicionTicks(this.#settings, memberCount, accusers.length - 1),',
+    replace: 'now - startedAt >= suspicionTicks(this.#settings, memberCount, accusers.length - 1) * 0,',
     breaks: 'a suspected member has no time to refute',
   },
   {
     name: 'whole-tables-kill',
     file: `${SWIM}/member-updates.ts`,
-    find: 'if (isComplete && standing === down && table.isMember(words[offset] as NodeId))',
-    replace: 'if (isComplete && standing === down && words[offset] === 0)',
+    find: 'if (isFullList && standing === down && table.isMember(words[offset] as NodeId))',
+    replace: 'if (isFullList && standing === down && words[offset] === 0)',
     breaks: 'the sides of a healed partition take over each other’s removals of live members',
   },
   {
@@ -95,7 +95,7 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
     file: `${SWIM}/prober.ts`,
     find: 'if (probe === undefined || probe.isOver || probe.sequence !== sequence) return;',
     replace:
-      'if (probe === undefined || probe.isOver || probe.sequence !== sequence || probe.helpers !== undefined) return;',
+      'if (probe === undefined || probe.isOver || probe.sequence !== sequence || probe.helperCount !== undefined) return;',
     breaks: 'the reply to an indirect probe does not count',
   },
   {
@@ -115,22 +115,22 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'swim-without-knocking',
     file: `${SWIM}/swim-detector.ts`,
-    find: 'this.#probeRemovedMember(effects);',
+    find: 'this.#probeAbsentNode(effects);',
     replace: '',
     breaks: 'the halves of a healed partition do not find each other',
   },
   {
     name: 'knocking-alone',
     file: `${SWIM}/swim-detector.ts`,
-    find: 'if (!isComplete && wasDown && this.view.isMember(from)) this.#exchange(from, effects);',
+    find: 'if (!isFullList && wasDown && this.view.isMember(from)) this.#sendFullExchange(from, effects);',
     replace: '',
     breaks: 'a member that comes back is not asked for the members that it knows',
   },
   {
     name: 'dead-forgotten-at-once',
     file: `${SWIM}/swim-detector.ts`,
-    find: 'this.view.forget(now - settings.forgetAfterTicks);',
-    replace: 'this.view.forget(now);',
+    find: 'this.view.forgetDownMembers(now - settings.forgetAfterTicks);',
+    replace: 'this.view.forgetDownMembers(now);',
     breaks: 'a member that is down is forgotten at once, and never probed again',
     escapes: 'nodes that remember it send its record at the next full exchange',
   },

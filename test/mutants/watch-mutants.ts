@@ -5,7 +5,7 @@ export const WATCH_MUTANTS: readonly Mutant[] = [
   {
     name: 'watch-believes-one',
     file: 'src/core/watch/quorum-poll.ts',
-    find: '      if (!poll.quorumOfKey.isReachedBy(agreeing)) continue;\n',
+    find: '      if (!poll.keyQuorum.isReachedBy(agreeingReplicas)) continue;\n',
     replace: '',
     breaks: 'a watch reports what a single replica holds',
   },
@@ -20,7 +20,7 @@ export const WATCH_MUTANTS: readonly Mutant[] = [
   {
     name: 'watch-gives-up-on-keys',
     file: 'src/core/watch/watch.ts',
-    find: 'for (const key of this.#poll?.unconfirmed ?? []) this.#unconfirmedKeys.add(key);',
+    find: 'for (const key of this.#poll?.unconfirmedKeys ?? []) this.#unconfirmedKeys.add(key);',
     replace: '',
     breaks: 'a watch never polls a key again on which no quorum agreed',
   },

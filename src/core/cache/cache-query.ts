@@ -6,65 +6,63 @@ import type { KeyQuorum } from '../replication/key-quorum.ts';
 import type { Tick } from '../time.ts';
 import { QuorumPoll } from '../watch/quorum-poll.ts';
 
-/** The record of a key that a quorum of replicas holds; undefined if it holds none. */
+/** The outcome of a successful `CacheQuery`. `record` is undefined if the quorum has no record of the key. */
 export interface QueryResult {
   readonly record: StoredRecord | undefined;
-  /**
-   * Whether the copy may be cached: a quorum has promised to report the next change, and no change was reported
-   * since.
-   */
+  /** True if a quorum has promised to report the next change, and no change has been reported yet. */
   readonly mayBeCached: boolean;
 }
 
 /**
- * Asks the replicas of a key for a copy. The query succeeds if a whole quorum holds the same version; otherwise
- * a normal read is needed, which can repair the replicas.
+ * Tracks one request from a `Cache` to the replicas of a key. It succeeds if a quorum returns the same
+ * version. Otherwise the cache falls back to a normal read, which can repair the replicas.
  */
 export class CacheQuery {
-  /** The number of the client's request, or a negative number for a prefetch. */
+  /** The client's request ID, or a negative number for a prefetch. */
   readonly number: RequestId;
   readonly key: Key;
   readonly requestedAt: Tick;
-  readonly quorumOfKey: KeyQuorum;
-  /** The client's read that waits for the result; undefined for a prefetch. */
+  readonly keyQuorum: KeyQuorum;
+  /** The client read that is waiting for the result, or undefined for a prefetch. */
   readonly operation: Operation | undefined;
-  /** The copy that the cache has already. Replicas that hold the same version need not send it again. */
+  /** The record that is already cached. Replicas with the same version do not send it again. */
   readonly cachedRecord: StoredRecord | undefined;
-  /** A newer version is on its way: the result may answer the waiting read, but is not kept. */
+  /**
+   * Set if the key changed during the query. The result may still answer the read, but must not be cached.
+   */
   isOutdated = false;
-  /** Counts all replies: has a quorum the same version? */
+  /** Counts all replies, to find a version that a quorum agrees on. */
   readonly #recordPoll: QuorumPoll;
-  /** Counts only replies that promise to report the next change: has a quorum promised that? */
+  /** Counts only the replies that promise to report the next change. */
   readonly #leasePoll: QuorumPoll;
 
   constructor(
-    options: Pick<
-      CacheQuery,
-      'number' | 'key' | 'requestedAt' | 'quorumOfKey' | 'operation' | 'cachedRecord'
-    >,
+    options: Pick<CacheQuery, 'number' | 'key' | 'requestedAt' | 'keyQuorum' | 'operation' | 'cachedRecord'>,
   ) {
     this.number = options.number;
     this.key = options.key;
     this.requestedAt = options.requestedAt;
-    this.quorumOfKey = options.quorumOfKey;
+    this.keyQuorum = options.keyQuorum;
     this.operation = options.operation;
     this.cachedRecord = options.cachedRecord;
-    this.#recordPoll = new QuorumPoll(0, [options.key], () => options.quorumOfKey);
-    this.#leasePoll = new QuorumPoll(0, [options.key], () => options.quorumOfKey);
+    this.#recordPoll = new QuorumPoll(0, [options.key], () => options.keyQuorum);
+    this.#leasePoll = new QuorumPoll(0, [options.key], () => options.keyQuorum);
   }
 
-  /** @returns the result, if this reply completes it */
+  /** Counts a reply. Returns the result if the reply completes a quorum. */
   addReply(from: NodeId, message: Extract<Message, { kind: 'lent' }>): QueryResult | undefined {
     const record = message.isUnchanged === true ? this.cachedRecord : message.record;
-    const [records, absentKeys] = record === undefined ? [[], [this.key]] : [[record], []];
-    const isReported = message.willNotify && this.#leasePoll.addReply(from, records, absentKeys).length > 0;
-    const [found] = this.#recordPoll.addReply(from, records, absentKeys);
-    return found === undefined
+    const records = record === undefined ? [] : [record];
+    const absentKeys = record === undefined ? [this.key] : [];
+    const willQuorumNotify =
+      message.willNotify && this.#leasePoll.addReply(from, records, absentKeys).length > 0;
+    const [confirmed] = this.#recordPoll.addReply(from, records, absentKeys);
+    return confirmed === undefined
       ? undefined
-      : { record: found.record, mayBeCached: isReported && !this.isOutdated };
+      : { record: confirmed.record, mayBeCached: willQuorumNotify && !this.isOutdated };
   }
 
-  /** Whether all replicas have replied, except suspected ones. */
+  /** Returns whether no more replies are expected. Suspected replicas are not awaited. */
   isOver(isSuspected: (replica: NodeId) => boolean): boolean {
     return this.#recordPoll.isOver(isSuspected);
   }

@@ -2,44 +2,34 @@ import type { Level } from '../operation.ts';
 import type { Ticks } from '../time.ts';
 import { ticks } from '../time.ts';
 
-/** Settings of caches at coordinators. */
+/**
+ * Settings for the read caches at coordinators, and for the size limit of replicas. A "copy" is a cached
+ * record.
+ */
 export interface CacheSettings {
-  /** How copies at coordinators are kept coherent with the replicas; `off` disables them. */
+  /** How caches are kept coherent with the replicas. `off` disables caching. */
   readonly cacheCoherence: Coherence;
-  /** Which keys a coordinator reads before a client asks for them. */
+  /** The prefetch strategy. */
   readonly cachePrefetch: Prefetch;
-  /**
-   * Maximum number of copies at a coordinator, and their size in bytes. The least recently used copies are
-   * evicted.
-   */
+  /** The maximum number of copies per coordinator. The least recently used are evicted. */
   readonly cacheEntries: number;
+  /** The maximum total size of the copies per coordinator. */
   readonly cacheBytes: number;
-  /**
-   * How long a copy may be used, counted from its request. Coherence `validate` checks every copy, and `lease`
-   * uses `leaseTicks`.
-   */
+  /** How long a copy may be used after it was requested. Ignored by coherence `validate` and `lease`. */
   readonly cacheTtlTicks: Ticks;
-  /**
-   * How long a copy with coherence `lease` may be used, counted from its request by the clock of the
-   * coordinator.
-   */
+  /** How long a lease lasts after it was requested, by the coordinator's clock. */
   readonly leaseTicks: Ticks;
-  /**
-   * A replica waits this much longer for a lease, by its own clock: the greatest drift between two clocks
-   * during a lease.
-   */
+  /** How much longer a replica waits for a lease to expire. Must cover the clock drift during one lease. */
   readonly leaseMarginTicks: Ticks;
-  /** How many keys are fetched in addition to the one that is read. */
+  /** How many keys to prefetch per read. */
   readonly prefetchDepth: number;
-  /**
-   * Maximum number of values at a replica, and of bytes of keys and values. The least recently used values are
-   * evicted. 0: no limit.
-   */
+  /** The maximum number of values per replica, or 0 for no limit. The least recently used are evicted. */
   readonly capacityEntries: number;
+  /** The maximum total size of the keys and values per replica, or 0 for no limit. */
   readonly capacityBytes: number;
 }
 
-/** For the profile `classic`, if a testcase enables caches there. */
+/** The defaults of the `classic` profile. */
 export const CLASSIC_CACHE: CacheSettings = {
   cacheCoherence: 'off',
   cachePrefetch: 'none',
@@ -53,7 +43,7 @@ export const CLASSIC_CACHE: CacheSettings = {
   capacityBytes: 0,
 };
 
-/** For the profile `lan`. The comments name the range that scenario files accept. */
+/** The defaults of the `lan` profile. The comments give the unit and the range allowed in scenario files. */
 export const LAN_CACHE: CacheSettings = {
   cacheCoherence: 'off',
   cachePrefetch: 'none',
@@ -61,13 +51,12 @@ export const LAN_CACHE: CacheSettings = {
   cacheEntries: 65_536,
   // Bytes of keys and values, 1 … 2^40.
   cacheBytes: 67_108_864,
-  // ms, 1 … 600 000: the greatest age of a stale read.
+  // ms, 1 … 600 000. Bounds how stale a cached read can be.
   cacheTtlTicks: ticks(2_000),
-  // ms, 10 … 60 000, less than half of operationTimeoutTicks: a write may have to wait this long for a
-  // coordinator that was cut off, and still needs its quorum in time.
+  // ms, 10 … 60 000. Less than half of operationTimeoutTicks, because a write may have to wait out the lease
+  // of an unreachable coordinator and must still reach its quorum in time.
   leaseTicks: ticks(80),
-  // ms: an eighth of a lease, for clocks that run up to 5 % fast or slow: 2 · 5 % / (1 − 5 %) of 80 ms are 8.4
-  // ms.
+  // ms. Allows for clocks that run up to 5% fast or slow, which drift by up to 8.4 ms during an 80 ms lease.
   leaseMarginTicks: ticks(10),
   // Keys, 1 … 64.
   prefetchDepth: 4,
@@ -76,20 +65,35 @@ export const LAN_CACHE: CacheSettings = {
   capacityBytes: 0,
 };
 
-/** How copies at coordinators follow changes of the records. docs/consistency.md says what each choice promises. */
+/**
+ * How caches follow changes to the records. See docs/consistency.md for the guarantees.
+ *
+ * - `ttl`: copies just expire.
+ * - `validate`: every read checks the version with the replicas.
+ * - `invalidate`: replicas tell caches to drop a changed record.
+ * - `update`: replicas send caches the new record.
+ * - `lease`: like `invalidate`, but replicas wait until the old copies are gone.
+ */
 export type Coherence = 'off' | 'ttl' | 'validate' | 'invalidate' | 'update' | 'lease';
 
-/** Which keys a coordinator reads before a client asks for them. */
+/**
+ * Which keys a coordinator fetches ahead of time.
+ *
+ * - `sequential`: the next keys by numeric suffix.
+ * - `refresh-ahead`: a key that is read shortly before its copy expires.
+ * - `successors`: the keys that were read after this key last time.
+ * - `warm-start`: another node's recently read keys, once after startup.
+ */
 type Prefetch = 'none' | 'sequential' | 'refresh-ahead' | 'successors' | 'warm-start';
 
-/** Whether replicas remember which coordinators have a copy. */
+/** Returns whether replicas track which coordinators have a copy. */
 export function tracksCopies(coherence: Coherence): boolean {
   return coherence === 'invalidate' || coherence === 'update' || coherence === 'lease';
 }
 
 /**
- * Whether a copy may answer a read of this level. Reads above `quorum` are only answered from copies that are
- * never stale. Reads of level `one` gain nothing from a cache.
+ * Returns whether the cache may answer a read at this level. Levels above `quorum` need a coherence mode that
+ * is never stale. Level `one` is already cheap, and bypasses the cache.
  */
 export function canServe(coherence: Coherence, level: Level): boolean {
   if (coherence === 'off' || level === 'one') return false;

@@ -20,34 +20,42 @@ import { canServe, tracksCopies } from './cache-settings.ts';
 import type { CachedCopy } from './prefetcher.ts';
 import { Prefetcher } from './prefetcher.ts';
 
-/** A query for a copy may take this fraction (1/4) of the operation timeout. After that a normal read begins. */
+/** A cache query times out after a quarter of the operation timeout, which leaves time for a normal read. */
 const TIMEOUT_DIVISOR = 4;
-/** Memory for a copy besides its key and value. */
+/** The estimated memory per cached record, excluding its key and value. */
 const COPY_OVERHEAD_BYTES = 64;
-/** Maximum of keys that one node recommends to another one that has just started. */
+/** The maximum number of recently read keys to send to a node that is warming up its cache. */
 const MAX_HOT_KEYS = 64;
-/** Maximum of concurrent prefetches. */
+/** The maximum number of prefetches in flight. */
 const MAX_PREFETCHES = 64;
 
+/** The dependencies of a `Cache`. */
 export interface CacheParts {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly settings: Settings;
   readonly view: RingView;
-  /** Reads a key without the cache. */
+  /** Starts a normal read that bypasses the cache. */
   readonly read: (request: RequestId, operation: Operation, now: Tick, effects: Effects) => void;
 }
 
 /**
- * The copies that one node keeps as a coordinator. A read is answered from a valid copy, or the replicas are
- * asked for one. If they do not agree in time, the read continues like any other.
+ * A coordinator's LRU cache of records ("copies"). `CopyDirectory` is the replica side.
+ *
+ * 1. A read that finds an unexpired copy is answered without contacting any replica.
+ * 2. On a miss, the cache sends `borrow` to the key's replicas. If a majority returns the same version, that
+ * version answers the read and is cached.
+ * 3. If the replicas disagree or time out, the read falls back to the normal protocol, which repairs them.
+ * 4. Depending on `cacheCoherence`, replicas send `revoke` when the record changes.
+ *
+ * Invariant: every copy fetched this way is a version that a majority stored.
  */
 export class Cache {
   readonly #parts: CacheParts;
   readonly #copies: Lru<Key, CachedCopy>;
   readonly #queries = new Map<RequestId, CacheQuery>();
   readonly #prefetcher: Prefetcher;
-  /** Prefetches have negative request numbers, from −2 down. */
+  /** Prefetches use negative request IDs, counting down from -2. `CopyDirectory` uses -1. */
   #prefetchNumber = -1;
   #isWarmedUp = false;
 
@@ -59,14 +67,14 @@ export class Cache {
     this.#isWarmedUp = cachePrefetch !== 'warm-start' || cacheCoherence === 'validate';
   }
 
-  /** Number of copies, including expired ones. */
+  /** The number of cached records, including expired ones. */
   get size(): number {
     return this.#copies.size;
   }
 
   /**
-   * Answers a read from a copy, or asks the replicas for one.
-   * @returns false if a read of this level must not use the cache
+   * Answers a read from the cache, or starts a query to the replicas. Returns false if the caller must do a
+   * normal read instead, because of the consistency level or for lack of replicas.
    */
   read(request: RequestId, operation: Operation, now: Tick, effects: Effects): boolean {
     const { settings } = this.#parts;
@@ -77,30 +85,33 @@ export class Cache {
     const keysToPrefetch = this.#prefetcher.keysToFetch(key, isHit ? copy : undefined, now);
     if (isHit) this.#replyFromCopy(request, operation, copy, effects);
     else if (!this.#queryReplicas(request, key, operation, now, effects)) return false;
-    for (const next of keysToPrefetch) this.#prefetch(next, next === key, now, effects);
+    for (const keyToPrefetch of keysToPrefetch)
+      this.#prefetch(keyToPrefetch, now, effects, { refresh: keyToPrefetch === key });
     if (!this.#isWarmedUp) this.#requestHotKeys(effects);
     return true;
   }
 
-  /** Called before this node writes the key, so that its clients do not read the value from before their write. */
+  /** Invalidates a key that this node is about to write, so that its clients read their own writes. */
   writeStarted(key: Key): void {
     this.#copies.delete(key);
     for (const query of this.#queries.values()) if (query.key === key) query.isOutdated = true;
   }
 
-  /** A replica replies to a query for a copy. */
+  /** Handles a replica's reply to `borrow`. */
   lent(from: NodeId, message: Extract<Message, { kind: 'lent' }>, now: Tick, effects: Effects): void {
     const query = this.#queries.get(message.queryNumber);
     if (query === undefined || message.incarnation !== this.#parts.incarnation) return;
-    const found = query.addReply(from, message);
+    const result = query.addReply(from, message);
     // An expired value needs a normal read, which writes its tombstone to the replicas.
-    const hasExpired = isExpired(found?.record, now);
-    if (found !== undefined && !hasExpired) this.#finish(query, found, effects);
+    const hasExpired = isExpired(result?.record, now);
+    if (result !== undefined && !hasExpired) this.#finishQuery(query, result, effects);
     else if (hasExpired || query.isOver((replica) => this.#parts.view.isSuspected(replica)))
-      this.#readNormally(query, now, effects);
+      this.#fallBackToNormalRead(query, now, effects);
   }
 
-  /** A replica has stored a newer version; with coherence `update` it sends the record too. */
+  /**
+   * Handles a replica's notice of a newer version: drops the copy, or replaces it if the record is included.
+   */
   revoke(from: NodeId, message: Extract<Message, { kind: 'revoke' }>, effects: Effects): void {
     const { key, version, record } = message;
     for (const query of this.#queries.values()) if (query.key === key) query.isOutdated = true;
@@ -119,19 +130,19 @@ export class Cache {
   }
 
   prefetchAll(keys: readonly Key[], now: Tick, effects: Effects): void {
-    for (const key of keys) this.#prefetch(key, false, now, effects);
+    for (const key of keys) this.#prefetch(key, now, effects, { refresh: false });
   }
 
-  /** The replicas have not replied in time. */
+  /** Called when a query times out. Falls back to a normal read. */
   expire(request: RequestId, now: Tick, effects: Effects): void {
     const query = this.#queries.get(request);
-    if (query !== undefined) this.#readNormally(query, now, effects);
+    if (query !== undefined) this.#fallBackToNormalRead(query, now, effects);
   }
 
-  /** The ring has changed, so keys may have other replicas. */
+  /** Empties the cache, because the new replicas do not know about its copies and would not revoke them. */
   ringChanged(now: Tick, effects: Effects): void {
     this.#copies.clear();
-    for (const query of [...this.#queries.values()]) this.#readNormally(query, now, effects);
+    for (const query of [...this.#queries.values()]) this.#fallBackToNormalRead(query, now, effects);
   }
 
   #replyFromCopy(request: RequestId, operation: Operation, copy: CachedCopy, effects: Effects): void {
@@ -145,57 +156,54 @@ export class Cache {
     );
   }
 
-  #finish(query: CacheQuery, { record, mayBeCached }: QueryResult, effects: Effects): void {
-    const { number, operation, quorumOfKey } = query;
+  #finishQuery(query: CacheQuery, { record, mayBeCached }: QueryResult, effects: Effects): void {
+    const { number, operation, keyQuorum } = query;
     this.#queries.delete(number);
     effects.cancelTimer(timer('operation', number));
     const { cacheCoherence } = this.#parts.settings;
     if (mayBeCached || (!tracksCopies(cacheCoherence) && !query.isOutdated))
       this.#keepCopy(query, record, effects);
     if (operation === undefined) return;
-    const { replicas } = quorumOfKey;
+    const { replicas } = keyQuorum;
     replyToClient({ request: number, operation, replicas }, toReadResult(record), record?.version, effects);
   }
 
+  /** Caches the result of a query, unless a newer version is already cached. */
   #keepCopy(
     { key, requestedAt, operation }: CacheQuery,
     record: StoredRecord | undefined,
     effects: Effects,
   ): void {
-    const { cacheCoherence, cacheTtlTicks, leaseTicks } = this.#parts.settings;
+    const { settings } = this.#parts;
     const cachedVersion = this.#copies.peek(key)?.record?.version;
     if (
       cachedVersion !== undefined &&
       (record === undefined || compareVersion(record.version, cachedVersion) < 0)
     )
       return;
-    const lifetime =
-      cacheCoherence === 'lease' ? leaseTicks : cacheCoherence === 'validate' ? 0 : cacheTtlTicks;
+    const lifetime = getCopyLifetime(settings);
     const prefetched = operation === undefined;
-    this.#put(
-      key,
-      { record, requestedAt, expiresAt: addTicks(requestedAt, lifetime as Ticks), prefetched },
-      effects,
-    );
+    this.#put(key, { record, requestedAt, expiresAt: addTicks(requestedAt, lifetime), prefetched }, effects);
     effects.note({ kind: 'copy-kept', key, prefetched });
   }
 
   #put(key: Key, copy: CachedCopy, effects: Effects): void {
     const bytes = COPY_OVERHEAD_BYTES + key.length + (copy.record?.value?.length ?? 0);
-    for (const evicted of this.#copies.put(key, copy, bytes))
-      effects.note({ kind: 'copy-evicted', key: evicted });
+    for (const evictedKey of this.#copies.put(key, copy, bytes))
+      effects.note({ kind: 'copy-evicted', key: evictedKey });
   }
 
-  /** @param isRefresh also fetch the key if its copy is still valid */
-  #prefetch(key: Key, isRefresh: boolean, now: Tick, effects: Effects): void {
+  /** Fetches a key in the background. With `refresh`, it does so even if there is a valid copy. */
+  #prefetch(key: Key, now: Tick, effects: Effects, { refresh }: { readonly refresh: boolean }): void {
     const copy = this.#copies.peek(key);
-    if (!isRefresh && copy !== undefined && now < copy.expiresAt) return;
+    if (!refresh && copy !== undefined && now < copy.expiresAt) return;
     const openPrefetches = [...this.#queries.values()].filter(({ operation }) => operation === undefined);
     if (openPrefetches.length >= MAX_PREFETCHES || openPrefetches.some((query) => query.key === key)) return;
     this.#prefetchNumber -= 1;
     this.#queryReplicas(this.#prefetchNumber as RequestId, key, undefined, now, effects);
   }
 
+  /** Sends `borrow` to the key's replicas. Returns false if there are too few for a majority. */
   #queryReplicas(
     number: RequestId,
     key: Key,
@@ -204,12 +212,12 @@ export class Cache {
     effects: Effects,
   ): boolean {
     const { view, settings, incarnation } = this.#parts;
-    const quorumOfKey = findQuorum(view, key, 'majority');
-    if (quorumOfKey.isImpossible) return false;
+    const keyQuorum = findQuorum(view, key, 'majority');
+    if (keyQuorum.isImpossible) return false;
     const cachedRecord = this.#copies.peek(key)?.record;
     this.#queries.set(
       number,
-      new CacheQuery({ number, key, requestedAt: now, quorumOfKey, operation, cachedRecord }),
+      new CacheQuery({ number, key, requestedAt: now, keyQuorum, operation, cachedRecord }),
     );
     effects.setTimer(
       timer('operation', number),
@@ -222,19 +230,19 @@ export class Cache {
       key,
       ...(operation === undefined ? {} : { isRead: true }),
       ...(cachedRecord === undefined ? {} : { known: cachedRecord.version }),
-      ...targetIncarnations(quorumOfKey.replicas, view, settings),
+      ...targetIncarnations(keyQuorum.replicas, view, settings),
     };
-    for (const replica of quorumOfKey.replicas) effects.send(replica, message);
+    for (const replica of keyQuorum.replicas) effects.send(replica, message);
     return true;
   }
 
-  #readNormally({ number, operation }: CacheQuery, now: Tick, effects: Effects): void {
+  #fallBackToNormalRead({ number, operation }: CacheQuery, now: Tick, effects: Effects): void {
     this.#queries.delete(number);
     effects.cancelTimer(timer('operation', number));
     if (operation !== undefined) this.#parts.read(number, operation, now, effects);
   }
 
-  /** Asks another member for its most recently read keys: the one with the next higher identity that is up. */
+  /** Asks the next live member by ID for its most recently read keys, in order to warm up the cache. */
   #requestHotKeys(effects: Effects): void {
     const { id, view } = this.#parts;
     const presentMembers = view.others.filter((node) => view.isPresentMember(node));
@@ -243,4 +251,10 @@ export class Cache {
     this.#isWarmedUp = true;
     effects.send(peer, { kind: 'hot-keys-wanted' });
   }
+}
+
+function getCopyLifetime({ cacheCoherence, cacheTtlTicks, leaseTicks }: Settings): Ticks {
+  // With `validate`, a copy is never used without asking the replicas.
+  if (cacheCoherence === 'validate') return 0 as Ticks;
+  return cacheCoherence === 'lease' ? leaseTicks : cacheTtlTicks;
 }

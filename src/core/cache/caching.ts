@@ -15,14 +15,14 @@ import { CopyDirectory } from './copy-directory.ts';
 interface CachingParts extends CacheParts {
   readonly store: RecordStore;
   readonly log: WriteAheadLog;
-  /** The effects of the step in progress. */
+  /** Forwards to the effects of the current step. */
   readonly effects: Effects;
   readonly now: () => Tick;
 }
 
 /**
- * Both sides of caching at one node: the copies that it caches for its clients, and the directory of copies that
- * other nodes have of its records.
+ * Wires up both sides of caching on one node, and routes their messages: the `Cache` of records for its own
+ * clients, and the `CopyDirectory` that tracks which nodes have cached its records.
  */
 export class Caching {
   readonly cache: Cache;
@@ -37,11 +37,11 @@ export class Caching {
       settings,
       incarnation,
       now: now(),
-      send: (...options) => log.send(...options),
+      send: (acknowledgement, sendEffects) => log.send(acknowledgement, sendEffects),
     });
-    log.interceptAcknowledgement = (acknowledgement) => this.directory.holdsBack(acknowledgement);
+    log.interceptAcknowledgement = (acknowledgement) => this.directory.delayIfRevoking(acknowledgement);
     store.onAppended = (record) => this.directory.recordAppended(record, now(), effects);
-    store.addListener((_, __, record) => {
+    store.addListener((_key, _previousRecord, record) => {
       if (record !== undefined) this.directory.recordDurable(record, now(), effects);
     });
     this.#view = view;
@@ -72,7 +72,10 @@ export class Caching {
     this.cache.expire(request, now, effects);
   }
 
-  /** Replies to a query for a copy, as a replica. */
+  /**
+   * The replica side of `borrow`: returns the durable record, and registers the sender for change
+   * notifications.
+   */
   #lendCopy(from: NodeId, message: Extract<Message, { kind: 'borrow' }>, now: Tick, effects: Effects): void {
     const { queryNumber, incarnation, key, known, isRead } = message;
     const record = this.#store.get(key);

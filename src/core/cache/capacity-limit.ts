@@ -7,49 +7,50 @@ import type { RecordStore } from '../replication/record-store.ts';
 import type { Settings } from '../settings.ts';
 
 /**
- * Limits the values that a replica stores, by number or bytes, and evicts the least recently used ones.
- * Evicting is not deleting: no tombstone is written, and the next read restores the value if another replica
- * still has it. Tombstones are never evicted and do not count, because deleted values could return without
- * them.
+ * Caps the number or total size of a replica's values by evicting the least recently used ones. Eviction
+ * writes no tombstone, so a later read restores the value if another replica still has it. Tombstones do not
+ * count and are never evicted, because deleted values could come back without them.
  */
 export class CapacityLimit {
   readonly #store: RecordStore;
-  /** The keys of all values, in the order of their last use. */
-  readonly #byUse: Lru<Key, true>;
-  /** Keys beyond the limit, which `evict` will drop. */
-  readonly #surplus = new Set<Key>();
+  /** The keys of all values, in LRU order. */
+  readonly #lru: Lru<Key, true>;
+  /** The keys over the limit, which the next call to `evict` drops. */
+  readonly #keysToEvict = new Set<Key>();
 
   constructor(settings: Settings, store: RecordStore) {
     const { capacityEntries, capacityBytes } = settings;
     const toLimit = (setting: number) => (setting === 0 ? Number.POSITIVE_INFINITY : setting);
-    this.#byUse = new Lru({ entries: toLimit(capacityEntries), bytes: toLimit(capacityBytes) });
+    this.#lru = new Lru({ entries: toLimit(capacityEntries), bytes: toLimit(capacityBytes) });
     this.#store = store;
-    const recovered = [...store.records()].sort((a, b) => compareText(a.key, b.key));
-    for (const record of recovered) this.#add(record);
+    const recoveredRecords = [...store.records()].sort((a, b) => compareText(a.key, b.key));
+    for (const record of recoveredRecords) this.#add(record);
     store.addListener((key, _, record) => {
       if (record === undefined || record.value === null) {
-        this.#byUse.delete(key);
-        this.#surplus.delete(key);
+        this.#lru.delete(key);
+        this.#keysToEvict.delete(key);
       } else this.#add(record);
     });
   }
 
+  /** Marks a key as recently used. */
   recordUse(key: Key): void {
-    this.#byUse.use(key);
+    this.#lru.use(key);
   }
 
   /** Drops the values that exceed the limit. */
   evict(effects: Effects): void {
-    for (const key of this.#surplus) {
+    for (const key of this.#keysToEvict) {
       effects.note({ kind: 'record-evicted', key });
       this.#store.drop(key, effects);
     }
-    this.#surplus.clear();
+    this.#keysToEvict.clear();
   }
 
   #add({ key, value }: StoredRecord): void {
     if (value === null) return;
-    this.#surplus.delete(key);
-    for (const evicted of this.#byUse.put(key, true, key.length + value.length)) this.#surplus.add(evicted);
+    this.#keysToEvict.delete(key);
+    for (const evictedKey of this.#lru.put(key, true, key.length + value.length))
+      this.#keysToEvict.add(evictedKey);
   }
 }

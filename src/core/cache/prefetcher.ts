@@ -4,29 +4,29 @@ import type { StoredRecord } from '../record.ts';
 import type { Settings } from '../settings.ts';
 import type { Tick } from '../time.ts';
 
-/** A copy of the record that a quorum held; without a record if the quorum held none. */
+/** An entry of the coordinator's cache. `record` is undefined if the key was found not to exist. */
 export interface CachedCopy {
   readonly record: StoredRecord | undefined;
   /** When the replicas were asked. */
   readonly requestedAt: Tick;
-  /** The first tick at which the copy must not be used any more. */
+  /** The first tick at which the entry is no longer valid. */
   readonly expiresAt: Tick;
-  /** Whether the copy was prefetched and not read since. */
+  /** Whether the entry was prefetched and has not been read yet. */
   prefetched: boolean;
 }
 
-/** More successors than copies are kept, because a successor is only two keys. */
+/** The successor table may be this many times larger than the cache, because its entries are small. */
 const SUCCESSORS_PER_COPY = 4;
-/** A copy that is read during the last quarter of its lifetime is renewed. */
+/** With `refresh-ahead`, an entry that is read in the last quarter of its lifetime is fetched again. */
 const REFRESH_DIVISOR = 4;
 
 /**
- * Predicts from the reads of clients which keys will be read next. A wrong prediction only costs messages and
- * memory.
+ * Predicts which keys clients will read next, so that `Cache` can fetch them early. `cachePrefetch` selects
+ * the strategy. A wrong prediction only costs messages and memory.
  */
 export class Prefetcher {
   readonly #settings: Settings;
-  /** The key that was read after each key the last time. */
+  /** For each key, the key that was most recently read right after it. */
   readonly #successors: Lru<Key, Key>;
   #previousKey: Key | undefined;
 
@@ -37,12 +37,12 @@ export class Prefetcher {
   }
 
   /**
-   * The keys to fetch because this one is read.
-   * @param copy the copy that answers the read; undefined for a miss
+   * Returns the keys to prefetch in response to a read of `key`.
+   * @param copy the cache entry that answers the read, or undefined on a miss
    */
   keysToFetch(key: Key, copy: CachedCopy | undefined, now: Tick): readonly Key[] {
     const { cacheCoherence, cachePrefetch, prefetchDepth } = this.#settings;
-    // With this coherence every read asks the replicas anyway.
+    // With `validate`, every read contacts the replicas anyway.
     if (cacheCoherence === 'validate') return [];
     switch (cachePrefetch) {
       case 'sequential':
@@ -57,7 +57,9 @@ export class Prefetcher {
     }
   }
 
-  /** Learns the successor of the key that was read before, and follows the known successors of this one. */
+  /**
+   * Records `key` as the successor of the previous read, and returns the chain of its own known successors.
+   */
   #followSuccessors(key: Key, depth: number): readonly Key[] {
     if (this.#previousKey !== undefined && this.#previousKey !== key)
       this.#successors.put(this.#previousKey, key, 0);
@@ -73,8 +75,8 @@ export class Prefetcher {
 }
 
 /**
- * The next keys by number: `k10` after `k9`, and `page-008` after `page-007`; none for a key without a number
- * at its end.
+ * Returns the next `depth` keys by numeric suffix, such as `k10` after `k9` or `page-008` after `page-007`.
+ * Returns none if the key does not end in a digit.
  */
 function nextNumberedKeys(key: Key, depth: number): readonly Key[] {
   const digits = /[0-9]{1,9}$/.exec(key)?.[0];

@@ -20,49 +20,51 @@ export type RecordListener = (
 ) => void;
 
 /**
- * The state that the durable entries of a node's log lead to, applied in order. Invariant: applying
- * `toEntries()` of a state to an empty one gives the same state, so a snapshot is just a shorter log.
+ * Everything that a node has persisted: the result of applying its durable log entries in order.
+ * `WriteAheadLog` rebuilds it at startup and keeps it current.
+ *
+ * Invariant: applying `toEntries()` to an empty state reproduces this state, so a snapshot is just a shorter
+ * log.
  */
 export class DurableState {
   readonly records = new Map<Key, StoredRecord>();
-  /** The highest ballot promised for each key. Promises are never deleted. */
+  /** The highest consensus ballot promised for each key. Promises outlive the key's record. */
   readonly promises = new Map<Key, Version>();
   /** The other members of the ring, with their zones and weights. */
   readonly members = new Map<NodeId, Seat>();
   hints = new HintStore();
-  /** The keys of entries that the disk can no longer read; `undefined` stands for entries whose key is unknown. */
+  /** The keys of unreadable log entries. Contains `undefined` if the key of such an entry is unknown. */
   readonly lostKeys = new Set<Key | undefined>();
-  /** One entry for each unreadable one: several may concern the same key, or an unknown one. */
+  /** One `lost` placeholder per unreadable entry. Several may have the same key. */
   readonly #lostEntries: LogEntry[] = [];
 
-  /** The agreed ring; undefined if each node goes by its own failure detector. */
+  /** The current agreed set of ring owners. Undefined if there is none yet or `agreedRing` is off. */
   epoch: Epoch | undefined;
+  /** This node's latest Paxos vote on an epoch. */
   vote: EpochVote | undefined;
-  /** Votes on epochs up to this number may have been lost. */
+  /** The node must not vote on epochs up to this number, because it may have lost earlier votes on them. */
   abstainUpTo = 0;
-  /** Open ring change requests of operators, by `requestKey`. */
+  /** The open ring change requests from operators, by `requestKey`. */
   readonly changeRequests = new Map<string, RingChangeRequest>();
-  /** Every node that was ever a member for this one. Only without an agreed ring. */
+  /** Every node that this node has ever seen as a member. Only used if `agreedRing` is off. */
   readonly metNodes = new Set<NodeId>();
-  /** For each slice of the key space, the highest version of a tombstone that was purged there. */
+  /** The highest version of a purged tombstone in each slice (hash bucket) of the key space. */
   readonly #purgeFloors = new Map<number, Version>();
-  /**
-   * For each node that has lost entries: the newest incarnation to which this node has reported what it should hold.
-   */
+  /** The peers that this node has helped recover from a damaged disk, with their incarnation at the time. */
   readonly relearnedIncarnations = new Map<NodeId, number>();
-  /** The newest process that each node is known to run as, this node included. */
+  /** The latest process known to run as each node, including this one. */
   readonly processes = new Map<NodeId, ProcessIdentity>();
-  /** The highest counter of all versions and ballots in the log, including those that were deleted since. */
+  /** The highest counter of any version or ballot ever logged, even if its record has since been deleted. */
   counter = 0;
   /** Called after each change of a record. */
   readonly listeners: RecordListener[] = [];
 
-  /** How many entries are lost and not relearned. */
+  /** The number of unreadable entries that have not been recovered yet. */
   get lostEntryCount(): number {
     return this.#lostEntries.length;
   }
 
-  /** How many entries `toEntries()` returns. */
+  /** The number of entries that `toEntries()` would return. */
   get size(): number {
     const { records, promises, members, hints, metNodes, relearnedIncarnations } = this;
     const recordEntries = records.size + promises.size + hints.size;
@@ -137,7 +139,7 @@ export class DurableState {
         for (const key of entry.keys) this.#setRecord(key, undefined);
         return;
       case 'relearned':
-        // More entries were found lost since the relearning began: they are not relearned yet.
+        // If more entries were lost after that recovery began, the losses are still open.
         if (entry.losses !== this.lostEntryCount) return;
         this.#clearLosses();
         return;
@@ -147,8 +149,8 @@ export class DurableState {
   }
 
   /**
-   * Adopts an epoch. Keys have other owners now, which do not know what this node has purged, so all purge floors are
-   * void. A node that was not an owner all the time (`anew`) also discards its records.
+   * Adopts an epoch. Clears the purge floors, because the new owners of the keys do not know them. With
+   * `anew`, the node lost ownership at some point, and also discards its records, promises and hints.
    */
   #adoptEpoch({ epoch, anew }: Extract<LogEntry, { kind: 'epoch' }>): void {
     this.epoch = epoch;
@@ -161,8 +163,8 @@ export class DurableState {
   }
 
   /**
-   * Called when the node has relearned its records and promises. Votes cannot be relearned, so it abstains from every
-   * epoch that it may have voted on: up to the one after the newest epoch that it can have known.
+   * Marks all losses as recovered. Votes cannot be recovered, so after a loss of unknown content the node
+   * abstains from the next two epochs: it may have adopted the first and voted on the second.
    */
   #clearLosses(): void {
     if (this.hasUnidentifiedLoss) this.abstainUpTo = (this.epoch?.number ?? 0) + 2;
@@ -172,8 +174,8 @@ export class DurableState {
   }
 
   /**
-   * The version up to which this slice was purged: a key that is not held has no record at or below it.
-   * Undefined while entries are lost, because the node may have to store such records again.
+   * Returns the highest purged version in a slice. Returns undefined while entries are lost, because recovery
+   * may have to store older records again.
    */
   getPurgeFloor(slice: number): Version | undefined {
     return this.lostKeys.size > 0 ? undefined : this.#purgeFloors.get(slice);
@@ -194,6 +196,7 @@ export class DurableState {
     for (const listener of this.listeners) listener(key, previousRecord, newRecord);
   }
 
+  /** Returns the entries of a snapshot of this state. */
   toEntries(): readonly LogEntry[] {
     const { epoch, vote, abstainUpTo } = this;
     const entries: LogEntry[] = [
@@ -225,7 +228,7 @@ export class DurableState {
       ),
       ...Array.from(this.promises, ([key, ballot]): LogEntry => ({ kind: 'promise', key, ballot })),
     ];
-    // Records are nearly all of the entries.
+    // Records make up nearly all entries, so push them directly instead of copying them through a spread.
     for (const record of this.records.values()) entries.push({ kind: 'put', record });
     if (this.counter > 0) entries.push({ kind: 'counter', counter: this.counter });
     return entries;

@@ -8,15 +8,16 @@ import type { RingView } from '../ring/ring-view.ts';
 import { listVersions } from '../version.ts';
 import type { WriteAheadLog } from './write-ahead-log.ts';
 
-/** Keys in one page. The next page is sent when the node holds these. */
-const PAGE_KEYS = 256;
+/** The maximum number of keys in one reply. */
+const KEYS_PER_PAGE = 256;
 
 /**
- * Helps another replica that has lost log entries: reports which records it should hold, and from then on ignores
- * requests that target an earlier incarnation of it.
+ * The helper side of `Relearning`, the recovery of a replica with a damaged disk. It tells the recovering
+ * replica which records it should have, and from then on ignores requests that target an earlier incarnation
+ * (boot) of that replica.
  *
- * So no coordinator can make up a quorum from a reply that the earlier incarnation sent and a later reply of this
- * node, which would be a write that the other replica has not relearned. This needs no clock, and it survives
+ * Without that rule, a coordinator could combine an acknowledgement from before the damage with a later one
+ * from this node, and commit a write that the recovery has missed. The rule needs no clock and survives
  * restarts.
  */
 export class RelearningSource {
@@ -24,7 +25,7 @@ export class RelearningSource {
   readonly #view: RingView;
   readonly #store: RecordStore;
   readonly #log: WriteAheadLog;
-  /** For each node that has relearned: the incarnation that got the report, even if that is not durable yet. */
+  /** The incarnation of each peer that this node has helped, including those not durable yet. */
   readonly #relearnedIncarnations: Map<NodeId, number>;
 
   constructor(options: {
@@ -40,7 +41,9 @@ export class RelearningSource {
     this.#relearnedIncarnations = new Map(options.log.state.relearnedIncarnations);
   }
 
-  /** Whether a request targets no incarnation that ended before its node relearned. */
+  /**
+   * Returns false if the request targets any replica in an incarnation from before that replica's recovery.
+   */
   acceptsTargets({ incarnations }: TargetIncarnations): boolean {
     if (incarnations === undefined || this.#relearnedIncarnations.size === 0) return true;
     return incarnations.every(
@@ -49,30 +52,29 @@ export class RelearningSource {
   }
 
   /**
-   * Reports a page of the keys that the asking node should hold. A node that does not know which of its own
-   * entries are lost cannot report.
+   * Replies with one page of the keys that the sender should have. Does not reply if this node has itself
+   * lost entries with unknown keys.
    */
   recall(from: NodeId, message: Extract<Message, { kind: 'recall' }>, effects: Effects): void {
     const { after, incarnation } = message;
-    // A node that is not on this node's ring owns nothing here; an empty page would tell it that it should hold
-    // nothing.
     const { lostKeys, hasUnidentifiedLoss } = this.#log.state;
+    // Ignore non-members: an empty page would wrongly tell them that they have nothing to recover.
     if (hasUnidentifiedLoss || !this.#view.isMember(from)) return;
     this.#rejectEarlierIncarnations(from, incarnation, effects);
-    const isOwnedByAsker = (key: Key | undefined): key is Key =>
+    const isRemainingKeyOfSender = (key: Key | undefined): key is Key =>
       key !== undefined &&
       (after === undefined || compareText(key, after) > 0) &&
       this.#view.getReplicas(key).includes(from);
-    const owned = this.#store.keysWithPromises().filter(isOwnedByAsker);
-    const page = owned.slice(0, PAGE_KEYS);
-    const upTo = owned.length > PAGE_KEYS ? page.at(-1) : undefined;
-    // Includes records that are not durable yet: they were requested before this node began to ignore the
-    // earlier incarnation.
+    const senderKeys = this.#store.keysWithPromises().filter(isRemainingKeyOfSender);
+    const page = senderKeys.slice(0, KEYS_PER_PAGE);
+    const upTo = senderKeys.length > KEYS_PER_PAGE ? page.at(-1) : undefined;
+    // Include records that are not durable yet. They were accepted before the earlier incarnation was fenced
+    // off.
     const entries = listVersions(page, (key) => this.#store.newest(key)?.version);
-    const promises = listVersions(page, (key) => this.#store.promisedTo(key));
+    const promises = listVersions(page, (key) => this.#store.getPromise(key));
     const members = [this.#self, ...this.#view.others];
     const lostKeysOfPage = [...lostKeys]
-      .filter(isOwnedByAsker)
+      .filter(isRemainingKeyOfSender)
       .filter((key) => upTo === undefined || compareText(key, upTo) <= 0)
       .sort(compareText);
     const reply: Message = {

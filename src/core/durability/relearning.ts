@@ -16,17 +16,18 @@ const RELEARN_TIMER = timer('relearn');
 type Recalled = Extract<Message, { kind: 'recalled' }>;
 
 /**
- * Recovers a replica whose disk has lost log entries.
+ * Recovers ("relearns") the records of a replica whose disk has lost log entries. `RelearningSource` is the
+ * other side.
  *
- * The replica may have acknowledged writes that it no longer knows. So it answers neither reads nor writes of any key
- * that the lost entries may concern, as if it were down; it only stores copies that others send. Meanwhile the other
- * owners report which records it should hold. After N − W + 1 of them have reported on a key, each acknowledged write
- * is known to at least one of them, so the replica answers for the key again.
+ * 1. The replica stops answering reads and writes for any key that may be affected, because it may have
+ * acknowledged writes that it no longer has. It still stores records that other nodes send.
+ * 2. It waits one operation timeout, so that most coordinators learn of its new incarnation (boot).
+ * 3. It pages through each other owner's list of the keys that it should have (`recall`), and fetches the
+ * missing records and promises.
+ * 4. It serves a key again once N − W + 1 of the key's replicas have reported, and logs the recovery as
+ * complete once all owners have.
  *
- * Acknowledgements of its earlier incarnation may still be under way. `RelearningSource` makes sure that no
- * coordinator counts them together with a reply of an owner that has reported. The replica starts to ask only after
- * most coordinators have heard of its new incarnation, because owners that have reported ignore requests to the
- * earlier one.
+ * Invariant: every write quorum includes one of those N − W + 1 replicas, so no acknowledged write is missed.
  * Source: Michael et al., "Recovering shared objects without stable storage", DISC 2017.
  */
 export class Relearning {
@@ -36,22 +37,25 @@ export class Relearning {
   readonly #view: RingView;
   readonly #store: RecordStore;
   readonly #log: WriteAheadLog;
-  /** Whether this node has dropped everything that the member has purged. */
+  /**
+   * Returns whether anti-entropy with `member` has completed, which drops any values that the member has
+   * purged.
+   */
   readonly #hasCompared: (member: NodeId) => boolean;
   readonly #repropose: Repropose;
-  /** Keys whose value was decided again since this node started. */
-  readonly #reproposed = new Set<Key>();
-  /** Members that have reported everything; this node holds all of it, durably. */
+  /** The keys that have been rewritten through consensus since startup. */
+  readonly #reproposedKeys = new Set<Key>();
+  /** The peers whose complete key lists are now durably stored here. */
   readonly #finishedPeers = new Set<NodeId>();
-  /** The members of the ring as each reporting member sees them. */
+  /** Each reporting peer's view of the ring members. */
   readonly #membersByPeer = new Map<NodeId, readonly NodeId[]>();
-  /** The last key up to which each member has reported. */
-  readonly #progress = new Map<NodeId, Key>();
+  /** The paging cursor for each peer: the last key of its last completed page. */
+  readonly #cursors = new Map<NodeId, Key>();
   /**
-   * The latest page of each member while some of its records are missing here. Asking for a page again would
-   * only find newer versions.
+   * Each peer's current page, kept until all of its records have arrived. `missingCount` is the number of
+   * records that were missing at the last request.
    */
-  readonly #openPages = new Map<NodeId, Recalled & { readonly missing: number }>();
+  readonly #openPages = new Map<NodeId, Recalled & { readonly missingCount: number }>();
   #isFinished = false;
 
   constructor(options: {
@@ -74,7 +78,7 @@ export class Relearning {
     this.#repropose = options.repropose;
   }
 
-  /** Whether this replica still knows every record of the key that it has acknowledged. */
+  /** Returns whether this replica may serve the key: it has not lost it, or has recovered it. */
   canAnswerFor(key: Key): boolean {
     const { lostKeys } = this.#log.state;
     if (lostKeys.size === 0 || !this.#settings.vouchForWhole) return true;
@@ -86,14 +90,14 @@ export class Relearning {
     return finishedCount > replicas.length - this.#view.quorum;
   }
 
-  /** Whether this replica still knows every record that it has acknowledged, of any key. */
+  /** Whether this replica has no unrecovered losses. */
   get canAnswerForAll(): boolean {
     return !this.#settings.vouchForWhole || this.#log.state.lostKeys.size === 0;
   }
 
   /**
-   * Whether this node can rely on the ring that it has read from its disk. It cannot if it does not know what a lost
-   * entry was about, since that may have been a member or an epoch.
+   * Whether the ring read from disk can be trusted. It cannot if an entry of unknown content was lost,
+   * because that may have been a membership or epoch change.
    */
   get knowsRing(): boolean {
     const { lostKeys } = this.#log.state;
@@ -105,49 +109,47 @@ export class Relearning {
       effects.setTimer(RELEARN_TIMER, this.#settings.operationTimeoutTicks);
   }
 
-  /** Asks again every member that has not reported everything. */
+  /**
+   * Called periodically during recovery. Retries the requests to all peers that have not finished reporting.
+   */
   elapsed(now: Tick, effects: Effects): void {
     if (this.#log.state.lostKeys.size === 0) return;
     for (const key of this.#keysToRepropose)
-      this.#repropose(key, now, effects, () => this.#reproposed.add(key));
+      this.#repropose(key, now, effects, () => this.#reproposedKeys.add(key));
     for (const member of this.#possibleOwners())
       if (!this.#finishedPeers.has(member)) this.#requestMissing(member, effects);
     this.#finishIfDone(effects);
     effects.setTimer(RELEARN_TIMER, this.#settings.offerRetryTicks);
   }
 
-  /** An owner reports one page of the records that this node should hold. */
+  /** Handles one page of the keys that this node should have. */
   recalled(from: NodeId, message: Recalled, effects: Effects): void {
-    // An owner that does not see this node on its ring cannot know what it should hold.
+    // A peer whose ring does not include this node cannot know which keys belong here.
     if (!message.members.includes(this.#self)) return;
-    // An owner that has lost entries of the same key cannot report on it. An owner with any losses also has no
-    // purge floors, by which this node would notice records that were purged; if this node does not know its
-    // lost keys, it depends on them.
+    // Ignore a peer that has lost one of the same keys. If our own lost keys are unknown, ignore a peer with
+    // any losses: it has no purge floors, which we would need in order to detect purged records.
     const { lostKeys } = this.#log.state;
-    const theirLostKeys = message.lostKeys;
+    const peerLostKeys = message.lostKeys;
     if (
-      theirLostKeys !== undefined &&
-      (this.#log.state.hasUnidentifiedLoss || theirLostKeys.some((key) => lostKeys.has(key)))
+      peerLostKeys !== undefined &&
+      (this.#log.state.hasUnidentifiedLoss || peerLostKeys.some((key) => lostKeys.has(key)))
     )
       return;
-    if (
-      message.after !== this.#progress.get(from) ||
-      this.#finishedPeers.has(from) ||
-      this.#openPages.has(from)
-    )
-      return;
+    const isExpectedPage = message.after === this.#cursors.get(from);
+    if (!isExpectedPage || this.#finishedPeers.has(from) || this.#openPages.has(from)) return;
     this.#membersByPeer.set(from, message.members);
     for (const { key, version } of message.promises) this.#adoptPromise(key, version, effects);
-    this.#openPages.set(from, { ...message, missing: message.entries.length + 1 });
+    // One more than can be missing, so that the first check counts as progress.
+    this.#openPages.set(from, { ...message, missingCount: message.entries.length + 1 });
     this.#requestMissing(from, effects);
   }
 
   /**
-   * Takes over a promise that another owner reports. A ballot that counted was promised by a majority, so at least one
-   * of the reporting owners knows each promise that this replica has lost.
+   * Adopts a promise that a peer reports. Any ballot that took effect was promised by a majority, so at least
+   * one reporting peer knows it.
    */
   #adoptPromise(key: Key, ballot: Version, effects: Effects): void {
-    const promised = this.#store.promisedTo(key);
+    const promised = this.#store.getPromise(key);
     if (!this.#mayHaveLost(key) || (promised !== undefined && compareVersion(promised, ballot) >= 0)) return;
     this.#store.promise(key, ballot, effects);
   }
@@ -158,47 +160,48 @@ export class Relearning {
   }
 
   /**
-   * Whether the replica holds a record below a ballot that it may have promised. It may have forgotten the
-   * promise and accepted the record afterwards, without the proposer of that ballot knowing. Reproposing the
-   * value ends this: a majority of the others accepts it under a higher ballot, without the vote of this
-   * replica.
+   * Returns whether the key's record is below a promised ballot, and the key may have been lost. The replica
+   * may then have forgotten the promise and accepted the record in violation of it. Reproposing fixes that: a
+   * majority of the other replicas accepts the value under a higher ballot.
    */
   #mayHaveBrokenPromise(key: Key): boolean {
-    if (!this.#mayHaveLost(key) || this.#reproposed.has(key)) return false;
+    if (!this.#mayHaveLost(key) || this.#reproposedKeys.has(key)) return false;
     const record = this.#store.newest(key);
-    const promised = this.#store.promisedTo(key);
+    const promised = this.#store.getPromise(key);
     return record !== undefined && promised !== undefined && compareVersion(record.version, promised) < 0;
   }
 
-  /** Keys that this replica owns and that must be reproposed. */
+  /** The keys owned by this replica that must be reproposed before it serves them. */
   get #keysToRepropose(): readonly Key[] {
     return this.#store
       .keys()
       .filter((key) => this.#mayHaveBrokenPromise(key) && this.#view.getReplicas(key).includes(this.#self));
   }
 
-  /** Requests the records of the page that are still missing, or the next page if there are none. */
+  /**
+   * Requests the missing records of the peer's current page. If none are missing, moves on to the next page.
+   */
   #requestMissing(from: NodeId, effects: Effects): void {
     const page = this.#openPages.get(from);
     const missingEntries = page?.entries.filter(({ key, version }) => {
       const record = this.#store.get(key);
       return record === undefined || compareVersion(record.version, version) < 0;
     });
-    // No record has arrived since the last request: the missing ones may be gone at that member, so ask for the
-    // page again.
-    if (page === undefined || missingEntries === undefined || missingEntries.length === page.missing) {
+    // Request a page if there is none, or if nothing has arrived since the last request: the peer may no
+    // longer have the missing records.
+    if (page === undefined || missingEntries === undefined || missingEntries.length === page.missingCount) {
       this.#openPages.delete(from);
-      effects.send(from, { kind: 'recall', after: this.#progress.get(from), incarnation: this.#incarnation });
+      effects.send(from, { kind: 'recall', after: this.#cursors.get(from), incarnation: this.#incarnation });
       return;
     }
     if (missingEntries.length > 0) {
-      this.#openPages.set(from, { ...page, missing: missingEntries.length });
+      this.#openPages.set(from, { ...page, missingCount: missingEntries.length });
       effects.send(from, { kind: 'offered', held: [], wanted: missingEntries });
       return;
     }
     this.#openPages.delete(from);
     if (page.upTo !== undefined) {
-      this.#progress.set(from, page.upTo);
+      this.#cursors.set(from, page.upTo);
       this.#requestMissing(from, effects);
     } else {
       this.#finishedPeers.add(from);
@@ -206,7 +209,7 @@ export class Relearning {
     }
   }
 
-  /** All members of the ring as this node or one of the reporting members sees it. */
+  /** Returns the other nodes that are ring members in this node's view or in any reporting peer's view. */
   #possibleOwners(): readonly NodeId[] {
     const owners = new Set(this.#view.others);
     for (const members of this.#membersByPeer.values()) for (const member of members) owners.add(member);
@@ -215,7 +218,7 @@ export class Relearning {
   }
 
   #finishIfDone(effects: Effects): void {
-    // Each reporting member must be on this node's ring, or reads would look for its keys elsewhere.
+    // Every peer must also be in this node's ring, or this node would still route keys to the wrong replicas.
     const isDone = (member: NodeId) =>
       this.#finishedPeers.has(member) && this.#view.isMember(member) && this.#hasCompared(member);
     if (this.#finishedPeers.size === 0 || this.#isFinished || !this.#possibleOwners().every(isDone)) return;

@@ -10,45 +10,51 @@ import type { Settings } from '../settings.ts';
 import { DurableState } from './durable-state.ts';
 
 /**
- * Estimated memory for an entry that is not durable yet and for the acknowledgement that waits for it, without key
- * and value. Unit: bytes.
+ * The estimated memory in bytes for an unsynced entry and its waiting acknowledgement, excluding key and
+ * value.
  */
 const ENTRY_BYTES = 500;
 
-/** A message that is sent only once everything that the node has appended so far is durable. */
+/** A message that must not be sent until everything that the node has appended so far is durable. */
 export interface Acknowledgement {
   readonly to: NodeId;
   readonly message: Message;
+  /** Trace notes to record when the message is sent. */
   readonly notes?: readonly Note[];
   /** The keys whose records the message contains or confirms, if any. */
   readonly keys?: readonly Key[];
 }
 
-type SnapshotSettings = Pick<Settings, 'snapshotAfterEntries' | 'snapshotGrowth' | 'acknowledgeDurable'>;
+type LogSettings = Pick<Settings, 'snapshotAfterEntries' | 'snapshotGrowth' | 'acknowledgeDurable'>;
 
 /**
- * The write-ahead log of a node: what was appended, how much of that is durable, and which acknowledgements
- * wait for it.
+ * The node's side of its write-ahead log. The driver does the actual disk I/O.
  *
- * No acknowledgement is sent until all entries appended before it are durable. A long log is replaced by a
- * snapshot of the durable state. The old log is deleted only after the snapshot is durable, so no crash can
- * lose both.
- * Source: Ongaro, Ousterhout, Raft, ATC 2014, §7 (log compaction).
+ * 1. `append` passes an entry to the driver, and `acknowledge` queues a message behind it.
+ * 2. The driver syncs the entry and calls back through `markDurable`.
+ * 3. The entry is applied to `state`, and the messages that were waiting for it are sent.
+ *
+ * Invariant: no acknowledgement is sent until all entries appended before it are durable.
+ *
+ * A long log is compacted into a snapshot of `state`. The driver deletes the old entries only after the
+ * snapshot is durable, so a crash cannot lose both.
+ * Source: Ongaro and Ousterhout, Raft, ATC 2014, §7 (log compaction).
  */
 export class WriteAheadLog {
-  /** The state after all durable entries. */
+  /** The result of applying all durable entries. */
   readonly state = new DurableState();
   /**
-   * An optional hook, called before each acknowledgement is sent. By returning true it takes responsibility for
-   * sending the acknowledgement later.
+   * A hook that runs before each acknowledgement is sent. If it returns true, it must send the
+   * acknowledgement itself later. Cache leases use it to delay replies.
    */
   interceptAcknowledgement: ((acknowledgement: Acknowledgement) => boolean) | undefined;
-  readonly #settings: SnapshotSettings;
+  readonly #settings: LogSettings;
   /** Entries that were appended but are not durable yet, in order. */
-  readonly #unsynced = new Queue<{
+  readonly #unsyncedEntries = new Queue<{
     readonly entry: LogEntry;
     readonly onDurable: (() => void) | undefined;
   }>();
+  /** Acknowledgements waiting for the entry at `index` to become durable, in order. */
   readonly #waitingAcknowledgements = new Queue<{
     readonly index: number;
     readonly acknowledgement: Acknowledgement;
@@ -57,36 +63,39 @@ export class WriteAheadLog {
   #batch: Acknowledgement[] | undefined;
   #nextIndex: number;
   #unsyncedBytes = 0;
-  /** How many durable entries the log has, including those of its snapshot. */
+  /** The number of durable entries on disk, including those in the snapshot. */
   #entryCount: number;
-  /** The snapshot that is being written: how many entries it has, and how many it replaces. */
-  #snapshot: { readonly upTo: number; readonly entries: number; readonly replaces: number } | undefined;
+  /** The snapshot being written, if any. */
+  #snapshotInProgress:
+    | { readonly upTo: number; readonly entryCount: number; readonly replacedCount: number }
+    | undefined;
 
-  constructor(recovered: RecoveredLog, settings: SnapshotSettings) {
+  constructor(recovered: RecoveredLog, settings: LogSettings) {
     this.#settings = settings;
     for (const entry of recovered.entries) this.state.apply(entry);
     this.#nextIndex = recovered.nextIndex;
     this.#entryCount = recovered.entries.length;
   }
 
-  /** How many entries were ever made durable, which is the index of the next one to become durable. */
+  /** The number of entries that ever became durable, which is also the index of the next entry to do so. */
   get durableLength(): number {
-    return this.#nextIndex - this.#unsynced.length;
+    return this.#nextIndex - this.#unsyncedEntries.length;
   }
 
-  /** Estimates the memory for entries that are not durable yet. It grows while the disk is full or slow. */
+  /** The estimated memory used by entries that are not durable yet. Grows while the disk is full or slow. */
   get unsyncedBytes(): number {
     return this.#unsyncedBytes;
   }
 
   /**
-   * @param onDurable called when the entry is durable and applied, before the acknowledgements that wait for it
-   * are sent
+   * Appends an entry. It is applied to `state` only once it is durable.
+   * @param onDurable called after the entry is applied, and before the acknowledgements waiting for it are
+   * sent
    */
   append(entry: LogEntry, effects: Effects, onDurable?: () => void): void {
     const index = this.#nextIndex;
     this.#nextIndex += 1;
-    this.#unsynced.push({ entry, onDurable });
+    this.#unsyncedEntries.push({ entry, onDurable });
     this.#unsyncedBytes += estimateBytes(entry);
     effects.append(index, entry);
   }
@@ -94,7 +103,7 @@ export class WriteAheadLog {
   /** Sends the message now, or as soon as everything appended before is durable. */
   acknowledge(acknowledgement: Acknowledgement, effects: Effects): void {
     if (this.#batch !== undefined) this.#batch.push(acknowledgement);
-    else if (this.#unsynced.length === 0 || !this.#settings.acknowledgeDurable)
+    else if (this.#unsyncedEntries.length === 0 || !this.#settings.acknowledgeDurable)
       this.send(acknowledgement, effects);
     else this.#waitingAcknowledgements.push({ index: this.#nextIndex - 1, acknowledgement });
   }
@@ -125,8 +134,8 @@ export class WriteAheadLog {
 
   /** Called when the disk reports that all entries up to and including `index` are durable. */
   markDurable(index: number, effects: Effects): void {
-    for (let durable = this.durableLength; durable <= index; durable += 1) {
-      const next = this.#unsynced.shift();
+    for (let entryIndex = this.durableLength; entryIndex <= index; entryIndex += 1) {
+      const next = this.#unsyncedEntries.shift();
       if (next === undefined) break;
       this.#unsyncedBytes -= estimateBytes(next.entry);
       this.state.apply(next.entry);
@@ -143,11 +152,11 @@ export class WriteAheadLog {
 
   /** Called when the disk reports that the snapshot replacing all entries before `upTo` is durable. */
   markSnapshotDurable(upTo: number, effects: Effects): void {
-    const writtenSnapshot = this.#snapshot;
-    assert(writtenSnapshot?.upTo === upTo, 'a snapshot that was not asked for, up to', upTo);
-    this.#snapshot = undefined;
-    this.#entryCount -= writtenSnapshot.replaces - writtenSnapshot.entries;
-    effects.note({ kind: 'log-shortened', from: writtenSnapshot.replaces, to: writtenSnapshot.entries });
+    const snapshot = this.#snapshotInProgress;
+    assert(snapshot?.upTo === upTo, 'a snapshot that was not asked for, up to', upTo);
+    this.#snapshotInProgress = undefined;
+    this.#entryCount -= snapshot.replacedCount - snapshot.entryCount;
+    effects.note({ kind: 'log-shortened', from: snapshot.replacedCount, to: snapshot.entryCount });
     this.#snapshotIfLong(effects);
   }
 
@@ -165,11 +174,11 @@ export class WriteAheadLog {
    */
   #snapshotIfLong(effects: Effects): void {
     const { snapshotAfterEntries, snapshotGrowth } = this.#settings;
-    if (snapshotAfterEntries === 0 || this.#snapshot !== undefined) return;
+    if (snapshotAfterEntries === 0 || this.#snapshotInProgress !== undefined) return;
     if (this.#entryCount <= Math.max(snapshotAfterEntries, snapshotGrowth * this.state.size)) return;
     const entries = this.state.toEntries();
     const upTo = this.durableLength;
-    this.#snapshot = { upTo, entries: entries.length, replaces: this.#entryCount };
+    this.#snapshotInProgress = { upTo, entryCount: entries.length, replacedCount: this.#entryCount };
     effects.snapshot(upTo, entries);
   }
 }

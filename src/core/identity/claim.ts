@@ -12,23 +12,30 @@ import { toProcessEntry } from './process-entry.ts';
 type ClaimedMessage = Extract<IdentityMessage, { readonly kind: 'claimed' }>;
 
 /**
- * The claim of this process to be the node that its disk names. The other owners of the ring decide: each of
- * them grants one process, and a majority is needed, so two processes cannot both be granted while the owners
- * are up. An owner that was silent for long is not needed; otherwise one dead machine and one restart would
- * stop a ring of three.
+ * A starting process's claim to the node ID on its disk. Claims keep two processes from running as the same
+ * node after a data directory has been copied or restored from a backup.
+ *
+ * 1. The process logs its identity, and sends `claim` to the other ring owners.
+ * 2. Each owner's `Registrar` replies `granted`, `taken` or `outdated`.
+ * 3. On `outdated`, the process marks its disk as damaged and claims again as a later incarnation (boot).
+ * 4. The claim is granted once a majority of the other owners agree.
+ *
+ * After `suspectAfterTicks` without a refusal, the process may count its own vote toward a majority of all
+ * owners. Otherwise one dead machine plus one restart would halt a three-node ring.
  */
 export class Claim {
   readonly #options: NodeOptions;
   readonly #log: WriteAheadLog;
-  /** The process that used this disk last; undefined if the disk names none. */
+  /** The previous process that used this disk, if the disk records one. */
   readonly #predecessor: ProcessIdentity | undefined;
-  /** Length of the log when this process started. */
+  /** The length of the log at startup. */
   readonly #initialLogLength: number;
   readonly #startedAt: Tick;
-  /** This process, as it claims to run as the node. */
+  /** The identity that this process claims. */
   #process: ProcessIdentity;
-  #relearns = false;
+  #isRelearning = false;
   #epoch: Epoch | undefined;
+  /** The latest reply from each owner. */
   readonly #verdicts = new Map<NodeId, { readonly verdict: ClaimVerdict; readonly receivedAt: Tick }>();
 
   constructor(options: NodeOptions, processNonce: number, log: WriteAheadLog, now: Tick) {
@@ -55,71 +62,74 @@ export class Claim {
     return this.#process.incarnation;
   }
 
-  /** Whether the disk is older than what other nodes remember, so that the process must relearn what it lacks. */
+  /**
+   * Whether the disk turned out to be outdated, so that the node must recover its data from the other owners.
+   */
   get relearns(): boolean {
-    return this.#relearns;
+    return this.#isRelearning;
   }
 
-  /** Whether an owner has refused the claim lately, because another process runs as this node. */
+  /**
+   * Returns whether an owner has recently refused the claim because another process is running as this node.
+   */
   isTaken(now: Tick): boolean {
     return this.#registrars.some((id) => this.#isRefusedBy(id, now));
   }
 
   /**
-   * Writes the identity of this process to its disk, so that the next process on that disk can prove that it is
-   * the successor.
+   * Logs this process's identity, so that the next process on this disk can prove that it is the successor.
    */
   start(effects: Effects): void {
     this.#log.append(toProcessEntry(this.#options.id, this.#process), effects);
   }
 
   /**
-   * Claims the node at every owner that has not granted it yet, after the process identity is durable. Also asks
-   * for the ring, which names the owners.
+   * Sends the claim to every owner that has not granted it yet, once the identity is durable. Also gossips
+   * the epoch number, in order to learn of newer owners.
    */
   sendClaim(effects: Effects): void {
     const state = {
       predecessor: this.#predecessor,
-      relearns: this.#relearns,
+      relearns: this.#isRelearning,
       logLength: this.#initialLogLength,
     };
     for (const to of this.#registrars) {
       effects.send(to, { kind: 'epoch', number: this.#epoch?.number ?? 0 });
-      if (this.#verdicts.get(to)?.verdict !== 'granted') this.#send(to, state, effects);
+      if (this.#verdicts.get(to)?.verdict !== 'granted') this.#sendClaimTo(to, state, effects);
     }
   }
 
   /**
-   * Once granted: tells the owners how long the log is now. Owners that have joined since also learn which
-   * process the node is.
+   * Called periodically after the grant. Reports the current log length, which lets the owners recognize an
+   * older copy of this disk, and introduces this process to new owners.
    */
   reportLogLength(effects: Effects): void {
     const { durableLength: logLength } = this.#log;
     for (const to of this.#registrars)
-      this.#send(to, { predecessor: this.#process, relearns: false, logLength }, effects);
+      this.#sendClaimTo(to, { predecessor: this.#process, relearns: false, logLength }, effects);
   }
 
-  /** Takes over a newer epoch of this cluster. */
+  /** Adopts `epoch` if it is newer and belongs to this cluster. */
   updateEpoch(epoch: Epoch): void {
     const isNewer = epoch.number > (this.#epoch?.number ?? 0);
     if (isNewer && isSameCluster(epoch, this.#options.settings.cluster, this.#epoch)) this.#epoch = epoch;
   }
 
-  /** @returns whether the owner has changed its verdict about this process */
+  /** Records an owner's reply. Returns whether it differs from that owner's previous verdict. */
   receive(from: NodeId, { claimant, verdict }: ClaimedMessage, now: Tick): boolean {
     if (!isSameProcess(this.#process, claimant)) return false;
-    const previous = this.#verdicts.get(from)?.verdict;
+    const previousVerdict = this.#verdicts.get(from)?.verdict;
     this.#verdicts.set(from, { verdict, receivedAt: now });
-    return previous !== verdict;
+    return previousVerdict !== verdict;
   }
 
   /**
-   * An owner remembers a newer disk of this node. The process continues as a later incarnation, and relearns what it
-   * should hold.
+   * Called when an owner knows of a newer disk for this node. Marks the log as damaged, which triggers
+   * recovery, and restarts the claim with a higher incarnation.
    */
   relearn(newestIncarnation: number, effects: Effects): void {
-    if (!this.#relearns) this.#log.append({ kind: 'lost', key: undefined }, effects);
-    this.#relearns = true;
+    if (!this.#isRelearning) this.#log.append({ kind: 'lost', key: undefined }, effects);
+    this.#isRelearning = true;
     this.#process = {
       ...this.#process,
       incarnation: Math.max(newestIncarnation, this.#process.incarnation) + 1,
@@ -128,39 +138,43 @@ export class Claim {
     this.start(effects);
   }
 
+  /**
+   * Returns whether the claim is granted by the current owners and, during a ring change, by the target
+   * owners.
+   */
   isGranted(now: Tick): boolean {
     if (this.#epoch === undefined) return false;
     const { owners, target = owners } = this.#epoch;
     return this.#isGrantedBy(owners, now) && this.#isGrantedBy(target, now);
   }
 
-  /** Whether a majority of the other owners knows a later process of this node. */
+  /** Whether a majority of the other owners have accepted a later process as this node. */
   get isSuperseded(): boolean {
-    const others = this.#excludeSelf(this.#epoch?.owners ?? []);
-    return 2 * this.#count(others, 'outdated') > others.length;
+    const otherOwners = this.#excludeSelf(this.#epoch?.owners ?? []);
+    return 2 * this.#countVerdicts(otherOwners, 'outdated') > otherOwners.length;
   }
 
   #isGrantedBy(owners: readonly Owner[], now: Tick): boolean {
-    const others = this.#excludeSelf(owners);
-    const granted = this.#count(others, 'granted');
-    if (others.length === 0 || 2 * granted > others.length) return true;
-    const ownVotes = owners.length - others.length;
+    const otherOwners = this.#excludeSelf(owners);
+    const grantCount = this.#countVerdicts(otherOwners, 'granted');
+    if (otherOwners.length === 0 || 2 * grantCount > otherOwners.length) return true;
+    const ownVotes = owners.length - otherOwners.length;
     const hasWaited = now - this.#startedAt >= this.#options.settings.suspectAfterTicks;
     return (
       hasWaited &&
-      2 * (granted + ownVotes) > owners.length &&
-      !others.some((id) => this.#isRefusedBy(id, now))
+      2 * (grantCount + ownVotes) > owners.length &&
+      !otherOwners.some((id) => this.#isRefusedBy(id, now))
     );
   }
 
-  /** A refusal counts only for a time, since the other process may be down by now. */
+  /** A refusal expires after a while, because the other process may have died. */
   #isRefusedBy(id: NodeId, now: Tick): boolean {
     const reply = this.#verdicts.get(id);
     return reply?.verdict === 'taken' && now - reply.receivedAt < this.#options.settings.suspectAfterTicks;
   }
 
-  #count(among: readonly NodeId[], verdict: ClaimVerdict): number {
-    return among.filter((id) => this.#verdicts.get(id)?.verdict === verdict).length;
+  #countVerdicts(nodes: readonly NodeId[], verdict: ClaimVerdict): number {
+    return nodes.filter((id) => this.#verdicts.get(id)?.verdict === verdict).length;
   }
 
   #excludeSelf(owners: readonly Owner[]): readonly NodeId[] {
@@ -173,7 +187,7 @@ export class Claim {
     return this.#options.introducers.filter((id) => id !== this.#options.id);
   }
 
-  #send(
+  #sendClaimTo(
     to: NodeId,
     state: {
       readonly predecessor: ProcessIdentity | undefined;

@@ -8,8 +8,8 @@ export interface ProcessIdentity {
 }
 
 /**
- * An owner's reply to a claim. `taken`: another process runs as this node. `outdated`: the claiming disk is older than
- * another one of the same node.
+ * An owner's reply to a claim. `taken`: another process is running as this node. `outdated`: the claimant's
+ * disk is an old copy.
  */
 export type ClaimVerdict = 'granted' | 'taken' | 'outdated';
 
@@ -22,8 +22,8 @@ export type IdentityMessage =
       /** The previous process that used this disk; absent if the disk records none. */
       readonly predecessor?: ProcessIdentity;
       /**
-       * Set if the process knows that its disk is incomplete, and so relies on nothing that an earlier incarnation
-       * did.
+       * Set if the claimant knows that its disk is incomplete, and will recover its data from the other
+       * owners.
        */
       readonly relearns?: true;
       /**
@@ -32,6 +32,7 @@ export type IdentityMessage =
        */
       readonly logLength: number;
     }
+  /** The reply to `claim`. */
   | {
       readonly kind: 'claimed';
       /** Echoed from the claim that this message answers. */

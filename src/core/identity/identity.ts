@@ -8,12 +8,15 @@ import { Claim } from './claim.ts';
 import type { IdentityMessage } from './identity-message.ts';
 import { Registrar } from './registrar.ts';
 
-/** Decides which process runs as this node, and takes part in the decisions about other nodes. */
+/**
+ * Ensures that only one process runs as each node, even if a data directory is copied. Combines the two roles
+ * of a process: `Claim` asks the other ring owners for its own node ID, and `Registrar` answers their claims.
+ * It opens the write-ahead log, because it runs before the `Node` exists.
+ */
 export class Identity {
   readonly log: WriteAheadLog;
   readonly claim: Claim;
   readonly #registrar: Registrar;
-  /** Whether this process was granted to be the node. */
   #isGranted = false;
   #isSuperseded = false;
 
@@ -23,25 +26,28 @@ export class Identity {
     this.#registrar = new Registrar(this.log);
   }
 
-  /**
-   * Checks the claim again, unless it was granted before.
-   * @returns whether it is granted
-   */
+  /** Returns whether the claim has been granted. Once true, it stays true. */
   updateGranted(now: Tick): boolean {
     this.#isGranted ||= this.claim.isGranted(now);
     return this.#isGranted;
   }
 
-  /** @param isUp whether the failure detector of this node takes the sender to be up */
-  receive(from: NodeId, message: IdentityMessage, isUp: boolean, now: Tick, effects: Effects): void {
-    if (message.kind === 'claim') return this.#registrar.receive(from, message, isUp, effects);
+  /**
+   * Handles a claim or a reply to one. `isUp` says whether the failure detector considers the sender to be
+   * up.
+   */
+  receive(from: NodeId, message: IdentityMessage, isSenderUp: boolean, now: Tick, effects: Effects): void {
+    if (message.kind === 'claim') return this.#registrar.receive(from, message, isSenderUp, effects);
     const { verdict, newestIncarnation } = message;
     if (!this.claim.receive(from, message, now) || verdict === 'granted') return;
     effects.note({ kind: 'claim-refused', by: from, because: verdict });
     if (verdict === 'outdated' && !this.#isGranted) this.claim.relearn(newestIncarnation, effects);
   }
 
-  /** Called in each round of the ring, once the process is granted. */
+  /**
+   * Called once per ring interval after the grant. Records a `superseded` note if a later process has taken
+   * over.
+   */
   elapsed(epoch: Epoch | undefined, effects: Effects): void {
     if (epoch !== undefined) this.claim.updateEpoch(epoch);
     this.claim.reportLogLength(effects);

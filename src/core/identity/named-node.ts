@@ -12,13 +12,15 @@ import { Identity } from './identity.ts';
 
 type Received = Extract<Input, { readonly kind: 'received' }>;
 
-/** Timer for repeating the claim. It is the ring timer, which the node itself uses only after the claim is granted. */
-const CLAIM_RETRY = timer('ring');
+/** The timer for resending the claim. It borrows the ring timer, which `Node` uses only after the grant. */
+const CLAIM_RETRY_TIMER = timer('ring');
 
 /**
- * A process that runs as a node as soon as the others grant it. Until then it behaves as if it were down, except that
- * it judges the claims of others: all nodes of a ring may start at once. A process without a `name`, the nonce of
- * `NodeOptions`, runs as the node immediately.
+ * Wraps a `Node`, and starts it only after the other ring owners have granted this process's claim to the
+ * node ID (see `Claim`). Until then the process acts as if it were down, but it does answer the claims of
+ * others, because a whole cluster may start at once.
+ *
+ * If `NodeOptions.name` (the process's nonce) is absent, the node starts immediately.
  */
 export class NamedNode {
   readonly #options: NodeOptions;
@@ -32,7 +34,7 @@ export class NamedNode {
     else this.#identity = new Identity(options, name, now);
   }
 
-  /** Undefined until the process is granted. */
+  /** Undefined until the claim is granted. */
   get node(): Node | undefined {
     return this.#node;
   }
@@ -46,22 +48,22 @@ export class NamedNode {
     return this.#identity?.claim.incarnation ?? this.#options.incarnation;
   }
 
-  /** Whether the disk was older than what other nodes remember, and the node has not relearned everything yet. */
+  /** Whether the disk was an outdated copy, and the node is still recovering its data. */
   get isRelearning(): boolean {
     return this.#identity?.claim.relearns === true && this.hasLosses;
   }
 
-  /** Whether part of the log is unreadable. The node does not answer for such keys before it has relearned them. */
+  /** Whether the log has lost entries that have not been recovered yet. */
   get hasLosses(): boolean {
     return this.#identity !== undefined && this.#identity.log.state.lostEntryCount > 0;
   }
 
-  /** Whether this node remembers the process with this nonce as the newest process of `node`. */
+  /** Returns whether the latest process that this node knows for `node` has this nonce. */
   isKnown(node: NodeId, nonce: number): boolean {
     return this.#identity?.log.state.processes.get(node)?.nonce === nonce;
   }
 
-  /** Whether an owner of the ring has refused this process lately, because another one runs as the node. */
+  /** Returns whether startup is blocked because another process is running as this node. */
   isTaken(now: Tick): boolean {
     return this.#node === undefined && this.#identity?.claim.isTaken(now) === true;
   }
@@ -76,9 +78,9 @@ export class NamedNode {
     switch (input.kind) {
       case 'started':
         identity.claim.start(effects);
-        return this.#claim(identity, now, effects);
+        return this.#sendClaim(identity, now, effects);
       case 'elapsed':
-        return this.#claim(identity, now, effects);
+        return this.#sendClaim(identity, now, effects);
       case 'received':
         this.#receiveBeforeGrant(identity, input, effects);
         return this.#startIfGranted(identity, now, effects);
@@ -94,7 +96,7 @@ export class NamedNode {
       case 'requested-keys':
         return effects.replyKeys(input.request, UNAVAILABLE);
       default:
-      // Watches and ring changes are not possible before the process is granted.
+      // Watches and ring changes are ignored until the claim is granted.
     }
   }
 
@@ -115,9 +117,9 @@ export class NamedNode {
     }
   }
 
-  #claim(identity: Identity, now: Tick, effects: Effects): void {
+  #sendClaim(identity: Identity, now: Tick, effects: Effects): void {
     identity.claim.sendClaim(effects);
-    effects.setTimer(CLAIM_RETRY, this.#options.settings.offerRetryTicks);
+    effects.setTimer(CLAIM_RETRY_TIMER, this.#options.settings.offerRetryTicks);
     this.#startIfGranted(identity, now, effects);
   }
 

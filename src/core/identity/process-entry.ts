@@ -8,9 +8,8 @@ type HintOver = Extract<LogEntry, { readonly kind: 'hint-over' }>;
 const NO_KEY = '' as Key;
 
 /**
- * The log entry that says which process runs as a node. For compatibility it is stored as a `hint-over` entry with the
- * empty key. Version 0.1.0 ignores such an entry, so it can still read the folder; it would treat a new kind of entry
- * as damage.
+ * Encodes a log entry that records which process runs as a node. It is disguised as a `hint-over` entry with
+ * an empty key, which version 0.1.0 ignores. That version would treat a new kind of entry as disk damage.
  */
 export function toProcessEntry(node: NodeId, { incarnation, nonce }: ProcessIdentity): LogEntry {
   return {
@@ -21,7 +20,7 @@ export function toProcessEntry(node: NodeId, { incarnation, nonce }: ProcessIden
   };
 }
 
-/** @returns undefined if the entry is really the end of a hint */
+/** Decodes an entry made by `toProcessEntry`. Returns undefined for a real `hint-over` entry. */
 export function fromProcessEntry({ key, version }: HintOver): ProcessIdentity | undefined {
   return key === NO_KEY ? { incarnation: version.incarnation, nonce: version.counter } : undefined;
 }

@@ -8,17 +8,17 @@ import { toProcessEntry } from './process-entry.ts';
 type ClaimMessage = Extract<IdentityMessage, { readonly kind: 'claim' }>;
 
 /**
- * Remembers which process runs as each other node, and judges claims. A claim is the request of a starting process to
- * run as a node. It is granted if the disk was last written by the remembered process, and its log is at least as long
- * as that process reported.
+ * Remembers which process runs as each other node, and answers claims: requests from a starting process to
+ * run as a node (see `Claim`). A claim is normally granted if the claimant's disk was last used by the
+ * remembered process, and its log is at least as long as that process last reported.
  */
 export class Registrar {
   readonly #log: WriteAheadLog;
-  /** The newest process of each node, even if the entry is not durable yet. */
+  /** The latest process of each node, including entries that are not durable yet. */
   readonly #knownProcesses: Map<NodeId, ProcessIdentity>;
   /**
-   * The log length that each process reported last. It is not written to disk, because that would make this log
-   * grow, which would be reported in turn.
+   * The log length that each process last reported. Not persisted, because logging it would grow this node's
+   * log, which the peers would log in turn, forever.
    */
   readonly #logLengths = new Map<NodeId, number>();
 
@@ -27,10 +27,10 @@ export class Registrar {
     this.#knownProcesses = new Map(log.state.processes);
   }
 
-  /** @param isUp whether the failure detector of this node takes the remembered process to be up */
-  receive(from: NodeId, claim: ClaimMessage, isUp: boolean, effects: Effects): void {
+  /** Answers a claim. `isUp` says whether the failure detector considers the claimed node to be up. */
+  receive(from: NodeId, claim: ClaimMessage, isNodeUp: boolean, effects: Effects): void {
     const { claimant, logLength } = claim;
-    const verdict = this.#judge(from, claim, isUp);
+    const verdict = this.#judge(from, claim, isNodeUp);
     if (verdict === 'granted') {
       this.#logLengths.set(from, logLength);
       if (!isSameProcess(this.#knownProcesses.get(from), claimant)) {
@@ -48,13 +48,15 @@ export class Registrar {
   #judge(
     from: NodeId,
     { claimant, predecessor, relearns, logLength }: ClaimMessage,
-    isUp: boolean,
+    isNodeUp: boolean,
   ): ClaimVerdict {
     const knownProcess = this.#knownProcesses.get(from);
     if (knownProcess === undefined || isSameProcess(knownProcess, claimant)) return 'granted';
+    // A claimant that will recover its data needs no up-to-date disk, but must not displace a running
+    // process.
     if (relearns === true && claimant.incarnation > knownProcess.incarnation)
-      return isUp && claimant.nonce !== knownProcess.nonce ? 'taken' : 'granted';
-    // Other owners have granted later incarnations than the one remembered here.
+      return isNodeUp && claimant.nonce !== knownProcess.nonce ? 'taken' : 'granted';
+    // This node is behind: other owners have granted a later incarnation in the meantime.
     if (predecessor !== undefined && predecessor.incarnation > knownProcess.incarnation) return 'granted';
     const isSuccessor = predecessor !== undefined && isSameProcess(knownProcess, predecessor);
     return isSuccessor && logLength >= (this.#logLengths.get(from) ?? 0) ? 'granted' : 'outdated';

@@ -9,8 +9,8 @@ import type { Listing } from './listing.ts';
 import { PendingListing } from './pending-listing.ts';
 
 /**
- * Lists keys for clients: asks every member for its first keys, and replies when a quorum of each range has
- * answered.
+ * Coordinates client requests to list keys. It asks every member for its first matching keys, and replies
+ * once a quorum of the replicas of every key range has answered. `PendingListing` merges the replies.
  */
 export class KeyLister {
   readonly #settings: Settings;
@@ -27,7 +27,7 @@ export class KeyLister {
     this.#scanMembers(request, listing, effects);
   }
 
-  /** The ring has changed: all members are asked again. */
+  /** Restarts all pending listings with the members of the new ring. */
   ringChanged(effects: Effects): void {
     for (const [request, { listing }] of [...this.#pending]) this.#scanMembers(request, listing, effects);
   }
@@ -41,7 +41,7 @@ export class KeyLister {
     for (const member of members) effects.send(member, message);
   }
 
-  /** A member replies with its first keys. */
+  /** Handles a member's reply. */
   scanned(from: NodeId, message: Extract<Message, { kind: 'scanned' }>, effects: Effects): void {
     const pending = this.#pending.get(message.request);
     if (pending === undefined) return;
@@ -49,7 +49,7 @@ export class KeyLister {
     this.#replyIfComplete(message.request, pending, effects);
   }
 
-  /** A member that was removed will not reply any more. */
+  /** Stops waiting for a member that the failure detector has removed. */
   memberRemoved(member: NodeId, effects: Effects): void {
     for (const [request, pending] of [...this.#pending]) {
       pending.removeMember(member);
@@ -57,6 +57,7 @@ export class KeyLister {
     }
   }
 
+  /** Fails a listing that has timed out. */
   expire(request: RequestId, effects: Effects): void {
     if (this.#pending.delete(request)) effects.replyKeys(request, UNAVAILABLE);
   }

@@ -1,32 +1,30 @@
 import type { Key } from '../ids.ts';
 import type { Version } from '../version.ts';
 
-/** The keys to list: those with the prefix that come after `after` in code-unit order. */
+/**
+ * A request for one page of keys: those that start with `prefix` and sort after `after` in code-unit order.
+ */
 export interface Listing {
   readonly prefix: string;
-  /** `next` of the previous page; undefined for the first page. */
+  /** The `next` cursor of the previous page, or undefined for the first page. */
   readonly after: Key | undefined;
-  /**
-   * How many keys to look at, at least 1. Deleted keys count, so a page may be shorter without being the last
-   * one.
-   */
+  /** The number of keys to scan, at least 1. Deleted keys count too, so a short page need not be the last. */
   readonly limit: number;
 }
 
 /**
- * One page: all keys of its range that a quorum of their replicas knows, without deleted ones. `next` is where
- * the following page begins; undefined for the last page. While nothing changes, the same request returns the
- * same page.
+ * One page of a key listing, without deleted keys. `next` is the cursor for the following page, or undefined
+ * on the last page. The same request returns the same page as long as no key changes.
  */
 export type KeyPage =
   | { readonly kind: 'ok'; readonly keys: readonly Key[]; readonly next: Key | undefined }
-  /** Some range of the ring lacks a quorum, so keys could be missing. */
+  /** Some range of the ring has no quorum, so the listing could be incomplete. */
   | { readonly kind: 'failed'; readonly reason: 'unavailable' };
 
-/** The newest version that was found of a listed key. */
+/** Returns the newest version found for a listed key. */
 export type GetVersion = (key: Key) => Version | undefined;
 
-/** A key as one replica holds it. */
+/** A key as reported by one replica. */
 export interface ListedKey {
   readonly key: Key;
   readonly version: Version;

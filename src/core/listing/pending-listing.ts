@@ -9,9 +9,9 @@ import type { KeyPage, ListedKey, Listing } from './listing.ts';
 import type { ScannedKeys } from './scan-keys.ts';
 
 /**
- * The coordinator's state for one request to list keys. It is complete when a quorum of replicas has replied for
- * every arc of the ring. A key is accepted only from its own replicas, and its newest version decides whether it
- * exists, so the result matches a quorum read of each key. Each member contributes at most `limit` keys.
+ * The coordinator's state for one request to list keys. It is complete once a quorum of replicas has replied
+ * for every arc (key range) of the ring. A key is accepted only from its own replicas, and its newest version
+ * decides whether it exists, so the result matches a quorum read of each key.
  */
 export class PendingListing {
   readonly listing: Listing;
@@ -43,13 +43,10 @@ export class PendingListing {
   addScan(from: NodeId, { keys, done }: ScannedKeys): void {
     if (!this.#awaitedMembers.delete(from)) return;
     this.#repliedMembers.add(from);
-    for (const listed of keys) this.#addKey(from, listed);
+    for (const listedKey of keys) this.#addKey(from, listedKey);
     const lastKey = keys.at(-1)?.key;
-    if (
-      !done &&
-      lastKey !== undefined &&
-      (this.#completeUpTo === undefined || compareText(lastKey, this.#completeUpTo) < 0)
-    )
+    if (done || lastKey === undefined) return;
+    if (this.#completeUpTo === undefined || compareText(lastKey, this.#completeUpTo) < 0)
       this.#completeUpTo = lastKey;
   }
 
@@ -62,17 +59,20 @@ export class PendingListing {
     return this.#newestByKey.get(key)?.version;
   }
 
-  /** The page if it is complete, a failure if it never will be; undefined while replies are missing. */
+  /**
+   * Returns the page if it is complete, a failure if it never can be, and undefined while replies are
+   * outstanding.
+   */
   page(): KeyPage | undefined {
     if (this.#hasQuorumForAllArcs()) return this.#buildPage();
     return this.#awaitedMembers.size === 0 ? UNAVAILABLE : undefined;
   }
 
-  #addKey(from: NodeId, listed: ListedKey): void {
-    const newestSoFar = this.#newestByKey.get(listed.key);
-    if (newestSoFar !== undefined && compareVersion(newestSoFar.version, listed.version) >= 0) return;
-    if (this.#ring.preferenceList(listed.key, this.#settings.replicas).includes(from))
-      this.#newestByKey.set(listed.key, listed);
+  #addKey(from: NodeId, listedKey: ListedKey): void {
+    const newestSoFar = this.#newestByKey.get(listedKey.key);
+    if (newestSoFar !== undefined && compareVersion(newestSoFar.version, listedKey.version) >= 0) return;
+    if (this.#ring.preferenceList(listedKey.key, this.#settings.replicas).includes(from))
+      this.#newestByKey.set(listedKey.key, listedKey);
   }
 
   /** Resumes at the first arc that lacked a quorum, since an arc never loses its quorum. */
@@ -88,7 +88,7 @@ export class PendingListing {
   }
 
   /**
-   * Deleted keys count towards the limit, so that the end of a page does not depend on the order of the replies.
+   * Deleted keys count toward the limit, so that the page boundary does not depend on which replicas replied.
    */
   #buildPage(): KeyPage {
     const completeUpTo = this.#completeUpTo;

@@ -4,21 +4,24 @@ import { recordAt } from '../record.ts';
 import type { Tick } from '../time.ts';
 import type { ListedKey, Listing } from './listing.ts';
 
-/** The reply of one replica: its first keys of the range, including tombstones, and whether these are all. */
+/**
+ * One replica's share of a key listing: its first matching keys, including tombstones. `done` if no more
+ * follow.
+ */
 export interface ScannedKeys {
   readonly keys: readonly ListedKey[];
   readonly done: boolean;
 }
 
-/** The records of a replica, in code-unit order of the keys. */
+/** A source of records sorted by key in code-unit order. Implemented by `RecordStore`. */
 export interface OrderedRecords {
-  /** Records from the first key on that is not before `start`. */
+  /** Yields the records whose keys are at or after `start`. */
   recordsFrom(start: string): Iterable<StoredRecord>;
 }
 
 /**
- * Lists the first keys of a range. The cost depends on the size of the page, not on the number of records.
- * @param now values that have expired by then are listed as deleted
+ * The replica side of a key listing: returns the first `limit` keys with the prefix that sort after `after`.
+ * @param now values that have expired by this time are listed as deleted
  */
 export function scanKeys(store: OrderedRecords, { prefix, after, limit }: Listing, now: Tick): ScannedKeys {
   const keys: ListedKey[] = [];

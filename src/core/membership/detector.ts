@@ -8,62 +8,68 @@ import type { Tick } from '../time.ts';
 import type { MembershipMessage } from './membership-message.ts';
 import type { Seat } from './seat.ts';
 
-/** Called once for each change, after the view has changed. */
+/** Called once for each change of a member's status, after the view has been updated. */
 export type MembershipListener = (change: MemberChange, member: NodeId) => void;
 
 /**
- * One node's view of which nodes are alive, suspected or down. The node itself is always alive in it. It is an
- * opinion, not an agreement: other nodes may never share it.
+ * One node's view of which nodes are alive, suspected or down, as maintained by its failure detector. A
+ * member is any node that is not down, and always includes the node itself. Views are local, and other nodes
+ * may disagree.
  */
 export interface MembershipView {
-  /** The node that has this view. */
+  /** This node's ID. */
   readonly self: NodeId;
-  /** The number of members, including the node itself. */
+  /** The number of members, including this node. */
   readonly size: number;
-  /** Identities of all members, ascending: all nodes that are not down, including suspected ones. */
+  /** Returns the IDs of all members, including suspected ones, in ascending order. */
   members(): Int32Array;
-  /** Identities of all members except the node itself, ascending. Returns a new array only after a change. */
+  /** Like `members`, but without this node. Returns the same array until the members change. */
   others(): Int32Array;
-  /** All members with their seats. */
+  /** Returns all members with their seats (zone and weight). */
   membersWithSeats(): RingMembers;
-  /** Identities of all nodes that are down and not forgotten yet, ascending. */
+  /** Returns the IDs of the nodes that are down but still remembered, in ascending order. */
   removed(): Int32Array;
   isMember(id: NodeId): boolean;
-  /** Whether the node is a member that may have failed. */
+  /** Returns whether the node is a member that may have failed. */
   isSuspected(id: NodeId): boolean;
-  /** The newest known incarnation of a node, or UNKNOWN_INCARNATION. */
+  /** Returns a node's latest known incarnation (boot count), or `UNKNOWN_INCARNATION`. */
   getIncarnation(id: NodeId): number;
-  /** The newest known incarnation, including those that other nodes report of a silent member. */
+  /** Like `getIncarnation`, but also considers what peers have reported about a silent node. */
   getLatestIncarnation(id: NodeId): number;
-  /** The seat of a member; PLAIN_SEAT for an unknown node. */
+  /** Returns a member's zone and weight, or `PLAIN_SEAT` for an unknown node. */
   getSeat(id: NodeId): Seat;
 }
 
 export interface DetectorOptions {
   readonly id: NodeId;
-  /** Higher at each boot of the same node. */
+  /** This node's boot count. */
   readonly incarnation: number;
   readonly seat: Seat;
-  /** Nodes that admit others to the group. A node that is one of them starts the group. */
+  /** The seed nodes to contact in order to join. A node that is in this list starts the cluster itself. */
   readonly introducers: readonly NodeId[];
   readonly settings: Settings;
-  /** Other members of the ring that an earlier incarnation knew last, ascending; empty at the first boot. */
+  /** The other members that this node knew before it restarted, sorted by ID. Empty at the first boot. */
   readonly remembered: ReadonlyMap<NodeId, Seat>;
-  /** The node's own random stream `node/<id>/gossip`. */
+  /** The random stream `node/<id>/gossip`. */
   readonly random: RandomStream;
 }
 
 /**
- * Detects which nodes are alive. It only gets messages of its own cluster, and its timers have the purpose
- * `gossip`.
+ * The interface of the three failure detectors (`heartbeat`, `waves` and `swim`). `Membership` drives the
+ * detector, and passes it only messages from the same cluster. Its timers must use the purpose `gossip`.
  */
 export interface FailureDetector {
   readonly view: MembershipView;
-  /** @param isReady whether the node need not wait for admission: it starts the group, or remembers members */
+  /**
+   * @param isReady true if the node need not wait to be admitted, because it is an introducer or remembers
+   * members
+   */
   start(isReady: boolean, now: Tick, effects: Effects): void;
-  /** Asks a node for its member list, and to be admitted. The reply is `joined`, `exchanged` or `waves`. */
+  /**
+   * Asks a node to admit this one and send its member list. The reply is `joined`, `exchanged` or `waves`.
+   */
   requestMembers(introducer: NodeId, now: Tick, effects: Effects): void;
   receive(from: NodeId, message: MembershipMessage, now: Tick, effects: Effects): void;
-  /** @param instance which of the detector's timers has elapsed */
+  /** Called when one of the detector's timers fires. `instance` identifies the timer. */
   elapsed(instance: number, now: Tick, effects: Effects): void;
 }

@@ -2,11 +2,11 @@ import type { RandomStream } from '../../lib/random.ts';
 import { sampleBelow } from '../../lib/random.ts';
 import type { NodeId } from '../ids.ts';
 
-// What the detectors `heartbeat` and `waves` both need in a round of gossip: peers, and memory for the list.
+// Shared by the `heartbeat` and `waves` failure detectors: peer selection, and memory for gossip messages.
 
 /**
- * Draws the nodes that get gossip in one round: `fanout` of the others, or all if there are fewer. Every combination
- * is equally likely.
+ * Picks `fanout` distinct peers uniformly at random for one gossip round, or all peers if there are fewer.
+ * @param group the members: `size` includes this node, and `other` indexes the rest
  */
 export function drawPeers(
   group: { readonly size: number; readonly other: (index: number) => NodeId },
@@ -15,33 +15,34 @@ export function drawPeers(
   round: number,
 ): readonly NodeId[] {
   const peers = sampleBelow(group.size - 1, fanout, random, round);
+  // Replace the indexes with node IDs in place, to avoid a second array.
   for (let index = 0; index < peers.length; index += 1) peers[index] = group.other(peers[index] as number);
   return peers as readonly number[] as readonly NodeId[];
 }
 
-/** Size of an array that several lists share, in words of 32 bits. */
+/** The size of a shared block, in 32-bit words. */
 const BLOCK_WORDS = 4096;
 
 /**
- * Memory for the lists that a node sends. Many lists share one array, because small arrays cost more to
- * allocate than to fill. What was reserved for one list is never written by another.
+ * A bump allocator for the payloads of gossip messages, because small typed arrays cost more to allocate than
+ * to fill. Reserved ranges are never reused; a block is garbage-collected once no message refers to it.
  */
 export class ListBuffer {
-  /** The array in which words were reserved last. */
+  /** The block that holds the most recent reservation. */
   words = new Int32Array(0);
-  #used = 0;
+  #usedWords = 0;
 
   /**
-   * Reserves this many words.
-   * @returns their position in the array, which may be a new one
+   * Reserves `wordCount` words, and returns their start index in `words`. Read `words` after this call,
+   * because it may be a new block.
    */
-  reserve(words: number): number {
-    if (this.#used + words > this.words.length) {
-      this.words = new Int32Array(Math.max(BLOCK_WORDS, words));
-      this.#used = 0;
+  reserve(wordCount: number): number {
+    if (this.#usedWords + wordCount > this.words.length) {
+      this.words = new Int32Array(Math.max(BLOCK_WORDS, wordCount));
+      this.#usedWords = 0;
     }
-    const start = this.#used;
-    this.#used += words;
+    const start = this.#usedWords;
+    this.#usedWords += wordCount;
     return start;
   }
 }

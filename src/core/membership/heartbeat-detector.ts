@@ -12,9 +12,10 @@ import { withClusterName } from './membership-message.ts';
 import { PLAIN_SEAT } from './seat.ts';
 
 /**
- * Failure detection by gossiped heartbeats: in each round a node sends all recent heartbeats that it knows to
- * some random peers.
- * Source: van Renesse, Minsky, Hayden, "A gossip-style failure detection service", Middleware 1998.
+ * The `heartbeat` failure detector. In every gossip round a node increments its own heartbeat counter, and
+ * sends all recent heartbeats that it knows to a few random peers. A member whose counter stops rising is
+ * suspected and later removed. This class handles messages and timers; `HeartbeatTable` holds the state.
+ * Source: van Renesse, Minsky and Hayden, "A gossip-style failure detection service", Middleware 1998.
  */
 export class HeartbeatDetector implements FailureDetector {
   readonly view: HeartbeatTable;
@@ -36,7 +37,7 @@ export class HeartbeatDetector implements FailureDetector {
 
   requestMembers(introducer: NodeId, now: Tick, effects: Effects): void {
     const { incarnation, seat } = this.#options;
-    // Each attempt has a newer heartbeat, so that a repeated request refreshes what the first one reported.
+    // Increment the heartbeat on each attempt, so that the introducer does not ignore a retry as old news.
     const beat = this.view.beat(now);
     const message = { kind: 'join', incarnation, beat } as const;
     effects.send(introducer, this.#withCluster(seat === PLAIN_SEAT ? message : { ...message, seat }));
@@ -46,7 +47,7 @@ export class HeartbeatDetector implements FailureDetector {
     switch (message.kind) {
       case 'join':
         this.view.admit(from, message.incarnation, message.seat ?? PLAIN_SEAT, message.beat, now);
-        effects.send(from, this.#withCluster({ kind: 'joined', members: this.#checkMembers(now) }));
+        effects.send(from, this.#withCluster({ kind: 'joined', members: this.#buildGossipList(now) }));
         return;
       case 'joined':
         this.view.merge(message.members, now);
@@ -56,14 +57,14 @@ export class HeartbeatDetector implements FailureDetector {
         this.view.merge(message.members, now);
         return;
       default:
-      // Messages of the other detectors.
+      // The remaining kinds belong to the other detectors.
     }
   }
 
   elapsed(_instance: number, now: Tick, effects: Effects): void {
     const { settings, random } = this.#options;
     this.#round += 1;
-    const message = this.#withCluster({ kind: 'gossip', members: this.#checkMembers(now) });
+    const message = this.#withCluster({ kind: 'gossip', members: this.#buildGossipList(now) });
     this.#nextRoundAt = now + settings.gossipIntervalTicks;
     effects.sendAll(drawPeers(this.view, settings.gossipFanout, random, this.#round), message);
     if (settings.knockEveryRounds > 0 && this.#round % settings.knockEveryRounds === 0)
@@ -72,11 +73,12 @@ export class HeartbeatDetector implements FailureDetector {
   }
 
   /**
-   * Checks which members are alive. If a round is late, this process was paused and could not receive
-   * heartbeats, so the silence of the others in that time does not count.
-   * Source: Dadgar, Phillips, Currey, Lifeguard, 2018, §IV.
+   * Increments the own heartbeat, updates the members' states, and returns the list to gossip. If the round
+   * is late, this process was paused and could not receive heartbeats, so that time does not count as
+   * silence.
+   * Source: Dadgar, Phillips and Currey, Lifeguard, 2018, §IV.
    */
-  #checkMembers(now: Tick): HeartbeatList {
+  #buildGossipList(now: Tick): HeartbeatList {
     if (this.#options.settings.excuseByOwnLag && this.#isGossiping && now > this.#nextRoundAt) {
       this.view.extendDeadlines(now - this.#nextRoundAt, now);
       this.#nextRoundAt = now;
@@ -85,18 +87,15 @@ export class HeartbeatDetector implements FailureDetector {
     return this.view.checkMembers(now);
   }
 
-  /**
-   * Sends the heartbeats to a random removed member too, since it may have restarted, or a partition may have
-   * healed.
-   */
+  /** Also gossips to a random removed member, in case it has restarted or a partition has healed. */
   #contactRemovedMember(message: MembershipMessage, effects: Effects): void {
     const { random } = this.#options;
-    const removed = this.view.removed();
-    const drawn = removed[scale(draw(random, this.#round, 0, 1, 0), removed.length)];
-    if (drawn !== undefined) effects.send(drawn as NodeId, message);
+    const removedMembers = this.view.removed();
+    const member = removedMembers[scale(draw(random, this.#round, 0, 1, 0), removedMembers.length)];
+    if (member !== undefined) effects.send(member as NodeId, message);
   }
 
-  /** Starts the rounds of gossip, unless they have started. */
+  /** Starts the gossip rounds. A no-op if they are already running. */
   #startGossip(now: Tick, effects: Effects): void {
     if (this.#isGossiping) return;
     this.#isGossiping = true;
@@ -105,9 +104,9 @@ export class HeartbeatDetector implements FailureDetector {
     if (this.#options.remembered.size > 0) this.#announceRestart(now, effects);
   }
 
-  /** A restarted node informs all members at once, because requests must be addressed to its new incarnation. */
+  /** Gossips to all members at once after a restart, so that they address requests to the new incarnation. */
   #announceRestart(now: Tick, effects: Effects): void {
-    const message = this.#withCluster({ kind: 'gossip', members: this.#checkMembers(now) });
+    const message = this.#withCluster({ kind: 'gossip', members: this.#buildGossipList(now) });
     effects.sendAll([...this.view.others()] as NodeId[], message);
   }
 

@@ -3,27 +3,28 @@ import type { Tick } from '../time.ts';
 import { plainSeats } from './seat.ts';
 
 /**
- * Which members a heartbeat list is about, one in each row. Immutable: a table that learns of another member makes new
- * rows.
+ * The members that a heartbeat list covers, as parallel arrays with one row per member. Immutable, so that
+ * tables and messages can share one instance.
  */
 export interface MemberRows {
-  /** In ascending order. */
+  /** Node IDs in ascending order. */
   readonly ids: Int32Array;
+  /** The boot count of each member. */
   readonly incarnations: Int32Array;
-  /** The `Seat` of each member, which is fixed for one incarnation. */
+  /** Each member's `Seat` (packed zone and weight), which is fixed for one incarnation. */
   readonly seats: Int32Array;
-  /** A 64-bit hash of identities and incarnations, so that equal rows are recognised without comparing them. */
+  /** A 64-bit hash of `ids` and `incarnations`, for fast equality checks. */
   readonly fingerprint: readonly [number, number];
 }
 
-/** Heartbeats of many members, one in each row. Immutable once sent. */
+/** The payload of a `heartbeat` gossip message: the latest heartbeat of each member. Immutable once sent. */
 export interface HeartbeatList {
   readonly memberRows: MemberRows;
-  /** When the list was made. This and all ticks in the list are on its sender's clock. */
+  /** When the list was created. This and all other ticks in the list are by the sender's clock. */
   readonly createdAt: Tick;
   /**
-   * From `start` on: first the heartbeat of each member, or NO_NEWS if the sender knows no recent one; then the tick at
-   * which each was sent. Many lists share one array, because small arrays cost more to allocate than to fill.
+   * A buffer shared by many lists, to save allocations. With n members, `words[start + row]` is a member's
+   * heartbeat counter (or `NO_NEWS`), and `words[start + n + row]` is the tick at which it was sent.
    */
   readonly words: Int32Array;
   readonly start: number;
@@ -35,7 +36,7 @@ export interface HeartbeatList {
  */
 export const NO_NEWS = -1;
 
-/** @param seats by default, no zones and weight 1 */
+/** Creates `MemberRows`. By default, members have no zone and weight 1. */
 export function createMemberRows(
   ids: Int32Array,
   incarnations: Int32Array,
@@ -44,6 +45,7 @@ export function createMemberRows(
   return { ids, incarnations, seats, fingerprint: hashColumns(ids, incarnations) };
 }
 
+/** Returns whether both have the same members and incarnations, judging by their fingerprints. */
 export function areSameRows(a: MemberRows, b: MemberRows): boolean {
   if (a === b) return true;
   return (
@@ -54,25 +56,26 @@ export function areSameRows(a: MemberRows, b: MemberRows): boolean {
 }
 
 /**
- * Takes over every heartbeat that is newer than the known one, row by row.
+ * Merges a received list into a table with the same rows. Wherever the list has a higher heartbeat, it
+ * updates `beats`, `receivedAt` and `sentAt` in place.
  *
- * This is the hottest loop of large groups. No processor can predict whether a heartbeat is newer, so a mask selects
- * the values instead of a branch: `mask` has all bits set if it is. Heartbeats must differ by less than 2^31, so that
- * the sign of their difference shows which one is newer.
- * @param words heartbeats from `start` on, and then the ticks at which they were sent
- * @param shift ticks to add to a time of the sender to get the time of this node
+ * This is the hottest loop in large clusters, and a branch here would be unpredictable. Instead, `mask` is
+ * all ones if the received heartbeat is newer, and `old ^ ((old ^ new) & mask)` selects the value. Heartbeats
+ * must differ by less than 2^31.
+ * @param words the received list's buffer; see `HeartbeatList.words`
+ * @param clockOffset added to the sender's ticks to convert them to this node's clock
  */
 export function mergeHeartbeats(
   words: Int32Array,
   start: number,
-  shift: number,
+  clockOffset: number,
   now: number,
   beats: Int32Array,
   receivedAt: Int32Array,
   sentAt: Int32Array,
 ): void {
-  const rows = beats.length;
-  for (let row = 0; row < rows; row += 1) {
+  const rowCount = beats.length;
+  for (let row = 0; row < rowCount; row += 1) {
     const knownBeat = beats[row] as number;
     const beat = words[start + row] as number;
     const mask = (knownBeat - beat) >> 31;
@@ -80,6 +83,7 @@ export function mergeHeartbeats(
     const lastSentAt = sentAt[row] as number;
     beats[row] = knownBeat ^ ((knownBeat ^ beat) & mask);
     receivedAt[row] = lastReceivedAt ^ ((lastReceivedAt ^ now) & mask);
-    sentAt[row] = lastSentAt ^ ((lastSentAt ^ ((words[start + rows + row] as number) + shift)) & mask);
+    sentAt[row] =
+      lastSentAt ^ ((lastSentAt ^ ((words[start + rowCount + row] as number) + clockOffset)) & mask);
   }
 }

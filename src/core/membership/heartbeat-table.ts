@@ -12,54 +12,58 @@ import { areSameRows, createMemberRows, mergeHeartbeats, NO_NEWS } from './heart
 import type { Seat } from './seat.ts';
 import { PLAIN_SEAT } from './seat.ts';
 
-/** The node that owns the table, at its start. */
+/** The node that owns the table, as of startup. */
 interface BootingNode {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly seat: Seat;
   readonly now: Tick;
-  /** Other members of the ring that an earlier incarnation knew, with their seats. */
+  /** The other members that this node knew before it restarted, with their zones and weights. */
   readonly remembered?: ReadonlyMap<NodeId, Seat>;
 }
 
-// States of a member.
+// The states of a member.
 const ALIVE = 0;
 const SUSPECTED = 1;
-/** Kept with its last heartbeat, so that old gossip cannot make it a member again. */
+/** A removed member keeps its row and last heartbeat, so that stale gossip cannot bring it back. */
 const REMOVED = 2;
 
 /**
- * One node's view of which nodes are alive, as columns sorted by node number, including the node itself. A merge
- * reports new members first and then other changes, each in order of identity.
+ * The member table of the `heartbeat` failure detector: parallel arrays with one row per known node
+ * (including this one), sorted by node ID.
  *
- * Two times are kept for each member: `receivedAt`, when a newer heartbeat last arrived here, and `sentAt`, when the
- * newest known heartbeat was sent. `suspectAfterTicks` is counted from `receivedAt`, or from `sentAt` if
- * `suspectBySending` is set; `removeAfterTicks` is counted from `sentAt`. No common clock is needed: the ticks in a
- * list are on its sender's clock, and the receiver shifts them to its own.
+ * - `merge` adopts every heartbeat in a gossiped list that is higher than the known one.
+ * - `checkMembers` suspects members that have been silent for `suspectAfterTicks`, and removes them after
+ * `removeAfterTicks`. A newer heartbeat makes a member alive again.
  *
- * Columns keep the low 32 bits of a tick, and ticks are compared by their distance. A clock may show any tick, as long
- * as the compared ones are less than 2^31 apart (24 days, if a tick is a millisecond).
+ * Invariant: within one incarnation (boot), a member's heartbeat only increases, so lists may arrive in any
+ * order.
+ *
+ * No shared clock is needed, because the receiver converts the ticks in a list to its own clock. Only the low
+ * 32 bits of each tick are stored, so compared ticks must be less than 2^31 apart (24 days at 1 ms).
  */
 export class HeartbeatTable implements MembershipView {
   readonly self: NodeId;
   readonly #settings: Settings;
   readonly #listener: MembershipListener;
   #memberRows: MemberRows;
-  /** The newest heartbeat of each member: a counter that the member increases in each round. */
+  /** Each member's highest known heartbeat: a counter that the member increments every round. */
   #beats: Int32Array<ArrayBuffer>;
+  /** When that heartbeat arrived here. Suspicion counts from this time, unless `suspectBySending` is set. */
   #receivedAt: Int32Array<ArrayBuffer>;
+  /** When that heartbeat was sent. Removal counts from this time. */
   #sentAt: Int32Array<ArrayBuffer>;
   #states: Int32Array<ArrayBuffer>;
   /**
-   * The rows that were not ALIVE at the last check, ascending: the first `#silentCount` entries. Newer heartbeats of
-   * them may have arrived since.
+   * The first `#silentCount` entries are the rows that were not `ALIVE` at the last check, in ascending
+   * order.
    */
   #silentRows: Int32Array;
   #silentCount = 0;
-  /** Incarnations that other nodes report of members without a recent heartbeat. */
-  readonly #lastIncarnations = new Map<NodeId, number>();
+  /** The latest incarnations that peers have reported for nodes without a recent heartbeat. */
+  readonly #reportedIncarnations = new Map<NodeId, number>();
   #size: number;
-  /** Created when first needed after a change. */
+  /** The cached result of `others`. */
   #others: Int32Array | undefined;
   #selfRow: number;
   readonly #listBuffer = new ListBuffer();
@@ -96,7 +100,7 @@ export class HeartbeatTable implements MembershipView {
     return this.#others ?? this.#findOthers();
   }
 
-  /** The other member at this index, in order of identity; 0 ≤ index < size − 1. */
+  /** Returns `others()[index]`. */
   other(index: number): NodeId {
     return this.others()[index] as NodeId;
   }
@@ -112,94 +116,98 @@ export class HeartbeatTable implements MembershipView {
   }
 
   isMember(id: NodeId): boolean {
-    const row = this.#find(id);
+    const row = this.#findRow(id);
     return this.#memberRows.ids[row] === id && this.#states[row] !== REMOVED;
   }
 
   getIncarnation(id: NodeId): number {
-    const row = this.#find(id);
+    const row = this.#findRow(id);
     return this.#memberRows.ids[row] === id
       ? (this.#memberRows.incarnations[row] as number)
       : UNKNOWN_INCARNATION;
   }
 
   getLatestIncarnation(id: NodeId): number {
-    return Math.max(this.getIncarnation(id), this.#lastIncarnations.get(id) ?? UNKNOWN_INCARNATION);
+    return Math.max(this.getIncarnation(id), this.#reportedIncarnations.get(id) ?? UNKNOWN_INCARNATION);
   }
 
   getSeat(id: NodeId): Seat {
-    const row = this.#find(id);
+    const row = this.#findRow(id);
     return this.#memberRows.ids[row] === id ? (this.#memberRows.seats[row] as Seat) : PLAIN_SEAT;
   }
 
   isSuspected(id: NodeId): boolean {
-    const row = this.#find(id);
+    const row = this.#findRow(id);
     return this.#memberRows.ids[row] === id && this.#states[row] === SUSPECTED;
   }
 
-  /** Adds the heartbeat of a node that asks for admission. */
+  /** Adds the heartbeat from a join request. */
   admit(id: NodeId, incarnation: number, seat: Seat, beat: number, now: Tick): void {
     const memberRows = createMemberRows(Int32Array.of(id), Int32Array.of(incarnation), Int32Array.of(seat));
     this.merge({ memberRows, createdAt: now, words: Int32Array.of(beat, now), start: 0 }, now);
   }
 
   /**
-   * Takes over every heartbeat that is newer than the known one. The result does not depend on the order of lists,
-   * and repeated lists only change the times.
+   * Adopts every heartbeat in `list` that is newer than the known one. New members are reported to the
+   * listener first, and then other changes, each in ID order.
    */
   merge(list: HeartbeatList, now: Tick): void {
-    // Added to the ticks of the list, it converts them to this node's clock. The message took at least one tick.
-    const shift = now - 1 - list.createdAt;
+    // Converts the sender's ticks to this node's clock, assuming that the message took one tick.
+    const clockOffset = now - 1 - list.createdAt;
     if (list.memberRows !== this.#memberRows) {
       if (!areSameRows(list.memberRows, this.#memberRows)) {
-        this.#mergeByIdentity(list, shift, now);
+        this.#mergeById(list, clockOffset, now);
         return;
       }
-      // Nodes of one process soon share the same object, and then need not compare the rows again.
+      // Adopt the sender's object, so that simulated nodes soon share one and pass the identity check above.
       this.#memberRows = list.memberRows;
     }
+    // Rows whose state may change take the slow path. `mergeHeartbeats` only updates counters and times.
     for (let index = 0; index < this.#silentCount; index += 1) {
       const row = this.#silentRows[index] as number;
       if ((list.words[list.start + row] as number) > (this.#beats[row] as number))
-        this.#mergeRow(row, list, row, shift, now);
+        this.#mergeRow(row, list, row, clockOffset, now);
     }
-    mergeHeartbeats(list.words, list.start, shift, now, this.#beats, this.#receivedAt, this.#sentAt);
+    mergeHeartbeats(list.words, list.start, clockOffset, now, this.#beats, this.#receivedAt, this.#sentAt);
   }
 
-  /** Increases this node's own heartbeat, and returns it. */
+  /** Increments this node's own heartbeat and returns it. */
   beat(now: Tick): number {
-    const self = this.#selfRow;
-    const beat = (this.#beats[self] as number) + 1;
-    this.#beats[self] = beat;
-    this.#receivedAt[self] = now;
-    this.#sentAt[self] = now;
+    const selfRow = this.#selfRow;
+    const beat = (this.#beats[selfRow] as number) + 1;
+    this.#beats[selfRow] = beat;
+    this.#receivedAt[selfRow] = now;
+    this.#sentAt[selfRow] = now;
     return beat;
   }
 
-  /** This node was paused for `pause` ticks, so the silence of the members in that time does not count. */
-  extendDeadlines(pause: number, now: Tick): void {
+  /**
+   * Called after this node was paused. Moves all timestamps forward, so that the pause does not count as
+   * silence.
+   */
+  extendDeadlines(pauseTicks: number, now: Tick): void {
     for (let row = 0; row < this.#receivedAt.length; row += 1) {
-      this.#receivedAt[row] = earliest(now, (this.#receivedAt[row] as number) + pause);
-      this.#sentAt[row] = earliest(now, (this.#sentAt[row] as number) + pause);
+      this.#receivedAt[row] = earliest(now, (this.#receivedAt[row] as number) + pauseTicks);
+      this.#sentAt[row] = earliest(now, (this.#sentAt[row] as number) + pauseTicks);
     }
   }
 
   /**
-   * Marks members that were silent for too long, and returns the list to gossip, which has no heartbeats of
-   * them.
+   * Suspects or removes the members that have been silent for too long, and returns the list to gossip.
+   * Silent members appear in the list as `NO_NEWS`.
    */
   checkMembers(now: Tick): HeartbeatList {
     const suspectBefore = now - this.#settings.suspectAfterTicks;
     const removeBefore = now - this.#settings.removeAfterTicks;
     const lastSignOfLife = this.#settings.suspectBySending ? this.#sentAt : this.#receivedAt;
-    const rows = lastSignOfLife.length;
+    const rowCount = lastSignOfLife.length;
     this.#silentCount = 0;
-    const start = this.#listBuffer.reserve(2 * rows);
+    const start = this.#listBuffer.reserve(2 * rowCount);
     const { words } = this.#listBuffer;
-    for (let row = 0; row < rows; row += 1) {
+    for (let row = 0; row < rowCount; row += 1) {
       words[start + row] = this.#beats[row] as number;
-      words[start + rows + row] = this.#sentAt[row] as number;
-      // `isAfter`, written out for speed. Members with recent news are neither suspected nor removed.
+      words[start + rowCount + row] = this.#sentAt[row] as number;
+      // `isAfter`, inlined for speed. Members with a recent heartbeat need no state change.
       if ((((lastSignOfLife[row] as number) - suspectBefore) | 0) > 0) continue;
       if (this.#states[row] !== REMOVED) this.#markSilent(row, removeBefore);
       words[start + row] = NO_NEWS;
@@ -214,73 +222,77 @@ export class HeartbeatTable implements MembershipView {
     return this.#others;
   }
 
-  /** Merges a list with other rows, by identity, and adds members that are unknown here. */
-  #mergeByIdentity(list: HeartbeatList, shift: number, now: Tick): void {
+  /**
+   * The slow path of `merge`, for a list with different rows: matches rows by node ID, and adds unknown
+   * members.
+   */
+  #mergeById(list: HeartbeatList, clockOffset: number, now: Tick): void {
     const { ids, incarnations } = list.memberRows;
-    this.#addUnknownMembers(list, shift, now);
+    this.#addUnknownMembers(list, clockOffset, now);
     const ownRows = this.#memberRows;
     const beats = this.#beats;
     const receivedAt = this.#receivedAt;
     const sentAt = this.#sentAt;
     const { words, start } = list;
     let row = 0;
-    for (let theirRow = 0; theirRow < ids.length; theirRow += 1) {
-      const id = ids[theirRow] as number;
+    for (let listRow = 0; listRow < ids.length; listRow += 1) {
+      const id = ids[listRow] as number;
       while (row < beats.length && (ownRows.ids[row] as number) < id) row += 1;
-      const beat = words[start + theirRow] as number;
+      const beat = words[start + listRow] as number;
       if (ownRows.ids[row] !== id || beat <= (beats[row] as number)) continue;
-      if (incarnations[theirRow] !== ownRows.incarnations[row]) continue;
+      if (incarnations[listRow] !== ownRows.incarnations[row]) continue;
       if (this.#states[row] === ALIVE) {
         beats[row] = beat;
         receivedAt[row] = now;
-        sentAt[row] = (words[start + ids.length + theirRow] as number) + shift;
+        sentAt[row] = (words[start + ids.length + listRow] as number) + clockOffset;
       } else {
-        this.#mergeRow(row, list, theirRow, shift, now);
+        this.#mergeRow(row, list, listRow, clockOffset, now);
       }
     }
   }
 
-  /** Adds unknown members and newer incarnations, unless their heartbeats are old enough for removal. */
-  #addUnknownMembers(list: HeartbeatList, shift: number, now: Tick): void {
+  /**
+   * Adds unknown members and newer incarnations from `list`, unless their heartbeats are old enough for
+   * removal.
+   */
+  #addUnknownMembers(list: HeartbeatList, clockOffset: number, now: Tick): void {
     const { ids, incarnations } = list.memberRows;
     const ownRows = this.#memberRows;
-    const removeBefore = now - this.#settings.removeAfterTicks - shift;
+    const removeBefore = now - this.#settings.removeAfterTicks - clockOffset;
     const { words, start } = list;
     const unknownRows: number[] = [];
     let row = 0;
-    for (let theirRow = 0; theirRow < ids.length; theirRow += 1) {
-      const id = ids[theirRow] as number;
+    for (let listRow = 0; listRow < ids.length; listRow += 1) {
+      const id = ids[listRow] as number;
       while (row < ownRows.ids.length && (ownRows.ids[row] as number) < id) row += 1;
-      if (
-        ownRows.ids[row] === id &&
-        (incarnations[theirRow] as number) <= (ownRows.incarnations[row] as number)
-      )
+      const isKnownMember = ownRows.ids[row] === id;
+      if (isKnownMember && (incarnations[listRow] as number) <= (ownRows.incarnations[row] as number))
         continue;
-      const hasNews = words[start + theirRow] !== NO_NEWS;
-      if (!hasNews || !isAfter(words[start + ids.length + theirRow] as number, removeBefore)) {
+      const hasNews = words[start + listRow] !== NO_NEWS;
+      if (!hasNews || !isAfter(words[start + ids.length + listRow] as number, removeBefore)) {
         const latestIncarnation = Math.max(
-          this.#lastIncarnations.get(id as NodeId) ?? UNKNOWN_INCARNATION,
-          incarnations[theirRow] as number,
+          this.#reportedIncarnations.get(id as NodeId) ?? UNKNOWN_INCARNATION,
+          incarnations[listRow] as number,
         );
-        this.#lastIncarnations.set(id as NodeId, latestIncarnation);
+        this.#reportedIncarnations.set(id as NodeId, latestIncarnation);
         continue;
       }
-      if (ownRows.ids[row] !== id) unknownRows.push(theirRow);
-      else if (id !== this.self) this.#updateIncarnation(row, list.memberRows, theirRow);
+      if (!isKnownMember) unknownRows.push(listRow);
+      else if (id !== this.self) this.#updateIncarnation(row, list.memberRows, listRow);
     }
-    if (unknownRows.length > 0) this.#insert(list.memberRows, unknownRows, now);
+    if (unknownRows.length > 0) this.#insertRows(list.memberRows, unknownRows, now);
   }
 
-  /** Merges one row, and reports the change of state that follows from it. */
-  #mergeRow(row: number, list: HeartbeatList, theirRow: number, shift: number, now: Tick): void {
+  /** Merges one row of `list`, and notifies the listener if that revives a suspected or removed member. */
+  #mergeRow(row: number, list: HeartbeatList, listRow: number, clockOffset: number, now: Tick): void {
     const { words, start, memberRows } = list;
-    const beat = words[start + theirRow] as number;
+    const beat = words[start + listRow] as number;
     if (beat <= (this.#beats[row] as number)) return;
-    const sentAt = (words[start + memberRows.ids.length + theirRow] as number) + shift;
+    const sentAt = (words[start + memberRows.ids.length + listRow] as number) + clockOffset;
     const state = this.#states[row];
     this.#beats[row] = beat;
     this.#sentAt[row] = sentAt;
-    // A removed member needs a recent heartbeat: late gossip would make it a member again for a moment.
+    // Only a recent heartbeat revives a removed member. Otherwise delayed gossip would make it flap.
     if (state === REMOVED && isAfter(now - this.#settings.suspectAfterTicks, sentAt)) return;
     this.#receivedAt[row] = now;
     if (state === ALIVE) return;
@@ -305,19 +317,19 @@ export class HeartbeatTable implements MembershipView {
     this.#listener(isRemoved ? 'removed' : 'suspected', this.#memberRows.ids[row] as NodeId);
   }
 
-  /** The first row whose identity is not below `id`. */
-  #find(id: number): number {
+  /** Returns the row of `id`, or the row at which it would be inserted. */
+  #findRow(id: number): number {
     return lowerBound(this.#memberRows.ids, id);
   }
 
   /**
-   * Adds rows for new members. @param unknownRows the rows of `theirRows` whose members are unknown here,
-   * ascending
+   * Inserts rows for new members into every column.
+   * @param unknownRows the indexes in `listRows` of the members to add, in ascending order
    */
-  #insert(theirRows: MemberRows, unknownRows: readonly number[], now: Tick): void {
+  #insertRows(listRows: MemberRows, unknownRows: readonly number[], now: Tick): void {
     const { ids, incarnations, seats } = this.#memberRows;
-    // The row before which each new member is inserted.
-    const insertionRows = unknownRows.map((unknownRow) => this.#find(theirRows.ids[unknownRow] as number));
+    // For each new member, the existing row that it goes in front of.
+    const insertionRows = unknownRows.map((unknownRow) => this.#findRow(listRows.ids[unknownRow] as number));
     const insertValues = (
       column: Int32Array,
       getValue: (index: number) => number,
@@ -335,35 +347,38 @@ export class HeartbeatTable implements MembershipView {
     const copyFrom = (column: Int32Array) => (index: number) =>
       column[unknownRows[index] as number] as number;
     this.#memberRows = createMemberRows(
-      insertValues(ids, copyFrom(theirRows.ids)),
-      insertValues(incarnations, copyFrom(theirRows.incarnations)),
-      insertValues(seats, copyFrom(theirRows.seats)),
+      insertValues(ids, copyFrom(listRows.ids)),
+      insertValues(incarnations, copyFrom(listRows.incarnations)),
+      insertValues(seats, copyFrom(listRows.seats)),
     );
     this.#beats = insertValues(this.#beats, () => NO_NEWS);
     this.#receivedAt = insertValues(this.#receivedAt, () => now);
     this.#sentAt = insertValues(this.#sentAt, () => now);
     this.#states = insertValues(this.#states, () => ALIVE);
-    const silent = this.#silentRows.subarray(0, this.#silentCount);
+    const oldSilentRows = this.#silentRows.subarray(0, this.#silentCount);
     this.#silentRows = new Int32Array(this.#beats.length);
     this.#silentRows.set(
-      silent.map((row) => row + insertionRows.filter((insertionRow) => insertionRow <= row).length),
+      oldSilentRows.map((row) => row + insertionRows.filter((insertionRow) => insertionRow <= row).length),
     );
     this.#size += unknownRows.length;
     this.#others = undefined;
-    this.#selfRow = this.#find(this.self);
-    for (const unknownRow of unknownRows) this.#listener('joined', theirRows.ids[unknownRow] as NodeId);
+    this.#selfRow = this.#findRow(this.self);
+    for (const unknownRow of unknownRows) this.#listener('joined', listRows.ids[unknownRow] as NodeId);
   }
 
-  /** Takes over a newer incarnation. At another seat it owns other keys, so it is reported as joined. */
-  #updateIncarnation(row: number, theirRows: MemberRows, theirRow: number): void {
+  /**
+   * Adopts a member's newer incarnation. If its zone or weight has changed, so has the ring: report it as
+   * joined.
+   */
+  #updateIncarnation(row: number, listRows: MemberRows, listRow: number): void {
     const incarnations = this.#memberRows.incarnations.slice();
     const seats = this.#memberRows.seats.slice();
-    const hasMoved = seats[row] !== theirRows.seats[theirRow];
-    incarnations[row] = theirRows.incarnations[theirRow] as number;
-    seats[row] = theirRows.seats[theirRow] as number;
+    const hasSeatChanged = seats[row] !== listRows.seats[listRow];
+    incarnations[row] = listRows.incarnations[listRow] as number;
+    seats[row] = listRows.seats[listRow] as number;
     this.#memberRows = createMemberRows(this.#memberRows.ids, incarnations, seats);
     this.#beats[row] = NO_NEWS;
-    if (hasMoved && this.#states[row] !== REMOVED)
+    if (hasSeatChanged && this.#states[row] !== REMOVED)
       this.#listener('joined', this.#memberRows.ids[row] as NodeId);
   }
 }

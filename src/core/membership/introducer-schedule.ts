@@ -5,49 +5,49 @@ import type { Settings } from '../settings.ts';
 import type { Ticks } from '../time.ts';
 import { ticks } from '../time.ts';
 
-/** Coordinates that distinguish these random numbers from others in the stream of the node. */
+/** Arguments to `draw` that keep these random numbers independent of others from the same stream. */
 const FIRST_INTRODUCER_DRAW = 2;
 const WAIT_DRAW = 3;
 
-/** One request for admission. */
+/** One join request. */
 interface JoinAttempt {
   readonly introducer: NodeId;
-  /** How long to wait before the next attempt. */
-  readonly wait: Ticks;
+  /** How long to wait for a reply before the next attempt. */
+  readonly waitTicks: Ticks;
 }
 
 /**
- * Decides which introducer a node asks for admission, and how long it waits for the reply. It asks all of them in turn,
- * without end. The first one is random, so that many new nodes spread over all introducers.
+ * Decides which introducer (seed node) to send the next join request to, and when to retry. It cycles through
+ * the introducers forever, starting at a random one to spread the load.
  *
- * Until each was asked once, the wait is `joinRetryTicks`. Later it is random, between that and twice as much, so that
- * nodes that asked at the same time do not do so again.
+ * The first pass waits `joinRetryTicks` per attempt. Later passes add a random jitter of up to the same
+ * amount, so that joining nodes do not retry in lockstep.
  */
 export class IntroducerSchedule {
   readonly #contacts: readonly NodeId[];
   readonly #settings: Settings;
   readonly #random: RandomStream;
-  #attempt = 0;
+  #attemptCount = 0;
 
-  /** @param contacts distinct, without the node itself */
+  /** @param contacts the distinct nodes to ask, excluding this node */
   constructor(contacts: readonly NodeId[], settings: Settings, random: RandomStream) {
     this.#contacts = contacts;
     this.#settings = settings;
     this.#random = random;
   }
 
-  /** Undefined if there is no introducer to ask. */
+  /** Returns the next attempt, or undefined if there is no node to ask. */
   next(): JoinAttempt | undefined {
     const { length } = this.#contacts;
-    const attempt = this.#attempt;
-    const first = scale(draw(this.#random, 0, 0, FIRST_INTRODUCER_DRAW, 0), length);
-    const introducer = this.#contacts[(first + attempt) % length];
+    const attempt = this.#attemptCount;
+    const firstIndex = scale(draw(this.#random, 0, 0, FIRST_INTRODUCER_DRAW, 0), length);
+    const introducer = this.#contacts[(firstIndex + attempt) % length];
     if (introducer === undefined) return undefined;
-    this.#attempt += 1;
-    return { introducer, wait: this.#wait(attempt) };
+    this.#attemptCount += 1;
+    return { introducer, waitTicks: this.#getWaitTicks(attempt) };
   }
 
-  #wait(attempt: number): Ticks {
+  #getWaitTicks(attempt: number): Ticks {
     const { joinRetryTicks } = this.#settings;
     if (attempt < this.#contacts.length) return joinRetryTicks;
     return ticks(joinRetryTicks + scale(draw(this.#random, attempt, 0, WAIT_DRAW, 0), joinRetryTicks + 1));

@@ -3,48 +3,56 @@ import type { HeartbeatList } from './heartbeat-list.ts';
 import type { Seat } from './seat.ts';
 import type { Waves } from './waves/waves.ts';
 
-/** Messages about which nodes are alive. Deeply immutable. */
+/**
+ * The messages of the failure detectors. Deeply immutable. In SWIM messages, `records` holds piggybacked
+ * member updates in the packed format of `swim/record.ts`.
+ */
 export type MembershipMessage = MembershipContent & {
-  /** The cluster of the sender; absent if it has no name. What nodes of other clusters report is ignored. */
+  /** The sender's cluster name, or absent if it is empty. Messages from other clusters are ignored. */
   readonly cluster?: string;
 };
 
 type MembershipContent =
-  /** Asks an introducer for admission. */
+  /** Asks an introducer (seed node) to admit the sender. `beat` is the sender's heartbeat. */
   | {
       readonly kind: 'join';
       readonly incarnation: number;
       readonly beat: number;
-      /** Absent for a plain seat. */
+      /** The sender's zone and weight. Absent for the default. */
       readonly seat?: Seat;
     }
+  /** `heartbeat` detector: the reply to `join`. */
   | { readonly kind: 'joined'; readonly members: HeartbeatList }
-  /** Tells a node that asked for admission that it belongs to another cluster. */
+  /** Rejects a join request from a node of another cluster. */
   | { readonly kind: 'refused' }
+  /** `heartbeat` detector: periodic gossip. */
   | { readonly kind: 'gossip'; readonly members: HeartbeatList }
-  /** Heartbeats as sets of members; also the reply to `join`, if the detector is `waves`. */
+  /** `waves` detector: periodic gossip, and the reply to `join`. */
   | { readonly kind: 'waves'; readonly waves: Waves }
-  /** Asks whether the receiver is alive (SWIM: ping). It replies with `probed` (ack) and the same number. */
+  /** SWIM ping. */
   | { readonly kind: 'probe'; readonly sequence: number; readonly records: Int32Array }
+  /** SWIM ack. Echoes the `sequence` of the probe. */
   | { readonly kind: 'probed'; readonly sequence: number; readonly records: Int32Array }
-  /** Asks a helper to probe the target, and to pass its reply on (SWIM: ping-req). */
+  /** SWIM ping-req: asks the receiver to probe `target` and forward the ack. */
   | {
       readonly kind: 'probe-for-me';
       readonly sequence: number;
       readonly target: NodeId;
       readonly records: Int32Array;
     }
-  /** From a helper: the target has not replied yet (Lifeguard: nack). */
+  /** Lifeguard nack: the target of a `probe-for-me` has not replied. */
   | { readonly kind: 'not-probed'; readonly sequence: number; readonly records: Int32Array }
-  /** News that needs no reply. */
+  /** SWIM gossip, which gets no reply. */
   | { readonly kind: 'rumours'; readonly records: Int32Array }
   /**
-   * All records that the sender knows. The receiver replies with `exchanged` and all that it knows. With `since`, a
-   * position in the history of an introducer up to which the sender knows it, both messages contain only news.
+   * SWIM state sync: carries all of the sender's records. With `since`, a position in an introducer's
+   * history, both this message and the reply carry only recent updates.
    */
   | { readonly kind: 'exchange'; readonly records: Int32Array; readonly since?: number }
+  /** The reply to `exchange`. `upTo` is the value to send as `since` next time. */
   | { readonly kind: 'exchanged'; readonly records: Int32Array; readonly upTo?: number };
 
+/** A record rather than a list, so that the compiler checks that no kind is missing. */
 const KINDS: Readonly<Record<MembershipMessage['kind'], true>> = {
   join: true,
   joined: true,
@@ -60,14 +68,13 @@ const KINDS: Readonly<Record<MembershipMessage['kind'], true>> = {
   exchanged: true,
 };
 
-const NAMES: ReadonlySet<string> = new Set(Object.keys(KINDS));
+const KIND_SET: ReadonlySet<string> = new Set(Object.keys(KINDS));
 
-/** Distinguishes these from all other messages between nodes. */
 export function isMembershipMessage(message: { readonly kind: string }): message is MembershipMessage {
-  return NAMES.has(message.kind);
+  return KIND_SET.has(message.kind);
 }
 
-/** Adds the name of the sender's cluster, or nothing if that is ''. */
+/** Adds the sender's cluster name to a message, unless the name is empty. */
 export function withClusterName(message: MembershipMessage, cluster: string): MembershipMessage {
   return cluster === '' ? message : { ...message, cluster };
 }

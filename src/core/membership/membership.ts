@@ -10,21 +10,21 @@ import { withClusterName } from './membership-message.ts';
 import { SwimDetector } from './swim/swim-detector.ts';
 import { WaveGossip } from './waves/wave-gossip.ts';
 
-const JOIN = timer('join');
-/** Messages by which a node learns that it was admitted. */
-const ADMISSIONS: ReadonlySet<MembershipMessage['kind']> = new Set(['joined', 'exchanged', 'waves']);
+const JOIN_TIMER = timer('join');
+/** The kinds of messages that tell a node that it has been admitted. */
+const ADMISSION_KINDS: ReadonlySet<MembershipMessage['kind']> = new Set(['joined', 'exchanged', 'waves']);
 
 const DETECTORS = { heartbeat: HeartbeatDetector, waves: WaveGossip, swim: SwimDetector } as const;
 
 /**
- * Admission to the group. A node asks its introducers until one replies, and from then on its failure detector
- * decides which members are alive. Messages from other clusters do not reach the detector; a node that asks the
- * wrong cluster for admission is refused.
+ * A node's entry point for cluster membership. It joins the cluster by asking the introducers (seed nodes)
+ * until one replies, and runs the configured failure detector. Messages from other clusters never reach the
+ * detector, and their join requests are refused.
  */
 export class Membership {
   readonly #options: DetectorOptions;
   readonly #detector: FailureDetector;
-  readonly #introducers: IntroducerSchedule;
+  readonly #introducerSchedule: IntroducerSchedule;
   /** Whether another node has admitted this one. */
   #isAdmitted = false;
 
@@ -34,7 +34,7 @@ export class Membership {
     this.#detector = new DETECTORS[settings.detector](options, now, listener);
     const contacts = new Set([...introducers, ...remembered.keys()]);
     contacts.delete(id);
-    this.#introducers = new IntroducerSchedule([...contacts], settings, random);
+    this.#introducerSchedule = new IntroducerSchedule([...contacts], settings, random);
   }
 
   get view(): MembershipView {
@@ -46,7 +46,7 @@ export class Membership {
     for (const member of remembered.keys()) effects.note({ kind: 'member-joined', member });
     const startsGroup = introducers.includes(id);
     if (startsGroup) effects.note({ kind: 'group-started' });
-    // A node that remembers members needs no introducer, because it can contact them itself.
+    // A restarted node that remembers members can gossip to them without waiting for an introducer.
     this.#detector.start(startsGroup || remembered.size > 0, now, effects);
     this.#requestAdmission(now, effects);
   }
@@ -59,35 +59,36 @@ export class Membership {
       return;
     }
     if (senderCluster !== cluster) {
-      const isRequest = message.kind === 'join' || message.kind === 'exchange';
-      if (isRequest) effects.send(from, withClusterName({ kind: 'refused' }, cluster));
+      const isJoinRequest = message.kind === 'join' || message.kind === 'exchange';
+      if (isJoinRequest) effects.send(from, withClusterName({ kind: 'refused' }, cluster));
       return;
     }
     this.#detector.receive(from, message, now, effects);
-    if (this.#isAdmitted || !ADMISSIONS.has(message.kind)) return;
+    if (this.#isAdmitted || !ADMISSION_KINDS.has(message.kind)) return;
     this.#isAdmitted = true;
-    effects.cancelTimer(JOIN);
+    effects.cancelTimer(JOIN_TIMER);
   }
 
+  /** Called when the join timer fires. */
   retryJoin(now: Tick, effects: Effects): void {
     if (!this.#isAdmitted) this.#requestAdmission(now, effects);
   }
 
-  /** Asks a node for its member list. This node has learned of it from an epoch of the ring, not as an introducer. */
+  /** Asks a node for its member list. Used for ring owners that the failure detector does not know yet. */
   requestMembers(node: NodeId, now: Tick, effects: Effects): void {
     this.#detector.requestMembers(node, now, effects);
   }
 
-  /** @param instance which of the detector's timers has elapsed */
+  /** Called when one of the detector's timers fires. `instance` identifies the timer. */
   elapsed(instance: number, now: Tick, effects: Effects): void {
     this.#detector.elapsed(instance, now, effects);
   }
 
   #requestAdmission(now: Tick, effects: Effects): void {
-    const attempt = this.#introducers.next();
+    const attempt = this.#introducerSchedule.next();
     if (attempt === undefined) return;
     effects.note({ kind: 'join-requested', introducer: attempt.introducer });
     this.#detector.requestMembers(attempt.introducer, now, effects);
-    effects.setTimer(JOIN, attempt.wait);
+    effects.setTimer(JOIN_TIMER, attempt.waitTicks);
   }
 }

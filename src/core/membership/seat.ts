@@ -2,22 +2,24 @@ import { assert } from '../../lib/assert.ts';
 import type { Brand } from '../../lib/numbers.ts';
 
 /**
- * Where a member stands on the ring: its zone (failure domain) and its weight, packed into one number so that an
- * Int32Array can hold them. Fixed for one incarnation.
+ * A member's placement parameters for the hash ring: its zone (failure domain) and its weight. They are
+ * packed as `zone * WEIGHT_LIMIT + weight`, so that an `Int32Array` can hold them. A seat changes only on a
+ * restart.
  */
 export type Seat = Brand<number, 'Seat'>;
 
-/** Weights are below this. A seat is `zone * WEIGHT_LIMIT + weight`. */
+/** The exclusive upper bound of weights. */
 const WEIGHT_LIMIT = 1024;
-/** Zones are below this: 2^20. */
+/** The exclusive upper bound of zones: 2^20. */
 const ZONE_LIMIT = 0x10_0000;
 
-/** The seat of a member without a zone and with the usual number of tokens. */
+/** The default seat: no zone, and weight 1. */
 export const PLAIN_SEAT = seat(0, 1);
 
 /**
- * @param zone 0 … 2^20 − 1; members of one zone are expected to fail together; 0 if it is unknown
- * @param weight 1 … 1023: how many times the usual number of tokens
+ * Packs a zone and a weight into a `Seat`. Throws if either is out of range.
+ * @param zone members of one zone are expected to fail together. 0 means unknown.
+ * @param weight a multiplier for the member's number of ring tokens, at least 1
  */
 export function seat(zone: number, weight: number): Seat {
   assert(Number.isInteger(zone) && zone >= 0 && zone < ZONE_LIMIT, `not the number of a zone: ${zone}`);
@@ -33,7 +35,7 @@ export function getWeight(seat: number): number {
   return seat % WEIGHT_LIMIT;
 }
 
-/** Plain seats for this many members. */
-export function plainSeats(members: number): Int32Array {
-  return new Int32Array(members).fill(PLAIN_SEAT);
+/** Returns an array of `count` default seats. */
+export function plainSeats(count: number): Int32Array {
+  return new Int32Array(count).fill(PLAIN_SEAT);
 }

@@ -25,12 +25,19 @@ type VoterReply = Extract<EpochConsensusMessage, { readonly kind: 'epoch-promise
  * keeps competing proposers from retrying in lockstep.
  */
 const MIN_TIMEOUT_INTERVALS = 2;
-/** Exclusive upper bound of the random addition. */
+/** The exclusive upper bound of the jitter. */
 const JITTER_INTERVALS = 4;
 
 /**
- * One owner's part in the Paxos instance that decides the next epoch. Every owner is an acceptor, and the ring
- * leader is also the proposer. A vote is made durable before it is sent.
+ * Single-decree Paxos on the next epoch (numbered set of ring owners). Every current owner is a voter, and
+ * the ring leader is also the proposer. The "slot" is the number of the epoch being decided.
+ *
+ * 1. `prepare-epoch`: voters promise to reject lower ballots, and report any epoch that they have accepted.
+ * 2. `accept-epoch`: after a majority has promised, the proposer sends the reported epoch with the highest
+ * ballot, or its own if there is none.
+ * 3. The epoch is decided once a majority has accepted it.
+ *
+ * Invariant: a vote is durable before it is sent, so at most one epoch is decided per slot.
  */
 export class EpochConsensus {
   readonly #id: NodeId;
@@ -46,7 +53,7 @@ export class EpochConsensus {
   #highestCounter = 0;
   #proposal: EpochProposal | undefined;
   /** The tick at which the open proposal is abandoned. */
-  #giveUpAt = 0;
+  #proposalDeadline = 0;
 
   constructor(options: {
     readonly id: NodeId;
@@ -63,9 +70,9 @@ export class EpochConsensus {
     this.#vote = options.log.state.vote;
   }
 
-  /** Whether a proposal of this node still waits for votes. */
+  /** Returns whether this node has a proposal in flight that has not timed out. */
   isProposing(now: Tick): boolean {
-    return this.#proposal !== undefined && now < this.#giveUpAt;
+    return this.#proposal !== undefined && now < this.#proposalDeadline;
   }
 
   /**
@@ -76,26 +83,28 @@ export class EpochConsensus {
     this.#proposal = undefined;
   }
 
-  /** @param lost owners that are gone for good: they are not asked for a vote */
+  /** Starts a new ballot for `proposedEpoch`. Voters in `lostVoters` are permanently gone and are not asked. */
   propose(
-    proposed: Epoch,
+    proposedEpoch: Epoch,
     voters: readonly NodeId[],
-    lost: readonly NodeId[],
+    lostVoters: readonly NodeId[],
     now: Tick,
     effects: Effects,
   ): void {
     this.#attempts += 1;
     const intervals =
       MIN_TIMEOUT_INTERVALS + scale(draw(this.#random, this.#attempts, 0, 0, 0), JITTER_INTERVALS);
-    this.#giveUpAt = addTicks(now, (intervals * this.#intervalTicks) as Ticks);
+    this.#proposalDeadline = addTicks(now, (intervals * this.#intervalTicks) as Ticks);
     this.#highestCounter += 1;
     const ballot = { counter: this.#highestCounter, writer: this.#id, incarnation: this.#incarnation };
-    this.#proposal = new EpochProposal(ballot, proposed, voters, lost);
+    this.#proposal = new EpochProposal(ballot, proposedEpoch, voters, lostVoters);
     for (const voter of this.#proposal.voters)
-      effects.send(voter, { kind: 'prepare-epoch', slot: proposed.number, ballot });
+      effects.send(voter, { kind: 'prepare-epoch', slot: proposedEpoch.number, ballot });
   }
 
-  /** @returns the next epoch, if this message completes a majority for it */
+  /**
+   * Handles a Paxos message. Returns the decided epoch if this message completes a majority of acceptances.
+   */
   receive(from: NodeId, message: EpochConsensusMessage, effects: Effects): Epoch | undefined {
     this.#observe(message.ballot);
     switch (message.kind) {
@@ -118,7 +127,10 @@ export class EpochConsensus {
     }
   }
 
-  /** @param nextVote the vote to cast; undefined if this voter has promised a higher ballot */
+  /**
+   * Casts `nextVote` and replies once it is durable. If `nextVote` is undefined, refuses with the higher
+   * ballot.
+   */
   #replyToProposer(nextVote: EpochVote | undefined, from: NodeId, reply: VoterReply, effects: Effects): void {
     if (!this.mayVote(reply.slot)) return;
     if (nextVote === undefined) {
@@ -144,8 +156,7 @@ export class EpochConsensus {
   }
 
   /**
-   * A node that has lost log entries may have lost a vote, so it abstains from the epochs that it may have
-   * voted on.
+   * Returns false if a damaged disk may have lost this node's vote for `slot`. The node must then abstain.
    */
   mayVote(slot: number): boolean {
     const { hasUnidentifiedLoss, abstainUpTo } = this.#log.state;

@@ -5,13 +5,16 @@ import { KINDS_WITH_EPOCH } from '../message.ts';
 import type { Epoch } from './epoch.ts';
 import type { OwnershipMessage } from './ownership-message.ts';
 
-/** The largest number of early messages. If there are more, the oldest is dropped, as if the network had lost it. */
+/**
+ * The capacity of `EarlyMessages`. On overflow the oldest message is dropped, as if the network had lost it.
+ */
 const MAX_EARLY_MESSAGES = 1024;
 
 /**
- * Marks a message with the epoch that it is meant for. The message is changed in place, which is safe because
- * it has not been sent yet; a message to several nodes stays one object.
- * @param epoch undefined where the ring is not agreed on
+ * Sets `inEpoch` on an outgoing message, so that the receiver can detect a sender with a different view of
+ * the ring. A new message is modified in place to avoid a copy. A message that is already stamped may be
+ * shared with receivers, so it is copied.
+ * @param epoch the sender's epoch number, or undefined if `agreedRing` is off
  */
 export function stampEpoch(epoch: number | undefined, message: Message): Message {
   if (epoch === undefined || message.inEpoch === epoch || !KINDS_WITH_EPOCH.has(message.kind)) return message;
@@ -20,26 +23,27 @@ export function stampEpoch(epoch: number | undefined, message: Message): Message
   return stamped as Message;
 }
 
-/** Messages for an epoch that is not in effect on this node yet. */
+/** Buffers messages from a later epoch (ring configuration) until this node has caught up. */
 export class EarlyMessages {
-  #waiting: { readonly from: NodeId; readonly message: Message }[] = [];
+  #messages: { readonly from: NodeId; readonly message: Message }[] = [];
 
   add(from: NodeId, message: Message): void {
-    this.#waiting.push({ from, message });
-    if (this.#waiting.length > MAX_EARLY_MESSAGES) this.#waiting.shift();
+    this.#messages.push({ from, message });
+    if (this.#messages.length > MAX_EARLY_MESSAGES) this.#messages.shift();
   }
 
   /** Removes and returns all messages, in the order of their arrival. */
   takeAll(): readonly { readonly from: NodeId; readonly message: Message }[] {
-    const all = this.#waiting;
-    this.#waiting = [];
-    return all;
+    const messages = this.#messages;
+    this.#messages = [];
+    return messages;
   }
 }
 
 /**
- * Sends a peer the ring if the peer's epoch is older than ours, and asks for the ring if it is newer.
- * @param epoch in effect on this node, if it knows one
+ * Handles epoch gossip: sends this node's epoch to a peer that is behind or asks for it, and requests the
+ * epoch of a peer that is ahead.
+ * @param epoch this node's current epoch, if it has one
  */
 export function replyWithEpoch(
   from: NodeId,
@@ -47,8 +51,8 @@ export function replyWithEpoch(
   epoch: Epoch | undefined,
   effects: Effects,
 ): void {
-  const number = epoch?.number ?? 0;
-  if (message.kind === 'epoch' && message.number > number) effects.send(from, { kind: 'ring-wanted' });
-  else if (epoch !== undefined && (message.kind === 'ring-wanted' || message.number < number))
+  const ownNumber = epoch?.number ?? 0;
+  if (message.kind === 'epoch' && message.number > ownNumber) effects.send(from, { kind: 'ring-wanted' });
+  else if (epoch !== undefined && (message.kind === 'ring-wanted' || message.number < ownNumber))
     effects.send(from, { kind: 'ring', epoch });
 }

@@ -3,15 +3,19 @@ import type { Version } from '../version.ts';
 import { compareVersion } from '../version.ts';
 import type { Epoch } from './epoch.ts';
 
-/** The promise and the acceptance of one owner for the next epoch. Both are durable before the owner replies. */
+/**
+ * A Paxos acceptor's state for the next epoch (numbered set of ring owners). Durable before the acceptor
+ * replies.
+ */
 export interface EpochVote {
-  /** The number of the epoch that is voted on. */
+  /** The number of the epoch being voted on. */
   readonly slot: number;
+  /** The highest ballot promised. */
   readonly promised: Version;
   readonly accepted?: { readonly ballot: Version; readonly epoch: Epoch };
 }
 
-/** The vote after a promise to this ballot; undefined if a higher ballot was promised. */
+/** Paxos phase 1: returns the vote after promising `ballot`, or undefined if a higher ballot was promised. */
 export function promiseBallot(
   vote: EpochVote | undefined,
   slot: number,
@@ -21,7 +25,7 @@ export function promiseBallot(
   return vote?.slot === slot ? { ...vote, promised: ballot } : { slot, promised: ballot };
 }
 
-/** The vote after the acceptance of this epoch; undefined if a higher ballot was promised. */
+/** Paxos phase 2: returns the vote after accepting `epoch`, or undefined if a higher ballot was promised. */
 export function acceptEpoch(
   vote: EpochVote | undefined,
   ballot: Version,
@@ -32,62 +36,68 @@ export function acceptEpoch(
 }
 
 /**
- * One ballot for the next epoch at its proposer: preparing → accepting → decided, by a majority of the owners
- * in effect. Where an operator has declared so many owners lost that no majority is left, all remaining owners
- * must agree: no other node can know of another decision.
+ * The proposer's tally for one Paxos ballot, used by `EpochConsensus`. Each phase needs a majority of the
+ * current owners. If an operator has declared so many owners lost that no majority is left, all remaining
+ * owners must agree instead.
  * Source: Lamport, "Paxos made simple", 2001.
  */
 export class EpochProposal {
   readonly ballot: Version;
   readonly voters: readonly NodeId[];
-  readonly #proposed: Epoch;
-  readonly #majority: number;
+  readonly #proposedEpoch: Epoch;
+  readonly #votesNeeded: number;
+  /** The voters that have agreed in the current phase. */
   readonly #supporters = new Set<NodeId>();
   #stage: 'preparing' | 'accepting' = 'preparing';
-  #acceptedBefore: EpochVote['accepted'];
+  #highestAccepted: EpochVote['accepted'];
 
-  /** @param lost voters that an operator has declared lost for good */
-  constructor(ballot: Version, proposed: Epoch, voters: readonly NodeId[], lost: readonly NodeId[] = []) {
+  /** @param lostVoters the voters that an operator has declared permanently lost */
+  constructor(
+    ballot: Version,
+    proposedEpoch: Epoch,
+    voters: readonly NodeId[],
+    lostVoters: readonly NodeId[] = [],
+  ) {
     this.ballot = ballot;
-    this.#proposed = proposed;
-    this.voters = voters.filter((voter) => !lost.includes(voter));
-    this.#majority = Math.min(Math.floor(voters.length / 2) + 1, this.voters.length);
+    this.#proposedEpoch = proposedEpoch;
+    this.voters = voters.filter((voter) => !lostVoters.includes(voter));
+    this.#votesNeeded = Math.min(Math.floor(voters.length / 2) + 1, this.voters.length);
   }
 
   get slot(): number {
-    return this.#proposed.number;
+    return this.#proposedEpoch.number;
   }
 
   /**
-   * The epoch with the highest ballot that a voter has accepted before, since it may be decided already;
-   * otherwise the proposed one.
+   * The epoch to send in phase 2. If any voter has already accepted an epoch, the one with the highest ballot
+   * is used, because it may have been decided.
    */
   get epoch(): Epoch {
-    return this.#acceptedBefore?.epoch ?? this.#proposed;
+    return this.#highestAccepted?.epoch ?? this.#proposedEpoch;
   }
 
-  /** @returns whether this promise completes the majority, so that the epoch can be sent for acceptance */
+  /** Counts a promise. Returns true if it completes the majority, so that phase 2 can start. */
   addPromise(from: NodeId, accepted: EpochVote['accepted']): boolean {
     if (this.#stage !== 'preparing' || !this.voters.includes(from)) return false;
     this.#supporters.add(from);
-    if (accepted !== undefined && hasHigherBallot(accepted, this.#acceptedBefore))
-      this.#acceptedBefore = accepted;
-    if (!this.#isMajority) return false;
+    if (accepted !== undefined && hasHigherBallot(accepted, this.#highestAccepted))
+      this.#highestAccepted = accepted;
+    if (!this.#hasMajority) return false;
     this.#supporters.clear();
     this.#stage = 'accepting';
     return true;
   }
 
-  /** @returns whether this acceptance completes the majority: the epoch is decided */
+  /** Counts an acceptance. Returns true if it completes the majority, so that the epoch is decided. */
   addAcceptance(from: NodeId): boolean {
     if (this.#stage !== 'accepting' || !this.voters.includes(from)) return false;
-    const wasMajority = this.#isMajority;
+    const hadMajority = this.#hasMajority;
     this.#supporters.add(from);
-    return !wasMajority && this.#isMajority;
+    return !hadMajority && this.#hasMajority;
   }
 
-  get #isMajority(): boolean {
-    return this.#supporters.size >= this.#majority;
+  get #hasMajority(): boolean {
+    return this.#supporters.size >= this.#votesNeeded;
   }
 }
 

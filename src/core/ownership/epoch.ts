@@ -3,67 +3,70 @@ import { absorb, finish } from '../../lib/hash.ts';
 import type { NodeId } from '../ids.ts';
 import type { Seat } from '../membership/seat.ts';
 
-/** One owner of key ranges, as an epoch lists it. */
+/** A node that owns part of the ring. */
 export interface Owner {
   readonly id: NodeId;
+  /** The node's zone and weight. */
   readonly seat: Seat;
   /**
-   * The number of the epoch in which the node became an owner, or in which its joining began. A node that finds
-   * another number than it remembers was removed and added in between: it missed changes, and must discard its
-   * data.
+   * The number of the epoch in which the node began to join. If this differs from what the node remembers, it
+   * was removed and added again in between, so it has missed writes and must discard its data.
    */
   readonly since: number;
   /**
-   * The number of the epoch in which an operator last cancelled the removal of this owner. Requests to remove
-   * it from that epoch or before are void.
+   * The number of the epoch in which an operator last cancelled this owner's removal. Leave requests from
+   * that epoch or earlier are ignored.
    */
   readonly stays?: number;
 }
 
 /**
- * Which nodes own the ring. All nodes of a cluster agree on one sequence of epochs; each is decided by a
- * majority of the owners of the epoch before it.
+ * A numbered ring configuration. All nodes of a cluster agree on one sequence of epochs, each decided by a
+ * majority of the previous epoch's owners.
  *
- * While `target` is set, a change is pending: reads and writes need a quorum of `owners` and a quorum of
- * `target`. The next epoch either makes `target` the owners, or drops it.
+ * While `target` is set, a ring change is pending, and reads and writes need a quorum of both `owners` and
+ * `target`. A later epoch either promotes `target` to `owners` or drops it.
  */
 export interface Epoch {
   /**
-   * The name of the cluster and a hash of its founders. Two clusters that were founded separately under the same name
-   * have different hashes, so they ignore each other's epochs.
+   * `<name>/<hash of the founders>`. The hash keeps clusters with the same name but different founders from
+   * adopting each other's epochs.
    */
   readonly cluster: string;
-  /** Counts up from 1, the epoch of the founders. */
+  /** Starts at 1 and increases by one with each epoch. */
   readonly number: number;
-  /** In ascending order of identity. */
+  /** Sorted by ID. */
   readonly owners: readonly Owner[];
   readonly target?: readonly Owner[];
-  /** An operator has paused the pending change: no records move until an epoch without this. */
+  /** Set while an operator has paused the pending change. No records are moved. */
   readonly paused?: true;
 }
 
 export function createFirstEpoch(founders: readonly Pick<Owner, 'id' | 'seat'>[], cluster: string): Epoch {
   assert(founders.length > 0, 'a group has founders');
-  const word = founders.map(({ id }) => id).reduce(absorb, founders.length);
+  const foundersHash = founders.map(({ id }) => id).reduce(absorb, founders.length);
   return {
-    cluster: `${cluster}/${finish(word)}`,
+    cluster: `${cluster}/${finish(foundersHash)}`,
     number: 1,
     owners: sortOwners(founders.map(({ id, seat }) => ({ id, seat, since: 1 }))),
   };
 }
 
 /**
- * Whether a node may adopt this epoch.
- * @param name of the node's cluster
- * @param known the epoch that the node has now, if any
+ * Returns whether an epoch belongs to this node's cluster. A node that has no epoch yet can compare only the
+ * cluster name.
  */
-export function isSameCluster({ cluster }: Epoch, name: string, known: Epoch | undefined): boolean {
-  return known === undefined
-    ? cluster.slice(0, cluster.lastIndexOf('/')) === name
-    : cluster === known.cluster;
+export function isSameCluster(
+  { cluster }: Epoch,
+  clusterName: string,
+  currentEpoch: Epoch | undefined,
+): boolean {
+  return currentEpoch === undefined
+    ? cluster.slice(0, cluster.lastIndexOf('/')) === clusterName
+    : cluster === currentEpoch.cluster;
 }
 
-/** The owners in effect and those of the pending change, in ascending order. */
+/** Returns the union of `owners` and `target`, sorted by ID. */
 export function presentAndFutureOwners(epoch: Epoch): readonly Owner[] {
   let allOwners = ownersByEpoch.get(epoch);
   if (allOwners === undefined) {
@@ -77,14 +80,15 @@ export function presentAndFutureOwners(epoch: Epoch): readonly Owner[] {
   return allOwners;
 }
 
-/** Epochs are immutable, and every node needs this list in each round. */
+/** Memoizes `presentAndFutureOwners`, which every node calls in every round. Epochs are immutable. */
 const ownersByEpoch = new WeakMap<Epoch, readonly Owner[]>();
 
+/** Finds a node among the current and target owners. */
 export function findOwner(epoch: Epoch | undefined, id: NodeId): Owner | undefined {
   return epoch === undefined ? undefined : presentAndFutureOwners(epoch).find((owner) => owner.id === id);
 }
 
-/** In ascending order of identity. */
+/** Returns a copy sorted by ID. */
 export function sortOwners(owners: readonly Owner[]): readonly Owner[] {
   return [...owners].sort((a, b) => a.id - b.id);
 }

@@ -3,13 +3,16 @@ import type { Seat } from '../membership/seat.ts';
 import type { Epoch, Owner } from './epoch.ts';
 import { sortOwners } from './epoch.ts';
 
-/** Nodes to add to the owners of the ring, and to remove from them. */
+// The transitions between epochs (numbered ring configurations) that `RingLeader` can propose. Each function
+// returns the next epoch, or undefined if the transition does not apply.
+
+/** The nodes to add to and remove from the ring. */
 export interface RingChange {
   readonly join: readonly { readonly id: NodeId; readonly seat: Seat }[];
   readonly leave: readonly NodeId[];
 }
 
-/** The epoch in which the change is pending; undefined if it changes nothing or would leave no owner. */
+/** Starts a change by setting `target`. Does not apply if nothing would change or no owner would be left. */
 export function beginChange(
   { cluster, number, owners }: Epoch,
   { join, leave }: RingChange,
@@ -23,38 +26,38 @@ export function beginChange(
   return { cluster, number: since, owners, target };
 }
 
-/** The epoch in which the target owns the ring. */
+/** Completes the pending change: the target owners become the owners. */
 export function completeChange({ cluster, number, target }: Epoch): Epoch | undefined {
   return target === undefined ? undefined : { cluster, number: number + 1, owners: target };
 }
 
-/** The epoch in which the owners stay as they were before the pending change. */
+/** Rolls back the pending change. */
 export function undoChange({ cluster, number, owners, target }: Epoch): Epoch | undefined {
   return target === undefined ? undefined : { cluster, number: number + 1, owners };
 }
 
-/** Undoes the pending change at the request of an operator, which also makes earlier requests to remove owners void. */
+/**
+ * Rolls back the pending change for an operator, and sets `stays` on leaving owners to void their leave
+ * requests.
+ */
 export function cancelChange(epoch: Epoch): Epoch | undefined {
   const { number, target = [] } = epoch;
   const next = undoChange(epoch);
   const isLeaving = ({ id }: Owner) => !target.some((owner) => owner.id === id);
-  return (
-    next && {
-      ...next,
-      owners: next.owners.map((owner) => (isLeaving(owner) ? { ...owner, stays: number } : owner)),
-    }
-  );
+  if (next === undefined) return undefined;
+  const owners = next.owners.map((owner) => (isLeaving(owner) ? { ...owner, stays: number } : owner));
+  return { ...next, owners };
 }
 
 /**
- * The epoch in which the pending change is paused or continues. Continuing makes an epoch even if the change
- * was not paused, so that a late pause request, which names an earlier epoch, has no effect.
+ * Pauses or resumes the pending change. Resuming creates an epoch even if the change was not paused, so that
+ * a delayed pause request refers to an old epoch and is ignored.
  */
 export function pauseOrResumeChange(
   { cluster, number, owners, target, paused }: Epoch,
-  pauses: boolean,
+  shouldPause: boolean,
 ): Epoch | undefined {
-  if (target === undefined || (pauses && paused === true)) return undefined;
+  if (target === undefined || (shouldPause && paused === true)) return undefined;
   const next = { cluster, number: number + 1, owners, target };
-  return pauses ? { ...next, paused: true } : next;
+  return shouldPause ? { ...next, paused: true } : next;
 }

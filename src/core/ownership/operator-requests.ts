@@ -5,35 +5,37 @@ import type { Epoch } from './epoch.ts';
 import type { RingChangeRequest } from './ring-change-request.ts';
 import { isResolved, requestKey } from './ring-change-request.ts';
 
-/** Ring change requests that operators sent to this node. They stay on disk until they are fulfilled or void. */
+/**
+ * The open ring change requests that operators have sent to this node. They are kept in the write-ahead log,
+ * so that `Ownership` keeps resending them to the ring leader even after a restart.
+ */
 export class OperatorRequests {
   readonly #log: WriteAheadLog;
-  readonly #open: Map<string, RingChangeRequest>;
+  readonly #openRequests: Map<string, RingChangeRequest>;
 
   constructor(log: WriteAheadLog) {
     this.#log = log;
-    this.#open = new Map(log.state.changeRequests);
+    this.#openRequests = new Map(log.state.changeRequests);
   }
 
   add(request: RingChangeRequest, effects: Effects): void {
-    this.#open.set(requestKey(request), request);
+    this.#openRequests.set(requestKey(request), request);
     this.#log.append({ kind: 'ring-change-request', request, isOver: false }, effects);
   }
 
   hasLeaveRequest(node: NodeId): boolean {
-    return [...this.#open.values()].some((request) => request.kind === 'leave' && request.node === node);
+    return [...this.#openRequests.values()].some(
+      (request) => request.kind === 'leave' && request.node === node,
+    );
   }
 
-  /**
-   * Removes requests that this epoch fulfils or makes void.
-   * @returns the remaining ones
-   */
+  /** Removes the requests that `epoch` has fulfilled or made obsolete, and returns the remaining ones. */
   removeFulfilled(epoch: Epoch, effects: Effects): readonly RingChangeRequest[] {
-    for (const [name, request] of this.#open) {
+    for (const [key, request] of this.#openRequests) {
       if (!isResolved(request, epoch)) continue;
-      this.#open.delete(name);
+      this.#openRequests.delete(key);
       this.#log.append({ kind: 'ring-change-request', request, isOver: true }, effects);
     }
-    return [...this.#open.values()];
+    return [...this.#openRequests.values()];
   }
 }

@@ -1,22 +1,23 @@
 import type { Epoch } from './epoch.ts';
 
 /**
- * W and R: the smallest number of a key's replicas such that any two quorums overlap.
- * @param owners how many nodes own the ring; a small ring has fewer replicas than the settings say
+ * Returns the quorum size (W and R): a majority of a key's replicas.
+ * @param replicas the configured replication factor
+ * @param owners the number of ring owners, which caps the actual number of replicas
  */
 export function majorityOfReplicas(replicas: number, owners: number): number {
   return Math.floor(Math.min(replicas, owners) / 2) + 1;
 }
 
-/**
- * Whether the ring has too few owners for a quorum of the configured replicas, and no change is pending that could
- * add owners.
- */
+/** Returns whether the ring has too few owners for a majority of `replicas`, with no ring change pending. */
 export function isTooSmall({ owners, target }: Epoch, replicas: number): boolean {
   return target === undefined && owners.length < majorityOfReplicas(replicas, replicas);
 }
 
-/** Whether the first epoch has fewer owners than expected, and no change is pending that could add owners. */
-export function isIncomplete({ number, owners, target }: Epoch, expected: number): boolean {
-  return number === 1 && target === undefined && owners.length < expected;
+/**
+ * Returns whether a new cluster (epoch 1) has fewer owners than `expectedOwners`, with no ring change
+ * pending.
+ */
+export function isIncomplete({ number, owners, target }: Epoch, expectedOwners: number): boolean {
+  return number === 1 && target === undefined && owners.length < expectedOwners;
 }

@@ -4,22 +4,25 @@ import type { Epoch } from './epoch.ts';
 import type { EpochVote } from './epoch-proposal.ts';
 import type { RingChangeRequest } from './ring-change-request.ts';
 
-/** Messages about who owns the ring. Deeply immutable. */
+/**
+ * The messages by which nodes agree on the epoch, the numbered set of ring owners. Handled by `Ownership`.
+ */
 export type OwnershipMessage =
   | IdentityMessage
-  /** The number of the epoch in effect at the sender; 0 if it knows none. */
+  /** Gossip: the sender's current epoch number, or 0 if it has none. */
   | { readonly kind: 'epoch'; readonly number: number }
-  /** The epoch in effect at the sender, for a node that has an older one. */
+  /** Sends an epoch to a node that is behind. */
   | { readonly kind: 'ring'; readonly epoch: Epoch }
   /** Asks a node that has a newer epoch to send it. */
   | { readonly kind: 'ring-wanted' }
-  /** A ring change request, to the ring leader. The name `wish` is part of the released trace format. */
+  /** Sends a ring change request to the ring leader. The name `wish` is part of the released trace format. */
   | { readonly kind: 'wish'; readonly wish: RingChangeRequest }
   /**
-   * Paxos phase 1 for the epoch of number `slot`: promise to accept no lower ballot, and report what you have
+   * Paxos phase 1 for epoch number `slot`: asks a voter to reject lower ballots and report what it has
    * accepted.
    */
   | { readonly kind: 'prepare-epoch'; readonly slot: number; readonly ballot: Version }
+  /** The reply to `prepare-epoch`. */
   | {
       readonly kind: 'epoch-promised';
       readonly slot: number;
@@ -28,7 +31,9 @@ export type OwnershipMessage =
       /** Set if the voter refuses: the higher ballot that it has promised. */
       readonly higher?: Version;
     }
+  /** Paxos phase 2: asks a voter to accept `epoch`. */
   | { readonly kind: 'accept-epoch'; readonly ballot: Version; readonly epoch: Epoch }
+  /** The reply to `accept-epoch`. */
   | {
       readonly kind: 'epoch-accepted';
       readonly slot: number;
@@ -36,13 +41,12 @@ export type OwnershipMessage =
       /** Set if the voter refuses: the higher ballot that it has promised. */
       readonly higher?: Version;
     }
-  /**
-   * From the ring leader to an owner: have you sent all records that the pending change moves? Only an owner
-   * that has finished replies.
-   */
+  /** The ring leader asks an owner whether it has handed over all records that the pending change moves. */
   | { readonly kind: 'report'; readonly epoch: number }
+  /** The reply to `report`. Sent only if the handover is complete. */
   | { readonly kind: 'reported'; readonly epoch: number };
 
+/** A record rather than a list, so that the compiler checks that no kind is missing. */
 const KINDS: Readonly<Record<OwnershipMessage['kind'], true>> = {
   epoch: true,
   ring: true,
@@ -58,9 +62,8 @@ const KINDS: Readonly<Record<OwnershipMessage['kind'], true>> = {
   claimed: true,
 };
 
-const NAMES: ReadonlySet<string> = new Set(Object.keys(KINDS));
+const KIND_SET: ReadonlySet<string> = new Set(Object.keys(KINDS));
 
-/** Distinguishes these from all other messages between nodes. */
 export function isOwnershipMessage(message: { readonly kind: string }): message is OwnershipMessage {
-  return NAMES.has(message.kind);
+  return KIND_SET.has(message.kind);
 }

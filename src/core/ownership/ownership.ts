@@ -25,45 +25,58 @@ import { RingLeader } from './ring-leader.ts';
 
 const RING_TIMER = timer('ring');
 
-/** Options of `Ownership`, with the functions of other parts of the node that it calls. */
+/** The configuration of `Ownership`, and its callbacks into other components of the node. */
 interface OwnershipOptions {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly seat: Seat;
   readonly settings: Settings;
-  /** Undefined where processes are not asked to prove which node they are. */
+  /** Undefined if processes do not have to claim their node ID. */
   readonly identity: Identity | undefined;
+  /** The owners in the first epoch. */
   readonly founders: readonly Pick<Owner, 'id' | 'seat'>[];
-  /** Nodes that this one replaces: they are gone for good with their disks. Ascending. */
+  /** Permanently lost nodes that this node replaces, in ascending order. */
   readonly replaces: readonly NodeId[];
-  /** Nodes to ask for the ring while this node knows no others. */
+  /** The seed nodes to ask for the ring while this node knows no others. */
   readonly introducers: readonly NodeId[];
   readonly log: WriteAheadLog;
   readonly random: RandomStream;
-  /** Whether this node's failure detector takes that node to be up. */
+  /** Returns whether the local failure detector considers a node to be up. */
   readonly isUp: (node: NodeId) => boolean;
-  /** All other nodes that the failure detector knows, ascending. A change makes a new array. */
+  /**
+   * Returns the other nodes known to the failure detector, sorted. The same array is returned until they
+   * change.
+   */
   readonly knownNodes: () => Int32Array;
-  /** Asks that node for its member list. */
+  /** Asks a node for its member list. */
   readonly requestMembers: (node: NodeId, now: Tick, effects: Effects) => void;
-  /** The ring of the owners in effect, without a pending change. */
+  /** Returns the ring of the current owners, ignoring any pending change. */
   readonly ringInEffect: () => Ring;
   /**
-   * Whether every record that this node held when the epoch took effect has reached the replicas that the epoch
-   * wants.
+   * Returns whether all records that this node had at the start of the epoch have reached their new replicas.
    */
   readonly hasHandedOver: () => boolean;
   /**
-   * Called when another epoch takes effect. `mustDiscardData`: this node was not an owner all the time since its last
-   * epoch, so its records may be outdated.
+   * Called when a new epoch takes effect. `mustDiscardData` is true if this node lost ownership at some point
+   * since its previous epoch, so that its records may be stale.
    */
   readonly onEpochAdopted: (mustDiscardData: boolean) => void;
 }
 
 /**
- * The agreed ring, as one node knows it. An epoch takes effect on a node as soon as it is durable there. From
- * then on the node refuses messages for earlier epochs, and keeps messages for later ones until it has adopted
- * them.
+ * One node's part in agreeing on who owns the ring. An epoch is a numbered set of owners, and a ring change
+ * takes two epochs:
+ *
+ * 1. A node or operator sends a join or leave request to the ring leader (`RingLeader`).
+ * 2. The leader proposes an epoch that lists both the current and the target owners. The current owners
+ * decide on it by Paxos (`EpochConsensus`).
+ * 3. The old owners hand over their records. Meanwhile, operations need quorums in both rings.
+ * 4. The leader proposes an epoch with only the target owners, or rolls the change back.
+ *
+ * Nodes gossip their epoch numbers, so that a node that missed a decision catches up.
+ *
+ * Invariant: there is only one epoch with each number, and it takes effect on a node once it is durable
+ * there. From then on the node rejects messages from earlier epochs, and buffers messages from later ones.
  */
 export class Ownership {
   readonly #options: OwnershipOptions;
@@ -71,19 +84,19 @@ export class Ownership {
   readonly #leader: RingLeader;
   readonly #earlyMessages = new EarlyMessages();
   readonly #operatorRequests: OperatorRequests;
-  /** The next epoch, while it is appended to the log but not durable yet. */
-  #adopting: Epoch | undefined;
+  /** An epoch that has been appended to the log but is not durable yet. */
+  #epochBeingAdopted: Epoch | undefined;
   #hasLeft = false;
-  /** After its joining was undone, this node does not ask again before this tick. */
+  /** After its join was rolled back, this node does not ask to join again before this tick. */
   #joinNotBefore = 0;
-  /** The result of `#findPeers`, with the values that it was computed from. */
-  #peers: {
+  /** The cached result of `#findPeers`, with the inputs that it was computed from. */
+  #peerCache: {
     readonly epoch: Epoch | undefined;
     readonly detectedNodes: Int32Array | undefined;
-    readonly all: readonly NodeId[];
-  } = { epoch: undefined, detectedNodes: undefined, all: [] };
-  /** Number of gossip rounds, a coordinate of the random choice of a peer. */
-  #rounds = 0;
+    readonly peers: readonly NodeId[];
+  } = { epoch: undefined, detectedNodes: undefined, peers: [] };
+  /** The number of gossip rounds so far. Indexes the random stream that picks a peer. */
+  #gossipRounds = 0;
 
   constructor(options: OwnershipOptions) {
     const { id, incarnation, settings, log, random, isUp } = options;
@@ -110,14 +123,16 @@ export class Ownership {
     return this.epoch?.number ?? 0;
   }
 
-  /** An operator has asked this node to leave the ring. It does not ask to join again in this incarnation. */
+  /**
+   * Whether an operator has asked this node to leave the ring. If so, it does not rejoin until it restarts.
+   */
   get hasLeft(): boolean {
     return this.#hasLeft;
   }
 
   /**
-   * For observers: the ring leader and, if it is this node and a change is pending, the owners that still have
-   * records to send.
+   * Returns the ring leader (`holder`) for status displays. If this node is leading a pending change,
+   * `missing` lists the owners that have not finished their handover.
    */
   leaderStatus(): { readonly holder: NodeId; readonly missing: readonly NodeId[] | undefined } | undefined {
     const { epoch } = this;
@@ -127,6 +142,7 @@ export class Ownership {
     return { holder, missing: isLeadingChange ? this.#leader.ownersHandingOver(epoch) : undefined };
   }
 
+  /** Starts the periodic timer. A founder with a fresh disk also creates the first epoch. */
   start(now: Tick, effects: Effects): void {
     const { founders, id, log, settings } = this.#options;
     const isFounder = founders.some((founder) => founder.id === id);
@@ -136,8 +152,9 @@ export class Ownership {
   }
 
   /**
-   * Whether writes have to wait for the next epoch: the ring is too small for a quorum of replicas, and a node is
-   * about to join. Otherwise a ring of one node is intended, and serves writes.
+   * Returns whether writes must wait for more owners: either a new ring has fewer than `expectedOwners`, or
+   * the ring is too small for a full quorum and a node is about to join. A small ring that nobody is joining
+   * accepts writes.
    */
   awaitsOwners(now: Tick): boolean {
     const { epoch } = this;
@@ -146,12 +163,12 @@ export class Ownership {
     if (isIncomplete(epoch, expectedOwners)) return true;
     if (!isTooSmall(epoch, replicas)) return false;
     if (findOwner(epoch, this.#options.id) === undefined) return this.#ownJoinRequest(epoch, now).length > 0;
-    return this.#consensus.mayVote(epoch.number + 1) && this.#leader.isAskedToAdmit(epoch);
+    return this.#consensus.mayVote(epoch.number + 1) && this.#leader.hasOpenJoinRequest(epoch);
   }
 
   /**
-   * A node has joined the cluster. In the first epoch no node can have been removed, so an unknown node wants to join
-   * the ring; the leader need not wait for its request.
+   * Called when the failure detector sees a new member. While the first epoch is too small for a quorum, this
+   * counts as a join request. That is safe because no node can have been removed from the ring yet.
    */
   memberJoined(node: NodeId, seat: Seat, now: Tick): void {
     const { epoch } = this;
@@ -159,16 +176,17 @@ export class Ownership {
     if (findOwner(epoch, node) === undefined) this.#leader.addRequest({ kind: 'join', node, seat }, now);
   }
 
-  /** Takes a ring change request from an operator. */
+  /** Accepts a ring change request from an operator. */
   requestChange(request: RingChangeRequest, now: Tick, effects: Effects): void {
     if (request.kind === 'leave' && request.node === this.#options.id) this.#hasLeft = true;
     this.#operatorRequests.add(request, effects);
     this.#sendChangeRequests(now, effects);
   }
 
+  /** Runs the periodic work, once per `ringIntervalTicks`. */
   elapsed(now: Tick, effects: Effects): void {
     const { settings, identity } = this.#options;
-    this.#rounds += 1;
+    this.#gossipRounds += 1;
     const { epoch } = this;
     if (epoch !== undefined) this.#leader.updatePresence(epoch, now);
     identity?.elapsed(epoch, effects);
@@ -180,25 +198,28 @@ export class Ownership {
   }
 
   /**
-   * @returns whether to process the message now. If not, the sender is sent the newer ring, or the message
-   * waits and this node asks for the ring that it lacks.
+   * Returns true if the message belongs to the current epoch and can be processed now. Otherwise it has side
+   * effects: the sender of an outdated message is sent the current epoch, and an early message is buffered
+   * while this node asks for the newer epoch.
    */
   isForThisEpoch(from: NodeId, message: Message, effects: Effects): boolean {
     const { epoch, number } = this;
     const { inEpoch = number } = message;
-    if (inEpoch === number && this.#adopting === undefined) return true;
+    if (inEpoch === number && this.#epochBeingAdopted === undefined) return true;
     if (epoch !== undefined && inEpoch < number) {
       effects.send(from, { kind: 'ring', epoch });
       return false;
     }
     this.#earlyMessages.add(from, message);
-    if (inEpoch > (this.#adopting?.number ?? number)) effects.send(from, { kind: 'ring-wanted' });
+    if (inEpoch > (this.#epochBeingAdopted?.number ?? number)) effects.send(from, { kind: 'ring-wanted' });
     return false;
   }
 
-  /** The messages that waited for the epoch that has just taken effect. */
+  /**
+   * Removes and returns the buffered messages, or returns none if yet another epoch is about to take effect.
+   */
   takeEarlyMessages(): readonly { readonly from: NodeId; readonly message: Message }[] {
-    return this.#adopting === undefined ? this.#earlyMessages.takeAll() : [];
+    return this.#epochBeingAdopted === undefined ? this.#earlyMessages.takeAll() : [];
   }
 
   receive(from: NodeId, message: OwnershipMessage, now: Tick, effects: Effects): void {
@@ -212,10 +233,12 @@ export class Ownership {
         return this.#adopt(message.epoch, now, effects);
       case 'wish':
         return this.#leader.addRequest(message.wish, now);
-      case 'report':
-        if (message.epoch === number && this.#adopting === undefined && this.#options.hasHandedOver())
+      case 'report': {
+        const isCurrentEpoch = message.epoch === number && this.#epochBeingAdopted === undefined;
+        if (isCurrentEpoch && this.#options.hasHandedOver())
           effects.send(from, { kind: 'reported', epoch: number });
         return;
+      }
       case 'reported':
         if (message.epoch === number) this.#leader.recordHandOver(from, number);
         return;
@@ -231,34 +254,32 @@ export class Ownership {
     const { epoch, number } = this;
     const slot = message.kind === 'accept-epoch' ? message.epoch.number : message.slot;
     if (epoch !== undefined && slot <= number) return effects.send(from, { kind: 'ring', epoch });
-    // Only a node that knows the epoch before the proposed one may vote.
+    // A node may vote only on the epoch that directly follows its own.
     if (slot > number + 1) return effects.send(from, { kind: 'ring-wanted' });
-    const decided = this.#consensus.receive(from, message, effects);
-    if (decided === undefined || epoch === undefined) return;
+    const decidedEpoch = this.#consensus.receive(from, message, effects);
+    if (decidedEpoch === undefined || epoch === undefined) return;
     const recipients = new Set(
-      [...presentAndFutureOwners(epoch), ...presentAndFutureOwners(decided)].map(({ id }) => id),
+      [...presentAndFutureOwners(epoch), ...presentAndFutureOwners(decidedEpoch)].map(({ id }) => id),
     );
-    for (const id of recipients) effects.send(id, { kind: 'ring', epoch: decided });
-    this.#adopt(decided, now, effects);
+    for (const id of recipients) effects.send(id, { kind: 'ring', epoch: decidedEpoch });
+    this.#adopt(decidedEpoch, now, effects);
   }
 
-  /** The epoch takes effect as soon as it is durable. */
+  /** Appends a newer epoch to the log. The epoch takes effect once the entry is durable. */
   #adopt(epoch: Epoch, now: Tick, effects: Effects): void {
     const { id, log, onEpochAdopted, settings } = this.#options;
     const previousEpoch = this.epoch;
     if (!isSameCluster(epoch, settings.cluster, previousEpoch)) return;
-    if (epoch.number <= (this.#adopting?.number ?? this.number)) return;
+    if (epoch.number <= (this.#epochBeingAdopted?.number ?? this.number)) return;
     const mustDiscardData =
       previousEpoch !== undefined && settings.discardWhenOut && !hasBeenOwnerSince(previousEpoch, epoch, id);
-    this.#adopting = epoch;
+    this.#epochBeingAdopted = epoch;
     log.append({ kind: 'epoch', epoch, anew: mustDiscardData }, effects, () => {
       this.#consensus.abandonProposal();
-      if (
-        previousEpoch?.target?.some((owner) => owner.id === id) === true &&
-        findOwner(epoch, id) === undefined
-      )
+      const wasInTarget = previousEpoch?.target?.some((owner) => owner.id === id) === true;
+      if (wasInTarget && findOwner(epoch, id) === undefined)
         this.#joinNotBefore = now + settings.joinPatienceTicks;
-      if (this.#adopting === epoch) this.#adopting = undefined;
+      if (this.#epochBeingAdopted === epoch) this.#epochBeingAdopted = undefined;
       effects.note({
         kind: 'epoch-adopted',
         epoch: epoch.number,
@@ -270,35 +291,40 @@ export class Ownership {
   }
 
   /**
-   * Sends the number of this node's epoch to one random peer. Whichever of the two has the older epoch then gets the newer ring. An owner
-   * that the failure detector does not know is asked for its members: otherwise two nodes that joined late
-   * through each other would know only each other.
+   * Sends this node's epoch number to a random peer, so that whichever is behind catches up. If the peer is
+   * an owner unknown to the failure detector, also asks for its member list. Otherwise two late nodes that
+   * joined through each other might never learn of the rest.
    */
   #gossip(now: Tick, effects: Effects): void {
     const { random, knownNodes, requestMembers } = this.#options;
     const { epoch } = this;
     const detectedNodes = knownNodes();
     const peers = this.#findPeers(epoch, detectedNodes);
-    const peer = peers[scale(draw(random, 0, this.#rounds, 1, 0), peers.length)];
+    const peer = peers[scale(draw(random, 0, this.#gossipRounds, 1, 0), peers.length)];
     if (peer === undefined) return;
     effects.send(peer, { kind: 'epoch', number: this.number });
     if (!detectedNodes.includes(peer) && findOwner(epoch, peer) !== undefined)
       requestMembers(peer, now, effects);
   }
 
-  /** All nodes known from the epoch, the failure detector or the configuration, ascending, without this one. */
+  /**
+   * Returns the other nodes known from the epoch, the failure detector or the configuration, sorted by ID.
+   */
   #findPeers(epoch: Epoch | undefined, detectedNodes: Int32Array): readonly NodeId[] {
-    if (this.#peers.epoch === epoch && this.#peers.detectedNodes === detectedNodes) return this.#peers.all;
+    const cache = this.#peerCache;
+    if (cache.epoch === epoch && cache.detectedNodes === detectedNodes) return cache.peers;
     const { id, introducers } = this.#options;
     const owners = epoch === undefined ? [] : presentAndFutureOwners(epoch).map((owner) => owner.id);
-    const all = new Set<number>([...owners, ...detectedNodes, ...introducers]);
-    all.delete(id);
-    const peers = Array.from(all, nodeId).sort((a, b) => a - b);
-    this.#peers = { epoch, detectedNodes, all: peers };
+    const peerIds = new Set<number>([...owners, ...detectedNodes, ...introducers]);
+    peerIds.delete(id);
+    const peers = Array.from(peerIds, nodeId).sort((a, b) => a - b);
+    this.#peerCache = { epoch, detectedNodes, peers };
     return peers;
   }
 
-  /** Sends open requests to the ring leader, except those that the pending change fulfils. */
+  /**
+   * Sends the open ring change requests to the leader, skipping those that the pending change already covers.
+   */
   #sendChangeRequests(now: Tick, effects: Effects): void {
     const { epoch } = this;
     if (epoch === undefined) return;
@@ -313,8 +339,8 @@ export class Ownership {
   }
 
   /**
-   * While this node is an owner, the request to leave counts as long as it is on disk: it survives a restart,
-   * and an operator can cancel it.
+   * While this node is an owner, derives `#hasLeft` from the durable leave request. That way the flag
+   * survives a restart, and is cleared if an operator cancels the request.
    */
   #updateHasLeft(): void {
     const { id } = this.#options;
@@ -322,8 +348,8 @@ export class Ownership {
   }
 
   /**
-   * A node that owns nothing asks to join, unless an operator asked it to leave or its last attempt was undone
-   * recently.
+   * Returns a list with this node's join request. The list is empty if the node is or is becoming an owner,
+   * was asked to leave, or recently had its join rolled back.
    */
   #ownJoinRequest(epoch: Epoch, now: Tick): readonly RingChangeRequest[] {
     const { id, seat, replaces } = this.#options;
@@ -331,16 +357,21 @@ export class Ownership {
     return [{ kind: 'join', node: id, seat, ...(replaces.length === 0 ? {} : { replaces }) }];
   }
 
+  /**
+   * Runs on the leader: proposes the next epoch if one is due, and otherwise polls the owners for their
+   * handover.
+   */
   #advanceChange(epoch: Epoch, now: Tick, effects: Effects): void {
-    if (this.#adopting !== undefined || this.#consensus.isProposing(now)) return;
+    if (this.#epochBeingAdopted !== undefined || this.#consensus.isProposing(now)) return;
     const ring = this.#options.ringInEffect();
-    const next = this.#leader.planNextEpoch(epoch, ring, now);
-    if (next !== undefined) {
-      const lost = this.#leader.lostOwners(epoch);
+    const nextEpoch = this.#leader.planNextEpoch(epoch, ring, now);
+    if (nextEpoch !== undefined) {
+      const lostOwners = this.#leader.lostOwners(epoch);
       const arcs = this.#leader.countEndangeredArcs(epoch, ring);
-      if (lost.length > 0) effects.note({ kind: 'owners-given-up', owners: lost, arcs, of: ring.arcCount });
+      if (lostOwners.length > 0)
+        effects.note({ kind: 'owners-given-up', owners: lostOwners, arcs, of: ring.arcCount });
       const voters = epoch.owners.map((owner) => owner.id);
-      return this.#consensus.propose(next, voters, lost, now, effects);
+      return this.#consensus.propose(nextEpoch, voters, lostOwners, now, effects);
     }
     if (epoch.target === undefined || epoch.paused === true) return;
     for (const node of this.#leader.ownersHandingOver(epoch))
@@ -348,7 +379,7 @@ export class Ownership {
   }
 }
 
-/** Whether a node was an owner, or about to become one, all the time between two epochs. */
+/** Returns whether a node was continuously an owner, or a joining owner, from `previousEpoch` to `epoch`. */
 function hasBeenOwnerSince(previousEpoch: Epoch, epoch: Epoch, id: NodeId): boolean {
   const owner = findOwner(epoch, id);
   const previousOwner = findOwner(previousEpoch, id);

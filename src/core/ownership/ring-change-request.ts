@@ -5,11 +5,11 @@ import { findOwner } from './epoch.ts';
 import type { RingChange } from './next-epoch.ts';
 
 /**
- * A request to change the owners of the ring. Its sender repeats it to the ring leader until it is fulfilled.
- * `replaces` names nodes that are gone for good and leave in the same change. A `leave` request comes from the
- * owner itself, or from an operator if the owner is dead.
+ * A request to change the owners of the ring. The sender keeps resending it to the ring leader until it is
+ * resolved. `epoch` is the number of the ring configuration at the time of the request.
  */
 export type RingChangeRequest =
+  /** Adds a node. `replaces` lists permanently lost nodes to remove in the same change. */
   | {
       readonly kind: 'join';
       readonly node: NodeId;
@@ -17,15 +17,15 @@ export type RingChangeRequest =
       readonly replaces?: readonly NodeId[];
     }
   /**
-   * `epoch` is the one in effect when the request was made: it applies only to a node that was an owner then.
-   * `lost`: the node is gone for good, so nobody waits for its vote or its records.
+   * Removes a node that was an owner in `epoch`. With `lost`, the node is permanently gone, so the change
+   * does not wait for its vote or its records.
    */
   | { readonly kind: 'leave'; readonly node: NodeId; readonly epoch: number; readonly lost?: true }
-  /** Undo the change that is pending in this epoch. */
+  /** Rolls back the change that is pending in `epoch`. */
   | { readonly kind: 'cancel'; readonly epoch: number }
   /**
-   * Pause the change that is pending in this epoch, or resume it. Resuming also voids pause requests for
-   * this epoch that are still under way.
+   * Pauses the change that is pending in `epoch`, or resumes it if `halt` is false. Resuming also voids pause
+   * requests that are still in flight.
    */
   | { readonly kind: 'halt'; readonly epoch: number; readonly halt: boolean };
 

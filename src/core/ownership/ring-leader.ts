@@ -20,29 +20,36 @@ type RingLeaderSettings = Pick<
   'replicas' | 'ringIntervalTicks' | 'evictAfterTicks' | 'joinPatienceTicks' | 'countOldOwners'
 >;
 
-/** Requests are repeated once an interval. One that was not repeated for this many intervals is dropped. */
+/**
+ * Senders repeat their requests every ring interval. A request expires after this many intervals without a
+ * repeat.
+ */
 const REQUEST_LIFETIME_INTERVALS = 8;
 
 /**
- * Plans the next epoch. The ring leader is the owner with the lowest identity that is up. It makes one change
- * at a time: it begins one when a node or operator requests it or an owner was absent for too long, completes
- * it when the old owners have sent their records, and undoes it when a joining node fails.
+ * Decides which epoch (numbered set of ring owners) to propose next. Every node has an instance, but
+ * `Ownership` acts on its plans only on the leader: the live owner with the lowest ID.
  *
- * Two nodes may both take themselves for the leader. That costs time but is safe, since the owners vote on
- * every epoch.
+ * The leader makes one change at a time. It:
+ * - begins a change when a node or operator requests one, or when an owner has been down for too long;
+ * - completes the change once enough old owners have handed over their records;
+ * - rolls the change back if a joining node fails or an operator cancels it.
+ *
+ * Two nodes may both believe that they are the leader. That can slow a change down but is safe, because the
+ * owners decide every epoch by Paxos.
  */
 export class RingLeader {
   readonly #settings: RingLeaderSettings;
   readonly #isUp: (node: NodeId) => boolean;
   readonly #requests = new Map<string, { readonly request: RingChangeRequest; readonly receivedAt: Tick }>();
   /**
-   * When each absent node was noticed to be down. The time starts again when an operator cancels the removal of the
-   * node.
+   * When each absent owner was first seen down. The timer restarts when `Owner.stays` changes, which means
+   * that an operator has cancelled the owner's removal.
    */
   readonly #absences = new Map<NodeId, { readonly noticedAt: Tick; readonly stays: number | undefined }>();
-  /** Owners that have sent all records that the pending change moves, in the epoch `#handedOverIn`. */
-  readonly #handedOver = new Set<NodeId>();
-  #handedOverIn = 0;
+  /** The owners that have finished their handover in the epoch `#handoverEpoch`. */
+  readonly #finishedOwners = new Set<NodeId>();
+  #handoverEpoch = 0;
 
   constructor(settings: RingLeaderSettings, isUp: (node: NodeId) => boolean) {
     this.#settings = settings;
@@ -53,14 +60,14 @@ export class RingLeader {
     this.#requests.set(requestKey(request), { request, receivedAt: now });
   }
 
-  /** Whether a node that owns nothing in this epoch has asked to join. */
-  isAskedToAdmit(epoch: Epoch): boolean {
+  /** Returns whether there is an open join request from a node that is not an owner yet. */
+  hasOpenJoinRequest(epoch: Epoch): boolean {
     return [...this.#requests.values()].some(
       ({ request }) => request.kind === 'join' && !isResolved(request, epoch),
     );
   }
 
-  /** Records which nodes are up, and drops requests that are fulfilled or outdated. */
+  /** Updates which owners are absent, and drops requests that are resolved, in progress or expired. */
   updatePresence(epoch: Epoch, now: Tick): void {
     const owners = presentAndFutureOwners(epoch);
     for (const { id, stays } of owners) {
@@ -71,32 +78,32 @@ export class RingLeader {
     }
     for (const id of this.#absences.keys())
       if (!owners.some((owner) => owner.id === id)) this.#absences.delete(id);
-    const droppedBefore = now - REQUEST_LIFETIME_INTERVALS * this.#settings.ringIntervalTicks;
-    for (const [name, { request, receivedAt }] of this.#requests)
-      if (receivedAt < droppedBefore || isResolved(request, epoch) || isInPendingChange(request, epoch))
-        this.#requests.delete(name);
+    const expiredBefore = now - REQUEST_LIFETIME_INTERVALS * this.#settings.ringIntervalTicks;
+    for (const [key, { request, receivedAt }] of this.#requests)
+      if (receivedAt < expiredBefore || isResolved(request, epoch) || isInPendingChange(request, epoch))
+        this.#requests.delete(key);
   }
 
-  /** The owner with the lowest identity among those that are up. */
+  /** Returns the live owner with the lowest ID. */
   findLeader({ owners }: Epoch): NodeId | undefined {
     return owners.find(({ id }) => this.#isUp(id))?.id;
   }
 
-  /** An owner reports that every record it held has reached the replicas that the pending change wants. */
+  /** Records that an owner has sent all of its records to their new replicas. */
   recordHandOver(from: NodeId, epoch: number): void {
-    if (this.#handedOverIn !== epoch) this.#handedOver.clear();
-    this.#handedOverIn = epoch;
-    this.#handedOver.add(from);
+    if (this.#handoverEpoch !== epoch) this.#finishedOwners.clear();
+    this.#handoverEpoch = epoch;
+    this.#finishedOwners.add(from);
   }
 
-  /** Owners that have not sent all their records yet. */
+  /** Returns the owners that have not finished their handover. */
   ownersHandingOver({ number, owners }: Epoch): readonly NodeId[] {
     return owners
       .map(({ id }) => id)
-      .filter((id) => this.#handedOverIn !== number || !this.#handedOver.has(id));
+      .filter((id) => this.#handoverEpoch !== number || !this.#finishedOwners.has(id));
   }
 
-  /** Owners that are down and that an operator has declared lost for good. */
+  /** Returns the owners that are down and that an operator has declared permanently lost. */
   lostOwners({ owners }: Epoch): readonly NodeId[] {
     const requests = [...this.#requests.values()].map(({ request }) => request).filter(isLossReport);
     return owners
@@ -105,26 +112,26 @@ export class RingLeader {
   }
 
   /**
-   * The number of key ranges that may have lost a decision, because an operator has declared too many of their
-   * replicas lost.
-   * @param ring of the owners in effect
+   * Counts the arcs (key ranges) that may have lost writes, because too many of their replicas were declared
+   * lost.
+   * @param ring the ring of the current owners
    */
   countEndangeredArcs(epoch: Epoch, ring: Ring): number {
-    const lost = this.lostOwners(epoch);
+    const lostOwners = this.lostOwners(epoch);
     const { replicas } = this.#settings;
-    let arcs = 0;
-    for (let arc = 0; lost.length > 0 && arc < ring.arcCount; arc += 1) {
+    let endangeredCount = 0;
+    for (let arc = 0; lostOwners.length > 0 && arc < ring.arcCount; arc += 1) {
       const remainingReplicas = ring
         .preferenceListOfArc(arc, replicas)
-        .filter((node) => !lost.includes(node));
-      if (remainingReplicas.length < this.#requiredReplicas(epoch)) arcs += 1;
+        .filter((node) => !lostOwners.includes(node));
+      if (remainingReplicas.length < this.#requiredReplicas(epoch)) endangeredCount += 1;
     }
-    return arcs;
+    return endangeredCount;
   }
 
   /**
-   * @param ring of the owners in effect
-   * @returns the epoch to propose now, if any
+   * Returns the epoch to propose now, or undefined if there is nothing to do.
+   * @param ring the ring of the current owners
    */
   planNextEpoch(epoch: Epoch, ring: Ring, now: Tick): Epoch | undefined {
     const requests = [...this.#requests.values()].map(({ request }) => request);
@@ -134,10 +141,10 @@ export class RingLeader {
     }
     const { leave: leaving } = combineRequests(requests);
     if (requests.some(({ kind }) => kind === 'cancel')) return cancelChange(epoch);
-    if (this.#hasLostNewcomer(epoch, leaving, now)) return undoChange(epoch);
+    if (this.#hasJoinFailed(epoch, leaving, now)) return undoChange(epoch);
     const pauseRequest = requests.find((request) => request.kind === 'halt' && request.epoch <= epoch.number);
     if (pauseRequest?.kind === 'halt') return pauseOrResumeChange(epoch, pauseRequest.halt);
-    return epoch.paused !== true && this.#isHandedOver(epoch, ring) ? completeChange(epoch) : undefined;
+    return epoch.paused !== true && this.#isHandoverComplete(epoch, ring) ? completeChange(epoch) : undefined;
   }
 
   #ownersToRemove({ owners }: Epoch, now: Tick): readonly NodeId[] {
@@ -146,8 +153,8 @@ export class RingLeader {
     return owners.map(({ id }) => id).filter((id) => this.#absentTicks(id, now) >= evictAfterTicks);
   }
 
-  /** Whether a node that was to become an owner leaves or was absent for too long. */
-  #hasLostNewcomer({ owners, target = [] }: Epoch, leaving: readonly NodeId[], now: Tick): boolean {
+  /** Returns whether a joining node has been asked to leave or has been down for too long. */
+  #hasJoinFailed({ owners, target = [] }: Epoch, leaving: readonly NodeId[], now: Tick): boolean {
     return target.some(
       ({ id }) =>
         !owners.some((owner) => owner.id === id) &&
@@ -155,35 +162,36 @@ export class RingLeader {
     );
   }
 
-  /** How long a node has been absent; −1 if it is up. */
+  /** Returns how long a node has been down, or -1 if it is up. */
   #absentTicks(node: NodeId, now: Tick): number {
     const absence = this.#absences.get(node);
     return absence === undefined ? -1 : now - absence.noticedAt;
   }
 
   /**
-   * Whether enough old replicas of every range have sent their records and refuse requests of the old epoch.
-   * N − W + 1 replicas are enough: no write quorum can form without one of them, so together they know every
-   * earlier decision, and the old replicas alone can decide nothing more. Where fewer replicas are left, all of
-   * them are needed.
+   * Returns whether enough old replicas of every arc have finished their handover.
+   *
+   * N − W + 1 replicas are enough, because every write quorum includes one of them. Together they have every
+   * acknowledged write, and because they reject the old epoch, no further write can succeed in it. If fewer
+   * replicas survive, all of them are required.
    */
-  #isHandedOver(epoch: Epoch, ring: Ring): boolean {
+  #isHandoverComplete(epoch: Epoch, ring: Ring): boolean {
     const { replicas, countOldOwners } = this.#settings;
     if (!countOldOwners) return true;
-    if (this.#handedOverIn !== epoch.number) return false;
-    const lost = this.lostOwners(epoch);
+    if (this.#handoverEpoch !== epoch.number) return false;
+    const lostOwners = this.lostOwners(epoch);
     for (let arc = 0; arc < ring.arcCount; arc += 1) {
       const remainingReplicas = ring
         .preferenceListOfArc(arc, replicas)
-        .filter((node) => !lost.includes(node));
-      const finishedReplicas = remainingReplicas.filter((node) => this.#handedOver.has(node));
+        .filter((node) => !lostOwners.includes(node));
+      const finishedReplicas = remainingReplicas.filter((node) => this.#finishedOwners.has(node));
       if (finishedReplicas.length < Math.min(this.#requiredReplicas(epoch), remainingReplicas.length))
         return false;
     }
     return true;
   }
 
-  /** N − W + 1, by the number of owners. */
+  /** Returns N − W + 1, where N is capped at the number of owners. */
   #requiredReplicas({ owners }: Epoch): number {
     const { replicas } = this.#settings;
     return Math.min(replicas, owners.length) - majorityOfReplicas(replicas, owners.length) + 1;

@@ -25,30 +25,37 @@ import type { ComparisonResult } from './tombstone-purge.ts';
 import { TombstonePurge } from './tombstone-purge.ts';
 
 const ROUND_TIMER = timer('anti-entropy');
-/** Maximum of keys and versions in one reply. The first differing slice is always sent whole. */
+/**
+ * A soft limit on the keys in one reply: slices are never split, and none is added once the limit is reached.
+ */
 const MAX_ENTRIES_PER_REPLY = 1024;
-/** Maximum of records requested in one message. */
+/** The maximum number of records requested in one message. */
 const MAX_KEYS_PER_REQUEST = 256;
 
-/** The parts of the node that anti-entropy uses. */
+/** The components of the node that anti-entropy depends on. */
 interface AntiEntropyParts {
   readonly view: RingView;
   readonly log: WriteAheadLog;
   readonly store: RecordStore;
   readonly clock: VersionClock;
   readonly stabilizer: Stabilizer;
-  /** Returns the records that were not requested from any node yet, and marks them as requested. */
+  /** Returns the entries that have not been requested from any node recently, and marks them as requested. */
   readonly takeUnrequested: (entries: readonly KeyVersion[], now: Tick) => readonly KeyVersion[];
   readonly repropose: Repropose;
 }
 
 /**
- * Compares the records of this node with every other member in turn, each once within
- * `antiEntropyIntervalTicks`.
+ * Background repair: compares this node's records with each other member's in turn, once per
+ * `antiEntropyIntervalTicks`. Keys are hashed into 1,024 slices, which are the leaves of a Merkle tree.
  *
- * The node that begins a round requests hashes; the peer replies from its present records and keeps no state.
- * Records that are older or missing here are requested, and records that are older or missing there are offered
- * until the peer holds them.
+ * 1. This node sends its root hash in a `compare` message.
+ * 2. For each hash that differs, the peer returns the child hashes or, for a leaf, the slice's keys and
+ * versions. The peer keeps no state between requests.
+ * 3. This node descends into the children that differ. In each differing slice it requests the records that
+ * are newer on the peer, and offers the records that are newer here.
+ *
+ * The same timer drives the expiry of values and the purging of tombstones. Invariant: a tombstone is purged
+ * only after a comparison with every member has found its slice identical.
  * Source: DeCandia et al., Dynamo, SOSP 2007, §4.7.
  */
 export class AntiEntropy {
@@ -62,13 +69,14 @@ export class AntiEntropy {
   readonly #takeUnrequested: AntiEntropyParts['takeUnrequested'];
   readonly #trees: SharedTrees;
   readonly #fullMembership: FullMembership;
-  readonly #floors: PurgeFloors;
+  readonly #purgeFloors: PurgeFloors;
   readonly #tombstonePurge: TombstonePurge;
   readonly #expiry: Expiry;
+  /** The comparisons in progress, by peer. */
   readonly #rounds = new Map<NodeId, ComparisonRound>();
-  /** The result of the last complete round with each member, on the present ring. */
-  readonly #results = new Map<NodeId, ComparisonResult>();
-  /** The highest counter that was appended to the log. */
+  /** The result of the last completed comparison with each peer. Cleared when the ring changes. */
+  readonly #resultsByPeer = new Map<NodeId, ComparisonResult>();
+  /** The highest version counter that this class has appended to the log. */
   #loggedCounter = 0;
   #requestCount = 0;
   #lastPeer = 0;
@@ -85,8 +93,8 @@ export class AntiEntropy {
     this.#takeUnrequested = parts.takeUnrequested;
     this.#trees = new SharedTrees(self, view, store);
     this.#fullMembership = new FullMembership(view, log, settings.agreedRing);
-    this.#floors = new PurgeFloors(self, settings, this.#fullMembership, log.state);
-    this.#tombstonePurge = new TombstonePurge(settings, store, this.#floors);
+    this.#purgeFloors = new PurgeFloors(self, settings, this.#fullMembership, log.state);
+    this.#tombstonePurge = new TombstonePurge(settings, store, this.#purgeFloors);
     this.#expiry = new Expiry(self, settings, view, store, parts.stabilizer, parts.repropose);
     for (const key of store.keys()) this.#recordChanged(key, undefined, store.get(key));
     store.addListener((key, before, after) => this.#recordChanged(key, before, after));
@@ -104,46 +112,46 @@ export class AntiEntropy {
     this.#expiry.recordChanged(key, after);
   }
 
-  /** Tells the replica which records it must refuse, because they were purged. */
+  /** Lets the replica refuse records that would resurrect a purged key. */
   get purgeGuard(): PurgeGuard {
-    return { getFloor: (entry) => this.#floors.findBlockingFloor(entry) };
+    return { getFloor: (entry) => this.#purgeFloors.findBlockingFloor(entry) };
   }
 
-  /** A node joined, for the first time or again. */
+  /** Called when a node joins or rejoins. A node that was never seen before invalidates the purge floors. */
   memberJoined(member: NodeId, effects: Effects): void {
-    if (this.#fullMembership.add(member, effects)) this.#floors.clear();
+    if (this.#fullMembership.add(member, effects)) this.#purgeFloors.clear();
   }
 
   /**
-   * Whether a round with that member was completed on the present ring since this node started. After that this
-   * node holds nothing that the member has purged.
+   * Returns whether a comparison with `member` has completed on the current ring since startup. If so, this
+   * node has dropped the values that the member has purged.
    */
   hasCompared(member: NodeId): boolean {
-    return this.#results.has(member);
+    return this.#resultsByPeer.has(member);
   }
 
-  /** Discards the results of all rounds, since each pair of nodes shares other keys now. */
+  /** Discards all comparison results, because each pair of nodes now shares different keys. */
   ringChanged(): void {
-    this.#results.clear();
+    this.#resultsByPeer.clear();
   }
 
-  /** Keys have other owners now, which do not know the purge floors. */
+  /** Like `ringChanged`, but also clears the purge floors, which the new owners of the keys do not know. */
   epochChanged(): void {
     this.#fullMembership.reset();
-    this.#floors.clear();
+    this.#purgeFloors.clear();
     this.ringChanged();
   }
 
   /**
-   * Repeats requests without a reply, and begins a round with the next member.
-   * @param instance 0 for the timer of the rounds, 1 for that of `Expiry`
+   * Retries unanswered requests, runs expiry and purging, and starts a comparison with the next member.
+   * @param instance identifies the timer: 0 is the round timer, and 1 belongs to `Expiry`
    */
   elapsed(instance: number, now: Tick, effects: Effects): void {
     if (instance !== 0) return this.#expiry.expireNext(now, effects);
     for (const round of [...this.#rounds.values()]) {
-      const step = round.checkTimeout(now, this.#settings.offerRetryTicks);
-      if (step === 'give up' || !this.#view.isMember(round.peer)) this.#rounds.delete(round.peer);
-      else if (step === 'repeat') this.#sendComparison(round, now, effects);
+      const action = round.checkTimeout(now, this.#settings.offerRetryTicks);
+      if (action === 'give up' || !this.#view.isMember(round.peer)) this.#rounds.delete(round.peer);
+      else if (action === 'repeat') this.#sendComparison(round, now, effects);
     }
     this.#fullMembership.update();
     this.#expiry.elapsed(now, effects);
@@ -161,14 +169,18 @@ export class AntiEntropy {
     this.#scheduleNextRound(effects);
   }
 
-  /** Replies to a peer's hashes: for each one that differs here, the hashes below it or the contents of its slice. */
+  /**
+   * Handles a peer's `compare`: for each hash that differs here, replies with its children or its slice's
+   * keys.
+   */
   compare(from: NodeId, message: Extract<Message, { kind: 'compare' }>, effects: Effects): void {
     const { round, ring, counter } = message;
     this.#clock.observeCounter(counter);
     const nodes: TreeHash[] = [];
     const slices: SliceList[] = [];
     const omittedSlices: number[] = [];
-    // Nodes that see different rings share different keys, so they compare nothing until their views agree.
+    // Nodes with different views of the ring disagree on which keys they share, so there is nothing to
+    // compare.
     const isComparable = ring === this.#view.fingerprint;
     const tree = this.#trees.treeWith(from);
     let entryCount = 0;
@@ -180,28 +192,38 @@ export class AntiEntropy {
       else {
         const entries = this.#trees.entries(slice, from);
         entryCount += entries.length;
-        slices.push(withFloor({ slice, entries }, this.#floors.getFloor(slice)));
+        slices.push(withFloor({ slice, entries }, this.#purgeFloors.getFloor(slice)));
       }
     }
     const settled = this.#isSettled;
-    const own = this.#ringAndCounter;
-    this.#logCounter(effects);
-    const reply: Message = { kind: 'compared', round, ...own, settled, nodes, slices, omittedSlices };
+    const ringAndCounter = this.#ringAndCounter;
+    this.#persistCounter(effects);
+    const reply: Message = {
+      kind: 'compared',
+      round,
+      ...ringAndCounter,
+      settled,
+      nodes,
+      slices,
+      omittedSlices,
+    };
     this.#log.acknowledge({ to: from, message: reply }, effects);
   }
 
   /**
-   * The peer purges tombstones by the counter in this reply, so a later incarnation of this node must not issue
-   * a lower one. The counter is appended to the log, and the reply waits until it is durable.
+   * Makes the clock's counter durable before it is reported. The peer relies on it when purging tombstones,
+   * so this node must not issue a lower counter even after a restart.
    */
-  #logCounter(effects: Effects): void {
+  #persistCounter(effects: Effects): void {
     const { counter } = this.#clock;
     if (counter <= Math.max(this.#loggedCounter, this.#log.state.counter)) return;
     this.#loggedCounter = counter;
     this.#log.append({ kind: 'counter', counter }, effects);
   }
 
-  /** Handles the peer's reply: repairs the slices that it lists, and asks about the hashes that differ. */
+  /**
+   * Handles a peer's reply: repairs the slices that it lists, and descends into the tree nodes that differ.
+   */
   compared(from: NodeId, message: Extract<Message, { kind: 'compared' }>, now: Tick, effects: Effects): void {
     this.#clock.observeCounter(message.counter);
     const round = this.#rounds.get(from);
@@ -211,39 +233,39 @@ export class AntiEntropy {
       return;
     }
     const tree = this.#trees.treeWith(from);
-    const differing = message.nodes.filter((hash) => !tree.isSame(hash)).map(({ treeNode }) => treeNode);
-    for (const list of message.slices)
-      if (!this.#reconcile(from, list, now, effects)) round.differingSlices.add(list.slice);
-    round.addReply([...differing, ...message.omittedSlices]);
-    if (round.isOver) this.#finish(round, message.settled);
+    const differingNodes = message.nodes.filter((hash) => !tree.isSame(hash)).map(({ treeNode }) => treeNode);
+    for (const sliceList of message.slices)
+      if (!this.#reconcile(from, sliceList, now, effects)) round.differingSlices.add(sliceList.slice);
+    round.addReply([...differingNodes, ...message.omittedSlices]);
+    if (round.isOver) this.#finishRound(round, message.settled);
     else this.#sendComparison(round, now, effects);
   }
 
-  #finish({ peer, begunAt, differingSlices }: ComparisonRound, isSettled: boolean): void {
+  #finishRound({ peer, startedAt, differingSlices }: ComparisonRound, isSettled: boolean): void {
     this.#rounds.delete(peer);
-    this.#results.set(peer, { begunAt, isSettled, differingSlices });
+    this.#resultsByPeer.set(peer, { startedAt, isSettled, differingSlices });
   }
 
   /**
-   * Compares one slice with that of the peer: requests records that are older or missing here, offers records that
-   * are older or missing there, and drops what the peer has purged.
-   * @returns whether the slices were equal
+   * Reconciles one slice with the peer's listing: requests records that are older or missing here, offers
+   * records that are older or missing there, and drops values that the peer has purged.
+   * @returns whether the slices were already equal
    */
   #reconcile(peer: NodeId, { slice, entries, floor }: SliceList, now: Tick, effects: Effects): boolean {
-    const theirEntries = new Map(entries.map((entry) => [entry.key, entry]));
+    const peerEntries = new Map(entries.map((entry) => [entry.key, entry]));
     const keysToOffer: Key[] = [];
     let isEqual = true;
     for (const { key, version } of this.#trees.entries(slice, peer)) {
-      const theirEntry = theirEntries.get(key);
-      const purged =
-        theirEntry === undefined && isCovered(version, floor) && this.#floors.appliesTo(key, peer);
-      if (purged) isEqual = this.#dropPurged(key, effects) && isEqual;
-      else if (theirEntry === undefined || compareVersion(version, theirEntry.version) > 0)
+      const peerEntry = peerEntries.get(key);
+      const isPurgedByPeer =
+        peerEntry === undefined && isAtOrBelowFloor(version, floor) && this.#purgeFloors.appliesTo(key, peer);
+      if (isPurgedByPeer) isEqual = this.#dropPurged(key, effects) && isEqual;
+      else if (peerEntry === undefined || compareVersion(version, peerEntry.version) > 0)
         keysToOffer.push(key);
     }
     const entriesToRequest = entries.filter((entry) => {
       const record = this.#store.newest(entry.key);
-      if (record === undefined) return this.#floors.findBlockingFloor(entry) === undefined;
+      if (record === undefined) return this.#purgeFloors.findBlockingFloor(entry) === undefined;
       return compareVersion(record.version, entry.version) < 0;
     });
     this.#stabilizer.offer(peer, keysToOffer, now, effects);
@@ -252,38 +274,46 @@ export class AntiEntropy {
   }
 
   /**
-   * The peer has purged a key that this node still holds. A value is dropped, since it was deleted by the purged
-   * tombstone; a tombstone stays until this node purges it itself.
-   * @returns whether it is a tombstone
+   * Handles a key that the peer has purged but this node still stores. A value is dropped, because the purged
+   * tombstone had deleted it. A tombstone is kept until this node purges it too.
+   * @returns true if there was no value to repair
    */
   #dropPurged(key: Key, effects: Effects): boolean {
     const record = this.#store.get(key);
     if (record === undefined || record.value === null) return true;
-    // A newer record is being written, and may be acknowledged as soon as it is durable: dropping the key would
-    // remove that too.
+    // A newer record is waiting to become durable. Dropping the key would lose that write too.
     if (this.#store.newest(key) !== record) return false;
     effects.note({ kind: 'value-refuted', key, version: record.version });
     this.#store.drop(key, effects);
     return false;
   }
 
-  /** Whether all nodes are present, and this one has no records to send and has lost none. Only then it may purge. */
+  /**
+   * Whether this node may purge: all nodes are present, and it has no records to send and no unrecovered
+   * losses.
+   */
   get #isSettled(): boolean {
     return this.#fullMembership.isComplete && this.#stabilizer.isIdle && this.#log.state.lostKeys.size === 0;
   }
 
+  /** Returns the comparison results, or undefined if some member has none yet. */
   #resultsOfAllMembers(): ReadonlyMap<NodeId, ComparisonResult> | undefined {
-    return this.#view.others.every((member) => this.#results.has(member)) ? this.#results : undefined;
+    return this.#view.others.every((member) => this.#resultsByPeer.has(member))
+      ? this.#resultsByPeer
+      : undefined;
   }
 
-  /** What each comparison says about its sender: which ring it sees, and its highest version counter. */
+  /**
+   * The sender's ring fingerprint and version counter, which every `compare` and `compared` message carries.
+   */
   get #ringAndCounter(): { readonly ring: number; readonly counter: number } {
     return { ring: this.#view.fingerprint, counter: this.#clock.counter };
   }
 
+  /** Requests records by sending an unsolicited `offered`, which the peer answers with `store`. */
   #requestRecords(peer: NodeId, entries: readonly KeyVersion[], effects: Effects): void {
-    for (let first = 0; first < entries.length; first += MAX_KEYS_PER_REQUEST) {
-      const wanted = entries.slice(first, first + MAX_KEYS_PER_REQUEST);
+    for (let start = 0; start < entries.length; start += MAX_KEYS_PER_REQUEST) {
+      const wanted = entries.slice(start, start + MAX_KEYS_PER_REQUEST);
       effects.send(peer, { kind: 'offered', held: [], wanted });
     }
   }
@@ -296,7 +326,7 @@ export class AntiEntropy {
     effects.send(round.peer, { kind: 'compare', round: round.requestNumber, ring, counter, nodes });
   }
 
-  /** The member with the next higher identity. */
+  /** Picks the next member to compare with, round-robin by ID. */
   #nextPeer(): NodeId | undefined {
     const others = this.#view.others;
     const next = others.find((member) => member > this.#lastPeer) ?? others[0];
@@ -307,17 +337,18 @@ export class AntiEntropy {
   /** Schedules the rounds so that every member is compared once within the interval. */
   #scheduleNextRound(effects: Effects): void {
     const { antiEntropyIntervalTicks, offerRetryTicks } = this.#settings;
-    const pause = Math.floor(antiEntropyIntervalTicks / Math.max(1, this.#view.others.length));
-    // A node that has lost records does not answer for them until it has compared, so it compares sooner.
-    const delay = this.#log.state.lostKeys.size > 0 ? Math.min(pause, offerRetryTicks) : pause;
+    const intervalPerPeer = Math.floor(antiEntropyIntervalTicks / Math.max(1, this.#view.others.length));
+    // A node cannot serve its lost keys until it has compared with its peers, so hurry.
+    const delay =
+      this.#log.state.lostKeys.size > 0 ? Math.min(intervalPerPeer, offerRetryTicks) : intervalPerPeer;
     effects.setTimer(ROUND_TIMER, ticks(Math.max(1, delay)));
   }
 }
 
-function isCovered(version: Version, floor: Version | undefined): boolean {
+function isAtOrBelowFloor(version: Version, floor: Version | undefined): boolean {
   return floor !== undefined && compareVersion(version, floor) <= 0;
 }
 
-function withFloor(list: SliceList, floor: Version | undefined): SliceList {
-  return floor === undefined ? list : { floor, ...list };
+function withFloor(sliceList: SliceList, floor: Version | undefined): SliceList {
+  return floor === undefined ? sliceList : { floor, ...sliceList };
 }

@@ -2,67 +2,72 @@ import type { NodeId } from '../ids.ts';
 import type { Tick } from '../time.ts';
 import { ROOT } from './hash-tree.ts';
 
-/** Maximum of tree nodes in one request. */
+/** The maximum number of tree nodes in one request. */
 const MAX_NODES_PER_REQUEST = 64;
-/** After this many requests without a reply the round is given up, until the peer's next turn. */
-const MAX_TRIES = 4;
+/** A round is abandoned after this many unanswered attempts. The peer is compared again on its next turn. */
+const MAX_ATTEMPTS = 4;
 
-/** One comparison with one peer, from the root of the hash tree down to the slices that differ. */
+/**
+ * The state of one anti-entropy comparison with one peer: a walk from the root of the hash tree down to the
+ * slices (leaves) that differ, with one request in flight at a time. `AntiEntropy` sends the messages.
+ */
 export class ComparisonRound {
   readonly peer: NodeId;
-  readonly begunAt: Tick;
-  /** Slices in which a record had to be repaired. */
+  readonly startedAt: Tick;
+  /** The slices in which the two nodes had different records. */
   readonly differingSlices = new Set<number>();
-  /** Tree nodes that are still to be compared. */
-  #remaining: number[] = [ROOT];
+  /** The tree nodes that have yet to be compared. */
+  #queuedNodes: number[] = [ROOT];
+  /** The tree nodes in the request that is in flight. */
   #requestedNodes: readonly number[] = [];
   #requestNumber = 0;
   #requestedAt: Tick;
-  #tries = 0;
+  #attempts = 0;
 
   constructor(peer: NodeId, now: Tick) {
     this.peer = peer;
-    this.begunAt = now;
+    this.startedAt = now;
     this.#requestedAt = now;
   }
 
   get isOver(): boolean {
-    return this.#remaining.length === 0 && this.#requestedNodes.length === 0;
+    return this.#queuedNodes.length === 0 && this.#requestedNodes.length === 0;
   }
 
-  /** The number of the request that waits for a reply. Replies to other requests are ignored. */
+  /** The number of the latest request. Replies with another number are stale. */
   get requestNumber(): number {
     return this.#requestNumber;
   }
 
+  /** Whether no request is in flight. */
   get isAnswered(): boolean {
     return this.#requestedNodes.length === 0;
   }
 
   /**
-   * The tree nodes to compare next, or the same ones again if their reply did not arrive.
-   * @param number the number to give to the request, unless it is a repetition
+   * Returns the tree nodes to send next, or the same nodes again if the last request is still unanswered.
+   * @param requestNumber the number for a new request. A retry keeps its old number.
    */
-  nextRequest(number: number, now: Tick): readonly number[] {
+  nextRequest(requestNumber: number, now: Tick): readonly number[] {
     this.#requestedAt = now;
-    this.#tries += 1;
+    this.#attempts += 1;
     if (!this.isAnswered) return this.#requestedNodes;
-    this.#requestNumber = number;
-    this.#requestedNodes = this.#remaining.slice(0, MAX_NODES_PER_REQUEST);
-    this.#remaining = this.#remaining.slice(MAX_NODES_PER_REQUEST);
+    this.#requestNumber = requestNumber;
+    this.#requestedNodes = this.#queuedNodes.slice(0, MAX_NODES_PER_REQUEST);
+    this.#queuedNodes = this.#queuedNodes.slice(MAX_NODES_PER_REQUEST);
     return this.#requestedNodes;
   }
 
-  /** @param differing tree nodes that the reply showed to differ */
-  addReply(differing: readonly number[]): void {
+  /** Completes the request in flight, and queues the tree nodes that turned out to differ. */
+  addReply(differingNodes: readonly number[]): void {
     this.#requestedNodes = [];
-    this.#tries = 0;
-    this.#remaining = [...differing, ...this.#remaining];
+    this.#attempts = 0;
+    this.#queuedNodes = [...differingNodes, ...this.#queuedNodes];
   }
 
-  /** @returns what to do while a reply is missing */
+  /** Returns what to do about the request in flight. */
   checkTimeout(now: Tick, retryAfter: number): 'wait' | 'repeat' | 'give up' {
     if (now - this.#requestedAt < retryAfter) return 'wait';
-    return this.#tries < MAX_TRIES ? 'repeat' : 'give up';
+    return this.#attempts < MAX_ATTEMPTS ? 'repeat' : 'give up';
   }
 }

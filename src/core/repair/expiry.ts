@@ -12,17 +12,16 @@ import { compareVersion } from '../version.ts';
 import type { Stabilizer } from './stabilizer.ts';
 
 /**
- * The timer for the next part of the values that expired together. Its instance 1 distinguishes it from the timer of
- * anti-entropy.
+ * The timer for the next batch of expired keys. It shares the anti-entropy purpose, which uses instance 0.
  */
 const EXPIRY_TIMER = timer('anti-entropy', 1);
 
 /**
- * Deletes values whose time to live has passed, even if nobody reads them: the PRIMARY of a key writes the tombstone.
+ * Deletes values whose time to live has run out, even if nobody reads them. The primary replica of the key
+ * writes a tombstone and offers it to the other replicas. Driven by the timer of `AntiEntropy`.
  *
- * A read of level `quorum` or above that finds such a value also writes the tombstone, and returns when a quorum
- * holds it. No read depends on a clock alone; otherwise the value could be gone for one reader and be there again for
- * the next one.
+ * A read at level `quorum` or above that finds an expired value writes the same tombstone to a quorum before
+ * it replies. Otherwise clock skew could make the value reappear for a later reader.
  */
 export class Expiry {
   readonly #self: NodeId;
@@ -31,8 +30,8 @@ export class Expiry {
   readonly #stabilizer: Stabilizer;
   readonly #repropose: Repropose;
   readonly #settings: Settings;
-  readonly #expiryTicks = new Map<Key, Tick>();
-  /** Keys whose time has passed, and that have not been processed yet. */
+  readonly #expiresAtByKey = new Map<Key, Tick>();
+  /** Expired keys that are waiting to be processed. */
   readonly #expiredKeys: Key[] = [];
 
   constructor(
@@ -52,17 +51,18 @@ export class Expiry {
   }
 
   recordChanged(key: Key, record: StoredRecord | undefined): void {
-    if (record?.expires !== undefined) this.#expiryTicks.set(key, record.expires);
-    else if (this.#expiryTicks.size > 0) this.#expiryTicks.delete(key);
+    if (record?.expires !== undefined) this.#expiresAtByKey.set(key, record.expires);
+    else if (this.#expiresAtByKey.size > 0) this.#expiresAtByKey.delete(key);
   }
 
+  /** Collects the expired keys, unless some are still queued, and processes the first batch. */
   elapsed(now: Tick, effects: Effects): void {
     if (this.#expiredKeys.length === 0)
-      for (const [key, due] of this.#expiryTicks) if (due <= now) this.#expiredKeys.push(key);
+      for (const [key, expiresAt] of this.#expiresAtByKey) if (expiresAt <= now) this.#expiredKeys.push(key);
     this.expireNext(now, effects);
   }
 
-  /** Deletes a limited number of expired values, since clients would have to wait for a step that deletes many. */
+  /** Processes one batch of expired keys. Batching keeps a mass expiry from blocking client requests. */
   expireNext(now: Tick, effects: Effects): void {
     const { offersAtOnce, stabilizeDelayTicks } = this.#settings;
     for (const key of this.#expiredKeys.splice(0, offersAtOnce)) this.#expire(key, now, effects);
@@ -70,17 +70,17 @@ export class Expiry {
   }
 
   #expire(key: Key, now: Tick, effects: Effects): void {
-    const [primary, ...others] = this.#view.getReplicas(key);
+    const [primary, ...otherReplicas] = this.#view.getReplicas(key);
     const record = this.#store.newest(key);
     if (primary !== this.#self || record === undefined || !isExpired(record, now)) return;
     const tombstone = recordAt(record, now);
-    const promised = this.#store.promisedTo(key);
-    // A ballot above the tombstone is promised: a consensus write may be about to replace the value. Writing
-    // the value again under a higher ballot ends that ballot.
+    const promised = this.#store.getPromise(key);
+    // A higher ballot has been promised, so a consensus write may be about to replace the value. Supersede
+    // that ballot by reproposing the current value, then try again.
     if (promised !== undefined && compareVersion(tombstone.version, promised) < 0)
       return this.#repropose(key, now, effects, () => this.#expire(key, now, effects));
     effects.note({ kind: 'record-expired', key, version: tombstone.version });
     this.#store.put(tombstone, effects);
-    for (const other of others) this.#stabilizer.offer(other, [key], now, effects);
+    for (const replica of otherReplicas) this.#stabilizer.offer(replica, [key], now, effects);
   }
 }

@@ -5,64 +5,67 @@ import type { ReplicaPlacement } from '../ring/joint-ring.ts';
 import type { RingView } from '../ring/ring-view.ts';
 
 /**
- * Whether every node is present that may hold a record to be purged. On an agreed ring these are all owners,
- * while no change is pending. Otherwise they are all nodes that this one ever met, durably: a node that a
- * failure detector removed may come back with records that the others have purged.
+ * Tracks whether every node that might store an old value is present. Tombstones may only be purged then.
+ *
+ * With `agreedRing`, that means all owners are up and no ring change is pending. Otherwise it means every
+ * node that this node has ever seen, because a removed node may return with values whose tombstones are gone.
  */
 export class FullMembership {
-  readonly #isAgreed: boolean;
+  readonly #isRingAgreed: boolean;
   readonly #view: RingView;
   readonly #log: WriteAheadLog;
-  readonly #everMet = new Set<NodeId>();
-  #ring: ReplicaPlacement | undefined;
-  /** The members for which `#isComplete` was computed. */
+  readonly #everSeenNodes = new Set<NodeId>();
+  #fullRing: ReplicaPlacement | undefined;
+  /** The member array for which `#isComplete` was computed. */
   #members: Int32Array | undefined;
   #isComplete = false;
 
-  constructor(view: RingView, log: WriteAheadLog, isAgreed: boolean) {
-    this.#isAgreed = isAgreed;
+  constructor(view: RingView, log: WriteAheadLog, isRingAgreed: boolean) {
+    this.#isRingAgreed = isRingAgreed;
     this.#view = view;
     this.#log = log;
-    for (const member of log.state.metNodes) this.#everMet.add(member);
+    for (const member of log.state.metNodes) this.#everSeenNodes.add(member);
   }
 
-  /**
-   * Remembers a member durably, unless the ring is agreed on.
-   * @returns whether it is new
-   */
+  /** Durably records a member, and returns true if it had never been seen. A no-op with `agreedRing`. */
   add(member: NodeId, effects: Effects): boolean {
-    if (this.#isAgreed || this.#everMet.has(member)) return false;
-    this.#everMet.add(member);
-    this.#ring = undefined;
+    if (this.#isRingAgreed || this.#everSeenNodes.has(member)) return false;
+    this.#everSeenNodes.add(member);
+    this.#fullRing = undefined;
     this.#members = undefined;
     this.#log.append({ kind: 'met', node: member }, effects);
     return true;
   }
 
-  /** Whether all of these nodes are present. */
+  /** Whether all nodes are present. */
   get isComplete(): boolean {
-    if (this.#isAgreed) return this.#view.isComplete;
+    if (this.#isRingAgreed) return this.#view.isComplete;
     const { members } = this.#view;
     if (this.#members !== members) {
       this.#members = members;
-      this.#isComplete = [...this.#everMet].every((member) => this.#view.isMember(member));
+      this.#isComplete = [...this.#everSeenNodes].every((member) => this.#view.isMember(member));
     }
     return this.#isComplete;
   }
 
-  /** Forgets the ring, because another epoch is in effect, whose owners may not be present. */
+  /** Forgets the remembered ring. Called when a new epoch takes effect. */
   reset(): void {
-    this.#ring = undefined;
+    this.#fullRing = undefined;
   }
 
-  /** To be called regularly, since the ring of all nodes is only visible while all of them are present. */
+  /**
+   * Remembers the ring if all nodes are present. Call this regularly, so that such a moment is not missed.
+   */
   update(): void {
-    if (this.#ring === undefined && this.isComplete) this.#ring = this.#view.ring;
+    if (this.#fullRing === undefined && this.isComplete) this.#fullRing = this.#view.ring;
   }
 
-  /** The ring when all nodes were present last; undefined if that has not happened since this node started. */
+  /**
+   * The ring with all nodes present, or undefined if this node has not seen it since startup or the last
+   * reset.
+   */
   get ring(): ReplicaPlacement | undefined {
     this.update();
-    return this.#ring;
+    return this.#fullRing;
   }
 }

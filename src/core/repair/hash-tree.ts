@@ -4,27 +4,31 @@ import type { TreeHash } from '../message.ts';
 import { keyHigh } from '../ring/position.ts';
 import type { Version } from '../version.ts';
 
-/** The key space is divided into this many slices by the hash of the key. Each slice is a leaf of the tree. */
+/** The number of slices: buckets of the key space by key hash. Each slice is a leaf of the tree. */
 export const SLICES = 1024;
-/** The tree has 1 + 32 + 32 · 32 nodes, so three requests find a difference. */
+const SLICE_SHIFT = 22;
+/** The upper 10 bits of a 32-bit hash select one of the slices. */
+/** The tree has three levels (1, 32 and 1,024 nodes), so three round trips locate a difference. */
 const FANOUT = 32;
 export const ROOT = 0;
 const FIRST_LEAF = 1 + FANOUT;
-/** Seeds of two independent hashes, which make 64 bits together. */
+/** The seeds of two independent 32-bit hashes, which together form a 64-bit hash. */
 const HIGH_SEED = 0x1f83d9ab;
 const LOW_SEED = 0x5be0cd19;
 
-/** Slices are equal arcs of the ring, so few nodes own keys of the same slice. The upper 10 of 32 bits choose it. */
+/** Returns the slice of a key. Slices are contiguous ranges of the ring, so few nodes share each slice. */
 export function sliceOfKey(key: Key): number {
-  return keyHigh(key) >>> 22;
+  return keyHigh(key) >>> SLICE_SHIFT;
 }
 
-/** The slice of a leaf; undefined for the root and the nodes of the second level. */
+/** Returns the slice of a leaf, or undefined for an inner node. */
 export function sliceOfLeaf(treeNode: number): number | undefined {
   return treeNode < FIRST_LEAF ? undefined : treeNode - FIRST_LEAF;
 }
 
-/** The change of a tree when a key gets a new version. It is the same for all trees that contain the key. */
+/**
+ * The value to XOR into a slice when one of its keys changes. It is the same for every tree that has the key.
+ */
 interface TreeChange {
   readonly slice: number;
   readonly high: number;
@@ -32,18 +36,18 @@ interface TreeChange {
 }
 
 /**
- * The change of the trees when the version of a key changes.
- * @param before undefined if the key was not there
- * @param after undefined if the key is gone
+ * Computes the tree update for a key whose version changes.
+ * @param before undefined if the key is new
+ * @param after undefined if the key was removed
  */
 export function computeChange(key: Key, before: Version | undefined, after: Version | undefined): TreeChange {
-  // The same as `hashText`, with both seeds in one pass.
+  // Equivalent to calling `hashText` with each seed, but in a single pass.
   let high = HIGH_SEED;
   let low = LOW_SEED;
   for (let index = 0; index < key.length; index += 1) {
-    const unit = key.charCodeAt(index);
-    high = absorb(high, unit);
-    low = absorb(low, unit);
+    const codeUnit = key.charCodeAt(index);
+    high = absorb(high, codeUnit);
+    low = absorb(low, codeUnit);
   }
   return {
     slice: sliceOfKey(key),
@@ -53,13 +57,14 @@ export function computeChange(key: Key, before: Version | undefined, after: Vers
 }
 
 /**
- * A hash tree over a set of (key, version). Each node is the exclusive or of the 64-bit hashes of all members
- * below it, so adding or removing a member updates three nodes, whatever the size of the set.
- * Source: Merkle, CRYPTO 1987; sums of hashes: Bellare, Micciancio, EUROCRYPT 1997. They protect against
- * accidents here, not against attacks.
+ * A Merkle tree over a set of (key, version) pairs, which `AntiEntropy` uses to find where two replicas
+ * differ. Each tree node is the XOR of the 64-bit hashes of all pairs below it, so an update touches just
+ * three nodes. Nodes are numbered breadth-first: the root is 0, its children are 1 to 32, and the leaves
+ * follow. The hash is not cryptographic.
+ * Sources: Merkle, CRYPTO 1987; Bellare and Micciancio, EUROCRYPT 1997 (incremental hashing).
  */
 export class HashTree {
-  /** Allocated with the first member. */
+  /** The upper and lower halves of each node's hash. Allocated at the first update. */
   #high: Int32Array | undefined;
   #low: Int32Array | undefined;
 
@@ -74,19 +79,19 @@ export class HashTree {
     return { treeNode, high: this.#high?.[treeNode] ?? 0, low: this.#low?.[treeNode] ?? 0 };
   }
 
-  /** @param treeNode the root, or a node of the second level */
+  /** Returns the hashes of the children of an inner node. */
   getChildren(treeNode: number): readonly TreeHash[] {
-    // Nodes are numbered level by level: the root is 0, its children are 1 … 32.
-    const first = FANOUT * treeNode + 1;
-    return Array.from({ length: FANOUT }, (_, nth) => this.hashAt(first + nth));
+    const firstChild = FANOUT * treeNode + 1;
+    return Array.from({ length: FANOUT }, (_, index) => this.hashAt(firstChild + index));
   }
 
+  /** Returns whether a peer's hash matches this tree's hash for the same node. */
   isSame({ treeNode, high, low }: TreeHash): boolean {
     return (this.#high?.[treeNode] ?? 0) === high && (this.#low?.[treeNode] ?? 0) === low;
   }
 }
 
-/** Updates the nodes from the root to a leaf. */
+/** XORs `hash` into the slice's leaf and its two ancestors. */
 function toggleOnPath(sums: Int32Array, slice: number, hash: number): void {
   const inner = 1 + Math.floor(slice / FANOUT);
   const leaf = FIRST_LEAF + slice;
@@ -95,15 +100,14 @@ function toggleOnPath(sums: Int32Array, slice: number, hash: number): void {
   sums[leaf] = (sums[leaf] ?? 0) ^ hash;
 }
 
-function hashChange(key: number, before: Version | undefined, after: Version | undefined): number {
-  return hashVersion(key, before) ^ hashVersion(key, after);
+function hashChange(keyHash: number, before: Version | undefined, after: Version | undefined): number {
+  return hashVersion(keyHash, before) ^ hashVersion(keyHash, after);
 }
 
-/** @param key the hash of the key */
-function hashVersion(key: number, version: Version | undefined): number {
+function hashVersion(keyHash: number, version: Version | undefined): number {
   if (version === undefined) return 0;
   const { counter, writer, incarnation, expired } = version;
-  const high = Math.floor(counter / 0x1_0000_0000);
-  const hash = absorb(absorb(absorb(absorb(key, counter), high), writer), incarnation);
+  const counterHigh = Math.floor(counter / 0x1_0000_0000);
+  const hash = absorb(absorb(absorb(absorb(keyHash, counter), counterHigh), writer), incarnation);
   return finish(expired === true ? ~hash : hash);
 }

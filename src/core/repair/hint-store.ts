@@ -4,15 +4,18 @@ import type { Tick } from '../time.ts';
 import type { Version } from '../version.ts';
 import { compareVersion } from '../version.ts';
 
-/** A record that this node keeps for a replica that was away when the record was written. */
+/** A write that this node keeps for `owner`, a replica that was unreachable at the time. */
 export interface Hint {
   readonly owner: NodeId;
   readonly record: StoredRecord;
-  /** When the hint expires, by the clock of the node that keeps it. */
+  /** When the hint expires, by this node's clock. */
   readonly until: Tick;
 }
 
-/** The hints of one node: for each owner and key the newest record. */
+/**
+ * The in-memory index of a node's durable hints, with the newest hint per owner and key. Part of
+ * `DurableState`.
+ */
 export class HintStore {
   readonly #byOwner = new Map<NodeId, Map<Key, Hint>>();
   #size = 0;
@@ -22,18 +25,18 @@ export class HintStore {
     return this.#size;
   }
 
-  /** Size of all keys and values. */
+  /** The total UTF-8 size of all keys and values. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** The replicas for which there are hints, ascending. */
+  /** Returns the replicas that have hints, in ascending order. */
   owners(): readonly NodeId[] {
     return [...this.#byOwner.keys()].sort((a, b) => a - b);
   }
 
-  /** The hints for one owner, in the order in which they were added. */
-  of(owner: NodeId): Iterable<Hint> {
+  /** Returns the hints for one owner, in insertion order. */
+  listByOwner(owner: NodeId): Iterable<Hint> {
     return this.#byOwner.get(owner)?.values() ?? [];
   }
 
@@ -41,7 +44,10 @@ export class HintStore {
     return this.#byOwner.get(owner)?.get(key);
   }
 
-  /** Adds a hint, unless there is a newer one: the entries of two hints may become durable in either order. */
+  /**
+   * Adds a hint, unless there is already a newer one for the same owner and key. Hints can arrive out of
+   * order.
+   */
   put(hint: Hint): void {
     const { owner, record } = hint;
     const previousHint = this.get(owner, record.key);
@@ -53,7 +59,7 @@ export class HintStore {
     this.#bytes += hintBytes(record);
   }
 
-  /** Removes a hint, unless it is newer than this version. */
+  /** Removes a hint, unless it is newer than `version`. */
   remove(owner: NodeId, key: Key, version: Version): void {
     const hints = this.#byOwner.get(owner);
     const hint = hints?.get(key);
@@ -70,7 +76,7 @@ export class HintStore {
   }
 }
 
-/** Size of key and value in UTF-8. */
+/** Returns the UTF-8 size of a record's key and value. */
 export function hintBytes({ key, value }: StoredRecord): number {
   return utf8Length(key) + utf8Length(value ?? '');
 }
@@ -78,10 +84,10 @@ export function hintBytes({ key, value }: StoredRecord): number {
 function utf8Length(text: string): number {
   let bytes = text.length;
   for (let index = 0; index < text.length; index += 1) {
-    const unit = text.charCodeAt(index);
-    if (unit >= 0x80) bytes += 1;
-    // Half of a surrogate pair, which takes four bytes in all.
-    if (unit >= 0x800 && (unit < 0xd800 || unit > 0xdfff)) bytes += 1;
+    const codeUnit = text.charCodeAt(index);
+    if (codeUnit >= 0x80) bytes += 1;
+    // Code units from U+0800 take three bytes, except surrogates: a pair takes four, so two each.
+    if (codeUnit >= 0x800 && (codeUnit < 0xd800 || codeUnit > 0xdfff)) bytes += 1;
   }
   return bytes;
 }

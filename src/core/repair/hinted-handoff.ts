@@ -17,22 +17,23 @@ const HAND_OFF_TIMER = timer('hand-off');
 const MAX_BATCH_SIZE = 256;
 
 /**
- * Keeps hints: records for replicas that were away when the record was written. Hints are in the log; they are sent
- * when the owner is back, and dropped when they are too old. A hint for which there is no room is dropped, and the
- * trace has a note of it. The write does not depend on the hint, which never counts for its quorum.
+ * The keeper side of hinted handoff: stores writes that another replica (the hint's "owner") missed while it
+ * was unreachable, and delivers them when it is back. `HintSender` is the coordinator side.
  *
- * An owner gets one batch at a time, as ordinary copies, which it accepts or refuses like any others. The size of the
- * batches doubles after each confirmed one, and halves after each unconfirmed one.
+ * Hints are kept in the write-ahead log. They are best effort, and are dropped if they expire or exceed
+ * `hintBytes`. Each owner gets one batch per interval as an ordinary `store` message. The batch size doubles
+ * after a fully confirmed batch, and halves otherwise.
  * Source: DeCandia et al., Dynamo, SOSP 2007, §4.6.
  */
 export class HintedHandoff {
   readonly #settings: Settings;
   readonly #view: RingView;
   readonly #log: WriteAheadLog;
-  /** Size of hints that are not durable yet. */
+  /** The total size of the hints that are not durable yet. */
   #pendingBytes = 0;
   #isScheduled = false;
-  readonly #batches = new Map<NodeId, { readonly size: number; readonly unconfirmed: Set<Key> }>();
+  /** The last batch sent to each owner. */
+  readonly #lastBatches = new Map<NodeId, { readonly size: number; readonly unconfirmedKeys: Set<Key> }>();
 
   constructor(options: {
     readonly settings: Settings;
@@ -48,11 +49,15 @@ export class HintedHandoff {
     if (this.#log.state.hints.size > 0) this.#schedule(effects);
   }
 
+  /**
+   * Stores a hint unless this node has the same or a newer one. For a sloppy write, confirms once it is
+   * durable.
+   */
   storeHint(from: NodeId, message: Extract<Message, { kind: 'hint' }>, now: Tick, effects: Effects): void {
     const { request, owner, record } = message;
     const { hints } = this.#log.state;
-    const keptHint = hints.get(owner, record.key);
-    if (keptHint === undefined || compareVersion(keptHint.record.version, record.version) < 0) {
+    const existingHint = hints.get(owner, record.key);
+    if (existingHint === undefined || compareVersion(existingHint.record.version, record.version) < 0) {
       const bytes = hintBytes(record);
       if (hints.bytes + this.#pendingBytes + bytes > this.#settings.hintBytes) {
         effects.note({ kind: 'hint-dropped', owner, key: record.key, reason: 'full' });
@@ -84,40 +89,41 @@ export class HintedHandoff {
     if (hints.size > 0 || this.#pendingBytes > 0) this.#schedule(effects);
   }
 
-  /** A replica confirms that it holds these records, in that version or a newer one. */
-  confirmHints(from: NodeId, held: readonly KeyVersion[], effects: Effects): void {
-    const batch = this.#batches.get(from);
-    for (const { key, version } of held) {
+  /** Removes the hints whose records the replica `from` has confirmed, in the same or a newer version. */
+  confirmHints(from: NodeId, confirmedEntries: readonly KeyVersion[], effects: Effects): void {
+    const batch = this.#lastBatches.get(from);
+    for (const { key, version } of confirmedEntries) {
       const hint = this.#log.state.hints.get(from, key);
       if (hint === undefined || compareVersion(hint.record.version, version) > 0) continue;
-      batch?.unconfirmed.delete(key);
+      batch?.unconfirmedKeys.delete(key);
       this.#log.append({ kind: 'hint-over', owner: from, key, version: hint.record.version }, effects);
     }
   }
 
   #sendBatch(owner: NodeId, now: Tick, effects: Effects): void {
-    const previousBatch = this.#batches.get(owner);
-    const size =
-      previousBatch === undefined
-        ? 1
-        : previousBatch.unconfirmed.size > 0
-          ? previousBatch.size >> 1
-          : previousBatch.size * 2;
-    const batch = { size: Math.min(Math.max(size, 1), MAX_BATCH_SIZE), unconfirmed: new Set<Key>() };
+    const previousBatch = this.#lastBatches.get(owner);
+    let size = 1;
+    if (previousBatch !== undefined) {
+      const wasConfirmed = previousBatch.unconfirmedKeys.size === 0;
+      size = wasConfirmed ? previousBatch.size * 2 : previousBatch.size >> 1;
+    }
+    const batch = { size: Math.min(Math.max(size, 1), MAX_BATCH_SIZE), unconfirmedKeys: new Set<Key>() };
     const records: StoredRecord[] = [];
-    for (const hint of this.#log.state.hints.of(owner)) {
+    for (const hint of this.#log.state.hints.listByOwner(owner)) {
       if (records.length === batch.size) break;
       if (this.#isExpired(hint, now)) continue;
       records.push(hint.record);
-      batch.unconfirmed.add(hint.record.key);
+      batch.unconfirmedKeys.add(hint.record.key);
     }
-    this.#batches.set(owner, batch);
+    this.#lastBatches.set(owner, batch);
     if (records.length === 0) return;
     effects.note({ kind: 'hints-sent', target: owner, records: records.length });
     effects.send(owner, { kind: 'store', request: undefined, records });
   }
 
-  /** Also true for a hint that expires later than a new one would: it was written before the clock was set back. */
+  /**
+   * A hint that would outlive a new one also counts as expired, because the clock must have been set back.
+   */
   #isExpired({ until }: Hint, now: Tick): boolean {
     return until <= now || until > addTicks(now, this.#settings.hintLifeTicks);
   }

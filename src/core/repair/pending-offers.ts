@@ -3,67 +3,68 @@ import type { Key, NodeId } from '../ids.ts';
 import type { Tick } from '../time.ts';
 
 /**
- * An offer names a record that its receiver should hold. These are the offers that were not confirmed yet: which key to
- * which replica, and the tick at which the offer is sent next.
+ * The unconfirmed offers of a `Stabilizer`. An offer tells a replica that it should have a certain key, and
+ * is resent until the replica confirms it.
  */
 export class PendingOffers {
+  /** When each offer is next due, by receiver and key. */
   readonly #dueTicks = new Map<NodeId, Map<Key, number>>();
   #size = 0;
-  /** Offers that were added since the last call of `keepOnly`. */
+  /** The offers added since the last call to `keepOnly`. */
   #newOffers: (readonly [to: NodeId, key: Key])[] = [];
 
-  /** Number of open offers; a key that is offered to two replicas counts twice. */
+  /** The number of open offers. A key offered to two replicas counts twice. */
   get size(): number {
     return this.#size;
   }
 
-  /** Adds an offer. One that is already open keeps its time. */
-  add(to: NodeId, key: Key, due: number): void {
+  /** Adds an offer that is first sent at tick `dueAt`. A no-op if the offer is already open. */
+  add(to: NodeId, key: Key, dueAt: number): void {
     let keys = this.#dueTicks.get(to);
     if (keys === undefined) {
       keys = new Map();
       this.#dueTicks.set(to, keys);
     }
     if (keys.has(key)) return;
-    keys.set(key, due);
+    keys.set(key, dueAt);
     this.#size += 1;
     this.#newOffers.push([to, key]);
   }
 
-  /** @returns whether that offer was open */
+  /** Closes an offer. Returns whether it was open. */
   confirm(to: NodeId, key: Key): boolean {
     const wasPending = this.#dueTicks.get(to)?.delete(key) ?? false;
     if (wasPending) this.#size -= 1;
     return wasPending;
   }
 
-  /** Whether any replica has yet to confirm the key. */
+  /** Returns whether any replica has yet to confirm the key. */
   isPending(key: Key): boolean {
     for (const keys of this.#dueTicks.values()) if (keys.has(key)) return true;
     return false;
   }
 
   /**
-   * Removes offers that are not needed.
-   * @param which `new`: only those added since the last call, if nothing has changed for the others
+   * Closes the offers for which `isNeeded` returns false.
+   * @param scope `new` checks only the offers added since the last call
    */
-  keepOnly(isNeeded: (key: Key, to: NodeId) => boolean, which: 'all' | 'new' = 'all'): void {
-    if (which === 'new')
+  keepOnly(isNeeded: (key: Key, to: NodeId) => boolean, scope: 'all' | 'new' = 'all'): void {
+    if (scope === 'new')
       for (const [to, key] of this.#newOffers) if (!isNeeded(key, to)) this.confirm(to, key);
-    if (which === 'all')
+    if (scope === 'all')
       for (const [to, keys] of this.#dueTicks)
         for (const key of [...keys.keys()]) if (!isNeeded(key, to)) this.confirm(to, key);
     this.#newOffers = [];
   }
 
-  /** Whether some offer is open that meets the condition; ends at the first one. */
+  /** Returns whether any open offer satisfies `condition`. */
   some(condition: (key: Key, to: NodeId) => boolean): boolean {
     for (const [to, keys] of this.#dueTicks)
       for (const key of keys.keys()) if (condition(key, to)) return true;
     return false;
   }
 
-  /** For each key the replicas that have yet to confirm it. */
+  /** Groups the open offers by key: returns the replicas that have yet to confirm each key. */
   targetsByKey(): ReadonlyMap<Key, readonly NodeId[]> {
     const targets = new Map<Key, NodeId[]>();
     for (const [to, keys] of this.#dueTicks) {
@@ -77,19 +78,19 @@ export class PendingOffers {
   }
 
   /**
-   * The offers to send now, by receiver and key in ascending order, with up to `maxKeys` keys for each receiver:
-   * those that have waited longest. Each offer is due again after `retryAfter` ticks.
+   * Returns the offers that are due as sorted `[receiver, keys]` pairs, and reschedules them for `retryAfter`
+   * ticks later. Each receiver gets at most `maxKeys` keys, those that have waited longest.
    */
   takeDue(now: Tick, retryAfter: number, maxKeys: number): readonly (readonly [NodeId, readonly Key[]])[] {
     const batches: [NodeId, Key[]][] = [];
     for (const [to, keys] of this.#dueTicks) {
       const batch: Key[] = [];
-      for (const [key, due] of keys) {
+      for (const [key, dueAt] of keys) {
         if (batch.length >= maxKeys) break;
-        if (due <= now) batch.push(key);
+        if (dueAt <= now) batch.push(key);
       }
       for (const key of batch) {
-        // Deleted first, so that the key moves behind those that were not sent yet.
+        // Reinsert the key to move it to the end of the map's iteration order.
         keys.delete(key);
         keys.set(key, now + retryAfter);
       }

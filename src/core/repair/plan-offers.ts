@@ -1,56 +1,65 @@
 import type { NodeId } from '../ids.ts';
 
-/** To which replicas a node offers one of its keys, and how soon. */
+/** The replicas to which `Stabilizer` should offer a key after a ring change, and when. */
 export interface OfferPlan {
-  /** Replicas that may lack the key. */
+  /** The replicas that may be missing the key. */
   readonly targets: readonly NodeId[];
-  /** The number of other holders of the key that send their offers before this one. */
+  /** How many other nodes go first. The offer is delayed by `rank * stabilizeStaggerTicks`. */
   readonly rank: number;
 }
 
 const NO_OFFERS: OfferPlan = { targets: [], rank: 0 };
 
 /**
- * The replicas to which a holder of a key offers it while a ring change is pending. If the change gives the key other
- * replicas, that is all of them, since each must confirm that it holds the key.
- * @param before the replicas in the ring in effect
- * @param next the replicas in the new ring
+ * Plans the offers of node `self` for one key while a ring change is pending. If the key's replicas change at
+ * all, it is offered to all of the next replicas, because each must confirm having it.
  */
-export function planHandOver(self: NodeId, before: readonly NodeId[], next: readonly NodeId[]): OfferPlan {
-  const isMoved = before.length !== next.length || before.some((replica) => !next.includes(replica));
-  const rank = before.indexOf(self);
+export function planHandOver(
+  self: NodeId,
+  oldReplicas: readonly NodeId[],
+  nextReplicas: readonly NodeId[],
+): OfferPlan {
+  const isMoved =
+    oldReplicas.length !== nextReplicas.length ||
+    oldReplicas.some((replica) => !nextReplicas.includes(replica));
+  const rank = oldReplicas.indexOf(self);
   return {
-    targets: isMoved ? next.filter((replica) => replica !== self) : [],
-    rank: rank === -1 ? before.length : rank,
+    targets: isMoved ? nextReplicas.filter((replica) => replica !== self) : [],
+    rank: rank === -1 ? oldReplicas.length : rank,
   };
 }
 
 /**
- * The replicas to which a holder of a key offers it when its preference list changes. A holder that remains a
- * replica offers the key to the new replicas. One that does not offers it to all replicas, because it may only
- * drop its copy when all of them hold the key.
+ * Plans the offers of node `self` for a key whose replicas have changed. A node that is still a replica
+ * offers the key to the added replicas. Any other node offers it to all replicas, because it may drop its
+ * copy only once they all have the key.
  */
-export function planOffers(self: NodeId, before: readonly NodeId[], after: readonly NodeId[]): OfferPlan {
-  return after.includes(self) && isSubset(after, before)
+export function planOffers(
+  self: NodeId,
+  oldReplicas: readonly NodeId[],
+  newReplicas: readonly NodeId[],
+): OfferPlan {
+  return newReplicas.includes(self) && isSubset(newReplicas, oldReplicas)
     ? NO_OFFERS
-    : planOffersAfterMove(self, before, after);
+    : planOffersAfterMove(self, oldReplicas, newReplicas);
 }
 
-function planOffersAfterMove(self: NodeId, before: readonly NodeId[], after: readonly NodeId[]): OfferPlan {
-  const survivors = after.filter((replica) => before.includes(replica));
-  if (!after.includes(self)) return { targets: after, rank: survivors.length };
+function planOffersAfterMove(
+  self: NodeId,
+  oldReplicas: readonly NodeId[],
+  newReplicas: readonly NodeId[],
+): OfferPlan {
+  const survivors = newReplicas.filter((replica) => oldReplicas.includes(replica));
+  if (!newReplicas.includes(self)) return { targets: newReplicas, rank: survivors.length };
   const rank = survivors.indexOf(self);
   return {
-    targets: after.filter((replica) => replica !== self && !before.includes(replica)),
-    // A holder that was in neither list comes after those that were.
+    targets: newReplicas.filter((replica) => replica !== self && !oldReplicas.includes(replica)),
+    // A node that has just become a replica goes after the surviving ones.
     rank: rank === -1 ? survivors.length : rank,
   };
 }
 
-/**
- * Whether `superset` contains all of `subset`. The lists are nearly always equal, so nodes at the same place
- * are compared first.
- */
+/** Returns whether `superset` contains all of `subset`. Optimized for the common case of equal lists. */
 function isSubset(subset: readonly NodeId[], superset: readonly NodeId[]): boolean {
   for (let index = 0; index < subset.length; index += 1) {
     const node = subset[index] as NodeId;

@@ -7,17 +7,19 @@ import type { FullMembership } from './full-membership.ts';
 import { sliceOfKey } from './hash-tree.ts';
 
 /**
- * The purge floor of each slice: the highest version whose tombstone this node has purged there. A record at or
- * below the floor, of a key that this node owns but does not hold, must not be stored again, since it may have
- * been deleted. The proof is in docs/consistency.md.
+ * Keeps deleted values from coming back after their tombstones have been purged.
+ *
+ * For each slice (hash bucket) of the key space, the purge floor is the highest version of a tombstone that
+ * this node has purged there. If this node owns a key but has no record of it, an incoming record at or below
+ * the floor may be a deleted value, and must be refused. See docs/consistency.md for the proof.
  */
 export class PurgeFloors {
   readonly #self: NodeId;
   readonly #settings: Settings;
   readonly #fullMembership: FullMembership;
   readonly #state: DurableState;
-  /** Floors that were raised since this node started. They count before they are durable. */
-  readonly #raised = new Map<number, Version>();
+  /** The floors raised since startup. They apply immediately, before they are durable. */
+  readonly #raisedFloors = new Map<number, Version>();
 
   constructor(self: NodeId, settings: Settings, fullMembership: FullMembership, state: DurableState) {
     this.#self = self;
@@ -28,33 +30,35 @@ export class PurgeFloors {
 
   getFloor(slice: number): Version | undefined {
     if (!this.#settings.purgeFloor) return undefined;
-    return this.#raised.get(slice) ?? this.#state.getPurgeFloor(slice);
+    return this.#raisedFloors.get(slice) ?? this.#state.getPurgeFloor(slice);
   }
 
   raise(slice: number, floor: Version): void {
-    this.#raised.set(slice, floor);
+    this.#raisedFloors.set(slice, floor);
   }
 
-  /** Removes all floors: another node may own keys of any slice now, and does not know the floors. */
+  /** Forgets the raised floors. Called when keys may have new owners, which do not know the floors. */
   clear(): void {
-    this.#raised.clear();
+    this.#raisedFloors.clear();
   }
 
   /**
-   * The floor that forbids to store such a record under a key that is not held; undefined if the record may be
-   * stored.
+   * For a key without a local record: returns the floor that rules out this version, or undefined if none
+   * does.
    */
   findBlockingFloor({ key, version }: KeyVersion): Version | undefined {
-    if (this.#raised.size === 0 && !this.#state.hasPurgeFloors) return undefined;
+    if (this.#raisedFloors.size === 0 && !this.#state.hasPurgeFloors) return undefined;
     const floor = this.getFloor(sliceOfKey(key));
     if (floor === undefined || compareVersion(version, floor) > 0) return undefined;
     return this.appliesTo(key, this.#self) ? floor : undefined;
   }
 
   /**
-   * Whether the purge floor of a member applies to a key: only if the member owns the key when all nodes are present.
-   * A node that only stood in for an absent owner never held the records that the floor is about. A node that has not
-   * seen all nodes since it started cannot know this, and keeps the record; the other owners will refuse it.
+   * Returns whether the purge floors of `member` apply to a key, which requires that it owns the key when all
+   * nodes are present. A temporary stand-in for an absent owner never had the purged records.
+   *
+   * Returns false if this node has not seen all nodes since startup. It then keeps the record, and the other
+   * owners refuse it.
    */
   appliesTo(key: Key, member: NodeId): boolean {
     return this.#fullMembership.ring?.preferenceList(key, this.#settings.replicas).includes(member) ?? false;

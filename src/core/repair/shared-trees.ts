@@ -8,18 +8,19 @@ import type { KeyVersion, Version } from '../version.ts';
 import { computeChange, HashTree } from './hash-tree.ts';
 import { SliceIndex } from './slice-index.ts';
 
-/** The trees are updated when there are this many changes, even if nobody has asked for a comparison. */
+/** Pending changes are flushed to the trees at this count, even if no comparison needs them yet. */
 const MAX_PENDING_CHANGES = 8_192;
 
-/** The version of a key that the trees contain, and the one that is durable now. */
+/** The version of a key that the trees reflect (`before`), and its current durable version (`after`). */
 interface VersionChange {
   readonly before: Version | undefined;
   after: Version | undefined;
 }
 
 /**
- * One hash tree for each peer, over the durable records that both nodes own. Trees are updated only when
- * somebody compares, so a key that is written often is hashed once; they are rebuilt when the ring has changed.
+ * Maintains the hash trees for `AntiEntropy`: one per peer, over the durable records that both nodes own.
+ * Updates are applied lazily, so a frequently written key is hashed once per comparison. The trees are
+ * rebuilt after a ring change.
  */
 export class SharedTrees {
   readonly #self: NodeId;
@@ -27,7 +28,7 @@ export class SharedTrees {
   readonly #store: RecordStore;
   readonly #trees = new Map<NodeId, HashTree>();
   readonly #slices: SliceIndex;
-  /** Changes that are not in the trees yet. */
+  /** The changes that have not been applied to the trees yet. */
   readonly #pendingChanges = new Map<Key, VersionChange>();
   /** The ring for which the trees were built. */
   #ring: ReplicaPlacement | undefined;
@@ -39,7 +40,7 @@ export class SharedTrees {
     this.#slices = new SliceIndex((key) => store.get(key) !== undefined);
   }
 
-  /** The durable record of a key was replaced or removed. */
+  /** Called when the durable record of a key is added, replaced or removed. */
   recordChanged(key: Key, before: StoredRecord | undefined, after: StoredRecord | undefined): void {
     if (after === undefined) this.#slices.remove(key);
     else if (before === undefined) this.#slices.add(key);
@@ -51,32 +52,34 @@ export class SharedTrees {
     if (this.#pendingChanges.size >= MAX_PENDING_CHANGES) this.#applyPendingChanges();
   }
 
+  /** Returns the up-to-date tree over the keys shared with `peer`. */
   treeWith(peer: NodeId): HashTree {
     if (this.#ring !== this.#view.ring) this.#rebuild();
     this.#applyPendingChanges();
     return this.#getOrCreateTree(peer);
   }
 
-  /** Keys and versions that this node holds of one slice and shares with the peer, in order of the keys. */
+  /** Returns the keys and versions in a slice that this node shares with `peer`, sorted by key. */
   entries(slice: number, peer: NodeId): readonly KeyVersion[] {
-    const found: KeyVersion[] = [];
+    const sharedEntries: KeyVersion[] = [];
     for (const key of this.#slices.getKeys(slice).toSorted(compareText)) {
       const record = this.#store.get(key);
-      if (record !== undefined && this.#isShared(key, peer)) found.push({ key, version: record.version });
+      if (record !== undefined && this.#isShared(key, peer))
+        sharedEntries.push({ key, version: record.version });
     }
-    return found;
+    return sharedEntries;
   }
 
   #rebuild(): void {
     this.#ring = this.#view.ring;
     this.#trees.clear();
     this.#pendingChanges.clear();
-    for (const key of this.#slices.all())
+    for (const key of this.#slices.allKeys())
       this.#applyChange(key, { before: undefined, after: this.#store.get(key)?.version });
   }
 
   #applyPendingChanges(): void {
-    for (const [key, step] of this.#pendingChanges) this.#applyChange(key, step);
+    for (const [key, change] of this.#pendingChanges) this.#applyChange(key, change);
     this.#pendingChanges.clear();
   }
 
@@ -87,7 +90,7 @@ export class SharedTrees {
     for (const peer of replicas) if (peer !== this.#self) this.#getOrCreateTree(peer).apply(change);
   }
 
-  /** Whether both nodes own the key. */
+  /** Returns whether both this node and `peer` are replicas of the key. */
   #isShared(key: Key, peer: NodeId): boolean {
     const replicas = this.#view.getReplicas(key);
     return replicas.includes(this.#self) && replicas.includes(peer);

@@ -3,54 +3,56 @@ import { sliceOfKey } from './hash-tree.ts';
 
 interface Slice {
   keys: Key[];
-  /** How many entries of `keys` may be duplicates or no longer held. */
-  stale: number;
+  /**
+   * The number of removals since the last cleanup. Until then, `keys` may have removed or duplicate entries.
+   */
+  staleCount: number;
 }
 
-/** Stale entries are removed when there are this many more of them than half of all entries. */
-const MAX_STALE = 16;
+/** A slice is cleaned up when its stale entries exceed half of all entries by this many. */
+const STALE_SLACK = 16;
 
 /**
- * The keys that a node holds, by slice. Arrays take a third of the memory of sets, at the price of stale
- * entries that are removed later.
+ * Indexes a node's keys by slice (hash bucket), so that anti-entropy can list one slice quickly. It uses
+ * arrays, which take a third of the memory of sets, and deletes from them lazily.
  */
 export class SliceIndex {
   readonly #slices = new Map<number, Slice>();
-  readonly #isHeld: (key: Key) => boolean;
+  readonly #isStored: (key: Key) => boolean;
 
-  constructor(isHeld: (key: Key) => boolean) {
-    this.#isHeld = isHeld;
+  constructor(isStored: (key: Key) => boolean) {
+    this.#isStored = isStored;
   }
 
-  /** Adds a key that was not held before. */
+  /** Adds a key that was not stored before. */
   add(key: Key): void {
     const slice = this.#slices.get(sliceOfKey(key));
-    if (slice === undefined) this.#slices.set(sliceOfKey(key), { keys: [key], stale: 0 });
+    if (slice === undefined) this.#slices.set(sliceOfKey(key), { keys: [key], staleCount: 0 });
     else slice.keys.push(key);
   }
 
-  /** Removes a key that is no longer held. */
+  /** Notes that a key is no longer stored. */
   remove(key: Key): void {
     const slice = this.#slices.get(sliceOfKey(key));
     if (slice === undefined) return;
-    slice.stale += 1;
-    if (slice.stale > MAX_STALE + slice.keys.length / 2) this.#removeStale(slice);
+    slice.staleCount += 1;
+    if (slice.staleCount > STALE_SLACK + slice.keys.length / 2) this.#removeStale(slice);
   }
 
-  /** The keys of a slice, each once, in no particular order. */
-  getKeys(number: number): readonly Key[] {
-    const slice = this.#slices.get(number);
+  /** Returns the distinct keys of a slice, in no particular order. */
+  getKeys(sliceNumber: number): readonly Key[] {
+    const slice = this.#slices.get(sliceNumber);
     if (slice === undefined) return [];
-    if (slice.stale > 0) this.#removeStale(slice);
+    if (slice.staleCount > 0) this.#removeStale(slice);
     return slice.keys;
   }
 
-  *all(): Iterable<Key> {
-    for (const number of this.#slices.keys()) yield* this.getKeys(number);
+  *allKeys(): Iterable<Key> {
+    for (const sliceNumber of this.#slices.keys()) yield* this.getKeys(sliceNumber);
   }
 
   #removeStale(slice: Slice): void {
-    slice.keys = [...new Set(slice.keys.filter(this.#isHeld))];
-    slice.stale = 0;
+    slice.keys = [...new Set(slice.keys.filter(this.#isStored))];
+    slice.staleCount = 0;
   }
 }

@@ -15,23 +15,28 @@ import type { OfferPlan } from './plan-offers.ts';
 import { planHandOver, planOffers } from './plan-offers.ts';
 
 const STABILIZE_TIMER = timer('stabilize');
-/** Planning for more keys than this takes several steps, so that a large node goes on replying meanwhile. */
+/** Planning yields after this many keys, so that a node with many keys stays responsive. */
 export const KEYS_PER_PLANNING_STEP = 20_000;
 
-/** The planning of offers for a new ring, which yields after each step but the last. */
+/**
+ * An incremental pass over all keys that plans the offers for `ring`. Each step is given the current time.
+ */
 interface Planning {
   readonly ring: ReplicaPlacement;
   readonly steps: Iterator<void, void, Tick>;
 }
 
 /**
- * Stabilization (rebalancing): restores N replicas of every key after the ring has changed, and deletes surplus copies,
- * while it moves as few records as possible.
+ * Rebalances records after a ring change ("stabilization"): restores N replicas of every key and drops
+ * surplus copies, while moving as few records as possible.
  *
- * Each holder of a key offers it to the new replicas: the first remaining replica at once, the others a little later,
- * so that normally one node sends the record and the others find it confirmed. A holder that is no longer a replica
- * offers the key to all replicas, and drops its copy when all have confirmed. Offers are repeated until they are
- * confirmed.
+ * 1. Each node that stores a key plans offers to the key's new replicas. The offers are staggered, so that
+ * normally only the first node has to send the record.
+ * 2. `offer` lists keys and versions. The receiver's `offered` says which it has and which it wants.
+ * 3. The wanted records are sent in a `store`. Offers are retried until they are confirmed.
+ *
+ * Invariant: a node that is no longer a replica drops its copy only after all current replicas have confirmed
+ * having that version or a newer one.
  */
 export class Stabilizer {
   readonly #self: NodeId;
@@ -39,11 +44,11 @@ export class Stabilizer {
   readonly #view: RingView;
   readonly #store: RecordStore;
   readonly #offers = new PendingOffers();
-  /** The ring for which the offers were planned; undefined while the node holds nothing to offer. */
-  #stabilizedRing: ReplicaPlacement | undefined;
+  /** The ring for which offers were last planned. Undefined while the node has nothing to offer. */
+  #plannedRing: ReplicaPlacement | undefined;
   #planning: Planning | undefined;
   #isScheduled = false;
-  /** The ring, and the number of removed records, for which all open offers are known to be needed. */
+  /** The ring and `RecordStore.removedCount` when `#pruneOffers` last ran. */
   #checkedRing: ReplicaPlacement | undefined;
   #checkedRemovedCount = 0;
 
@@ -54,34 +59,33 @@ export class Stabilizer {
     this.#store = store;
   }
 
-  /** Open offers are not in the log, so they are planned anew for all recovered records. */
+  /** Replans the offers for all recovered records, because open offers are not persisted. */
   start(now: Tick, effects: Effects): void {
     for (const key of this.#store.keys()) this.recordArrived(key, this.#view.getReplicas(key), now, effects);
-    for (const key of this.#listKeysToHandOver()) this.#offerToNext(key, now);
+    for (const key of this.#listKeysToHandOver()) this.#offerToNextReplicas(key, now);
     if (this.#offers.size > 0) this.#schedule(effects);
   }
 
-  /** Whether no replica still needs a record of this node, as far as the node knows. */
+  /** Whether there are no open offers and no ring change left to plan for. */
   get isIdle(): boolean {
     return (
-      this.#offers.size === 0 &&
-      (this.#stabilizedRing === undefined || this.#stabilizedRing === this.#view.ring)
+      this.#offers.size === 0 && (this.#plannedRing === undefined || this.#plannedRing === this.#view.ring)
     );
   }
 
   /**
-   * Whether all records that this node held when the pending ring change began have reached their new replicas:
-   * a quorum of them, and every one that is up.
+   * Whether this node has done its part of the pending ring change: each of its records has been confirmed by
+   * a quorum of the new replicas, and by every new replica that is up.
    */
   get hasHandedOver(): boolean {
-    // The offers for the present ring are not planned yet.
-    if (this.#isScheduled && this.#stabilizedRing !== this.#view.ring) return false;
+    // The offers for the current ring have not been planned yet.
+    if (this.#isScheduled && this.#plannedRing !== this.#view.ring) return false;
     const isAwaited = (key: Key, to: NodeId) =>
       this.#view.isPresentMember(to) && this.#view.getNextReplicas(key)?.includes(to) === true;
     if (this.#offers.some(isAwaited)) return false;
-    for (const [key, unconfirmed] of this.#offers.targetsByKey()) {
+    for (const [key, unconfirmedReplicas] of this.#offers.targetsByKey()) {
       const nextReplicas = this.#view.getNextReplicas(key) ?? [];
-      const missingReplicas = nextReplicas.filter((replica) => unconfirmed.includes(replica));
+      const missingReplicas = nextReplicas.filter((replica) => unconfirmedReplicas.includes(replica));
       const holders = nextReplicas.filter((replica) => !missingReplicas.includes(replica));
       const [, nextReplicaSet] = this.#view.getReplicaSets(key);
       if (holders.length < (nextReplicaSet?.quorum ?? 0)) return false;
@@ -89,14 +93,14 @@ export class Stabilizer {
     return true;
   }
 
-  /** Forgets all offers, because the node has discarded its records. */
+  /** Forgets all offers. Called when the node discards its records. */
   reset(): void {
     this.#offers.keepOnly(() => false);
     this.#planning = undefined;
-    this.#stabilizedRing = undefined;
+    this.#plannedRing = undefined;
   }
 
-  /** Offers keys to a replica that lacks them, until it confirms them. */
+  /** Keeps offering `keys` to a replica until it confirms them. */
   offer(to: NodeId, keys: readonly Key[], now: Tick, effects: Effects): void {
     for (const key of keys) this.#offers.add(to, key, now);
     if (this.#offers.size > 0) this.#schedule(effects);
@@ -104,26 +108,27 @@ export class Stabilizer {
 
   /** Plans the offers for the new ring after a short delay. */
   ringChanged(effects: Effects): void {
-    if (this.#store.isEmpty) this.#stabilizedRing = undefined;
+    if (this.#store.isEmpty) this.#plannedRing = undefined;
     else this.#schedule(effects);
   }
 
   /**
-   * Plans offers for a record that arrived from a node that takes `replicas` for the owners of the key. This node may
-   * know a newer ring.
+   * Plans offers for a newly stored record, in case its sender had an outdated view of the ring.
+   * @param replicas the replicas of the key according to the sender
    */
   recordArrived(key: Key, replicas: readonly NodeId[], now: Tick, effects: Effects): void {
-    this.#stabilizedRing ??= this.#view.ring;
+    this.#plannedRing ??= this.#view.ring;
     this.#planOffers(key, replicas, this.#view.getReplicas(key), now);
     if (this.#offers.size > 0) this.#schedule(effects);
   }
 
+  /** Called when the timer fires. Continues planning if necessary, and then sends the offers that are due. */
   elapsed(now: Tick, effects: Effects): void {
     this.#isScheduled = false;
-    // While an operator has paused the ring change, no records move.
+    // No records move while an operator has paused the ring change.
     if (this.#view.epoch?.paused === true) return this.#schedule(effects);
     const isPlanned = this.#planForNewRing(now);
-    this.#keepNeededOffers();
+    this.#pruneOffers();
     if (!isPlanned) return this.#schedule(effects, 1 as Ticks);
     const { offerRetryTicks, offersAtOnce } = this.#settings;
     for (const [to, keys] of this.#offers.takeDue(now, offerRetryTicks, offersAtOnce)) {
@@ -135,7 +140,9 @@ export class Stabilizer {
     if (this.#offers.size > 0) this.#schedule(effects);
   }
 
-  /** A replica replies to an offer: it confirms some records, and is sent those that it wants. */
+  /**
+   * Handles the reply to an offer: closes the confirmed offers, and sends the records that the replica wants.
+   */
   offered(from: NodeId, message: Extract<Message, { kind: 'offered' }>, effects: Effects): void {
     this.#confirm(from, message.held, effects);
     const records: StoredRecord[] = [];
@@ -149,36 +156,39 @@ export class Stabilizer {
   }
 
   /**
-   * Removes offers that are no longer needed. Checking all of them in each step would be slow, so older ones are only
-   * checked after the ring has changed or a record was removed.
+   * Removes offers that are no longer needed. Checking them all is slow, so only new offers are checked
+   * unless the ring has changed or a record has been removed.
    */
-  #keepNeededOffers(): void {
+  #pruneOffers(): void {
     const { ring } = this.#view;
     const { removedCount } = this.#store;
     const isUnchanged = ring === this.#checkedRing && removedCount === this.#checkedRemovedCount;
     this.#offers.keepOnly(
-      (key, to) => this.#isOffered(key) && this.#view.getReplicas(key).includes(to),
+      (key, to) => this.#hasDataToOffer(key) && this.#view.getReplicas(key).includes(to),
       isUnchanged ? 'new' : 'all',
     );
     this.#checkedRing = ring;
     this.#checkedRemovedCount = removedCount;
   }
 
-  /** Takes one step of planning, which begins anew if the ring has changed again. @returns whether all is planned */
+  /**
+   * Runs one step of planning, starting over if the ring has changed again. Returns true when planning is
+   * done.
+   */
   #planForNewRing(now: Tick): boolean {
     const ring = this.#view.ring;
-    if (ring !== this.#stabilizedRing && !this.#store.isEmpty) {
+    if (ring !== this.#plannedRing && !this.#store.isEmpty) {
       if (this.#planning?.ring !== ring)
-        this.#planning = { ring, steps: this.#plan(this.#stabilizedRing ?? ring, now) };
+        this.#planning = { ring, steps: this.#planAllKeys(this.#plannedRing ?? ring, now) };
       if (this.#planning.steps.next(now).done !== true) return false;
-      this.#stabilizedRing = ring;
+      this.#plannedRing = ring;
     }
     this.#planning = undefined;
     return true;
   }
 
-  /** Plans for the keys that the node holds at first. `recordArrived` plans for those that come later. */
-  *#plan(previousRing: ReplicaPlacement, start: Tick): Generator<void, void, Tick> {
+  /** Plans offers for the keys stored when planning starts. `recordArrived` covers keys that arrive later. */
+  *#planAllKeys(previousRing: ReplicaPlacement, start: Tick): Generator<void, void, Tick> {
     let now = start;
     const keys = this.#store.keys();
     for (const [index, key] of keys.entries()) {
@@ -188,7 +198,7 @@ export class Stabilizer {
     }
     for (const [index, key] of this.#listKeysToHandOver().entries()) {
       if (index > 0 && index % KEYS_PER_PLANNING_STEP === 0) now = yield;
-      this.#offerToNext(key, now);
+      this.#offerToNextReplicas(key, now);
     }
   }
 
@@ -201,18 +211,22 @@ export class Stabilizer {
     this.#addOffers(key, planOffers(this.#self, previousReplicas, newReplicas), now);
   }
 
-  /** Before a pending ring change takes effect, the new replicas must hold every record and promise. */
+  /**
+   * Returns the keys whose records or promises must reach their new replicas before the pending change
+   * completes.
+   */
   #listKeysToHandOver(): readonly Key[] {
     return this.#view.epoch?.target === undefined ? [] : this.#store.keysWithPromises();
   }
 
-  #offerToNext(key: Key, now: Tick): void {
-    const [inEffect, next] = this.#view.getReplicaSets(key);
-    if (inEffect === undefined || next === undefined) return;
-    // Only the owners of a key hand over a promise without a record. This node may have made it long ago, as an
-    // owner.
-    if (this.#store.newest(key) === undefined && !inEffect.replicas.includes(this.#self)) return;
-    this.#addOffers(key, planHandOver(this.#self, inEffect.replicas, next.replicas), now);
+  /** Offers a key to its replicas in the target ring of the pending change. */
+  #offerToNextReplicas(key: Key, now: Tick): void {
+    const [currentSet, nextSet] = this.#view.getReplicaSets(key);
+    if (currentSet === undefined || nextSet === undefined) return;
+    // A promise without a record is handed over only by the key's current replicas. Others may have a stale
+    // one.
+    if (this.#store.newest(key) === undefined && !currentSet.replicas.includes(this.#self)) return;
+    this.#addOffers(key, planHandOver(this.#self, currentSet.replicas, nextSet.replicas), now);
   }
 
   #addOffers(key: Key, { targets, rank }: OfferPlan, now: Tick): void {
@@ -220,28 +234,29 @@ export class Stabilizer {
       this.#offers.add(target, key, now + rank * this.#settings.stabilizeStaggerTicks);
   }
 
-  #isOffered(key: Key): boolean {
+  #hasDataToOffer(key: Key): boolean {
     return this.#store.newest(key) !== undefined || this.#promiseToHandOver(key) !== undefined;
   }
 
-  /** The new replicas must know each promise, because they have to refuse lower ballots. */
+  /** Returns the key's promised ballot if a ring change is pending. The new replicas must honor it too. */
   #promiseToHandOver(key: Key): Version | undefined {
-    return this.#view.getNextReplicas(key) === undefined ? undefined : this.#store.promisedTo(key);
+    return this.#view.getNextReplicas(key) === undefined ? undefined : this.#store.getPromise(key);
   }
 
-  /** Closes the offers that a replica has confirmed, and drops surplus copies that all replicas now hold. */
+  /** Closes the offers that a replica has confirmed, and drops surplus copies that all replicas now have. */
   #confirm(from: NodeId, entries: readonly KeyVersion[], effects: Effects): void {
     for (const { key, version } of entries) {
       const record = this.#store.newest(key);
-      // This node holds a newer version by now, which the peer has not confirmed.
+      // The record has changed since the offer, and the peer has not confirmed the newer version.
       if (record !== undefined && compareVersion(record.version, version) > 0) continue;
       if (!this.#offers.confirm(from, key) || this.#offers.isPending(key)) continue;
-      // The ring has changed since the offer: not all of its replicas have been asked yet.
-      if (this.#stabilizedRing !== this.#view.ring) continue;
+      // The ring has changed since the offer, so there may be replicas that have not been asked.
+      if (this.#plannedRing !== this.#view.ring) continue;
       if (this.#view.getReplicas(key).includes(this.#self) || record === undefined) continue;
       effects.note({ kind: 'record-dropped', key });
       this.#store.drop(key, effects);
-      // This removal ends no open offer, so `#keepNeededOffers` need not check them all because of it.
+      // This key has no open offers left, so its removal need not trigger a full check in
+      // `#pruneOffers`.
       this.#checkedRemovedCount += 1;
     }
   }

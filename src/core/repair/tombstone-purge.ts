@@ -8,25 +8,26 @@ import { compareVersion } from '../version.ts';
 import { sliceOfKey } from './hash-tree.ts';
 import type { PurgeFloors } from './purge-floors.ts';
 
-/** The result of the last comparison with a member. */
+/** The result of an anti-entropy comparison with one member. */
 export interface ComparisonResult {
-  readonly begunAt: Tick;
-  /** Whether the member sees all other nodes, has no records to send, and has lost none. */
+  readonly startedAt: Tick;
+  /** Whether the member saw all nodes, had no records left to send, and had no unrecovered losses. */
   readonly isSettled: boolean;
-  /** Slices in which the two nodes did not hold the same records. */
+  /** The slices (hash buckets of the key space) in which the two nodes had different records. */
   readonly differingSlices: ReadonlySet<number>;
 }
 
 /**
- * Purges tombstones that are no longer needed: each owner of the key holds the tombstone, and no older value is left
- * anywhere.
+ * Garbage-collects tombstones for `AntiEntropy`. A tombstone is purged once it has outlived every hint that
+ * could carry an older value, and later comparisons have shown that all other owners have it too.
  */
 export class TombstonePurge {
   readonly #settings: Settings;
   readonly #store: RecordStore;
   readonly #floors: PurgeFloors;
-  /** When each tombstone was first seen since this node started, by its clock; the oldest first. */
+  /** When each tombstone was first seen since startup, oldest first. */
   readonly #seenAt = new Map<Key, Tick>();
+  /** Tombstones that get their timestamp at the next call to `elapsed`. */
   readonly #newTombstones = new Set<Key>();
 
   constructor(settings: Settings, store: RecordStore, floors: PurgeFloors) {
@@ -42,9 +43,9 @@ export class TombstonePurge {
   }
 
   /**
-   * Purges tombstones that are old enough, and that all owners are known to hold because they compared their
-   * records after that time.
-   * @param getResults returns the result for each other member; undefined if this node itself is not settled
+   * Purges the tombstones that were at least `hintLifeTicks` old when the last comparisons with all members
+   * began, unless their slice differed.
+   * @param getResults returns the last result for every other member, or undefined if this node may not purge
    */
   elapsed(
     getResults: () => ReadonlyMap<NodeId, ComparisonResult> | undefined,
@@ -56,16 +57,15 @@ export class TombstonePurge {
     const { hintLifeTicks, purgeCompares } = this.#settings;
     if (hintLifeTicks === 0 || this.#seenAt.size === 0) return;
     const results = getResults();
-    const comparedAt = purgeCompares ? allSettledSince(results) : now;
+    const comparedAt = purgeCompares ? findOldestSettledComparison(results) : now;
     const tombstonesBySlice = new Map<number, StoredRecord[]>();
     for (const [key, seenAt] of this.#seenAt) {
       if (seenAt + hintLifeTicks > comparedAt) break;
       const slice = sliceOfKey(key);
       const record = this.#store.get(key);
-      // A newer record is being written, and may be acknowledged as soon as it is durable: it must not be
-      // purged with the tombstone.
+      // Skip the key if a newer record is waiting to become durable, because purging would lose that write.
       if (record === undefined || this.#store.newest(key) !== record) continue;
-      if (purgeCompares && isDiffering(slice, results)) continue;
+      if (purgeCompares && differsOnAnyMember(slice, results)) continue;
       tombstonesBySlice.set(slice, [...(tombstonesBySlice.get(slice) ?? []), record]);
     }
     for (const [slice, records] of tombstonesBySlice) this.#purgeSlice(slice, records, effects);
@@ -82,17 +82,24 @@ export class TombstonePurge {
   }
 }
 
-/** Lower than every version of a record. */
+/** Sorts below the version of every record. */
 const LOWEST_VERSION = { counter: -1, writer: 0 as NodeId, incarnation: 0 };
 
-/** The time since which all members have been settled; −1 if one of them is not. */
-function allSettledSince(results: ReadonlyMap<NodeId, ComparisonResult> | undefined): number {
+/**
+ * Returns the start time of the oldest comparison, or -1 if there are no results or some member was not
+ * settled.
+ */
+function findOldestSettledComparison(results: ReadonlyMap<NodeId, ComparisonResult> | undefined): number {
   if (results === undefined) return -1;
   let oldest = Number.MAX_SAFE_INTEGER;
-  for (const { begunAt, isSettled } of results.values()) oldest = Math.min(oldest, isSettled ? begunAt : -1);
+  for (const { startedAt, isSettled } of results.values())
+    oldest = Math.min(oldest, isSettled ? startedAt : -1);
   return oldest;
 }
 
-function isDiffering(slice: number, results: ReadonlyMap<NodeId, ComparisonResult> | undefined): boolean {
+function differsOnAnyMember(
+  slice: number,
+  results: ReadonlyMap<NodeId, ComparisonResult> | undefined,
+): boolean {
   return [...(results?.values() ?? [])].some(({ differingSlices }) => differingSlices.has(slice));
 }

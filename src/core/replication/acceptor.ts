@@ -10,8 +10,9 @@ import type { PurgeGuard } from './version-check.ts';
 import { findKnownVersions, highestKnownVersion } from './version-check.ts';
 
 /**
- * The acceptor of consensus registers: promises ballots and accepts records under them. Both are durable before
- * it replies.
+ * The replica side of per-key consensus (CASPaxos); `ConsensusRegister` is the proposer. An acceptor promises
+ * ballots and accepts records, unless it has seen a higher ballot. It replies only after the change is
+ * durable.
  * Source: Rystsov, "CASPaxos: Replicated State Machines without logs", 2018, §2.2.
  */
 export class Acceptor {
@@ -26,28 +27,31 @@ export class Acceptor {
     this.#keepsPromises = keepsPromises;
   }
 
+  /** Phase 1: promises the ballot and returns the stored record, or reports a higher ballot. */
   prepare(from: NodeId, message: Extract<Message, { kind: 'prepare' }>, effects: Effects): void {
     const { request, key, ballot } = message;
-    const held = this.#store.newest(key);
-    const promised = this.bindingPromise(key);
-    const isRepeated = promised !== undefined && compareVersion(promised, ballot) === 0;
+    const storedRecord = this.#store.newest(key);
+    const promised = this.getPromisedBallot(key);
+    const isDuplicate = promised !== undefined && compareVersion(promised, ballot) === 0;
     const higher = this.#findHigherBallot(key, ballot);
-    if (higher === undefined && !isRepeated) this.#store.promise(key, ballot, effects);
-    const reply: Message = { kind: 'promised', request, ballot, record: held };
+    if (higher === undefined && !isDuplicate) this.#store.promise(key, ballot, effects);
+    const reply: Message = { kind: 'promised', request, ballot, record: storedRecord };
     if (higher !== undefined)
       return this.#store.acknowledge({ to: from, message: { higher, ...reply }, keys: [key] }, effects);
-    // A promise contains the present record, so the trace treats it as a read.
-    const notes = request === undefined ? [] : [createReadNote(request, key, held, held?.version)];
+    // A promise returns the stored record, so the trace counts it as a read.
+    const notes =
+      request === undefined ? [] : [createReadNote(request, key, storedRecord, storedRecord?.version)];
     this.#store.acknowledge({ to: from, message: reply, keys: [key], notes }, effects);
   }
 
+  /** Phase 2: stores the record, whose version is its ballot, or reports a higher ballot. */
   accept(from: NodeId, message: Extract<Message, { kind: 'accept' }>, effects: Effects): void {
     const { request, verb, record } = message;
     const { key, version, value } = record;
-    const held = this.#store.newest(key);
-    const isRepeated = held !== undefined && compareVersion(held.version, version) === 0;
-    const higher = isRepeated ? undefined : this.#findHigherBallot(key, version);
-    if (!isRepeated && higher === undefined) this.#store.put(record, effects);
+    const storedRecord = this.#store.newest(key);
+    const isDuplicate = storedRecord !== undefined && compareVersion(storedRecord.version, version) === 0;
+    const higher = isDuplicate ? undefined : this.#findHigherBallot(key, version);
+    if (!isDuplicate && higher === undefined) this.#store.put(record, effects);
     const reply: Message = { kind: 'accepted', request, ballot: version };
     const success = higher === undefined;
     const replyWithBallot = success ? reply : { higher, ...reply };
@@ -57,14 +61,15 @@ export class Acceptor {
     this.#store.acknowledge({ to: from, message: replyWithBallot, keys: [key], notes: [note] }, effects);
   }
 
-  /** The ballot below which this replica must refuse requests for the key. */
-  readonly bindingPromise = (key: Key): Version | undefined =>
-    this.#keepsPromises ? this.#store.promisedTo(key) : undefined;
+  /** Returns the ballot promised for a key. The replica must refuse lower versions. */
+  readonly getPromisedBallot = (key: Key): Version | undefined =>
+    this.#keepsPromises ? this.#store.getPromise(key) : undefined;
 
+  /** Returns the highest promised, stored or purged version of the key if it is above `ballot`. */
   #findHigherBallot(key: Key, ballot: Version): Version | undefined {
     const entry = { key, version: ballot };
     const highest = highestKnownVersion(
-      findKnownVersions(entry, this.#store, this.#purgeGuard, this.bindingPromise(key)),
+      findKnownVersions(entry, this.#store, this.#purgeGuard, this.getPromisedBallot(key)),
     );
     return highest !== undefined && compareVersion(highest, ballot) > 0 ? highest : undefined;
   }

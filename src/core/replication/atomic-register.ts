@@ -21,38 +21,46 @@ import type { TargetIncarnations } from './target-incarnations.ts';
 import { addTargetIncarnation, targetIncarnations } from './target-incarnations.ts';
 import type { VersionClock } from './version-clock.ts';
 
-/**
- * A read or a put, in the stages querying → storing → done. A read is done after the query if a majority has the same
- * record.
- */
+/** A read or put in progress. A read skips the `storing` round if a majority returns the same record. */
 interface PendingRequest extends ClientRequest {
-  quorumOfKey: KeyQuorum;
-  /** The targets of both rounds. Only replicas whose incarnation was unknown are added when they report it. */
+  keyQuorum: KeyQuorum;
+  /** The replica incarnations that both rounds are addressed to. Only unknown ones are filled in later. */
   targets: TargetIncarnations;
-  /** Whether replicas of an earlier epoch may have stored the record of a put. */
+  /** Set if the ring changed after a put was sent, so that former replicas may have stored it. */
   mayBeStoredInOldEpoch: boolean;
   stage: 'querying' | 'storing';
-  /** The record that a majority must store before the reply: a new one, or the one that a read has found. */
+  /**
+   * The record that a majority must store before the reply: a put's new record, or the record a read found.
+   */
   record: StoredRecord | undefined;
   readonly replies: ReadReply[];
-  /** Replicas that hold `record`, and those that have refused it because of a promise. */
+  /** The replicas that have stored `record`. */
   readonly holders: NodeId[];
+  /** The replicas that have refused `record`, normally because they have promised a consensus ballot. */
   readonly refused: NodeId[];
 }
 
 /**
- * Reads and puts of level `linearizable`: each key is a multi-writer atomic register (ABD), without consensus. A put
- * asks a majority for the newest version and stores the next one at a majority. A read asks a majority for the newest
- * record and makes sure that a majority holds it.
+ * Linearizable reads and puts without consensus, using the multi-writer ABD algorithm. Both take two rounds:
  *
- * A key for which any ballot was ever promised is a consensus register, and its operations continue there.
- * Sources: Attiya, Bar-Noy, Dolev, JACM 1995; Lynch and Shvartsman, FTCS 1997.
+ * 1. Query: fetch the key's record from a majority of its replicas.
+ * 2. Store: a put writes its value to a majority, with a version above all that it saw. A read writes the
+ * newest record back to a majority, unless all replies already agree.
+ *
+ * Invariant: a majority stores a record before any client sees it, so no later query can miss it.
+ *
+ * Once a replica has promised a consensus ballot for a key, operations on that key move to
+ * `ConsensusRegister`.
+ * Sources: Attiya, Bar-Noy and Dolev, JACM 1995; Lynch and Shvartsman, FTCS 1997.
  */
 export class AtomicRegister {
   readonly #settings: Settings;
   readonly #view: RingView;
   readonly #clock: VersionClock;
-  /** Continues an operation in the consensus register. Only for operations that no replica has stored. */
+  /**
+   * Hands an operation over to `ConsensusRegister`. Must not be called for a put that a replica may have
+   * stored.
+   */
   readonly #continueInConsensus: (clientRequest: ClientRequest, now: Tick, effects: Effects) => void;
   readonly #pending = new ChurnMap<RequestId, PendingRequest>();
 
@@ -68,16 +76,17 @@ export class AtomicRegister {
     this.#continueInConsensus = continueInConsensus;
   }
 
+  /** Starts a client read or put. */
   request(clientRequest: ClientRequest, effects: Effects): void {
     const { request, operation, receivedAt, deadline } = clientRequest;
-    const quorumOfKey = this.#findQuorum(operation);
-    const targets = targetIncarnations(quorumOfKey.replicas, this.#view, this.#settings);
+    const keyQuorum = this.#findQuorum(operation);
+    const targets = targetIncarnations(keyQuorum.replicas, this.#view, this.#settings);
     const pending: PendingRequest = {
       request,
       operation,
       receivedAt,
       deadline,
-      quorumOfKey,
+      keyQuorum,
       targets,
       mayBeStoredInOldEpoch: false,
       stage: 'querying',
@@ -86,7 +95,7 @@ export class AtomicRegister {
       holders: [],
       refused: [],
     };
-    if (quorumOfKey.isImpossible) {
+    if (keyQuorum.isImpossible) {
       return this.#reply(pending, UNAVAILABLE, effects);
     }
     this.#pending.set(request, pending);
@@ -95,18 +104,18 @@ export class AtomicRegister {
   }
 
   /**
-   * The ring has changed, so the present replicas are asked again. A put that has its version keeps it, because
-   * the new replicas know all promises.
+   * Resends pending requests to the replicas of the new ring. A put that already has a version keeps it,
+   * which is safe because the new replicas inherit all promises.
    */
   ringChanged(effects: Effects): void {
     for (const pending of this.#pending.values()) {
       const { operation, record, replies, holders, refused } = pending;
-      pending.quorumOfKey = this.#findQuorum(operation);
-      pending.targets = targetIncarnations(pending.quorumOfKey.replicas, this.#view, this.#settings);
+      pending.keyQuorum = this.#findQuorum(operation);
+      pending.targets = targetIncarnations(pending.keyQuorum.replicas, this.#view, this.#settings);
       for (const list of [replies, holders, refused]) list.length = 0;
       if (operation.kind !== 'read' && record !== undefined) {
         pending.mayBeStoredInOldEpoch = true;
-        this.#store(pending, record, effects);
+        this.#sendWrite(pending, record, effects);
       } else {
         pending.stage = 'querying';
         pending.record = undefined;
@@ -119,30 +128,30 @@ export class AtomicRegister {
     return findQuorum(this.#view, key, 'majority');
   }
 
-  #query({ request, operation, quorumOfKey, targets }: PendingRequest, effects: Effects): void {
+  #query({ request, operation, keyQuorum, targets }: PendingRequest, effects: Effects): void {
     const message: Message = {
       kind: 'fetch',
       request,
       key: operation.key,
       incarnations: targets.incarnations,
     };
-    for (const replica of quorumOfKey.replicas) effects.send(replica, message);
+    for (const replica of keyQuorum.replicas) effects.send(replica, message);
   }
 
-  /** A replica replies to the query. */
+  /** Handles a replica's reply to the query. */
   fetched(from: NodeId, message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
     const { request, record, promised } = message;
     const pending = this.#pending.get(request);
     if (pending === undefined || pending.replies.some((reply) => reply.from === from)) return;
-    if (pending.stage === 'storing') return this.#addLateReply(pending, { from, record }, effects);
+    if (pending.stage === 'storing') return this.#compareWithChosenRecord(pending, { from, record }, effects);
     if (promised !== undefined) return this.#moveToConsensus(pending, now, effects);
     pending.replies.push({ from, record });
-    if (!pending.quorumOfKey.isReachedBy(pending.replies.map((reply) => reply.from))) return;
-    if (pending.operation.kind === 'read') this.#finishQuery(pending, effects);
-    else this.#write(pending, now, effects);
+    if (!pending.keyQuorum.isReachedBy(pending.replies.map((reply) => reply.from))) return;
+    if (pending.operation.kind === 'read') this.#finishReadQuery(pending, effects);
+    else this.#startPut(pending, now, effects);
   }
 
-  /** A replica replies to the write of a put. */
+  /** Handles a replica's reply to the write of a put. */
   replicated(
     from: NodeId,
     message: Extract<Message, { kind: 'replicated' }>,
@@ -154,49 +163,51 @@ export class AtomicRegister {
       this.#addStoreReply(pending, from, message.judgement === 'applied', now, effects);
   }
 
-  /** The incarnation of a replica is known now, so the replica is asked again. */
+  /**
+   * Handles a replica's report of its previously unknown incarnation, by resending the write addressed to it.
+   */
   unheard(from: NodeId, message: Extract<Message, { kind: 'unheard' }>, effects: Effects): void {
     const pending = this.#pending.get(message.request);
     if (pending?.stage !== 'storing' || pending.record === undefined) return;
     if (!addTargetIncarnation(pending, from, message.incarnation)) return;
     const write = this.#createWrite(pending, pending.record);
-    const replied = [...pending.holders, ...pending.refused];
-    for (const replica of pending.quorumOfKey.replicas)
-      if (!replied.includes(replica)) effects.send(replica, write);
+    const repliedReplicas = [...pending.holders, ...pending.refused];
+    for (const replica of pending.keyQuorum.replicas)
+      if (!repliedReplicas.includes(replica)) effects.send(replica, write);
   }
 
-  /** A replica replies to a read repair. */
+  /** Handles a replica's reply to the write-back of a read. */
   stored(from: NodeId, message: Extract<Message, { kind: 'stored' }>, now: Tick, effects: Effects): void {
     const pending = this.#pending.get(message.request);
     if (pending !== undefined)
       this.#addStoreReply(pending, from, message.promised === undefined, now, effects);
   }
 
-  /** The deadline has passed. */
+  /** Ends an operation at its deadline. */
   expire(request: RequestId, effects: Effects): void {
     const pending = this.#pending.get(request);
     if (pending === undefined) return;
-    const mayHappen = pending.stage === 'storing' && pending.operation.kind !== 'read';
-    const result: OperationResult = mayHappen
+    const mayBeApplied = pending.stage === 'storing' && pending.operation.kind !== 'read';
+    const result: OperationResult = mayBeApplied
       ? { kind: 'unknown', reason: pending.holders.length > 0 ? 'partial-write' : 'timeout' }
       : UNAVAILABLE;
     this.#reply(pending, result, effects);
   }
 
-  #write(pending: PendingRequest, now: Tick, effects: Effects): void {
+  #startPut(pending: PendingRequest, now: Tick, effects: Effects): void {
     const record = createRecord(pending.operation, this.#clock.next(now), now);
     pending.stage = 'storing';
     pending.record = record;
-    this.#store(pending, record, effects);
+    this.#sendWrite(pending, record, effects);
   }
 
-  #store(pending: PendingRequest, record: StoredRecord, effects: Effects): void {
+  #sendWrite(pending: PendingRequest, record: StoredRecord, effects: Effects): void {
     const write = this.#createWrite(pending, record);
-    for (const replica of pending.quorumOfKey.replicas) effects.send(replica, write);
+    for (const replica of pending.keyQuorum.replicas) effects.send(replica, write);
   }
 
-  #createWrite({ request, quorumOfKey, targets }: PendingRequest, record: StoredRecord): Message {
-    const { replicas } = quorumOfKey;
+  #createWrite({ request, keyQuorum, targets }: PendingRequest, record: StoredRecord): Message {
+    const { replicas } = keyQuorum;
     return {
       kind: 'replicate',
       request,
@@ -208,29 +219,30 @@ export class AtomicRegister {
     };
   }
 
-  #finishQuery(pending: PendingRequest, effects: Effects): void {
+  /** Called when a read has replies from a majority. Replies to the client, or starts the write-back. */
+  #finishReadQuery(pending: PendingRequest, effects: Effects): void {
     const { newest, isUnanimous } = findNewestRecord(pending.replies, pending.receivedAt);
     pending.stage = 'storing';
     pending.record = newest;
     if (newest === undefined || isUnanimous || !this.#settings.readWriteBack) {
       return this.#reply(pending, toReadResult(newest), effects);
     }
-    for (const reply of pending.replies) this.#addLateReply(pending, reply, effects);
-    for (const replica of pending.quorumOfKey.replicas) {
+    for (const reply of pending.replies) this.#compareWithChosenRecord(pending, reply, effects);
+    for (const replica of pending.keyQuorum.replicas) {
       const hasReplied = pending.replies.some(({ from }) => from === replica);
       if (!hasReplied) this.#sendRepair(pending, replica, effects);
     }
   }
 
   /**
-   * Handles a reply to the query of a read that has already chosen its record: the replica holds that record, or is
-   * sent it.
+   * Handles a query reply after the read has chosen its record. A replica with that record counts toward the
+   * majority, and a replica with an older record is repaired.
    */
-  #addLateReply(pending: PendingRequest, { from, record }: ReadReply, effects: Effects): void {
-    const chosen = pending.record;
-    if (pending.operation.kind !== 'read' || chosen === undefined) return;
-    if (record === undefined || isNewer(chosen, record)) this.#sendRepair(pending, from, effects);
-    else if (compareVersion(chosen.version, record.version) === 0)
+  #compareWithChosenRecord(pending: PendingRequest, { from, record }: ReadReply, effects: Effects): void {
+    const chosenRecord = pending.record;
+    if (pending.operation.kind !== 'read' || chosenRecord === undefined) return;
+    if (record === undefined || isNewer(chosenRecord, record)) this.#sendRepair(pending, from, effects);
+    else if (compareVersion(chosenRecord.version, record.version) === 0)
       this.#addStoreReply(pending, from, true, undefined, effects);
   }
 
@@ -238,6 +250,10 @@ export class AtomicRegister {
     if (record !== undefined) effects.send(to, { kind: 'store', request, records: [record], ...targets });
   }
 
+  /**
+   * Counts a reply in the store round. `now` is only needed for refusals, which may move the operation to
+   * consensus.
+   */
   #addStoreReply(
     pending: PendingRequest,
     from: NodeId,
@@ -245,20 +261,21 @@ export class AtomicRegister {
     now: Tick | undefined,
     effects: Effects,
   ): void {
-    const { holders, refused, quorumOfKey, operation, record } = pending;
+    const { holders, refused, keyQuorum, operation, record } = pending;
     if (pending.stage !== 'storing' || holders.includes(from) || refused.includes(from)) return;
-    (success ? holders : refused).push(from);
+    if (success) holders.push(from);
+    else refused.push(from);
     const isRead = operation.kind === 'read';
-    if (quorumOfKey.isReachedBy(holders)) {
+    if (keyQuorum.isReachedBy(holders)) {
       const result: OperationResult = isRead
         ? toReadResult(record)
         : { kind: 'ok', value: writtenValue(operation) };
       return this.#reply(pending, result, effects);
     }
-    if (success || now === undefined || !quorumOfKey.isImpossibleWithout(refused)) return;
-    const { replicas } = quorumOfKey;
-    // Meanwhile the key became a consensus register. A read continues there, and so does a put that no replica
-    // has stored.
+    if (success || now === undefined || !keyQuorum.isImpossibleWithout(refused)) return;
+    const { replicas } = keyQuorum;
+    // A consensus ballot has started on this key. A read can continue in consensus, and so can a put that no
+    // replica has stored.
     const isStoredNowhere = refused.length === replicas.length && !pending.mayBeStoredInOldEpoch;
     if (isRead || isStoredNowhere) this.#moveToConsensus(pending, now, effects);
     else if (holders.length + refused.length === replicas.length)
@@ -274,10 +291,10 @@ export class AtomicRegister {
   #reply(pending: PendingRequest, result: OperationResult, effects: Effects): void {
     this.#pending.delete(pending.request);
     effects.cancelTimer(timer('operation', pending.request));
-    const { request, operation, quorumOfKey, record, holders } = pending;
+    const { request, operation, keyQuorum, record, holders } = pending;
     const copies = operation.kind === 'read' ? undefined : holders.length;
     replyToClient(
-      { request, operation, replicas: quorumOfKey.replicas, copies },
+      { request, operation, replicas: keyQuorum.replicas, copies },
       result,
       record?.version,
       effects,

@@ -4,27 +4,26 @@ import { writtenValue } from '../operation.ts';
 import type { Tick, Ticks } from '../time.ts';
 import { ticks } from '../time.ts';
 
-/** An operation that a client sent to this coordinator. */
+/** A client operation together with its timing, as passed to the protocol that coordinates it. */
 export interface ClientRequest {
   readonly request: RequestId;
   readonly operation: Operation;
-  /** When it arrived, by this node's clock. Values that had expired by then do not exist for it. */
+  /** The arrival time by this node's clock. Values that had expired by then are treated as absent. */
   readonly receivedAt: Tick;
-  /** The latest time of the reply, by this node's clock, whichever protocol the operation uses until then. */
+  /**
+   * The time by which the client gets a reply. It stays the same if the operation moves to another protocol.
+   */
   readonly deadline: Tick;
 }
 
-/**
- * The speed that every network and disk is expected to reach. Unit: characters a tick, so 4 MB a second in real
- * clusters.
- */
+/** The minimum throughput assumed for networks and disks. With 1 ms ticks, this is about 4 MB/s. */
 const CHARACTERS_PER_TICK = 4_096;
 
 /**
- * How much longer than usual an operation may take, since its value has to be sent and stored.
- * @param stored the value that this node holds for the key, by which the time of a read is estimated
+ * Returns the extra time that an operation gets for sending and storing a large value.
+ * @param stored this node's value for the key, which is used to estimate the size of a read
  */
-export function getTransferTicks(operation: Operation, stored: string | null | undefined): Ticks {
-  const value = writtenValue(operation) ?? stored;
+export function getTransferTicks(operation: Operation, storedValue: string | null | undefined): Ticks {
+  const value = writtenValue(operation) ?? storedValue;
   return ticks(Math.floor((value?.length ?? 0) / CHARACTERS_PER_TICK));
 }

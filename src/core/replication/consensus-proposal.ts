@@ -19,110 +19,115 @@ import {
 import type { ReadReply } from './quorum.ts';
 import type { TargetIncarnations } from './target-incarnations.ts';
 
-/** The record to propose under a ballot, and the result for the client after a majority has accepted it. */
+/** The record to propose in phase 2, and the result to return once a majority has accepted it. */
 export interface ProposalPlan {
-  /** Undefined if the result is already certain. */
+  /** Undefined if phase 2 can be skipped. */
   readonly record: StoredRecord | undefined;
-  /** Whether the record is the client's own change, not the value that was found. */
+  /** True if `record` is the client's write, and false if it only rewrites the value found in phase 1. */
   readonly isClientChange: boolean;
   readonly result: OperationResult;
-  /** The version under which the operation was applied, or that it read. */
+  /** The version that the operation wrote or read. */
   readonly version: Version | undefined;
 }
 
 const NO_QUORUM = new KeyQuorum([]);
 
 /**
- * One operation on a consensus register, over all ballots that it needs.
+ * The state of one operation in `ConsensusRegister` (CASPaxos), across all of its ballots.
  *
- * The stages are querying (reads only) → preparing → accepting → done. A ballot that is rejected or times out leads
- * back to preparing; between a rejected ballot and the next one there is a pause (`pausing`). Before its first ballot
- * the operation may have to wait for other operations of this node on the same key (`waiting`).
+ * The stages are querying (reads only) → preparing → accepting. A ballot that times out goes back to
+ * preparing, and a rejected ballot does so after a backoff (`pausing`). An operation is `waiting` while it is
+ * queued behind another operation of this node on the same key.
  */
 export class ConsensusProposal {
-  /** Unique at this node. Also the instance of the proposal's timer. */
+  /** Unique within this node. Also identifies the proposal's timer. */
   readonly number: number;
-  /** Undefined if no client waits, as for a repair. */
+  /** Undefined for a repair, which has no client. */
   readonly request: RequestId | undefined;
   readonly operation: Operation;
-  /** Identifies the write in the record's lineage. */
-  readonly id: string;
+  /**
+   * Identifies the write in the record's lineage (its list of recent writes), so that retries are detected.
+   */
+  readonly writeId: string;
   readonly deadline: Tick;
   /** A new proposal sends nothing until `begin` is called. */
   stage: 'querying' | 'waiting' | 'preparing' | 'accepting' | 'pausing' = 'pausing';
   ballot: Version | undefined;
   /** Empty before the first ballot. */
-  quorumOfKey = NO_QUORUM;
-  /** The targets of both phases of a ballot. */
+  keyQuorum = NO_QUORUM;
+  /** The replica incarnations that both phases of the current ballot are addressed to. */
   targets: TargetIncarnations = {};
-  /** The number of rejected ballots. */
   rejectedBallots = 0;
-  /** The number of ballots that timed out. */
   timedOutBallots = 0;
-  /** The first ballot under which the client's change was sent. From then on the change may be applied. */
+  /**
+   * The first ballot in which the client's write was sent. Once this is set, the write may have been applied.
+   */
   firstSentBallot: Version | undefined;
   plan: ProposalPlan | undefined;
+  /** The records returned by the query or by phase 1. */
   readonly replies: ReadReply[] = [];
-  readonly accepted: NodeId[] = [];
-  readonly refused: NodeId[] = [];
+  readonly acceptedBy: NodeId[] = [];
+  readonly refusedBy: NodeId[] = [];
 
-  constructor(options: Pick<ConsensusProposal, 'number' | 'request' | 'operation' | 'id' | 'deadline'>) {
+  constructor(options: Pick<ConsensusProposal, 'number' | 'request' | 'operation' | 'writeId' | 'deadline'>) {
     this.number = options.number;
     this.request = options.request;
     this.operation = options.operation;
-    this.id = options.id;
+    this.writeId = options.writeId;
     this.deadline = options.deadline;
   }
 
+  /** Starts a new ballot, discarding the replies to the previous one. */
   begin(
     stage: 'querying' | 'preparing',
     ballot: Version,
-    quorumOfKey: KeyQuorum,
+    keyQuorum: KeyQuorum,
     targets: TargetIncarnations,
   ): void {
     this.stage = stage;
     this.ballot = ballot;
-    this.quorumOfKey = quorumOfKey;
+    this.keyQuorum = keyQuorum;
     this.targets = targets;
     this.plan = undefined;
-    for (const list of [this.replies, this.accepted, this.refused]) list.length = 0;
+    for (const list of [this.replies, this.acceptedBy, this.refusedBy]) list.length = 0;
   }
 
-  /** A ballot belongs to one epoch, so the next one asks the replicas of the new epoch. */
+  /** Called after a ring change, so that the next ballot looks up the key's replicas again. */
   resetQuorum(): void {
-    this.quorumOfKey = NO_QUORUM;
+    this.keyQuorum = NO_QUORUM;
   }
 
-  /** Whether a reply can still arrive. */
-  get isAsking(): boolean {
+  /** Whether a request to the replicas is in flight. */
+  get isInFlight(): boolean {
     return this.stage !== 'waiting' && this.stage !== 'pausing';
   }
 
-  /** Whether so many replicas have refused that no majority is left. */
+  /** Whether so many replicas have refused that a majority is no longer possible. */
   get isRejected(): boolean {
-    return this.quorumOfKey.isImpossibleWithout(this.refused);
+    return this.keyQuorum.isImpossibleWithout(this.refusedBy);
   }
 
-  /** Whether a majority has reported its records. */
+  /** Whether a majority has returned its records. */
   get hasMajority(): boolean {
-    return this.quorumOfKey.isReachedBy(this.replies.map(({ from }) => from));
+    return this.keyQuorum.isReachedBy(this.replies.map(({ from }) => from));
   }
 
-  /** The result for the client at the deadline. */
-  get failure(): OperationResult {
+  /**
+   * The result to return if the operation cannot finish. Indefinite once the client's write has been sent.
+   */
+  get failureResult(): OperationResult {
     return this.firstSentBallot === undefined ? UNAVAILABLE : { kind: 'unknown', reason: 'timeout' };
   }
 }
 
 /**
- * Decides what to propose after a majority has promised the ballot. The newest record among their replies is
- * the value of the register, or may have become it.
+ * Decides what to propose once a majority has promised the ballot, based on the newest record in their
+ * replies.
  *
- * A failed precondition is only reported for a value that is certainly decided: all replies agree on it, or a
- * majority has accepted it again. If an earlier ballot may have stored the client's change, only the second is
- * enough, because it overrides that change.
- *
- * A repair always proposes the present value again, so that a replica with a higher promise stores it too.
+ * A read or a failed precondition may only report a value that is known to be decided. Unless all replies
+ * agree, the value is therefore rewritten under the new ballot first. It is also rewritten if an earlier
+ * ballot may have stored the client's write (to override that write), and for a repair (so that a replica
+ * with a higher promise stores it).
  */
 export function planProposal(
   proposal: ConsensusProposal,
@@ -130,22 +135,27 @@ export function planProposal(
   lineageLength: number,
   now: Tick,
 ): ProposalPlan {
-  const { operation, id, replies, firstSentBallot } = proposal;
+  const { operation, writeId, replies, firstSentBallot } = proposal;
   const { newest, isUnanimous } = findNewestRecord(replies, now);
   const value = newest?.value ?? null;
   const isDecided = isUnanimous && firstSentBallot === undefined && proposal.request !== undefined;
-  const unchanged = newest === undefined || isDecided ? undefined : { ...newest, version: ballot };
-  const noChange = { record: unchanged, isClientChange: false };
+  const rewrittenRecord = newest === undefined || isDecided ? undefined : { ...newest, version: ballot };
+  const noChange = { record: rewrittenRecord, isClientChange: false };
   if (operation.kind === 'read') {
-    return { ...noChange, result: toReadResult(newest), version: unchanged?.version ?? newest?.version };
+    return {
+      ...noChange,
+      result: toReadResult(newest),
+      version: rewrittenRecord?.version ?? newest?.version,
+    };
   }
-  const applied = findAppliedVersion(newest, id);
+  // A retry of a write that has already been applied.
+  const appliedVersion = findAppliedVersion(newest, writeId);
   const fingerprint = computeFingerprint(operation);
-  if (applied !== undefined && newest !== undefined) {
-    if (hasOtherFingerprint(newest, applied, fingerprint))
+  if (appliedVersion !== undefined && newest !== undefined) {
+    if (hasOtherFingerprint(newest, appliedVersion, fingerprint))
       return { ...noChange, result: { kind: 'failed', reason: 'token-reused' }, version: undefined };
     const result: OperationResult = { kind: 'ok', value: writtenValue(operation) };
-    return { record: { ...newest, version: ballot }, isClientChange: false, result, version: applied };
+    return { record: { ...newest, version: ballot }, isClientChange: false, result, version: appliedVersion };
   }
   if (lineageLength > 0 && mayHaveBeenApplied(proposal, newest)) {
     return {
@@ -157,14 +167,14 @@ export function planProposal(
   }
   const reason = checkPrecondition(operation, value);
   if (reason !== undefined) {
-    // No record was found that could be proposed to override the change that was sent earlier.
+    // An earlier ballot may have stored the write, and there is no record to override it with.
     const mayBeApplied = firstSentBallot !== undefined && newest === undefined;
     const result: OperationResult = mayBeApplied
       ? { kind: 'unknown', reason: 'timeout' }
       : { kind: 'failed', reason };
     return { ...noChange, result, version: undefined };
   }
-  const lineage = extendLineage(newest, id, ballot, lineageLength, fingerprint);
+  const lineage = extendLineage(newest, writeId, ballot, lineageLength, fingerprint);
   const record = createRecord(operation, ballot, now);
   const result: OperationResult = { kind: 'ok', value: record.value };
   return {
@@ -176,8 +186,8 @@ export function planProposal(
 }
 
 /**
- * The newest record among the replies, and whether all replies contain it. The tombstone of a value that has
- * expired by now is in no reply yet.
+ * Returns the newest record among the replies, and whether all replies agree on it. An expired value is
+ * returned as its tombstone, which no replica has yet, so it is never unanimous.
  */
 export function findNewestRecord(
   replies: readonly ReadReply[],
@@ -197,12 +207,13 @@ export function findNewestRecord(
   return { newest: current, isUnanimous: isUnanimous && current === newest };
 }
 
+/** Compares records by version. A missing record sorts first. */
 function compareRecords(a: StoredRecord | undefined, b: StoredRecord | undefined): number {
   if (a === undefined || b === undefined) return (a === undefined ? 0 : 1) - (b === undefined ? 0 : 1);
   return compareVersion(a.version, b.version);
 }
 
-/** Whether the operation may have been applied earlier without being listed in the record any more. */
+/** Returns whether the write may have been applied earlier and since dropped from the record's lineage. */
 function mayHaveBeenApplied(
   { operation, firstSentBallot }: ConsensusProposal,
   newest: StoredRecord | undefined,
@@ -211,10 +222,7 @@ function mayHaveBeenApplied(
   return operation.token?.repeated === true && forgottenUpTo(newest) !== undefined;
 }
 
-/**
- * Checks whether an operation is possible with this value, where null means no value.
- * @returns why it is not, or undefined if it is
- */
+/** Returns why the operation cannot be applied to `value` (null if absent), or undefined if it can. */
 function checkPrecondition(
   operation: Operation,
   value: string | null,

@@ -22,48 +22,53 @@ import { findQuorum } from './key-quorum.ts';
 import { targetIncarnations } from './target-incarnations.ts';
 import type { VersionClock } from './version-clock.ts';
 
-/** What the protocols of all consistency levels need of their node. */
+/** The dependencies shared by the protocols of all consistency levels. */
 export interface RegisterOptions {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly settings: Settings;
   readonly view: RingView;
   readonly clock: VersionClock;
-  /** Opens the random stream for pauses between ballots, when the first ballot is rejected. */
+  /** Opens the random stream for backoff delays. Called lazily, when a ballot is first rejected. */
   readonly openRandom: () => RandomStream;
 }
 
 /**
- * Writes the present value of a key again under a new ballot, which ends all earlier ballots. Calls `onDecided` when a
- * majority has accepted it.
+ * Rewrites the current value of a key under a new ballot, which supersedes all earlier ballots. Calls
+ * `onDecided` once a majority has accepted the value.
  */
 export type Repropose = (key: Key, now: Tick, effects: Effects, onDecided: () => void) => void;
 
-/** The result for the client, with its version. */
-type ProposalEnd = Pick<ProposalPlan, 'result' | 'version'>;
+/** The result for the client, and the version that it read or wrote. */
+type ProposalOutcome = Pick<ProposalPlan, 'result' | 'version'>;
 
-/** Pauses and timeouts double at most this many times. */
+/** Backoff delays and ballot timeouts double at most this many times. */
 const MAX_DOUBLINGS = 4;
 
 /**
- * The proposer of consensus registers. Every key can be one, and each operation on it takes one or more
- * ballots.
+ * The proposer side of CASPaxos, which runs consensus separately for each key. `RequestDispatcher` uses it
+ * for compare-and-set and other conditional operations; `Acceptor` is the replica side.
  *
- * In phase 1 all replicas are asked for a promise and their record, and the replies of a majority determine the
- * proposal. In phase 2 the replicas store it under the ballot, and acceptance by a majority makes it the value
- * of the register. A proposer that learns of a higher ballot tries again above it, after a pause.
+ * 1. Prepare: pick a new ballot, and ask the replicas to promise it and return their records.
+ * 2. Once a majority has promised, apply the operation to the newest record (`planProposal`).
+ * 3. Accept: ask the replicas to store the result, with the ballot as its version.
+ * 4. Once a majority has accepted, reply to the client.
+ *
+ * A ballot that times out or is rejected is retried with a higher ballot until the operation's deadline. A
+ * read first tries a plain query, which is enough if a majority returns the same version.
+ *
+ * Invariant: any two majorities overlap, so each accepted value builds on every value decided before it.
  * Source: Rystsov, "CASPaxos: Replicated State Machines without logs", 2018.
  */
 export class ConsensusRegister {
   readonly #options: RegisterOptions;
   readonly #proposals = new Map<number, ConsensusProposal>();
   /**
-   * Operations wait here for their turn on a key, since two concurrent ballots of one node for one key would only
-   * reject each other.
+   * Serializes this node's operations on each key, because concurrent ballots would only reject each other.
    */
   readonly #queue = new KeyQueue<ConsensusProposal>();
-  /** For each key that is reproposed, the function to call when its present value was decided again. */
-  readonly #reproposing = new Map<Key, () => void>();
+  /** The `onDecided` callback of each key that is being reproposed. */
+  readonly #reproposeCallbacks = new Map<Key, () => void>();
   #random: RandomStream | undefined;
   #proposalCount = 0;
 
@@ -71,6 +76,7 @@ export class ConsensusRegister {
     this.#options = options;
   }
 
+  /** Starts a client operation. */
   request({ request, operation, deadline }: ClientRequest, now: Tick, effects: Effects): void {
     const { id, incarnation } = this.#options;
     const writeId = operation.token?.id ?? `n${id}.${incarnation}/${request}`;
@@ -79,28 +85,29 @@ export class ConsensusRegister {
     else this.#prepare(proposal, now, effects);
   }
 
-  /** The ring has changed: ballots of earlier epochs are void. */
+  /** Restarts all in-flight ballots with the replicas of the new ring. */
   ringChanged(now: Tick, effects: Effects): void {
     for (const proposal of [...this.#proposals.values()]) {
-      const { stage, isAsking } = proposal;
+      const { stage, isInFlight } = proposal;
       proposal.resetQuorum();
       if (stage === 'querying') this.#query(proposal, now, effects);
-      else if (isAsking) this.#prepare(proposal, now, effects);
+      else if (isInFlight) this.#prepare(proposal, now, effects);
     }
   }
 
   /**
-   * Proposes the present value of a key again, if a promise prevents a replica from being repaired.
-   * @param onDecided called when a majority has accepted the value
+   * Rewrites the current value of a key under a new ballot. Used when a promise blocks the repair of a
+   * replica. A no-op if the key is already being reproposed.
+   * @param onDecided called once a majority has accepted the value
    */
   repropose(key: Key, now: Tick, effects: Effects, onDecided: () => void = () => {}): void {
-    if (this.#reproposing.has(key)) return;
-    this.#reproposing.set(key, onDecided);
+    if (this.#reproposeCallbacks.has(key)) return;
+    this.#reproposeCallbacks.set(key, onDecided);
     const deadline = (now + this.#options.settings.operationTimeoutTicks) as Tick;
     this.#prepare(this.#createProposal(undefined, { kind: 'read', key }, '', deadline), now, effects);
   }
 
-  /** A replica replies to the query of a read. */
+  /** Handles a replica's reply to the initial query of a read. */
   fetched(from: NodeId, message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
     const proposal = this.#findByRequest(message.request);
     if (proposal?.stage !== 'querying' || !this.#isExpectedReply(proposal, from)) return;
@@ -108,10 +115,10 @@ export class ConsensusRegister {
     if (!proposal.hasMajority) return;
     if (!findNewestRecord(proposal.replies, now).isUnanimous) return this.#prepare(proposal, now, effects);
     proposal.plan = planProposal(proposal, must(proposal.ballot, 'ballot'), 0, now);
-    this.#conclude(proposal, now, effects);
+    this.#finishDecided(proposal, now, effects);
   }
 
-  /** A replica replies in phase 1. */
+  /** Handles a replica's reply to `prepare` (phase 1). */
   promised(from: NodeId, message: Extract<Message, { kind: 'promised' }>, now: Tick, effects: Effects): void {
     const proposal = this.#findByBallot(message.ballot, 'preparing');
     if (proposal === undefined || !this.#isExpectedReply(proposal, from)) return;
@@ -120,63 +127,66 @@ export class ConsensusRegister {
     if (proposal.hasMajority) this.#propose(proposal, now, effects);
   }
 
-  /** A replica replies in phase 2. */
+  /** Handles a replica's reply to `accept` (phase 2). */
   accepted(from: NodeId, message: Extract<Message, { kind: 'accepted' }>, now: Tick, effects: Effects): void {
     const proposal = this.#findByBallot(message.ballot, 'accepting');
     if (proposal === undefined || !this.#isExpectedReply(proposal, from)) return;
     if (message.higher !== undefined) return this.#addRefusal(proposal, from, now, effects);
-    proposal.accepted.push(from);
-    if (proposal.quorumOfKey.isReachedBy(proposal.accepted)) this.#conclude(proposal, now, effects);
+    proposal.acceptedBy.push(from);
+    if (proposal.keyQuorum.isReachedBy(proposal.acceptedBy)) this.#finishDecided(proposal, now, effects);
   }
 
   /**
-   * Called when a ballot has timed out, the pause after a rejected one has ended, or an operation has waited for its
-   * turn too long. Begins the next ballot.
+   * Called when a proposal's timer fires: its ballot timed out, its backoff ended, or it was queued for too
+   * long. Starts the next ballot, or fails the operation if its deadline has passed.
    */
-  elapsed(number: number, now: Tick, effects: Effects): void {
-    const proposal = this.#proposals.get(number);
+  elapsed(proposalNumber: number, now: Tick, effects: Effects): void {
+    const proposal = this.#proposals.get(proposalNumber);
     if (proposal === undefined) return;
     if (now >= proposal.deadline)
-      return this.#finish(proposal, { result: proposal.failure, version: undefined }, now, effects);
-    if (proposal.isAsking) proposal.timedOutBallots += 1;
+      return this.#finish(proposal, { result: proposal.failureResult, version: undefined }, now, effects);
+    if (proposal.isInFlight) proposal.timedOutBallots += 1;
     this.#prepare(proposal, now, effects);
   }
 
   #createProposal(
     request: RequestId | undefined,
     operation: Operation,
-    id: string,
+    writeId: string,
     deadline: Tick,
   ): ConsensusProposal {
     const number = this.#proposalCount;
     this.#proposalCount += 1;
-    const proposal = new ConsensusProposal({ number, request, operation, id, deadline });
+    const proposal = new ConsensusProposal({ number, request, operation, writeId, deadline });
     this.#proposals.set(number, proposal);
     return proposal;
   }
 
-  /** A read needs only one round if a whole majority holds the same version, since that version is decided. */
+  /**
+   * The fast path for reads: if a majority returns the same version, it is decided and no ballot is needed.
+   */
   #query(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
     if (!this.#startBallot(proposal, 'querying', now, effects)) return;
     const request = must(proposal.request, 'request of a query');
-    const { operation, quorumOfKey, targets } = proposal;
+    const { operation, keyQuorum, targets } = proposal;
     const message: Message = {
       kind: 'fetch',
       request,
       key: operation.key,
       incarnations: targets.incarnations,
     };
-    for (const replica of quorumOfKey.replicas) effects.send(replica, message);
+    for (const replica of keyQuorum.replicas) effects.send(replica, message);
   }
 
+  /** Starts phase 1, or queues the proposal if another operation on its key is in progress. */
   #prepare(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
     if (!this.#queue.enter(proposal.operation.key, proposal)) {
       proposal.stage = 'waiting';
-      return this.#wait(proposal, this.#options.settings.operationTimeoutTicks, now, effects);
+      return this.#setTimer(proposal, this.#options.settings.operationTimeoutTicks, now, effects);
     }
     if (!this.#startBallot(proposal, 'preparing', now, effects)) return;
     const ballot = must(proposal.ballot, 'ballot');
-    const { request, operation, quorumOfKey, targets } = proposal;
+    const { request, operation, keyQuorum, targets } = proposal;
     const message: Message = {
       kind: 'prepare',
       request,
@@ -184,10 +194,12 @@ export class ConsensusRegister {
       ballot,
       incarnations: targets.incarnations,
     };
-    for (const replica of quorumOfKey.replicas) effects.send(replica, message);
+    for (const replica of keyQuorum.replicas) effects.send(replica, message);
   }
 
-  /** @returns false if there are too few replicas to ask */
+  /**
+   * Picks a new ballot and sets its timeout. Fails the operation and returns false if no quorum is possible.
+   */
   #startBallot(
     proposal: ConsensusProposal,
     stage: 'querying' | 'preparing',
@@ -195,34 +207,36 @@ export class ConsensusRegister {
     effects: Effects,
   ): boolean {
     const { settings, view, clock } = this.#options;
-    // All ballots of an operation use the same replicas, because votes of two sets must not be added up.
-    const quorumOfKey =
-      proposal.quorumOfKey.replicas.length > 0
-        ? proposal.quorumOfKey
+    // Keep the replica set across ballots, because votes from different sets must not be combined.
+    const keyQuorum =
+      proposal.keyQuorum.replicas.length > 0
+        ? proposal.keyQuorum
         : findQuorum(view, proposal.operation.key, 'majority');
-    if (quorumOfKey.isImpossible) {
-      this.#finish(proposal, { result: proposal.failure, version: undefined }, now, effects);
+    if (keyQuorum.isImpossible) {
+      this.#finish(proposal, { result: proposal.failureResult, version: undefined }, now, effects);
       return false;
     }
-    const targets = targetIncarnations(quorumOfKey.replicas, view, settings);
-    proposal.begin(stage, clock.next(now), quorumOfKey, targets);
-    // The timeout doubles with each ballot, so that even a slow majority replies in time eventually.
+    const targets = targetIncarnations(keyQuorum.replicas, view, settings);
+    proposal.begin(stage, clock.next(now), keyQuorum, targets);
+    // Double the timeout after each timed-out ballot, so that even a slow majority eventually replies in
+    // time.
     const timeout = settings.ballotPatienceTicks << Math.min(proposal.timedOutBallots, MAX_DOUBLINGS);
-    this.#wait(proposal, ticks(timeout + getTransferTicks(proposal.operation, null)), now, effects);
+    this.#setTimer(proposal, ticks(timeout + getTransferTicks(proposal.operation, null)), now, effects);
     return true;
   }
 
+  /** Starts phase 2, or finishes early if the result needs no write. */
   #propose(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
     const ballot = must(proposal.ballot, 'ballot');
     const plan = planProposal(proposal, ballot, this.#options.settings.lineageLength, now);
     proposal.plan = plan;
     const { record, isClientChange } = plan;
-    if (record === undefined) return this.#conclude(proposal, now, effects);
-    const { request, operation, quorumOfKey, targets } = proposal;
-    const { replicas } = quorumOfKey;
+    if (record === undefined) return this.#finishDecided(proposal, now, effects);
+    const { request, operation, keyQuorum, targets } = proposal;
+    const { replicas } = keyQuorum;
     if (isClientChange) proposal.firstSentBallot ??= ballot;
     proposal.stage = 'accepting';
-    proposal.refused.length = 0;
+    proposal.refusedBy.length = 0;
     const verb = isClientChange ? operation.kind : 'read';
     const message: Message = {
       kind: 'accept',
@@ -235,69 +249,69 @@ export class ConsensusRegister {
     for (const replica of replicas) effects.send(replica, message);
   }
 
+  /** Counts a refusal. Once no majority is possible, backs off for a random delay before the next ballot. */
   #addRefusal(proposal: ConsensusProposal, from: NodeId, now: Tick, effects: Effects): void {
-    proposal.refused.push(from);
+    proposal.refusedBy.push(from);
     if (!proposal.isRejected) return;
     const { settings, openRandom } = this.#options;
     this.#random ??= openRandom();
-    const maxPause = settings.ballotBackoffTicks << Math.min(proposal.rejectedBallots, MAX_DOUBLINGS);
-    const pause = 1 + scale(draw(this.#random, proposal.number, proposal.rejectedBallots, 0, 0), maxPause);
+    const maxBackoff = settings.ballotBackoffTicks << Math.min(proposal.rejectedBallots, MAX_DOUBLINGS);
+    const backoff =
+      1 + scale(draw(this.#random, proposal.number, proposal.rejectedBallots, 0, 0), maxBackoff);
     proposal.rejectedBallots += 1;
     proposal.stage = 'pausing';
-    this.#wait(proposal, ticks(pause), now, effects);
+    this.#setTimer(proposal, ticks(backoff), now, effects);
   }
 
-  #wait(proposal: ConsensusProposal, ticksToWait: Ticks, now: Tick, effects: Effects): void {
+  /** Sets the proposal's timer, but no later than its deadline. */
+  #setTimer(proposal: ConsensusProposal, ticksToWait: Ticks, now: Tick, effects: Effects): void {
     const remainingTicks = Math.max(0, proposal.deadline - now);
     effects.setTimer(timer('register', proposal.number), ticks(Math.min(ticksToWait, remainingTicks)));
   }
 
-  /** The plan of the proposal is decided. */
-  #conclude(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
+  /** Finishes a proposal whose plan has been decided. */
+  #finishDecided(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
     const plan = must(proposal.plan, 'plan');
-    if (proposal.request === undefined) this.#reproposing.get(proposal.operation.key)?.();
+    if (proposal.request === undefined) this.#reproposeCallbacks.get(proposal.operation.key)?.();
     this.#finish(proposal, plan, now, effects);
   }
 
-  /** Replies to the client, and starts the operations that have waited for the same key. */
-  #finish(proposal: ConsensusProposal, end: ProposalEnd, now: Tick, effects: Effects): void {
-    this.#replyToClient(proposal, end, effects);
+  /** Replies to the client, and starts the operations that are queued for the same key. */
+  #finish(proposal: ConsensusProposal, outcome: ProposalOutcome, now: Tick, effects: Effects): void {
+    this.#replyToClient(proposal, outcome, effects);
     const { key } = proposal.operation;
-    for (
-      let next = this.#queue.leave(key, proposal);
-      next !== undefined;
-      next = this.#queue.leave(key, next)
-    ) {
-      if (next.operation.kind !== 'read' || next.request === undefined)
-        return this.#prepare(next, now, effects);
-      // The operation before it is complete, so a query may be enough; it does not occupy the queue.
+    let next = this.#queue.leave(key, proposal);
+    // Client reads only need a query, which does not occupy the queue, so start all reads at the front.
+    while (next?.operation.kind === 'read' && next.request !== undefined) {
       this.#query(next, now, effects);
+      next = this.#queue.leave(key, next);
     }
+    if (next !== undefined) this.#prepare(next, now, effects);
   }
 
-  #replyToClient(proposal: ConsensusProposal, { result, version }: ProposalEnd, effects: Effects): void {
-    const { number, request, operation, quorumOfKey } = proposal;
+  #replyToClient(proposal: ConsensusProposal, { result, version }: ProposalOutcome, effects: Effects): void {
+    const { number, request, operation, keyQuorum } = proposal;
     this.#proposals.delete(number);
     effects.cancelTimer(timer('register', number));
     if (request === undefined) {
-      this.#reproposing.delete(operation.key);
+      this.#reproposeCallbacks.delete(operation.key);
       return;
     }
     const decidedVersion = result.kind === 'ok' ? version : undefined;
-    const copies = operation.kind === 'read' ? undefined : proposal.accepted.length;
+    const copies = operation.kind === 'read' ? undefined : proposal.acceptedBy.length;
     replyToClient(
-      { request, operation, replicas: quorumOfKey.replicas, copies },
+      { request, operation, replicas: keyQuorum.replicas, copies },
       result,
       decidedVersion,
       effects,
     );
   }
 
-  /** @returns false for a repeated reply, or one from a node that was not asked */
+  /** Returns false for a duplicate reply, or a reply from a node that was not asked. */
   #isExpectedReply(proposal: ConsensusProposal, from: NodeId): boolean {
-    const { quorumOfKey, replies, accepted, refused, stage } = proposal;
-    if (!quorumOfKey.replicas.includes(from) || refused.includes(from)) return false;
-    return stage === 'accepting' ? !accepted.includes(from) : !replies.some((reply) => reply.from === from);
+    const { keyQuorum, replies, acceptedBy, refusedBy, stage } = proposal;
+    if (!keyQuorum.replicas.includes(from) || refusedBy.includes(from)) return false;
+    return stage === 'accepting' ? !acceptedBy.includes(from) : !replies.some((reply) => reply.from === from);
   }
 
   #findByRequest(request: RequestId): ConsensusProposal | undefined {

@@ -23,11 +23,19 @@ import { SpareReplicas } from './read-order.ts';
 import { beginReadRepair, planReadRepair, repairLateReplica } from './read-repair.ts';
 import { addTargetIncarnation, targetIncarnations } from './target-incarnations.ts';
 import type { VersionClock } from './version-clock.ts';
-import { isOutdated, isOvertaken, toWriteReply } from './write-reply.ts';
+import { isOvertaken, isReplyToEarlierAttempt, toWriteReply } from './write-reply.ts';
 
 /**
- * The coordinator for the levels `one` and `quorum`: sends operations to the replicas, counts their replies,
- * and replies to the client.
+ * Coordinates Dynamo-style quorum operations: everything at level `quorum`, and writes at level `one`.
+ *
+ * - Write: assign a version, send the record to all replicas, and reply once a quorum has applied it. If a
+ * replica has a newer version, retry above that version. Unreachable replicas get hints.
+ * - Read: fetch from the replicas, and pick the newest record once a quorum has replied. Write it back to
+ * stale replicas (read repair), and reply once a quorum stores it.
+ * - Create, update and delete, with `judgeByQuorum`: read first to check whether the key exists, then write.
+ *
+ * Invariant: a write is reported as `failed` only if no replica has applied it or ever will. Otherwise an
+ * unsuccessful write is `unknown`. The state of each operation is a `PendingOperation`.
  */
 export class Coordinator {
   readonly #settings: Settings;
@@ -46,26 +54,27 @@ export class Coordinator {
     this.#spareReplicas = settings.readAsksAll ? undefined : new SpareReplicas(view);
   }
 
+  /** Starts a client operation. */
   request(clientRequest: ClientRequest, now: Tick, effects: Effects): void {
     const { request, operation } = clientRequest;
-    const quorumOfKey = this.#findQuorum(operation);
+    const keyQuorum = this.#findQuorum(operation);
     const pending = this.#readsBeforeWrite(operation)
-      ? this.#createPending(clientRequest, quorumOfKey)
-      : this.#createWrite(clientRequest, quorumOfKey, false, now);
-    if (quorumOfKey.isImpossible) {
+      ? this.#createPending(clientRequest, keyQuorum)
+      : this.#beginAttempt(clientRequest, keyQuorum, now, { isRetry: false });
+    if (keyQuorum.isImpossible) {
       pending.recordDecision(false, effects);
       return effects.reply(request, UNAVAILABLE);
     }
-    const spare =
-      (operation.kind === 'read' ? this.#spareReplicas?.choose(quorumOfKey) : undefined) ?? NO_NODES;
+    const spareReplicas =
+      (operation.kind === 'read' ? this.#spareReplicas?.choose(keyQuorum) : undefined) ?? NO_NODES;
     effects.setTimer(
       timer('operation', request),
-      spare.length > 0 ? this.#settings.nextReplicaTicks : getTimeout(clientRequest),
+      spareReplicas.length > 0 ? this.#settings.nextReplicaTicks : getTimeout(clientRequest),
     );
-    this.#sendRequests(pending, effects, pending.setSpare(spare));
+    this.#sendRequests(pending, effects, pending.setSpare(spareReplicas));
   }
 
-  /** A replica replies to a write. */
+  /** Handles a replica's reply to a write. */
   replicated(
     from: NodeId,
     message: Extract<Message, { kind: 'replicated' }>,
@@ -73,36 +82,35 @@ export class Coordinator {
     effects: Effects,
   ): void {
     const pending = this.#pending.get(message.request);
-    if (pending?.record === undefined || isOutdated(message, pending.record)) return;
+    if (pending?.record === undefined || isReplyToEarlierAttempt(message, pending.record)) return;
     const isJudgedByReplicas = pending.operation.kind !== 'put' && !this.#readsBeforeWrite(pending.operation);
     if (isOvertaken(message) && !isJudgedByReplicas && pending.stage === 'asking') {
-      // Another write has a higher version, so this one is sent again with a version above that.
-      this.#sendRequests(this.#createWrite(pending, pending.quorumOfKey, true, now), effects);
+      // The replica has a higher version, so retry with a new version above it.
+      this.#sendRequests(this.#beginAttempt(pending, pending.keyQuorum, now, { isRetry: true }), effects);
       return;
     }
     if (pending.addReply(toWriteReply(from, message, pending.record))) this.#advance(pending, effects);
   }
 
   /**
-   * A replica whose incarnation was unknown could not apply the write. It is asked again, now by its
-   * incarnation.
+   * Handles a replica's report of its previously unknown incarnation, by resending the write addressed to it.
    */
   unheard(from: NodeId, message: Extract<Message, { kind: 'unheard' }>, effects: Effects): void {
     const pending = this.#pending.get(message.request);
     if (pending?.record === undefined || !addTargetIncarnation(pending, from, message.incarnation)) return;
-    const repeated = this.#createRequest(pending);
-    // All silent replicas get it again: those that have helped this replica to recover from a damaged disk ignore
-    // requests that do not name its new incarnation.
-    for (const replica of pending.silent) effects.send(replica, repeated);
+    const resentWrite = this.#createRequest(pending);
+    // Resend to every replica that has not replied. Any that helped this replica recover from a damaged disk
+    // ignore requests that do not carry its new incarnation.
+    for (const replica of pending.silentReplicas) effects.send(replica, resentWrite);
   }
 
-  /** A replica replies to a read, or to the read before a conditional write. */
+  /** Handles a replica's reply to a read, or to the read that precedes a conditional write. */
   fetched(from: NodeId, message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
     const { record } = message;
     const pending = this.#pending.get(message.request);
-    // The read before a write is already decided without this reply.
+    // Ignore late replies to the read phase of a write that has already been sent.
     if (pending === undefined || pending.record !== undefined) return;
-    const success = this.#settings.readCountsAnswers || isLive(record);
+    const success = this.#settings.readCountsAnswers || hasValue(record);
     const reply: ReplicaReply = success
       ? { from, record, success }
       : { from, record, success, refusal: 'absent' };
@@ -113,7 +121,7 @@ export class Coordinator {
     else this.#decideWrite(pending, now, effects);
   }
 
-  /** A replica confirms that it holds the record of a read repair. */
+  /** Handles a replica's acknowledgement of a read repair. */
   stored(from: NodeId, request: RequestId, effects: Effects): void {
     const pending = this.#pending.get(request);
     if (pending === undefined || pending.holders.includes(from)) return;
@@ -121,53 +129,57 @@ export class Coordinator {
     this.#advance(pending, effects);
   }
 
-  /** Another node holds a durable hint of a sloppy write for `owner`. */
+  /** Counts a durable hint for a sloppy write as an acknowledgement from the replica `owner`. */
   hinted(request: RequestId, owner: NodeId, effects: Effects): void {
     const pending = this.#pending.get(request);
     if (pending?.addReply({ from: owner, record: undefined, success: true }) === true)
       this.#advance(pending, effects);
   }
 
-  /** Whether a replica holds a newer record than the one that a read is about to return. */
+  /** Returns whether this reply has a newer record than the one that its read is currently repairing. */
   isOutdatedBy({ request, record }: Extract<Message, { kind: 'fetched' }>): boolean {
     const pending = this.#pending.get(request);
-    return pending?.stage === 'repairing' && record !== undefined && isNewer(record, pending.found);
+    return pending?.stage === 'repairing' && record !== undefined && isNewer(record, pending.foundRecord);
   }
 
   /**
-   * Removes a read that continues as a consensus operation.
-   * @returns undefined if the client has its reply already
+   * Removes a read that is in read repair and returns its request, so that it can continue in consensus.
+   * Returns undefined if there is no such read.
    */
   release(request: RequestId, effects: Effects): ClientRequest | undefined {
     const pending = this.#pending.get(request);
     if (pending?.stage !== 'repairing') return undefined;
-    this.#end(request, effects);
+    this.#removePending(request, effects);
     return pending;
   }
 
-  /** The ring has changed, so open requests are sent to the present replicas. */
+  /** Resends undecided operations to the replicas of the new ring, and ends the others. */
   ringChanged(effects: Effects): void {
     for (const pending of [...this.#pending.values()]) {
       const { request, operation, record, stage } = pending;
       if (stage === 'asking' || stage === 'repairing') {
-        const quorumOfKey = this.#findQuorum(operation);
-        this.#sendRequests(this.#createPending(pending, quorumOfKey, record, record !== undefined), effects);
+        const keyQuorum = this.#findQuorum(operation);
+        const isRetry = record !== undefined;
+        this.#sendRequests(this.#createPending(pending, keyQuorum, record, isRetry), effects);
       } else {
-        // The operation has succeeded or cannot succeed any more, so the remaining replies are not needed.
+        // The outcome is already known, so the remaining replies are not needed.
         if (stage === 'refused') effects.reply(request, pending.failureResult());
-        this.#end(request, effects);
+        this.#removePending(request, effects);
       }
     }
   }
 
-  /** A removed member will not reply any more. */
+  /** Stops waiting for replies from a member that the failure detector has removed. */
   memberRemoved(member: NodeId, effects: Effects): void {
     for (const pending of [...this.#pending.values()]) {
       if (pending.markRemoved(member)) this.#advance(pending, effects);
     }
   }
 
-  /** The timer of an operation has elapsed: spare replicas are asked, or the operation ends at its deadline. */
+  /**
+   * Called when an operation's timer fires. Asks the spare replicas if there are any, and otherwise times
+   * out.
+   */
   expire(request: RequestId, effects: Effects): void {
     const pending = this.#pending.get(request);
     if (pending === undefined) return;
@@ -176,7 +188,7 @@ export class Coordinator {
       effects.setTimer(timer('operation', request), remainingTicks as Ticks);
       return;
     }
-    if (pending.isApplied) this.#hintSender.sendHints(pending, pending.silent, effects);
+    if (pending.isApplied) this.#hintSender.sendHints(pending, pending.silentReplicas, effects);
     if (pending.stage === 'asking' || pending.stage === 'repairing') pending.recordDecision(false, effects);
     if (pending.stage !== 'replied') effects.reply(request, pending.failureResult());
     this.#pending.delete(request);
@@ -188,46 +200,47 @@ export class Coordinator {
     return findQuorum(this.#view, operation.key, chooseQuorumSize(operation, this.#settings));
   }
 
-  #createWrite(
+  /** Creates the pending state of an operation. A write gets a new record with a fresh version. */
+  #beginAttempt(
     clientRequest: ClientRequest,
-    quorumOfKey: KeyQuorum,
-    repeated: boolean,
+    keyQuorum: KeyQuorum,
     now: Tick,
+    { isRetry }: { readonly isRetry: boolean },
   ): PendingOperation {
     const { operation } = clientRequest;
     const record =
       operation.kind === 'read' ? undefined : createRecord(operation, this.#clock.next(now), now);
-    return this.#createPending(clientRequest, quorumOfKey, record, repeated);
+    return this.#createPending(clientRequest, keyQuorum, record, isRetry);
   }
 
   #createPending(
     { request, operation, receivedAt, deadline }: ClientRequest,
-    quorumOfKey: KeyQuorum,
+    keyQuorum: KeyQuorum,
     record?: StoredRecord,
-    repeated = false,
+    isRetry = false,
   ): PendingOperation {
     return new PendingOperation({
       request,
       operation,
       receivedAt,
       deadline,
-      quorumOfKey,
-      targets: targetIncarnations(quorumOfKey.replicas, this.#view, this.#settings),
+      keyQuorum,
+      targets: targetIncarnations(keyQuorum.replicas, this.#view, this.#settings),
       record,
-      repeated,
+      isRetry,
     });
   }
 
-  /** Whether the operation first reads from a quorum whether the key exists. */
+  /** Whether the operation starts with a quorum read to check that the key exists or is absent. */
   #readsBeforeWrite({ kind }: Operation): boolean {
     return this.#settings.judgeByQuorum && kind !== 'read' && kind !== 'put';
   }
 
-  /** @returns false if there is no other replica to ask */
+  /** Sends a read to the replicas that were held in reserve. Returns false if there are none. */
   #askSpareReplicas(pending: PendingOperation, effects: Effects): boolean {
-    const spare = pending.takeSpare();
-    if (spare.length > 0) this.#sendRequests(pending, effects, spare);
-    return spare.length > 0;
+    const spareReplicas = pending.takeSpare();
+    if (spareReplicas.length > 0) this.#sendRequests(pending, effects, spareReplicas);
+    return spareReplicas.length > 0;
   }
 
   #sendRequests(
@@ -250,79 +263,84 @@ export class Coordinator {
     return { kind: 'replicate', request, verb, record, replicas, incarnations };
   }
 
-  // Deciding by their replies.
+  // Evaluating replies.
 
-  /** A quorum has reported whether the key exists: the write is sent, or fails and certainly did not happen. */
+  /**
+   * Called when the read phase of a conditional write has a quorum. Sends the write, or fails it definitely.
+   */
   #decideWrite(read: PendingOperation, now: Tick, effects: Effects): void {
-    const { request, operation, quorumOfKey } = read;
-    const { newest, stale } = planReadRepair(read.replies, () => true, read.receivedAt);
-    const exists = isLive(newest);
-    if ((operation.kind === 'create') !== exists) {
-      this.#sendRequests(this.#createWrite(read, quorumOfKey, false, now), effects);
+    const { request, operation, keyQuorum } = read;
+    const { newest, staleReplicas } = planReadRepair(read.replies, () => true, read.receivedAt);
+    const exists = hasValue(newest);
+    const isPreconditionMet = operation.kind === 'create' ? !exists : exists;
+    if (isPreconditionMet) {
+      this.#sendRequests(this.#beginAttempt(read, keyQuorum, now, { isRetry: false }), effects);
       return;
     }
-    // Once a client is told that a value has expired, no later read may return it.
-    if (newest?.version.expired === true && stale.length > 0) {
-      beginReadRepair(read, newest, stale, effects);
+    // Store the tombstone of an expired value before reporting it missing, so that no later read returns the
+    // value.
+    if (newest?.version.expired === true && staleReplicas.length > 0) {
+      beginReadRepair(read, newest, staleReplicas, effects);
       return this.#advance(read, effects);
     }
-    this.#end(request, effects);
+    this.#removePending(request, effects);
     read.recordDecision(false, effects);
     effects.reply(request, { kind: 'failed', reason: exists ? 'exists' : 'not-found' });
   }
 
   /**
-   * Continues an operation after each reply, confirmation or removed member: replies to the client, or ends the
-   * operation.
+   * Advances an operation after a reply or a member removal. Replies to the client once the outcome is known,
+   * and ends the operation once no more replies are expected.
    */
   #advance(pending: PendingOperation, effects: Effects): void {
     if (pending.stage === 'asking') {
       const decision = pending.decide();
-      if (decision === 'met') this.#succeed(pending, effects);
+      if (decision === 'met') this.#onQuorumReached(pending, effects);
       if (decision === 'impossible') {
         pending.stage = 'refused';
         pending.recordDecision(false, effects);
       }
     }
-    if (pending.stage === 'repairing' && pending.quorumOfKey.isReachedBy(pending.holders))
+    if (pending.stage === 'repairing' && pending.keyQuorum.isReachedBy(pending.holders))
       this.#reply(pending, effects);
     if (!pending.isComplete || pending.stage === 'repairing') return;
     if (pending.stage === 'asking' && this.#askSpareReplicas(pending, effects)) return;
     if (pending.stage === 'refused') effects.reply(pending.request, pending.failureResult());
-    this.#end(pending.request, effects);
+    this.#removePending(pending.request, effects);
   }
 
-  #end(request: RequestId, effects: Effects): void {
+  #removePending(request: RequestId, effects: Effects): void {
     this.#pending.delete(request);
     effects.cancelTimer(timer('operation', request));
   }
 
-  #succeed(pending: PendingOperation, effects: Effects): void {
+  #onQuorumReached(pending: PendingOperation, effects: Effects): void {
     if (pending.operation.kind !== 'read') {
       this.#reply(pending, effects);
       this.#hintSender.sendHints(pending, this.#hintSender.findAbsentReplicas(pending), effects);
       return;
     }
-    const isCounted = this.#settings.readCountsAnswers ? () => true : isLive;
-    const { newest, stale } = planReadRepair(pending.replies, isCounted, pending.receivedAt);
+    const isCounted = this.#settings.readCountsAnswers ? () => true : hasValue;
+    const { newest, staleReplicas } = planReadRepair(pending.replies, isCounted, pending.receivedAt);
     if (newest !== undefined && this.#settings.readWriteBack)
-      return beginReadRepair(pending, newest, stale, effects);
-    pending.found = newest;
+      return beginReadRepair(pending, newest, staleReplicas, effects);
+    pending.foundRecord = newest;
     this.#reply(pending, effects);
   }
 
   #reply(pending: PendingOperation, effects: Effects): void {
     pending.stage = 'replied';
-    const { operation, record, found, request } = pending;
-    // Without a record it is a read, or a conditional write that found its key expired: that fails with `not-found`.
+    const { operation, record, foundRecord, request } = pending;
+    // There is no record for a read, or for a conditional write that found its key expired (`not-found`).
     const result: OperationResult =
-      record === undefined ? toReadResult(found) : { kind: 'ok', value: writtenValue(operation) };
+      record === undefined ? toReadResult(foundRecord) : { kind: 'ok', value: writtenValue(operation) };
     pending.recordDecision(result.kind === 'ok', effects);
     effects.reply(request, result);
   }
 }
 
-function isLive(record: StoredRecord | undefined): boolean {
+/** Returns whether the record exists and is not a tombstone. */
+function hasValue(record: StoredRecord | undefined): boolean {
   return record !== undefined && record.value !== null;
 }
 

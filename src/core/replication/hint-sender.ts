@@ -6,12 +6,12 @@ import type { Settings } from '../settings.ts';
 import type { PendingOperation } from './pending-operation.ts';
 
 /**
- * The part of hinted handoff at the coordinator: chooses which nodes keep a write for replicas that are away. Each
- * such replica gets its own keeper: one of the next nodes clockwise after the preference list that are up.
+ * The coordinator side of hinted handoff: sends a write that a replica missed to a stand-in node (a
+ * "keeper"), which delivers it later. Each missing replica gets a different keeper, chosen from the live
+ * nodes that follow the key's replicas on the ring.
  *
- * A hint is sent only after some replica has applied the write, because a write that all replicas refuse did not
- * happen. For a sloppy write, hints are sent at once and count like replies of their owners, so a later read may miss
- * the write.
+ * Normally hints are sent only after some replica has applied the write, so that a failed write cannot take
+ * effect later. For a sloppy write they are sent immediately and count toward the quorum.
  */
 export class HintSender {
   readonly #settings: Settings;
@@ -22,28 +22,28 @@ export class HintSender {
     this.#view = view;
   }
 
-  /** Whether hints count as replies. */
+  /** Returns whether hints count toward the quorum of this operation. */
   isSloppy({ operation }: PendingOperation): boolean {
     return this.#settings.countHints || operation.sloppy === true;
   }
 
-  /** @param owners replicas that are away or did not reply */
+  /** Sends a hint for each replica in `owners` that has none yet, as long as keepers are available. */
   sendHints(pending: PendingOperation, owners: readonly NodeId[], effects: Effects): void {
     const { record, replicas, request } = pending;
     if (owners.length === 0 || record === undefined || this.#settings.hintLifeTicks === 0) return;
-    const unhinted = owners.filter((owner) => !pending.hinted.includes(owner));
-    if (unhinted.length === 0) return;
+    const unhintedOwners = owners.filter((owner) => !pending.hintedReplicas.includes(owner));
+    if (unhintedOwners.length === 0) return;
     const keepers = this.#findKeepers(record.key, replicas);
-    for (const owner of unhinted) {
-      const keeper = keepers[pending.hinted.length];
+    for (const owner of unhintedOwners) {
+      const keeper = keepers[pending.hintedReplicas.length];
       if (keeper === undefined) return;
-      pending.hinted = [...pending.hinted, owner];
-      const replyTo = this.isSloppy(pending) ? request : undefined;
-      effects.send(keeper, { kind: 'hint', request: replyTo, owner, record });
+      pending.hintedReplicas = [...pending.hintedReplicas, owner];
+      const requestToConfirm = this.isSloppy(pending) ? request : undefined;
+      effects.send(keeper, { kind: 'hint', request: requestToConfirm, owner, record });
     }
   }
 
-  /** Replicas that have not replied and are suspected or down. */
+  /** Returns the replicas that have not replied and are suspected or down. */
   findAbsentReplicas(pending: PendingOperation): readonly NodeId[] {
     let absentReplicas = NO_NODES;
     for (const replica of pending.replicas)
@@ -53,11 +53,10 @@ export class HintSender {
   }
 
   #findKeepers(key: Key, replicas: readonly NodeId[]): readonly NodeId[] {
-    return (
-      this.#view
-        // The replicas themselves, a keeper for each of them, and two more in case that some are down.
-        .clockwise(key, 2 * replicas.length + 2)
-        .filter((node) => !replicas.includes(node) && this.#view.isPresentMember(node))
-    );
+    // Enough for the replicas themselves, one keeper for each, and two extra in case some are down.
+    const candidateCount = 2 * replicas.length + 2;
+    return this.#view
+      .clockwise(key, candidateCount)
+      .filter((node) => !replicas.includes(node) && this.#view.isPresentMember(node));
   }
 }

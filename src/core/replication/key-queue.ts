@@ -1,14 +1,11 @@
 import type { Key } from '../ids.ts';
 
-/** Queues operations by key, so that only one at a time works on each key. */
+/** A FIFO queue per key. `ConsensusRegister` uses it to run one operation at a time on each key. */
 export class KeyQueue<Item> {
-  /** The first in each queue is the active one. */
+  /** The first item of each queue is the active one. */
   readonly #queues = new Map<Key, Item[]>();
 
-  /**
-   * Adds an operation to the queue of its key, unless it is in it.
-   * @returns whether it is the active one
-   */
+  /** Adds an item to the key's queue unless it is already queued. Returns whether the item is now active. */
   enter(key: Key, item: Item): boolean {
     const queue = this.#queues.get(key);
     if (queue === undefined) {
@@ -19,10 +16,7 @@ export class KeyQueue<Item> {
     return queue[0] === item;
   }
 
-  /**
-   * Removes an operation.
-   * @returns the next active one, if that has changed
-   */
+  /** Removes an item. If it was the active item, returns the item that becomes active, if any. */
   leave(key: Key, item: Item): Item | undefined {
     const queue = this.#queues.get(key);
     const index = queue?.indexOf(item) ?? -1;

@@ -5,38 +5,42 @@ import type { QuorumSize } from './level.ts';
 import type { QuorumDecision } from './quorum.ts';
 import { decideQuorum } from './quorum.ts';
 
-/** Replicas in one ring, and how many of them make a quorum. */
+/** The replicas of a key in one ring, and how many of them make a quorum. */
 interface RingQuorum {
   readonly replicas: readonly NodeId[];
   readonly needed: number;
 }
 
-/** The state of a replica's reply. `removed`: the replica is not a member any more, and will never reply. */
+/**
+ * The state of a replica's reply. `silent`: still outstanding. `removed`: the replica has left and will not
+ * reply.
+ */
 export type ReplyState = 'silent' | 'success' | 'refusal' | 'removed';
 
 /**
- * The quorum for one key. While a ring change is pending, it needs a quorum of the replicas in the present ring
- * and one in the next ring, so that any two decisions overlap in at least one of the rings.
- * Source: Ongaro, Ousterhout, Raft, ATC 2014, §6 (joint consensus); Lynch, Shvartsman, RAMBO, DISC 2002.
+ * The quorum rule for one key. While a ring change is pending, an operation needs a quorum in both the
+ * current and the next ring, so that any two operations overlap in at least one of them.
+ * Sources: Ongaro and Ousterhout, Raft, ATC 2014, §6 (joint consensus); Lynch and Shvartsman, RAMBO, DISC
+ * 2002.
  */
 export class KeyQuorum {
-  /** One for the ring in effect, and one for the next ring while a change is pending. */
-  readonly parts: readonly RingQuorum[];
-  /** All replicas of both rings, PRIMARY first. */
+  /** The quorum in the current ring, followed by the quorum in the next ring while a change is pending. */
+  readonly ringQuorums: readonly RingQuorum[];
+  /** The distinct replicas of all rings, primary first. */
   readonly replicas: readonly NodeId[];
 
-  constructor(parts: readonly RingQuorum[]) {
-    const [first] = parts;
-    this.parts = parts;
+  constructor(ringQuorums: readonly RingQuorum[]) {
+    const [first] = ringQuorums;
+    this.ringQuorums = ringQuorums;
     this.replicas =
-      first !== undefined && parts.length === 1
+      first !== undefined && ringQuorums.length === 1
         ? first.replicas
-        : [...new Set(parts.flatMap(({ replicas }) => replicas))];
+        : [...new Set(ringQuorums.flatMap(({ replicas }) => replicas))];
   }
 
-  /** Whether these replicas include a quorum of each ring. */
+  /** Returns whether `nodes` include a quorum of every ring. */
   isReachedBy(nodes: readonly NodeId[]): boolean {
-    for (const { replicas, needed } of this.parts) if (countIn(replicas, nodes) < needed) return false;
+    for (const { replicas, needed } of this.ringQuorums) if (countIn(replicas, nodes) < needed) return false;
     return true;
   }
 
@@ -45,25 +49,25 @@ export class KeyQuorum {
     return this.isImpossibleWithout(NO_NODES);
   }
 
-  /** Whether some ring has no quorum without these replicas. */
+  /** Returns whether some ring cannot form a quorum without `excludedNodes`. */
   isImpossibleWithout(excludedNodes: readonly NodeId[]): boolean {
-    for (const { replicas, needed } of this.parts)
+    for (const { replicas, needed } of this.ringQuorums)
       if (replicas.length - countIn(replicas, excludedNodes) < needed) return true;
     return false;
   }
 
-  /** @param states the state of each replica, in their order */
+  /** Evaluates the replies so far. `states` has one entry per replica, in the order of `replicas`. */
   decide(states: readonly ReplyState[]): QuorumDecision {
     let combinedDecision: QuorumDecision = 'met';
-    for (const part of this.parts) {
-      const decision = this.#decidePart(part, states);
+    for (const ringQuorum of this.ringQuorums) {
+      const decision = this.#decideRing(ringQuorum, states);
       if (decision === 'impossible') return decision;
       if (decision === 'waiting') combinedDecision = decision;
     }
     return combinedDecision;
   }
 
-  #decidePart({ replicas, needed }: RingQuorum, states: readonly ReplyState[]): QuorumDecision {
+  #decideRing({ replicas, needed }: RingQuorum, states: readonly ReplyState[]): QuorumDecision {
     let [succeeded, refused, removed] = [0, 0, 0];
     for (const replica of replicas) {
       const state = states[this.replicas.indexOf(replica)];
@@ -75,19 +79,19 @@ export class KeyQuorum {
   }
 }
 
-/** The quorum for a key in the ring as this node sees it now. */
+/** Returns the quorum rule for a key in this node's current view of the ring. */
 export function findQuorum(view: RingView, key: Key, size: QuorumSize): KeyQuorum {
-  const placements = view.asksBothRings ? view.getReplicaSets(key) : view.getReplicaSets(key).slice(-1);
+  const replicaSets = view.asksBothRings ? view.getReplicaSets(key) : view.getReplicaSets(key).slice(-1);
   return new KeyQuorum(
-    placements.map(({ replicas, quorum, majority }) => ({
-      replicas,
-      needed: size === 'one' ? 1 : size === 'quorum' ? quorum : majority,
+    replicaSets.map((replicaSet) => ({
+      replicas: replicaSet.replicas,
+      needed: size === 'one' ? 1 : replicaSet[size],
     })),
   );
 }
 
-function countIn(replicas: readonly NodeId[], among: readonly NodeId[]): number {
+function countIn(replicas: readonly NodeId[], nodes: readonly NodeId[]): number {
   let count = 0;
-  for (const replica of replicas) if (among.includes(replica)) count += 1;
+  for (const replica of replicas) if (nodes.includes(replica)) count += 1;
   return count;
 }

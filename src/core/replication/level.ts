@@ -1,15 +1,18 @@
 import type { Level, Operation } from '../operation.ts';
 import type { Settings } from '../settings.ts';
 
-/** The protocol that carries out an operation. */
-type RequestPath = 'single' | 'quorum' | 'atomic' | 'register';
+/**
+ * The protocol that executes an operation: `SingleReads`, `Coordinator`, `AtomicRegister` or
+ * `ConsensusRegister`, respectively.
+ */
+type Protocol = 'single' | 'quorum' | 'atomic' | 'register';
 
 /**
- * Selects the protocol for the consistency level of an operation. Conditional operations of level `linearizable` need
- * consensus too, since registers with only reads and writes cannot decide between two competing writers (Herlihy,
- * Wait-free synchronization, TOPLAS 1991). Compare-and-set always uses consensus.
+ * Selects the protocol for an operation and its consistency level. Compare-and-set always needs consensus. So
+ * do create, update and delete at level `linearizable`, because a read/write register cannot decide between
+ * competing writers (Herlihy, "Wait-free synchronization", TOPLAS 1991).
  */
-export function choosePath(operation: Operation, settings: Settings): RequestPath {
+export function choosePath(operation: Operation, settings: Settings): Protocol {
   const level: Level = operation.level ?? settings.level;
   const { kind } = operation;
   if (kind === 'cas' || level === 'cas') return 'register';
@@ -17,10 +20,10 @@ export function choosePath(operation: Operation, settings: Settings): RequestPat
   return level === 'one' && kind === 'read' ? 'single' : 'quorum';
 }
 
-/** How many replicas of a key must succeed. */
+/** How many replicas must succeed: one, the configured quorum, or a strict majority. */
 export type QuorumSize = 'one' | 'quorum' | 'majority';
 
-/** The size of the quorum for the levels `one` and `quorum`. */
+/** Returns the quorum size for an operation at level `one` or `quorum`. */
 export function chooseQuorumSize(operation: Operation, settings: Settings): QuorumSize {
   return (operation.level ?? settings.level) === 'one' ? 'one' : 'quorum';
 }

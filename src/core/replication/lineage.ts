@@ -5,10 +5,16 @@ import type { Lineage, StoredRecord } from '../record.ts';
 import type { Version } from '../version.ts';
 import { compareVersion } from '../version.ts';
 
-/** First character of each fingerprint. Clients cannot use it in the id of a token. */
+// A record's lineage lists the most recent consensus writes of its key, so that `planProposal` can recognize a
+// retried write and avoid applying it twice. See `Lineage` for the layout.
+
+/** Marks the lineage entries that are fingerprints rather than write IDs. Token IDs cannot start with it. */
 const FINGERPRINT_PREFIX = ' ';
 
-/** A fingerprint of what a write with a token stores; undefined without a token, and for reads. */
+/**
+ * Returns a hash of the value and time to live of a write, which detects the reuse of an idempotency token
+ * for a different write. Returns undefined for reads and for writes without a token.
+ */
 export function computeFingerprint(operation: Operation): string | undefined {
   if (operation.token === undefined || operation.kind === 'read') return undefined;
   const ttl = 'ttl' in operation ? operation.ttl : undefined;
@@ -20,57 +26,63 @@ export function computeFingerprint(operation: Operation): string | undefined {
 }
 
 /**
- * The lineage of a record that is written on top of `base`.
- * @param max how many writes it lists
- * @param fingerprint the fingerprint of what is written, if the client sent a token
+ * Returns the lineage of `base` with one more write appended, dropping the oldest writes beyond `maxWrites`.
+ * @param fingerprint the result of `computeFingerprint` for the new write
  */
 export function extendLineage(
   base: StoredRecord | undefined,
   id: string,
   version: Version,
-  max: number,
+  maxWrites: number,
   fingerprint?: string,
 ): Lineage | undefined {
-  if (max === 0) return undefined;
+  if (maxWrites === 0) return undefined;
   const recent = [...(base?.lineage?.recent ?? []), { id, version }];
   const writes = recent.filter((write) => !write.id.startsWith(FINGERPRINT_PREFIX));
-  const oldest = writes[writes.length - max];
-  const dropped = recent.splice(0, oldest === undefined ? 0 : recent.indexOf(oldest));
+  const oldestKeptWrite = writes[writes.length - maxWrites];
+  const droppedEntries = recent.splice(
+    0,
+    oldestKeptWrite === undefined ? 0 : recent.indexOf(oldestKeptWrite),
+  );
   if (fingerprint !== undefined) recent.push({ id: fingerprint, version });
-  const forgotten = dropped.at(-1)?.version ?? forgottenUpTo(base);
+  const forgotten = droppedEntries.at(-1)?.version ?? forgottenUpTo(base);
   return forgotten === undefined ? { recent } : { recent, forgotten };
 }
 
-/** The version under which the write was applied, if the record still lists it. */
+/** Returns the version under which the write `id` was applied, if the record's lineage still lists it. */
 export function findAppliedVersion(record: StoredRecord | undefined, id: string): Version | undefined {
   return record?.lineage?.recent.find((write) => write.id === id)?.version;
 }
 
 /**
- * Whether the write that was applied under this version stored something else. Without a fingerprint it is assumed to
- * have stored the same.
+ * Returns whether the write applied under `appliedVersion` has a different fingerprint. Returns false if
+ * either fingerprint is missing.
  */
 export function hasOtherFingerprint(
   { lineage }: StoredRecord,
-  applied: Version,
+  appliedVersion: Version,
   fingerprint: string | undefined,
 ): boolean {
   const isFingerprintOfWrite = (id: string, version: Version) =>
-    id.startsWith(FINGERPRINT_PREFIX) && compareVersion(version, applied) === 0;
+    id.startsWith(FINGERPRINT_PREFIX) && compareVersion(version, appliedVersion) === 0;
   const recorded = lineage?.recent.find(({ id, version }) => isFingerprintOfWrite(id, version));
   return fingerprint !== undefined && recorded !== undefined && recorded.id !== fingerprint;
 }
 
-/** Whether a write of this version or a newer one may have been applied without being listed. */
+/**
+ * Returns whether a write with version `since` or later may have been applied but be missing from the
+ * lineage.
+ */
 export function mayHaveForgotten(record: StoredRecord | undefined, since: Version): boolean {
   const forgotten = forgottenUpTo(record);
   return forgotten !== undefined && compareVersion(forgotten, since) >= 0;
 }
 
 /**
- * The version up to which earlier writes may be missing in the lineage of a record. A record that was not written
- * through consensus lists no earlier writes.
+ * Returns the version up to which writes may be missing from the record's lineage. A record that was not
+ * written through consensus has no lineage, so that is its own version.
  */
 export function forgottenUpTo(record: StoredRecord | undefined): Version | undefined {
-  return record === undefined || record.lineage !== undefined ? record?.lineage?.forgotten : record.version;
+  if (record === undefined) return undefined;
+  return record.lineage === undefined ? record.version : record.lineage.forgotten;
 }

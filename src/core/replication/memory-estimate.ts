@@ -2,8 +2,8 @@ import type { DurableState, RecordListener } from '../durability/durable-state.t
 import type { StoredRecord } from '../record.ts';
 
 /**
- * Memory for a record without the characters of its key and value: two objects, the headers of two strings, and its
- * entries in maps. Unit: bytes. Measured by `make bench BENCH=memory`.
+ * The memory overhead of a record, excluding the characters of its key and value: two objects, two string
+ * headers and its map entries. Measured with `make bench BENCH=memory`.
  */
 const RECORD_BYTES = 220;
 /** Memory for one write in a record's lineage, in bytes. */
@@ -11,29 +11,32 @@ const LINEAGE_ENTRY_BYTES = 180;
 /** Memory for a promise with its key, in bytes. */
 const PROMISE_BYTES = 220;
 
-/** Estimates the memory for the records, promises and hints of a node. */
+/**
+ * A running estimate of the heap memory used by a node's records, promises and hints. Backs
+ * `RecordStore.bytes`.
+ */
 export class MemoryEstimate {
   readonly #state: DurableState;
-  #records = 0;
+  #recordBytes = 0;
 
   constructor(
     store: { records(): Iterable<StoredRecord>; addListener(listener: RecordListener): void },
     state: DurableState,
   ) {
     this.#state = state;
-    for (const record of store.records()) this.#records += estimateBytes(record);
+    for (const record of store.records()) this.#recordBytes += estimateBytes(record);
     store.addListener((_, before, after) => {
-      this.#records += estimateBytes(after) - estimateBytes(before);
+      this.#recordBytes += estimateBytes(after) - estimateBytes(before);
     });
   }
 
+  /** The estimate in bytes. */
   get total(): number {
     const { hints, promises } = this.#state;
-    return this.#records + hints.size * RECORD_BYTES + hints.bytes + promises.size * PROMISE_BYTES;
+    return this.#recordBytes + hints.size * RECORD_BYTES + hints.bytes + promises.size * PROMISE_BYTES;
   }
 }
 
-/** V8 stores a text with any character beyond Latin-1 in two bytes for each character. */
 function estimateBytes(record: StoredRecord | undefined): number {
   if (record === undefined) return 0;
   const { key, value, lineage } = record;
@@ -41,6 +44,7 @@ function estimateBytes(record: StoredRecord | undefined): number {
   return RECORD_BYTES + textBytes(key) + textBytes(value ?? '') + lineageBytes;
 }
 
+/** V8 uses one byte per character for Latin-1 strings, and two for all others. */
 function textBytes(text: string): number {
   return /[^\0-\xff]/.test(text) ? 2 * text.length : text.length;
 }

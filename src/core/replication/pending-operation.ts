@@ -15,77 +15,75 @@ import type { TargetIncarnations } from './target-incarnations.ts';
 export interface ReplicaReply extends ReadReply {
   readonly success: boolean;
   readonly refusal?: 'absent' | 'exists' | 'superseded' | 'promised';
-  /** The replica refused, but holds a newer record: it may have applied another copy of the message before. */
+  /** The replica refused but has a newer record, so it may have applied a duplicate of this write earlier. */
   readonly mayHaveApplied?: boolean;
 }
 
 /**
- * One operation of a client at its coordinator. The stages of a write are asking → replied. Those of a read are asking
- * → repairing → replied, or asking → replied if no replica is stale. An operation that can no longer succeed is
- * `refused` until the client gets its reply.
+ * The state of one quorum read or write in `Coordinator`: which replicas have replied, and how.
+ *
+ * A write goes through the stages asking → replied, and a read through asking → repairing → replied. An
+ * operation that can no longer reach a quorum stays `refused` until the remaining replies show whether its
+ * failure is definite.
  */
 export class PendingOperation implements ClientRequest {
   readonly request: RequestId;
   readonly operation: Operation;
   readonly receivedAt: Tick;
   readonly deadline: Tick;
-  readonly quorumOfKey: KeyQuorum;
+  readonly keyQuorum: KeyQuorum;
   /**
-   * The targets of all requests of the operation. Only replicas whose incarnation was unknown are added when they
-   * report it. Replies of an earlier incarnation must not be combined with replies sent after its node has
-   * relearned.
+   * The replica incarnations (boots) that all requests are addressed to. Only unknown incarnations are filled
+   * in later, so that replies from before and after a replica's disk recovery are never combined.
    */
   targets: TargetIncarnations;
-  /**
-   * The record to write; undefined for reads, and for writes that are still reading. A repeated write has a
-   * newer version.
-   */
+  /** The record to write. Undefined for reads, and during the read phase of a conditional write. */
   readonly record: StoredRecord | undefined;
-  /** Whether replicas may hold an earlier version of the same write. */
-  readonly repeated: boolean;
+  /** Whether this write was sent before, so that replicas may have applied an earlier attempt. */
+  readonly isRetry: boolean;
   stage: 'asking' | 'repairing' | 'refused' | 'replied' = 'asking';
   /** The record that a read is about to return. */
-  found: StoredRecord | undefined;
-  /** Replicas known to hold `found`, durably. */
+  foundRecord: StoredRecord | undefined;
+  /** The replicas known to store `foundRecord` durably. */
   readonly holders: NodeId[] = [];
   /** Replicas for which a hint was sent. */
-  hinted = NO_NODES;
-  /** Replicas that a read asks only if the others do not reply in time. */
-  #spare = NO_NODES;
+  hintedReplicas = NO_NODES;
+  /** The replicas that a read asks only if the others do not reply in time. */
+  #spareReplicas = NO_NODES;
   /** The state of each replica's reply, in the order of `replicas`. */
   readonly #replyStates: ReplyState[];
-  /** The replies in order of arrival, without replies that only confirm a write. */
+  /** The replies in order of arrival, excluding successful write acknowledgements. */
   readonly #replies: ReplicaReply[] = [];
 
   constructor(
-    request: ClientRequest & Pick<PendingOperation, 'quorumOfKey' | 'targets' | 'record' | 'repeated'>,
+    request: ClientRequest & Pick<PendingOperation, 'keyQuorum' | 'targets' | 'record' | 'isRetry'>,
   ) {
     this.request = request.request;
     this.operation = request.operation;
     this.receivedAt = request.receivedAt;
     this.deadline = request.deadline;
-    this.quorumOfKey = request.quorumOfKey;
+    this.keyQuorum = request.keyQuorum;
     this.targets = request.targets;
     this.record = request.record;
-    this.repeated = request.repeated;
-    this.#replyStates = request.quorumOfKey.replicas.map(() => 'silent');
+    this.isRetry = request.isRetry;
+    this.#replyStates = request.keyQuorum.replicas.map(() => 'silent');
   }
 
   get replicas(): readonly NodeId[] {
-    return this.quorumOfKey.replicas;
+    return this.keyQuorum.replicas;
   }
 
   get replies(): readonly ReplicaReply[] {
     return this.#replies;
   }
 
-  /** Whether the replica may still reply. */
+  /** Returns whether a reply from this replica is still outstanding. */
   isSilent(replica: NodeId): boolean {
     return this.#findSilentIndex(replica) !== -1;
   }
 
-  /** The replicas that may still reply. */
-  get silent(): readonly NodeId[] {
+  /** The replicas whose replies are still outstanding. */
+  get silentReplicas(): readonly NodeId[] {
     return this.#replicasIn('silent');
   }
 
@@ -94,33 +92,30 @@ export class PendingOperation implements ClientRequest {
     return this.#replyStates.includes('success');
   }
 
-  /** How many replicas are known to hold the write. */
-  get copies(): number {
+  /** The number of replicas known to have applied the write. */
+  get appliedCount(): number {
     return this.record === undefined ? 0 : this.#countReplicasIn('success');
   }
 
-  /** Whether every replica that was asked has replied or never will. */
+  /** Whether every replica that was asked has replied or been removed. */
   get isComplete(): boolean {
-    return this.#countReplicasIn('silent') <= this.#spare.length;
+    return this.#countReplicasIn('silent') <= this.#spareReplicas.length;
   }
 
-  /**
-   * Sets the replicas that are asked later, if at all.
-   * @returns the others, which are asked now
-   */
+  /** Holds `spare` in reserve, and returns the other replicas, which should be asked now. */
   setSpare(spare: readonly NodeId[]): readonly NodeId[] {
-    this.#spare = spare;
+    this.#spareReplicas = spare;
     return spare.length === 0 ? this.replicas : this.replicas.filter((replica) => !spare.includes(replica));
   }
 
-  /** Returns the spare replicas, which are to be asked now. */
+  /** Returns the spare replicas and clears the reserve. */
   takeSpare(): readonly NodeId[] {
-    const spare = this.#spare;
-    this.#spare = NO_NODES;
+    const spare = this.#spareReplicas;
+    this.#spareReplicas = NO_NODES;
     return spare;
   }
 
-  /** @returns false for a repeated reply, or one from a node that was not asked */
+  /** Records a reply. Returns false for a duplicate, or a reply from a node that was not asked. */
   addReply(reply: ReplicaReply): boolean {
     const index = this.#findSilentIndex(reply.from);
     if (index === -1) return false;
@@ -129,7 +124,7 @@ export class PendingOperation implements ClientRequest {
     return true;
   }
 
-  /** @returns false if no reply was expected from that node */
+  /** Stops waiting for a replica. Returns false if no reply from it was outstanding. */
   markRemoved(replica: NodeId): boolean {
     const index = this.#findSilentIndex(replica);
     if (index === -1) return false;
@@ -137,35 +132,39 @@ export class PendingOperation implements ClientRequest {
     return true;
   }
 
+  /** Returns whether the replies so far meet the quorum, rule it out, or leave it open. */
   decide(): QuorumDecision {
-    return this.quorumOfKey.decide(this.#replyStates);
+    return this.keyQuorum.decide(this.#replyStates);
   }
 
-  /** The result of an operation that did not reach its quorum. */
+  /** Returns the result of an operation that did not reach its quorum. */
   failureResult(): OperationResult {
     if (this.operation.kind === 'read' || this.record === undefined) {
-      // A key is only reported as not found if a quorum has no value of it.
-      const absent = this.quorumOfKey.isReachedBy(this.#replicasIn('refusal'));
-      return { kind: 'failed', reason: absent ? 'not-found' : 'unavailable' };
+      // Report `not-found` only if a quorum has no value for the key.
+      const isAbsent = this.keyQuorum.isReachedBy(this.#replicasIn('refusal'));
+      return { kind: 'failed', reason: isAbsent ? 'not-found' : 'unavailable' };
     }
     const mayHaveApplied = this.#replies.some((reply) => reply.mayHaveApplied === true);
-    if (this.repeated || mayHaveApplied || this.isApplied)
-      return { kind: 'unknown', reason: 'partial-write' };
+    if (this.isRetry || mayHaveApplied || this.isApplied) return { kind: 'unknown', reason: 'partial-write' };
     // A replica that did not reply may have applied the write, or may still do so.
     if (this.#replies.length < this.replicas.length) return { kind: 'unknown', reason: 'timeout' };
     const refusal = this.#replies[0]?.refusal;
-    const reason = refusal === 'absent' ? 'not-found' : refusal === 'exists' ? 'exists' : 'unavailable';
-    return { kind: 'failed', reason };
+    if (refusal === 'absent') return { kind: 'failed', reason: 'not-found' };
+    return { kind: 'failed', reason: refusal === 'exists' ? 'exists' : 'unavailable' };
   }
 
-  /** Records in the trace how the operation was decided. */
+  /** Records the outcome of the operation in the trace. */
   recordDecision(success: boolean, effects: Effects): void {
-    const { operation, request, found, replicas } = this;
+    const { operation, request, foundRecord, replicas } = this;
     const isRead = operation.kind === 'read';
-    const value = isRead ? (found?.value ?? null) : writtenValue(operation);
-    const copies = isRead ? undefined : this.copies;
-    const version = (isRead ? found : this.record)?.version;
-    recordDecision({ request, operation, replicas, copies }, { success, value, version }, effects);
+    const value = isRead ? (foundRecord?.value ?? null) : writtenValue(operation);
+    const appliedCount = isRead ? undefined : this.appliedCount;
+    const version = (isRead ? foundRecord : this.record)?.version;
+    recordDecision(
+      { request, operation, replicas, copies: appliedCount },
+      { success, value, version },
+      effects,
+    );
   }
 
   #findSilentIndex(replica: NodeId): number {
@@ -174,7 +173,7 @@ export class PendingOperation implements ClientRequest {
   }
 
   #replicasIn(state: ReplyState): readonly NodeId[] {
-    return this.replicas.filter((_, place) => this.#replyStates[place] === state);
+    return this.replicas.filter((_, index) => this.#replyStates[index] === state);
   }
 
   #countReplicasIn(state: ReplyState): number {

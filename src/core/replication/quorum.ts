@@ -2,23 +2,23 @@ import { assert } from '../../lib/assert.ts';
 import type { NodeId } from '../ids.ts';
 import type { StoredRecord } from '../record.ts';
 
-/** The replies to one request so far. */
+/** A tally of the replicas' replies to one request. */
 interface ReplyCounts {
-  /** How many replicas were asked. */
+  /** The number of replicas that were asked. */
   readonly asked: number;
-  /** How many must succeed (W or R). */
+  /** The quorum size (W or R). */
   readonly needed: number;
   readonly succeeded: number;
   readonly refused: number;
-  /** How many will never reply because they were removed from the group. */
+  /** The number of replicas that will never reply, because the failure detector has removed them. */
   readonly removed: number;
 }
 
 export type QuorumDecision = 'waiting' | 'met' | 'impossible';
 
 /**
- * Evaluates the replies so far by their number. With N replicas and R + W > N, every read quorum overlaps with
- * every write quorum.
+ * Returns whether a quorum has been met, has become impossible, or depends on outstanding replies. With N
+ * replicas and R + W > N, every read quorum overlaps every write quorum.
  * Source: DeCandia et al., Dynamo, SOSP 2007, §4.5.
  */
 export function decideQuorum(counts: ReplyCounts): QuorumDecision {

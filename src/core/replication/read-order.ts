@@ -4,23 +4,26 @@ import type { RingView } from '../ring/ring-view.ts';
 import type { KeyQuorum } from './key-quorum.ts';
 
 /**
- * Chooses the spare replicas of a quorum read, which are asked only if the others do not reply in time: suspected
- * ones, and those whose number is farthest above that of this node. So a node asks itself and the same few neighbours
- * for all keys, and requests can share a message.
+ * Chooses the spare replicas of a quorum read, which are asked only if the others do not reply in time.
+ *
+ * Suspected replicas become spares first, then those whose ID is farthest above this node's. A node therefore
+ * reads from itself and the same few neighbors for all keys, which lets it bundle requests.
  */
 export class SpareReplicas {
   readonly #view: RingView;
-  /** Each preference list, nearest replica first. The ring returns the same list objects until it changes. */
+  /**
+   * Caches each preference list sorted by `distanceAbove`. The ring reuses its list objects until it changes.
+   */
   readonly #nearestFirst = new WeakMap<readonly NodeId[], readonly NodeId[]>();
 
   constructor(view: RingView) {
     this.#view = view;
   }
 
-  /** There are none while a ring change is pending. */
-  choose({ parts }: KeyQuorum): readonly NodeId[] {
-    const [part] = parts;
-    if (part === undefined || parts.length > 1) return NO_NODES;
+  /** Returns the replicas beyond those needed for a quorum, or none while a ring change is pending. */
+  choose({ ringQuorums }: KeyQuorum): readonly NodeId[] {
+    const [part] = ringQuorums;
+    if (part === undefined || ringQuorums.length > 1) return NO_NODES;
     const nearestFirst = this.#sortNearestFirst(part.replicas);
     const isSuspected = (node: NodeId) => this.#view.isSuspected(node);
     const sorted = nearestFirst.some(isSuspected)
@@ -30,8 +33,8 @@ export class SpareReplicas {
   }
 
   #sortNearestFirst(replicas: readonly NodeId[]): readonly NodeId[] {
-    const sortedBefore = this.#nearestFirst.get(replicas);
-    if (sortedBefore !== undefined) return sortedBefore;
+    const cached = this.#nearestFirst.get(replicas);
+    if (cached !== undefined) return cached;
     const { self } = this.#view;
     const sorted = [...replicas].sort((a, b) => distanceAbove(self, a) - distanceAbove(self, b));
     this.#nearestFirst.set(replicas, sorted);
@@ -39,14 +42,17 @@ export class SpareReplicas {
   }
 }
 
-/** How far a node number is above another one, with wrap-around: from node 3, node 4 is at 1 and node 2 at 2^32 − 1. */
+/**
+ * Returns how far `node` is above `self`, with wraparound: from node 3, node 4 is at 1 and node 2 at 2^32 −
+ * 1.
+ */
 function distanceAbove(self: NodeId, node: NodeId): number {
   return (node - self) >>> 0;
 }
 
 /**
- * Sorts replicas for reading: this node, then nodes that are not suspected, then the others, each group in the
- * order of the preference list.
+ * Orders replicas for reading: this node first, then unsuspected nodes, then suspected nodes. The order
+ * within each group is preserved.
  */
 export function sortForReading(
   replicas: readonly NodeId[],

@@ -6,12 +6,13 @@ import type { Tick } from '../time.ts';
 import type { PendingOperation } from './pending-operation.ts';
 import type { ReadReply } from './quorum.ts';
 
-// Read repair: a read returns a record only when a quorum holds it, so that no later read returns an older one.
+// Read repair for `Coordinator`: before a quorum read returns a record, it writes the record back until a
+// quorum stores it. That keeps later reads from returning an older value.
 
 /**
- * Finds the newest record among the replies, and the replicas that replied with an older one.
- * @param isCounted which records count; in the classic profile only those with a value
- * @param now a value that has expired by then is replaced by its tombstone, which every replica should get
+ * Returns the newest record among the replies, and the replicas that replied with an older record or none.
+ * @param isCounted selects the records to consider. The classic profile ignores tombstones.
+ * @param now a value that has expired by this time is returned as its tombstone
  */
 export function planReadRepair(
   replies: readonly ReadReply[],
@@ -19,42 +20,45 @@ export function planReadRepair(
   now: Tick,
 ): {
   readonly newest: StoredRecord | undefined;
-  readonly stale: readonly NodeId[];
+  readonly staleReplicas: readonly NodeId[];
 } {
   let newest: StoredRecord | undefined;
   for (const { record } of replies) {
     if (record !== undefined && isCounted(record) && isNewer(record, newest)) newest = record;
   }
-  if (newest === undefined) return { newest, stale: [] };
+  if (newest === undefined) return { newest, staleReplicas: [] };
   const current = recordAt(newest, now);
   return {
     newest: current,
-    stale: replies.filter(({ record }) => isNewer(current, record)).map(({ from }) => from),
+    staleReplicas: replies.filter(({ record }) => isNewer(current, record)).map(({ from }) => from),
   };
 }
 
-/** Sends the record that a read has found to the stale replicas. The read then waits until a quorum holds it. */
+/** Sends the record that a read found to the stale replicas. The read then waits until a quorum stores it. */
 export function beginReadRepair(
   read: PendingOperation,
-  found: StoredRecord,
-  stale: readonly NodeId[],
+  foundRecord: StoredRecord,
+  staleReplicas: readonly NodeId[],
   effects: Effects,
 ): void {
-  read.found = found;
-  for (const { from } of read.replies) if (!stale.includes(from)) read.holders.push(from);
+  read.foundRecord = foundRecord;
+  for (const { from } of read.replies) if (!staleReplicas.includes(from)) read.holders.push(from);
   read.stage = 'repairing';
-  for (const replica of stale) sendRepair(read, found, replica, effects);
+  for (const replica of staleReplicas) sendRepair(read, foundRecord, replica, effects);
 }
 
-/** Handles a reply that arrives after the read has chosen its record: the replica holds that record, or is sent it. */
+/**
+ * Handles a reply that arrives after the read has chosen its record: repairs the replica or counts it as
+ * current.
+ */
 export function repairLateReplica(
   read: PendingOperation,
   { from, record }: ReadReply,
   effects: Effects,
 ): void {
-  const { found } = read;
-  if (found === undefined) return;
-  if (isNewer(found, record)) sendRepair(read, found, from, effects);
+  const { foundRecord } = read;
+  if (foundRecord === undefined) return;
+  if (isNewer(foundRecord, record)) sendRepair(read, foundRecord, from, effects);
   else read.holders.push(from);
 }
 

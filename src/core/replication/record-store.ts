@@ -10,41 +10,43 @@ import type { StoredRecord } from '../record.ts';
 import type { Version } from '../version.ts';
 import { MemoryEstimate } from './memory-estimate.ts';
 
-/** How much a node stores. */
+/** Storage statistics of a node. */
 export interface StorageSize {
   /** The number of records, including tombstones and records that are not durable yet. */
   readonly keyCount: number;
-  /** The number of hints for replicas that are away. */
+  /** The number of hints kept for unreachable replicas. */
   readonly hints: number;
-  /** An estimate of the memory for all of it. */
+  /** The estimated memory used by records, promises and hints. */
   readonly bytes: number;
-  /** An estimate of the further memory for log entries that are not durable yet. */
+  /** The estimated additional memory used by log entries that are not durable yet. */
   readonly unsyncedBytes: number;
 }
 
 /**
- * With more keys than this, a sorted index is kept from the start, since sorting them for the first listing would
- * take too long in one step.
+ * Above this many keys, the sorted index is built eagerly. Building it at the first listing would block the
+ * node for too long.
  */
 const MAX_UNSORTED_KEYS = 200_000;
 
 /**
- * The records of one replica, on top of its write-ahead log. Other nodes can read a record only when it is
- * durable, but writes are judged by it as soon as it is appended.
+ * The key-value state of one replica, backed by its write-ahead log.
+ *
+ * It offers two views. `get` returns only durable records, which are safe to show to other nodes. `newest`
+ * also includes records that are appended but not yet synced, and is used to check incoming writes.
  */
 export class RecordStore implements StorageSize {
   readonly #log: WriteAheadLog;
-  /** The newest record of each key that was appended but is not durable yet. */
-  readonly #unsynced = new ChurnMap<Key, StoredRecord>();
-  /** The highest promised ballot of each key, as soon as it is appended. */
+  /** The newest record of each key that is appended but not durable yet. */
+  readonly #unsyncedRecords = new ChurnMap<Key, StoredRecord>();
+  /** The highest promised consensus ballot of each key, including promises that are not durable yet. */
   readonly #promises: Map<Key, Version>;
   /** Keys whose removal is not durable yet. */
-  readonly #dropping = new Set<Key>();
-  /** How many records have been removed, by `drop` or `purge`. */
+  readonly #droppingKeys = new Set<Key>();
+  /** The number of records removed so far by `drop` and `purge`. */
   removedCount = 0;
-  /** Created when the size is first needed. */
-  #bytes: MemoryEstimate | undefined;
-  /** The keys of durable records in order. Created for the first listing, or for many keys. */
+  /** Created lazily by `bytes`. */
+  #memoryEstimate: MemoryEstimate | undefined;
+  /** A sorted index of the durable keys. Created at the first listing, or above `MAX_UNSORTED_KEYS`. */
   #sortedKeys: SortedTexts<Key> | undefined;
   /** Called when a record is appended, before it is durable. */
   onAppended: ((record: StoredRecord) => void) | undefined;
@@ -52,40 +54,41 @@ export class RecordStore implements StorageSize {
   constructor(log: WriteAheadLog) {
     this.#log = log;
     this.#promises = new Map(log.state.promises);
-    this.addListener((key, _, durable) => {
-      if (durable !== undefined && this.#unsynced.get(key) === durable) this.#unsynced.delete(key);
-      this.#sortIfLarge();
+    this.addListener((key, _, durableRecord) => {
+      if (durableRecord !== undefined && this.#unsyncedRecords.get(key) === durableRecord)
+        this.#unsyncedRecords.delete(key);
+      this.#buildIndexIfLarge();
     });
-    this.#sortIfLarge();
+    this.#buildIndexIfLarge();
   }
 
-  /** @param listener called after each change of a durable record */
+  /** Registers a listener that is called after each change to a durable record. */
   addListener(listener: RecordListener): void {
     this.#log.state.listeners.push(listener);
   }
 
-  /** The durable record of a key, which may be a tombstone. */
+  /** Returns the durable record of a key, which may be a tombstone. */
   get(key: Key): StoredRecord | undefined {
-    const isGone = this.#dropping.size > 0 && this.#dropping.has(key);
-    return isGone ? undefined : this.#log.state.records.get(key);
+    const isDropped = this.#droppingKeys.size > 0 && this.#droppingKeys.has(key);
+    return isDropped ? undefined : this.#log.state.records.get(key);
   }
 
-  /** The newest record of a key, even if it is not durable yet. */
+  /** Returns the newest record of a key, even if it is not durable yet. */
   newest(key: Key): StoredRecord | undefined {
-    return this.#unsynced.get(key) ?? this.get(key);
+    return this.#unsyncedRecords.get(key) ?? this.get(key);
   }
 
-  /** The highest ballot that was promised for a key, even if the promise is not durable yet. */
-  promisedTo(key: Key): Version | undefined {
+  /** Returns the highest ballot promised for a key, even if the promise is not durable yet. */
+  getPromise(key: Key): Version | undefined {
     return this.#promises.get(key);
   }
 
   get keyCount(): number {
     const { records } = this.#log.state;
     let size = records.size;
-    for (const key of this.#dropping)
-      if (records.has(key) && this.#unsynced.get(key) === undefined) size -= 1;
-    for (const key of this.#unsynced.keys()) if (!records.has(key)) size += 1;
+    for (const key of this.#droppingKeys)
+      if (records.has(key) && this.#unsyncedRecords.get(key) === undefined) size -= 1;
+    for (const key of this.#unsyncedRecords.keys()) if (!records.has(key)) size += 1;
     return size;
   }
 
@@ -94,37 +97,39 @@ export class RecordStore implements StorageSize {
   }
 
   get bytes(): number {
-    this.#bytes ??= new MemoryEstimate(this, this.#log.state);
-    return this.#bytes.total;
+    this.#memoryEstimate ??= new MemoryEstimate(this, this.#log.state);
+    return this.#memoryEstimate.total;
   }
 
   get unsyncedBytes(): number {
     return this.#log.unsyncedBytes;
   }
 
-  /** The keys of all records, including tombstones and records that are not durable yet, in code-unit order. */
+  /** Returns all keys in code-unit order, including tombstones and records that are not durable yet. */
   keys(): readonly Key[] {
     const { records } = this.#log.state;
-    const durable = [...(this.#sortedKeys?.from('') ?? records.keys())].filter(
-      (key) => !this.#dropping.has(key),
+    const durableKeys = [...(this.#sortedKeys?.from('') ?? records.keys())].filter(
+      (key) => !this.#droppingKeys.has(key),
     );
-    const others = [...this.#unsynced.keys()].filter((key) => this.get(key) === undefined);
-    // With the index nearly all keys are in order already, and sorting takes linear time.
-    return durable.concat(others).sort(compareText);
+    const unsyncedKeys = [...this.#unsyncedRecords.keys()].filter((key) => this.get(key) === undefined);
+    // If the index exists, the keys are nearly sorted already and this sort takes linear time.
+    return durableKeys.concat(unsyncedKeys).sort(compareText);
   }
 
-  /** The keys of all records, and those that only have a promise, in code-unit order. */
+  /** Like `keys`, but also includes keys that have a promise and no record. */
   keysWithPromises(): readonly Key[] {
-    const others = [...this.#promises.keys()].filter((key) => this.newest(key) === undefined);
-    return this.keys().concat(others).sort(compareText);
+    const promiseOnlyKeys = [...this.#promises.keys()].filter((key) => this.newest(key) === undefined);
+    return this.keys().concat(promiseOnlyKeys).sort(compareText);
   }
 
-  /** All durable records, including tombstones, in no particular order. */
+  /** Yields all durable records, including tombstones, in no particular order. */
   *records(): Iterable<StoredRecord> {
-    for (const [key, record] of this.#log.state.records) if (!this.#dropping.has(key)) yield record;
+    for (const [key, record] of this.#log.state.records) if (!this.#droppingKeys.has(key)) yield record;
   }
 
-  /** Durable records, including tombstones, in code-unit order from the first key on that is not before `start`. */
+  /**
+   * Yields the durable records whose keys are at or after `start`, including tombstones, in code-unit order.
+   */
   *recordsFrom(start: string): Iterable<StoredRecord> {
     this.#sortedKeys ??= this.#createSortedKeys();
     for (const key of this.#sortedKeys.from(start)) {
@@ -133,7 +138,7 @@ export class RecordStore implements StorageSize {
     }
   }
 
-  #sortIfLarge(): void {
+  #buildIndexIfLarge(): void {
     if (this.#sortedKeys === undefined && this.#log.state.records.size > MAX_UNSORTED_KEYS)
       this.#sortedKeys = this.#createSortedKeys();
   }
@@ -149,11 +154,13 @@ export class RecordStore implements StorageSize {
 
   /** Whether there are neither records nor promises. */
   get isEmpty(): boolean {
-    return this.#log.state.records.size === 0 && this.#unsynced.size === 0 && this.#promises.size === 0;
+    return (
+      this.#log.state.records.size === 0 && this.#unsyncedRecords.size === 0 && this.#promises.size === 0
+    );
   }
 
   put(record: StoredRecord, effects: Effects): void {
-    this.#unsynced.set(record.key, record);
+    this.#unsyncedRecords.set(record.key, record);
     this.#log.append({ kind: 'put', record }, effects);
     this.onAppended?.(record);
   }
@@ -164,40 +171,43 @@ export class RecordStore implements StorageSize {
   }
 
   /**
-   * Removes a record. Other nodes stop seeing it at once. If the node crashes before the removal is durable, the
-   * record is there again after the restart.
+   * Removes a record without leaving a tombstone. Reads stop seeing it immediately, but it reappears if the
+   * node crashes before the removal is durable.
    */
   drop(key: Key, effects: Effects): void {
-    this.#dropping.add(key);
+    this.#droppingKeys.add(key);
     this.removedCount += 1;
-    this.#log.append({ kind: 'drop', key }, effects, () => this.#dropping.delete(key));
+    this.#log.append({ kind: 'drop', key }, effects, () => this.#droppingKeys.delete(key));
   }
 
-  /** Removes tombstones, which other nodes stop seeing at once, as with `drop`. */
+  /** Removes tombstones. As with `drop`, reads stop seeing them immediately. */
   purge(purge: Extract<LogEntry, { kind: 'purge' }>, effects: Effects): void {
-    for (const key of purge.keys) this.#dropping.add(key);
+    for (const key of purge.keys) this.#droppingKeys.add(key);
     this.removedCount += purge.keys.length;
     this.#log.append(purge, effects, () => {
-      for (const key of purge.keys) this.#dropping.delete(key);
+      for (const key of purge.keys) this.#droppingKeys.delete(key);
     });
   }
 
   /**
-   * Discards everything that is not durable. Called when an epoch takes effect for which this node must discard its
-   * data.
+   * Resets the in-memory state. Called when a new epoch requires this node to discard its data; the epoch's
+   * log entry clears the durable records.
    */
   clear(): void {
-    this.#unsynced.clear();
+    this.#unsyncedRecords.clear();
     this.#promises.clear();
-    this.#dropping.clear();
+    this.#droppingKeys.clear();
   }
 
-  /** Replies at once, unless leases on the key are being revoked: then as soon as they have ended. */
+  /**
+   * Sends a reply without waiting for the log, but only after any cache leases being revoked on its keys have
+   * ended.
+   */
   send(reply: Acknowledgement, effects: Effects): void {
     this.#log.send(reply, effects);
   }
 
-  /** Replies when everything that was appended before is durable. */
+  /** Sends a reply once everything appended so far is durable. */
   acknowledge(acknowledgement: Acknowledgement, effects: Effects): void {
     this.#log.acknowledge(acknowledgement, effects);
   }

@@ -15,30 +15,36 @@ import { checkVersion, findKnownVersions, highestKnownVersion } from './version-
 type Replicate = Extract<Message, { kind: 'replicate' }>;
 
 /**
- * The replica: judges the writes of clients by its own records, answers reads, and stores newer copies from
- * other replicas.
+ * The replica side of reads, writes and repairs. Consensus requests go to `Acceptor` instead.
+ *
+ * - `replicate`: applies a client write if its version is the newest and its precondition holds.
+ * - `fetch`: returns the durable record of a key.
+ * - `offer` and `store`: tell another node which records are missing here, and then store them.
+ *
+ * Invariants: an acknowledgement is sent only after the record is durable. A record is never replaced by an
+ * older version, and nothing is stored below a promised ballot or a purge floor (see `checkVersion`).
  */
 export class Replica {
   readonly #store: RecordStore;
   readonly #requestTimeoutTicks: number;
-  readonly #bindingPromise: (key: Key) => Version | undefined;
-  /** When each record was last requested from some node. */
+  readonly #getPromisedBallot: (key: Key) => Version | undefined;
+  /** When each missing record was last requested, to avoid requesting it from several nodes at once. */
   readonly #requestedAt = new Map<Key, Tick>();
   readonly #refusals = new RecentRefusals();
   readonly #purgeGuard: PurgeGuard;
 
   /**
-   * @param requestTimeoutTicks how long a requested record is not requested from another node
-   * @param bindingPromise the ballot below which this replica must refuse, for a key
+   * @param requestTimeoutTicks how long to wait for a requested record before requesting it again
+   * @param getPromisedBallot returns the ballot promised for a key. Lower versions must be refused.
    */
   constructor(
     store: RecordStore,
     requestTimeoutTicks: number,
     purgeGuard: PurgeGuard,
-    bindingPromise: (key: Key) => Version | undefined,
+    getPromisedBallot: (key: Key) => Version | undefined,
   ) {
     this.#store = store;
-    this.#bindingPromise = bindingPromise;
+    this.#getPromisedBallot = getPromisedBallot;
     this.#requestTimeoutTicks = requestTimeoutTicks;
     this.#purgeGuard = purgeGuard;
   }
@@ -48,7 +54,7 @@ export class Replica {
     const { request, record, verb } = message;
     const { key, value, version } = record;
     const knownVersions = this.#findKnownVersions(record);
-    const judgement = this.#refusals.find(record) ?? judge(message, knownVersions);
+    const judgement = this.#refusals.find(record) ?? judgeReplicate(message, knownVersions);
     const success = judgement === 'applied';
     if (!success) this.#refusals.add(record, judgement);
     else if (checkVersion(version, knownVersions) === 'storable') this.#store.put(record, effects);
@@ -63,7 +69,7 @@ export class Replica {
     const { request, key } = message;
     const record = this.#store.get(key);
     const notes = [createReadNote(request, key, record)];
-    const promised = this.#bindingPromise(key);
+    const promised = this.#getPromisedBallot(key);
     const reply: Message = { kind: 'fetched', request, record };
     this.#store.send(
       { to: from, message: promised === undefined ? reply : { promised, ...reply }, notes, keys: [key] },
@@ -72,8 +78,8 @@ export class Replica {
   }
 
   /**
-   * Stores records from read repair, stabilization or hinted handoff, where they are newer than its own.
-   * @returns keys whose records were refused because of a promise, so that only a consensus operation can repair them
+   * Stores the records of a read repair, stabilization or hinted handoff that are newer than the local ones.
+   * @returns the keys whose records a promise has blocked. Only a consensus round can repair them.
    */
   store(from: NodeId, message: Extract<Message, { kind: 'store' }>, effects: Effects): readonly Key[] {
     const blockedKeys: Key[] = [];
@@ -82,19 +88,19 @@ export class Replica {
       const { key, version } = record;
       this.#requestedAt.delete(key);
       const knownVersions = this.#findKnownVersions(record);
-      // A reader must know that this replica holds the version or a newer one. For a repair it is enough that
-      // no older record is left.
-      const { held } = knownVersions;
-      const needsVersion = message.request !== undefined || isNewer(record, held);
+      // For a read repair, the acknowledgement vouches for this version, so promises always apply. A
+      // background repair only needs to check them if it would replace an older record.
+      const { storedRecord } = knownVersions;
+      const needsVersion = message.request !== undefined || isNewer(record, storedRecord);
       if (needsVersion && checkVersion(version, knownVersions) === 'blocked-by-promise') {
         blockedKeys.push(key);
         continue;
       }
       heldEntries.push({ key, version });
       if (knownVersions.floor !== undefined) {
-        // The value was purged here, so it must not count for the reader.
+        // The value was deleted and purged here, so do not help a read return it.
         if (message.request !== undefined && record.value !== null) return [];
-      } else if (isNewer(record, held)) this.#store.put(record, effects);
+      } else if (isNewer(record, storedRecord)) this.#store.put(record, effects);
     }
     const reply = this.#createStoreReply(message, heldEntries, blockedKeys);
     const keys = message.request === undefined ? [] : message.records.map(({ key }) => key);
@@ -104,22 +110,23 @@ export class Replica {
 
   #createStoreReply(
     { request }: Extract<Message, { kind: 'store' }>,
-    held: readonly KeyVersion[],
-    [blockedKey]: readonly Key[],
+    heldEntries: readonly KeyVersion[],
+    blockedKeys: readonly Key[],
   ): Message {
-    if (request === undefined) return { kind: 'offered', held, wanted: [] };
-    const promised = blockedKey === undefined ? undefined : this.#bindingPromise(blockedKey);
+    if (request === undefined) return { kind: 'offered', held: heldEntries, wanted: [] };
+    const [blockedKey] = blockedKeys;
+    const promised = blockedKey === undefined ? undefined : this.#getPromisedBallot(blockedKey);
     return promised === undefined ? { kind: 'stored', request } : { kind: 'stored', request, promised };
   }
 
   #findKnownVersions(entry: KeyVersion): KnownVersions {
-    return findKnownVersions(entry, this.#store, this.#purgeGuard, this.#bindingPromise(entry.key));
+    return findKnownVersions(entry, this.#store, this.#purgeGuard, this.#getPromisedBallot(entry.key));
   }
 
   /**
-   * Replies which of the offered records this replica holds durably, in that version or a newer one, and which it
-   * wants. Records that were already requested from another node are in neither list, and will be offered again. A
-   * promise without a record counts as held.
+   * Replies to an offer with two lists: the records that are durable here in the same or a newer version
+   * (`held`), and the records to send (`wanted`). Records already requested from another node are in neither
+   * list, so they will be offered again. An offered promise without a record is adopted and listed as held.
    */
   offer(from: NodeId, message: Extract<Message, { kind: 'offer' }>, now: Tick, effects: Effects): void {
     const held: KeyVersion[] = [];
@@ -138,26 +145,26 @@ export class Replica {
     this.#store.acknowledge({ to: from, message: { kind: 'offered', held, wanted } }, effects);
   }
 
-  /** Takes over a promise of an earlier replica, which binds this one too. */
+  /** Adopts a promise made by a previous replica of the key, unless this replica has a higher one. */
   #adoptPromise({ key, version }: KeyVersion, effects: Effects): void {
-    const ownPromise = this.#store.promisedTo(key);
+    const ownPromise = this.#store.getPromise(key);
     if (ownPromise === undefined || compareVersion(ownPromise, version) < 0)
       this.#store.promise(key, version, effects);
   }
 
-  /** Returns the records that were not requested yet, and marks them as requested. */
+  /** Returns the entries that have not been requested recently, and marks them as requested. */
   takeUnrequested(entries: readonly KeyVersion[], now: Tick): readonly KeyVersion[] {
     return entries.filter(({ key }) => this.#markRequested(key, now));
   }
 
-  /** Whether the record is held durably in this version or a newer one, or was purged. */
+  /** Returns whether the record is durable here in this or a newer version, or has been purged. */
   #holds(entry: KeyVersion): boolean {
     const record = this.#store.get(entry.key);
     if (record === undefined) return this.#purgeGuard.getFloor(entry) !== undefined;
     return compareVersion(record.version, entry.version) >= 0;
   }
 
-  /** @returns false if the record was requested from some node a short time ago */
+  /** Marks a key as requested. Returns false if an earlier request for it has not timed out yet. */
   #markRequested(key: Key, now: Tick): boolean {
     const lastRequestedAt = this.#requestedAt.get(key);
     if (lastRequestedAt !== undefined && now - lastRequestedAt < this.#requestTimeoutTicks) return false;
@@ -166,62 +173,63 @@ export class Replica {
   }
 }
 
-/** The version that a coordinator must exceed after its write was refused. */
+/** Returns the version that the coordinator must exceed when it retries a refused write. */
 function findHigherVersion(knownVersions: KnownVersions, judgement: WriteJudgement): Version | undefined {
   return judgement === 'promised'
     ? highestKnownVersion(knownVersions)
-    : (knownVersions.held?.version ?? knownVersions.floor);
+    : (knownVersions.storedRecord?.version ?? knownVersions.floor);
 }
 
-/** Judges a write by the records and promises of this replica. */
-function judge({ verb, record, atomic }: Replicate, knownVersions: KnownVersions): WriteJudgement {
+/** Decides whether to apply a client write, taking promises and purge floors into account. */
+function judgeReplicate({ verb, record, atomic }: Replicate, knownVersions: KnownVersions): WriteJudgement {
   const check = checkVersion(record.version, knownVersions);
   if (check === 'blocked-by-promise') return 'promised';
-  // A purge floor belongs to a whole slice. It does not prove that this key has had a newer version.
+  // Refuse even an atomic write: a purge floor covers many keys, so it does not prove that this key was
+  // overwritten.
   if (knownVersions.floor !== undefined) return 'superseded';
-  return check === 'superseded' && atomic === true ? 'applied' : judgeWrite(verb, record, knownVersions.held);
+  return check === 'superseded' && atomic === true
+    ? 'applied'
+    : judgeWrite(verb, record, knownVersions.storedRecord);
 }
 
-/** Judges a write by the present record. A repeated message of an applied write counts as applied. */
+/** Checks a write against the stored record. A duplicate of an applied write counts as applied. */
 export function judgeWrite(
   verb: Replicate['verb'],
   record: StoredRecord,
-  held: StoredRecord | undefined,
+  storedRecord: StoredRecord | undefined,
 ): WriteJudgement {
-  const order = held === undefined ? 1 : compareVersion(record.version, held.version);
+  const order = storedRecord === undefined ? 1 : compareVersion(record.version, storedRecord.version);
   if (order === 0) return 'applied';
-  const exists = held !== undefined && held.value !== null;
+  const exists = storedRecord !== undefined && storedRecord.value !== null;
   if (verb === 'create' && exists) return 'exists';
   if ((verb === 'update' || verb === 'delete') && !exists) return 'absent';
   return order > 0 ? 'applied' : 'superseded';
 }
 
-/** The number of refusals to remember: many more than occur while a message is under way. */
+/** The number of refusals to remember. Far more than can occur while one message is in flight. */
 const MAX_REFUSALS = 1024;
 
 /**
- * Remembers which writes a replica refused lately. A repeated copy of such a message must be refused again,
- * even if the key has changed, because the client may know already that the write failed. This need not be
- * durable: a write targets one incarnation of the replica, so a copy that arrives after a restart is ignored.
+ * Remembers recently refused writes. A duplicate of such a write must be refused again even if the key has
+ * changed since, because the client may already have been told that it failed. This state need not be
+ * durable: a write targets one incarnation of the replica, so duplicates are ignored after a restart.
  */
 class RecentRefusals {
   readonly #judgements = new Map<string, WriteJudgement>();
 
-  /** The judgement of an earlier copy, if it was refused. */
+  /** Returns the earlier judgement if this write was refused before. */
   find(record: StoredRecord): WriteJudgement | undefined {
-    return this.#judgements.size === 0 ? undefined : this.#judgements.get(writeKey(record));
+    return this.#judgements.size === 0 ? undefined : this.#judgements.get(formatWriteId(record));
   }
 
   add(record: StoredRecord, judgement: WriteJudgement): void {
-    this.#judgements.set(writeKey(record), judgement);
+    this.#judgements.set(formatWriteId(record), judgement);
     if (this.#judgements.size <= MAX_REFUSALS) return;
-    for (const oldest of this.#judgements.keys()) {
-      this.#judgements.delete(oldest);
-      return;
-    }
+    const [oldestKey] = this.#judgements.keys();
+    if (oldestKey !== undefined) this.#judgements.delete(oldestKey);
   }
 }
 
-function writeKey({ key, version }: StoredRecord): string {
+function formatWriteId({ key, version }: StoredRecord): string {
   return `${formatVersion(version)} ${key}`;
 }

@@ -13,14 +13,14 @@ import type { ClientRequest } from './client-request.ts';
 import { sortForReading } from './read-order.ts';
 
 interface PendingRead extends ClientRequest {
-  /** In the order in which they are asked. */
+  /** The replicas in the order in which to try them. */
   replicas: readonly NodeId[];
   askedCount: number;
 }
 
 /**
- * Reads of level `one`: asks one replica, then the next one if it does not reply in time. The first reply is
- * the result.
+ * Coordinates reads at level `one`. Asks one replica at a time, moving on to the next after
+ * `nextReplicaTicks`, and returns the first reply. The result may be stale.
  */
 export class SingleReads {
   readonly #id: NodeId;
@@ -40,7 +40,7 @@ export class SingleReads {
     this.elapsed(request, now, effects);
   }
 
-  /** The ring has changed, so the present replicas are asked from the first one on. */
+  /** Restarts all pending reads with the replicas of the new ring. */
   ringChanged(now: Tick, effects: Effects): void {
     for (const [request, pending] of [...this.#pending]) {
       pending.replicas = this.#sortReplicas(pending.operation);
@@ -53,21 +53,25 @@ export class SingleReads {
     return sortForReading(this.#view.getReplicas(key), this.#id, (node) => this.#view.isSuspected(node));
   }
 
-  /** Asks the next replica, or fails at the deadline. */
+  /**
+   * Asks the next replica, or fails the read at its deadline. Called at the start and whenever the timer
+   * fires.
+   */
   elapsed(request: RequestId, now: Tick, effects: Effects): void {
     const pending = this.#pending.get(request);
     if (pending === undefined) return;
     const { operation, replicas, deadline, askedCount } = pending;
     if (replicas.length === 0 || now >= deadline) return this.#reply(pending, UNAVAILABLE, effects);
-    const next = replicas[askedCount];
+    const nextReplica = replicas[askedCount];
     const remainingTicks = deadline - now;
-    const wait =
-      next === undefined ? remainingTicks : Math.min(this.#settings.nextReplicaTicks, remainingTicks);
-    effects.setTimer(timer('operation', request), wait as Ticks);
+    const waitTicks =
+      nextReplica === undefined ? remainingTicks : Math.min(this.#settings.nextReplicaTicks, remainingTicks);
+    effects.setTimer(timer('operation', request), waitTicks as Ticks);
     pending.askedCount += 1;
-    if (next !== undefined) effects.send(next, { kind: 'fetch', request, key: operation.key });
+    if (nextReplica !== undefined) effects.send(nextReplica, { kind: 'fetch', request, key: operation.key });
   }
 
+  /** Handles a replica's reply, which completes the read. */
   fetched(message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
     const pending = this.#pending.get(message.request);
     if (pending === undefined) return;

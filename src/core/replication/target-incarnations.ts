@@ -1,31 +1,31 @@
 import type { NodeId } from '../ids.ts';
 import type { Settings } from '../settings.ts';
 
-/** One incarnation of a node. */
+/** One incarnation (boot) of a node. The number increases with each restart. */
 export interface NodeIncarnation {
   readonly node: NodeId;
   readonly incarnation: number;
 }
 
 /**
- * The incarnation of each replica that a request is addressed to; others ignore the request. Absent: any
- * incarnation.
+ * Addresses a request to one specific incarnation of each replica, so that a replica that has restarted in
+ * the meantime does not act on it. If `incarnations` is absent, any incarnation may handle the request.
  */
 export interface TargetIncarnations {
   readonly incarnations?: readonly NodeIncarnation[] | undefined;
 }
 
 /**
- * Stands for the incarnation of a replica that this node has not heard of since it started. Lower than every
- * incarnation.
+ * The placeholder for a replica that this node has not heard from since startup. Real incarnations start at
+ * 1.
  */
 export const UNKNOWN_INCARNATION = 0;
 
 const ANY_INCARNATION: TargetIncarnations = {};
 
 /**
- * The newest known incarnations of these replicas. No replica applies a write that is addressed to
- * UNKNOWN_INCARNATION.
+ * Returns targets for the latest known incarnations of `replicas`. A replica does not apply a write addressed
+ * to `UNKNOWN_INCARNATION`; it reports its incarnation instead.
  */
 export function targetIncarnations(
   replicas: readonly NodeId[],
@@ -36,7 +36,7 @@ export function targetIncarnations(
   return { incarnations: replicas.map((node) => ({ node, incarnation: view.getLatestIncarnation(node) })) };
 }
 
-/** The incarnation of one replica that is addressed; undefined for any. */
+/** Returns the incarnation of `replica` that a request is addressed to, or undefined if any will do. */
 export function findTargetIncarnation(
   { incarnations }: TargetIncarnations,
   replica: NodeId,
@@ -47,9 +47,9 @@ export function findTargetIncarnation(
 }
 
 /**
- * Adds the incarnation of a replica that was unknown before. No reply of an earlier incarnation can be under
- * way, because none was addressed.
- * @returns false if an incarnation was addressed before
+ * Replaces the `UNKNOWN_INCARNATION` of a replica in `request.targets`. This is safe because no incarnation
+ * of the replica can have applied the request yet.
+ * @returns false, without a change, if the replica's incarnation was not unknown
  */
 export function addTargetIncarnation(
   request: { targets: TargetIncarnations },

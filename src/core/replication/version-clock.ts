@@ -3,9 +3,9 @@ import type { Tick } from '../time.ts';
 import type { Version } from '../version.ts';
 
 /**
- * Issues versions by a hybrid logical clock. Each counter is higher than all counters seen before and not below
- * the node's own clock, so a coordinator that has never heard of a key still writes above old versions. Order
- * and uniqueness depend on the counter alone, never on the time.
+ * A hybrid logical clock that issues the versions of a node's writes. Each counter is above every counter
+ * seen so far and at least the local time, so a coordinator normally writes above old versions that it has
+ * never seen. Correctness does not depend on the local time being accurate.
  * Source: Kulkarni et al., "Logical physical clocks", OPODIS 2014.
  */
 export class VersionClock {
@@ -21,11 +21,12 @@ export class VersionClock {
     this.#observesVersions = observesVersions;
   }
 
-  /** Every version issued from now on has a higher counter. */
+  /** The highest counter so far. Every future version has a higher one. */
   get counter(): number {
     return this.#counter;
   }
 
+  /** Advances the clock to a version seen in a message. */
   observe(version: Version | undefined): void {
     if (version !== undefined) this.observeCounter(version.counter);
   }
@@ -34,6 +35,7 @@ export class VersionClock {
     if (this.#observesVersions) this.#counter = Math.max(this.#counter, counter);
   }
 
+  /** Issues a new version. */
   next(now: Tick): Version {
     this.#counter = Math.max(this.#counter + 1, now);
     return { counter: this.#counter, writer: this.#writer, incarnation: this.#incarnation };

@@ -4,24 +4,27 @@ import type { StoredRecord } from '../record.ts';
 import { compareVersion } from '../version.ts';
 import type { ReplicaReply } from './pending-operation.ts';
 
-// What a coordinator concludes from the reply of a replica to its write of `record`.
+// Functions that `Coordinator` uses to interpret a replica's reply to the write of `record`.
 
 type Replicated = Extract<Message, { kind: 'replicated' }>;
 
-/** Whether the reply belongs to an earlier version of a write that was sent again. */
-export function isOutdated(message: Replicated, record: StoredRecord): boolean {
+/**
+ * Returns whether the reply belongs to an earlier attempt of a write that has been retried with a new
+ * version.
+ */
+export function isReplyToEarlierAttempt(message: Replicated, record: StoredRecord): boolean {
   const { judgement, version } = message;
   if (version === undefined) return false;
   const order = compareVersion(version, record.version);
   return judgement === 'applied' ? order !== 0 : isOvertaken(message) && order < 0;
 }
 
-/** Whether the replica holds a newer record or has promised a higher ballot. */
+/** Returns whether the replica refused because it has a newer record or has promised a higher ballot. */
 export function isOvertaken({ judgement }: Replicated): boolean {
   return judgement === 'superseded' || judgement === 'promised';
 }
 
-/** The reply as it counts towards the quorum. */
+/** Converts the message to the form that `PendingOperation` counts toward the quorum. */
 export function toWriteReply(
   from: NodeId,
   { judgement, version }: Replicated,

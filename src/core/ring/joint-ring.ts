@@ -1,16 +1,17 @@
 import type { Key, NodeId } from '../ids.ts';
 import type { Ring } from './ring.ts';
 
-/** Decides which nodes hold a key. */
+/** Maps keys to the nodes that store them. Implemented by `Ring` and `JointRing`. */
 export interface ReplicaPlacement {
+  /** Returns the replicas of a key for replication factor `count`, primary first. */
   preferenceList(key: Key, count: number): readonly NodeId[];
-  /** The same order as `preferenceList`, for more nodes than there are replicas. */
+  /** Like `preferenceList`, but uncached. Used to look past the replicas, such as for hinted handoff. */
   clockwise(key: Key, count: number): readonly NodeId[];
 }
 
 /**
- * The ring in effect and the one that follows it: while a change is pending, a key belongs to its replicas in
- * both. Those in effect come first.
+ * The placement during a ring change: a key belongs to its replicas in both the current ring (`inEffect`) and
+ * the next ring. Current replicas are listed first.
  */
 export class JointRing implements ReplicaPlacement {
   readonly inEffect: Ring;

@@ -2,34 +2,36 @@ import { absorb, finish, hashText } from '../../lib/hash.ts';
 import type { Key, NodeId } from '../ids.ts';
 
 /**
- * One of the 2^64 positions on the ring, as two unsigned 32-bit halves, because a number in JavaScript is exact
- * only up to 2^53.
+ * A 64-bit position on the consistent-hash ring, split into two unsigned 32-bit halves because JavaScript
+ * numbers are exact only up to 2^53.
  */
 export interface RingPosition {
   readonly high: number;
   readonly low: number;
 }
 
-// Seeds of independent hashes. Any others would do, but they decide which nodes hold a key, so they must not change.
-const NODE_HIGH = 0x3c6ef372;
-const NODE_LOW = 0x1b873593;
+// Arbitrary seeds for independent hashes. They determine which nodes store a key, so they must never change.
+const NODE_HIGH_SEED = 0x3c6ef372;
+const NODE_LOW_SEED = 0x1b873593;
 /** Seed of the hash that gives the upper half of a key's position. */
 export const KEY_HIGH = 0x2545f491;
-const KEY_LOW = 0x6c8e9cf5;
+const KEY_LOW_SEED = 0x6c8e9cf5;
 
-/** The position of the token of a node with this index. It depends on nothing else, so a token never moves. */
+/**
+ * Returns the position of a node's `index`-th token (virtual node). It does not depend on the other members.
+ */
 export function tokenPosition(node: NodeId, index: number): RingPosition {
   return {
-    high: finish(absorb(absorb(NODE_HIGH, node), index)) >>> 0,
-    low: finish(absorb(absorb(NODE_LOW, node), index)) >>> 0,
+    high: finish(absorb(absorb(NODE_HIGH_SEED, node), index)) >>> 0,
+    low: finish(absorb(absorb(NODE_LOW_SEED, node), index)) >>> 0,
   };
 }
 
 export function keyPosition(key: Key): RingPosition {
-  return { high: keyHigh(key), low: hashText(key, KEY_LOW) >>> 0 };
+  return { high: keyHigh(key), low: hashText(key, KEY_LOW_SEED) >>> 0 };
 }
 
-/** The upper half of a key's position, which is nearly always enough to compare. */
+/** Returns just the upper half of a key's position, which is almost always enough to find its token. */
 export function keyHigh(key: Key): number {
   return hashText(key, KEY_HIGH) >>> 0;
 }

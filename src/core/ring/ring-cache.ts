@@ -1,30 +1,29 @@
 import { Ring } from './ring.ts';
 import type { RingMembers } from './ring-members.ts';
 
-/** Members change one by one, and nodes learn of it at different times, so a few recent rings are enough. */
+/** Nodes learn of a membership change at different times, so a few rings are in use at once. */
 const MAX_RINGS = 4;
 
 /**
- * The latest rings of all nodes in one process. Nodes that see the same members share the positions of the
- * tokens. Each node still gets a `Ring` object of its own, because it notices a change of members by a change
- * of the object.
+ * Caches recently built rings, so that simulated nodes with the same members share one copy of the token
+ * arrays. Each call still returns a new `Ring` object, because nodes detect ring changes by object identity.
  */
 export class RingCache {
   readonly #tokensPerNode: number;
-  /** The latest first; no two have the same members. */
-  readonly #latest: Ring[] = [];
+  /** Newest first. No two rings have the same members. */
+  readonly #recentRings: Ring[] = [];
 
   constructor(tokensPerNode: number) {
     this.#tokensPerNode = tokensPerNode;
   }
 
-  /** @param previousRing a ring to derive the new one from if no recent ring has these members */
+  /** Returns a ring of `members`. On a cache miss, it reuses the tokens of `previousRing` where possible. */
   getRing(members: RingMembers, previousRing: Ring | undefined): Ring {
-    const equalRing = this.#latest.find((ring) => ring.hasMembers(members));
+    const equalRing = this.#recentRings.find((ring) => ring.hasMembers(members));
     const ring = new Ring(members, this.#tokensPerNode, equalRing ?? previousRing);
     if (equalRing !== undefined) return ring;
-    this.#latest.unshift(ring);
-    this.#latest.length = Math.min(this.#latest.length, MAX_RINGS);
+    this.#recentRings.unshift(ring);
+    this.#recentRings.length = Math.min(this.#recentRings.length, MAX_RINGS);
     return ring;
   }
 }

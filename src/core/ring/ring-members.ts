@@ -1,15 +1,15 @@
 import { plainSeats } from '../membership/seat.ts';
 
-/** The members of a ring, as two arrays of equal length: member `ids[i]` has the seat `seats[i]`. */
+/** The members of a consistent-hash ring, as parallel arrays: node `ids[i]` has the seat `seats[i]`. */
 export interface RingMembers {
-  /** Distinct identities. */
+  /** Distinct node IDs. */
   readonly ids: Int32Array;
-  /** The `Seat` of each member: its zone and weight. */
+  /** Each member's `Seat`: its zone and weight, packed into an integer. */
   readonly seats: Int32Array;
 }
 
-/** Members without zones, all with weight 1. */
+/** Creates members that have no zone and weight 1. */
 export function plainMembers(ids: Iterable<number>): RingMembers {
-  const rows = Int32Array.from(ids);
-  return { ids: rows, seats: plainSeats(rows.length) };
+  const idArray = Int32Array.from(ids);
+  return { ids: idArray, seats: plainSeats(idArray.length) };
 }

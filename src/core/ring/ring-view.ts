@@ -14,49 +14,55 @@ import type { RingMembers } from './ring-members.ts';
 /** The replicas of a key in one ring, and how many of them make a quorum. */
 interface ReplicaSet {
   readonly replicas: readonly NodeId[];
-  /** How many of them must reply to a write (W) or a read (R). */
+  /** The number of replicas that must reply to a write (W) or a read (R). */
   readonly quorum: number;
-  /** More than half of the replicas that a key should have, even if fewer exist: any two majorities overlap. */
+  /** More than half of the replicas that the key should have, so that any two majorities overlap. */
   readonly majority: number;
 }
 
 /**
- * The ring as one node sees it now: the owners of the agreed epoch and of a pending change, or, if nothing is
- * agreed on, the members that the failure detector knows. Rings are built when they are needed.
+ * One node's current view of the consistent-hash ring. The node's protocols use it to look up the replicas of
+ * a key and to ask whether they are up.
+ *
+ * With `agreedRing`, the members come from the current epoch (the agreed set of owners), including the target
+ * owners of a pending change. Otherwise they come from the failure detector. Everything derived from the
+ * members is computed lazily and cached until `invalidate`.
  */
 export class RingView {
   readonly #detector: MembershipView;
   readonly #settings: Settings;
-  readonly #rings: RingCache;
-  /** The agreed epoch; undefined if the ring follows the failure detector. */
+  readonly #ringCache: RingCache;
+  /** Undefined if the ring follows the failure detector. */
   readonly #getEpoch: (() => Epoch | undefined) | undefined;
   readonly #relearnedIncarnations: ReadonlyMap<NodeId, number>;
   #ring: Ring | undefined;
-  /** The ring before the last change, from which the next one takes most tokens. */
+  /** The ring before the last change. The next ring reuses its tokens. */
   #previousRing: Ring | undefined;
   #jointRing: JointRing | undefined;
   #members: RingMembers | undefined;
   #others: readonly NodeId[] | undefined;
   #fingerprint: number | undefined;
-  /** Replicas of the keys in each arc of the ring in effect. Not used while a change is pending. */
-  #replicaSets: (readonly ReplicaSet[])[] = [];
+  /** Caches `getReplicaSets` by arc (key range). Not used while a change is pending. */
+  #replicaSetsByArc: (readonly ReplicaSet[])[] = [];
 
   constructor(options: {
     readonly detector: MembershipView;
     readonly settings: Settings;
     readonly rings: RingCache;
     readonly getEpoch: (() => Epoch | undefined) | undefined;
-    /** The incarnations of nodes that have lost entries and were told what to hold. */
+    /**
+     * The peers that this node has helped recover from a damaged disk, with their incarnation at the time.
+     */
     readonly relearnedIncarnations: ReadonlyMap<NodeId, number>;
   }) {
     this.#detector = options.detector;
     this.#settings = options.settings;
-    this.#rings = options.rings;
+    this.#ringCache = options.rings;
     this.#getEpoch = options.getEpoch;
     this.#relearnedIncarnations = options.relearnedIncarnations;
   }
 
-  /** Must be called after each change of epoch or members: the rings are rebuilt when they are needed. */
+  /** Clears the caches. Must be called after every change of the epoch or the members. */
   invalidate(): void {
     this.#previousRing = this.#ring ?? this.#previousRing;
     this.#ring = undefined;
@@ -64,47 +70,51 @@ export class RingView {
     this.#members = undefined;
     this.#others = undefined;
     this.#fingerprint = undefined;
-    this.#replicaSets = [];
+    this.#replicaSetsByArc = [];
   }
 
-  /** The ring in effect. */
+  /** The ring of the current owners, ignoring any pending change. */
   get inEffect(): Ring {
-    this.#ring ??= this.#rings.getRing(
+    this.#ring ??= this.#ringCache.getRing(
       this.#getEpoch === undefined ? this.#findMembers() : toRingMembers(this.epoch?.owners ?? []),
       this.#previousRing,
     );
     return this.#ring;
   }
 
-  /** The ring in effect, together with the next one while a change is pending. Each change makes a new object. */
+  /**
+   * The current ring, joined with the next one while a change is pending. Every change yields a new object.
+   */
   get ring(): ReplicaPlacement {
     const nextOwners = this.epoch?.target;
     if (nextOwners === undefined) return this.inEffect;
     this.#jointRing ??= new JointRing(
       this.inEffect,
-      this.#rings.getRing(toRingMembers(nextOwners), this.inEffect),
+      this.#ringCache.getRing(toRingMembers(nextOwners), this.inEffect),
     );
     return this.#jointRing;
   }
 
-  /** The epoch in effect; undefined if nothing is agreed on. */
+  /** The current epoch. Undefined if `agreedRing` is off or this node has not learned one yet. */
   get epoch(): Epoch | undefined {
     return this.#getEpoch?.();
   }
 
-  /** All present and future owners, ascending. */
+  /** The IDs of all current and target owners, in ascending order. */
   get members(): Int32Array {
     return this.#findMembers().ids;
   }
 
-  /** Equal for two nodes that see the same members with the same seats in the same epoch. */
+  /**
+   * A hash of the members, their seats and the epoch number. Nodes compare it to check that they see the same
+   * ring.
+   */
   get fingerprint(): number {
-    this.#fingerprint ??= finish(
-      this.#findMembers().seats.reduce(
-        absorb,
-        this.members.reduce(absorb, this.members.length + (this.epoch?.number ?? 0)),
-      ),
-    );
+    if (this.#fingerprint === undefined) {
+      const { ids, seats } = this.#findMembers();
+      const seed = ids.length + (this.epoch?.number ?? 0);
+      this.#fingerprint = finish(seats.reduce(absorb, ids.reduce(absorb, seed)));
+    }
     return this.#fingerprint;
   }
 
@@ -123,13 +133,13 @@ export class RingView {
     return this.isMember(node) && this.isUp(node);
   }
 
-  /** Whether this node has heard of that one since it started, and does not suspect it. */
+  /** Returns whether this node has heard from `node` since startup and does not suspect it. */
   isUp(node: NodeId): boolean {
     const detector = this.#detector;
     return detector.isMember(node) && detector.getIncarnation(node) > 0 && !detector.isSuspected(node);
   }
 
-  /** The first `count` distinct nodes clockwise from the key: its replicas, and the nodes after them. */
+  /** Returns the first `count` distinct nodes clockwise from the key: its replicas, then their successors. */
   clockwise(key: Key, count: number): readonly NodeId[] {
     return this.ring.clockwise(key, count);
   }
@@ -139,7 +149,7 @@ export class RingView {
     return this.#detector.isSuspected(node);
   }
 
-  /** The node that has this view. */
+  /** This node's ID. */
   get self(): NodeId {
     return this.#detector.self;
   }
@@ -152,14 +162,14 @@ export class RingView {
     return this.#others;
   }
 
-  /** The newest incarnation that this node has heard of since it started; 0 if none. */
+  /** Returns the latest incarnation (boot count) of `node` heard of since startup, or 0 if there is none. */
   getIncarnation(node: NodeId): number {
     return this.#detector.getIncarnation(node);
   }
 
   /**
-   * The newest incarnation that is known of a node, even if it is down now: requests are addressed to it. It is at
-   * least the incarnation to which this node has reported lost entries.
+   * Returns the incarnation to address requests to, even if the node is down. It is never below an
+   * incarnation that this node has helped recover from a damaged disk.
    */
   getLatestIncarnation(node: NodeId): number {
     const detectedIncarnation = this.#detector.getLatestIncarnation(node);
@@ -173,21 +183,23 @@ export class RingView {
     return this.#settings.jointQuorums;
   }
 
-  /** The replicas of a key in the ring in effect, and in the pending one if there is one. */
+  /**
+   * Returns the key's replica set in the current ring, followed by its set in the next ring if a change is
+   * pending.
+   */
   getReplicaSets(key: Key): readonly ReplicaSet[] {
     const arc = this.inEffect.findArc(key);
     const nextReplicas = this.getNextReplicas(key);
     if (nextReplicas !== undefined)
       return [this.#replicaSetInEffect(arc), this.#createReplicaSet(nextReplicas, this.epoch?.target ?? [])];
-    let replicaSets = arc < this.#replicaSets.length ? this.#replicaSets[arc] : undefined;
+    let replicaSets = arc < this.#replicaSetsByArc.length ? this.#replicaSetsByArc[arc] : undefined;
     if (replicaSets === undefined) {
       replicaSets = [this.#replicaSetInEffect(arc)];
-      this.#replicaSets[arc] = replicaSets;
+      this.#replicaSetsByArc[arc] = replicaSets;
     }
     return replicaSets;
   }
 
-  /** @param arc number of an arc of the ring in effect */
   #replicaSetInEffect(arc: number): ReplicaSet {
     const { replicas, quorum } = this.#settings;
     const replicaList = this.inEffect.preferenceListOfArc(arc, replicas);
@@ -195,17 +207,21 @@ export class RingView {
     return { replicas: replicaList, quorum, majority: Math.max(quorum, Math.floor(replicas / 2) + 1) };
   }
 
-  /** The replicas of a key in the pending ring, if there is one. */
+  /** Returns the key's replicas in the next ring, or undefined if no change is pending. */
   getNextReplicas(key: Key): readonly NodeId[] | undefined {
     const { ring } = this;
     return ring instanceof JointRing ? ring.next.preferenceList(key, this.#settings.replicas) : undefined;
   }
 
+  /**
+   * Returns the key's replicas, primary first. During a ring change, this includes the replicas in both
+   * rings.
+   */
   getReplicas(key: Key): readonly NodeId[] {
     return this.ring.preferenceList(key, this.#settings.replicas);
   }
 
-  /** Size of a quorum in the ring in effect. */
+  /** The quorum size in the current ring. */
   get quorum(): number {
     const { epoch } = this;
     return epoch === undefined

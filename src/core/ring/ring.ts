@@ -7,28 +7,32 @@ import type { Tokens } from './tokens.ts';
 import { findTokenAtOrAfter, mergeTokens, placeTokens } from './tokens.ts';
 
 /**
- * A consistent-hash ring: each node has tokens on [0, 2^64), and a key belongs to the nodes of the next tokens
- * clockwise.
+ * A consistent-hash ring. Each node has many tokens (virtual nodes) in [0, 2^64), and a key is stored on the
+ * owners of the next tokens clockwise from its hash.
  *
- * The ring is a pure function of its members. Tokens are sorted by (position, identity), so all nodes with the
- * same members build the same ring, in whatever order they learnt of them. An arc is the range from one token
- * to the next; all of its keys have the same preference list, which is computed once.
- * Source: Karger et al., "Consistent hashing and random trees", STOC 1997; DeCandia et al., Dynamo, SOSP 2007,
- * §4.2, §6.2.
+ * An arc is the range between two adjacent tokens, identified by the index of the token that ends it. All
+ * keys in an arc have the same preference list (ordered replicas), which is cached.
+ *
+ * The ring is a pure function of its members, so nodes that agree on the members agree on the ring.
+ * Sources: Karger et al., "Consistent hashing and random trees", STOC 1997; DeCandia et al., Dynamo, SOSP
+ * 2007, §4.2, §6.2.
  */
 export class Ring {
   readonly #members: RingMembers;
   readonly #tokensPerNode: number;
   readonly #tokens: Tokens;
   readonly #zones: Zones;
+  /** Cached preference lists, indexed by arc. */
   readonly #preferenceLists: (readonly NodeId[])[] = [];
-  /** The length for which `#preferenceLists` was computed. */
+  /** The `count` for which `#preferenceLists` was computed. */
   #listLength = 0;
 
-  /** @param previousRing a ring with the same `tokensPerNode`; the tokens of remaining members are copied from it */
+  /**
+   * @param previousRing a ring with the same `tokensPerNode`, whose tokens are reused for unchanged members
+   */
   constructor(members: RingMembers, tokensPerNode: number, previousRing?: Ring) {
     this.#tokensPerNode = tokensPerNode;
-    // Thousands of nodes may have the same view, so equal members are stored once.
+    // Thousands of simulated nodes may have the same view, so share the member arrays.
     const equalRing = previousRing?.hasMembers(members) === true ? previousRing : undefined;
     this.#members = equalRing === undefined ? members : equalRing.#members;
     this.#zones = equalRing === undefined ? findZones(members) : equalRing.#zones;
@@ -48,21 +52,22 @@ export class Ring {
     return this.#tokens.owners.length;
   }
 
-  /** Whether the ring has exactly these members, with the same seats. */
+  /** Returns whether the ring has exactly these members, with the same zones and weights. */
   hasMembers({ ids, seats }: RingMembers): boolean {
     return areEqual(this.#members.ids, ids) && areEqual(this.#members.seats, seats);
   }
 
   /**
-   * The replicas of a key: PRIMARY, SECONDARY, TERTIARY. These are the first `count` distinct nodes clockwise,
-   * but nodes of new zones come before nodes of zones that are already in the list. There are fewer if the ring
-   * has fewer members.
+   * Returns the replicas of a key, primary first: the first `count` distinct nodes clockwise, preferring
+   * nodes from zones that are not in the list yet. The list is shorter if the ring has fewer members.
    */
   preferenceList(key: Key, count: number): readonly NodeId[] {
     return this.preferenceListOfArc(this.findArc(key), count);
   }
 
-  /** The arc of a key: the number of the first token at or after its position. */
+  /**
+   * Returns the arc of a key: the index of the first token at or after its position, wrapping around to 0.
+   */
   findArc(key: Key): number {
     const high = keyHigh(key);
     const arc = findTokenAtOrAfter(this.#tokens, { high, low: 0 });
@@ -71,7 +76,7 @@ export class Ring {
     return token === this.arcCount ? 0 : token;
   }
 
-  /** The preference list of an arc, 0 ≤ index ≤ arcCount. The arc after the last token is the first one. */
+  /** Returns the preference list of an arc. `index` may equal `arcCount`, which wraps around to 0. */
   preferenceListOfArc(index: number, count: number): readonly NodeId[] {
     assert(count >= 1, 'a key needs at least one replica, not', count);
     if (this.#listLength !== count) {
@@ -87,7 +92,7 @@ export class Ring {
     return list;
   }
 
-  /** Like `preferenceList`, for rare requests for more nodes than there are replicas: the result is not cached. */
+  /** Like `preferenceList`, but uncached. Used for the rare lookups of more nodes than there are replicas. */
   clockwise(key: Key, count: number): readonly NodeId[] {
     return this.#buildPreferenceList(this.findArc(key), count);
   }
@@ -99,7 +104,7 @@ export class Ring {
     return list;
   }
 
-  /** The first node of each zone, until the list is long enough or every zone has one. */
+  /** Appends the first node clockwise from each zone, until `list` has `count` nodes or covers every zone. */
   #addFirstOfEachZone(arc: number, count: number, list: NodeId[]): void {
     const { byMember, count: zoneCount } = this.#zones;
     const usedZones: (number | undefined)[] = [];
@@ -113,6 +118,7 @@ export class Ring {
     }
   }
 
+  /** Appends the next distinct nodes clockwise until `list` has `count` nodes. */
   #addNextNodes(arc: number, count: number, list: NodeId[]): void {
     for (let token = arc; list.length < count; token += 1) {
       const owner = this.#ownerAt(token);
@@ -125,33 +131,39 @@ export class Ring {
     return owners[token < owners.length ? token : token - owners.length] as NodeId;
   }
 
-  /** The tokens of a ring with other members. Those of members that remain at the same seat are reused. */
+  /**
+   * Returns the tokens for a ring of `members`, reusing those of members whose zone and weight are unchanged.
+   */
   #tokensWith(members: RingMembers, tokensPerNode: number): Tokens {
     assert(tokensPerNode === this.#tokensPerNode, 'a ring keeps its number of tokens');
     if (this.hasMembers(members)) return this.#tokens;
-    const seats = new Map(Array.from(this.#members.ids, (id, row) => [id, this.#members.seats[row]]));
-    const isKept = (id: number, row: number): boolean => seats.get(id) === members.seats[row];
-    const kept = new Set(members.ids.filter(isKept));
+    const oldSeats = new Map(Array.from(this.#members.ids, (id, index) => [id, this.#members.seats[index]]));
+    const isUnchanged = (id: number, index: number): boolean => oldSeats.get(id) === members.seats[index];
+    const unchangedIds = new Set(members.ids.filter(isUnchanged));
     const newMembers = {
-      ids: members.ids.filter((id) => !kept.has(id)),
-      seats: members.seats.filter((_, row) => !kept.has(members.ids[row] as number)),
+      ids: members.ids.filter((id) => !unchangedIds.has(id)),
+      seats: members.seats.filter((_, index) => !unchangedIds.has(members.ids[index] as number)),
     };
-    return mergeTokens(this.#tokens, (owner) => kept.has(owner), placeTokens(newMembers, tokensPerNode));
+    return mergeTokens(
+      this.#tokens,
+      (owner) => unchangedIds.has(owner),
+      placeTokens(newMembers, tokensPerNode),
+    );
   }
 }
 
 interface Zones {
   readonly count: number;
-  /** Empty if all members are in one zone. */
+  /** The zone of each member. Empty if all members are in one zone. */
   readonly byMember: ReadonlyMap<number, number>;
 }
 
 function findZones({ ids, seats }: RingMembers): Zones {
   const count = new Set(seats.map(getZone)).size;
   if (count <= 1) return { count, byMember: new Map() };
-  return { count, byMember: new Map(Array.from(ids, (id, row) => [id, getZone(seats[row] as number)])) };
+  return { count, byMember: new Map(Array.from(ids, (id, index) => [id, getZone(seats[index] as number)])) };
 }
 
 function areEqual(a: Int32Array, b: Int32Array): boolean {
-  return a.length === b.length && a.every((word, row) => word === b[row]);
+  return a.length === b.length && a.every((value, index) => value === b[index]);
 }

@@ -5,8 +5,9 @@ import { tokenPosition } from './position.ts';
 import type { RingMembers } from './ring-members.ts';
 
 /**
- * All tokens of a ring, sorted by (position, identity), as columns: the node, and the two halves of the
- * position.
+ * The tokens (virtual nodes) of a consistent-hash ring as parallel arrays, sorted by position and then by
+ * owner. Token `i` belongs to node `owners[i]`, and its 64-bit position has the halves `high[i]` and
+ * `low[i]`.
  */
 export interface Tokens {
   readonly owners: Int32Array<ArrayBuffer>;
@@ -14,14 +15,14 @@ export interface Tokens {
   readonly low: Uint32Array;
 }
 
-/** Computes the tokens of these members: `perNode` for each unit of weight. */
+/** Computes the sorted tokens of `members`. Each member gets `perNode` tokens per unit of weight. */
 export function placeTokens({ ids, seats }: RingMembers, perNode: number): Tokens {
   const counts = seats.map((seat) => perNode * getWeight(seat));
   const tokens = allocateTokens(counts.reduce((sum, count) => sum + count, 0));
   let token = 0;
   ids.forEach((owner, row) => {
-    for (let nth = 0; nth < (counts[row] as number); nth += 1) {
-      const { high, low } = tokenPosition(owner as NodeId, nth);
+    for (let tokenIndex = 0; tokenIndex < (counts[row] as number); tokenIndex += 1) {
+      const { high, low } = tokenPosition(owner as NodeId, tokenIndex);
       tokens.owners[token] = owner;
       tokens.high[token] = high;
       tokens.low[token] = low;
@@ -31,30 +32,38 @@ export function placeTokens({ ids, seats }: RingMembers, perNode: number): Token
   return sortTokens(tokens);
 }
 
-/** Merges the tokens of remaining nodes with fresh ones, in order, in one pass over both. */
-export function mergeTokens(old: Tokens, keeps: (owner: number) => boolean, fresh: Tokens): Tokens {
-  const maxCount = old.owners.length + fresh.owners.length;
+/** Merges two sorted token lists in one pass, dropping the old tokens whose owner fails `keepsOwner`. */
+export function mergeTokens(
+  oldTokens: Tokens,
+  keepsOwner: (owner: number) => boolean,
+  newTokens: Tokens,
+): Tokens {
+  const maxCount = oldTokens.owners.length + newTokens.owners.length;
   const merged = allocateTokens(maxCount);
   let count = 0;
-  const take = (from: Tokens, token: number): void => {
-    merged.owners[count] = from.owners[token] as number;
-    merged.high[count] = from.high[token] as number;
-    merged.low[count] = from.low[token] as number;
+  const append = (source: Tokens, token: number): void => {
+    merged.owners[count] = source.owners[token] as number;
+    merged.high[count] = source.high[token] as number;
+    merged.low[count] = source.low[token] as number;
     count += 1;
   };
-  let freshToken = 0;
-  for (let token = 0; token < old.owners.length; token += 1) {
-    if (!keeps(old.owners[token] as number)) continue;
-    for (; freshToken < fresh.owners.length && isBefore(fresh, freshToken, old, token); freshToken += 1)
-      take(fresh, freshToken);
-    take(old, token);
+  let newToken = 0;
+  for (let token = 0; token < oldTokens.owners.length; token += 1) {
+    if (!keepsOwner(oldTokens.owners[token] as number)) continue;
+    for (
+      ;
+      newToken < newTokens.owners.length && isBefore(newTokens, newToken, oldTokens, token);
+      newToken += 1
+    )
+      append(newTokens, newToken);
+    append(oldTokens, token);
   }
-  for (; freshToken < fresh.owners.length; freshToken += 1) take(fresh, freshToken);
+  for (; newToken < newTokens.owners.length; newToken += 1) append(newTokens, newToken);
   const { owners, high, low } = merged;
   return { owners: owners.slice(0, count), high: high.slice(0, count), low: low.slice(0, count) };
 }
 
-/** The first token at or after a position, or the number of tokens if there is none. */
+/** Returns the index of the first token at or after `position`, or the token count if there is none. */
 export function findTokenAtOrAfter({ high, low }: Tokens, position: RingPosition): number {
   let firstToken = 0;
   let endToken = high.length;
@@ -69,18 +78,18 @@ export function findTokenAtOrAfter({ high, low }: Tokens, position: RingPosition
 }
 
 const DIGIT_BITS = 8;
-const DIGITS = 1 << DIGIT_BITS;
-/** Below this number, insertion sort alone is faster than counting sort. */
-const MIN_COUNTING_SORT = 64;
+const RADIX = 1 << DIGIT_BITS;
+/** Below this many tokens, insertion sort alone is faster than the radix sort. */
+const MIN_RADIX_SORT_LENGTH = 64;
 
 /**
- * Sorts by the upper half of the position with one counting sort for each digit, from the lowest one up. The
- * insertion sort afterwards makes the order exact, and has hardly anything to move.
+ * Returns the tokens sorted. An LSD radix sort orders them by the upper half of the position, and an
+ * insertion sort then settles the rare ties.
  */
 function sortTokens(tokens: Tokens): Tokens {
   const { owners, high, low } = tokens;
   let order = owners.map((_, row) => row);
-  for (let shift = 0; shift < 32 && order.length >= MIN_COUNTING_SORT; shift += DIGIT_BITS)
+  for (let shift = 0; shift < 32 && order.length >= MIN_RADIX_SORT_LENGTH; shift += DIGIT_BITS)
     order = sortByDigit(order, high, shift);
   for (let index = 1; index < order.length; index += 1) {
     const row = order[index] as number;
@@ -89,31 +98,37 @@ function sortTokens(tokens: Tokens): Tokens {
       order[target] = order[target - 1] as number;
     order[target] = row;
   }
-  const inOrder = allocateTokens(order.length);
-  order.forEach((row, place) => {
-    inOrder.owners[place] = owners[row] as number;
-    inOrder.high[place] = high[row] as number;
-    inOrder.low[place] = low[row] as number;
+  const sorted = allocateTokens(order.length);
+  order.forEach((row, index) => {
+    sorted.owners[index] = owners[row] as number;
+    sorted.high[index] = high[row] as number;
+    sorted.low[index] = low[row] as number;
   });
-  return inOrder;
+  return sorted;
 }
 
-/** A stable counting sort of rows by one digit. */
+/**
+ * One radix sort pass: stably sorts the indexes in `rows` by the byte of `sortKeys[row]` at bit offset
+ * `shift`.
+ */
 function sortByDigit(
   rows: Int32Array<ArrayBuffer>,
-  words: Uint32Array,
+  sortKeys: Uint32Array,
   shift: number,
 ): Int32Array<ArrayBuffer> {
-  const ends = new Int32Array(DIGITS);
-  for (const word of words) ends[(word >>> shift) % DIGITS] = (ends[(word >>> shift) % DIGITS] as number) + 1;
-  for (let digit = 1; digit < DIGITS; digit += 1)
-    ends[digit] = (ends[digit] as number) + (ends[digit - 1] as number);
+  const bucketEnds = new Int32Array(RADIX);
+  for (const sortKey of sortKeys) {
+    const digit = (sortKey >>> shift) % RADIX;
+    bucketEnds[digit] = (bucketEnds[digit] as number) + 1;
+  }
+  for (let digit = 1; digit < RADIX; digit += 1)
+    bucketEnds[digit] = (bucketEnds[digit] as number) + (bucketEnds[digit - 1] as number);
   const order = new Int32Array(rows.length);
   for (let index = rows.length - 1; index >= 0; index -= 1) {
     const row = rows[index] as number;
-    const digit = ((words[row] as number) >>> shift) % DIGITS;
-    const target = (ends[digit] as number) - 1;
-    ends[digit] = target;
+    const digit = ((sortKeys[row] as number) >>> shift) % RADIX;
+    const target = (bucketEnds[digit] as number) - 1;
+    bucketEnds[digit] = target;
     order[target] = row;
   }
   return order;
@@ -123,6 +138,7 @@ function allocateTokens(length: number) {
   return { owners: new Int32Array(length), high: new Uint32Array(length), low: new Uint32Array(length) };
 }
 
+/** Returns whether token `i` of `a` sorts before token `j` of `b`. */
 function isBefore(a: Tokens, i: number, b: Tokens, j: number): boolean {
   const order = (a.high[i] as number) - (b.high[j] as number) || (a.low[i] as number) - (b.low[j] as number);
   return order < 0 || (order === 0 && (a.owners[i] as number) < (b.owners[j] as number));

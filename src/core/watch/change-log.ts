@@ -5,17 +5,18 @@ interface Change {
   readonly key: Key;
 }
 
-/** Stale entries are removed when there are this many more of them than current ones. */
-const MAX_STALE = 64;
+/** The log is compacted when stale entries outnumber current ones by this many. */
+const STALE_SLACK = 64;
 
 /**
- * The order in which the records of one replica changed. Each key is listed only at its latest change, so the
- * log is as long as there are keys. It is kept in memory and starts over in each incarnation.
- * Source: Apache CouchDB, the by-sequence index behind `_changes`.
+ * Numbers the changes to a replica's records, so that a watch can ask which keys have changed since a given
+ * number. Only the latest change of each key counts, so the size is proportional to the number of keys. The
+ * log is kept in memory, and the numbers restart when the node does.
+ * Source: Apache CouchDB's by-sequence index, which backs `_changes`.
  */
 export class ChangeLog {
-  readonly #latest = new Map<Key, number>();
-  /** In ascending order. An entry that is not the latest one of its key is stale. */
+  readonly #latestNumberByKey = new Map<Key, number>();
+  /** Sorted by number. Entries that are not the latest for their key are stale, and are removed lazily. */
   #changes: Change[] = [];
   #lastNumber = 0;
 
@@ -31,20 +32,20 @@ export class ChangeLog {
 
   add(key: Key): void {
     this.#lastNumber += 1;
-    this.#latest.set(key, this.#lastNumber);
+    this.#latestNumberByKey.set(key, this.#lastNumber);
     this.#changes.push({ number: this.#lastNumber, key });
-    if (this.#changes.length > 2 * this.#latest.size + MAX_STALE)
+    if (this.#changes.length > 2 * this.#latestNumberByKey.size + STALE_SLACK)
       this.#changes = this.#changes.filter((change) => this.#isLatest(change));
   }
 
-  /** The record was dropped, so there is nothing to report. */
+  /** Forgets a key whose record was dropped. */
   remove(key: Key): void {
-    this.#latest.delete(key);
+    this.#latestNumberByKey.delete(key);
   }
 
   /**
-   * The first `limit` selected keys that changed after the change `after`, and the number up to which the list is
-   * complete.
+   * Returns up to `limit` selected keys that changed after change number `after`, and the change number up to
+   * which the result is complete.
    */
   changedSince(
     after: number,
@@ -62,10 +63,10 @@ export class ChangeLog {
   }
 
   #isLatest({ number, key }: Change): boolean {
-    return this.#latest.get(key) === number;
+    return this.#latestNumberByKey.get(key) === number;
   }
 
-  /** The first entry with a higher number, by binary search. */
+  /** Returns the index of the first entry whose number is above `after`. */
   #findFirstAfter(after: number): number {
     let low = 0;
     let high = this.#changes.length;

@@ -9,27 +9,28 @@ import { isSelected } from './watch-event.ts';
 
 type Follow = Extract<Message, { readonly kind: 'follow' }>;
 
+/** A `follow` request that is waiting for a change. */
 interface Follower {
   readonly from: NodeId;
   readonly request: Follow;
-  /** There is no selected change up to this number. */
+  /** No selected key has changed between `request.after` and this change number. */
   searchedUpTo: number;
   readonly expiresAt: Tick;
 }
 
-/** A request expires after this many intervals, unless it is repeated. */
+/** A waiting request expires after this many watch intervals, unless it is resent. */
 const MAX_MISSED_INTERVALS = 3;
 
 /**
- * The source side of watches (long polling): reports changes of this replica to the watches that follow it, as soon as
- * there are any. Each request gets one reply, so a follower that is slow to ask again costs nothing.
+ * The replica side of watches. A `Watch` long-polls each member with `follow`, and this class replies as soon
+ * as a selected key has changed. Each request gets one reply, so a slow watcher causes no backlog.
  */
 export class Followers {
   readonly #incarnation: number;
   readonly #settings: Settings;
   readonly #store: RecordStore;
-  readonly #waiting = new Map<string, Follower>();
-  /** Created with the first request. */
+  readonly #waitingFollowers = new Map<string, Follower>();
+  /** Created lazily, so that nodes without watches pay nothing. */
   #changes: ChangeLog | undefined;
 
   constructor(options: {
@@ -42,42 +43,48 @@ export class Followers {
     this.#store = options.store;
   }
 
+  /**
+   * Handles a `follow` request: replies now if there is anything to report, and otherwise holds the request.
+   */
   follow(from: NodeId, message: Follow, now: Tick, effects: Effects): void {
-    const isPresentIncarnation = message.incarnation === this.#incarnation;
-    // Change numbers of another incarnation mean nothing here. A watch that only wants later changes starts at
-    // the end of the log.
-    const after = isPresentIncarnation ? message.after : message.limit === 0 ? this.#changeLog.lastNumber : 0;
+    const isCurrentIncarnation = message.incarnation === this.#incarnation;
+    let { after } = message;
+    // Change numbers from another incarnation are meaningless. Start over, or at the end of the log if the watch
+    // only wants future changes (limit 0).
+    if (!isCurrentIncarnation) after = message.limit === 0 ? this.#changeLog.lastNumber : 0;
     const request: Follow = { ...message, after };
     const expiresAt = (now + MAX_MISSED_INTERVALS * this.#settings.watchIntervalTicks) as Tick;
     const follower: Follower = { from, request, searchedUpTo: after, expiresAt };
-    this.#waiting.delete(followerKey(from, message));
-    if (!this.#replyIfChanged(follower, !isPresentIncarnation || after < this.#changeLog.lastNumber, effects))
-      this.#waiting.set(followerKey(from, message), follower);
+    this.#waitingFollowers.delete(followerKey(from, message));
+    const replyIfEmpty = !isCurrentIncarnation || after < this.#changeLog.lastNumber;
+    if (!this.#replyIfChanged(follower, effects, { replyIfEmpty }))
+      this.#waitingFollowers.set(followerKey(from, message), follower);
   }
 
-  /** Replies to waiting followers after records have become durable. */
+  /** Called when records have become durable. Replies to the waiting requests that they match. */
   notify(now: Tick, effects: Effects): void {
-    if (this.#waiting.size === 0) return;
-    for (const [followerName, follower] of [...this.#waiting])
-      if (follower.expiresAt < now || this.#replyIfChanged(follower, false, effects))
-        this.#waiting.delete(followerName);
+    if (this.#waitingFollowers.size === 0) return;
+    for (const [key, follower] of [...this.#waitingFollowers])
+      if (follower.expiresAt < now || this.#replyIfChanged(follower, effects, { replyIfEmpty: false }))
+        this.#waitingFollowers.delete(key);
   }
 
-  /**
-   * @param repliesWithoutChange whether to reply if nothing has changed
-   * @returns whether it has replied
-   */
-  #replyIfChanged(follower: Follower, repliesWithoutChange: boolean, effects: Effects): boolean {
+  /** Replies if a selected key has changed, or regardless with `replyIfEmpty`. Returns whether it replied. */
+  #replyIfChanged(
+    follower: Follower,
+    effects: Effects,
+    { replyIfEmpty }: { readonly replyIfEmpty: boolean },
+  ): boolean {
     const { from, request } = follower;
     const { watch, after, selection, limit } = request;
-    const found = this.#changeLog.changedSince(
+    const changes = this.#changeLog.changedSince(
       follower.searchedUpTo,
       (key) => isSelected(key, selection),
       limit,
     );
-    follower.searchedUpTo = found.upTo;
-    if (found.keys.length === 0 && !repliesWithoutChange) return false;
-    const changed = found.keys.flatMap((key) => {
+    follower.searchedUpTo = changes.upTo;
+    if (changes.keys.length === 0 && !replyIfEmpty) return false;
+    const changed = changes.keys.flatMap((key) => {
       const record = this.#store.get(key);
       return record === undefined ? [] : [{ key, version: record.version }];
     });
@@ -86,7 +93,7 @@ export class Followers {
       watch,
       incarnation: this.#incarnation,
       after,
-      upTo: found.upTo,
+      upTo: changes.upTo,
       changed,
     });
     return true;

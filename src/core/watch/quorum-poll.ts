@@ -4,83 +4,87 @@ import type { KeyQuorum } from '../replication/key-quorum.ts';
 import { compareVersion } from '../version.ts';
 
 interface KeyPoll {
-  readonly quorumOfKey: KeyQuorum;
-  /** The record of each replica that has replied; undefined if it has none. */
+  readonly keyQuorum: KeyQuorum;
+  /** The record from each replica that has replied, or undefined if the replica has none. */
   readonly replies: Map<NodeId, StoredRecord | undefined>;
 }
 
-/** The record of a key that a quorum holds; undefined if it holds none. */
+/** A key's record on which a quorum agrees. `record` is undefined if the quorum has none. */
 export interface ConfirmedRecord {
   readonly key: Key;
   readonly record: StoredRecord | undefined;
 }
 
 /**
- * Asks the replicas of several keys for their durable records. A version that a whole quorum holds is
- * confirmed: it cannot disappear or be followed by an older one, because every later quorum overlaps with this
- * one and replicas never go back to older versions.
+ * Tallies the replicas' durable records for a set of keys, until a quorum agrees on each. Used by watches and
+ * caches. A version that a quorum stores is confirmed: no later quorum can return an older one, because
+ * quorums overlap and replicas never go back.
  */
 export class QuorumPoll {
+  /** Identifies the poll in messages. */
   readonly number: number;
-  readonly #unconfirmed: Map<Key, KeyPoll>;
+  readonly #openPolls: Map<Key, KeyPoll>;
 
   constructor(number: number, keys: Iterable<Key>, findQuorum: (key: Key) => KeyQuorum) {
     this.number = number;
-    this.#unconfirmed = new Map(
-      Array.from(keys, (key) => [key, { quorumOfKey: findQuorum(key), replies: new Map() }]),
+    this.#openPolls = new Map(
+      Array.from(keys, (key) => [key, { keyQuorum: findQuorum(key), replies: new Map() }]),
     );
   }
 
-  /** Keys without a confirmed version. */
-  get unconfirmed(): Iterable<Key> {
-    return this.#unconfirmed.keys();
+  /** The keys that have no confirmed version yet. */
+  get unconfirmedKeys(): Iterable<Key> {
+    return this.#openPolls.keys();
   }
 
-  /** Whether all replicas have replied, except suspected ones. */
+  /**
+   * Returns whether no more replies are expected for the unconfirmed keys. Suspected replicas are not
+   * awaited.
+   */
   isOver(isSuspected: (replica: NodeId) => boolean): boolean {
-    for (const { quorumOfKey, replies } of this.#unconfirmed.values())
-      if (quorumOfKey.replicas.some((replica) => !replies.has(replica) && !isSuspected(replica)))
-        return false;
+    for (const { keyQuorum, replies } of this.#openPolls.values())
+      if (keyQuorum.replicas.some((replica) => !replies.has(replica) && !isSuspected(replica))) return false;
     return true;
   }
 
-  /** The keys to request from each replica. */
+  /** Returns the keys to request from each replica. */
   requests(): ReadonlyMap<NodeId, readonly Key[]> {
     const requests = new Map<NodeId, Key[]>();
-    for (const [key, { quorumOfKey }] of this.#unconfirmed)
-      for (const replica of quorumOfKey.replicas)
+    for (const [key, { keyQuorum }] of this.#openPolls)
+      for (const replica of keyQuorum.replicas)
         requests.set(replica, [...(requests.get(replica) ?? []), key]);
     return requests;
   }
 
   /**
-   * @param absentKeys keys of which the replica holds no record; it cannot tell about keys that are in neither
-   * list
-   * @returns the versions that this reply confirms
+   * Counts a replica's reply, and returns the records that it confirms.
+   * @param absentKeys the keys for which the replica has no record. A key in neither list is not counted.
    */
   addReply(
     from: NodeId,
     records: readonly StoredRecord[],
     absentKeys: readonly Key[],
   ): readonly ConfirmedRecord[] {
-    const reported: readonly ConfirmedRecord[] = [
+    const reportedRecords: readonly ConfirmedRecord[] = [
       ...records.map((record) => ({ key: record.key, record })),
       ...absentKeys.map((key) => ({ key, record: undefined })),
     ];
-    const confirmed: ConfirmedRecord[] = [];
-    for (const { key, record } of reported) {
-      const poll = this.#unconfirmed.get(key);
+    const confirmedRecords: ConfirmedRecord[] = [];
+    for (const { key, record } of reportedRecords) {
+      const poll = this.#openPolls.get(key);
       if (poll === undefined) continue;
       poll.replies.set(from, record);
-      const agreeing = [...poll.replies].filter(([, held]) => isSame(held, record)).map(([node]) => node);
-      if (!poll.quorumOfKey.isReachedBy(agreeing)) continue;
-      this.#unconfirmed.delete(key);
-      confirmed.push({ key, record });
+      const agreeingReplicas = [...poll.replies]
+        .filter(([, otherRecord]) => haveSameVersion(otherRecord, record))
+        .map(([node]) => node);
+      if (!poll.keyQuorum.isReachedBy(agreeingReplicas)) continue;
+      this.#openPolls.delete(key);
+      confirmedRecords.push({ key, record });
     }
-    return confirmed;
+    return confirmedRecords;
   }
 }
 
-function isSame(a: StoredRecord | undefined, b: StoredRecord | undefined): boolean {
+function haveSameVersion(a: StoredRecord | undefined, b: StoredRecord | undefined): boolean {
   return a === undefined || b === undefined ? a === b : compareVersion(a.version, b.version) === 0;
 }

@@ -1,16 +1,16 @@
 import type { Key, NodeId } from '../ids.ts';
 import type { Version } from '../version.ts';
 
-/** The keys to watch: all with the prefix, or only the key that equals it. */
+/** The keys that a watch covers: all keys that start with `prefix`. */
 export interface Selection {
   readonly prefix: string;
-  /** Only the key that equals `prefix`. */
+  /** If set, only the key that equals `prefix`. */
   readonly isSingleKey?: true;
 }
 
 /**
- * How far the changes of each member have been reported. Each member numbers its own changes, anew in each
- * incarnation.
+ * A resume point for a watch: how far each member's changes have been reported. Each member numbers its own
+ * changes, starting over at every boot (incarnation).
  */
 export type WatchPosition = readonly MemberPosition[];
 
@@ -18,25 +18,25 @@ interface MemberPosition extends ChangeCursor {
   readonly member: NodeId;
 }
 
-/** A position in the changes of one incarnation of a member; incarnation 0 if none is known. */
+/** A position in one member's change log. `incarnation` is 0 if nothing has been received from the member. */
 export interface ChangeCursor {
   readonly incarnation: number;
-  /** All changes up to this number have been reported, and none after it. */
+  /** The number of the last change covered. */
   readonly upTo: number;
 }
 
 /** An event that a watch sends to its client. */
 export type WatchEvent =
-  /** A quorum of the key's replicas holds this record. */
+  /** A key has changed, and a quorum of its replicas stores this version. */
   | {
       readonly kind: 'changed';
       readonly key: Key;
       /** null if the key was deleted. */
       readonly value: string | null;
-      /** Undefined if a quorum holds nothing of the key, not even a tombstone. */
+      /** Undefined if the quorum has no record of the key, not even a tombstone. */
       readonly version: Version | undefined;
     }
-  /** Everything up to this position has been reported. A later watch can continue from here. */
+  /** All changes up to `position` have been reported. A later watch can resume from there. */
   | { readonly kind: 'reached'; readonly position: WatchPosition };
 
 export function isSelected(key: Key, { prefix, isSingleKey }: Selection): boolean {

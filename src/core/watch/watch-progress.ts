@@ -5,13 +5,12 @@ import type { WatchPosition } from './watch-event.ts';
 
 interface ReportedVersion {
   readonly version: Version;
-  /** Whether a deletion was reported. */
   readonly isDeletion: boolean;
 }
 
 /**
- * The versions that a watch has reported, for a limited number of keys. The least recently reported keys are
- * forgotten.
+ * The last version that a `Watch` has reported for each key, used to suppress duplicate events. Beyond
+ * `capacity` keys, the least recently reported key is forgotten.
  */
 export class ReportedVersions {
   readonly #capacity: number;
@@ -22,12 +21,12 @@ export class ReportedVersions {
     for (const { key, version } of alreadyReported) this.add(key, version);
   }
 
-  /** Whether the last report about the key was a value. */
+  /** Returns whether the last event for the key was a value rather than a deletion. */
   hasValue(key: Key): boolean {
     return this.#versions.get(key)?.isDeletion === false;
   }
 
-  /** Whether this version or a newer one was reported. */
+  /** Returns whether this version or a newer one has been reported. */
   has(key: Key, version: Version): boolean {
     const reported = this.#versions.get(key);
     return reported !== undefined && compareVersion(reported.version, version) >= 0;
@@ -37,39 +36,39 @@ export class ReportedVersions {
     this.#versions.delete(key);
     this.#versions.set(key, { version, isDeletion });
     if (this.#versions.size <= this.#capacity) return;
-    for (const oldest of this.#versions.keys()) {
-      this.#versions.delete(oldest);
-      return;
-    }
+    const [oldestKey] = this.#versions.keys();
+    if (oldestKey !== undefined) this.#versions.delete(oldestKey);
   }
 
-  /** Adds what another watch has reported. */
+  /** Merges in the versions that another watch has reported. */
   addAll(other: ReportedVersions): void {
     for (const [key, { version, isDeletion }] of other.#versions)
       if (!this.has(key, version)) this.add(key, version, isDeletion);
   }
 
-  /** Forgets a key whose reported record does not exist any more. */
+  /** Forgets a key that no longer has a record. */
   delete(key: Key): void {
     this.#versions.delete(key);
   }
 }
 
-/** A position that is reached when all keys that changed before it have been reported. */
+/**
+ * A watch position that can be sent to the client once all keys that changed before it have been reported.
+ */
 export class Checkpoint {
   readonly position: WatchPosition;
-  readonly #unreported: Set<Key>;
+  readonly #unreportedKeys: Set<Key>;
 
-  constructor(position: WatchPosition, unreported: Iterable<Key>) {
+  constructor(position: WatchPosition, unreportedKeys: Iterable<Key>) {
     this.position = position;
-    this.#unreported = new Set(unreported);
+    this.#unreportedKeys = new Set(unreportedKeys);
   }
 
   markReported(key: Key): void {
-    this.#unreported.delete(key);
+    this.#unreportedKeys.delete(key);
   }
 
   get isReached(): boolean {
-    return this.#unreported.size === 0;
+    return this.#unreportedKeys.size === 0;
   }
 }

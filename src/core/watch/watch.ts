@@ -13,68 +13,74 @@ import type { ChangeCursor, Selection, WatchPosition } from './watch-event.ts';
 import { Checkpoint, ReportedVersions } from './watch-progress.ts';
 
 /**
- * Maximum of changed keys in one reply, and of changed keys that may wait here before members are asked for
- * more.
+ * The maximum number of keys per `follow` reply. Also the backlog at which the watch stops asking for more.
  */
 const MAX_CHANGED_KEYS = 64;
-/** Maximum of keys in one poll. */
+/** The maximum number of keys per quorum poll. */
 const MAX_POLLED_KEYS = 16;
 /**
- * A watch without changes reports its position this often: positions expire with the deletions that members
- * remember, after `hintLifeTicks`.
+ * How often an idle watch reports its position. An old position becomes unusable once the members have purged
+ * their tombstones, after `hintLifeTicks`.
  */
 const REPORT_INTERVAL_TICKS = 600_000;
 const NO_CHANGES_YET: ChangeCursor = { incarnation: 0, upTo: 0 };
 
-/** The request of a client for a watch. */
+/** A client's request to watch keys. */
 export interface WatchOptions {
-  /** Number of the watch at this node; no request has the same one. */
+  /** The ID of the watch. Shares its number space with the node's request IDs. */
   readonly watch: RequestId;
   readonly selection: Selection;
   /** How many events may be sent before the client asks for more. */
   readonly credit: number;
-  /** The position that an earlier watch of the same selection reached, at any node. Absent: report all keys. */
+  /**
+   * Resumes from a position that an earlier watch with the same selection reached, on any node. If absent,
+   * all existing keys are reported.
+   */
   readonly after?: WatchPosition;
-  /** Report only changes after the first `reached` event, not the present records. */
+  /** Skips the existing records, and reports only changes after the first `reached` event. */
   readonly fromNow?: true;
   /**
-   * Versions that the client knows: these and older ones are not reported. Only the first `watchMemoryKeys`
-   * entries count.
+   * Versions that the client already has. These and older ones are not reported. At most `watchMemoryKeys`
+   * entries are remembered.
    */
   readonly known?: readonly KeyVersion[];
 }
 
 /**
- * One watch at its coordinator. Members report which keys have changed, and a poll of the replicas finds the
- * version that a quorum holds. A poll begins only when the client accepts more events. Until then only keys are
- * kept, each once, so a key that changes often costs no more, and its intermediate versions are skipped.
+ * The coordinator side of one watch, which streams changes of the selected keys to a client.
+ *
+ * 1. Long-poll every member for the keys that have changed there (`follow`, answered by `Followers`).
+ * 2. When the client has credit for more events, ask the replicas of those keys for their records (`peek`).
+ * 3. Deliver a version once a quorum agrees on it. Keys without agreement are polled again later.
+ * 4. Deliver a `reached` position once all earlier changes have been delivered, so that the client can
+ * resume.
+ *
+ * Only keys are queued, so a slow client skips intermediate versions but never misses a key.
+ * Invariant: every delivered version is durable on a quorum, so no older version can follow it.
  */
 export class Watch {
   readonly #options: WatchOptions;
   readonly #settings: Settings;
   readonly #view: RingView;
-  readonly #reported: ReportedVersions;
-  /** How far the changes of each member are known. */
+  readonly #reportedVersions: ReportedVersions;
+  /** How far each member's change log has been read. */
   readonly #cursors: Map<NodeId, ChangeCursor>;
-  /** Members to ask for more changes as soon as there is room. */
+  /** The members to send `follow` to as soon as the backlog has room. */
   readonly #membersToFollow = new Set<NodeId>();
-  /** Changed keys that wait for a poll. */
+  /** The changed keys that are waiting to be polled. */
   readonly #changedKeys = new Set<Key>();
-  /** Keys whose poll had no result. They are polled again in the next interval. */
+  /** The keys whose last poll found no quorum. They are polled again in the next interval. */
   readonly #unconfirmedKeys = new Set<Key>();
-  /** The oldest reported change of each key since its last confirmed version. */
-  readonly #oldestChange = new Map<Key, Version>();
+  /** For each key, the oldest version that a member has announced since the key was last confirmed. */
+  readonly #oldestChangeByKey = new Map<Key, Version>();
   #poll: QuorumPoll | undefined;
   #pollCount = 0;
-  /** How many more events the client accepts. */
+  /** The number of events that the client is still ready to receive. */
   #credit: number;
-  /**
-   * While this is set, members are only asked for the present end of their changes, because the client does not
-   * want earlier ones.
-   */
+  /** True during the start of a `fromNow` watch, while members are only asked where their change logs end. */
   #isStartingNow: boolean;
   #checkpoint: Checkpoint | undefined;
-  /** Whether to report a position again: a change was received since the last one, or that was too long ago. */
+  /** Whether a new position is due, because a change has arrived or `REPORT_INTERVAL_TICKS` have passed. */
   #needsCheckpoint = false;
   #ticksSinceCheckpoint = 0;
 
@@ -84,7 +90,7 @@ export class Watch {
     this.#view = parts.view;
     this.#credit = options.credit;
     this.#isStartingNow = options.fromNow === true;
-    this.#reported = new ReportedVersions(parts.settings.watchMemoryKeys, options.known ?? []);
+    this.#reportedVersions = new ReportedVersions(parts.settings.watchMemoryKeys, options.known ?? []);
     this.#cursors = new Map((options.after ?? []).map(({ member, ...cursor }) => [member, cursor]));
   }
 
@@ -103,28 +109,29 @@ export class Watch {
     this.#advance(effects);
   }
 
-  /** The client accepts this many more events. */
+  /** Allows `more` additional events to be delivered. */
   addCredit(more: number, effects: Effects): void {
     this.#credit += more;
     this.#advance(effects);
   }
 
-  /** A member reports which keys have changed. */
+  /** Handles a member's list of changed keys. */
   followed(from: NodeId, message: Extract<Message, { kind: 'followed' }>, effects: Effects): void {
     const { incarnation, after, upTo, changed } = message;
     const cursor = this.#getCursor(from);
-    // Other replies belong to an earlier request or an earlier incarnation.
-    const isNext =
+    // Ignore duplicate and outdated replies, which do not continue from the cursor.
+    const continuesCursor =
       incarnation === cursor.incarnation
         ? after === cursor.upTo
         : incarnation > cursor.incarnation && (after === 0 || this.#isStartingNow);
-    if (!isNext) return;
+    if (!continuesCursor) return;
     this.#cursors.set(from, { incarnation, upTo });
     for (const { key, version } of changed) {
       this.#needsCheckpoint = true;
-      if (this.#reported.has(key, version)) continue;
-      const oldest = this.#oldestChange.get(key);
-      if (oldest === undefined || compareVersion(version, oldest) < 0) this.#oldestChange.set(key, version);
+      if (this.#reportedVersions.has(key, version)) continue;
+      const oldestChange = this.#oldestChangeByKey.get(key);
+      if (oldestChange === undefined || compareVersion(version, oldestChange) < 0)
+        this.#oldestChangeByKey.set(key, version);
       this.#changedKeys.add(key);
       this.#unconfirmedKeys.delete(key);
     }
@@ -132,18 +139,18 @@ export class Watch {
     this.#advance(effects);
   }
 
-  /** A replica replies to a poll with its records. */
+  /** Handles a replica's reply to the current poll. */
   peeked(from: NodeId, message: Extract<Message, { kind: 'peeked' }>, effects: Effects): void {
     if (message.poll !== this.#poll?.number) return;
-    for (const confirmed of this.#poll.addReply(from, message.records, message.absentKeys))
-      this.#report(confirmed, effects);
+    for (const confirmedRecord of this.#poll.addReply(from, message.records, message.absentKeys))
+      this.#deliverRecord(confirmedRecord, effects);
     if (!this.#poll.isOver((replica) => this.#view.isSuspected(replica))) return;
     this.#endPoll();
     this.#advance(effects);
   }
 
-  /** Asks members for changes while there is room for more keys. */
-  #follow(effects: Effects): void {
+  /** Sends `follow` requests while the backlog has room. */
+  #sendFollowRequests(effects: Effects): void {
     const { watch, selection } = this.#options;
     for (const member of this.#membersToFollow) {
       if (this.#changedKeys.size + this.#unconfirmedKeys.size >= MAX_CHANGED_KEYS) return;
@@ -159,52 +166,53 @@ export class Watch {
   }
 
   #endPoll(): void {
-    for (const key of this.#poll?.unconfirmed ?? []) this.#unconfirmedKeys.add(key);
+    for (const key of this.#poll?.unconfirmedKeys ?? []) this.#unconfirmedKeys.add(key);
     this.#poll = undefined;
   }
 
-  /** Reports a confirmed version if it is news to the client. */
-  #report({ key, record }: ConfirmedRecord, effects: Effects): void {
+  /** Delivers a confirmed record, unless the client does not need it. */
+  #deliverRecord({ key, record }: ConfirmedRecord, effects: Effects): void {
     const version = record?.version;
-    const isNews = this.#isNews(key, version);
+    const shouldDeliver = this.#shouldDeliver(key, version);
     this.#unconfirmedKeys.delete(key);
     if (!this.#changedKeys.has(key)) {
-      this.#oldestChange.delete(key);
+      this.#oldestChangeByKey.delete(key);
       this.#checkpoint?.markReported(key);
     }
-    if (!isNews) return;
-    if (version === undefined) this.#reported.delete(key);
-    else this.#reported.add(key, version, record?.value === null);
+    if (!shouldDeliver) return;
+    if (version === undefined) this.#reportedVersions.delete(key);
+    else this.#reportedVersions.add(key, version, record?.value === null);
     this.#credit -= 1;
     const value = record?.value ?? null;
     effects.deliver(this.#options.watch, { kind: 'changed', key, value, version });
   }
 
   /**
-   * Whether the client needs to know of a confirmed version.
+   * Returns whether to deliver a confirmed version.
    *
-   * A confirmed version that is older than every reported change was there before the change, which has not reached a
-   * quorum yet. The replica that completes the quorum reports the key again. The same holds if a quorum has nothing,
-   * unless the client knows of a value that is gone.
+   * A version older than every announced change is skipped: the change has not reached a quorum yet, and the
+   * replica that completes the quorum will announce the key again. A missing record is delivered only if the
+   * client last saw a value.
    */
-  #isNews(key: Key, version: Version | undefined): boolean {
-    if (version === undefined) return this.#reported.hasValue(key);
-    const oldest = this.#oldestChange.get(key);
+  #shouldDeliver(key: Key, version: Version | undefined): boolean {
+    if (version === undefined) return this.#reportedVersions.hasValue(key);
+    const oldestChange = this.#oldestChangeByKey.get(key);
     return (
-      !this.#reported.has(key, version) && (oldest === undefined || compareVersion(version, oldest) >= 0)
+      !this.#reportedVersions.has(key, version) &&
+      (oldestChange === undefined || compareVersion(version, oldestChange) >= 0)
     );
   }
 
   #advance(effects: Effects): void {
     this.#beginPoll(effects);
-    this.#follow(effects);
+    this.#sendFollowRequests(effects);
     if (this.#isStartingNow) this.#updateIsStartingNow();
-    if (!this.#isStartingNow) this.#reportPosition(effects);
+    if (!this.#isStartingNow) this.#deliverPosition(effects);
   }
 
   /**
-   * Ends the start once all members have reported the end of their changes. Suspected members are not waited for;
-   * they are asked for all of their changes when they return.
+   * Ends the start of a `fromNow` watch once all members have reported where their logs end. Suspected
+   * members are not awaited; they are asked for all of their changes when they return.
    */
   #updateIsStartingNow(): void {
     const isMissing = (member: NodeId) => !this.#cursors.has(member) && !this.#view.isSuspected(member);
@@ -212,7 +220,7 @@ export class Watch {
     this.#needsCheckpoint = true;
   }
 
-  /** Only one poll runs at a time, with no more keys than the client accepts events. */
+  /** Starts a poll unless one is running. It covers at most as many keys as the client has credit for. */
   #beginPoll(effects: Effects): void {
     if (this.#poll !== undefined || this.#changedKeys.size === 0 || this.#credit === 0) return;
     const keys = [...this.#changedKeys].slice(0, Math.min(this.#credit, MAX_POLLED_KEYS));
@@ -224,8 +232,8 @@ export class Watch {
       effects.send(replica, { kind: 'peek', watch, poll: this.#pollCount, keys: requestedKeys });
   }
 
-  /** Sends the position of a checkpoint that is reached, and begins the next one. */
-  #reportPosition(effects: Effects): void {
+  /** Delivers the current checkpoint if it has been reached, and starts a new one if due. */
+  #deliverPosition(effects: Effects): void {
     if (this.#checkpoint?.isReached === true) {
       const { position } = this.#checkpoint;
       effects.deliver(this.#options.watch, { kind: 'reached', position });
@@ -237,10 +245,10 @@ export class Watch {
     const unreportedKeys = [
       ...this.#changedKeys,
       ...this.#unconfirmedKeys,
-      ...(this.#poll?.unconfirmed ?? []),
+      ...(this.#poll?.unconfirmedKeys ?? []),
     ];
     this.#checkpoint = new Checkpoint(this.#position, unreportedKeys);
-    if (unreportedKeys.length === 0) this.#reportPosition(effects);
+    if (unreportedKeys.length === 0) this.#deliverPosition(effects);
   }
 
   get #position(): WatchPosition {

@@ -21,7 +21,10 @@ interface WatchesParts {
   readonly store: RecordStore;
 }
 
-/** All watches of a node: those of its own clients, and those of other nodes that follow its changes. */
+/**
+ * A node's entry point for watches (change notifications). It routes inputs and messages to a `Watch` for
+ * each of the node's own clients, and serves the `follow` and `peek` requests of watches on any node.
+ */
 export class Watches {
   readonly #parts: WatchesParts;
   readonly #watches = new Map<RequestId, Watch>();
@@ -51,17 +54,17 @@ export class Watches {
     this.#watches.get(watch)?.refresh(effects);
   }
 
-  /** The ring has changed, so keys may have other replicas. */
+  /** Refreshes all watches, because their keys may have new replicas. */
   ringChanged(effects: Effects): void {
     for (const watch of this.#watches.values()) watch.refresh(effects);
   }
 
-  /** Records have become durable on this node. */
+  /** Called after a disk sync, to notify the watches that are waiting for changes on this node. */
   recordsBecameDurable(now: Tick, effects: Effects): void {
     this.#followers.notify(now, effects);
   }
 
-  /** @param canAnswerFor whether this replica knows what it should hold of a key */
+  /** Handles a watch message. `canAnswerFor` returns false for keys that a damaged disk may have lost. */
   receive(
     from: NodeId,
     message: WatchMessage,
@@ -75,13 +78,14 @@ export class Watches {
       case 'followed':
         return this.#watches.get(message.watch)?.followed(from, message, effects);
       case 'peek':
-        return this.#peek(from, message, canAnswerFor, now, effects);
+        return this.#handlePeek(from, message, canAnswerFor, now, effects);
       case 'peeked':
         return this.#watches.get(message.watch)?.peeked(from, message, effects);
     }
   }
 
-  #peek(
+  /** Replies with the durable records of the requested keys. */
+  #handlePeek(
     from: NodeId,
     { watch, poll, keys }: Extract<Message, { kind: 'peek' }>,
     canAnswerFor: (key: Key) => boolean,

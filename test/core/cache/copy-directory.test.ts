@@ -50,19 +50,19 @@ test('lease: a replica sends no reply about a key until every copy was returned'
   t.true(lender.lend(2, 1000));
   t.true(lender.lend(3, 1010));
   t.deepEqual(lender.appendRecord(7, 1020), ['revoke to 2', 'revoke to 3']);
-  t.true(lender.directory.holdsBack(reply));
+  t.true(lender.directory.delayIfRevoking(reply));
   lender.revoked(2, 7);
   t.deepEqual(lender.sentReplies, []);
   lender.revoked(3, 7);
   t.deepEqual(lender.sentReplies, [reply]);
-  t.false(lender.directory.holdsBack(reply));
+  t.false(lender.directory.delayIfRevoking(reply));
 });
 
 test('lease: a replica waits for a copy that is not returned until the lease and the margin have expired', (t) => {
   const lender = new Lender('lease');
   lender.lend(2, 1000);
   lender.appendRecord(7, 1020);
-  lender.directory.holdsBack(reply);
+  lender.directory.delayIfRevoking(reply);
   lender.directory.elapsed(LEASE_REQUEST, tick(1089), lender.effects);
   t.deepEqual(lender.sentReplies, []);
   t.true(lender.directory.mayHaveLeases(tick(1089)));
@@ -75,7 +75,7 @@ test('lease: the reply to an earlier revocation does not end a later one', (t) =
   const lender = new Lender('lease');
   lender.lend(2, 1000);
   lender.appendRecord(7, 1020);
-  lender.directory.holdsBack(reply);
+  lender.directory.delayIfRevoking(reply);
   lender.revoked(2, 6);
   t.deepEqual(lender.sentReplies, []);
 });
@@ -100,7 +100,7 @@ test('invalidate: holders are notified, and nobody waits for them', (t) => {
   const lender = new Lender('invalidate');
   lender.lend(2, 1000);
   t.deepEqual(lender.appendRecord(7, 1020), ['revoke to 2']);
-  t.false(lender.directory.holdsBack(reply));
+  t.false(lender.directory.delayIfRevoking(reply));
   t.deepEqual(lender.appendRecord(8, 1021), []);
 });
 

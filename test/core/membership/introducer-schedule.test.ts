@@ -23,13 +23,13 @@ test('new nodes begin with different introducers', (t) => {
 });
 
 test('after the first turn waits grow to twice the setting, and differ between nodes', (t) => {
-  const waits = attempts(30).map((attempt) => Number(attempt?.wait));
+  const waits = attempts(30).map((attempt) => Number(attempt?.waitTicks));
   const usual = Number(LAN.joinRetryTicks);
   t.deepEqual(waits.slice(0, 3), [usual, usual, usual]);
   t.true(waits.slice(3).every((wait) => wait >= usual && wait <= 2 * usual));
   t.notDeepEqual(
     waits,
-    attempts(30, 2).map((attempt) => Number(attempt?.wait)),
+    attempts(30, 2).map((attempt) => Number(attempt?.waitTicks)),
   );
 });
 

@@ -31,7 +31,7 @@ function plan(
     request: told.repairs === true ? undefined : requestId(1),
     number: 0,
     operation: asked,
-    id: MINE,
+    writeId: MINE,
     deadline: tick(100),
   });
   const electorate = new KeyQuorum([{ replicas: [1, 2, 3].map(nodeId), needed: 2 }]);

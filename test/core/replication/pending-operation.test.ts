@@ -27,10 +27,10 @@ function pendingWith(kind: Counted, answers: readonly Answer[]): PendingOperatio
     operation: OPERATIONS[kind],
     receivedAt: tick(0),
     deadline: tick(30),
-    quorumOfKey: new KeyQuorum([{ replicas, needed: 2 }]),
+    keyQuorum: new KeyQuorum([{ replicas, needed: 2 }]),
     targets: {},
     record: recordAt(1),
-    repeated: false,
+    isRetry: false,
   });
   answers.forEach((answer, i) => {
     const from = nodeId(i + 1);

@@ -78,7 +78,7 @@ for (const [title, [held, newest, stale]] of Object.entries(WRITE_BACKS)) {
     }));
     const plan = planReadRepair(answers, (record) => record.value !== null, tick(0));
     t.is(plan.newest?.version.counter ?? 'nothing', newest);
-    t.deepEqual(plan.stale.map(Number), [...stale]);
+    t.deepEqual(plan.staleReplicas.map(Number), [...stale]);
   });
 }
 

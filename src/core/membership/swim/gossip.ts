@@ -11,17 +11,17 @@ import { RumourQueue } from './rumour-queue.ts';
 import type { Suspicions } from './suspicions.ts';
 import { SPREAD, swimTimer } from './timers.ts';
 
-/** A coordinate that distinguishes these random numbers from others in the stream of the node. */
+/** An argument to `draw` that keeps these random numbers independent of others from the same stream. */
 const PEERS_DRAW = 5;
 const SPREAD_TIMER = swimTimer(SPREAD);
 
 /**
- * The dissemination component of SWIM: chooses the member records that each message carries, and spreads news.
+ * The dissemination component of SWIM: chooses the member records to piggyback on each message.
  *
- * Every message begins with the sender's own record. If the receiver is suspected or down here, its record comes next,
- * so that it is the first to know (buddy system, Lifeguard, §IV-C). Then comes the news that was sent least often. Each
- * piece is sent λ · ⌈log₂(N + 1)⌉ times in all (SWIM, §4.1). As long as there is news, some random peers also get it in
- * messages of its own.
+ * A message starts with the sender's own record. If the receiver is suspected or down, its record comes next,
+ * so that it can refute at once (Lifeguard's buddy system, §IV-C). Then come the queued updates ("news") that
+ * have been sent least often. Each update is sent λ · ⌈log₂(N + 1)⌉ times (SWIM, §4.1). While updates are
+ * queued, they are also sent to random peers in dedicated messages.
  */
 export class Gossip {
   readonly #settings: Settings;
@@ -29,10 +29,10 @@ export class Gossip {
   readonly #suspicions: Suspicions;
   readonly #random: RandomStream;
   readonly #queue = new RumourQueue();
-  /** The records of one message, while they are collected. */
+  /** A reusable scratch buffer for the records of one message. */
   #buffer = new Int32Array(8 * RECORD_WORDS);
   #bufferedWords = 0;
-  #isSpreading = false;
+  #isSpreadScheduled = false;
   #round = 0;
 
   constructor(settings: Settings, table: MemberTable, suspicions: Suspicions, random: RandomStream) {
@@ -43,14 +43,14 @@ export class Gossip {
   }
 
   /**
-   * Queues news of a member. With `introductionTicks`, news of a member in its first incarnation is not gossiped,
-   * because nodes ask introducers for new members.
+   * Queues a member's record for dissemination. With `introductionTicks`, first-time joins are not gossiped,
+   * because nodes poll the introducers for those.
    */
   queueNews(member: NodeId, effects: Effects): void {
     if (this.#settings.introductionTicks > 0 && this.#table.hasDefaultRecord(member)) return;
     this.#queue.add(member);
-    if (this.#isSpreading) return;
-    this.#isSpreading = true;
+    if (this.#isSpreadScheduled) return;
+    this.#isSpreadScheduled = true;
     effects.setTimer(SPREAD_TIMER, this.#settings.rumourIntervalTicks);
   }
 
@@ -58,53 +58,62 @@ export class Gossip {
     effects.send(to, withClusterName(message, this.#settings.cluster));
   }
 
-  /** The records that a message to this node carries. */
+  /** Returns the packed records to piggyback on a message to `to`. */
   recordsFor(to: NodeId): Int32Array {
-    const receiver = this.#table.isSuspected(to) || this.#table.isDown(to) ? [to] : [];
-    return this.#collectRecords([...receiver, ...this.#takeNews(1)]);
+    const accusedReceiver = this.#table.isSuspected(to) || this.#table.isDown(to) ? [to] : [];
+    return this.#collectRecords([...accusedReceiver, ...this.#takeNews(1)]);
   }
 
-  /** Records of all known members, including those that are down. */
+  /** Returns the packed records of all known members, including those that are down. */
   allRecords(): Int32Array {
-    return this.#table.records((member) => this.#suspicions.getAccusers(member)[0] ?? 0);
+    return this.#table.packAllRecords((member) => this.#suspicions.getAccusers(member)[0] ?? 0);
   }
 
   /**
-   * Records of all members with news since this position in the introducer's history, or of all known members if it
-   * does not reach back so far.
+   * Returns the records that have changed since `position` in this introducer's history. Returns all records
+   * if there is no position, or the history does not reach back that far.
    */
-  recordsSince(point: number | undefined): Int32Array {
-    const members = point === undefined ? undefined : this.#table.history?.since(point);
+  recordsSince(position: number | undefined): Int32Array {
+    const members = position === undefined ? undefined : this.#table.history?.since(position);
     return members === undefined ? this.allRecords() : this.#collectRecords(members);
   }
 
-  /** Sends the news to some random peers, and schedules the next round if news is left. */
+  /** Sends the queued updates to a few random peers, and schedules another round if any remain. */
   spread(effects: Effects): void {
-    this.#isSpreading = false;
+    this.#isSpreadScheduled = false;
     if (this.#queue.isEmpty) return;
     this.#round += 1;
-    const others = this.#table.size - 1;
-    const peers = sampleBelow(others, this.#settings.gossipFanout, this.#random, this.#round, PEERS_DRAW);
-    const records = this.#collectRecords(this.#takeNews(Math.max(1, peers.length)));
-    for (const index of peers) this.send(this.#table.other(index), { kind: 'rumours', records }, effects);
+    const otherCount = this.#table.size - 1;
+    const peerIndexes = sampleBelow(
+      otherCount,
+      this.#settings.gossipFanout,
+      this.#random,
+      this.#round,
+      PEERS_DRAW,
+    );
+    const records = this.#collectRecords(this.#takeNews(Math.max(1, peerIndexes.length)));
+    for (const index of peerIndexes)
+      this.send(this.#table.other(index), { kind: 'rumours', records }, effects);
     if (this.#queue.isEmpty) return;
-    this.#isSpreading = true;
+    this.#isSpreadScheduled = true;
     effects.setTimer(SPREAD_TIMER, this.#settings.rumourIntervalTicks);
   }
 
+  /** Returns the members whose updates to send next, and counts them as sent `copies` times. */
   #takeNews(copies: number): readonly number[] {
     const { rumoursPerMessage, rumourMultiplier } = this.#settings;
-    const doublings = 32 - Math.clz32(this.#table.size);
-    return this.#queue.take(rumoursPerMessage, copies, rumourMultiplier * doublings);
+    const sizeBits = 32 - Math.clz32(this.#table.size);
+    return this.#queue.take(rumoursPerMessage, copies, rumourMultiplier * sizeBits);
   }
 
+  /** Packs this node's own record, followed by the records of `members`. */
   #collectRecords(members: readonly number[]): Int32Array {
     const { self } = this.#table;
     this.#bufferedWords = 0;
     this.#writeRecord(self, 0);
     for (const member of members) {
       if (member === self) continue;
-      // A suspected member has a record for each accuser, all others have one.
+      // A suspected member gets one record per accuser.
       const accusers = this.#suspicions.getAccusers(member as NodeId);
       if (accusers.length === 0) this.#writeRecord(member, 0);
       for (const accuser of accusers) this.#writeRecord(member, accuser);
@@ -114,11 +123,11 @@ export class Gossip {
 
   #writeRecord(member: number, accuser: number): void {
     if (this.#bufferedWords === this.#buffer.length) {
-      const wider = new Int32Array(2 * this.#buffer.length);
-      wider.set(this.#buffer);
-      this.#buffer = wider;
+      const grownBuffer = new Int32Array(2 * this.#buffer.length);
+      grownBuffer.set(this.#buffer);
+      this.#buffer = grownBuffer;
     }
-    if (this.#table.write(member, accuser, this.#buffer, this.#bufferedWords))
+    if (this.#table.packRecord(member, accuser, this.#buffer, this.#bufferedWords))
       this.#bufferedWords += RECORD_WORDS;
   }
 }

@@ -5,27 +5,28 @@ import { ticks } from '../../time.ts';
 import type { Gossip } from './gossip.ts';
 import { INDIRECT_PROBES, swimTimer } from './timers.ts';
 
-/** A request for an indirect probe (SWIM: ping-req), which this node carries out for `asker`. */
+/** A ping-req that this node is carrying out on behalf of `asker`. */
 interface IndirectProbe {
   readonly asker: NodeId;
-  /** The number that the other node gave to the probe. */
+  /** The asker's sequence number, which the reply must echo. */
   readonly sequence: number;
 }
 
 /**
- * The fraction of the probe timeout after which a helper sends a nack: it got no reply.
- * Source: Lifeguard, §IV-A (nack).
+ * The fraction of the probe timeout after which a nack is sent.
+ * Source: Lifeguard, §IV-A.
  */
-const REPORT_AFTER = { numerator: 4, denominator: 5 } as const;
+const NACK_TIMEOUT_FRACTION = { numerator: 4, denominator: 5 } as const;
 
 /**
- * Probes members for other nodes, and passes their replies on. If there is no reply, the asking node is notified, so
- * that it knows that messages still reach it.
+ * The helper side of SWIM's indirect probes (ping-req): pings a target on behalf of another node, and
+ * forwards the ack. If the target does not reply, it sends a nack, which shows the asker that its own network
+ * works.
  */
 export class IndirectProbes {
   readonly #settings: Settings;
   readonly #gossip: Gossip;
-  /** By the sequence number of this node's own probe, which is odd. Even numbers belong to `Prober`. */
+  /** Keyed by the sequence number of this node's ping. These are odd; `Prober` uses the even numbers. */
   readonly #pendingProbes = new Map<number, IndirectProbe>();
   #lastSequence = -1;
 
@@ -34,21 +35,21 @@ export class IndirectProbes {
     this.#gossip = gossip;
   }
 
-  /** Probes the target for another node. */
+  /** Handles a ping-req by pinging `target`. */
   probe(request: IndirectProbe, target: NodeId, effects: Effects): void {
     this.#lastSequence += 2;
     const sequence = this.#lastSequence;
     this.#pendingProbes.set(sequence, request);
     const records = this.#gossip.recordsFor(target);
     this.#gossip.send(target, { kind: 'probe', sequence, records }, effects);
-    const { numerator, denominator } = REPORT_AFTER;
-    const wait = Math.ceil((this.#settings.probeTimeoutTicks * numerator) / denominator);
-    effects.setTimer(swimTimer(INDIRECT_PROBES + sequence), ticks(wait));
+    const { numerator, denominator } = NACK_TIMEOUT_FRACTION;
+    const nackTimeout = Math.ceil((this.#settings.probeTimeoutTicks * numerator) / denominator);
+    effects.setTimer(swimTimer(INDIRECT_PROBES + sequence), ticks(nackTimeout));
   }
 
-  /** The target has replied (SWIM: ack). */
-  answered(sequence: number, effects: Effects): void {
-    const request = this.#take(sequence);
+  /** Handles an ack from the target by forwarding it to the asker. */
+  handleAck(sequence: number, effects: Effects): void {
+    const request = this.#takePending(sequence);
     if (request === undefined) return;
     effects.cancelTimer(swimTimer(INDIRECT_PROBES + sequence));
     const records = this.#gossip.recordsFor(request.asker);
@@ -56,17 +57,17 @@ export class IndirectProbes {
   }
 
   /**
-   * The target has not replied in time, so the asking node is sent a nack.
-   * @param instance of the timer: `INDIRECT_PROBES` plus the sequence number of the probe
+   * Called when the target has not replied in time. Sends the asker a nack.
+   * @param instance the timer instance: `INDIRECT_PROBES` plus the sequence number of the ping
    */
   elapsed(instance: number, effects: Effects): void {
-    const request = this.#take(instance - INDIRECT_PROBES);
+    const request = this.#takePending(instance - INDIRECT_PROBES);
     if (request === undefined) return;
     const records = this.#gossip.recordsFor(request.asker);
     this.#gossip.send(request.asker, { kind: 'not-probed', sequence: request.sequence, records }, effects);
   }
 
-  #take(sequence: number): IndirectProbe | undefined {
+  #takePending(sequence: number): IndirectProbe | undefined {
     const request = this.#pendingProbes.get(sequence);
     this.#pendingProbes.delete(sequence);
     return request;

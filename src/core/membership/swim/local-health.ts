@@ -3,10 +3,10 @@ import type { Ticks } from '../../time.ts';
 import { ticks } from '../../time.ts';
 
 /**
- * How much this node distrusts its own observations; 0 is healthy. A node is probably slow itself if it misses
- * replies that others sent, is suspected though it is alive, or wakes up late. It then probes less often and
- * waits longer, instead of suspecting others.
- * Source: Dadgar, Phillips, Currey, Lifeguard, 2018, §IV-A (local health multiplier).
+ * Lifeguard's local health score: how much this SWIM node doubts its own observations. 0 is healthy. The
+ * score rises when the node misses replies, has to refute a suspicion, or wakes up late. The node then probes
+ * less often and waits longer, rather than blaming others.
+ * Source: Dadgar, Phillips and Currey, Lifeguard, 2018, §IV-A (local health multiplier).
  */
 export class LocalHealth {
   readonly #settings: Settings;
@@ -20,7 +20,7 @@ export class LocalHealth {
     return this.#score;
   }
 
-  /** Adds `delta` to the score, within its limits. A positive delta means worse health. */
+  /** Adds `delta` to the score, clamped to [0, `healthLimit`]. A positive delta means worse health. */
   adjustScore(delta: number): void {
     this.#score = Math.max(0, Math.min(this.#settings.healthLimit, this.#score + delta));
   }

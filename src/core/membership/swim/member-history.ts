@@ -1,16 +1,18 @@
-/** The number of positions that each incarnation of a node can use. */
+/**
+ * Each incarnation (boot) gets its own range of positions, so that positions keep increasing across restarts.
+ */
 const POSITIONS_PER_INCARNATION = 0x1_0000_0000;
-/** A history is shortened when it has this many entries for each member, and EXTRA_ENTRIES more. */
+/** The older half of the history is dropped at this many entries per member, plus `EXTRA_ENTRIES`. */
 const MAX_ENTRIES_PER_MEMBER = 2;
 const EXTRA_ENTRIES = 64;
 
 /**
- * The order in which an introducer got news of its members, so that it can send each node what is new since
- * that one last asked. A position in the history is a number that only grows, even when the introducer restarts.
+ * A bounded log of which members have changed, kept by SWIM introducers (seed nodes). A node sends the
+ * position from its last request, and gets only the changes since then.
  */
 export class MemberHistory {
   #firstPosition: number;
-  #members: number[] = [];
+  #changedMembers: number[] = [];
 
   constructor(incarnation: number) {
     this.#firstPosition = incarnation * POSITIONS_PER_INCARNATION;
@@ -18,21 +20,24 @@ export class MemberHistory {
 
   /** The position after the latest entry. */
   get end(): number {
-    return this.#firstPosition + this.#members.length;
+    return this.#firstPosition + this.#changedMembers.length;
   }
 
-  /** @param size the number of members */
-  add(member: number, size: number): void {
-    this.#members.push(member);
-    if (this.#members.length < EXTRA_ENTRIES + MAX_ENTRIES_PER_MEMBER * size) return;
-    const droppedCount = this.#members.length >>> 1;
-    this.#members = this.#members.slice(droppedCount);
+  /** Appends a change of `member`. `memberCount` determines how much history to keep. */
+  add(member: number, memberCount: number): void {
+    this.#changedMembers.push(member);
+    if (this.#changedMembers.length < EXTRA_ENTRIES + MAX_ENTRIES_PER_MEMBER * memberCount) return;
+    const droppedCount = this.#changedMembers.length >>> 1;
+    this.#changedMembers = this.#changedMembers.slice(droppedCount);
     this.#firstPosition += droppedCount;
   }
 
-  /** Members with news since this position, each once; undefined if the history does not reach back so far. */
+  /**
+   * Returns the distinct members that have changed since `position`, or undefined if it is outside the
+   * history.
+   */
   since(position: number): readonly number[] | undefined {
     if (position < this.#firstPosition || position > this.end) return undefined;
-    return [...new Set(this.#members.slice(position - this.#firstPosition))];
+    return [...new Set(this.#changedMembers.slice(position - this.#firstPosition))];
   }
 }

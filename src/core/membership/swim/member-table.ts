@@ -5,13 +5,13 @@ import type { Tick } from '../../time.ts';
 import type { MembershipListener, MembershipView } from '../detector.ts';
 import type { Seat } from '../seat.ts';
 import { PLAIN_SEAT } from '../seat.ts';
-import { Identities } from './identities.ts';
 import type { MemberHistory } from './member-history.ts';
 import { ACCUSER, INCARNATION, RECORD_WORDS, REFUTATION, SEAT, STANDING, STANDINGS } from './record.ts';
+import { SortedNodeIds } from './sorted-node-ids.ts';
 
 const { alive, suspected, down } = STANDINGS;
 
-/** The node itself when it boots, and the members that it remembers. */
+/** This node at startup, and the members that it knew before it restarted. */
 interface InitialMembers {
   readonly id: NodeId;
   readonly incarnation: number;
@@ -19,17 +19,19 @@ interface InitialMembers {
   readonly remembered: ReadonlyMap<NodeId, Seat>;
 }
 
-/** The highest record of a member. */
+/** The latest known state of a member. See `record.ts` for the fields and their ordering. */
 interface MemberRecord {
   readonly incarnation: number;
   readonly refutation: number;
   readonly seat: number;
   readonly standing: number;
-  /** When the record was taken over, by this node's clock. Needed for members that are down. */
+  /** When the record was adopted, by this node's clock. Used to forget members that are down. */
   readonly receivedAt: number;
 }
 
-/** The record of nearly all members of a large group. */
+/**
+ * The state of almost every member of a large cluster: first boot, default zone and weight, never suspected.
+ */
 const DEFAULT_RECORD: MemberRecord = {
   incarnation: 1,
   refutation: 0,
@@ -39,23 +41,24 @@ const DEFAULT_RECORD: MemberRecord = {
 };
 
 /**
- * The highest record of each member that one node has received. Of members in their first incarnation, at a
- * plain seat and never suspected, only the identity is stored, so that ten thousand nodes can each know ten
- * thousand. Members that are down are kept for some time, so that late rumours cannot make them members again.
+ * The member table of the SWIM failure detector: the highest record that this node has received for each
+ * member. Methods that take `words` and `offset` work on the packed format in `record.ts`.
+ *
+ * Members with the default record take up only their ID, so that 10,000 simulated nodes can each track 10,000
+ * members. Members that are down are kept for a while, so that stale gossip cannot bring them back.
  */
 export class MemberTable implements MembershipView {
   readonly self: NodeId;
-  /** Only at introducers that other nodes ask for news. */
+  /** Present only on introducers (seed nodes), and only if `introductionTicks` is set. */
   readonly history: MemberHistory | undefined;
   readonly #listener: MembershipListener;
-  readonly #identities = new Identities();
-  /** Records that differ from DEFAULT_RECORD. */
-  readonly #otherRecords = new Map<number, MemberRecord>();
-  /** How many members are down. */
+  readonly #ids = new SortedNodeIds();
+  /** The records that differ from `DEFAULT_RECORD`. */
+  readonly #nonDefaultRecords = new Map<number, MemberRecord>();
   #downCount = 0;
-  /** Created when first needed after a change. */
+  /** The cached result of `others`. */
   #others: Int32Array | undefined;
-  /** Cached until a member goes down or comes back. */
+  /** The cached value of `#excludedMembers`. */
   #cachedExcluded: Int32Array | undefined;
 
   constructor(initial: InitialMembers, now: Tick, listener: MembershipListener, history?: MemberHistory) {
@@ -64,16 +67,16 @@ export class MemberTable implements MembershipView {
     this.#listener = listener;
     const { id, incarnation, seat } = initial;
     for (const [member, memberSeat] of initial.remembered)
-      this.#put(member, Int32Array.of(member, UNKNOWN_INCARNATION, 0, memberSeat), 0, alive, now);
-    this.#put(id, Int32Array.of(id, incarnation, 0, seat), 0, alive, now);
+      this.#storeRecord(member, Int32Array.of(member, UNKNOWN_INCARNATION, 0, memberSeat), 0, alive, now);
+    this.#storeRecord(id, Int32Array.of(id, incarnation, 0, seat), 0, alive, now);
   }
 
   get size(): number {
-    return this.#identities.size - this.#downCount;
+    return this.#ids.size - this.#downCount;
   }
 
   members(): Int32Array {
-    const ids = this.#identities.all();
+    const ids = this.#ids.toArray();
     return this.#downCount === 0 ? ids : ids.filter((id) => this.#getRecord(id).standing !== down);
   }
 
@@ -85,7 +88,7 @@ export class MemberTable implements MembershipView {
   removed(): Int32Array {
     const ids: number[] = [];
     if (this.#downCount > 0)
-      for (const [id, { standing }] of this.#otherRecords) if (standing === down) ids.push(id);
+      for (const [id, { standing }] of this.#nonDefaultRecords) if (standing === down) ids.push(id);
     return Int32Array.from(ids).sort();
   }
 
@@ -94,28 +97,31 @@ export class MemberTable implements MembershipView {
     return this.#others;
   }
 
-  /** The member this many places after this node, by identity with wrap-around; 0 < places < size. */
-  after(places: number): NodeId {
-    const rank = this.#identities.findRow(this.self) - this.#excludedMembers.indexOf(this.self);
+  /**
+   * Returns the member `places` positions after this node in ID order, wrapping around. 0 < places < size.
+   */
+  memberAfter(places: number): NodeId {
+    const rank = this.#ids.findRow(this.self) - this.#excludedMembers.indexOf(this.self);
     const wantedRank = (rank + places) % this.size;
     return this.other(wantedRank < rank ? wantedRank : wantedRank - 1);
   }
 
-  /** The other member at this index, in order of identity; 0 ≤ index < size − 1. Found without a list of them. */
+  /** Returns `others()[index]` without building that list. */
   other(index: number): NodeId {
     const excluded = this.#excludedMembers;
+    // Binary search for the number of excluded members that come before the result.
     let low = 0;
     let high = excluded.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if (this.#identities.findRow(excluded[middle] as number) - middle <= index) low = middle + 1;
+      if (this.#ids.findRow(excluded[middle] as number) - middle <= index) low = middle + 1;
       else high = middle;
     }
-    return this.#identities.at(index + low);
+    return this.#ids.at(index + low);
   }
 
   isMember(id: NodeId): boolean {
-    return this.#identities.has(id) && this.#getRecord(id).standing !== down;
+    return this.#ids.has(id) && this.#getRecord(id).standing !== down;
   }
 
   isSuspected(id: NodeId): boolean {
@@ -126,13 +132,13 @@ export class MemberTable implements MembershipView {
     return this.#getRecord(id).standing === down;
   }
 
-  /** Whether only the identity of the node is stored: it is in its first incarnation and was never suspected. */
+  /** Returns whether the node has the default record, so that only its ID is stored. */
   hasDefaultRecord(id: NodeId): boolean {
-    return !this.#otherRecords.has(id);
+    return !this.#nonDefaultRecords.has(id);
   }
 
   getIncarnation(id: NodeId): number {
-    return this.#identities.has(id) ? this.#getRecord(id).incarnation : UNKNOWN_INCARNATION;
+    return this.#ids.has(id) ? this.#getRecord(id).incarnation : UNKNOWN_INCARNATION;
   }
 
   getLatestIncarnation(id: NodeId): number {
@@ -144,13 +150,14 @@ export class MemberTable implements MembershipView {
   }
 
   /**
-   * Compares a record with the known one of the same member.
-   * @param standing replaces the one in the record
-   * @returns a positive number if the record is higher
+   * Compares a packed record with the stored record of the same member.
+   * @param standing used in place of the packed record's own standing
+   * @returns a positive number if the packed record is higher or the member is unknown, and 0 if they are
+   * equal
    */
   compare(words: Int32Array, offset: number, standing: number): number {
     const id = words[offset] as number;
-    if (!this.#identities.has(id)) return 1;
+    if (!this.#ids.has(id)) return 1;
     const knownRecord = this.#getRecord(id);
     return (
       (words[offset + INCARNATION] as number) - knownRecord.incarnation ||
@@ -159,89 +166,92 @@ export class MemberTable implements MembershipView {
     );
   }
 
-  /** Takes over a record that is higher than the known one, and reports what has changed. */
-  take(words: Int32Array, offset: number, standing: number, now: Tick): void {
+  /**
+   * Stores a packed record, which must be higher than the stored one, and notifies the listener of any
+   * change.
+   */
+  applyRecord(words: Int32Array, offset: number, standing: number, now: Tick): void {
     const id = words[offset] as NodeId;
-    const previousStanding = this.#identities.has(id) ? this.#getRecord(id).standing : down;
-    const hasMoved = previousStanding !== down && this.#getRecord(id).seat !== words[offset + SEAT];
-    this.#put(id, words, offset, standing, now);
-    this.#notifyListener(id, previousStanding, standing, hasMoved);
+    const previousStanding = this.#ids.has(id) ? this.#getRecord(id).standing : down;
+    const hasSeatChanged = previousStanding !== down && this.#getRecord(id).seat !== words[offset + SEAT];
+    this.#storeRecord(id, words, offset, standing, now);
+    this.#notifyListener(id, previousStanding, standing, hasSeatChanged);
   }
 
-  /**
-   * Increases the refutation number of this node, so that its record overrides those that call it suspected or down.
-   */
+  /** Raises this node's refutation number above `refutation`, which overrides the record that accused it. */
   refute(refutation: number): void {
-    this.#otherRecords.set(this.self, { ...this.#getRecord(this.self), refutation: refutation + 1 });
+    this.#nonDefaultRecords.set(this.self, { ...this.#getRecord(this.self), refutation: refutation + 1 });
     this.history?.add(this.self, this.size);
   }
 
   /**
-   * Writes the record of a member.
-   * @returns false if this node has received none since it started
+   * Packs a member's record into `target` at `offset`. Returns false without writing if this node has not
+   * received a record for the member since startup.
    */
-  write(id: number, accuser: number, into: Int32Array, offset: number): boolean {
-    if (!this.#identities.has(id)) return false;
+  packRecord(id: number, accuser: number, target: Int32Array, offset: number): boolean {
+    if (!this.#ids.has(id)) return false;
     const { incarnation, refutation, seat, standing } = this.#getRecord(id);
     if (incarnation === UNKNOWN_INCARNATION) return false;
-    into[offset] = id;
-    into[offset + INCARNATION] = incarnation;
-    into[offset + REFUTATION] = refutation;
-    into[offset + SEAT] = seat;
-    into[offset + STANDING] = standing;
-    into[offset + ACCUSER] = accuser;
+    target[offset] = id;
+    target[offset + INCARNATION] = incarnation;
+    target[offset + REFUTATION] = refutation;
+    target[offset + SEAT] = seat;
+    target[offset + STANDING] = standing;
+    target[offset + ACCUSER] = accuser;
     return true;
   }
 
   /**
-   * Records of all known members, including those that are down.
-   * @param accuserOf the accuser to name for a suspected member, or 0
+   * Returns the packed records of all known members, including those that are down.
+   * @param getAccuser returns the node to name as the accuser of a suspected member, or 0
    */
-  records(accuserOf: (id: NodeId) => number): Int32Array {
-    const { size } = this.#identities;
+  packAllRecords(getAccuser: (id: NodeId) => number): Int32Array {
+    const { size } = this.#ids;
     const words = new Int32Array(size * RECORD_WORDS);
     let offset = 0;
     for (let row = 0; row < size; row += 1) {
-      const id = this.#identities.at(row);
-      const accuser = this.isSuspected(id) ? accuserOf(id) : 0;
-      if (this.write(id, accuser, words, offset)) offset += RECORD_WORDS;
+      const id = this.#ids.at(row);
+      const accuser = this.isSuspected(id) ? getAccuser(id) : 0;
+      if (this.packRecord(id, accuser, words, offset)) offset += RECORD_WORDS;
     }
     return offset === words.length ? words : words.slice(0, offset);
   }
 
-  /** Forgets members that went down before this tick. If one comes back, it is a new member. */
-  forget(downBefore: number): void {
+  /** Forgets the members that went down before `downBefore`. If one returns, it is treated as new. */
+  forgetDownMembers(downBefore: number): void {
     if (this.#downCount === 0) return;
-    const forgotten = this.removed().filter((id) => this.#getRecord(id).receivedAt < downBefore);
-    for (const id of forgotten) {
-      this.#identities.remove(id);
-      this.#otherRecords.delete(id);
+    const forgottenIds = this.removed().filter((id) => this.#getRecord(id).receivedAt < downBefore);
+    for (const id of forgottenIds) {
+      this.#ids.remove(id);
+      this.#nonDefaultRecords.delete(id);
     }
-    this.#downCount -= forgotten.length;
+    this.#downCount -= forgottenIds.length;
     this.#cachedExcluded = undefined;
   }
 
-  #notifyListener(id: NodeId, previousStanding: number, standing: number, hasMoved: boolean): void {
+  #notifyListener(id: NodeId, previousStanding: number, standing: number, hasSeatChanged: boolean): void {
     if (previousStanding !== down && standing === down) return this.#listener('removed', id);
-    // At another seat a new incarnation owns other keys, so it is reported as joined.
-    if ((previousStanding === down && standing !== down) || hasMoved) this.#listener('joined', id);
+    // A changed zone or weight changes the ring, so report it as a join.
+    if ((previousStanding === down && standing !== down) || hasSeatChanged) this.#listener('joined', id);
     if (previousStanding !== suspected && standing === suspected) this.#listener('suspected', id);
     if (previousStanding === suspected && standing === alive) this.#listener('cleared', id);
   }
 
-  /** The node itself and all members that are down, ascending. `other` and `after` skip them. */
+  /** This node and all members that are down, in ascending order. `other` and `memberAfter` skip them. */
   get #excludedMembers(): Int32Array {
     this.#cachedExcluded ??= Int32Array.of(this.self, ...this.removed()).sort();
     return this.#cachedExcluded;
   }
 
   #getRecord(id: number): MemberRecord {
-    return this.#otherRecords.size === 0 ? DEFAULT_RECORD : (this.#otherRecords.get(id) ?? DEFAULT_RECORD);
+    return this.#nonDefaultRecords.size === 0
+      ? DEFAULT_RECORD
+      : (this.#nonDefaultRecords.get(id) ?? DEFAULT_RECORD);
   }
 
-  #put(id: number, words: Int32Array, offset: number, standing: number, now: Tick): void {
-    const isNew = this.#identities.add(id);
-    this.history?.add(id, this.#identities.size);
+  #storeRecord(id: number, words: Int32Array, offset: number, standing: number, now: Tick): void {
+    const isNew = this.#ids.add(id);
+    this.history?.add(id, this.#ids.size);
     const wasDown = !isNew && this.#getRecord(id).standing === down;
     const incarnation = words[offset + INCARNATION] as number;
     const refutation = words[offset + REFUTATION] as number;
@@ -252,8 +262,8 @@ export class MemberTable implements MembershipView {
       seat === PLAIN_SEAT &&
       standing === alive;
     if (!hasDefaultRecord)
-      this.#otherRecords.set(id, { incarnation, refutation, seat, standing, receivedAt: now });
-    else if (!isNew) this.#otherRecords.delete(id);
+      this.#nonDefaultRecords.set(id, { incarnation, refutation, seat, standing, receivedAt: now });
+    else if (!isNew) this.#nonDefaultRecords.delete(id);
     const isDown = standing === down;
     if (isNew || wasDown !== isDown) this.#others = undefined;
     if (wasDown === isDown) return;

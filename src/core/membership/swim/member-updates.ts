@@ -18,51 +18,56 @@ interface MemberUpdatesParts {
 }
 
 /**
- * Applies the member records that SWIM messages carry. A higher record is taken over and passed on; one that calls this
- * node suspected or down is refuted. Each further accuser shortens the time in which a suspected member can refute, and
- * after that time the member is down.
+ * SWIM's state machine for members (alive → suspected → down). It applies the packed records that messages
+ * carry; see `record.ts` for the format.
+ *
+ * - A record that is higher than the stored one is adopted and gossiped on.
+ * - A record that calls this node suspected or down is refuted with a higher one.
+ * - A suspected member that does not refute in time is declared down. More accusers shorten that time.
  */
 export class MemberUpdates {
   readonly #parts: MemberUpdatesParts;
   #refutation = 0;
-  /** Set while a node without members applies its first full list, which is not news to anybody else. */
+  /**
+   * True while a new node applies its first full list. The rest of the cluster already knows those records.
+   */
   #isNewcomer = false;
 
   constructor(parts: MemberUpdatesParts) {
     this.#parts = parts;
   }
 
-  /** @param isComplete whether these are all records that the sender knows, not only its news */
-  receive(from: NodeId, words: Int32Array, isComplete: boolean, now: Tick, effects: Effects): void {
+  /**
+   * Applies received records. `isFullList` is true if they are the sender's whole table, not just updates.
+   */
+  receive(from: NodeId, words: Int32Array, isFullList: boolean, now: Tick, effects: Effects): void {
     const { table } = this.#parts;
     const { self } = table;
-    // A node that knew no others learns nothing that it would have to pass on.
-    this.#isNewcomer = isComplete && table.size === 1;
+    this.#isNewcomer = isFullList && table.size === 1;
     for (let offset = 0; offset < words.length; offset += RECORD_WORDS) {
       if (words[offset] === self) this.#refute(words, offset, effects);
-      else this.#mergeRecord(from, words, offset, isComplete, now, effects);
+      else this.#mergeRecord(from, words, offset, isFullList, now, effects);
     }
     this.#isNewcomer = false;
   }
 
-  /** The member did not reply to a probe of this node. */
+  /** Suspects a member that did not answer this node's probe, and notifies it so that it can refute. */
   suspect(member: NodeId, now: Tick, effects: Effects): void {
     const { table, gossip } = this.#parts;
     const words = new Int32Array(RECORD_WORDS);
-    // A remembered member that was not heard of since this node started has no record to send. It is suspected
-    // all the same.
-    if (!table.write(member, table.self, words, 0)) words.set([member, 0, 0, table.getSeat(member)]);
+    // A member remembered from before a restart may have no record yet, so make up the lowest possible one.
+    if (!table.packRecord(member, table.self, words, 0)) words.set([member, 0, 0, table.getSeat(member)]);
     words[ACCUSER] = table.self;
     if (!this.#mergeSuspicion(words, 0, table.self, now, effects)) return;
     gossip.send(member, { kind: 'rumours', records: gossip.recordsFor(member) }, effects);
   }
 
-  /** Members that did not refute in time are down. */
-  removeSuspected(now: Tick, effects: Effects): void {
+  /** Declares down the suspected members that have not refuted in time. */
+  removeExpiredSuspects(now: Tick, effects: Effects): void {
     const { table, suspicions } = this.#parts;
     for (const member of suspicions.findExpired(now)) {
       const words = new Int32Array(RECORD_WORDS);
-      if (!table.write(member, 0, words, 0)) words.set([member, 0, 0, table.getSeat(member)]);
+      if (!table.packRecord(member, 0, words, 0)) words.set([member, 0, 0, table.getSeat(member)]);
       this.#applyRecord(words, 0, down, now, effects);
     }
   }
@@ -71,14 +76,14 @@ export class MemberUpdates {
     from: NodeId,
     words: Int32Array,
     offset: number,
-    isComplete: boolean,
+    isFullList: boolean,
     now: Tick,
     effects: Effects,
   ): void {
     const { table } = this.#parts;
     const standing = words[offset + STANDING] as number;
-    // A sender that was away for long may list live members as down. So these are only suspected, and can refute.
-    if (isComplete && standing === down && table.isMember(words[offset] as NodeId))
+    // A full list may come from a node that was cut off and has marked live members down. Only suspect those.
+    if (isFullList && standing === down && table.isMember(words[offset] as NodeId))
       this.#mergeSuspicion(words, offset, from, now, effects);
     else if (standing === suspected)
       this.#mergeSuspicion(words, offset, words[offset + ACCUSER] as NodeId, now, effects);
@@ -86,7 +91,7 @@ export class MemberUpdates {
       this.#applyRecord(words, offset, standing, now, effects);
   }
 
-  /** @returns whether the record is news, if only because it names another accuser */
+  /** Starts or confirms a suspicion. Returns false if the record contains nothing new. */
   #mergeSuspicion(words: Int32Array, offset: number, accuser: NodeId, now: Tick, effects: Effects): boolean {
     const { table, suspicions, gossip } = this.#parts;
     const member = words[offset] as NodeId;
@@ -105,11 +110,11 @@ export class MemberUpdates {
     const { table, suspicions, gossip } = this.#parts;
     const member = words[offset] as NodeId;
     if (standing !== suspected) suspicions.end(member);
-    table.take(words, offset, standing, now);
+    table.applyRecord(words, offset, standing, now);
     if (!this.#isNewcomer) gossip.queueNews(member, effects);
   }
 
-  /** Handles a record about this node itself. If it says suspected or down, the node gossips a higher one. */
+  /** Handles a record about this node. If it says suspected or down, gossips a higher record. */
   #refute(words: Int32Array, offset: number, effects: Effects): void {
     const { incarnation, table, gossip, health } = this.#parts;
     if (words[offset + STANDING] === alive || words[offset + INCARNATION] !== incarnation) return;

@@ -4,13 +4,13 @@ import type { NodeId } from '../../ids.ts';
 import type { Tick, Ticks } from '../../time.ts';
 import type { MemberTable } from './member-table.ts';
 
-/** A coordinate that distinguishes these random numbers from others in the stream of the node. */
+/** An argument to `Dice` that keeps these random numbers independent of others from the same stream. */
 const SHUFFLE_DRAW = 4;
 
 /**
- * The order in which a node probes the others: all of them once in a random order, then all in another one.
- * This guarantees that each node probes a failed member within two passes.
- * Source: Das, Gupta, Motivala, SWIM, DSN 2002, §4.3.
+ * SWIM's randomized round-robin: a node probes every other member once in random order, and then reshuffles.
+ * This guarantees that it probes a failed member within two passes.
+ * Source: Das, Gupta and Motivala, SWIM, DSN 2002, §4.3.
  */
 export class ProbeOrder {
   readonly #random: RandomStream;
@@ -24,7 +24,7 @@ export class ProbeOrder {
     this.#dice = new Dice(random, 0, SHUFFLE_DRAW);
   }
 
-  /** Inserts a new member at a random position of what is left of this pass. */
+  /** Inserts a new member at a random position in the rest of the current pass. */
   add(member: NodeId): void {
     this.#order.push(member);
     const last = this.#order.length - 1;
@@ -32,13 +32,14 @@ export class ProbeOrder {
   }
 
   /**
-   * @param others returns all members to probe in the next pass
-   * @param isMember whether a member of the present pass is still to be probed
+   * Returns the next member to probe, or undefined if there are no other members.
+   * @param getOthers returns the members for a new pass
+   * @param isMember filters out nodes that have left during the pass
    */
-  next(others: () => Int32Array, isMember: (member: NodeId) => boolean): NodeId | undefined {
-    const found = this.#advance(isMember);
-    if (found !== undefined) return found;
-    this.#shuffle(others());
+  next(getOthers: () => Int32Array, isMember: (member: NodeId) => boolean): NodeId | undefined {
+    const member = this.#advance(isMember);
+    if (member !== undefined) return member;
+    this.#shuffle(getOthers());
     return this.#advance(isMember);
   }
 
@@ -67,13 +68,12 @@ export class ProbeOrder {
 }
 
 /**
- * Chooses the member to probe if all nodes share one clock. In each round, every node probes the member that is a
- * certain number of places after it, in order of identity. So each member is probed by exactly one other node in each
- * round, and a failure is noticed in the first round. In contrast to `ProbeOrder`, no order has to be stored for each
- * node.
+ * An alternative to `ProbeOrder` for nodes with synchronized clocks, which needs no per-node list. In each
+ * round, every node probes the member at the same offset after itself in ID order. Each member is therefore
+ * probed exactly once per round, and a failure is noticed in the first round.
  *
- * Every other round goes to the opposite side of the group. If neighbours fail together, up to half of the group, a
- * living node still probes each of them in one of any two rounds.
+ * The offset alternates between the near and the far half of the cluster. Even if half of the nodes fail as
+ * one contiguous block, each of them is probed by a live node within two rounds.
  */
 export class ProbeSteps {
   readonly #table: MemberTable;
@@ -85,10 +85,10 @@ export class ProbeSteps {
   }
 
   next(now: Tick): NodeId | undefined {
-    const others = this.#table.size - 1;
-    if (others === 0) return undefined;
-    const round = Math.floor(now / this.#interval) % others;
-    const opposite = round % 2 === 0 ? 0 : Math.ceil(others / 2);
-    return this.#table.after(1 + Math.floor(round / 2) + opposite);
+    const otherCount = this.#table.size - 1;
+    if (otherCount === 0) return undefined;
+    const round = Math.floor(now / this.#interval) % otherCount;
+    const farHalfOffset = round % 2 === 0 ? 0 : Math.ceil(otherCount / 2);
+    return this.#table.memberAfter(1 + Math.floor(round / 2) + farHalfOffset);
   }
 }

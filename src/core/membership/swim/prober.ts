@@ -12,9 +12,9 @@ import type { MemberUpdates } from './member-updates.ts';
 import { ProbeOrder, ProbeSteps } from './probe-order.ts';
 import { PROBE_TIMEOUT, swimTimer } from './timers.ts';
 
-/** A coordinate that distinguishes these random numbers from others in the stream of the node. */
+/** An argument to `draw` that keeps these random numbers independent of others from the same stream. */
 const HELPERS_DRAW = 6;
-const REPLY_TIMER = swimTimer(PROBE_TIMEOUT);
+const ACK_TIMER = swimTimer(PROBE_TIMEOUT);
 
 interface ProberParts {
   readonly settings: Settings;
@@ -25,27 +25,27 @@ interface ProberParts {
   readonly random: RandomStream;
 }
 
-/** The probe of one round. */
+/** The state of the current round's probe. */
 interface Probe {
   readonly target: NodeId;
   readonly sequence: number;
-  /** How many nodes were asked to help; undefined while the direct reply may come in time. */
-  helpers: number | undefined;
-  /** How many helpers have reported that the target does not reply. */
-  unansweredHelpers: number;
-  /** Whether the probe proves nothing against its target: it was answered, or this node was paused meanwhile. */
+  /** The number of nodes asked to probe indirectly. Undefined while waiting for the direct ack. */
+  helperCount: number | undefined;
+  /** The number of helpers that have reported that the target did not reply. */
+  nackCount: number;
+  /** True once the probe was answered, or cancelled because this node was paused. */
   isOver: boolean;
 }
 
 /**
- * Probes one member in each round, first directly and then through k others. A member that has not replied by
- * the end of the round is suspected.
- * Source: Das, Gupta, Motivala, SWIM, DSN 2002, §3.1.
+ * SWIM's probe cycle. Each round it pings one member, first directly and then through a few helper nodes. A
+ * member that has not replied by the end of the round is suspected.
+ * Source: Das, Gupta and Motivala, SWIM, DSN 2002, §3.1.
  */
 export class Prober {
   readonly #parts: ProberParts;
   readonly #order: ProbeOrder;
-  /** Replaces the order if `probeInStep` is set. */
+  /** Used instead of `#order` if `probeInStep` is set. */
   readonly #steps: ProbeSteps | undefined;
   #probe: Probe | undefined;
   #sequence = 0;
@@ -57,21 +57,22 @@ export class Prober {
     this.#steps = settings.probeInStep ? new ProbeSteps(table, settings.probeIntervalTicks) : undefined;
   }
 
-  /** Adds a new member to the present pass. */
-  add(member: NodeId): void {
+  /** Adds a new member to the probe order. */
+  addMember(member: NodeId): void {
     if (this.#steps === undefined) this.#order.add(member);
   }
 
-  /** Begins a round: probes the next member. */
-  begin(now: Tick, effects: Effects): void {
+  /** Starts a round by pinging the next member. */
+  beginRound(now: Tick, effects: Effects): void {
     const { settings, gossip, health } = this.#parts;
     const target = this.#steps === undefined ? this.#nextInOrder() : this.#steps.next(now);
     if (target === undefined) return;
+    // Use even sequence numbers. `IndirectProbes` uses the odd ones.
     this.#sequence += 2;
     const sequence = this.#sequence;
-    this.#probe = { target, sequence, helpers: undefined, unansweredHelpers: 0, isOver: false };
+    this.#probe = { target, sequence, helperCount: undefined, nackCount: 0, isOver: false };
     gossip.send(target, { kind: 'probe', sequence, records: gossip.recordsFor(target) }, effects);
-    effects.setTimer(REPLY_TIMER, health.scaleDuration(settings.probeTimeoutTicks));
+    effects.setTimer(ACK_TIMER, health.scaleDuration(settings.probeTimeoutTicks));
   }
 
   #nextInOrder(): NodeId | undefined {
@@ -83,8 +84,7 @@ export class Prober {
   }
 
   /**
-   * There was no direct reply in time, so other nodes are asked to probe the target: perhaps only the link from here
-   * is bad.
+   * Called when the direct ack times out. Asks other nodes to ping the target, in case only this link is bad.
    */
   startIndirectProbes(effects: Effects): void {
     const { settings, table, gossip, random } = this.#parts;
@@ -94,50 +94,58 @@ export class Prober {
     const candidates = table
       .others()
       .filter((member) => member !== target && !table.isSuspected(member as NodeId));
-    const helpers = sampleBelow(candidates.length, settings.indirectProbes, random, sequence, HELPERS_DRAW);
-    probe.helpers = helpers.length;
-    for (const index of helpers) {
+    const helperIndexes = sampleBelow(
+      candidates.length,
+      settings.indirectProbes,
+      random,
+      sequence,
+      HELPERS_DRAW,
+    );
+    probe.helperCount = helperIndexes.length;
+    for (const index of helperIndexes) {
       const helper = must(candidates[index], 'a helper') as NodeId;
       const records = gossip.recordsFor(helper);
       gossip.send(helper, { kind: 'probe-for-me', sequence, target, records }, effects);
     }
   }
 
-  /** The target has replied (an ack in SWIM) to this node or to a helper. */
-  answered(sequence: number, effects: Effects): void {
+  /** Handles an ack from the target, received directly or through a helper. */
+  handleAck(sequence: number, effects: Effects): void {
     const probe = this.#probe;
     if (probe === undefined || probe.isOver || probe.sequence !== sequence) return;
     probe.isOver = true;
-    effects.cancelTimer(REPLY_TIMER);
+    effects.cancelTimer(ACK_TIMER);
     this.#parts.health.adjustScore(-1);
   }
 
-  /** A helper reports that it got no reply (a nack in Lifeguard). This proves that the helper can be reached. */
-  unanswered(sequence: number): void {
-    if (this.#probe?.sequence === sequence) this.#probe.unansweredHelpers += 1;
+  /** Handles a helper's nack, which shows that this node can at least reach the helper. */
+  handleNack(sequence: number): void {
+    if (this.#probe?.sequence === sequence) this.#probe.nackCount += 1;
   }
 
-  /** Whether the direct reply may still come in time. */
-  get isWaiting(): boolean {
-    return this.#probe !== undefined && !this.#probe.isOver && this.#probe.helpers === undefined;
+  /** Whether the probe is still waiting for a direct ack. */
+  get isAwaitingDirectAck(): boolean {
+    return this.#probe !== undefined && !this.#probe.isOver && this.#probe.helperCount === undefined;
   }
 
-  /** This node was paused and could not receive a reply, so the probe proves nothing against its target. */
+  /**
+   * Discards the current probe. Called after a pause, during which this node could not have received the ack.
+   */
   cancelProbe(): void {
     if (this.#probe !== undefined) this.#probe.isOver = true;
   }
 
   /**
-   * Ends the round. A node that got no reply, and did not hear from all of its helpers either, may be at fault
-   * itself.
+   * Ends the round, and suspects the target if it has not replied. Helpers that stayed silent too suggest
+   * that the fault is local, and worsen this node's health score.
    */
   endRound(now: Tick, effects: Effects): void {
     const probe = this.#probe;
     this.#probe = undefined;
     if (probe === undefined || probe.isOver) return;
     const { table, memberUpdates, health } = this.#parts;
-    const { helpers = 0, unansweredHelpers } = probe;
-    health.adjustScore(helpers === 0 ? 1 : Math.max(0, helpers - unansweredHelpers));
+    const { helperCount = 0, nackCount } = probe;
+    health.adjustScore(helperCount === 0 ? 1 : Math.max(0, helperCount - nackCount));
     if (table.isMember(probe.target)) memberUpdates.suspect(probe.target, now, effects);
   }
 }

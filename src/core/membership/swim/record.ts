@@ -1,22 +1,27 @@
 /**
- * A member record is what SWIM gossips about one member: this many 32-bit words. A message holds its records in one
- * Int32Array, so thousands are read without making an object for each.
+ * The size of a SWIM member record, in 32-bit words. A record is what nodes gossip about one member:
  *
- * Records of a member are ordered by (incarnation, refutation, standing), and the highest one counts. So the order in
- * which they arrive does not matter.
- * Source: Das, Gupta, Motivala, SWIM, DSN 2002, §4.2.
+ * `[node ID, INCARNATION, REFUTATION, SEAT, STANDING, ACCUSER]`
+ *
+ * A message packs its records into one `Int32Array`, which avoids an object per record. The records of a
+ * member are ordered by (incarnation, refutation, standing) and the highest wins, so they may arrive in any
+ * order.
+ * Source: Das, Gupta and Motivala, SWIM, DSN 2002, §4.2.
  */
 export const RECORD_WORDS = 6;
 
-// Positions of the words in a record. The first word is the identity of the member.
+// The offsets of the fields within a record. The node ID is at offset 0.
+
+/** The member's boot count. */
 export const INCARNATION = 1;
-/** How often the member has refuted suspicions since it started. The SWIM paper calls this its incarnation number. */
+/** Raised by the member to refute a suspicion. The SWIM paper calls this the incarnation number. */
 export const REFUTATION = 2;
+/** The member's zone and weight; see `Seat`. */
 export const SEAT = 3;
 /** Whether the member is alive, suspected or down: one of `STANDINGS`. */
 export const STANDING = 4;
-/** In a record of a suspected member, the node whose probe got no reply; 0 if none is named. */
+/** For a suspected member, the node whose probe went unanswered. 0 if there is none. */
 export const ACCUSER = 5;
 
-/** Values of the word STANDING. */
+/** The values of the `STANDING` field, in order of precedence. */
 export const STANDINGS = { alive: 0, suspected: 1, down: 2 } as const;

@@ -5,15 +5,15 @@ import { suspicionTicks, wantedConfirmations } from './suspicion-ticks.ts';
 
 interface Suspicion {
   /** The number of members when the suspicion began. */
-  readonly size: number;
-  /** Distinct, in the order in which they were heard. */
+  readonly memberCount: number;
+  /** The distinct nodes that suspect the member, in the order in which this node heard of them. */
   readonly accusers: NodeId[];
-  begunAt: number;
+  startedAt: number;
 }
 
-const NOBODY: readonly NodeId[] = [];
+const NO_NODES: readonly NodeId[] = [];
 
-/** The suspected members, each with the nodes that suspect it and the time since when they do. */
+/** Tracks SWIM's open suspicions: who accuses each suspected member, and when its time to refute runs out. */
 export class Suspicions {
   readonly #settings: Settings;
   readonly #suspicions = new Map<NodeId, Suspicion>();
@@ -22,15 +22,15 @@ export class Suspicions {
     this.#settings = settings;
   }
 
-  begin(member: NodeId, accuser: NodeId, size: number, now: Tick): void {
-    this.#suspicions.set(member, { size, accusers: [accuser], begunAt: now });
+  begin(member: NodeId, accuser: NodeId, memberCount: number, now: Tick): void {
+    this.#suspicions.set(member, { memberCount, accusers: [accuser], startedAt: now });
   }
 
-  /** @returns whether this accuser is another one that shortens the time to refute */
+  /** Adds an accuser. Returns false if it is already listed, or the timeout is already at its minimum. */
   confirm(member: NodeId, accuser: NodeId): boolean {
     const suspicion = this.#suspicions.get(member);
     if (suspicion === undefined || suspicion.accusers.includes(accuser)) return false;
-    if (suspicion.accusers.length > wantedConfirmations(this.#settings, suspicion.size)) return false;
+    if (suspicion.accusers.length > wantedConfirmations(this.#settings, suspicion.memberCount)) return false;
     suspicion.accusers.push(accuser);
     return true;
   }
@@ -40,21 +40,21 @@ export class Suspicions {
   }
 
   getAccusers(member: NodeId): readonly NodeId[] {
-    return this.#suspicions.get(member)?.accusers ?? NOBODY;
+    return this.#suspicions.get(member)?.accusers ?? NO_NODES;
   }
 
-  /** Adds the time in which this node could not receive a refutation. */
-  extendDeadlines(pause: number): void {
-    for (const suspicion of this.#suspicions.values()) suspicion.begunAt += pause;
+  /** Extends all timeouts after this node was paused and could not receive refutations. */
+  extendDeadlines(pauseTicks: number): void {
+    for (const suspicion of this.#suspicions.values()) suspicion.startedAt += pauseTicks;
   }
 
-  /** Members whose time to refute is over, ascending. */
+  /** Returns the members whose suspicion timeout has expired, in ascending order. */
   findExpired(now: Tick): readonly NodeId[] {
-    if (this.#suspicions.size === 0) return NOBODY;
+    if (this.#suspicions.size === 0) return NO_NODES;
     return [...this.#suspicions]
       .filter(
-        ([, { begunAt, size, accusers }]) =>
-          now - begunAt >= suspicionTicks(this.#settings, size, accusers.length - 1),
+        ([, { startedAt, memberCount, accusers }]) =>
+          now - startedAt >= suspicionTicks(this.#settings, memberCount, accusers.length - 1),
       )
       .map(([member]) => member)
       .sort((a, b) => a - b);

@@ -16,27 +16,37 @@ import { Prober } from './prober.ts';
 import { Suspicions } from './suspicions.ts';
 import { EXCHANGE, PROBE_TIMEOUT, ROUND, SPREAD, swimTimer } from './timers.ts';
 
-// Coordinates that distinguish these random numbers from others in the stream of the node.
+// Arguments to `draw` that keep these random numbers independent of others from the same stream.
 const PHASE_DRAW = 7;
 const PARTNER_DRAW = 8;
 const ABSENT_NODE_DRAW = 9;
-/** The sequence number of all probes of absent nodes, whose replies need not be matched to a probe. */
+/** The sequence number for probes of absent nodes, whose acks need not be matched to a probe. */
 const NO_SEQUENCE = 0;
 /**
- * In groups of fewer than 2^6 members, exchanges come at the interval of the settings. Each further doubling of the
- * group adds one interval.
+ * Clusters of fewer than 2^6 members exchange state every `exchangeIntervalTicks`. Each further doubling adds
+ * one interval.
  */
-const USUAL_DOUBLINGS = 6;
+const BASE_SIZE_BITS = 6;
 /**
- * The number of rounds before the first exchange. The time until the next one doubles each time, up to the usual
- * interval.
+ * The number of rounds before the first state exchange. The delay then doubles up to the regular interval.
  */
 const FIRST_EXCHANGE_ROUNDS = 10;
+/** Caps the exponent of that doubling, so that the shift cannot overflow. */
+const MAX_EXCHANGE_DOUBLINGS = 20;
 
 /**
- * Failure detection by probing. The load of a node does not depend on the size of the group.
- * Sources: Das, Gupta, Motivala, SWIM, DSN 2002; Dadgar, Phillips, Currey, Lifeguard: local health awareness
- * for more accurate failure detection, 2018.
+ * The `swim` failure detector: SWIM with the Lifeguard extensions. A node's probe load does not depend on the
+ * size of the cluster.
+ *
+ * 1. Every round, `Prober` pings one member. If there is no ack in time, it asks a few others to try.
+ * 2. A member that has not answered by the end of the round is suspected.
+ * 3. A suspected member can refute the suspicion. Otherwise it is declared down after a timeout
+ * (`Suspicions`).
+ * 4. Updates are piggybacked on all messages (`Gossip`), and occasional full exchanges repair lost ones.
+ *
+ * Invariant: the updates about a member are totally ordered and the highest wins, so they may arrive in any
+ * order.
+ * Sources: Das, Gupta and Motivala, SWIM, DSN 2002; Dadgar, Phillips and Currey, Lifeguard, 2018.
  */
 export class SwimDetector implements FailureDetector {
   readonly view: MemberTable;
@@ -49,10 +59,11 @@ export class SwimDetector implements FailureDetector {
   readonly #indirectProbes: IndirectProbes;
   #round = 0;
   #exchangeCount = 0;
-  /** The introducer that replied last, and the point up to which this node knows its history. */
+  /** The introducer (seed node) that replied last, and how far this node has read its history. */
   #lastIntroduction: { readonly by: NodeId; readonly upTo: number } | undefined;
-  /** When the next round is due, and when the wait for a direct reply ends, by this node's clock. */
-  #roundDue = 0;
+  /** When the next round is due. */
+  #roundDueAt = 0;
+  /** When the wait for a direct ack ends. */
   #probeTimeoutAt = 0;
   /** When this node last processed a message or timer. */
   #lastActiveAt: number;
@@ -61,38 +72,32 @@ export class SwimDetector implements FailureDetector {
     const { id, incarnation, introducers, settings, random } = options;
     this.#options = options;
     this.#lastActiveAt = now;
-    const onChange: MembershipListener = (change, member) => this.#memberChanged(change, member, listener);
-    const isIntroducer = settings.introductionTicks > 0 && introducers.includes(id);
-    const table = new MemberTable(
-      options,
-      now,
-      onChange,
-      isIntroducer ? new MemberHistory(incarnation) : undefined,
-    );
+    const onChange: MembershipListener = (change, member) => this.#onMemberChanged(change, member, listener);
+    const keepsHistory = settings.introductionTicks > 0 && introducers.includes(id);
+    const history = keepsHistory ? new MemberHistory(incarnation) : undefined;
+    const table = new MemberTable(options, now, onChange, history);
+    const suspicions = new Suspicions(settings);
+    const health = new LocalHealth(settings);
+    const gossip = new Gossip(settings, table, suspicions, random);
+    const memberUpdates = new MemberUpdates({ incarnation, table, suspicions, gossip, health });
     this.view = table;
-    this.#suspicions = new Suspicions(settings);
-    const suspicions = this.#suspicions;
-    this.#health = new LocalHealth(settings);
-    const health = this.#health;
-    this.#gossip = new Gossip(settings, table, suspicions, random);
-    const gossip = this.#gossip;
-    this.#memberUpdates = new MemberUpdates({ incarnation, table, suspicions, gossip, health });
-    const memberUpdates = this.#memberUpdates;
+    this.#suspicions = suspicions;
+    this.#health = health;
+    this.#gossip = gossip;
+    this.#memberUpdates = memberUpdates;
     this.#prober = new Prober({ settings, table, memberUpdates, gossip, health, random });
     this.#indirectProbes = new IndirectProbes(settings, gossip);
   }
 
   /**
-   * The first round begins after a random time, so that the nodes of a group do not probe in step.
-   *
-   * A new node has missed the news that was sent before others knew of it. It asks for all records again, soon
-   * at first and then less and less often.
+   * Schedules the first round after a random delay, so that nodes do not probe in lockstep. Also schedules an
+   * early state exchange, because a new node misses the updates that were sent before others knew of it.
    */
   start(_isReady: boolean, now: Tick, effects: Effects): void {
     const { settings, random } = this.#options;
     const { probeIntervalTicks, introductionTicks } = settings;
     const firstRoundDelay = ticks(1 + scale(draw(random, 0, 0, PHASE_DRAW, 0), probeIntervalTicks));
-    this.#roundDue = now + firstRoundDelay;
+    this.#roundDueAt = now + firstRoundDelay;
     effects.setTimer(swimTimer(ROUND), firstRoundDelay);
     const firstExchangeDelay =
       introductionTicks > 0
@@ -102,7 +107,7 @@ export class SwimDetector implements FailureDetector {
   }
 
   requestMembers(introducer: NodeId, _now: Tick, effects: Effects): void {
-    this.#exchange(introducer, effects);
+    this.#sendFullExchange(introducer, effects);
   }
 
   receive(from: NodeId, message: MembershipMessage, now: Tick, effects: Effects): void {
@@ -110,13 +115,13 @@ export class SwimDetector implements FailureDetector {
     this.#checkForPause(now);
     const isFromAbsentNode = message.kind === 'probed' && message.sequence === NO_SEQUENCE;
     const wasDown = isFromAbsentNode ? !this.view.isMember(from) : this.view.isDown(from);
-    const isComplete =
+    const isFullList =
       message.kind === 'exchanged' || (message.kind === 'exchange' && message.since === undefined);
-    this.#memberUpdates.receive(from, message.records, isComplete, now, effects);
+    this.#memberUpdates.receive(from, message.records, isFullList, now, effects);
     if (message.kind === 'exchanged' && message.upTo !== undefined)
       this.#lastIntroduction = { by: from, upTo: message.upTo };
-    // A member that is back may come from the other side of a partition, and knows the members there.
-    if (!isComplete && wasDown && this.view.isMember(from)) this.#exchange(from, effects);
+    // A returning member may come from across a healed partition, so ask for the members that it knows.
+    if (!isFullList && wasDown && this.view.isMember(from)) this.#sendFullExchange(from, effects);
     this.#reply(from, message, effects);
   }
 
@@ -144,22 +149,22 @@ export class SwimDetector implements FailureDetector {
         const { sequence } = message;
         return gossip.send(from, { kind: 'probed', sequence, records: gossip.recordsFor(from) }, effects);
       }
-      // An ack in SWIM.
+      // SWIM ack.
       case 'probed':
-        this.#indirectProbes.answered(message.sequence, effects);
-        return this.#prober.answered(message.sequence, effects);
-      // A ping-req in SWIM.
+        this.#indirectProbes.handleAck(message.sequence, effects);
+        return this.#prober.handleAck(message.sequence, effects);
+      // SWIM ping-req.
       case 'probe-for-me':
         return this.#indirectProbes.probe(
           { asker: from, sequence: message.sequence },
           message.target,
           effects,
         );
-      // A nack in Lifeguard.
+      // Lifeguard nack.
       case 'not-probed':
-        return this.#prober.unanswered(message.sequence);
+        return this.#prober.handleNack(message.sequence);
       case 'exchange':
-        return this.#sendNews(from, message.since, effects);
+        return this.#replyToExchange(from, message.since, effects);
       default:
     }
   }
@@ -168,71 +173,75 @@ export class SwimDetector implements FailureDetector {
     const { settings } = this.#options;
     this.#round += 1;
     this.#prober.endRound(now, effects);
-    this.#memberUpdates.removeSuspected(now, effects);
-    this.#probeRemovedMember(effects);
-    this.#prober.begin(now, effects);
+    this.#memberUpdates.removeExpiredSuspects(now, effects);
+    this.#probeAbsentNode(effects);
+    this.#prober.beginRound(now, effects);
     this.#probeTimeoutAt = now + this.#health.scaleDuration(settings.probeTimeoutTicks);
     const interval = this.#health.scaleDuration(settings.probeIntervalTicks);
-    this.#roundDue = now + interval;
+    this.#roundDueAt = now + interval;
     effects.setTimer(swimTimer(ROUND), interval);
   }
 
   /**
-   * Notices that this process was paused: a timer is long overdue. Then the open probe proves nothing against its
-   * target, and refutations could not be received in that time.
+   * Detects that this process was paused, by a timer that is overdue by more than half a probe timeout. The
+   * node could not receive acks or refutations meanwhile, so it cancels the current probe and extends all
+   * suspicions.
    */
   #checkForPause(now: Tick): void {
     const { settings } = this.#options;
-    const due = this.#prober.isWaiting ? Math.min(this.#probeTimeoutAt, this.#roundDue) : this.#roundDue;
-    if (settings.excuseByOwnLag && 2 * (now - due) > settings.probeTimeoutTicks) {
+    const dueAt = this.#prober.isAwaitingDirectAck
+      ? Math.min(this.#probeTimeoutAt, this.#roundDueAt)
+      : this.#roundDueAt;
+    if (settings.excuseByOwnLag && 2 * (now - dueAt) > settings.probeTimeoutTicks) {
       this.#suspicions.extendDeadlines(now - this.#lastActiveAt);
       this.#prober.cancelProbe();
       this.#health.adjustScore(1);
-      this.#roundDue = now;
+      this.#roundDueAt = now;
     }
     this.#lastActiveAt = now;
   }
 
   /**
-   * Probes an absent node, which may be back: a member that is down, or an introducer that is not a member. In
-   * each such round all nodes together send about as many of these probes as there are absent nodes. So the
-   * sides of a healed partition find each other at once, and a lost node costs next to nothing.
+   * Occasionally probes a node that is down, or an introducer that is not a member, in case it is back. The
+   * probability is chosen so that the whole cluster sends about one such probe per absent node. That heals
+   * partitions quickly, while a dead node costs almost nothing.
    */
-  #probeRemovedMember(effects: Effects): void {
+  #probeAbsentNode(effects: Effects): void {
     const { settings, introducers, random } = this.#options;
     if (settings.knockEveryRounds === 0 || this.#round % settings.knockEveryRounds !== 0) return;
     const table = this.view;
     const unknownIntroducers = introducers.filter((id) => !table.isMember(id) && !table.isDown(id));
     const absentNodes = [...table.removed(), ...unknownIntroducers];
-    const drawn = scale(
+    const index = scale(
       draw(random, this.#round, 0, ABSENT_NODE_DRAW, 0),
       Math.max(table.size, absentNodes.length),
     );
-    const to = absentNodes[drawn] as NodeId | undefined;
+    const to = absentNodes[index] as NodeId | undefined;
     if (to === undefined) return;
     const records = this.#gossip.recordsFor(to);
     this.#gossip.send(to, { kind: 'probe', sequence: NO_SEQUENCE, records }, effects);
   }
 
-  /** Exchanges all records with a random member from time to time, so that no rumour is lost for good. */
+  /** Exchanges all records with a random member to recover lost updates, and schedules the next exchange. */
   #exchangeWithRandomMember(now: Tick, effects: Effects): void {
     const { settings, random } = this.#options;
     this.#exchangeCount += 1;
-    const others = this.view.size - 1;
-    const drawn = scale(draw(random, this.#exchangeCount, 0, PARTNER_DRAW, 0), others);
-    if (others > 0) this.#exchange(this.view.other(drawn), effects);
-    this.view.forget(now - settings.forgetAfterTicks);
-    // Number of binary digits of the size: 7 for 64 to 127 members.
-    const doublings = 32 - Math.clz32(this.view.size);
-    const intervals = 1 + Math.max(0, doublings - USUAL_DOUBLINGS);
-    const usualInterval = settings.exchangeIntervalTicks * intervals;
-    // Limited, since a shift by 31 or more would make the number negative.
-    const doubled = 1 << Math.min(20, this.#exchangeCount);
-    const earlyInterval = FIRST_EXCHANGE_ROUNDS * settings.probeIntervalTicks * doubled;
-    effects.setTimer(swimTimer(EXCHANGE), ticks(Math.min(usualInterval, earlyInterval)));
+    const otherCount = this.view.size - 1;
+    const index = scale(draw(random, this.#exchangeCount, 0, PARTNER_DRAW, 0), otherCount);
+    if (otherCount > 0) this.#sendFullExchange(this.view.other(index), effects);
+    this.view.forgetDownMembers(now - settings.forgetAfterTicks);
+    const sizeBits = 32 - Math.clz32(this.view.size);
+    const intervals = 1 + Math.max(0, sizeBits - BASE_SIZE_BITS);
+    const regularInterval = settings.exchangeIntervalTicks * intervals;
+    const backoffFactor = 1 << Math.min(MAX_EXCHANGE_DOUBLINGS, this.#exchangeCount);
+    const earlyInterval = FIRST_EXCHANGE_ROUNDS * settings.probeIntervalTicks * backoffFactor;
+    effects.setTimer(swimTimer(EXCHANGE), ticks(Math.min(regularInterval, earlyInterval)));
   }
 
-  /** Asks an introducer for new members. Without an introducer no node can join, so there is nothing to ask. */
+  /**
+   * Asks a live introducer for the members that have joined since the last request. If none is live, nobody
+   * can join.
+   */
   #requestNewMembers(effects: Effects): void {
     const { introducers, settings } = this.#options;
     const table = this.view;
@@ -241,24 +250,25 @@ export class SwimDetector implements FailureDetector {
     );
     effects.setTimer(swimTimer(EXCHANGE), settings.introductionTicks);
     if (introducer === undefined) return;
-    if (this.#lastIntroduction?.by !== introducer) return this.#exchange(introducer, effects);
+    if (this.#lastIntroduction?.by !== introducer) return this.#sendFullExchange(introducer, effects);
     const records = this.#gossip.recordsFor(introducer);
     this.#gossip.send(introducer, { kind: 'exchange', records, since: this.#lastIntroduction.upTo }, effects);
   }
 
-  #sendNews(to: NodeId, since: number | undefined, effects: Effects): void {
+  /** Replies to `exchange` with the updates after `since`, or with all records. */
+  #replyToExchange(to: NodeId, since: number | undefined, effects: Effects): void {
     const upTo = this.view.history?.end;
     const records = this.#gossip.recordsSince(since);
     const message = { kind: 'exchanged', records } as const;
     this.#gossip.send(to, upTo === undefined ? message : { ...message, upTo }, effects);
   }
 
-  #exchange(to: NodeId, effects: Effects): void {
+  #sendFullExchange(to: NodeId, effects: Effects): void {
     this.#gossip.send(to, { kind: 'exchange', records: this.#gossip.allRecords() }, effects);
   }
 
-  #memberChanged(change: MemberChange, member: NodeId, listener: MembershipListener): void {
-    if (change === 'joined') this.#prober.add(member);
+  #onMemberChanged(change: MemberChange, member: NodeId, listener: MembershipListener): void {
+    if (change === 'joined') this.#prober.addMember(member);
     listener(change, member);
   }
 }

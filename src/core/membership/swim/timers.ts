@@ -1,17 +1,18 @@
 import type { Timer } from '../../timer.ts';
 import { timer } from '../../timer.ts';
 
-// The timers of SWIM. All have the purpose `gossip`, and these numbers as their instances.
+// The timers of the SWIM failure detector. They all have the purpose `gossip`, and differ by these instance
+// numbers.
 
-/** The next protocol period begins. */
+/** Starts the next protocol period. */
 export const ROUND = 0;
-/** The probed member has not sent an ack in time. */
+/** Fires if the probed member has not sent an ack in time. */
 export const PROBE_TIMEOUT = 1;
-/** The next messages that carry only membership updates are due. */
+/** Sends the next round of dedicated gossip messages. */
 export const SPREAD = 2;
-/** The next exchange of whole member lists is due. */
+/** Starts the next exchange of full member lists. */
 export const EXCHANGE = 3;
-/** The first of the instances for ping-reqs, one for each. */
+/** The base for the timers of indirect probes: each uses this plus its sequence number. */
 export const INDIRECT_PROBES = 4;
 
 export function swimTimer(instance: number): Timer {

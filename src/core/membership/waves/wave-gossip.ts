@@ -9,8 +9,9 @@ import { withClusterName } from '../membership-message.ts';
 import { WaveTable } from './wave-table.ts';
 
 /**
- * Heartbeat gossip for nodes that share one clock, send a heartbeat in each tick, and never restart. The rounds
- * are those of the detector `heartbeat`, but the lists are sets.
+ * The `waves` failure detector: a faster variant of `heartbeat` for large simulations. It assumes that all
+ * nodes share one clock, send a heartbeat every tick, and never restart, so that heartbeats can be gossiped
+ * as bit sets. This class handles messages and timers; `WaveTable` holds the state.
  */
 export class WaveGossip implements FailureDetector {
   readonly view: WaveTable;
@@ -50,7 +51,7 @@ export class WaveGossip implements FailureDetector {
     effects.setTimer(GOSSIP, settings.gossipIntervalTicks);
   }
 
-  /** Starts the rounds of gossip, unless they have started. */
+  /** Starts the gossip rounds. A no-op if they are already running. */
   #startGossip(effects: Effects): void {
     if (this.#isGossiping) return;
     this.#isGossiping = true;

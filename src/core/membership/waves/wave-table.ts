@@ -8,59 +8,64 @@ import { ListBuffer } from '../gossip-round.ts';
 import type { Seat } from '../seat.ts';
 import { PLAIN_SEAT, plainSeats } from '../seat.ts';
 import type { Waves } from './waves.ts';
-import { bitMask, countBits, has, listMembers, lowestMember, wordIndex } from './waves.ts';
+import { bitMask, countBits, hasMember, listMembers, lowestMember, wordIndex } from './waves.ts';
 
-/** Identities are positions of bits, so they must be small. */
-const MAX_MEMBERS = 0x10_0000;
+/** Node IDs are used as bit positions, so they must be below this. */
+const NODE_ID_LIMIT = 0x10_0000;
 
 /**
- * The array has room for this many more waves than are kept. When it is full, the kept waves are moved to the front.
- * More room would fill the caches of the processor in large groups.
+ * The number of spare wave slots at the end of the buffer. When they are used up, the live waves are moved to
+ * the front. A larger buffer would cause CPU cache misses in large clusters.
  */
 const SPARE_WAVES = 4;
 
 /**
- * Largest list in a shared array, in words. Larger ones are copied faster than a new shared array is cleared
- * for them.
+ * Gossip payloads above this many words get their own array, because `slice` is then faster than zeroing and
+ * filling a shared block.
  */
 const MAX_SHARED_WORDS = 128;
 
 /**
- * One node's view of which nodes are alive, if all share one clock and send a heartbeat in each tick.
+ * The member table of the `waves` failure detector, which assumes that all nodes share one clock and send a
+ * heartbeat every tick.
  *
- * A wave is the set of all members that are known to have sent a heartbeat in a certain tick or later, as bits. Two
- * lists of waves are merged by bitwise or, 32 members at a time. A member that is missing in the wave of
- * `suspectAfterTicks` ago is suspected, and one that is missing in the wave of `removeAfterTicks` ago is removed.
+ * The wave of tick t is a bit set of the nodes known to have sent a heartbeat at t or later. The table keeps
+ * a sliding window with one wave per recent tick.
+ *
+ * - `merge` ORs the waves from a peer into the local ones, 32 nodes at a time.
+ * - `checkMembers` suspects members that are in none of the last `suspectAfterTicks` waves, and removes
+ * members that are in none of the last `removeAfterTicks` waves.
  */
 export class WaveTable implements MembershipView {
   readonly self: NodeId;
   readonly #listener: MembershipListener;
-  /** The number of waves that are gossiped. A member that is in none of them is suspected. */
-  readonly #gossipedWaves: number;
-  /** The number of waves that are stored. A member that is in none of them is removed. */
-  readonly #keptWaves: number;
-  /** Size of a wave in words. */
+  /** The number of recent waves that are gossiped. A member that is in none of them is suspected. */
+  readonly #gossipedWaveCount: number;
+  /** The number of waves in the window. A member that is in none of them is removed. */
+  readonly #keptWaveCount: number;
+  /** The size of one wave in 32-bit words. Grows with the highest node ID. */
   #wordsPerWave = 1;
-  /** The waves, oldest first. After the present one there is room for more. */
+  /** The waves, back to back and oldest first, followed by spare room. */
   #words: Int32Array;
-  /** The position of the present wave. */
-  #presentWave: number;
+  /** The index in `#words` at which the current tick's wave starts. */
+  #currentWaveStart: number;
   #lastTick: Tick;
+  /** A bit set of the members, including suspected ones. */
   #members = new Int32Array(1);
   #suspected = new Int32Array(1);
   #size = 1;
-  /** Created when first needed after a change. */
+  /** The cached result of `others`. */
   #others: Int32Array | undefined;
   readonly #listBuffer = new ListBuffer();
 
   constructor(self: NodeId, settings: Settings, now: Tick, listener: MembershipListener) {
     this.self = self;
     this.#listener = listener;
-    this.#gossipedWaves = settings.suspectAfterTicks;
-    this.#keptWaves = settings.removeAfterTicks;
+    this.#gossipedWaveCount = settings.suspectAfterTicks;
+    this.#keptWaveCount = settings.removeAfterTicks;
     this.#lastTick = now;
-    this.#words = new Int32Array(this.#keptWaves + SPARE_WAVES);
-    this.#presentWave = this.#keptWaves - 1;
+    this.#words = new Int32Array(this.#keptWaveCount + SPARE_WAVES);
+    this.#currentWaveStart = this.#keptWaveCount - 1;
     this.#widen(wordIndex(self) + 1);
     this.#members[wordIndex(self)] = bitMask(self);
     this.admit(self, now, now);
@@ -79,22 +84,19 @@ export class WaveTable implements MembershipView {
     return this.#others;
   }
 
-  /** The other member at this index, in order of identity; 0 ≤ index < size − 1. Found without a list of them. */
+  /** Returns `others()[index]` without building that list. */
   other(index: number): NodeId {
     assert(index >= 0 && index < this.#size - 1, 'no other member number', index);
     let wordNumber = 0;
-    /** Members to skip before the wanted one, from the current word on. */
     let membersToSkip = index;
-    for (
-      let size = countBits(this.#othersIn(0));
-      membersToSkip >= size;
-      size = countBits(this.#othersIn(wordNumber))
-    ) {
-      membersToSkip -= size;
+    let countInWord = countBits(this.#othersIn(wordNumber));
+    while (membersToSkip >= countInWord) {
+      membersToSkip -= countInWord;
       wordNumber += 1;
+      countInWord = countBits(this.#othersIn(wordNumber));
     }
     let word = this.#othersIn(wordNumber);
-    // `word & (word - 1)` clears the lowest bit that is set.
+    // `word & (word - 1)` clears the lowest set bit.
     for (; membersToSkip > 0; membersToSkip -= 1) word &= word - 1;
     return lowestMember(word, wordNumber) as NodeId;
   }
@@ -104,20 +106,20 @@ export class WaveTable implements MembershipView {
     return { ids, seats: plainSeats(ids.length) };
   }
 
-  /** Nodes never restart here, so removed members are forgotten. */
+  /** Always empty: nodes never restart under this detector, so removed members are forgotten. */
   removed(): Int32Array {
     return new Int32Array(0);
   }
 
   isMember(id: NodeId): boolean {
-    return has(this.#members, id);
+    return hasMember(this.#members, id);
   }
 
   isSuspected(id: NodeId): boolean {
-    return has(this.#suspected, id);
+    return hasMember(this.#suspected, id);
   }
 
-  /** Nodes never restart here, so each member is in its first incarnation. */
+  /** Nodes never restart under this detector, so every member is in its first incarnation. */
   getIncarnation(id: NodeId): number {
     return this.isMember(id) ? 1 : 0;
   }
@@ -130,134 +132,148 @@ export class WaveTable implements MembershipView {
     return PLAIN_SEAT;
   }
 
-  /** Adds the heartbeat of this node, or of one that asks for admission. */
+  /** Records a heartbeat of this node or of a joining node. */
   admit(id: NodeId, sentAt: Tick, now: Tick): void {
-    assert(id < MAX_MEMBERS, 'an identity too large for waves:', id);
+    assert(id < NODE_ID_LIMIT, 'an identity too large for waves:', id);
     this.#advance(now);
     this.#widen(wordIndex(id) + 1);
-    for (let age = now - sentAt; age < this.#keptWaves; age += 1) {
-      const position = this.#presentWave - age * this.#wordsPerWave + wordIndex(id);
+    for (let age = now - sentAt; age < this.#keptWaveCount; age += 1) {
+      const position = this.#currentWaveStart - age * this.#wordsPerWave + wordIndex(id);
       this.#words[position] = (this.#words[position] as number) | bitMask(id);
     }
   }
 
-  /** Takes over what is newer in the waves of another node. Commutative, associative and idempotent. */
+  /** Merges in the waves of another node. Commutative, associative and idempotent. */
   merge({ newestTick, count, wordsPerWave, words, start }: Waves, now: Tick): void {
     this.#advance(now);
     this.#widen(wordsPerWave);
     const age = now - newestTick;
-    // Waves that are old enough for suspicion when they arrive are not news.
-    const staleWaves = Math.max(0, count + age - this.#gossipedWaves);
-    const from = start + staleWaves * wordsPerWave;
-    const into = this.#presentWave - (age + count - 1 - staleWaves) * this.#wordsPerWave;
+    // Skip the waves that are already too old to clear a suspicion.
+    const staleWaveCount = Math.max(0, count + age - this.#gossipedWaveCount);
+    const sourceStart = start + staleWaveCount * wordsPerWave;
+    const targetStart = this.#currentWaveStart - (age + count - 1 - staleWaveCount) * this.#wordsPerWave;
     if (wordsPerWave === this.#wordsPerWave)
-      return mergeWords(this.#words, into, words, from, (count - staleWaves) * wordsPerWave);
-    for (let wave = 0; wave < count - staleWaves; wave += 1)
+      return mergeWords(
+        this.#words,
+        targetStart,
+        words,
+        sourceStart,
+        (count - staleWaveCount) * wordsPerWave,
+      );
+    for (let wave = 0; wave < count - staleWaveCount; wave += 1)
       mergeWords(
         this.#words,
-        into + wave * this.#wordsPerWave,
+        targetStart + wave * this.#wordsPerWave,
         words,
-        from + wave * wordsPerWave,
+        sourceStart + wave * wordsPerWave,
         wordsPerWave,
       );
   }
 
-  /** Marks members that were silent for too long, and returns the waves to gossip. */
+  /** Suspects or removes the members that have been silent for too long, and returns the waves to gossip. */
   checkMembers(now: Tick): Waves {
     this.#advance(now);
     this.#updateStates();
     const wordsPerWave = this.#wordsPerWave;
-    const count = this.#gossipedWaves;
+    const count = this.#gossipedWaveCount;
     const size = count * wordsPerWave;
-    const oldest = this.#presentWave - (count - 1) * wordsPerWave;
+    const oldestWaveStart = this.#currentWaveStart - (count - 1) * wordsPerWave;
     if (size > MAX_SHARED_WORDS)
       return {
         newestTick: now,
         count,
         wordsPerWave,
-        words: this.#words.slice(oldest, oldest + size),
+        words: this.#words.slice(oldestWaveStart, oldestWaveStart + size),
         start: 0,
       };
     const start = this.#listBuffer.reserve(size);
     const { words } = this.#listBuffer;
-    for (let word = 0; word < size; word += 1) words[start + word] = this.#words[oldest + word] as number;
+    for (let word = 0; word < size; word += 1)
+      words[start + word] = this.#words[oldestWaveStart + word] as number;
     return { newestTick: now, count, wordsPerWave, words, start };
   }
 
-  /** The members in one word, without this node. */
+  /** Returns one word of the member set, with this node's bit cleared. */
   #othersIn(wordNumber: number): number {
     const word = this.#members[wordNumber] as number;
     return wordNumber === wordIndex(this.self) ? word & ~bitMask(this.self) : word;
   }
 
-  /** Updates which nodes are members and which are suspected, by the stored waves. */
+  /** Recomputes the member and suspect sets from the waves, and notifies the listener of the changes. */
   #updateStates(): void {
     const wordsPerWave = this.#wordsPerWave;
     const words = this.#words;
-    // A wave contains all members of the later ones, so the oldest gossiped wave has every member with a recent heartbeat.
-    const oldestGossipedWave = this.#presentWave - (this.#gossipedWaves - 1) * wordsPerWave;
+    // Older waves are supersets of newer ones, so the oldest gossiped wave has every node with a recent
+    // heartbeat.
+    const oldestGossipedStart = this.#currentWaveStart - (this.#gossipedWaveCount - 1) * wordsPerWave;
     for (let index = 0; index < wordsPerWave; index += 1) {
-      const recent = words[oldestGossipedWave + index] as number;
+      const recentMembers = words[oldestGossipedStart + index] as number;
       const members = this.#members[index] as number;
       const suspected = this.#suspected[index] as number;
-      if (recent === members && suspected === 0) continue;
-      let inAnyWave = recent;
-      const oldest = this.#presentWave - (this.#keptWaves - 1) * wordsPerWave;
-      for (let position = oldest + index; position < oldestGossipedWave; position += wordsPerWave)
+      if (recentMembers === members && suspected === 0) continue;
+      let inAnyWave = recentMembers;
+      const oldestWaveStart = this.#currentWaveStart - (this.#keptWaveCount - 1) * wordsPerWave;
+      for (let position = oldestWaveStart + index; position < oldestGossipedStart; position += wordsPerWave)
         inAnyWave |= words[position] as number;
-      // An unknown node becomes a member only by a recent heartbeat.
-      const present = recent | (inAnyWave & members);
-      this.#members[index] = present;
-      this.#suspected[index] = present & ~recent;
-      if (present !== members) this.#others = undefined;
-      this.#notifyListener('joined', present & ~members, index);
-      this.#notifyListener('cleared', suspected & recent, index);
-      this.#notifyListener('suspected', present & ~recent & ~suspected, index);
-      this.#notifyListener('removed', members & ~present, index);
+      // Existing members stay while they are in any wave, but a new member needs a recent heartbeat.
+      const newMembers = recentMembers | (inAnyWave & members);
+      this.#members[index] = newMembers;
+      this.#suspected[index] = newMembers & ~recentMembers;
+      if (newMembers !== members) this.#others = undefined;
+      this.#notifyListener('joined', newMembers & ~members, index);
+      this.#notifyListener('cleared', suspected & recentMembers, index);
+      this.#notifyListener('suspected', newMembers & ~recentMembers & ~suspected, index);
+      this.#notifyListener('removed', members & ~newMembers, index);
     }
   }
 
+  /**
+   * Reports `change` for each set bit of `members`, which is word `index` of a bit set, and updates the size.
+   */
   #notifyListener(change: Parameters<MembershipListener>[0], members: number, index: number): void {
-    for (let remaining = members; remaining !== 0; remaining &= remaining - 1) {
+    for (let remainingBits = members; remainingBits !== 0; remainingBits &= remainingBits - 1) {
       if (change === 'joined') this.#size += 1;
       if (change === 'removed') this.#size -= 1;
-      this.#listener(change, lowestMember(remaining, index) as NodeId);
+      this.#listener(change, lowestMember(remainingBits, index) as NodeId);
     }
   }
 
-  /** Adds a wave for each tick that has passed. The node itself is in all of them. */
+  /** Slides the window forward to `now`. Each new wave contains only this node. */
   #advance(now: Tick): void {
     const wordsPerWave = this.#wordsPerWave;
-    for (let newWaves = Math.min(this.#keptWaves, now - this.#lastTick); newWaves > 0; newWaves -= 1) {
-      // Room for the present wave and the next one.
-      if (this.#presentWave + 2 * wordsPerWave > this.#words.length) this.#moveToFront();
-      this.#presentWave += wordsPerWave;
-      for (let word = 0; word < wordsPerWave; word += 1) this.#words[this.#presentWave + word] = 0;
-      this.#words[this.#presentWave + wordIndex(this.self)] = bitMask(this.self);
+    for (let newWaves = Math.min(this.#keptWaveCount, now - this.#lastTick); newWaves > 0; newWaves -= 1) {
+      // Make sure that there is room for another wave after the current one.
+      if (this.#currentWaveStart + 2 * wordsPerWave > this.#words.length) this.#moveToFront();
+      this.#currentWaveStart += wordsPerWave;
+      for (let word = 0; word < wordsPerWave; word += 1) this.#words[this.#currentWaveStart + word] = 0;
+      this.#words[this.#currentWaveStart + wordIndex(this.self)] = bitMask(this.self);
     }
     this.#lastTick = now;
   }
 
   #moveToFront(): void {
-    const keptWords = this.#keptWaves * this.#wordsPerWave;
-    const end = this.#presentWave + this.#wordsPerWave;
+    const keptWords = this.#keptWaveCount * this.#wordsPerWave;
+    const end = this.#currentWaveStart + this.#wordsPerWave;
     this.#words.copyWithin(0, end - keptWords, end);
-    this.#presentWave = keptWords - this.#wordsPerWave;
+    this.#currentWaveStart = keptWords - this.#wordsPerWave;
   }
 
-  /** Makes room for waves of this many words. */
+  /** Grows every wave and bit set to at least `wordsPerWave` words. */
   #widen(wordsPerWave: number): void {
     const oldWordsPerWave = this.#wordsPerWave;
     if (wordsPerWave <= oldWordsPerWave) return;
-    const words = new Int32Array((this.#keptWaves + SPARE_WAVES) * wordsPerWave);
-    const oldest = this.#presentWave - (this.#keptWaves - 1) * oldWordsPerWave;
-    for (let wave = 0; wave < this.#keptWaves; wave += 1)
+    const words = new Int32Array((this.#keptWaveCount + SPARE_WAVES) * wordsPerWave);
+    const oldestWaveStart = this.#currentWaveStart - (this.#keptWaveCount - 1) * oldWordsPerWave;
+    for (let wave = 0; wave < this.#keptWaveCount; wave += 1)
       words.set(
-        this.#words.subarray(oldest + wave * oldWordsPerWave, oldest + (wave + 1) * oldWordsPerWave),
+        this.#words.subarray(
+          oldestWaveStart + wave * oldWordsPerWave,
+          oldestWaveStart + (wave + 1) * oldWordsPerWave,
+        ),
         wave * wordsPerWave,
       );
     this.#words = words;
-    this.#presentWave = (this.#keptWaves - 1) * wordsPerWave;
+    this.#currentWaveStart = (this.#keptWaveCount - 1) * wordsPerWave;
     this.#members = widenSet(this.#members, wordsPerWave);
     this.#suspected = widenSet(this.#suspected, wordsPerWave);
     this.#wordsPerWave = wordsPerWave;
@@ -265,25 +281,32 @@ export class WaveTable implements MembershipView {
 }
 
 function widenSet(set: Int32Array, wordsPerWave: number): Int32Array<ArrayBuffer> {
-  const wider = new Int32Array(wordsPerWave);
-  wider.set(set);
-  return wider;
+  const widerSet = new Int32Array(wordsPerWave);
+  widerSet.set(set);
+  return widerSet;
 }
 
 /**
- * The hottest loop of large groups. It merges four words in each iteration, because an iteration itself costs
- * V8 as much as merging two words.
+ * ORs `wordCount` words of `source` into `target`. This is the hottest loop in large clusters, so it is
+ * unrolled four times.
  */
-function mergeWords(into: Int32Array, offset: number, from: Int32Array, start: number, words: number): void {
+function mergeWords(
+  target: Int32Array,
+  targetStart: number,
+  source: Int32Array,
+  sourceStart: number,
+  wordCount: number,
+): void {
   let word = 0;
-  for (; word + 4 <= words; word += 4) {
-    const to = offset + word;
-    const source = start + word;
-    into[to] = (into[to] as number) | (from[source] as number);
-    into[to + 1] = (into[to + 1] as number) | (from[source + 1] as number);
-    into[to + 2] = (into[to + 2] as number) | (from[source + 2] as number);
-    into[to + 3] = (into[to + 3] as number) | (from[source + 3] as number);
+  for (; word + 4 <= wordCount; word += 4) {
+    const to = targetStart + word;
+    const from = sourceStart + word;
+    target[to] = (target[to] as number) | (source[from] as number);
+    target[to + 1] = (target[to + 1] as number) | (source[from + 1] as number);
+    target[to + 2] = (target[to + 2] as number) | (source[from + 2] as number);
+    target[to + 3] = (target[to + 3] as number) | (source[from + 3] as number);
   }
-  for (; word < words; word += 1)
-    into[offset + word] = (into[offset + word] as number) | (from[start + word] as number);
+  for (; word < wordCount; word += 1)
+    target[targetStart + word] =
+      (target[targetStart + word] as number) | (source[sourceStart + word] as number);
 }

@@ -1,8 +1,8 @@
 import type { Tick } from '../../time.ts';
 
 /**
- * The heartbeats that a node gossips, as one "wave" per recent tick. A wave is the set of members known to have
- * sent a heartbeat in that tick or later.
+ * The gossip payload of the `waves` failure detector: one "wave" per recent tick. A wave is the set of
+ * members known to have sent a heartbeat in that tick or later.
  */
 export interface Waves {
   /** The tick of the newest wave. This detector assumes that the clocks of all nodes are synchronized. */
@@ -11,14 +11,14 @@ export interface Waves {
   readonly count: number;
   /** The size of one wave, in 32-bit words. */
   readonly wordsPerWave: number;
-  /** A buffer shared by many `Waves` objects. The waves of this one begin at `start`, oldest first. */
+  /** A buffer shared by many `Waves` objects. This object's waves begin at `start`, oldest first. */
   readonly words: Int32Array;
   readonly start: number;
 }
 
 // A wave is a bit set with 32 members per word: member 70 is bit 6 of word 2.
 
-/** The index of the word that has the bit of a member. */
+/** Returns the index of the word that holds a member's bit. */
 export function wordIndex(member: number): number {
   return member >>> 5;
 }
@@ -27,13 +27,13 @@ export function bitMask(member: number): number {
   return 1 << (member & 31);
 }
 
-export function has(set: Int32Array, member: number): boolean {
+export function hasMember(set: Int32Array, member: number): boolean {
   return ((set[wordIndex(member)] ?? 0) & bitMask(member)) !== 0;
 }
 
 /**
- * The lowest member in a word, which must not be 0.
- * @param index the position of the word in its set
+ * Returns the member for the lowest set bit of `word`, which must not be 0.
+ * @param index the index of the word in its bit set
  */
 export function lowestMember(word: number, index: number): number {
   return 32 * index + 31 - Math.clz32(word & -word);

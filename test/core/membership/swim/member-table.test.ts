@@ -15,7 +15,7 @@ const SELF = 9;
 function applyRecords(told: readonly RecordFields[]) {
   const { table, hear: receive } = createRecordedTable(SELF);
   for (const record of told) receive(record);
-  return [...table.records(() => 0)];
+  return [...table.packAllRecords(() => 0)];
 }
 
 test('the table does not depend on the order of records, nor on repetition', (t) => {
@@ -59,9 +59,9 @@ test('a member that is down is remembered for a time, and unknown afterwards', (
   receive({ member: 3, standing: 'alive' });
   receive({ member: 2, standing: 'alive' });
   receive({ member: 2, standing: 'down' }, 50);
-  table.forget(50);
+  table.forgetDownMembers(50);
   t.deepEqual([...table.removed()], [2]);
-  table.forget(51);
+  table.forgetDownMembers(51);
   t.deepEqual([...table.removed()], []);
   t.deepEqual([...table.members()], [3, 9]);
   t.is(table.size, 2);

@@ -36,7 +36,7 @@ export function createRecordedTable(self: number) {
   const receive = (told: RecordFields, now = 1): void => {
     const words = records(told);
     const standing = STANDINGS[told.standing];
-    if (table.compare(words, 0, standing) > 0) table.take(words, 0, standing, tick(now));
+    if (table.compare(words, 0, standing) > 0) table.applyRecord(words, 0, standing, tick(now));
   };
   return { table, changes, hear: receive };
 }

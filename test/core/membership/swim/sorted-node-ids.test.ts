@@ -1,12 +1,12 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { Identities } from '../../../../src/core/membership/swim/identities.ts';
+import { SortedNodeIds } from '../../../../src/core/membership/swim/sorted-node-ids.ts';
 
 test('identities keep their order and their rows, whatever is added and removed', (t) => {
   const someId = fc.oneof(fc.integer({ min: 1, max: 60 }), fc.integer({ min: 1, max: 0x7fff_ffff }));
   fc.assert(
     fc.property(fc.array(fc.tuple(someId, fc.boolean()), { maxLength: 80 }), (changes) => {
-      const identities = new Identities();
+      const identities = new SortedNodeIds();
       const model = new Set<number>();
       for (const [id, comes] of changes) {
         if (comes) t.is(identities.add(id), !model.has(id));
@@ -15,7 +15,7 @@ test('identities keep their order and their rows, whatever is added and removed'
         else model.delete(id);
       }
       const wanted = [...model].sort((a, b) => a - b);
-      t.deepEqual([...identities.all()], wanted);
+      t.deepEqual([...identities.toArray()], wanted);
       t.deepEqual(
         wanted.map((id) => identities.findRow(id)),
         wanted.map((_, row) => row),
