@@ -172,7 +172,8 @@ export const LAN: Settings = {
   // trip, because every replica reports the same change.
   watchMemoryKeys: 1_024,
   readCountsAnswers: true,
-  // Reading before a conditional write costs one more round trip, but avoids a timeout while one replica is down.
+  // Reading before a conditional write costs one more round trip, but avoids a timeout while one replica is
+  // down.
   judgeByQuorum: true,
   level: 'quorum',
   readAsksAll: true,

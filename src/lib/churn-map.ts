@@ -1,15 +1,15 @@
 /**
- * The map is rebuilt once the deletions exceed its size by this much, which keeps the amortized cost of a deletion
- * constant.
+ * The map is rebuilt once the deletions exceed its size by this much, which keeps the amortized cost of a
+ * deletion constant.
  */
 const MIN_DELETIONS = 512;
 
 /**
  * An insertion-ordered map for entries that are added and removed at a high rate.
  *
- * When deletions have used up a `Map`'s hash table, V8 allocates a new table and links the old one to it. Once a
- * table is promoted to the old generation, it keeps all its successors and their contents alive until the next
- * full garbage collection. Replacing the `Map` periodically breaks this chain.
+ * When deletions have used up a `Map`'s hash table, V8 allocates a new table and links the old one to it.
+ * Once a table is promoted to the old generation, it keeps all its successors and their contents alive until
+ * the next full garbage collection. Replacing the `Map` periodically breaks this chain.
  */
 export class ChurnMap<K, V> {
   #entries = new Map<K, V>();

@@ -16,17 +16,17 @@ interface Limits {
 }
 
 /**
- * An LRU cache, bounded by entry count and total bytes. A `Map` gives the slot of each key, and a doubly linked
- * list in two typed arrays tracks recency. The usual trick of deleting and reinserting `Map` entries is much
- * slower with 100,000 entries.
+ * An LRU cache, bounded by entry count and total bytes. A `Map` gives the slot of each key, and a doubly
+ * linked list in two typed arrays tracks recency. The usual trick of deleting and reinserting `Map` entries
+ * is much slower with 100,000 entries.
  */
 export class Lru<K, V> {
   readonly #limits: Limits;
   readonly #slotByKey = new Map<K, number>();
   readonly #entries: (Entry<K, V> | undefined)[] = [];
-  /** For each slot, the slot of the next newer entry, or NONE. */
+  /** For each slot, the slot of the next newer entry, or `NO_SLOT`. */
   #newer = new Int32Array(MIN_SLOTS);
-  /** For each slot, the slot of the next older entry, or NONE. */
+  /** For each slot, the slot of the next older entry, or `NO_SLOT`. */
   #older = new Int32Array(MIN_SLOTS);
   readonly #freeSlots: number[] = [];
   #newestSlot = NO_SLOT;

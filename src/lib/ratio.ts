@@ -41,8 +41,8 @@ export function parseRatio(text: string): Ratio | undefined {
 }
 
 /**
- * Returns ⌊probability · 2^32⌋, exactly. An event with this probability occurs if a random uint32 is below the
- * result.
+ * Returns ⌊probability · 2^32⌋, exactly. An event with this probability occurs if a random uint32 is below
+ * the result.
  */
 export function threshold(probability: Ratio): number {
   return Math.floor((probability.numerator * 0x1_0000_0000) / probability.denominator);

@@ -2,7 +2,9 @@ const ESCAPE = '\u001b';
 // The three forms of ECMA-48 escape sequences, without the leading ESC.
 /** Control sequences, such as `[31m` for red. */
 const CSI = '\\[[0-?]*[ -/]*[@-~]';
-/** Operating system commands, such as window titles and links. Terminated by BEL or by ESC and a backslash. */
+/**
+ * Operating system commands, such as window titles and links. Terminated by BEL or by ESC and a backslash.
+ */
 const OSC = `\\][^\\u0007${ESCAPE}]*(\\u0007|${ESCAPE}\\\\)`;
 /** Other short sequences, such as `(B` to select a character set. */
 const SHORT_SEQUENCE = '[ -/]*[0-Z\\\\^-~]';

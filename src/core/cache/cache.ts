@@ -44,7 +44,7 @@ export interface CacheParts {
  *
  * 1. A read that finds an unexpired copy is answered without contacting any replica.
  * 2. On a miss, the cache sends `borrow` to the key's replicas. If a majority returns the same version, that
- * version answers the read and is cached.
+ *    version answers the read and is cached.
  * 3. If the replicas disagree or time out, the read falls back to the normal protocol, which repairs them.
  * 4. Depending on `cacheCoherence`, replicas send `revoke` when the record changes.
  *

@@ -80,7 +80,10 @@ export class DurableState {
     return recordEntries + epochEntries + otherEntries + this.lostEntryCount + this.#purgeFloors.size;
   }
 
-  /** Whether the disk has lost an entry whose key is unknown. That entry could have been anything, even a vote. */
+  /**
+   * Whether the disk has lost an entry whose key is unknown. That entry could have been anything, even a
+   * vote.
+   */
   get hasUnidentifiedLoss(): boolean {
     return this.lostKeys.has(undefined);
   }

@@ -20,12 +20,12 @@ type Recalled = Extract<Message, { kind: 'recalled' }>;
  * other side.
  *
  * 1. The replica stops answering reads and writes for any key that may be affected, because it may have
- * acknowledged writes that it no longer has. It still stores records that other nodes send.
+ *    acknowledged writes that it no longer has. It still stores records that other nodes send.
  * 2. It waits one operation timeout, so that most coordinators learn of its new incarnation (boot).
  * 3. It pages through each other owner's list of the keys that it should have (`recall`), and fetches the
- * missing records and promises.
+ *    missing records and promises.
  * 4. It serves a key again once N − W + 1 of the key's replicas have reported, and logs the recovery as
- * complete once all owners have.
+ *    complete once all owners have.
  *
  * Invariant: every write quorum includes one of those N − W + 1 replicas, so no acknowledged write is missed.
  * Source: Michael et al., "Recovering shared objects without stable storage", DISC 2017.

@@ -181,7 +181,9 @@ export class Claim {
     return owners.map(({ id }) => id).filter((id) => id !== this.#options.id);
   }
 
-  /** The nodes to ask: the other owners of the newest known epoch, or the introducers if no epoch is known. */
+  /**
+   * The nodes to ask: the other owners of the newest known epoch, or the introducers if no epoch is known.
+   */
   get #registrars(): readonly NodeId[] {
     if (this.#epoch !== undefined) return this.#excludeSelf(presentAndFutureOwners(this.#epoch));
     return this.#options.introducers.filter((id) => id !== this.#options.id);

@@ -27,8 +27,8 @@ export type IdentityMessage =
        */
       readonly relearns?: true;
       /**
-       * The total number of entries ever appended to the log. Until the claim is granted, this is the count at
-       * startup.
+       * The total number of entries ever appended to the log. Until the claim is granted, this is the count
+       * at startup.
        */
       readonly logLength: number;
     }

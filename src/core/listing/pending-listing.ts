@@ -21,8 +21,8 @@ export class PendingListing {
   readonly #awaitedMembers: Set<NodeId>;
   readonly #newestByKey = new Map<Key, ListedKey>();
   /**
-   * The smallest key at which a reply was truncated. Results are complete only up to it; undefined if no reply was
-   * truncated.
+   * The smallest key at which a reply was truncated. Results are complete only up to it; undefined if no
+   * reply was truncated.
    */
   #completeUpTo: Key | undefined;
   /** How many leading arcs of the ring already have a quorum of replies. */

@@ -34,7 +34,7 @@ const REMOVED = 2;
  *
  * - `merge` adopts every heartbeat in a gossiped list that is higher than the known one.
  * - `checkMembers` suspects members that have been silent for `suspectAfterTicks`, and removes them after
- * `removeAfterTicks`. A newer heartbeat makes a member alive again.
+ *   `removeAfterTicks`. A newer heartbeat makes a member alive again.
  *
  * Invariant: within one incarnation (boot), a member's heartbeat only increases, so lists may arrive in any
  * order.

@@ -34,7 +34,7 @@ const JITTER_INTERVALS = 4;
  *
  * 1. `prepare-epoch`: voters promise to reject lower ballots, and report any epoch that they have accepted.
  * 2. `accept-epoch`: after a majority has promised, the proposer sends the reported epoch with the highest
- * ballot, or its own if there is none.
+ *    ballot, or its own if there is none.
  * 3. The epoch is decided once a majority has accepted it.
  *
  * Invariant: a vote is durable before it is sent, so at most one epoch is decided per slot.
@@ -76,14 +76,16 @@ export class EpochConsensus {
   }
 
   /**
-   * Forgets the open proposal. Called when another epoch takes effect, because the proposed epoch number is then
-   * taken.
+   * Forgets the open proposal. Called when another epoch takes effect, because the proposed epoch number is
+   * then taken.
    */
   abandonProposal(): void {
     this.#proposal = undefined;
   }
 
-  /** Starts a new ballot for `proposedEpoch`. Voters in `lostVoters` are permanently gone and are not asked. */
+  /**
+   * Starts a new ballot for `proposedEpoch`. Voters in `lostVoters` are permanently gone and are not asked.
+   */
   propose(
     proposedEpoch: Epoch,
     voters: readonly NodeId[],

@@ -69,7 +69,7 @@ interface OwnershipOptions {
  *
  * 1. A node or operator sends a join or leave request to the ring leader (`RingLeader`).
  * 2. The leader proposes an epoch that lists both the current and the target owners. The current owners
- * decide on it by Paxos (`EpochConsensus`).
+ *    decide on it by Paxos (`EpochConsensus`).
  * 3. The old owners hand over their records. Meanwhile, operations need quorums in both rings.
  * 4. The leader proposes an epoch with only the target owners, or rolls the change back.
  *

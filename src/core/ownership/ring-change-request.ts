@@ -46,16 +46,16 @@ export function isResolved(request: RingChangeRequest, epoch: Epoch): boolean {
 }
 
 /**
- * Whether a leave request applies to this owner. It does not if the node became an owner after the request, or if
- * an operator has since cancelled the removal.
+ * Whether a leave request applies to this owner. It does not if the node became an owner after the request,
+ * or if an operator has since cancelled the removal.
  */
 function appliesToOwner(owner: Owner | undefined, requestedIn: number): boolean {
   return owner !== undefined && owner.since <= requestedIn && (owner.stays ?? 0) < requestedIn;
 }
 
 /**
- * Whether a request to resume is fulfilled. If the very next epoch is paused, that may be the result of an earlier
- * pause request, so the request stays open. A pause in any later epoch was requested afterwards.
+ * Whether a request to resume is fulfilled. If the very next epoch is paused, that may be the result of an
+ * earlier pause request, so the request stays open. A pause in any later epoch was requested afterwards.
  */
 function isResumed({ number, paused }: Epoch, requestedIn: number): boolean {
   return number > requestedIn && (paused !== true || number > requestedIn + 1);
@@ -80,7 +80,9 @@ export function combineRequests(requests: readonly RingChangeRequest[]): RingCha
   return { join: join.filter(({ id }) => !leave.includes(id)), leave };
 }
 
-/** Whether the request reports a permanently lost node. Such a request stays open until the change completes. */
+/**
+ * Whether the request reports a permanently lost node. Such a request stays open until the change completes.
+ */
 export function isLossReport(
   request: RingChangeRequest,
 ): request is Extract<RingChangeRequest, { readonly kind: 'leave' }> {

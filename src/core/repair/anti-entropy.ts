@@ -50,9 +50,9 @@ interface AntiEntropyParts {
  *
  * 1. This node sends its root hash in a `compare` message.
  * 2. For each hash that differs, the peer returns the child hashes or, for a leaf, the slice's keys and
- * versions. The peer keeps no state between requests.
+ *    versions. The peer keeps no state between requests.
  * 3. This node descends into the children that differ. In each differing slice it requests the records that
- * are newer on the peer, and offers the records that are newer here.
+ *    are newer on the peer, and offers the records that are newer here.
  *
  * The same timer drives the expiry of values and the purging of tombstones. Invariant: a tombstone is purged
  * only after a comparison with every member has found its slice identical.

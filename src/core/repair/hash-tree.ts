@@ -6,8 +6,8 @@ import type { Version } from '../version.ts';
 
 /** The number of slices: buckets of the key space by key hash. Each slice is a leaf of the tree. */
 export const SLICES = 1024;
-const SLICE_SHIFT = 22;
 /** The upper 10 bits of a 32-bit hash select one of the slices. */
+const SLICE_SHIFT = 22;
 /** The tree has three levels (1, 32 and 1,024 nodes), so three round trips locate a difference. */
 const FANOUT = 32;
 export const ROOT = 0;

@@ -31,7 +31,7 @@ interface Planning {
  * surplus copies, while moving as few records as possible.
  *
  * 1. Each node that stores a key plans offers to the key's new replicas. The offers are staggered, so that
- * normally only the first node has to send the record.
+ *    normally only the first node has to send the record.
  * 2. `offer` lists keys and versions. The receiver's `offered` says which it has and which it wants.
  * 3. The wanted records are sent in a `store`. Offers are retried until they are confirmed.
  *

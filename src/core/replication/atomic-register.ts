@@ -45,7 +45,7 @@ interface PendingRequest extends ClientRequest {
  *
  * 1. Query: fetch the key's record from a majority of its replicas.
  * 2. Store: a put writes its value to a majority, with a version above all that it saw. A read writes the
- * newest record back to a majority, unless all replies already agree.
+ *    newest record back to a majority, unless all replies already agree.
  *
  * Invariant: a majority stores a record before any client sees it, so no later query can miss it.
  *

@@ -29,9 +29,9 @@ import { isOvertaken, isReplyToEarlierAttempt, toWriteReply } from './write-repl
  * Coordinates Dynamo-style quorum operations: everything at level `quorum`, and writes at level `one`.
  *
  * - Write: assign a version, send the record to all replicas, and reply once a quorum has applied it. If a
- * replica has a newer version, retry above that version. Unreachable replicas get hints.
+ *   replica has a newer version, retry above that version. Unreachable replicas get hints.
  * - Read: fetch from the replicas, and pick the newest record once a quorum has replied. Write it back to
- * stale replicas (read repair), and reply once a quorum stores it.
+ *   stale replicas (read repair), and reply once a quorum stores it.
  * - Create, update and delete, with `judgeByQuorum`: read first to check whether the key exists, then write.
  *
  * Invariant: a write is reported as `failed` only if no replica has applied it or ever will. Otherwise an

@@ -5,8 +5,8 @@ import type { Lineage, StoredRecord } from '../record.ts';
 import type { Version } from '../version.ts';
 import { compareVersion } from '../version.ts';
 
-// A record's lineage lists the most recent consensus writes of its key, so that `planProposal` can recognize a
-// retried write and avoid applying it twice. See `Lineage` for the layout.
+// A record's lineage lists the most recent consensus writes of its key, so that `planProposal` can recognize
+// a retried write and avoid applying it twice. See `Lineage` for the layout.
 
 /** Marks the lineage entries that are fingerprints rather than write IDs. Token IDs cannot start with it. */
 const FINGERPRINT_PREFIX = ' ';

@@ -88,7 +88,7 @@ export class Replica {
       const { key, version } = record;
       this.#requestedAt.delete(key);
       const knownVersions = this.#findKnownVersions(record);
-      // For a read repair, the acknowledgement vouches for this version, so promises always apply. A
+      // For a read repair, the acknowledgement confirms this version, so promises always apply. A
       // background repair only needs to check them if it would replace an older record.
       const { storedRecord } = knownVersions;
       const needsVersion = message.request !== undefined || isNewer(record, storedRecord);
@@ -187,9 +187,8 @@ function judgeReplicate({ verb, record, atomic }: Replicate, knownVersions: Know
   // Refuse even an atomic write: a purge floor covers many keys, so it does not prove that this key was
   // overwritten.
   if (knownVersions.floor !== undefined) return 'superseded';
-  return check === 'superseded' && atomic === true
-    ? 'applied'
-    : judgeWrite(verb, record, knownVersions.storedRecord);
+  if (check === 'superseded' && atomic === true) return 'applied';
+  return judgeWrite(verb, record, knownVersions.storedRecord);
 }
 
 /** Checks a write against the stored record. A duplicate of an applied write counts as applied. */

@@ -50,7 +50,7 @@ export function findKnownVersions(
  * - `storable`: the version is new and may be stored.
  * - `superseded`: the replica has or had a newer version, and has promised no ballot.
  * - `blocked-by-promise`: the replica has promised a higher ballot, or has both a newer version and a
- * promise. It must not acknowledge the version, because a consensus proposer might never see it.
+ *   promise. It must not acknowledge the version, because a consensus proposer might never see it.
  */
 type VersionCheck = 'held' | 'storable' | 'superseded' | 'blocked-by-promise';
 

@@ -178,7 +178,9 @@ export class RingView {
       : Math.max(detectedIncarnation, this.#relearnedIncarnations.get(node) ?? 0);
   }
 
-  /** Whether a pending change needs quorums of both rings. False only to reproduce the bug that this prevents. */
+  /**
+   * Whether a pending change needs quorums of both rings. False only to reproduce the bug that this prevents.
+   */
   get asksBothRings(): boolean {
     return this.#settings.jointQuorums;
   }

@@ -50,12 +50,10 @@ export function mergeTokens(
   let newToken = 0;
   for (let token = 0; token < oldTokens.owners.length; token += 1) {
     if (!keepsOwner(oldTokens.owners[token] as number)) continue;
-    for (
-      ;
-      newToken < newTokens.owners.length && isBefore(newTokens, newToken, oldTokens, token);
-      newToken += 1
-    )
+    while (newToken < newTokens.owners.length && isBefore(newTokens, newToken, oldTokens, token)) {
       append(newTokens, newToken);
+      newToken += 1;
+    }
     append(oldTokens, token);
   }
   for (; newToken < newTokens.owners.length; newToken += 1) append(newTokens, newToken);

@@ -49,8 +49,8 @@ export class Followers {
   follow(from: NodeId, message: Follow, now: Tick, effects: Effects): void {
     const isCurrentIncarnation = message.incarnation === this.#incarnation;
     let { after } = message;
-    // Change numbers from another incarnation are meaningless. Start over, or at the end of the log if the watch
-    // only wants future changes (limit 0).
+    // Change numbers from another incarnation are meaningless. Start over, or at the end of the log if the
+    // watch only wants future changes (limit 0).
     if (!isCurrentIncarnation) after = message.limit === 0 ? this.#changeLog.lastNumber : 0;
     const request: Follow = { ...message, after };
     const expiresAt = (now + MAX_MISSED_INTERVALS * this.#settings.watchIntervalTicks) as Tick;

@@ -53,10 +53,10 @@ export interface WatchOptions {
  * 2. When the client has credit for more events, ask the replicas of those keys for their records (`peek`).
  * 3. Deliver a version once a quorum agrees on it. Keys without agreement are polled again later.
  * 4. Deliver a `reached` position once all earlier changes have been delivered, so that the client can
- * resume.
+ *    resume.
  *
- * Only keys are queued, so a slow client skips intermediate versions but never misses a key.
- * Invariant: every delivered version is durable on a quorum, so no older version can follow it.
+ * Only keys are queued, so a slow client skips intermediate versions but never misses a key. Invariant: every
+ * delivered version is durable on a quorum, so no older version can follow it.
  */
 export class Watch {
   readonly #options: WatchOptions;
@@ -95,8 +95,8 @@ export class Watch {
   }
 
   /**
-   * Called at the start, once in each interval, and when the ring has changed. Asks all members for changes and repeats
-   * unanswered requests, so anything that was lost is recovered within an interval.
+   * Called at the start, once in each interval, and when the ring has changed. Asks all members for changes
+   * and repeats unanswered requests, so anything that was lost is recovered within an interval.
    */
   refresh(effects: Effects): void {
     effects.setTimer(timer('operation', this.#options.watch), this.#settings.watchIntervalTicks);

@@ -16,10 +16,6 @@ export class LocalHealth {
     this.#settings = settings;
   }
 
-  get score(): number {
-    return this.#score;
-  }
-
   /** Adds `delta` to the score, clamped to [0, `healthLimit`]. A positive delta means worse health. */
   adjustScore(delta: number): void {
     this.#score = Math.max(0, Math.min(this.#settings.healthLimit, this.#score + delta));

@@ -41,7 +41,7 @@ const MAX_EXCHANGE_DOUBLINGS = 20;
  * 1. Every round, `Prober` pings one member. If there is no ack in time, it asks a few others to try.
  * 2. A member that has not answered by the end of the round is suspected.
  * 3. A suspected member can refute the suspicion. Otherwise it is declared down after a timeout
- * (`Suspicions`).
+ *    (`Suspicions`).
  * 4. Updates are piggybacked on all messages (`Gossip`), and occasional full exchanges repair lost ones.
  *
  * Invariant: the updates about a member are totally ordered and the highest wins, so they may arrive in any

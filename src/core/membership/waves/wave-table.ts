@@ -34,7 +34,7 @@ const MAX_SHARED_WORDS = 128;
  *
  * - `merge` ORs the waves from a peer into the local ones, 32 nodes at a time.
  * - `checkMembers` suspects members that are in none of the last `suspectAfterTicks` waves, and removes
- * members that are in none of the last `removeAfterTicks` waves.
+ *   members that are in none of the last `removeAfterTicks` waves.
  */
 export class WaveTable implements MembershipView {
   readonly self: NodeId;
