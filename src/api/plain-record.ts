@@ -2,7 +2,7 @@ import type { RawRecord } from '../check/formats/field-names.ts';
 import { findCanonicalName } from '../check/formats/field-names.ts';
 import { formatShortValue, HistoryError } from '../check/history/history-error.ts';
 import type { Json } from '../lib/json.ts';
-import { canonicalText } from '../lib/json.ts';
+import { canonicalJson } from '../lib/json.ts';
 import { compareText } from '../lib/order.ts';
 
 /**
@@ -65,11 +65,11 @@ function toPlainValue(value: unknown, line: number): Json {
 }
 
 function compareJson(a: Json, b: Json): number {
-  return compareText(canonicalText(a), canonicalText(b));
+  return compareText(canonicalJson(a), canonicalJson(b));
 }
 
 function formatKey(key: unknown, line: number): string {
-  return typeof key === 'string' ? key : canonicalText(toPlainValue(key, line));
+  return typeof key === 'string' ? key : canonicalJson(toPlainValue(key, line));
 }
 
 function createUnserializableError(value: unknown, name: string, line: number): HistoryError {

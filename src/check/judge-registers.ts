@@ -2,7 +2,7 @@
  * Checks register and key-value histories for linearizability and names the anomaly. Called by `judgeEvents`.
  */
 import type { Json } from '../lib/json.ts';
-import { canonicalText, isList } from '../lib/json.ts';
+import { canonicalJson, isList } from '../lib/json.ts';
 import { guessAbsentValues, removeAbsentValues } from './history/absent-values.ts';
 import { clientOperationAt } from './history/client-operations.ts';
 import type { EventTable } from './history/event-table.ts';
@@ -102,7 +102,7 @@ function resolveAbsentValues(history: History, { absent }: CheckOptions, notes: 
   if (history.family === 'register') return history;
   if (absent !== undefined) return removeAbsentValues(history, [absent]);
   const absentValues = guessAbsentValues(history);
-  notes.push(...absentValues.map((value) => `${canonicalText(value)} from a get is taken for nothing found`));
+  notes.push(...absentValues.map((value) => `${canonicalJson(value)} from a get is taken for nothing found`));
   return removeAbsentValues(history, absentValues);
 }
 
@@ -134,7 +134,7 @@ function resolveInitialValues(
   const guessed = isRegisterLike ? guessInitialValues(history) : undefined;
   if (guessed === undefined) return { aligned: history, initial: null };
   const { byKey, example, isProven } = guessed;
-  const exampleText = canonicalText(example);
+  const exampleText = canonicalJson(example);
   if (!isProven) {
     notes.push(
       `a first read found ${exampleText}; if it was there before, say so (--initial ${exampleText})`,
@@ -233,5 +233,5 @@ function formatWrittenValue({ f, input }: ClientOperation): string | undefined {
 }
 
 function formatValue(value: Json | undefined): string {
-  return value === undefined ? 'nothing' : canonicalText(value);
+  return value === undefined ? 'nothing' : canonicalJson(value);
 }

@@ -4,7 +4,7 @@
  */
 
 import type { LinkFaultInterval } from '../check/trace/fault-timeline.ts';
-import { longestRemoval } from '../core/membership/swim/suspicion-ticks.ts';
+import { maxRemovalTicks } from '../core/membership/swim/suspicion-ticks.ts';
 import { resolveSettings } from '../core/profiles.ts';
 import type { LinkFault } from '../scenario/faults/link-faults.ts';
 import { getLinkFault, getLinks } from '../scenario/faults/link-faults.ts';
@@ -29,7 +29,7 @@ export function removalTicks(scenario: Scenario): number {
   const settings = resolveSettings(scenario);
   const { removeAfterTicks, gossipIntervalTicks } = settings;
   const size = scenario.hosts.length;
-  if (settings.detector === 'swim') return longestRemoval(settings, size, canAllConfirmFailure(scenario));
+  if (settings.detector === 'swim') return maxRemovalTicks(settings, size, canAllConfirmFailure(scenario));
   let rounds = ROUNDS;
   if (size > SMALL_GROUP) for (let reached = 1; reached < size; reached *= 2) rounds += 1;
   return removeAfterTicks + rounds * gossipIntervalTicks;

@@ -34,7 +34,7 @@ function isDigitOrPoint(charCode: number): boolean {
  * `{"id":12345678901234567890}` becomes `{"id":"12345678901234567890"}`. The pattern also matches string
  * literals, in order to skip the digits inside them.
  */
-export function keepLongNumbers(text: string): string {
+export function quoteLongNumbers(text: string): string {
   return text.replace(/"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g, (token) =>
     isRounded(token) ? `"${token}"` : token,
   );

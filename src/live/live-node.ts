@@ -243,7 +243,7 @@ export class LiveNode {
       self: { node: folder.node, address },
       incarnation: () => this.runtime?.process.incarnation ?? folder.incarnation,
       nonce: this.#processNonce,
-      isKnownProcess: (node, nonce) => this.runtime?.process.isKnown(node, nonce) === true,
+      isKnownProcess: (node, nonce) => this.runtime?.process.knowsProcess(node, nonce) === true,
       cluster: configuration.cluster,
       token: configuration.token,
       method: loadTalkMethod(),

@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import type { NodeId } from '../core/ids.ts';
-import { isIncomplete } from '../core/ownership/owner-count.ts';
+import { lacksExpectedOwners } from '../core/ownership/owner-count.ts';
 import type { Runtime } from './runtime/runtime.ts';
 
 /** A node that loses its majority still counts as ready for this long, in case the peers reconnect. */
@@ -39,7 +39,7 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
   if (!runtime.node.isOwner) return 'it is waiting for a part of the ring, on which the owners must agree';
   const { epoch } = runtime.node;
   const ownerCount = epoch?.owners.length ?? 0;
-  if (epoch !== undefined && isIncomplete(epoch, expectedNodes))
+  if (epoch !== undefined && lacksExpectedOwners(epoch, expectedNodes))
     return `it accepts no writes before the cluster has ${expectedNodes} nodes: start the others with --join`;
   const reachableCount = ownerCount - unreachableOwners.length;
   const hasMajority = reachableCount > ownerCount / 2;

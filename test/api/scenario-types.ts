@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { must } from '../../src/lib/assert.ts';
 import type { Json as Value } from '../../src/lib/json.ts';
-import { canonicalText } from '../../src/lib/json.ts';
+import { canonicalJson } from '../../src/lib/json.ts';
 import { CHECKER_MEANINGS } from '../../src/scenario/expectation.ts';
 import { MAX_GROUP_SIZE } from '../../src/scenario/file/cluster-fields.ts';
 import { createFaultForms } from '../../src/scenario/file/fault-field.ts';
@@ -161,7 +161,7 @@ function typeName(field: string): string {
 }
 
 function keyOf({ description: _, default: __, ...json }: Field): string {
-  return canonicalText(json as Value);
+  return canonicalJson(json as Value);
 }
 
 /** @param byName whether a type that has a name is written as that name */

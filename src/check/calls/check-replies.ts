@@ -2,7 +2,7 @@
  * Checks for Maelstrom workloads that look at replies alone: reply format, echo contents, and ID uniqueness.
  */
 import type { Json } from '../../lib/json.ts';
-import { canonicalText, isList } from '../../lib/json.ts';
+import { canonicalJson, isList } from '../../lib/json.ts';
 import type { TraceWitness } from '../trace/witness.ts';
 import type { CallRecord } from './call-history.ts';
 import { createCallWitness, formatTime } from './call-history.ts';
@@ -66,7 +66,7 @@ export function findMalformedReply(
 export function findWrongEcho(calls: readonly CallRecord[]): TraceWitness | undefined {
   const wrongCall = calls.find(
     ({ request, reply }) =>
-      reply !== undefined && canonicalText(request['echo'] ?? null) !== canonicalText(reply['echo'] ?? null),
+      reply !== undefined && canonicalJson(request['echo'] ?? null) !== canonicalJson(reply['echo'] ?? null),
   );
   if (wrongCall === undefined) return undefined;
   const sentText = JSON.stringify(wrongCall.request['echo']);
@@ -80,7 +80,7 @@ export function findRepeatedId(calls: readonly CallRecord[]): TraceWitness | und
   const callsById = new Map<string, CallRecord>();
   for (const call of calls) {
     if (call.reply === undefined) continue;
-    const id = canonicalText(call.reply['id'] ?? null);
+    const id = canonicalJson(call.reply['id'] ?? null);
     const previousCall = callsById.get(id);
     if (previousCall === undefined) callsById.set(id, call);
     else {

@@ -1,5 +1,5 @@
 import type { Json } from '../../lib/json.ts';
-import { canonicalText } from '../../lib/json.ts';
+import { canonicalJson } from '../../lib/json.ts';
 import { count } from '../../lib/words.ts';
 import type { TraceWitness } from '../trace/witness.ts';
 import type { CallRecord } from './call-history.ts';
@@ -30,7 +30,7 @@ export function findSetAnomaly(
   const adds = new Map<string, CallRecord>();
   for (const call of calls) {
     const element = call.request[requestField];
-    if (element !== undefined) adds.set(canonicalText(element), call);
+    if (element !== undefined) adds.set(canonicalJson(element), call);
   }
   // Elements that are definitely in the set, each with the call that proves it.
   const provenBy = new Map<string, CallRecord>();
@@ -41,7 +41,7 @@ export function findSetAnomaly(
     if (list === undefined) continue;
     const elements = new Set<string>();
     for (const value of list as readonly Json[]) {
-      const element = canonicalText(value);
+      const element = canonicalJson(value);
       if (elements.has(element)) {
         const why = `${call.node} has ${element} twice at ${formatTime(call)}`;
         return createCallWitness('duplicated', why, [adds.get(element), call]);

@@ -1,5 +1,5 @@
 import type { Json } from '../../lib/json.ts';
-import { canonicalText, isList } from '../../lib/json.ts';
+import { canonicalJson, isList } from '../../lib/json.ts';
 import type { TraceWitness } from '../trace/witness.ts';
 import type { CallRecord, MessageBody } from './call-history.ts';
 import { createCallWitness, formatTime } from './call-history.ts';
@@ -50,7 +50,7 @@ export function findLogAnomaly(calls: readonly CallRecord[]): TraceWitness | und
         ? recordAndCheckOffset(
             String(request['key']),
             Number(reply['offset']),
-            canonicalText(request['msg'] ?? null),
+            canonicalJson(request['msg'] ?? null),
             call,
           )
         : parsePolls(call).flatMap(({ log, messages }) =>
@@ -82,7 +82,7 @@ function parsePolls({ request, reply }: CallRecord): readonly Poll[] {
 function parseMessages(pairs: Json): Poll['messages'] {
   if (!isList(pairs)) return [];
   return pairs.flatMap((pair) =>
-    isList(pair) ? [[Number(pair[0]), canonicalText(pair[1] ?? null)] as const] : [],
+    isList(pair) ? [[Number(pair[0]), canonicalJson(pair[1] ?? null)] as const] : [],
   );
 }
 

@@ -3,7 +3,7 @@
  * delay.
  */
 import type { Json } from '../../lib/json.ts';
-import { canonicalText } from '../../lib/json.ts';
+import { canonicalJson } from '../../lib/json.ts';
 import { addToList } from '../collections.ts';
 import type { CallRecord } from './call-history.ts';
 
@@ -66,7 +66,7 @@ function measureVisibility(calls: readonly CallRecord[]): Quantiles | undefined 
     const element = request['message'] ?? request['element'];
     const list = reply['messages'] ?? reply['value'];
     if (element !== undefined) {
-      const elementText = canonicalText(element);
+      const elementText = canonicalJson(element);
       const elementNumber = elementNumbers.get(elementText) ?? elementNumbers.size;
       elementNumbers.set(elementText, elementNumber);
       addedAt[elementNumber] = events.returned.event.tick;
@@ -79,7 +79,7 @@ function measureVisibility(calls: readonly CallRecord[]): Quantiles | undefined 
   const lastMissingAt = new Float64Array(elementNumbers.size).fill(Number.NEGATIVE_INFINITY);
   for (const [readIndex, { tick, list }] of reads.entries()) {
     for (const element of list) {
-      const elementNumber = elementNumbers.get(canonicalText(element));
+      const elementNumber = elementNumbers.get(canonicalJson(element));
       if (elementNumber !== undefined) lastSeenIn[elementNumber] = readIndex;
     }
     for (let elementNumber = 0; elementNumber < lastSeenIn.length; elementNumber++)

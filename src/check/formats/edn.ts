@@ -1,5 +1,5 @@
 import type { Json } from '../../lib/json.ts';
-import { canonicalText } from '../../lib/json.ts';
+import { canonicalJson } from '../../lib/json.ts';
 import { isDelimiter, NAMED_CHARACTERS, STRING_ESCAPES, toScalar } from './edn-tokens.ts';
 
 /** Thrown when the text ends in the middle of a value. Streaming callers retry once they have more text. */
@@ -147,7 +147,7 @@ export class EdnCursor {
     for (this.skipBlanks(); this.#text.charCodeAt(this.position) !== CLOSE_BRACE; this.skipBlanks()) {
       const name = this.read(depth + 1);
       const value = this.read(depth + 1);
-      const member = typeof name === 'string' ? name : canonicalText(name);
+      const member = typeof name === 'string' ? name : canonicalJson(name);
       // A plain assignment to `__proto__` would set the prototype.
       if (member === '__proto__') Object.defineProperty(map, member, { value, enumerable: true });
       else map[member] = value;

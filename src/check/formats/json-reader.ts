@@ -1,6 +1,6 @@
 import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
-import { hasLongNumber, keepLongNumbers } from '../../lib/long-numbers.ts';
+import { hasLongNumber, quoteLongNumbers } from '../../lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { HistoryError, shortenText } from '../history/history-error.ts';
 import { FastLineParser } from './fast-line.ts';
@@ -151,7 +151,7 @@ export class JsonReader implements FormatReader {
 
   #parse(text: string): RawRecord | undefined {
     try {
-      const parsed = JSON.parse(this.#hasLongNumbers ? keepLongNumbers(text) : text) as Json;
+      const parsed = JSON.parse(this.#hasLongNumbers ? quoteLongNumbers(text) : text) as Json;
       if (isObject(parsed)) return parsed;
     } catch {
       // Not valid JSON. The caller decides whether that is an error.

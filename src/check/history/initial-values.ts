@@ -2,7 +2,7 @@
  * Infers the initial values of registers from their first reads, for when the user does not pass `--initial`.
  */
 import type { Json } from '../../lib/json.ts';
-import { canonicalText } from '../../lib/json.ts';
+import { canonicalJson } from '../../lib/json.ts';
 import type { History } from './history.ts';
 import { NO_RETURN, outcomeCode } from './history.ts';
 import type { ValueTable } from './value-table.ts';
@@ -87,7 +87,7 @@ function findExample(byKey: Int32Array, values: ValueTable): Json {
 export function isCommonInitialValue(value: Json | undefined): boolean {
   return (
     value !== undefined &&
-    COMMON_INITIAL_VALUES.some((commonValue) => canonicalText(commonValue) === canonicalText(value))
+    COMMON_INITIAL_VALUES.some((commonValue) => canonicalJson(commonValue) === canonicalJson(value))
   );
 }
 

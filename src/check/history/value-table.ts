@@ -1,5 +1,5 @@
 import type { Json } from '../../lib/json.ts';
-import { canonicalText } from '../../lib/json.ts';
+import { canonicalJson } from '../../lib/json.ts';
 import { growInts } from '../collections.ts';
 
 /** The number that means "no value", such as the result of a `get` of a missing key. */
@@ -36,7 +36,7 @@ export class ValueTable {
     } else if (isScalar(value)) {
       this.#scalars.set(value, id);
     } else {
-      this.#composites.set(canonicalText(value), id);
+      this.#composites.set(canonicalJson(value), id);
     }
     return id;
   }
@@ -50,7 +50,7 @@ export class ValueTable {
   find(value: Json): number {
     if (isSmallInteger(value)) return this.#integers[value] ?? ABSENT;
     return (
-      (isScalar(value) ? this.#scalars.get(value) : this.#composites.get(canonicalText(value))) ?? ABSENT
+      (isScalar(value) ? this.#scalars.get(value) : this.#composites.get(canonicalJson(value))) ?? ABSENT
     );
   }
 

@@ -4,7 +4,7 @@
  */
 import { must } from '../../lib/assert.ts';
 import type { Json } from '../../lib/json.ts';
-import { canonicalText } from '../../lib/json.ts';
+import { canonicalJson } from '../../lib/json.ts';
 import type { History, Operation } from '../history/history.ts';
 import { operationAt, outcomeCode } from '../history/history.ts';
 import type { KeyedHistory } from '../history/partition.ts';
@@ -175,7 +175,7 @@ function nameAnomaly(operations: readonly Operation[]): string {
 }
 
 function isSameValue(a: Operation['written'], b: Operation['observed']): boolean {
-  return a !== undefined && b !== undefined && canonicalText(a) === canonicalText(b);
+  return a !== undefined && b !== undefined && canonicalJson(a) === canonicalJson(b);
 }
 
 function returnPosition({ return: end = Number.POSITIVE_INFINITY }: Operation): number {

@@ -1,5 +1,5 @@
 import type { Json } from '../../lib/json.ts';
-import { canonicalText } from '../../lib/json.ts';
+import { canonicalJson } from '../../lib/json.ts';
 import type { ClientOperation } from '../operation.ts';
 import { badValue, expectInput } from './expect-value.ts';
 import type { ObjectModel } from './object-model.ts';
@@ -19,7 +19,7 @@ export const kv = {
   judge(objects, options) {
     const { absent } = options;
     const isAbsent = (value: Json | undefined): boolean =>
-      value === undefined || (absent !== undefined && canonicalText(value) === canonicalText(absent));
+      value === undefined || (absent !== undefined && canonicalJson(value) === canonicalJson(absent));
     const checksPresence = objects.some((operations) =>
       ['delete', 'create', 'update'].some((verb) => collectVerbs(operations).has(verb)),
     );

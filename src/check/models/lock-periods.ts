@@ -1,5 +1,5 @@
 /** Derives from acquires and releases when each client definitely held a lock. Shared by all mutex models. */
-import { canonicalText } from '../../lib/json.ts';
+import { canonicalJson } from '../../lib/json.ts';
 import { addToList } from '../collections.ts';
 import type { ClientOperation } from '../operation.ts';
 import { isObject } from './expect-value.ts';
@@ -27,7 +27,7 @@ export type OwnerPeriods =
  */
 export function getOwner({ input, process }: ClientOperation): string {
   const explicitOwner = isObject(input) ? (input['client'] ?? input['owner']) : undefined;
-  return canonicalText(explicitOwner ?? process);
+  return canonicalJson(explicitOwner ?? process);
 }
 
 /** Groups operations by owner, dropping failed operations. */

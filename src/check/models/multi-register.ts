@@ -1,4 +1,4 @@
-import { canonicalText } from '../../lib/json.ts';
+import { canonicalJson } from '../../lib/json.ts';
 import type { ClientOperation } from '../operation.ts';
 import { isObject } from './expect-value.ts';
 import type { ObjectHistory, ObjectModel } from './object-model.ts';
@@ -61,14 +61,14 @@ export const GUESSED_NOTE =
   'registers are taken to begin with what the first reads found (--initial \'{"x": 0}\' names it)';
 
 function formatRegisters(registers: Registers): string {
-  return canonicalText(Object.fromEntries(registers));
+  return canonicalJson(Object.fromEntries(registers));
 }
 
 /** Creates the sequential specification for the search. */
 function createRegisters(getAccesses: GetAccesses, initial: Registers): SearchedObject<Registers> {
   const listValues = (operation: ClientOperation, kind: Access['kind']): readonly string[] =>
     getAccesses(operation).flatMap(({ kind: accessKind, register, value }) =>
-      accessKind === kind && value !== undefined ? [`${register} ${canonicalText(value)}`] : [],
+      accessKind === kind && value !== undefined ? [`${register} ${canonicalJson(value)}`] : [],
     );
   return {
     initial,
@@ -77,7 +77,7 @@ function createRegisters(getAccesses: GetAccesses, initial: Registers): Searched
       for (const { kind, register, value } of getAccesses(operation)) {
         if (value === undefined) continue;
         if (kind === 'write') registersAfter.set(register, value);
-        else if (canonicalText(registersAfter.get(register) ?? null) !== canonicalText(value))
+        else if (canonicalJson(registersAfter.get(register) ?? null) !== canonicalJson(value))
           return undefined;
       }
       return registersAfter;
@@ -128,7 +128,7 @@ function haveDifferentRegisters(operations: readonly ClientOperation[]): boolean
   for (const { f, input, output } of operations) {
     const value = f === 'write' ? input : output;
     if (f === 'txn' || isAccessList(value)) return true;
-    if (isObject(value)) keySets.add(canonicalText(Object.keys(value).sort()));
+    if (isObject(value)) keySets.add(canonicalJson(Object.keys(value).sort()));
   }
   return keySets.size > 1;
 }

@@ -2,7 +2,7 @@
  * Checks the reads within a single `list-append` transaction against each other and against its own appends.
  */
 import type { Json } from '../../lib/json.ts';
-import { canonicalText, isList } from '../../lib/json.ts';
+import { canonicalJson, isList } from '../../lib/json.ts';
 import { badValue } from '../models/expect-value.ts';
 import type { Step, Transaction } from './transaction.ts';
 import { hasKnownReads, isRead, valueId } from './transaction.ts';
@@ -65,5 +65,5 @@ function endsWith(list: readonly Json[], suffix: readonly Json[]): boolean {
 export function isSame(a: Json | undefined, b: Json | undefined): boolean {
   if (a === b) return true;
   if (a === undefined || b === undefined || a === null || b === null) return false;
-  return typeof a === 'object' && typeof b === 'object' && canonicalText(a) === canonicalText(b);
+  return typeof a === 'object' && typeof b === 'object' && canonicalJson(a) === canonicalJson(b);
 }

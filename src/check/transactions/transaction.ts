@@ -1,6 +1,6 @@
 /** Parses a `txn` operation into a list of read and write steps. Shared by the transaction models. */
 import type { Json } from '../../lib/json.ts';
-import { canonicalText, isList } from '../../lib/json.ts';
+import { canonicalJson, isList } from '../../lib/json.ts';
 import { badValue } from '../models/expect-value.ts';
 import type { ClientOperation } from '../operation.ts';
 
@@ -58,5 +58,5 @@ export function hasKnownReads({ operation: { outcome, output } }: Transaction): 
  */
 export function valueId(value: Json): string | number {
   if (typeof value === 'number') return value;
-  return typeof value === 'string' && !value.startsWith('\0') ? value : `\0${canonicalText(value)}`;
+  return typeof value === 'string' && !value.startsWith('\0') ? value : `\0${canonicalJson(value)}`;
 }

@@ -59,7 +59,7 @@ export class NamedNode {
   }
 
   /** Returns whether the latest process that this node knows for `node` has this nonce. */
-  isKnown(node: NodeId, nonce: number): boolean {
+  knowsProcess(node: NodeId, nonce: number): boolean {
     return this.#identity?.log.state.processes.get(node)?.nonce === nonce;
   }
 

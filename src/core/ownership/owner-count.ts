@@ -18,6 +18,6 @@ export function isTooSmall({ owners, target }: Epoch, replicas: number): boolean
  * Returns whether a new cluster (epoch 1) has fewer owners than `expectedOwners`, with no ring change
  * pending.
  */
-export function isIncomplete({ number, owners, target }: Epoch, expectedOwners: number): boolean {
+export function lacksExpectedOwners({ number, owners, target }: Epoch, expectedOwners: number): boolean {
   return number === 1 && target === undefined && owners.length < expectedOwners;
 }

@@ -17,7 +17,7 @@ import type { EpochConsensusMessage } from './epoch-consensus.ts';
 import { EpochConsensus } from './epoch-consensus.ts';
 import { EarlyMessages, replyWithEpoch } from './epoch-fence.ts';
 import { OperatorRequests } from './operator-requests.ts';
-import { isIncomplete, isTooSmall } from './owner-count.ts';
+import { isTooSmall, lacksExpectedOwners } from './owner-count.ts';
 import type { OwnershipMessage } from './ownership-message.ts';
 import type { RingChangeRequest } from './ring-change-request.ts';
 import { isInPendingChange } from './ring-change-request.ts';
@@ -160,7 +160,7 @@ export class Ownership {
     const { epoch } = this;
     const { replicas, expectedOwners } = this.#options.settings;
     if (epoch === undefined) return false;
-    if (isIncomplete(epoch, expectedOwners)) return true;
+    if (lacksExpectedOwners(epoch, expectedOwners)) return true;
     if (!isTooSmall(epoch, replicas)) return false;
     if (findOwner(epoch, this.#options.id) === undefined) return this.#ownJoinRequest(epoch, now).length > 0;
     return this.#consensus.mayVote(epoch.number + 1) && this.#leader.hasOpenJoinRequest(epoch);

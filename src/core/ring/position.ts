@@ -14,7 +14,7 @@ export interface RingPosition {
 const NODE_HIGH_SEED = 0x3c6ef372;
 const NODE_LOW_SEED = 0x1b873593;
 /** Seed of the hash that gives the upper half of a key's position. */
-export const KEY_HIGH = 0x2545f491;
+export const KEY_HIGH_SEED = 0x2545f491;
 const KEY_LOW_SEED = 0x6c8e9cf5;
 
 /**
@@ -33,5 +33,5 @@ export function keyPosition(key: Key): RingPosition {
 
 /** Returns just the upper half of a key's position, which is almost always enough to find its token. */
 export function keyHigh(key: Key): number {
-  return hashText(key, KEY_HIGH) >>> 0;
+  return hashText(key, KEY_HIGH_SEED) >>> 0;
 }

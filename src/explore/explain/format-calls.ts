@@ -1,7 +1,7 @@
 import type { MessageBody } from '../../check/calls/call-history.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
 import type { Json } from '../../lib/json.ts';
-import { canonicalText, isList } from '../../lib/json.ts';
+import { canonicalJson, isList } from '../../lib/json.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { DropReason, RareEvent, TraceEvent } from '../../trace/event.ts';
 import { bodyName, nodeName, printable } from '../../trace/format/name.ts';
@@ -95,17 +95,17 @@ function subjectsIn(request: MessageBody): readonly string[] {
   const fieldValues = SUBJECTS.flatMap((name) => {
     const value = request[name];
     if (value === undefined) return [];
-    return isList(value) ? value.map(canonicalText) : [canonicalText(value)];
+    return isList(value) ? value.map(canonicalJson) : [canonicalJson(value)];
   });
   const steps = request['txn'];
   if (steps === undefined || !isList(steps)) return fieldValues;
-  return [...fieldValues, ...steps.flatMap((step) => (isList(step) ? [canonicalText(step[1] ?? null)] : []))];
+  return [...fieldValues, ...steps.flatMap((step) => (isList(step) ? [canonicalJson(step[1] ?? null)] : []))];
 }
 
 /** Whether a message contains one of these values at any depth. */
 function mentions(body: MessageBody, subjects: ReadonlySet<string>): boolean {
   const containsSubject = (value: Json): boolean => {
-    if (value === null || typeof value !== 'object') return subjects.has(canonicalText(value));
+    if (value === null || typeof value !== 'object') return subjects.has(canonicalJson(value));
     return isList(value)
       ? value.some(containsSubject)
       : Object.entries(value).some(

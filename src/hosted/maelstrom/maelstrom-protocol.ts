@@ -1,5 +1,5 @@
 import type { Json } from '../../lib/json.ts';
-import { hasLongNumber, keepLongNumbers } from '../../lib/long-numbers.ts';
+import { hasLongNumber, quoteLongNumbers } from '../../lib/long-numbers.ts';
 import type { Tick } from '../../lib/numbers.ts';
 import { shorten } from '../../trace/format/name.ts';
 import type { ServedNode } from '../served-node.ts';
@@ -20,7 +20,7 @@ const MAX_SHOWN_LENGTH = 300;
 export function parseMessage(line: string): ProgramMessage | string {
   let value: unknown;
   try {
-    value = JSON.parse(hasLongNumber(line) ? keepLongNumbers(line) : line);
+    value = JSON.parse(hasLongNumber(line) ? quoteLongNumbers(line) : line);
   } catch {
     return `it wrote a line that is no JSON to its standard output: ${shorten(line, MAX_SHOWN_LENGTH)}; ${EXPECTED_FORM}, and notes for people go to standard error`;
   }

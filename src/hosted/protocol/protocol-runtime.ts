@@ -1,7 +1,7 @@
 import type { RequestId } from '../../core/ids.ts';
 import type { OperationResult } from '../../core/operation.ts';
 import { must } from '../../lib/assert.ts';
-import { canonicalText } from '../../lib/json.ts';
+import { canonicalJson } from '../../lib/json.ts';
 import type { NodeId, Tick, Ticks, Timer } from '../../lib/numbers.ts';
 import type { Dice } from '../../lib/random.ts';
 import type { Answer, NodeContext } from '../../scenario/protocol.ts';
@@ -218,7 +218,7 @@ export class ProtocolRuntime implements NodeRuntime {
         this.#effects.note({
           kind: 'decided',
           matter: formatText(matter),
-          outcome: canonicalText(JSON.parse(stringify(outcome))),
+          outcome: canonicalJson(JSON.parse(stringify(outcome))),
         }),
       joined: (member) => {
         const identity = getIdentity(requireNode(member));

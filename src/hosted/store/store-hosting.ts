@@ -90,7 +90,7 @@ export class StoreHosting implements Hosting<StoreNode> {
     const self: StoreProcess = {
       ...identity,
       address,
-      isKnown: (node, name) => namedNode.isKnown(node, name),
+      isKnown: (node, name) => namedNode.knowsProcess(node, name),
       isUp: () => host.boots === boots && host.state !== 'crashed',
     };
     connections.addProcess(self);

@@ -2,7 +2,7 @@ import type { NodeId } from '../../core/ids.ts';
 import { nodeId } from '../../core/ids.ts';
 import type { Epoch } from '../../core/ownership/epoch.ts';
 import { presentAndFutureOwners } from '../../core/ownership/epoch.ts';
-import { KEY_HIGH } from '../../core/ring/position.ts';
+import { KEY_HIGH_SEED } from '../../core/ring/position.ts';
 import type { Tokens } from '../../core/ring/tokens.ts';
 import { placeTokens } from '../../core/ring/tokens.ts';
 import type { LiveNode } from '../live-node.ts';
@@ -96,7 +96,7 @@ export function describeArcs(node: LiveNode): unknown {
   );
   return {
     epoch: node.runtime?.node?.epoch?.number ?? null,
-    hash_seed: KEY_HIGH,
+    hash_seed: KEY_HIGH_SEED,
     addresses: ids.map((id) => node.addressOf(id)),
     away: ids.flatMap((id, index) => (aliveIds.has(id) ? [] : [index])),
     tokens: [...high],

@@ -1,6 +1,6 @@
 import type { ClientOperation } from '../../check/operation.ts';
 import type { Json } from '../../lib/json.ts';
-import { canonicalText, isList } from '../../lib/json.ts';
+import { canonicalJson, isList } from '../../lib/json.ts';
 import { printable } from '../../trace/format/name.ts';
 
 /**
@@ -24,5 +24,5 @@ export function formatClientOperation({ f, key, input, output, outcome }: Client
  * Returns whether an output is a bare acknowledgment or repeats the input, so that it need not be printed.
  */
 function isEcho(output: Json, input: Json): boolean {
-  return [null, '', true].some((value) => value === output) || canonicalText(output) === canonicalText(input);
+  return [null, '', true].some((value) => value === output) || canonicalJson(output) === canonicalJson(input);
 }

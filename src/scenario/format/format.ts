@@ -2,7 +2,7 @@
 import type { Document, YAMLMap } from 'yaml';
 import { isCollection, isMap, isPair, isScalar, isSeq, parseDocument, Document as YamlDocument } from 'yaml';
 import { assert } from '../../lib/assert.ts';
-import { canonicalText } from '../../lib/json.ts';
+import { canonicalJson } from '../../lib/json.ts';
 import { buildScenario } from '../build.ts';
 import { parseScenario } from '../file/parse.ts';
 import type { Scenario } from '../scenario.ts';
@@ -72,7 +72,7 @@ function setLayout(document: Document): void {
 
 /** Returns a string that is the same for equal scenarios. The JSON round trip drops undefined values. */
 function canonicalScenario(scenario: Scenario): string {
-  return canonicalText(JSON.parse(JSON.stringify(scenario)));
+  return canonicalJson(JSON.parse(JSON.stringify(scenario)));
 }
 
 /** Both sides of a comparison use the same seed, so its value does not matter. */

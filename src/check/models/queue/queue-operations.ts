@@ -1,6 +1,6 @@
 /** Classifies the operations in a queue history by their effect. Shared by all queue models. */
 import type { Json } from '../../../lib/json.ts';
-import { canonicalText } from '../../../lib/json.ts';
+import { canonicalJson } from '../../../lib/json.ts';
 import { addToList } from '../../collections.ts';
 import type { ClientOperation } from '../../operation.ts';
 import { expectInput, expectList } from '../expect-value.ts';
@@ -40,13 +40,13 @@ export function classifyQueueOperations(
   const enqueues = new Map<string, ClientOperation[]>();
   for (const operation of operations) {
     if (operation.f !== 'enqueue') continue;
-    const value = canonicalText(expectInput(operation));
+    const value = canonicalJson(expectInput(operation));
     addToList(enqueues, value, operation);
   }
-  const absentText = canonicalText(absent ?? null);
+  const absentText = canonicalJson(absent ?? null);
   const isEmpty = (output: Json | undefined): boolean =>
     output === undefined ||
-    (canonicalText(output) === absentText && (absent !== undefined || !enqueues.has(absentText)));
+    (canonicalJson(output) === absentText && (absent !== undefined || !enqueues.has(absentText)));
   const dequeued: DequeuedElement[] = [];
   const emptyDequeues: ClientOperation[] = [];
   const indeterminateDequeues: ClientOperation[] = [];
@@ -56,7 +56,7 @@ export function classifyQueueOperations(
     if (outcome === 'unknown') indeterminateDequeues.push(operation);
     else if (f === 'drain') dequeued.push(...listDrained(operation));
     else if (isEmpty(output)) emptyDequeues.push(operation);
-    else dequeued.push({ value: canonicalText(output ?? null), operation, positionInDrain: 0 });
+    else dequeued.push({ value: canonicalJson(output ?? null), operation, positionInDrain: 0 });
   }
   return { enqueues, dequeued, emptyDequeues, indeterminateDequeues };
 }
@@ -64,7 +64,7 @@ export function classifyQueueOperations(
 function listDrained(operation: ClientOperation): readonly DequeuedElement[] {
   if (operation.output === undefined || operation.output === null) return [];
   return expectList(operation, operation.output).map((value, positionInDrain) => ({
-    value: canonicalText(value),
+    value: canonicalJson(value),
     operation,
     positionInDrain,
   }));

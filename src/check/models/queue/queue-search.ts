@@ -1,5 +1,5 @@
 import { must } from '../../../lib/assert.ts';
-import { canonicalText } from '../../../lib/json.ts';
+import { canonicalJson } from '../../../lib/json.ts';
 import type { Budget } from '../../linearizable/round-robin.ts';
 import type { ClientOperation } from '../../operation.ts';
 import type { ModelVerdict, ObjectHistory } from '../object-model.ts';
@@ -54,7 +54,7 @@ export function searchQueue(
   };
   for (const operation of operations) {
     if (operation.f !== 'enqueue' || operation.outcome === 'failed') continue;
-    add(operation, { kind: 'enqueue', value: canonicalText(operation.input ?? null) });
+    add(operation, { kind: 'enqueue', value: canonicalJson(operation.input ?? null) });
   }
   const drains = [...new Set(queue.dequeued.map(({ operation }) => operation))].filter(
     ({ f }) => f === 'drain',

@@ -1,6 +1,6 @@
 /** Parses a multi-register operation into its individual reads and writes, called accesses. */
 import type { Json } from '../../../lib/json.ts';
-import { canonicalText, isList } from '../../../lib/json.ts';
+import { canonicalJson, isList } from '../../../lib/json.ts';
 import type { ClientOperation } from '../../operation.ts';
 import { badValue, expectObject } from '../expect-value.ts';
 
@@ -58,10 +58,10 @@ function isAccessVerb(verb: Json | undefined): boolean {
 
 /** Returns a register name as a string. Names of other types are serialized as JSON. */
 export function formatRegisterName(register: Json): string {
-  return typeof register === 'string' ? register : canonicalText(register);
+  return typeof register === 'string' ? register : canonicalJson(register);
 }
 
 /** Formats an access's register and value as one string, for use as a map key. */
 export function formatAccess({ register, value = null }: Access): string {
-  return `${register} ${canonicalText(value)}`;
+  return `${register} ${canonicalJson(value)}`;
 }

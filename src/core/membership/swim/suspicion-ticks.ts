@@ -49,7 +49,7 @@ const SPREADING_ROUNDS = 10;
  * assuming a healthy network. That is the time to probe the member, plus the suspicion timeout, plus gossip.
  * @param isConfirmed whether the other nodes can be expected to confirm the suspicion
  */
-export function longestRemoval(settings: Settings, size: number, isConfirmed: boolean): number {
+export function maxRemovalTicks(settings: Settings, size: number, isConfirmed: boolean): number {
   const roundsInTwoPasses = 2 * Math.max(1, size - 1);
   const removalTicks = (rounds: number, confirmations: number): number =>
     (rounds + SPREADING_ROUNDS) * settings.probeIntervalTicks +

@@ -1,6 +1,6 @@
 import { must } from '../../../lib/assert.ts';
 import type { Json } from '../../../lib/json.ts';
-import { canonicalText } from '../../../lib/json.ts';
+import { canonicalJson } from '../../../lib/json.ts';
 import type { Dice } from '../../../lib/random.ts';
 import type { MessageBody } from '../maelstrom-protocol.ts';
 import type { Service } from './service.ts';
@@ -74,7 +74,7 @@ export class LastWriteWinsStore implements Service {
 function replaces(incoming: TimestampedValue, current: TimestampedValue | undefined): boolean {
   if (current === undefined || incoming.timestamp > current.timestamp) return true;
   return (
-    incoming.timestamp === current.timestamp && canonicalText(incoming.value) !== canonicalText(current.value)
+    incoming.timestamp === current.timestamp && canonicalJson(incoming.value) !== canonicalJson(current.value)
   );
 }
 

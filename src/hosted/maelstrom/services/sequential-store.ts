@@ -1,5 +1,5 @@
 import type { Json } from '../../../lib/json.ts';
-import { canonicalText } from '../../../lib/json.ts';
+import { canonicalJson } from '../../../lib/json.ts';
 import type { Dice } from '../../../lib/random.ts';
 import type { MessageBody } from '../maelstrom-protocol.ts';
 import type { Service } from './service.ts';
@@ -74,5 +74,5 @@ export class SequentialStore implements Service {
 /** Whether a request leaves the value of its key unchanged. */
 function isUnchanged(written: Json | undefined, currentValue: Json | undefined): boolean {
   if (written === undefined) return true;
-  return currentValue !== undefined && canonicalText(written) === canonicalText(currentValue);
+  return currentValue !== undefined && canonicalJson(written) === canonicalJson(currentValue);
 }

@@ -1,5 +1,5 @@
 import type { Json } from '../../../lib/json.ts';
-import { canonicalText } from '../../../lib/json.ts';
+import { canonicalJson } from '../../../lib/json.ts';
 import type { MessageBody } from '../maelstrom-protocol.ts';
 
 /** A service to which nodes send requests. Source: maelstrom/service.clj. */
@@ -44,7 +44,7 @@ export function applyToKey(request: MessageBody, value: Json | undefined): KeyOu
         return request['create_if_not_exists'] === true
           ? { reply: { type: 'cas_ok' }, written: to }
           : missingKeyOutcome;
-      if (canonicalText(value) === canonicalText(from)) return { reply: { type: 'cas_ok' }, written: to };
+      if (canonicalJson(value) === canonicalJson(from)) return { reply: { type: 'cas_ok' }, written: to };
       return {
         reply: createErrorReply(22, `current value ${JSON.stringify(value)} is not ${JSON.stringify(from)}`),
       };
@@ -54,5 +54,5 @@ export function applyToKey(request: MessageBody, value: Json | undefined): KeyOu
 }
 
 export function getKey(request: MessageBody): string {
-  return canonicalText(request['key'] ?? null);
+  return canonicalJson(request['key'] ?? null);
 }
