@@ -76,6 +76,10 @@ export class AtomicRegister {
     this.#continueInConsensus = continueInConsensus;
   }
 
+  isHandling(request: RequestId): boolean {
+    return this.#pending.get(request) !== undefined;
+  }
+
   /** Starts a client read or put. */
   request(clientRequest: ClientRequest, effects: Effects): void {
     const { request, operation, receivedAt, deadline } = clientRequest;

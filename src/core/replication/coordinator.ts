@@ -54,6 +54,10 @@ export class Coordinator {
     this.#spareReplicas = settings.readAsksAll ? undefined : new SpareReplicas(view);
   }
 
+  isHandling(request: RequestId): boolean {
+    return this.#pending.get(request) !== undefined;
+  }
+
   /** Starts a client operation. */
   request(clientRequest: ClientRequest, now: Tick, effects: Effects): void {
     const { request, operation } = clientRequest;

@@ -14,14 +14,18 @@ import { choosePath } from './level.ts';
 import type { RecordStore } from './record-store.ts';
 import { SingleReads } from './single-read.ts';
 
-type ReplicaMessageToCoordinator = Extract<
+/** A replica's reply to a plain read or write. `unheard` means that the write must be resent to its new incarnation. */
+type QuorumReplyMessage = Extract<
   Message,
-  { readonly kind: 'replicated' | 'unheard' | 'fetched' | 'stored' | 'promised' | 'accepted' }
+  { readonly kind: 'replicated' | 'unheard' | 'fetched' | 'stored' }
 >;
 
+/** Any reply of a replica to a coordinator, including the two phases of consensus. */
+type ReplicaReplyMessage = QuorumReplyMessage | Extract<Message, { readonly kind: 'promised' | 'accepted' }>;
+
 /**
- * The entry point for client operations. Routes each operation to the protocol for its consistency level, and
- * forwards the replies of replicas to the protocols.
+ * The entry point for client operations at a node. Starts each operation in the protocol for its consistency
+ * level (see `choosePath`), and routes replicas' replies and timeouts to the protocol that is handling it.
  */
 export class RequestDispatcher {
   readonly #options: RegisterOptions;
@@ -67,45 +71,20 @@ export class RequestDispatcher {
     }
   }
 
-  /**
-   * Passes a reply to every protocol that uses this kind of message. Each protocol ignores requests that it does
-   * not own.
-   */
-  receiveReply(from: NodeId, message: ReplicaMessageToCoordinator, now: Tick, effects: Effects): void {
-    const { clock } = this.#options;
-    switch (message.kind) {
-      case 'replicated':
-        clock.observe(message.version);
-        this.coordinator.replicated(from, message, now, effects);
-        return this.#atomicRegister.replicated(from, message, now, effects);
-      case 'unheard':
-        this.coordinator.unheard(from, message, effects);
-        return this.#atomicRegister.unheard(from, message, effects);
-      case 'fetched':
-        clock.observe(message.promised);
-        clock.observe(message.record?.version);
-        // The replica has promised a ballot newer than this record, so only consensus can tell the current value.
-        if (message.promised !== undefined && this.coordinator.isOutdatedBy(message))
-          this.#continueInConsensus(message.request, now, effects);
-        else this.coordinator.fetched(from, message, now, effects);
-        this.#singleReads.fetched(message, now, effects);
-        this.consensus.fetched(from, message, now, effects);
-        return this.#atomicRegister.fetched(from, message, now, effects);
-      case 'stored':
-        clock.observe(message.promised);
-        if (message.promised === undefined) this.coordinator.stored(from, message.request, effects);
-        else this.#continueInConsensus(message.request, now, effects);
-        return this.#atomicRegister.stored(from, message, now, effects);
-      case 'promised':
-        clock.observe(message.higher);
-        clock.observe(message.record?.version);
-        return this.consensus.promised(from, message, now, effects);
-      case 'accepted':
-        clock.observe(message.higher);
-        return this.consensus.accepted(from, message, now, effects);
-      default:
-        return unreachable(message);
-    }
+  /** Advances the version clock past the versions in a replica's reply, and passes the reply to its protocol. */
+  receiveReply(from: NodeId, message: ReplicaReplyMessage, now: Tick, effects: Effects): void {
+    this.#observeVersions(message);
+    // Consensus replies are matched by ballot, since a proposal may have no client request.
+    if (message.kind === 'promised') return this.consensus.promised(from, message, now, effects);
+    if (message.kind === 'accepted') return this.consensus.accepted(from, message, now, effects);
+    const { request } = message;
+    if (this.coordinator.isHandling(request)) return this.#passToCoordinator(from, message, now, effects);
+    if (this.#atomicRegister.isHandling(request))
+      return this.#passToAtomicRegister(from, message, now, effects);
+    // The remaining protocols only fetch. The consensus register ignores replies to requests that have ended.
+    if (message.kind !== 'fetched') return;
+    if (this.#singleReads.isHandling(request)) this.#singleReads.fetched(message, now, effects);
+    else this.consensus.fetched(from, message, now, effects);
   }
 
   /** Resends all open requests after a ring change. */
@@ -116,10 +95,55 @@ export class RequestDispatcher {
     this.consensus.ringChanged(now, effects);
   }
 
+  /** Called when a request's timer fires. The consensus register uses separate timers, one per proposal. */
   expire(request: RequestId, now: Tick, effects: Effects): void {
-    this.coordinator.expire(request, effects);
-    this.#singleReads.elapsed(request, now, effects);
-    this.#atomicRegister.expire(request, effects);
+    if (this.coordinator.isHandling(request)) this.coordinator.expire(request, effects);
+    else if (this.#atomicRegister.isHandling(request)) this.#atomicRegister.expire(request, effects);
+    else this.#singleReads.elapsed(request, now, effects);
+  }
+
+  #observeVersions(message: ReplicaReplyMessage): void {
+    const { clock } = this.#options;
+    if (message.kind === 'replicated') clock.observe(message.version);
+    if (message.kind === 'fetched' || message.kind === 'stored') clock.observe(message.promised);
+    if (message.kind === 'promised' || message.kind === 'accepted') clock.observe(message.higher);
+    if (message.kind === 'fetched' || message.kind === 'promised') clock.observe(message.record?.version);
+  }
+
+  #passToCoordinator(from: NodeId, message: QuorumReplyMessage, now: Tick, effects: Effects): void {
+    switch (message.kind) {
+      case 'replicated':
+        return this.coordinator.replicated(from, message, now, effects);
+      case 'unheard':
+        return this.coordinator.unheard(from, message, effects);
+      case 'fetched':
+        if (message.promised === undefined || !this.coordinator.isOutdatedBy(message))
+          return this.coordinator.fetched(from, message, now, effects);
+        // The replica has a newer record under a consensus ballot, so only consensus can tell the current value.
+        // This reply also counts as the first reply to the query there.
+        this.#continueInConsensus(message.request, now, effects);
+        return this.consensus.fetched(from, message, now, effects);
+      case 'stored':
+        if (message.promised === undefined) return this.coordinator.stored(from, message.request, effects);
+        return this.#continueInConsensus(message.request, now, effects);
+      default:
+        return unreachable(message);
+    }
+  }
+
+  #passToAtomicRegister(from: NodeId, message: QuorumReplyMessage, now: Tick, effects: Effects): void {
+    switch (message.kind) {
+      case 'replicated':
+        return this.#atomicRegister.replicated(from, message, now, effects);
+      case 'unheard':
+        return this.#atomicRegister.unheard(from, message, effects);
+      case 'fetched':
+        return this.#atomicRegister.fetched(from, message, now, effects);
+      case 'stored':
+        return this.#atomicRegister.stored(from, message, now, effects);
+      default:
+        return unreachable(message);
+    }
   }
 
   /**

@@ -34,6 +34,10 @@ export class SingleReads {
     this.#view = view;
   }
 
+  isHandling(request: RequestId): boolean {
+    return this.#pending.get(request) !== undefined;
+  }
+
   request(clientRequest: ClientRequest, now: Tick, effects: Effects): void {
     const { request, operation } = clientRequest;
     this.#pending.set(request, { replicas: this.#sortReplicas(operation), askedCount: 0, ...clientRequest });
