@@ -2,11 +2,17 @@ import type { TraceIndex } from '../check/trace/trace-index.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { ClientHistory } from './client-history.ts';
 
-/** A finished run and one of its expectations: the input of a checker. */
+/**
+ * The argument of every function in `CHECKER_FUNCTIONS`: a finished run, and the result that is expected of
+ * it.
+ */
 export interface CheckerInput {
   readonly scenario: Scenario;
   readonly trace: TraceIndex;
   readonly clients: ClientHistory;
-  /** The expectation: `holds`, `broken`, or for some checkers a model or limit. */
+  /**
+   * The expected result: `holds`, `broken`, or a checker-specific value such as a consistency model or a
+   * limit.
+   */
   readonly wanted: string;
 }

@@ -1,4 +1,7 @@
-/** The history of a run in Jepsen's terms, as its clients saw it: the input of the consistency checkers. */
+/**
+ * Builds the Jepsen-style history of a run: the operations as the clients saw them, for the consistency
+ * checkers.
+ */
 import type { EventType, HistoryEvent, ProcessName } from '../check/history/event.ts';
 import type { History, Operation as HistoryOperation } from '../check/history/history.ts';
 import { HistoryBuilder } from '../check/history/history-builder.ts';
@@ -10,14 +13,14 @@ import type { Scenario } from '../scenario/scenario.ts';
 import type { RareEvent } from '../trace/event.ts';
 
 /**
- * The type of all keys in a scenario, which determines the model: read/write registers, or keys that are created
- * and deleted.
+ * The data model of a history: read/write registers (`register`), or keys that are created and deleted
+ * (`kv`). All keys of a scenario use the same model.
  */
 export type HistoryFamily = 'register' | 'kv';
 
 const REGISTER_VERBS: readonly Operation['kind'][] = ['read', 'put', 'cas'];
 
-/** Keys are registers if the scenario only reads, writes and compares them; otherwise they are those of a store. */
+/** Returns `register` if the scenario only uses read, put and compare-and-set, and `kv` otherwise. */
 export function chooseHistoryFamily({ workload, acts }: Scenario): HistoryFamily {
   const usesRegisterVerbs = acts.every(
     (act) => act.kind !== 'request' || REGISTER_VERBS.includes(act.operation.kind),
@@ -40,92 +43,100 @@ export function chooseHistoryFamily({ workload, acts }: Scenario): HistoryFamily
   }
 }
 
-/** A request that has no reply yet. */
-interface Call {
+/** A request that is still waiting for its reply. */
+interface PendingCall {
   readonly process: ProcessName;
   readonly client: number | undefined;
   readonly operation: Operation;
 }
 
 const ALPHABET_SIZE = 26;
-/** The character code of a. */
-const LETTER_A = 97;
+const CHAR_CODE_A = 'a'.charCodeAt(0);
 
 /**
- * Converts the events of a run to a client history. A workload client remains one process until an operation has
- * an unknown result; it then continues as a new process (3, 3b, 3c …). Each request listed in the scenario is its
- * own process (r17). Replies that arrive after the client has given up are omitted. An acknowledged sloppy write
- * guarantees nothing, so it is recorded with an unknown result, and flagged.
+ * Converts trace events to a client history.
+ *
+ * As in Jepsen, a "process" is a sequence of operations that never overlap. A workload client is one process
+ * until an operation has an unknown result, and then continues as a new process (3, 3b, 3c, ...). Each
+ * request that the scenario lists explicitly is its own process (r17).
+ *
+ * Replies that arrive after the client has given up are dropped. An acknowledged sloppy-quorum write
+ * guarantees nothing, so it is recorded with an unknown result and flagged as `sloppy`.
  */
 export class ClientHistory {
   readonly #family: HistoryFamily;
   readonly #builder = new HistoryBuilder();
-  readonly #calls = new Map<number, Call>();
-  /** Number of processes of each client; missing for clients with one. */
+  readonly #pendingCalls = new Map<number, PendingCall>();
+  /** How many processes each client has used. A client that is still on its first process has no entry. */
   readonly #processCounts = new Map<number, number>();
   /** For each history event, the trace event that it came from. */
-  readonly #runEvents: RareEvent[] = [];
+  readonly #traceEvents: RareEvent[] = [];
 
   constructor(family: HistoryFamily) {
     this.#family = family;
   }
 
-  /** Adds an event of the run. @returns the event of the history, if clients see it */
+  /**
+   * Adds a trace event. Returns the resulting history event, or undefined if clients do not see the event.
+   */
   add(event: RareEvent): HistoryEvent | undefined {
     const historyEvent = this.#translate(event);
     if (historyEvent === undefined) return undefined;
     this.#builder.add(historyEvent);
-    this.#runEvents.push(event);
+    this.#traceEvents.push(event);
     return historyEvent;
   }
 
-  /** The history so far. */
+  /** Returns the history recorded so far. */
   history(): History {
     return this.#builder.build();
   }
 
-  /** The operations, in order. */
+  /** Returns the requested operations, in request order. */
   operations(): readonly Operation[] {
-    return this.#runEvents.flatMap((event) => (event.kind === 'requested' ? [event.operation] : []));
+    return this.#traceEvents.flatMap((event) => (event.kind === 'requested' ? [event.operation] : []));
   }
 
-  /** The history of the same clients with only some of their operations. */
-  filter(isKept: (operation: Operation) => boolean): ClientHistory {
+  /** Returns a copy that contains only the operations matching `predicate`. */
+  filter(predicate: (operation: Operation) => boolean): ClientHistory {
     const filtered = new ClientHistory(this.#family);
-    for (const event of this.#runEvents)
-      if (event.kind !== 'requested' || isKept(event.operation)) filtered.add(event);
+    for (const event of this.#traceEvents)
+      if (event.kind !== 'requested' || predicate(event.operation)) filtered.add(event);
     return filtered;
   }
 
-  /** The history of the same clients without keys whose values may expire, which no model of a register supports. */
+  /**
+   * Returns the history without the keys that were ever written with a TTL, since no register model supports
+   * expiry. Returns `this` if there are no such keys.
+   */
   withoutExpiringKeys(): ClientHistory {
-    const expiring = new Set(
+    const expiringKeys = new Set(
       this.operations().flatMap((operation) =>
         'ttl' in operation && operation.ttl !== undefined ? [operation.key] : [],
       ),
     );
-    return expiring.size === 0 ? this : this.filter(({ key }) => !expiring.has(key));
+    return expiringKeys.size === 0 ? this : this.filter(({ key }) => !expiringKeys.has(key));
   }
 
-  /** The history with one process per client, for checking per-client (session) guarantees. */
+  /** Returns the history with each client's processes merged into one, for checking session guarantees. */
   buildClientSessions(): History {
     const history = this.history();
     const firstProcessByClient = new Map<string, number>();
-    const firstProcessOf = history.processes.map((name, number) => {
+    const firstProcessOf = history.processes.map((name, processIndex) => {
       // Processes 3, 3b and 3c all belong to client 3.
       const client = typeof name === 'number' ? `${name}` : name.replace(/^(\d+)[a-z]+$/, '$1');
-      const firstProcess = firstProcessByClient.get(client) ?? number;
+      const firstProcess = firstProcessByClient.get(client) ?? processIndex;
       firstProcessByClient.set(client, firstProcess);
       return firstProcess;
     });
-    const process = history.process.map((number) => must(firstProcessOf[number], 'client of a process'));
+    const process = history.process.map((index) => must(firstProcessOf[index], 'client of a process'));
     return { ...history, process };
   }
 
-  /** The trace events of the given operations, in order. */
+  /** Returns the trace events that start and end the given operations, in trace order. */
   findRunEvents(operations: readonly HistoryOperation[]): readonly RareEvent[] {
-    const numbers = operations.flatMap(({ call, return: end }) => (end === undefined ? [call] : [call, end]));
-    return numbers.sort((a, b) => a - b).map((number) => must(this.#runEvents[number], 'event', number));
+    const indexes = operations.flatMap(({ call, return: end }) => (end === undefined ? [call] : [call, end]));
+    return indexes.sort((a, b) => a - b).map((index) => must(this.#traceEvents[index], 'event', index));
   }
 
   #translate(event: RareEvent): HistoryEvent | undefined {
@@ -133,7 +144,7 @@ export class ClientHistory {
       case 'requested': {
         const { request, operation, client, tick } = event;
         const process = client === undefined ? `r${request}` : this.#formatProcess(client);
-        this.#calls.set(request, { process, client, operation });
+        this.#pendingCalls.set(request, { process, client, operation });
         const call = this.#createEvent('invoke', process, operation, tick);
         if (operation.kind === 'cas') return { value: [operation.expected, operation.value], ...call };
         return 'value' in operation ? { value: operation.value, ...call } : call;
@@ -148,9 +159,9 @@ export class ClientHistory {
   }
 
   #complete(request: number, tick: number, outcome: OperationResult): HistoryEvent | undefined {
-    const call = this.#calls.get(request);
+    const call = this.#pendingCalls.get(request);
     if (call === undefined) return undefined;
-    this.#calls.delete(request);
+    this.#pendingCalls.delete(request);
     const { process, operation, client } = call;
     const readValue = operation.kind === 'read' ? getReadValue(outcome) : undefined;
     const isSloppy = outcome.kind === 'ok' && operation.kind !== 'read' && operation.sloppy === true;
@@ -168,8 +179,8 @@ export class ClientHistory {
   }
 
   #formatProcess(client: number): ProcessName {
-    const process = this.#processCounts.get(client);
-    return process === undefined ? client : `${client}${formatProcessSuffix(process)}`;
+    const processCount = this.#processCounts.get(client);
+    return processCount === undefined ? client : `${client}${formatProcessSuffix(processCount)}`;
   }
 
   #createEvent(type: EventType, process: ProcessName, operation: Operation, tick: number): HistoryEvent {
@@ -185,10 +196,10 @@ export class ClientHistory {
   }
 }
 
-/** Formats the number of a process of one client: 2 is b, 26 is z, 27 is aa. */
-function formatProcessSuffix(process: number): string {
+/** Formats the ordinal of a client's process like a spreadsheet column: 2 is b, 26 is z, 27 is aa. */
+function formatProcessSuffix(ordinal: number): string {
   let letters = '';
-  for (let remaining = process; remaining > 0; remaining = Math.floor((remaining - 1) / ALPHABET_SIZE))
-    letters = String.fromCharCode(LETTER_A + ((remaining - 1) % ALPHABET_SIZE)) + letters;
+  for (let remaining = ordinal; remaining > 0; remaining = Math.floor((remaining - 1) / ALPHABET_SIZE))
+    letters = String.fromCharCode(CHAR_CODE_A + ((remaining - 1) % ALPHABET_SIZE)) + letters;
   return letters;
 }

@@ -1,6 +1,6 @@
 /**
- * The bounds that checkers put on a failure detector: how long it may take, and which faults excuse a false
- * positive.
+ * Derives from a scenario the limits that the failure detector checkers enforce: how long detection may take,
+ * and which network faults excuse a false positive.
  */
 
 import type { LinkFaultInterval } from '../check/trace/fault-timeline.ts';
@@ -13,25 +13,30 @@ import { separates } from '../scenario/faults/links/partition.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { hostNumber } from '../sim/identity.ts';
 
-/** Maximum number of nodes in a small group. */
-const SMALL_GROUP = 25;
-/** Rounds of gossip until a heartbeat has spread in a small group. Larger groups need one more for each doubling. */
-const ROUNDS = 5;
+const MAX_SMALL_CLUSTER_SIZE = 25;
+/**
+ * Gossip rounds that a heartbeat needs to reach every node of a small cluster. Larger clusters get log2(size)
+ * extra rounds.
+ */
+const BASE_GOSSIP_ROUNDS = 5;
 
 /**
- * Time from the last heartbeat of a node until all others must have removed it.
+ * Returns the maximum time between a node's last heartbeat and its removal by all other nodes.
  *
- * - Failure detectors with heartbeats need `removeAfterTicks`, and the rounds in which the last heartbeat still spread. In
- *   the profile `classic` these are the 25 ticks of the course.
- * - With SWIM, the node must be probed and suspected, and have time to refute that. Then the rumour must reach all nodes.
+ * - A heartbeat detector needs `removeAfterTicks`, plus the gossip rounds in which the last heartbeat is still
+ *   spreading. In the `classic` profile, this adds up to 25 ticks.
+ * - With SWIM, the node must be probed and suspected, and get time to refute the suspicion. Then the news must reach
+ *   all nodes.
  */
 export function removalTicks(scenario: Scenario): number {
   const settings = resolveSettings(scenario);
   const { removeAfterTicks, gossipIntervalTicks } = settings;
-  const size = scenario.hosts.length;
-  if (settings.detector === 'swim') return longestRemoval(settings, size, canAllConfirmFailure(scenario));
-  let rounds = ROUNDS;
-  if (size > SMALL_GROUP) for (let reached = 1; reached < size; reached *= 2) rounds += 1;
+  const clusterSize = scenario.hosts.length;
+  if (settings.detector === 'swim')
+    return longestRemoval(settings, clusterSize, canAllConfirmFailure(scenario));
+  let rounds = BASE_GOSSIP_ROUNDS;
+  if (clusterSize > MAX_SMALL_CLUSTER_SIZE)
+    for (let reached = 1; reached < clusterSize; reached *= 2) rounds += 1;
   return removeAfterTicks + rounds * gossipIntervalTicks;
 }
 
@@ -39,22 +44,22 @@ export function removalTicks(scenario: Scenario): number {
 function canAllConfirmFailure(scenario: Scenario): boolean {
   const { latency } = scenario.network;
   if (latency.kind !== 'uniform' || latency.max >= resolveSettings(scenario).probeTimeoutTicks) return false;
-  const victims = new Set<number>();
+  const crashedHosts = new Set<number>();
   for (const act of scenario.acts) {
     if (act.kind === 'request' || act.kind === 'heal' || act.kind === 'restart') continue;
     if (act.kind !== 'crash' || act.hosts.kind !== 'numbers') return false;
-    for (const host of act.hosts.numbers) victims.add(host);
+    for (const host of act.hosts.numbers) crashedHosts.add(host);
   }
-  return victims.size <= 1;
+  return crashedHosts.size <= 1;
 }
 
 /**
- * Returns a function that decides whether a network fault may hold back the heartbeats of a member from an observer.
+ * Returns a predicate that tells whether a network fault could keep a member's heartbeats from reaching an observer.
  * If so, the observer is not blamed for removing the member.
  *
- * - A partition does if it cuts the link between the two, one way or both.
- * - Any other fault does if it affects packets from the member or to the observer, since gossip takes many paths.
- * - Delays only count if they are as long as the silence before suspicion, or as the timeout of a probe.
+ * - A partition counts if it cuts the link between the two nodes in either direction.
+ * - Any other fault counts if it affects packets from the member or to the observer, since gossip takes many paths.
+ * - A delay only counts if it is at least as long as the suspicion timeout (for SWIM, the probe timeout).
  */
 export function createLinkExcuse(
   scenario: Scenario,
@@ -65,10 +70,10 @@ export function createLinkExcuse(
     if (act.kind === 'install-fault') faults.set(faultId(act.fault, act.at), act.linkFault);
   const { detector, suspectAfterTicks, probeTimeoutTicks } = resolveSettings(scenario);
   const minSilenceTicks = detector === 'swim' ? probeTimeoutTicks : suspectAfterTicks;
-  const hosts = scenario.hosts.length;
+  const hostCount = scenario.hosts.length;
   return ({ fault, from, groups }, observer, member) => {
-    const sender = hostNumber(member, hosts);
-    const receiver = hostNumber(observer, hosts);
+    const sender = hostNumber(member, hostCount);
+    const receiver = hostNumber(observer, hostCount);
     if (groups !== undefined) return separates({ groups, oneWay: false }, sender, receiver);
     const linkFault = faults.get(faultId(fault, from));
     // The only traced fault that is missing from the scenario is packet loss on all links.
@@ -83,7 +88,7 @@ function mayDelayHeartbeats(fault: LinkFault, from: number, to: number, minSilen
     : affectsLink(getLinks(fault), from, to);
 }
 
-/** Whether the fault affects links from the one node, or to the other. */
+/** Whether the link set includes links that leave `member` or that lead to `observer`. */
 function affectsLink({ from, to }: LinkSet, member: number, observer: number): boolean {
   return (from?.includes(member) ?? true) || (to?.includes(observer) ?? true);
 }

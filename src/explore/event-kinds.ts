@@ -3,7 +3,9 @@ import { MESSAGES } from '../trace/message.ts';
 import { NOTES } from '../trace/note.ts';
 import { RARE_EVENTS } from '../trace/rare-event.ts';
 
-/** Kinds of events that every packet, timer and disk write causes. All others are in `RARE_EVENTS`. */
+/**
+ * The high-volume event kinds, emitted for every packet, timer and disk write. The rest are in `RARE_EVENTS`.
+ */
 const FREQUENT_EVENTS = [
   'sent',
   'dropped',
@@ -12,11 +14,14 @@ const FREQUENT_EVENTS = [
   'appended',
 ] as const satisfies TraceEvent['kind'][];
 
-/** The names by which events can be selected: their own kind, or that of the note or message in them. */
+/**
+ * Every kind of event, note and message. `replay --kind` accepts these names, and `EventLog` stores a kind as
+ * its index in this list.
+ */
 export const EVENT_KINDS: readonly string[] = [
   ...FREQUENT_EVENTS,
   ...Object.keys({ ...RARE_EVENTS, ...NOTES, ...MESSAGES }),
-  // A bundle of messages, and a message of a custom protocol.
+  // A bundle of store messages, and a custom protocol message.
   'bundle',
   'guest',
 ];

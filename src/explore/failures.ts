@@ -1,6 +1,6 @@
 /**
- * Runs a scenario and names the ways in which it fails, so that shrinking can tell whether a smaller one fails in
- * the same way.
+ * Runs a scenario and fingerprints its failures, so that the shrinker can tell whether a smaller scenario
+ * still fails in the same way.
  */
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 import { InvariantError } from '../lib/assert.ts';
@@ -12,33 +12,30 @@ import { judgeRun } from './judge-run.ts';
 
 /** One way in which a run failed. */
 export interface Failure {
-  /** The same for runs that fail in the same way. */
+  /** Identifies the kind of failure: runs that fail in the same way have equal fingerprints. */
   readonly fingerprint: string;
-  /**
-   * The failed checker; undefined if the run itself ended, by an assertion or an error of a custom protocol.
-   */
+  /** The failed checker's result. Undefined if an assertion or a custom protocol error aborted the run. */
   readonly row: JudgedRow | undefined;
 }
 
 /**
- * Runs a scenario and lists its failures.
- * @returns all violations, whether the scenario expects them or not, or the error that ended the run; empty if there
- * are none
+ * Runs a scenario and returns all checker violations, whether or not the scenario expects them. If an error
+ * aborts the run, that error is the only failure.
  */
 export function findFailures(scenario: Scenario): readonly Failure[] {
   let rows: readonly JudgedRow[] = [];
-  const earlyEnd = runUntilFailure(() => {
+  const abortFailure = runUntilFailure(() => {
     rows = judgeRun(scenario).rows;
   });
-  if (earlyEnd !== undefined) return [earlyEnd];
+  if (abortFailure !== undefined) return [abortFailure];
   const brokenRows = rows.filter(({ verdict }) => verdict === 'broken');
   return brokenRows.map((row) => ({ fingerprint: fingerprint(row), row }));
 }
 
 /**
- * Runs a scenario as far as possible. A failed assertion and an error of a custom protocol are failures of the
- * run; all other errors are thrown.
- * @returns what ended it early
+ * Calls `run`, and converts a failed assertion or a custom protocol error into a `Failure`. Other errors
+ * propagate.
+ * @returns undefined if `run` completes normally
  */
 export function runUntilFailure(run: () => void): Failure | undefined {
   try {

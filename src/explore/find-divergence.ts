@@ -1,34 +1,42 @@
-/** Finds the first event in which two runs of the same testcase and seed differ, for `verify`. */
+/**
+ * Locates nondeterminism for the `verify` command, in two steps: `findDivergingRange` compares the digest
+ * checkpoints of two runs to get a range of events, and `findDivergence` compares the events in that range.
+ */
 import type { Checkpoint } from '../trace/digest.ts';
 
-/** The digests of a run. Two runs of the same testcase and seed must have equal ones. */
+/** The final digest (a hash over all events) of a run, its event count, and its intermediate digests. */
 export interface RunDigests {
   readonly digest: string;
   readonly events: number;
   readonly checkpoints: readonly Checkpoint[];
 }
 
-/** A range of events that contains the first difference between two runs: `from` < n ≤ `to`, counted from 1. */
+/** The events numbered `from` < n ≤ `to`. Events are numbered from 1. */
 export interface EventRange {
   readonly from: number;
   readonly to: number;
 }
 
-/** An event of a window: its number, the digest after it, and its text. */
+/** An event's number, the run's digest after the event, and the event's text. */
 export interface DigestedEvent {
   readonly event: number;
   readonly digest: string;
   readonly text: string;
 }
 
-/** The first difference between two runs; `undefined` stands for a run that has ended before. */
+/** The first event at which two runs differ. */
 export interface Divergence {
   readonly event: number;
+  /** The event's text in the first run, or undefined if that run has already ended. */
   readonly here: string | undefined;
+  /** The same for the second run. */
   readonly there: string | undefined;
 }
 
-/** @returns undefined if the runs are the same, otherwise the shortest window with their first difference */
+/**
+ * Returns the range between two checkpoints that contains the first difference, or undefined if the runs
+ * match.
+ */
 export function findDivergingRange(firstRun: RunDigests, secondRun: RunDigests): EventRange | undefined {
   if (firstRun.digest === secondRun.digest && firstRun.events === secondRun.events) return undefined;
   let from = 0;
@@ -43,8 +51,8 @@ export function findDivergingRange(firstRun: RunDigests, secondRun: RunDigests):
 }
 
 /**
- * The first event of a window after which the digests differ.
- * @returns undefined if the window is equal in both runs: then the difference of earlier runs did not occur again
+ * Returns the first event after which the digests differ, or undefined if the range is identical in both
+ * runs, which means that the earlier difference did not reproduce.
  */
 export function findDivergence(
   firstEvents: readonly DigestedEvent[],
@@ -54,8 +62,8 @@ export function findDivergence(
 }
 
 /**
- * The first event of a window whose text differs. It may come after the first difference of the digests, if
- * that was invisible, such as a random number for later use.
+ * Returns the first event whose text differs. This can be later than the first digest mismatch, because the
+ * digest also covers data that is not printed, such as a random number drawn for later use.
  */
 export function findVisibleDivergence(
   firstEvents: readonly DigestedEvent[],
@@ -64,22 +72,19 @@ export function findVisibleDivergence(
   return findFirstDifference(firstEvents, secondEvents, ({ text }) => text);
 }
 
-/** The first event that differs between the windows, or that only one of them has. */
+/** Returns the first event whose content differs between the two lists, or that only one list has. */
 function findFirstDifference(
   firstEvents: readonly DigestedEvent[],
   secondEvents: readonly DigestedEvent[],
-  getContent: (line: DigestedEvent) => string,
+  getContent: (event: DigestedEvent) => string,
 ): Divergence | undefined {
   const length = Math.max(firstEvents.length, secondEvents.length);
   for (let i = 0; i < length; i += 1) {
     const [firstEvent, secondEvent] = [firstEvents[i], secondEvents[i]];
-    const differingEvent = firstEvent ?? secondEvent;
-    if (
-      differingEvent === undefined ||
-      (firstEvent && getContent(firstEvent)) === (secondEvent && getContent(secondEvent))
-    )
-      continue;
-    return { event: differingEvent.event, here: firstEvent?.text, there: secondEvent?.text };
+    const event = firstEvent ?? secondEvent;
+    const isSame = (firstEvent && getContent(firstEvent)) === (secondEvent && getContent(secondEvent));
+    if (event !== undefined && !isSame)
+      return { event: event.event, here: firstEvent?.text, there: secondEvent?.text };
   }
   return undefined;
 }

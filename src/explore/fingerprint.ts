@@ -1,11 +1,11 @@
 /**
- * The kind of a failure, without ticks, keys and nodes, so that equal failures of different runs have equal fingerprints.
- * Sweeps save and print it as text, `checker: reason`.
+ * Identifies a kind of failure. It omits ticks, keys and nodes, so the same failure has the same fingerprint
+ * in every run. Sweeps group failures by fingerprint, and the shrinker preserves it.
  */
 export interface Fingerprint {
-  /** Name of a checker, or `points`, `assertion`, `protocol` or `crash`. */
+  /** A checker name, or one of `points`, `assertion`, `protocol` and `crash`. */
   readonly checker: string;
-  /** The kind of the witness, a verdict, or an error without its numbers. */
+  /** The kind of violation, a verdict, or an error message with its numbers masked. */
   readonly reason: string;
 }
 
@@ -14,8 +14,9 @@ export function formatFingerprint({ checker, reason }: Fingerprint): string {
   return `${checker}: ${reason}`;
 }
 
+/** The inverse of `formatFingerprint`. */
 export function parseFingerprint(text: string): Fingerprint {
-  // Names of checkers contain no colon, but reasons may.
+  // Split at the first colon: checker names contain none, but reasons may.
   const colon = text.indexOf(': ');
   return { checker: text.slice(0, colon), reason: text.slice(colon + 2) };
 }

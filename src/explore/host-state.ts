@@ -5,21 +5,23 @@ import { simulate } from '../hosted/simulate.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { Recorder } from '../trace/recorder.ts';
 
-/** The state of a host and of its node at the end of a tick. */
+/**
+ * A snapshot of a simulated host and its node at the end of a tick, as shown by `replay` and the dashboard.
+ */
 export interface HostState {
   readonly host: number;
-  /** The number of the node, which differs from that of its host after the loss of a disk. */
+  /** The node ID. It equals the host number until the host loses its disk and restarts as a new node. */
   readonly identity: number;
   readonly state: 'waiting' | 'up' | 'paused' | 'crashed';
-  /** The time of the host's clock. */
+  /** The host's local time. */
   readonly clock: number;
-  /** The members according to this node, including itself; for a crashed node, those before the crash. */
+  /** The node's membership list, including itself. For a crashed node, the list at the time of the crash. */
   readonly members: readonly number[];
   /** Durable records by key. */
   readonly records: readonly StoredRecord[];
-  /** The state of a node of a custom protocol, as JSON. */
+  /** For a custom protocol, the node's state as JSON. */
   readonly own?: string;
-  /** Pending timers, the next one first; `due` is a time of the host's clock. */
+  /** Pending timers, earliest first. `due` is in the host's local time. */
   readonly timers: readonly {
     readonly purpose: string;
     readonly instance: number;
@@ -27,14 +29,18 @@ export interface HostState {
   }[];
 }
 
-/** Runs a scenario up to the end of a tick and returns the state of the host of a current or former node. */
+/**
+ * Simulates a scenario through `tick` and returns the state of one host, or undefined if there is no such
+ * host.
+ * @param node a current node ID or a host number
+ */
 export function findHostState(scenario: Scenario, tick: Tick, node: number): HostState | undefined {
   const world = simulate({ ...scenario, endTick: tick + 1, expectations: [] }, new Recorder());
   const host = world.hosts.find(({ nodeId, number }) => nodeId === node || number === node);
   if (host === undefined) return undefined;
-  const { number, nodeId, state, clock, timers, node: hosted } = host;
-  const { members = [], records = [] } = hosted?.view?.() ?? {};
-  const protocolState = hosted?.ownState?.();
+  const { number, nodeId, state, clock, timers, node: hostedNode } = host;
+  const { members = [], records = [] } = hostedNode?.view?.() ?? {};
+  const protocolState = hostedNode?.ownState?.();
   return {
     host: number,
     identity: nodeId,
@@ -46,7 +52,7 @@ export function findHostState(scenario: Scenario, tick: Tick, node: number): Hos
     timers: timers
       .inOrder()
       .flatMap(([timer, due]) => {
-        const name = hosted?.timerName?.(timer);
+        const name = hostedNode?.timerName?.(timer);
         if (name !== undefined) return [{ purpose: name, instance: 0, due }];
         const purpose = timerPurpose(timer);
         return purpose === undefined ? [] : [{ purpose, instance: timerInstance(timer), due }];

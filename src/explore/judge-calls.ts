@@ -1,4 +1,7 @@
-/** Connects the checkers of Maelstrom's workloads to a run. */
+/**
+ * Adapts the Maelstrom workload checkers to `CheckerInput`. A "call" is a client's request to a Maelstrom
+ * program, together with its reply.
+ */
 import type { CallRecord } from '../check/calls/call-history.ts';
 import { readCalls } from '../check/calls/call-history.ts';
 import { judgeWorkload } from '../check/calls/judge-workload.ts';
@@ -15,7 +18,7 @@ import type { Scenario } from '../scenario/scenario.ts';
 import { hostNumber } from '../sim/identity.ts';
 import type { CheckerInput } from './checker-input.ts';
 
-/** The checkers of calls to programs, by the names of their workloads. */
+/** Creates one checker for each Maelstrom workload, keyed by workload name. */
 export function createWorkloadCheckers(): Readonly<
   Record<MaelstromWorkload, (run: CheckerInput) => Judgement>
 > {
@@ -29,13 +32,16 @@ export function createWorkloadCheckers(): Readonly<
   return Object.fromEntries(entries) as ReturnType<typeof createWorkloadCheckers>;
 }
 
-/** The calls of a run, with nodes named as the programs know them. */
+/** Returns the calls of a run, using the node names that the programs see (n0, n1, ...). */
 export function collectCalls(trace: TraceIndex, { hosts }: Pick<Scenario, 'hosts'>): readonly CallRecord[] {
-  const programs = hosts.filter(({ service }) => service === undefined).length;
-  return readCalls(trace, (node) => getNodeName(hostNumber(node, hosts.length), programs));
+  const programCount = hosts.filter(({ service }) => service === undefined).length;
+  return readCalls(trace, (node) => getNodeName(hostNumber(node, hosts.length), programCount));
 }
 
-/** Checks that a share of all requests succeeds, whatever the faults. Source: maelstrom/checker.clj. */
+/**
+ * Checks that at least the given fraction of calls succeeded, regardless of faults. See
+ * maelstrom/checker.clj.
+ */
 export function checkSuccessfulCalls({ calls }: TraceIndex, { numerator, denominator }: Ratio): Judgement {
   const allCalls = [...calls.values()];
   const failedCalls = allCalls.filter(({ returned }) => !isOk(returned?.event.text));
@@ -50,6 +56,6 @@ export function checkSuccessfulCalls({ calls }: TraceIndex, { numerator, denomin
   return { verdict: broken({ kind: 'too few succeeded', why, events }), seen };
 }
 
-function isOk(text: string | undefined): boolean {
-  return text !== undefined && (JSON.parse(text) as { readonly type?: unknown }).type !== 'error';
+function isOk(replyText: string | undefined): boolean {
+  return replyText !== undefined && (JSON.parse(replyText) as { readonly type?: unknown }).type !== 'error';
 }

@@ -1,4 +1,7 @@
-/** Connects each checker that a scenario can name to its function in `check/`, which knows no scenarios. */
+/**
+ * Maps each checker name that a scenario can use to its implementation in `check/`. The checkers only see
+ * traces, so this file derives their parameters from the scenario.
+ */
 import { checkNoFabricatedValue } from '../check/consistency/no-fabricated-value.ts';
 import { checkAcknowledgedWrites } from '../check/trace/acknowledged-writes.ts';
 import { checkAgreedRing } from '../check/trace/agreed-ring.ts';
@@ -46,10 +49,13 @@ import { createLinkExcuse, removalTicks } from './detector-limits.ts';
 import { checkSuccessfulCalls, createWorkloadCheckers } from './judge-calls.ts';
 import { checkRegister, toTraceVerdict } from './judge-register.ts';
 
-/** Maximum duration of an operation: 250 ms in the profiles `lan` and `drill`, for a timeout of 200 ms and round trips. */
+/**
+ * The longest that an operation may take. In the `lan` and `drill` profiles this is 250 ms: the 200 ms
+ * timeout plus round trips.
+ */
 const MAX_STALL_TICKS = 250;
 
-/** The function of each checker, with the settings that it takes from the scenario. */
+/** All checkers by name. Each returns a verdict and a short summary of what it checked. */
 export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput) => Judgement>> = {
   'acknowledged-writes': ({ trace }) => checkAcknowledgedWrites(trace),
   'no-fabricated-value': checkNoFabrication,
@@ -81,16 +87,15 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
     checkCompleteListings(trace, { settleTicks: computeSettleTicks(scenario) }),
   watches: ({ trace }) => checkWatches(trace),
   'bounded-stall': ({ trace }) => checkBoundedStall(trace, { maxTicks: MAX_STALL_TICKS }),
-  staleness: ({ trace, wanted }) =>
-    checkStaleness(trace, { maxAgeTicks: Number(/[0-9]+/.exec(wanted)?.[0] ?? 0) }),
+  staleness: ({ trace, wanted }) => checkStaleness(trace, { maxAgeTicks: parseTickLimit(wanted) }),
   convergence: ({ trace }) => checkConvergence(trace),
   register: checkRegister,
   ...createWorkloadCheckers(),
 };
 
 /**
- * The values that reads should return, by request number. Reads of classic testcases are graded by points
- * instead.
+ * Returns the value that each scripted read must return, by request ID; null means that the key must be
+ * absent. Empty for classic testcases, whose reads are graded by points instead.
  */
 export function expectedReads({ acts, grading }: Scenario): ReadonlyMap<RequestId, string | null> {
   const reads = new Map<RequestId, string | null>();
@@ -102,6 +107,11 @@ export function expectedReads({ acts, grading }: Scenario): ReadonlyMap<RequestI
   return reads;
 }
 
+/** Returns the first number in an expectation, or 0 if it has none. */
+function parseTickLimit(wanted: string): number {
+  return Number(/[0-9]+/.exec(wanted)?.[0] ?? 0);
+}
+
 function checkQuorums({ trace, scenario }: CheckerInput): Judgement {
   const settings = resolveSettings(scenario);
   return checkQuorumArithmetic(trace, {
@@ -111,7 +121,7 @@ function checkQuorums({ trace, scenario }: CheckerInput): Judgement {
   });
 }
 
-/** Number of replicas that must have replied before an operation succeeds, depending on its level. */
+/** Returns how many replicas must reply before an operation may succeed at its consistency level. */
 function getRequiredReplies(settings: Settings, operation: Operation | undefined): number {
   return usesSingleReplica(settings, operation) ? 1 : settings.quorum;
 }
@@ -120,26 +130,33 @@ function usesSingleReplica({ level }: Settings, operation: Operation | undefined
   return operation?.kind !== 'cas' && (operation?.level ?? level) === 'one';
 }
 
-/** Checks the share of completed operations. The expectation names the share; `holds` stands for half of them. */
+/**
+ * Checks that enough operations completed. The expectation gives the minimum fraction; `holds` means half.
+ */
 function checkCompletedShare({ trace, scenario, wanted }: CheckerInput): Judgement {
   const minShare = parseShare(wanted) ?? { numerator: 1, denominator: 2 };
   if (scenario.protocol?.speaks !== undefined) return checkSuccessfulCalls(trace, minShare);
   return checkAvailability(trace, {
     minShare,
-    hasIntactMajority: leavesMajority(scenario, resolveSettings(scenario)),
+    hasIntactMajority: hasIntactMajority(scenario, resolveSettings(scenario)),
   });
 }
 
-/** Time after the last fault until all members are known again, have their records, and were compared once. */
+/**
+ * Returns how long the cluster may take to settle after the last fault: membership must converge, records
+ * must be rebalanced, and anti-entropy must run once.
+ */
 function computeSettleTicks(scenario: Scenario): number {
   const { antiEntropyIntervalTicks, stabilizeStaggerTicks } = resolveSettings(scenario);
   return removalTicks(scenario) + stabilizeStaggerTicks + antiEntropyIntervalTicks;
 }
 
+/** Returns a function that maps a node ID to the name of the cluster that its host belongs to. */
 function createClusterLookup({ hosts }: Scenario): (node: number) => string {
   return (node) => hosts[hostNumber(node, hosts.length) - 1]?.cluster ?? '';
 }
 
+/** Returns a function that builds the hash ring for a member list, and in turn maps a key to its replicas. */
 function createRingLookup(
   scenario: Scenario,
 ): (members: readonly number[]) => (key: Key) => readonly number[] {
@@ -153,48 +170,60 @@ function createRingLookup(
   };
 }
 
-/** Checks both what clients read and what nodes have at the end. */
+/**
+ * Checks that no value appears that was never written, either in client reads or in the nodes' final records.
+ */
 function checkNoFabrication({ trace, clients }: CheckerInput): Judgement {
   const history = clients.history();
   const records = checkNoFabricatedRecord(trace);
   const verdict = mergeVerdicts([toTraceVerdict(checkNoFabricatedValue(history), clients), records.verdict]);
   const operations = count(history.size, 'operation');
-  // Without a survey no records were checked, since the final state of the nodes is unknown.
+  // A survey is a dump of a node's final state. Without one, no records were checked.
   return { verdict, seen: trace.surveys.length === 0 ? operations : `${operations}, ${records.seen}` };
 }
 
 /**
- * Whether every key has a majority of replicas that no fault affects, whichever hosts store it. A fault of all links
- * affects no host in particular, so it does not count. If a fault chooses its hosts during the run, it may affect any.
+ * Whether so few hosts are hit by faults that every key keeps a healthy quorum, wherever it is stored.
+ *
+ * A fault on all links targets no particular host, so it is ignored. A fault that picks its hosts at run time
+ * could hit any host, so the result is false.
  */
-function leavesMajority({ acts, hosts }: Scenario, { replicas, quorum }: Settings): boolean {
-  const affected = new Set<number>();
+function hasIntactMajority({ acts, hosts }: Scenario, { replicas, quorum }: Settings): boolean {
+  const affectedHosts = new Set<number>();
   for (const act of acts) {
     const actHosts = findAffectedHosts(act, hosts.length);
     if (actHosts === undefined) return false;
-    for (const host of actHosts) affected.add(host);
+    for (const host of actHosts) affectedHosts.add(host);
   }
-  return affected.size <= Math.min(replicas, hosts.length) - quorum;
+  return affectedHosts.size <= Math.min(replicas, hosts.length) - quorum;
 }
 
-/** The hosts that an act may affect; undefined if that is unknown before the run. */
-function findAffectedHosts(act: Act, hosts: number): readonly number[] | undefined {
+/**
+ * Returns the hosts that an act (a scheduled scenario step) may affect, or undefined if they are chosen at
+ * run time.
+ */
+function findAffectedHosts(act: Act, hostCount: number): readonly number[] | undefined {
   if (act.kind === 'install-fault')
     return act.linkFault.kind === 'partition'
-      ? listHostsOutsideLargest(act.linkFault.groups, hosts)
-      : listEndHosts(getLinks(act.linkFault));
-  if (!('hosts' in act) || (act.kind !== 'isolate' && getHostFault(act).endAction === undefined)) return [];
+      ? listHostsOutsideLargest(act.linkFault.groups, hostCount)
+      : listEndpointHosts(getLinks(act.linkFault));
+  if (!('hosts' in act)) return [];
+  const isLastingFault = act.kind === 'isolate' || getHostFault(act).endAction !== undefined;
+  if (!isLastingFault) return [];
   return act.hosts.kind === 'numbers' ? act.hosts.numbers : undefined;
 }
 
-function listEndHosts({ from, to }: LinkSet): readonly number[] {
+function listEndpointHosts({ from, to }: LinkSet): readonly number[] {
   return from ?? to ?? [];
 }
 
-/** The hosts of a partition outside its largest group. Hosts in no group keep all their links. */
-function listHostsOutsideLargest(groups: readonly (readonly number[])[], hosts: number): readonly number[] {
-  const largest = groups.reduce((max, group) => Math.max(max, group.length), 0);
-  const largestIndex = groups.findIndex((group) => group.length === largest);
+/** Returns the hosts in all but the largest group of a partition. Hosts in no group keep all their links. */
+function listHostsOutsideLargest(
+  groups: readonly (readonly number[])[],
+  hostCount: number,
+): readonly number[] {
+  const largestSize = groups.reduce((max, group) => Math.max(max, group.length), 0);
+  const largestIndex = groups.findIndex((group) => group.length === largestSize);
   const otherHosts = groups.flatMap((group, index) => (index === largestIndex ? [] : group));
-  return otherHosts.length < hosts ? otherHosts : [];
+  return otherHosts.length < hostCount ? otherHosts : [];
 }

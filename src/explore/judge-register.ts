@@ -1,4 +1,4 @@
-/** The checker `register`: whether the history of each key satisfies a consistency model. */
+/** The `register` checker: tests the client history of each key against a consistency model. */
 import type { SingleModel } from '../check/consistency/check-model.ts';
 import { CONSISTENCY_MODELS, checkModel, SINGLE_MODELS } from '../check/consistency/check-model.ts';
 import { findConsistencyByKey } from '../check/consistency/consistency-by-key.ts';
@@ -15,9 +15,11 @@ import type { CheckerInput } from './checker-input.ts';
 import type { ClientHistory } from './client-history.ts';
 
 /**
- * The guarantee of a level for one key, while its members are fixed and a majority of its replicas is up.
- * `quorum` is not linearizable: if a coordinator repeats a write above a concurrent one, reads may return x, y
- * and x again.
+ * The models that each consistency level guarantees for a key, as long as membership is stable and a majority
+ * of the key's replicas is up.
+ *
+ * `quorum` is not linearizable: if a coordinator retries a write with a higher version than a concurrent
+ * write, reads can return x, then y, then x again.
  */
 const GUARANTEES: Readonly<Record<Level, readonly SingleModel[]>> = {
   one: [],
@@ -26,46 +28,49 @@ const GUARANTEES: Readonly<Record<Level, readonly SingleModel[]>> = {
   cas: ['linearizable'],
 };
 
-/** About one second and 64 MiB. The budget is small because a sweep checks thousands of runs. */
+/**
+ * The search budget for one model: about one second and 64 MiB. It is small because a sweep checks thousands
+ * of runs.
+ */
 const RUN_BUDGET: Budget = { steps: 20_000_000, words: 1 << 24 };
 /** The budget for finding the strongest model that still holds after a failure. */
-const STRONGEST_BUDGET: Budget = { steps: 2_000_000, words: 1 << 22 };
+const STRONGEST_MODEL_BUDGET: Budget = { steps: 2_000_000, words: 1 << 22 };
 
 /**
- * Checks that the history of each key is allowed by the wanted model; `holds` and `broken` refer to
- * linearizability.
+ * Checks the history of each key against the models that the expectation names. `holds` and `broken` refer to
+ * linearizability, and `promised` to whatever the operations' consistency levels guarantee.
  */
 export function checkRegister(run: CheckerInput): Judgement {
   const { wanted, clients } = run;
   if (wanted === 'promised') return judgeByLevels(run);
   const models = parseModels(wanted);
   if (models === undefined) return { verdict: undecided(`no model is called ${wanted}`), seen: '' };
-  return judgeClients(run, clients, models);
+  return judgeAllowingExpiry(run, clients, models);
 }
 
-/** Checks each key against the weakest level of its operations. */
+/** Checks each key against the guarantee of the weakest consistency level that was used on it. */
 function judgeByLevels(run: CheckerInput): Judgement {
   const { clients, scenario } = run;
   const defaultLevel = scenario.settings.level ?? 'quorum';
   // Reads at level `one` guarantee nothing, and do not affect other operations.
-  const guaranteedClients = clients.filter(
+  const relevantHistory = clients.filter(
     (operation) => operation.kind !== 'read' || getEffectiveLevel(operation, defaultLevel) !== 'one',
   );
-  const levels = findWeakestLevels(guaranteedClients.operations(), defaultLevel);
+  const levelByKey = findWeakestLevels(relevantHistory.operations(), defaultLevel);
   const judgements = LEVELS_WITH_GUARANTEE.flatMap((level) => {
-    const clientsOfLevel = guaranteedClients.filter(({ key }) => levels.get(key) === level);
-    return clientsOfLevel.operations().length === 0
+    const historyOfLevel = relevantHistory.filter(({ key }) => levelByKey.get(key) === level);
+    return historyOfLevel.operations().length === 0
       ? []
-      : [judgeClients(run, clientsOfLevel, GUARANTEES[level])];
+      : [judgeAllowingExpiry(run, historyOfLevel, GUARANTEES[level])];
   });
   const keys = new Set(clients.operations().map(({ key }) => key));
-  const keysWithoutGuarantee = [...keys].filter((key) => (levels.get(key) ?? 'one') === 'one').length;
+  const keysWithoutGuarantee = [...keys].filter((key) => (levelByKey.get(key) ?? 'one') === 'one').length;
   if (judgements.length === 0) {
     const why = keysWithoutGuarantee === 0 ? 'no client sent a request' : 'level one guarantees nothing';
     return { verdict: vacuous(why), seen: '' };
   }
   const verdicts = judgements.map(({ verdict }) => verdict);
-  const decisiveVerdicts = verdicts.filter(
+  const nonVacuousVerdicts = verdicts.filter(
     (verdict) => verdict.kind !== 'undecided' || verdict.vacuous !== true,
   );
   const seen = judgements.map((part) =>
@@ -73,13 +78,20 @@ function judgeByLevels(run: CheckerInput): Judgement {
   );
   if (keysWithoutGuarantee > 0) seen.push(`${count(keysWithoutGuarantee, 'key')} without a guarantee`);
   return {
-    verdict: mergeVerdicts(decisiveVerdicts.length === 0 ? verdicts : decisiveVerdicts),
+    verdict: mergeVerdicts(nonVacuousVerdicts.length === 0 ? verdicts : nonVacuousVerdicts),
     seen: seen.join('; '),
   };
 }
 
-/** Checks the models. If they only fail because of values with a time to live, the verdict is undecided. */
-function judgeClients(run: CheckerInput, clients: ClientHistory, models: readonly SingleModel[]): Judgement {
+/**
+ * Like `judgeModels`, but the verdict is undecided if all violations are on keys that were written with a
+ * TTL.
+ */
+function judgeAllowingExpiry(
+  run: CheckerInput,
+  clients: ClientHistory,
+  models: readonly SingleModel[],
+): Judgement {
   const judgement = judgeModels(run, clients, models);
   if (judgement.verdict.kind !== 'broken') return judgement;
   const withoutExpiring = clients.withoutExpiringKeys();
@@ -118,20 +130,27 @@ function isRemoval(event: RareEvent): boolean {
   return event.kind === 'noted' && event.note.kind === 'member-removed';
 }
 
-/** Converts a verdict on a history to one with the events of the run. */
+/**
+ * Converts a verdict whose witness (the evidence for a violation) lists history operations into one that
+ * lists trace events.
+ * @param model the violated model, to be named in the message
+ */
 export function toTraceVerdict(
   verdict: Verdict<HistoryWitness>,
   clients: ClientHistory,
-  expectation?: string,
+  model?: string,
 ): Verdict<TraceWitness> {
   if (verdict.kind !== 'broken') return verdict;
   const { why, operations } = verdict.witness;
-  const kind = expectation === undefined ? why : `not ${expectation}: ${why}`;
+  const kind = model === undefined ? why : `not ${model}: ${why}`;
   const keyText = operations[0]?.key === undefined ? '' : `key ${operations[0].key}: `;
   return broken({ kind, why: `${keyText}${kind}`, events: clients.findRunEvents(operations) });
 }
 
-/** The consistency models that an expectation names; there may be two, joined by `and`. */
+/**
+ * Parses an expectation such as `read your writes and monotonic reads`. Returns undefined for an unknown
+ * model.
+ */
 function parseModels(wanted: string): readonly SingleModel[] | undefined {
   if (wanted === 'holds' || wanted === 'broken') return ['linearizable'];
   const models = wanted.split(' and ').map((name) => SINGLE_MODELS.find((model) => model === name));
@@ -141,23 +160,27 @@ function parseModels(wanted: string): readonly SingleModel[] | undefined {
 /** Levels with a guarantee, from the strongest to the weakest. `cas` counts as `linearizable`. */
 const LEVELS_WITH_GUARANTEE: readonly Level[] = ['linearizable', 'quorum'];
 
+/** Returns the weakest level used on each key. */
 function findWeakestLevels(operations: readonly Operation[], defaultLevel: Level): ReadonlyMap<Key, Level> {
-  const levels = new Map<Key, Level>();
-  for (const weakest of [...LEVELS_WITH_GUARANTEE, 'one'] as const)
+  const levelByKey = new Map<Key, Level>();
+  // Go from strongest to weakest, so that weaker levels overwrite stronger ones.
+  for (const level of [...LEVELS_WITH_GUARANTEE, 'one'] as const)
     for (const operation of operations)
-      if (getEffectiveLevel(operation, defaultLevel) === weakest) levels.set(operation.key, weakest);
-  return levels;
+      if (getEffectiveLevel(operation, defaultLevel) === level) levelByKey.set(operation.key, level);
+  return levelByKey;
 }
 
-/** Compare-and-set uses consensus at any level, and `cas` guarantees what `linearizable` does. */
+/**
+ * Returns the level that an operation runs at. Compare-and-set always uses consensus, so it is linearizable.
+ */
 function getEffectiveLevel({ kind, level }: Operation, defaultLevel: Level): Level {
   const effectiveLevel = kind === 'cas' ? 'cas' : (level ?? defaultLevel);
   return effectiveLevel === 'cas' ? 'linearizable' : effectiveLevel;
 }
 
-/** The strongest model that holds for every key. */
+/** Names the strongest model that every key satisfies. */
 function formatStrongestModel(clients: ClientHistory): string {
-  const keys = findConsistencyByKey(clients.history(), { budget: STRONGEST_BUDGET }).filter(
+  const keys = findConsistencyByKey(clients.history(), { budget: STRONGEST_MODEL_BUDGET }).filter(
     (key) => key !== undefined,
   );
   if (keys.length === 0) return 'not linearizable';

@@ -4,7 +4,7 @@ import { Recorder } from '../trace/recorder.ts';
 import type { JudgedRun } from './judge.ts';
 import { Judge } from './judge.ts';
 
-/** Runs a scenario and returns only its verdicts. */
+/** Simulates a scenario and returns its checker verdicts, without keeping the full trace. */
 export function judgeRun(scenario: Scenario): JudgedRun {
   const judge = new Judge(scenario);
   const recorder = new Recorder({

@@ -1,4 +1,4 @@
-/** Judges a run: applies the checkers that its scenario expects, and those that apply to every run. */
+/** Runs the checkers on a run: those that its scenario names, and those that apply to every run. */
 import type { CallMeasures } from '../check/calls/measure-calls.ts';
 import { measureCalls } from '../check/calls/measure-calls.ts';
 import type { HistoryEvent } from '../check/history/event.ts';
@@ -19,27 +19,35 @@ import { formatFingerprint } from './fingerprint.ts';
 import { collectCalls } from './judge-calls.ts';
 import { CHECKER_FUNCTIONS, expectedReads } from './judge-checks.ts';
 
-/** The verdict of one checker, and whether it is the expected one. */
+/** One row of the verdict table: a checker's result, and whether the scenario expected it. */
 export interface JudgedRow {
   readonly checker: CheckerName;
-  /** `holds`, `broken`, or for `register` the model that must hold. */
+  /** The expected result: `holds`, `broken`, or a checker-specific value such as a consistency model. */
   readonly wanted: string;
   readonly verdict: 'holds' | 'broken' | 'undecided';
+  /** Whether the verdict is the expected one. */
   readonly met: boolean;
-  /** True if the verdict is undecided because nothing happened to which the expectation applies. */
+  /** Set if the verdict is undecided because the run contained nothing to check. */
   readonly vacuous?: true;
   /** Summary of the checked events, such as `3 acknowledged writes`. */
   readonly seen: string;
+  /** The events that prove the violation. Only set if the verdict is `broken`. */
   readonly witness?: TraceWitness;
 }
 
 export interface JudgedRun {
   readonly rows: readonly JudgedRow[];
-  /** `undecided`: no expectation is violated, but not every checker could decide. */
+  /**
+   * Whether all expectations are met. `undecided` means that none is violated, but some checker was
+   * inconclusive.
+   */
   readonly met: 'yes' | 'no' | 'undecided';
 }
 
-/** Checks one run of a scenario. Pass it every rare event in order, then call `end` once. */
+/**
+ * Collects the events of one run and checks them. Call `add` with every rare event (everything but
+ * high-volume events such as packets and timers) in order, then call `end` once.
+ */
 export class Judge {
   readonly #scenario: Scenario;
   readonly #clients: ClientHistory;
@@ -50,31 +58,37 @@ export class Judge {
     this.#clients = new ClientHistory(chooseHistoryFamily(scenario));
   }
 
-  /** @returns the event as a line of the history, if clients see it */
+  /**
+   * Records an event. Returns the resulting client history event, or undefined if clients do not see the
+   * event.
+   */
   add(event: RareEvent): HistoryEvent | undefined {
     this.#trace.add(event);
     return this.#clients.add(event);
   }
 
-  /** The history of the clients so far. */
+  /** Returns the client history recorded so far. */
   history(): History {
     return this.#clients.history();
   }
 
-  /** Statistics of calls to programs; undefined if hosts run none. */
+  /** Returns statistics on client calls, or undefined unless the hosts run Maelstrom programs. */
   measureCalls(): CallMeasures | undefined {
     return this.#scenario.protocol?.speaks === undefined
       ? undefined
       : measureCalls(collectCalls(this.#trace, this.#scenario));
   }
 
-  /** The verdicts: first on the expectations of the scenario, in order, then on what must always hold. */
+  /**
+   * Runs the checkers. The rows list the scenario's expectations in order, followed by the mandatory
+   * checkers.
+   */
   end(): JudgedRun {
-    const rows = listExpectations(this.#scenario).map((expectation) => this.#row(expectation));
+    const rows = listExpectations(this.#scenario).map((expectation) => this.#runChecker(expectation));
     return { rows, met: combineMet(rows) };
   }
 
-  #row({ checker, wanted }: Expectation): JudgedRow {
+  #runChecker({ checker, wanted }: Expectation): JudgedRow {
     const run = { trace: this.#trace, clients: this.#clients, scenario: this.#scenario, wanted };
     const { verdict, seen } = CHECKER_FUNCTIONS[checker](run);
     const met = verdict.kind === (wanted === 'broken' ? 'broken' : 'holds');
@@ -85,37 +99,41 @@ export class Judge {
   }
 }
 
-/** Checks a finished run by its events. */
+/** Checks a finished run, given its events. */
 export function judge(scenario: Scenario, events: Iterable<RareEvent>): JudgedRun {
   const run = new Judge(scenario);
   for (const event of events) run.add(event);
   return run.end();
 }
 
-/** Formats the kind of a failure. Runs that fail in the same way have the same text. */
+/** Returns the fingerprint of a row: a string that is equal for runs that fail in the same way. */
 export function fingerprint({ checker, verdict, witness }: JudgedRow): string {
   return formatFingerprint({ checker, reason: witness?.kind ?? verdict });
 }
 
+/**
+ * Returns the scenario's own expectations, followed by the mandatory checkers that it does not already name.
+ */
 function listExpectations(scenario: Scenario): readonly Expectation[] {
   const { expectations, protocol } = scenario;
-  // Calls to programs have their own checkers.
+  // The store's mandatory checkers do not apply to Maelstrom workloads.
   if (protocol?.speaks !== undefined && !usesStore(scenario)) return expectations;
-  const expected = new Set(expectations.map(({ checker }) => checker));
+  const namedCheckers = new Set(expectations.map(({ checker }) => checker));
   const expectsReads = expectedReads(scenario).size > 0;
   const requiredCheckers: readonly CheckerName[] = expectsReads
     ? ['expected-reads', ...REQUIRED_STORE_CHECKERS]
     : REQUIRED_STORE_CHECKERS;
-  // Services without assertions are only checked by other expectations, if there are any.
-  const judgesAssertions = protocol?.program?.hasAlways === true || expectations.length === 0;
+  // Check the assertions of services if they contain any, or if the scenario has no other expectation.
+  const checksAssertions = protocol?.program?.hasAlways === true || expectations.length === 0;
   const requiredByProtocol =
-    protocol?.file === SERVICES && judgesAssertions
+    protocol?.file === SERVICES && checksAssertions
       ? [...REQUIRED_SERVICE_CHECKERS, ...requiredCheckers]
       : requiredCheckers;
-  const furtherCheckers = requiredByProtocol.filter(
-    (checker) => !expected.has(checker) && (protocol === undefined || PROTOCOL_CHECKERS.includes(checker)),
+  const addedCheckers = requiredByProtocol.filter(
+    (checker) =>
+      !namedCheckers.has(checker) && (protocol === undefined || PROTOCOL_CHECKERS.includes(checker)),
   );
-  return [...expectations, ...furtherCheckers.map((checker) => ({ checker, wanted: 'holds' }))];
+  return [...expectations, ...addedCheckers.map((checker) => ({ checker, wanted: 'holds' }))];
 }
 
 function usesStore({ workload, acts }: Scenario): boolean {

@@ -6,32 +6,43 @@ import type { TraceEvent } from '../trace/event.ts';
 
 /** A packet of a run, and what the network did to it. */
 export interface TrackedPacket {
+  /**
+   * The packet's identity: its link, its send tick, and its position among that tick's packets on the link.
+   */
   readonly packet: Omit<SinglePacket, 'effect'>;
   readonly message: AnyMessage;
-  /** Ticks at which it or a duplicate arrived. */
+  /** The ticks at which the packet or a duplicate reached the receiving host, even if the host was down. */
   readonly arrivalTicks: number[];
-  /** Whether a node received it. */
+  /** Whether the receiving node processed the packet. */
   wasReceived: boolean;
-  /** Undefined if it arrived, even at a host that was down. */
+  /**
+   * Why the network dropped the packet: `lost` for random loss or corruption, `cut` for a partition or a full
+   * queue. Undefined if the network did not drop it.
+   */
   loss: 'lost' | 'cut' | undefined;
 }
 
-/** Follows packets by their message: a node sends the same object on a link only once. */
+/**
+ * Records what happens to each packet of a run, for the shrinker and the schedule explorer.
+ *
+ * Deliveries are matched to sends by the identity of the message object, which works because a node never
+ * sends the same object twice on one link.
+ */
 export class PacketTracker {
   readonly packets: TrackedPacket[] = [];
-  readonly #hosts: number;
+  readonly #hostCount: number;
   /** For each message, the packets that carry it, one per receiver. */
   readonly #packetsByMessage = new Map<AnyMessage, TrackedPacket[]>();
-  #tick = -1;
+  #currentTick = -1;
   /** Number of packets on each link in the current tick. */
-  readonly #counts = new Map<string, number>();
+  readonly #packetCountByLink = new Map<string, number>();
 
-  constructor(hosts: number) {
-    this.#hosts = hosts;
+  constructor(hostCount: number) {
+    this.#hostCount = hostCount;
   }
 
   add(event: TraceEvent): void {
-    if (event.kind === 'sent') return this.#addSending(event.tick, event.node, event.to, event.message);
+    if (event.kind === 'sent') return this.#addSentPacket(event.tick, event.node, event.to, event.message);
     if (event.kind === 'received') {
       const packet = this.#findPacket(event.message, event.from, event.node);
       if (packet === undefined) return;
@@ -45,24 +56,24 @@ export class PacketTracker {
     }
   }
 
-  #addSending(tick: number, node: number, peer: number, message: AnyMessage): void {
-    if (tick !== this.#tick) this.#counts.clear();
-    this.#tick = tick;
+  #addSentPacket(tick: number, node: number, peer: number, message: AnyMessage): void {
+    if (tick !== this.#currentTick) this.#packetCountByLink.clear();
+    this.#currentTick = tick;
     const link = `${node}>${peer}`;
-    const indexInTick = (this.#counts.get(link) ?? 0) + 1;
-    this.#counts.set(link, indexInTick);
-    const from = hostNumber(node, this.#hosts);
-    const to = hostNumber(peer, this.#hosts);
-    const packet = { kind: 'packet', from, to, sentAt: tick, nth: indexInTick } as const;
+    const ordinal = (this.#packetCountByLink.get(link) ?? 0) + 1;
+    this.#packetCountByLink.set(link, ordinal);
+    const from = hostNumber(node, this.#hostCount);
+    const to = hostNumber(peer, this.#hostCount);
+    const packet = { kind: 'packet', from, to, sentAt: tick, nth: ordinal } as const;
     const tracked: TrackedPacket = { packet, message, arrivalTicks: [], wasReceived: false, loss: undefined };
     this.packets.push(tracked);
     addToList(this.#packetsByMessage, message, tracked);
   }
 
   #findPacket(message: AnyMessage, node: number, peer: number): TrackedPacket | undefined {
-    const from = hostNumber(node, this.#hosts);
-    const to = hostNumber(peer, this.#hosts);
-    const packetsByMessage = this.#packetsByMessage.get(message) ?? [];
-    return packetsByMessage.find(({ packet }) => packet.from === from && packet.to === to);
+    const from = hostNumber(node, this.#hostCount);
+    const to = hostNumber(peer, this.#hostCount);
+    const candidates = this.#packetsByMessage.get(message) ?? [];
+    return candidates.find(({ packet }) => packet.from === from && packet.to === to);
   }
 }

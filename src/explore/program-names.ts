@@ -6,45 +6,48 @@ import type { RareEvent } from '../trace/event.ts';
 import { isService } from './explain/format-services.ts';
 
 /** Matches `n5` and `node 5` in human-readable text, and ranges such as `nodes 1–3 and 5`. */
-const NAMES = /(?<!\\)\bn(\d+)\b|\b(nodes?) (\d+(?:\u2013\d+)?(?:(?:, | and )\d+(?:\u2013\d+)?)*)/g;
+const NODE_REFERENCE = /(?<!\\)\bn(\d+)\b|\b(nodes?) (\d+(?:\u2013\d+)?(?:(?:, | and )\d+(?:\u2013\d+)?)*)/g;
 
 /**
- * Output calls the hosts n1, n2 …, but users and programs may use other names.
- * @returns a function that substitutes those names in a text
+ * Returns a function that replaces the default node names in a text (n1, n2, ...) with the names that the
+ * user knows: Maelstrom's node names, or the host names of a scenario that runs services.
  */
 export function createRenamer(scenario: Scenario): (text: string) => string {
   const { protocol, hosts } = scenario;
-  if (protocol?.speaks !== undefined) return renameNodes(scenario);
+  if (protocol?.speaks !== undefined) return createNodeRenamer(scenario);
   if (hosts[0]?.process === undefined) return (text) => text;
-  const rename = renameNodes(scenario);
+  const rename = createNodeRenamer(scenario);
   return (text) => nameHosts(rename(text), hosts);
 }
 
 /**
- * Renames the nodes of programs of Maelstrom. These know each other as n0 … n(N−1), and services have names of their own.
+ * Returns a function that replaces each node reference with its host's name. Maelstrom programs, for example,
+ * are called n0 to n(N-1), and Maelstrom's built-in services have names such as `seq-kv`.
  */
-function renameNodes(scenario: Scenario): (text: string) => string {
+function createNodeRenamer(scenario: Scenario): (text: string) => string {
   const names = listHostNames(scenario);
   const getName = (node: number): string => names[hostNumber(node, names.length) - 1] ?? '';
   return (text) =>
-    text.replaceAll(NAMES, (name, node?: string, _?: string, numbers?: string) => {
-      if (node !== undefined) return Number(node) === 0 ? name : getName(Number(node));
-      return sortNames(parseRanges(numbers ?? '').map(getName)).join(', ');
+    text.replaceAll(NODE_REFERENCE, (match, node?: string, _noun?: string, ranges?: string) => {
+      if (node !== undefined) return Number(node) === 0 ? match : getName(Number(node));
+      return sortNames(parseRanges(ranges ?? '').map(getName)).join(', ');
     });
 }
 
 /**
- * Whether an event belongs to a host of Maelstrom's services. Reports leave these events out, since services run from the
- * first tick to the last.
+ * Whether an event happened on the host of a built-in Maelstrom service. Reports omit these events, since the
+ * services simply run from the first tick to the last.
  */
 export function isOfService(event: RareEvent, scenario: Scenario): boolean {
   return 'node' in event && isService(event.node, scenario);
 }
 
+/** Sorts shorter names first, so that n2 comes before n10. */
 function sortNames(names: readonly string[]): readonly string[] {
   return [...names].sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
 }
 
+/** Parses `1–3 and 5` into `[1, 2, 3, 5]`. */
 function parseRanges(ranges: string): readonly number[] {
   return ranges.split(/, | and /).flatMap((range) => {
     const [firstNumber = 0, lastNumber = firstNumber] = range.split('–').map(Number);

@@ -1,4 +1,7 @@
-/** Grades the run of a classic testcase by points. The grader sees only the text of its log, as for other programs. */
+/**
+ * Grades a classic (`*.conf`) testcase by points. The grader sees only the text of the run's `dbg.log`, so it
+ * treats a simulated run exactly like the log of an external program.
+ */
 import { Grader } from '../check/points/grader.ts';
 import type { PointsTable } from '../check/points/points-table.ts';
 import type { ClassicSubject } from '../check/points/subject.ts';
@@ -9,7 +12,10 @@ import { LogReader } from '../trace/classic/read-log.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { Recorder } from '../trace/recorder.ts';
 
-/** Grades a run by a log that is not stored. Pass it every rare event, in order. */
+/**
+ * Grades a run while it executes, by streaming its log into a `LogGrader`. Call `add` with every rare event,
+ * in order.
+ */
 export class RunGrader {
   readonly #logGrader: LogGrader;
   readonly #log = new DbgLog((chunk) => this.#logGrader.feed(chunk));
@@ -28,7 +34,7 @@ export class RunGrader {
   }
 }
 
-/** Runs a scenario and returns only its points. @returns undefined if it is not graded */
+/** Simulates a scenario and returns its points, or undefined if the scenario is not graded. */
 export function gradeRun(scenario: Scenario): PointsTable | undefined {
   if (scenario.grading === undefined) return undefined;
   const grader = new RunGrader(scenario.grading);
@@ -36,7 +42,7 @@ export function gradeRun(scenario: Scenario): PointsTable | undefined {
   return grader.end();
 }
 
-/** Grades a run by the text of its `dbg.log` alone, in chunks as it is written or read. */
+/** Grades the text of a `dbg.log`, which is fed in chunks. */
 export class LogGrader {
   readonly #grader: Grader;
   readonly #reader: LogReader;
@@ -50,7 +56,7 @@ export class LogGrader {
     this.#reader.feed(chunk);
   }
 
-  /** Returns the points after the whole log was passed. */
+  /** Returns the points. Call it after the last chunk. */
   end(): PointsTable {
     this.#reader.end();
     return this.#grader.table();

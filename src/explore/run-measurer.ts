@@ -1,7 +1,10 @@
 import type { OperationKind } from '../core/operation.ts';
 import type { TraceEvent } from '../trace/event.ts';
 
-/** Statistics of a run, comparable between simulated and real clusters. Lists contain delays in ticks, ascending. */
+/**
+ * Statistics that `torture` uses to compare a simulated run with a real one. The arrays hold durations in
+ * ticks, in ascending order.
+ */
 export interface RunMeasurements {
   /** Number of operations. */
   readonly requested: number;
@@ -9,45 +12,46 @@ export interface RunMeasurements {
   readonly failed: number;
   /** Operations with an unknown result or without a reply. */
   readonly unknown: number;
-  /** Times from the request to a successful reply, for reads and writes. */
+  /** Latencies of successful reads and writes. */
   readonly reads: readonly number[];
   readonly writes: readonly number[];
   /**
-   * Times from a crash until another node suspected or removed the failed one. There is one for each node that did.
+   * Times from a crash until another node suspected or removed the crashed node, with one entry per observer.
    */
   readonly suspected: readonly number[];
   readonly removed: readonly number[];
 }
 
-/** Computes the statistics of one run from all its events, in order; packets are ignored. */
+/** Computes `RunMeasurements` from the events of one run, which must be added in order. */
 export class RunMeasurer {
-  #requested = 0;
-  #ok = 0;
-  #failed = 0;
-  readonly #reads: number[] = [];
-  readonly #writes: number[] = [];
-  readonly #suspected: number[] = [];
-  readonly #removed: number[] = [];
-  readonly #pending = new Map<number, { readonly tick: number; readonly verb: OperationKind }>();
+  #requestCount = 0;
+  #okCount = 0;
+  #failedCount = 0;
+  readonly #readLatencies: number[] = [];
+  readonly #writeLatencies: number[] = [];
+  readonly #suspicionDelays: number[] = [];
+  readonly #removalDelays: number[] = [];
+  readonly #pendingRequests = new Map<number, { readonly tick: number; readonly verb: OperationKind }>();
   readonly #crashTicks = new Map<number, number>();
 
   add(event: TraceEvent): void {
     switch (event.kind) {
       case 'requested':
-        this.#requested += 1;
-        this.#pending.set(event.request, { tick: event.tick, verb: event.operation.kind });
+        this.#requestCount += 1;
+        this.#pendingRequests.set(event.request, { tick: event.tick, verb: event.operation.kind });
         return;
       case 'gave-up':
-        this.#pending.delete(event.request);
+        this.#pendingRequests.delete(event.request);
         return;
       case 'replied': {
-        const call = this.#pending.get(event.request);
-        this.#pending.delete(event.request);
+        const call = this.#pendingRequests.get(event.request);
+        this.#pendingRequests.delete(event.request);
         if (call === undefined) return;
-        if (event.outcome.kind === 'failed') this.#failed += 1;
+        if (event.outcome.kind === 'failed') this.#failedCount += 1;
         if (event.outcome.kind !== 'ok') return;
-        this.#ok += 1;
-        (call.verb === 'read' ? this.#reads : this.#writes).push(event.tick - call.tick);
+        this.#okCount += 1;
+        const latencies = call.verb === 'read' ? this.#readLatencies : this.#writeLatencies;
+        latencies.push(event.tick - call.tick);
         return;
       }
       case 'host-crashed':
@@ -61,7 +65,8 @@ export class RunMeasurer {
         if (note.kind !== 'member-suspected' && note.kind !== 'member-removed') return;
         const crashTick = this.#crashTicks.get(note.member);
         if (crashTick === undefined) return;
-        (note.kind === 'member-suspected' ? this.#suspected : this.#removed).push(tick - crashTick);
+        const delays = note.kind === 'member-suspected' ? this.#suspicionDelays : this.#removalDelays;
+        delays.push(tick - crashTick);
         return;
       }
       default:
@@ -72,14 +77,14 @@ export class RunMeasurer {
   end(): RunMeasurements {
     const sortDelays = (delays: readonly number[]) => [...delays].sort((a, b) => a - b);
     return {
-      requested: this.#requested,
-      ok: this.#ok,
-      failed: this.#failed,
-      unknown: this.#requested - this.#ok - this.#failed,
-      reads: sortDelays(this.#reads),
-      writes: sortDelays(this.#writes),
-      suspected: sortDelays(this.#suspected),
-      removed: sortDelays(this.#removed),
+      requested: this.#requestCount,
+      ok: this.#okCount,
+      failed: this.#failedCount,
+      unknown: this.#requestCount - this.#okCount - this.#failedCount,
+      reads: sortDelays(this.#readLatencies),
+      writes: sortDelays(this.#writeLatencies),
+      suspected: sortDelays(this.#suspicionDelays),
+      removed: sortDelays(this.#removalDelays),
     };
   }
 }

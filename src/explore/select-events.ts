@@ -2,8 +2,9 @@ import type { SingleMessage } from '../core/message.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { splitMessage } from './split-message.ts';
 
-/** Selects events of a run. Missing fields do not restrict the selection. */
+/** The event filter of the `replay` command. An undefined field matches every event. */
 export interface EventFilter {
+  /** The first and last tick, inclusive. */
   readonly from: number;
   readonly until: number;
   readonly node: number | undefined;
@@ -12,11 +13,14 @@ export interface EventFilter {
   readonly key: string | undefined;
 }
 
-/** Applies a filter to the events of a run. It must get all of them, in order, to know the keys of operations. */
+/**
+ * Applies an `EventFilter`. Pass every event of the run to `matches` in order, since it has to see a request
+ * in order to know which key the reply is about.
+ */
 export class EventSelection {
   readonly #filter: EventFilter;
-  /** Operations on the selected key, since replies only have the number of the operation. */
-  readonly #requests = new Set<number>();
+  /** The IDs of the requests for the selected key. Replies carry only the request ID, not the key. */
+  readonly #requestsForKey = new Set<number>();
 
   constructor(filter: EventFilter) {
     this.#filter = filter;
@@ -25,16 +29,18 @@ export class EventSelection {
   matches(event: TraceEvent): boolean {
     const { from, until, node, kinds, key } = this.#filter;
     if (key !== undefined && event.kind === 'requested' && event.operation.key === key)
-      this.#requests.add(event.request);
+      this.#requestsForKey.add(event.request);
     if (event.tick < from || event.tick > until) return false;
     if (node !== undefined && !involvesNode(event, node)) return false;
     if (kinds !== undefined && !listKinds(event).some((name) => kinds.includes(name))) return false;
     if (key === undefined || listKeys(event).includes(key)) return true;
-    return listRequests(event).some((request) => request !== undefined && this.#requests.has(request));
+    return listRequestIds(event).some(
+      (request) => request !== undefined && this.#requestsForKey.has(request),
+    );
   }
 }
 
-function listRequests(event: TraceEvent): readonly (number | undefined)[] {
+function listRequestIds(event: TraceEvent): readonly (number | undefined)[] {
   if ('request' in event) return [event.request];
   if (event.kind === 'noted') return 'request' in event.note ? [event.note.request] : [];
   if (!('message' in event)) return [];
@@ -49,7 +55,7 @@ function involvesNode(event: TraceEvent, node: number): boolean {
   return 'from' in event && event.from === node;
 }
 
-/** The kinds by which an event can be selected: its own, and that of the note or message in it. */
+/** Returns the kinds that select an event: its own kind, and that of any note or message that it carries. */
 function listKinds(event: TraceEvent): readonly string[] {
   if (event.kind === 'noted') return [event.kind, event.note.kind];
   if (!('message' in event)) return [event.kind];

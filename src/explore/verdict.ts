@@ -4,15 +4,20 @@ import type { JudgedRun } from './judge.ts';
 
 export type Verdict = 'holds' | 'broken' | 'undecided';
 
-/** The verdict from points: a classic testcase passes if all gradable points are earned, and is undecided without any. */
+/**
+ * Returns the verdict for a graded testcase: it holds if all gradable points are earned, and is undecided if
+ * none are gradable.
+ */
 export function getPointsVerdict(points: PointsTable): Verdict {
   if (points.gradable === 0) return 'undecided';
   return points.earned === points.gradable ? 'holds' : 'broken';
 }
 
-/** The verdict from expectations and points: a scenario passes if all are met, and all gradable points are earned. */
+/**
+ * Returns the overall verdict, which holds if all expectations are met and all gradable points are earned.
+ */
 export function getScenarioVerdict({ met }: JudgedRun, points: PointsTable | undefined): Verdict {
-  const graded = points === undefined ? 'holds' : getPointsVerdict(points);
-  if (met === 'no' || graded === 'broken') return 'broken';
-  return met === 'yes' ? graded : 'undecided';
+  const pointsVerdict = points === undefined ? 'holds' : getPointsVerdict(points);
+  if (met === 'no' || pointsVerdict === 'broken') return 'broken';
+  return met === 'yes' ? pointsVerdict : 'undecided';
 }

@@ -6,15 +6,14 @@ import { runUntilFailure } from '../failures.ts';
 import { CausalGraph } from './causal-graph.ts';
 
 /**
- * Low-level events that are hidden for services. Their packets are raw TCP segments, and their notes are more
- * informative.
+ * Low-level events that are hidden when the hosts run services, whose packets are raw TCP segments. The
+ * services' own log notes are more informative.
  */
 const HIDDEN_FOR_SERVICES = new Set<TraceEvent['kind']>(['sent', 'received', 'elapsed', 'host-created']);
 
 /**
- * Reruns a scenario that ends with an error, and finds the last events that happened before the error in the
- * causal order.
- * @returns at most `maxEvents` events, in order; empty if the run does not throw
+ * Reruns a scenario that aborts with an error, and returns the last events that causally precede the error.
+ * @returns at most `maxEvents` events, in trace order; empty if the run does not throw
  */
 export function findEventsBeforeError(scenario: Scenario, maxEvents: number): readonly TraceEvent[] {
   const events: TraceEvent[] = [];
@@ -22,11 +21,7 @@ export function findEventsBeforeError(scenario: Scenario, maxEvents: number): re
   if (runUntilFailure(() => simulate(scenario, recorder)) === undefined || events.length === 0) return [];
   // Every step of a node starts by recording an event, so the last event belongs to the node that threw.
   const isCausalAncestor = new CausalGraph(events).findPast([events.length - 1]);
-  const isService = scenario.hosts[0]?.process !== undefined;
-  return events
-    .filter(
-      (event, eventIndex) =>
-        isCausalAncestor[eventIndex] === 1 && !(isService && HIDDEN_FOR_SERVICES.has(event.kind)),
-    )
-    .slice(-maxEvents);
+  const runsServices = scenario.hosts[0]?.process !== undefined;
+  const isHidden = ({ kind }: TraceEvent) => runsServices && HIDDEN_FOR_SERVICES.has(kind);
+  return events.filter((event, index) => isCausalAncestor[index] === 1 && !isHidden(event)).slice(-maxEvents);
 }

@@ -1,3 +1,4 @@
+import { addToList } from '../../check/collections.ts';
 import { assert } from '../../lib/assert.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -6,18 +7,20 @@ import type { TraceEvent } from '../../trace/event.ts';
 const NONE = -1;
 
 /**
- * The happened-before relation of a run: an event of a node comes after the previous event of that node, the end of a
- * packet after its sending, and a request of a client after the previous request of that client. Source:
- * Lamport, "Time, clocks, and the ordering of events in a distributed system", CACM 1978.
+ * The happened-before relation of a run, used to find the events that led to a failure. Events are identified by
+ * their index in the trace. An event has up to two direct causes:
  *
- * Messages are compared by identity, since a run passes on the same object. The loss of a packet causes
- * nothing, because its sender does not notice it.
+ * - The previous event on the same node. A drop has none, because the sender does not notice it.
+ * - Its origin: the send of a delivered or dropped packet, the request of a reply, or the client's previous event
+ *   for a request.
+ *
+ * See Lamport, "Time, clocks, and the ordering of events in a distributed system", CACM 1978.
  */
 export class CausalGraph {
   readonly events: readonly TraceEvent[];
-  /** For each event, the previous event of the same node or client. */
+  /** For each event, the previous event on the same node. */
   readonly #previous: Int32Array;
-  /** For each delivery or drop, the send event; for each reply, the request. */
+  /** For each event, its origin as defined above. */
   readonly #origin: Int32Array;
   /** For each send event, its delivery and drop events. */
   readonly #ends = new Map<number, number[]>();
@@ -26,14 +29,15 @@ export class CausalGraph {
     this.events = events;
     this.#previous = new Int32Array(events.length).fill(NONE);
     this.#origin = new Int32Array(events.length).fill(NONE);
-    const chains = new Map<string, number>();
+    // A chain is the sequence of events of one node or one client.
+    const lastEventByChain = new Map<string, number>();
     const packets = new SentPackets();
-    const requests = new Map<number, number>();
+    const requestIndexById = new Map<number, number>();
     for (const [eventIndex, event] of events.entries()) {
       const chain = findChain(event);
       if (chain !== undefined) {
-        this.#previous[eventIndex] = chains.get(chain) ?? NONE;
-        chains.set(chain, eventIndex);
+        this.#previous[eventIndex] = lastEventByChain.get(chain) ?? NONE;
+        lastEventByChain.set(chain, eventIndex);
       }
       switch (event.kind) {
         case 'sent':
@@ -46,19 +50,19 @@ export class CausalGraph {
           this.#addEnd(eventIndex, packets.find(event.message, event.node, event.to));
           break;
         case 'requested': {
-          requests.set(event.request, eventIndex);
+          requestIndexById.set(event.request, eventIndex);
           if (event.client === undefined) break;
-          this.#origin[eventIndex] = chains.get(`client ${event.client}`) ?? NONE;
-          chains.set(`client ${event.client}`, eventIndex);
+          this.#origin[eventIndex] = lastEventByChain.get(`client ${event.client}`) ?? NONE;
+          lastEventByChain.set(`client ${event.client}`, eventIndex);
           break;
         }
         case 'replied':
         case 'gave-up': {
-          const requestNumber = requests.get(event.request);
-          const requested = requestNumber === undefined ? undefined : events[requestNumber];
-          this.#origin[eventIndex] = requestNumber ?? NONE;
+          const requestIndex = requestIndexById.get(event.request);
+          const requested = requestIndex === undefined ? undefined : events[requestIndex];
+          this.#origin[eventIndex] = requestIndex ?? NONE;
           if (requested?.kind === 'requested' && requested.client !== undefined)
-            chains.set(`client ${requested.client}`, eventIndex);
+            lastEventByChain.set(`client ${requested.client}`, eventIndex);
           break;
         }
         default:
@@ -67,7 +71,7 @@ export class CausalGraph {
     }
   }
 
-  /** The direct causes of an event: at most two. */
+  /** Returns the direct causes of an event, of which there are at most two. */
   findCauses(eventIndex: number): readonly number[] {
     assert(eventIndex >= 0 && eventIndex < this.events.length, `no event ${eventIndex}`);
     return [this.#previous[eventIndex] ?? NONE, this.#origin[eventIndex] ?? NONE].filter(
@@ -76,67 +80,63 @@ export class CausalGraph {
   }
 
   /**
-   * The delivery and drop events for a send event. There are several if the packet was duplicated, and none if it
-   * is still in transit.
+   * Returns the delivery and drop events of a sent packet: several if it was duplicated, none if it is still
+   * in flight.
    */
-  findEnds(sent: number): readonly number[] {
-    return this.#ends.get(sent) ?? [];
+  findEnds(sendIndex: number): readonly number[] {
+    return this.#ends.get(sendIndex) ?? [];
   }
 
-  /** The send event for a delivery or drop event. */
-  findSending(end: number): number | undefined {
-    const kind = this.events[end]?.kind;
-    const sent = this.#origin[end] ?? NONE;
-    return (kind === 'received' || kind === 'dropped') && sent !== NONE ? sent : undefined;
+  /** Returns the send event that belongs to a delivery or drop event. */
+  findSending(endIndex: number): number | undefined {
+    const kind = this.events[endIndex]?.kind;
+    const sendIndex = this.#origin[endIndex] ?? NONE;
+    return (kind === 'received' || kind === 'dropped') && sendIndex !== NONE ? sendIndex : undefined;
   }
 
-  /** The causal past of these events, including the events themselves, as a mask with a 1 at the index of each. */
+  /** Returns a mask over all events, with 1 for the targets and for everything that happened before them. */
   findPast(targets: Iterable<number>): Uint8Array {
     const past = new Uint8Array(this.events.length);
-    const remainingEvents = [...targets];
-    for (
-      let eventIndex = remainingEvents.pop();
-      eventIndex !== undefined;
-      eventIndex = remainingEvents.pop()
-    ) {
+    const stack = [...targets];
+    for (let eventIndex = stack.pop(); eventIndex !== undefined; eventIndex = stack.pop()) {
       if (past[eventIndex] === 1) continue;
       past[eventIndex] = 1;
-      remainingEvents.push(...this.findCauses(eventIndex));
+      stack.push(...this.findCauses(eventIndex));
     }
     return past;
   }
 
-  #addEnd(eventIndex: number, sent: number | undefined): void {
-    if (sent === undefined) return;
-    this.#origin[eventIndex] = sent;
-    const ends = this.#ends.get(sent);
-    if (ends === undefined) this.#ends.set(sent, [eventIndex]);
-    else ends.push(eventIndex);
+  #addEnd(eventIndex: number, sendIndex: number | undefined): void {
+    if (sendIndex === undefined) return;
+    this.#origin[eventIndex] = sendIndex;
+    addToList(this.#ends, sendIndex, eventIndex);
   }
 }
 
-/** The name of the node whose events are ordered; undefined for events without one, such as a fault of a link. */
+/**
+ * Returns the key of the node's chain, or undefined for drops and for events without a node, such as link
+ * faults.
+ */
 function findChain(event: TraceEvent): string | undefined {
   return 'node' in event && event.kind !== 'dropped' ? `node ${event.node}` : undefined;
 }
 
 /**
- * Finds the send event of a packet by its content. If the same message was sent twice on one link, returns the
- * later event.
+ * Looks up the send event of a packet by its link and the identity of its message object, which the simulator
+ * passes through unchanged. If the message was sent twice on one link, the later send wins.
  */
 class SentPackets {
-  readonly #sent = new Map<
+  readonly #sendsByMessage = new Map<
     AnyMessage,
     { readonly from: number; readonly to: number; readonly eventIndex: number }[]
   >();
 
   add(message: AnyMessage, from: number, to: number, eventIndex: number): void {
-    const sendings = this.#sent.get(message);
-    if (sendings === undefined) this.#sent.set(message, [{ from, to, eventIndex }]);
-    else sendings.push({ from, to, eventIndex });
+    addToList(this.#sendsByMessage, message, { from, to, eventIndex });
   }
 
   find(message: AnyMessage, from: number, to: number): number | undefined {
-    return this.#sent.get(message)?.findLast((sent) => sent.from === from && sent.to === to)?.eventIndex;
+    return this.#sendsByMessage.get(message)?.findLast((send) => send.from === from && send.to === to)
+      ?.eventIndex;
   }
 }

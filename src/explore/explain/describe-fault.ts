@@ -1,3 +1,4 @@
+import { addToList } from '../../check/collections.ts';
 import type { Act } from '../../scenario/act.ts';
 import type { HostNames } from '../../scenario/faults/format-fault.ts';
 import { formatSelector } from '../../scenario/faults/format-fault.ts';
@@ -9,16 +10,17 @@ import { hostNumber } from '../../sim/identity.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
 /**
- * Describes the fault that an event starts or changes. The event contains only the name of the fault, so its
- * details are read from the act that caused it. Returns `undefined` if nothing is wrong, or if the scenario has
- * no more details than the event.
+ * Describes the fault that a trace event refers to. Events carry few details, so this looks up the act (the
+ * scheduled scenario step) that injected the fault.
+ * @returns undefined if the event restores normal operation, or if no description is available
  */
 export function describeFault(event: TraceEvent, scenario: Scenario, names: HostNames): string | undefined {
   if (event.kind === 'fault-installed' || event.kind === 'fault-removed')
     return describeLinkFault(event.fault, scenario, names);
   if (!('node' in event)) return undefined;
-  const name = 'fault' in event ? event.fault : undefined;
-  if (name === 'sound') return undefined;
+  const faultName = 'fault' in event ? event.fault : undefined;
+  // `sound` means that the component works normally again.
+  if (faultName === 'sound') return undefined;
   const host = hostNumber(event.node, scenario.hosts.length);
   for (const act of indexActs(scenario.acts).byTick.get(event.tick) ?? []) {
     if (!('hosts' in act) || act.kind === 'isolate') continue;
@@ -26,9 +28,10 @@ export function describeFault(event: TraceEvent, scenario: Scenario, names: Host
     if (mayAffect(act.hosts, host) && hasFields(event, fault.eventFields?.(act)))
       return fault.describe?.(act);
   }
-  return name;
+  return faultName;
 }
 
+/** Whether `event` has the same value for every property of `fields`. */
 function hasFields(event: object, fields: object | undefined): boolean {
   const eventFields = new Map<string, unknown>(Object.entries(event));
   return (
@@ -36,9 +39,9 @@ function hasFields(event: object, fields: object | undefined): boolean {
   );
 }
 
-/** Whether an act can affect this host. Acts that choose their hosts during the run can affect any. */
-function mayAffect(hosts: HostSelector, host: number): boolean {
-  return hosts.kind !== 'numbers' || hosts.numbers.includes(host);
+/** Whether the selector can match the host. A selector that is resolved at run time can match any host. */
+function mayAffect(selector: HostSelector, host: number): boolean {
+  return selector.kind !== 'numbers' || selector.numbers.includes(host);
 }
 
 function describeLinkFault(fault: number, { acts }: Scenario, names: HostNames): string | undefined {
@@ -55,26 +58,24 @@ type LinkAct = Extract<Act, { readonly kind: 'install-fault' | 'isolate' }>;
 
 interface ActIndex {
   readonly byTick: ReadonlyMap<number, readonly Act[]>;
-  /** The first act of each link fault. */
+  /** The first act with each link fault ID. */
   readonly byFault: ReadonlyMap<number, LinkAct>;
 }
 
 /** Cached per list of acts, because there can be thousands of acts and every event needs a lookup. */
-const indexes = new WeakMap<readonly Act[], ActIndex>();
+const indexCache = new WeakMap<readonly Act[], ActIndex>();
 
 function indexActs(acts: readonly Act[]): ActIndex {
-  const knownIndex = indexes.get(acts);
-  if (knownIndex !== undefined) return knownIndex;
+  const cachedIndex = indexCache.get(acts);
+  if (cachedIndex !== undefined) return cachedIndex;
   const byTick = new Map<number, Act[]>();
   const byFault = new Map<number, LinkAct>();
   for (const act of acts) {
-    const actsOfTick = byTick.get(act.at);
-    if (actsOfTick === undefined) byTick.set(act.at, [act]);
-    else actsOfTick.push(act);
-    const isLink = act.kind === 'install-fault' || act.kind === 'isolate';
-    if (isLink && !byFault.has(act.fault)) byFault.set(act.fault, act);
+    addToList(byTick, act.at, act);
+    const isLinkAct = act.kind === 'install-fault' || act.kind === 'isolate';
+    if (isLinkAct && !byFault.has(act.fault)) byFault.set(act.fault, act);
   }
   const index = { byTick, byFault };
-  indexes.set(acts, index);
+  indexCache.set(acts, index);
   return index;
 }

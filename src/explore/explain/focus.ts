@@ -7,29 +7,36 @@ import type { AnyNote } from '../../trace/custom-protocol.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { mentionsKey, splitMessage } from '../split-message.ts';
 
-/** The subjects of a witness. Only events about these are part of its explanation. */
+/**
+ * The keys, nodes and requests that a failure is about. It is derived from the witness (the events that prove
+ * the failure), and decides which other events are relevant to the explanation.
+ */
 export interface Focus {
   readonly keys: ReadonlySet<Key>;
   readonly nodes: ReadonlySet<NodeId>;
-  /** Hosts whose crashes and pauses matter: `nodes`, and nodes of a custom protocol that got messages about the keys. */
+  /**
+   * The nodes whose host faults are relevant: `nodes`, plus custom protocol nodes that got messages about
+   * `keys`.
+   */
   readonly hosts: ReadonlySet<NodeId>;
   readonly requests: ReadonlySet<RequestId>;
-  /** Whether the witness is about membership. Otherwise gossip is left out. */
+  /** Whether the failure is about membership. If not, gossip is left out. */
   readonly includesMembership: boolean;
   /**
-   * Whether the witness is about the copies that nodes store at the end. Otherwise transfers of copies are left
+   * Whether the failure is about the records that nodes hold at the end. If not, record transfers are left
    * out.
    */
   readonly includesCopies: boolean;
   /**
-   * Whether the witness is about an assertion of a service. Then all notes of programs matter, since only programs
-   * know which are relevant.
+   * Whether the failure is a service's failed assertion. If so, all log notes are kept, since any of them may
+   * be relevant.
    */
   readonly includesAssertions: boolean;
-  /** Whether a fault of any host can matter, since it is unknown which programs depend on each other. */
+  /** Whether faults on all hosts are relevant, because the dependencies between the programs are unknown. */
   readonly includesAllHosts: boolean;
 }
 
+/** Collects the keys, nodes and requests that a witness mentions. */
 export function createFocus({ events, kind }: Pick<TraceWitness, 'events' | 'kind'>): Focus {
   const keys = new Set<Key>();
   const nodes = new Set<NodeId>();
@@ -84,7 +91,7 @@ export function isMemberNote(note: AnyNote): note is Extract<AnyNote, { readonly
   return 'member' in note;
 }
 
-/** Whether an event belongs to the explanation. All faults of `focus.hosts` do. */
+/** Whether an event is relevant to the explanation. */
 export function isAbout(event: TraceEvent, focus: Focus): boolean {
   switch (event.kind) {
     case 'requested':
@@ -118,7 +125,7 @@ export function isAbout(event: TraceEvent, focus: Focus): boolean {
     case 'act-skipped':
       return true;
     case 'host-started':
-      // A host that lost its disk starts as a node that no other node knows.
+      // A host that lost its disk restarts under a new node ID, which is not in `focus.hosts`.
       return focus.includesCopies || focus.includesAllHosts || focus.hosts.has(event.node);
     default:
       return focus.includesAllHosts || focus.hosts.has(event.node);

@@ -8,12 +8,14 @@ import { bodyName, nodeName, printable } from '../../trace/format/name.ts';
 import { formatServices, isService } from './format-services.ts';
 import type { LineDraft } from './line.ts';
 
-/** Fields of requests that identify their subject, such as a key. Later messages with the same value are about it, too. */
-const SUBJECTS = ['message', 'element', 'key', 'msg', 'keys'];
-/** Fields that belong to the message, not to its content. */
-const ENVELOPE = ['type', 'msg_id', 'in_reply_to'];
+/**
+ * The request fields that say what a call is about, such as a key. Messages that contain the same value are
+ * related.
+ */
+const SUBJECT_FIELDS = ['message', 'element', 'key', 'msg', 'keys'];
+/** Header fields, which are ignored when searching a message for a subject. */
+const ENVELOPE_FIELDS = ['type', 'msg_id', 'in_reply_to'];
 
-/** Descriptions of the reasons for a lost packet. */
 const LOSS_REASONS: Readonly<Record<DropReason, string>> = {
   loss: 'lost',
   'receiver-down': 'the receiver is down',
@@ -22,14 +24,18 @@ const LOSS_REASONS: Readonly<Record<DropReason, string>> = {
   'queue-full': 'too much at once',
 };
 
-/** The requests of clients to programs, and the messages between nodes about the same subjects. */
+/** The story lines for a failed Maelstrom workload. */
 export interface CallSteps {
   readonly drafts: readonly LineDraft[];
-  /** The last tick with an event about them, other than requests of clients. */
+  /** The tick of the last related message, or the end of the witness if the calls have no subject. */
   readonly lastTick: number;
 }
 
-/** @returns `undefined` if the witness contains no calls */
+/**
+ * Describes the Maelstrom client calls in a witness (the events that prove a failure), along with the
+ * messages between nodes that mention the same key, element or message.
+ * @returns undefined if the witness contains no calls
+ */
 export function formatCalls(
   events: readonly TraceEvent[],
   witness: TraceWitness,
@@ -39,9 +45,9 @@ export function formatCalls(
   const calls = witness.events.flatMap((event) => (event.kind === 'called' ? [event] : []));
   const [firstCall] = calls;
   if (firstCall === undefined) return undefined;
-  const subjects = new Set(calls.flatMap(({ text }) => subjectsIn(JSON.parse(text) as MessageBody)));
+  const subjects = new Set(calls.flatMap(({ text }) => listSubjects(JSON.parse(text) as MessageBody)));
   const drafts: LineDraft[] = [];
-  const describedSteps = new Set<string>();
+  const describedTexts = new Set<string>();
   let lastTick = firstCall.tick;
   for (const [eventIndex, event] of events.entries()) {
     const text = witnessEvents.has(event) ? formatCall(event as RareEvent) : undefined;
@@ -50,16 +56,16 @@ export function formatCalls(
     if (event.tick < firstCall.tick) continue;
     const step = subjects.size === 0 ? undefined : formatMessage(event, subjects, scenario);
     // Describe each step only once, since nodes may retry it many times.
-    if (step === undefined || describedSteps.has(step.text)) continue;
-    describedSteps.add(step.text);
+    if (step === undefined || describedTexts.has(step.text)) continue;
+    describedTexts.add(step.text);
     lastTick = event.tick;
     drafts.push({ tick: event.tick, eventIndex, weight: step.weight, format: () => step.text });
   }
   const span = { from: firstCall.tick, to: Math.max(...witness.events.map(({ tick }) => tick)) };
   // Counter requests have no subject, so every message is relevant.
-  const isAbout = (body: MessageBody): boolean => subjects.size === 0 || mentions(body, subjects);
+  const isRelevant = (body: MessageBody): boolean => subjects.size === 0 || mentions(body, subjects);
   return {
-    drafts: [...drafts, ...formatServices(events, scenario, span, isAbout)],
+    drafts: [...drafts, ...formatServices(events, scenario, span, isRelevant)],
     lastTick: subjects.size === 0 ? span.to : lastTick,
   };
 }
@@ -73,6 +79,7 @@ function formatCall(event: RareEvent): string | undefined {
     : `${nodeName(event.node)} to client ${event.client}: ${bodyName(event.text)}`;
 }
 
+/** Describes the delivery or loss of a message that mentions one of the subjects. */
 function formatMessage(
   event: TraceEvent,
   subjects: ReadonlySet<string>,
@@ -91,18 +98,21 @@ function formatMessage(
   return { text: `${type} ${route} does not arrive: ${LOSS_REASONS[event.reason]}`, weight: 'strong' };
 }
 
-function subjectsIn(request: MessageBody): readonly string[] {
-  const fieldValues = SUBJECTS.flatMap((name) => {
+/** Returns the subjects of a request as canonical JSON, including the keys of a transaction. */
+function listSubjects(request: MessageBody): readonly string[] {
+  const fieldValues = SUBJECT_FIELDS.flatMap((name) => {
     const value = request[name];
     if (value === undefined) return [];
     return isList(value) ? value.map(canonicalText) : [canonicalText(value)];
   });
-  const steps = request['txn'];
-  if (steps === undefined || !isList(steps)) return fieldValues;
-  return [...fieldValues, ...steps.flatMap((step) => (isList(step) ? [canonicalText(step[1] ?? null)] : []))];
+  const microOps = request['txn'];
+  if (microOps === undefined || !isList(microOps)) return fieldValues;
+  // A micro-operation is `[function, key, value]`.
+  const keys = microOps.flatMap((microOp) => (isList(microOp) ? [canonicalText(microOp[1] ?? null)] : []));
+  return [...fieldValues, ...keys];
 }
 
-/** Whether a message contains one of these values at any depth. */
+/** Whether a message contains one of the subjects at any depth, as a value or as a property name. */
 function mentions(body: MessageBody, subjects: ReadonlySet<string>): boolean {
   const containsSubject = (value: Json): boolean => {
     if (value === null || typeof value !== 'object') return subjects.has(canonicalText(value));
@@ -112,5 +122,7 @@ function mentions(body: MessageBody, subjects: ReadonlySet<string>): boolean {
           ([name, part]) => subjects.has(JSON.stringify(name)) || containsSubject(part),
         );
   };
-  return Object.entries(body).some(([name, value]) => !ENVELOPE.includes(name) && containsSubject(value));
+  return Object.entries(body).some(
+    ([name, value]) => !ENVELOPE_FIELDS.includes(name) && containsSubject(value),
+  );
 }

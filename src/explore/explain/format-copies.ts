@@ -1,3 +1,4 @@
+import { addToList } from '../../check/collections.ts';
 import type { Key } from '../../core/ids.ts';
 import type { StoredRecord } from '../../core/record.ts';
 import { list } from '../../lib/words.ts';
@@ -11,8 +12,9 @@ import type { Fate } from './operation-trace.ts';
 import { findDelivery } from './operation-trace.ts';
 
 /**
- * Describes how copies of the keys in focus moved without client operations: handed over, deleted as surplus,
- * or found at the end.
+ * Describes what happened to the stored copies of the focused keys apart from client operations: background
+ * transfers between nodes, copies dropped by former replicas, and the final contents of each node.
+ * @param slice the indexes of the events that are relevant to the failure
  */
 export function formatCopies(
   graph: CausalGraph,
@@ -33,6 +35,10 @@ export function formatCopies(
   ];
 }
 
+/**
+ * Describes a background transfer of focused keys. Returns nothing for other messages, including read
+ * repairs.
+ */
 function formatTransfer(
   graph: CausalGraph,
   eventIndex: number,
@@ -55,6 +61,9 @@ function formatArrival(fate: Fate): string {
     : 'it does not arrive before the end';
 }
 
+/**
+ * Describes who holds each key at the end of the run, from the surveys (dumps of each node's final state).
+ */
 function formatSurveys(
   events: readonly TraceEvent[],
   slice: readonly number[],
@@ -73,16 +82,10 @@ function formatSurveys(
       const record = event.records.find((copy) => copy.key === key);
       for (const replica of record?.replicas ?? []) replicas.add(replica);
       if (record === undefined) continue;
-      const nodes = nodesByContent.get(formatContent(record)) ?? [];
-      nodes.push(event.node);
-      nodesByContent.set(formatContent(record), nodes);
+      addToList(nodesByContent, formatContent(record), event.node);
     }
-    const text = `at the end ${formatHolders(
-      key,
-      nodesByContent,
-      replicas,
-      surveys.map(({ event }) => event.node),
-    )}`;
+    const runningNodes = surveys.map(({ event }) => event.node);
+    const text = `at the end ${formatHolders(key, nodesByContent, replicas, runningNodes)}`;
     return {
       tick: lastSurvey.event.tick,
       eventIndex: lastSurvey.eventIndex,
@@ -100,13 +103,13 @@ function formatHolders(
 ): string {
   if (nodesByContent.size === 0) return `no live node holds ${keyName(key)}`;
   const holders = new Set([...nodesByContent.values()].flat());
-  const holdersByContent = [...nodesByContent].map(
+  const holderClauses = [...nodesByContent].map(
     ([content, nodes]) => `${list(nodes.map(nodeName))} ${nodes.length > 1 ? 'hold' : 'holds'} ${content}`,
   );
   const nodesWithoutCopy = [...replicas].filter((node) => !holders.has(node) && runningNodes.includes(node));
-  const exception =
+  const missingCopyClauses =
     nodesWithoutCopy.length === 0 ? [] : [`${list(nodesWithoutCopy.map(nodeName))}, a replica too, nothing`];
-  return `of ${keyName(key)}, ${list([...holdersByContent, ...exception])}`;
+  return `of ${keyName(key)}, ${list([...holderClauses, ...missingCopyClauses])}`;
 }
 
 function formatRecord(record: StoredRecord): string {

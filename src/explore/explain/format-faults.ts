@@ -9,7 +9,10 @@ import { findHostFault, formatHostFault } from './host-faults.ts';
 import type { LineDraft } from './line.ts';
 import { formatHosts } from './line.ts';
 
-/** Describes the faults of hosts and links between two ticks, from the events of a slice. */
+/**
+ * Describes the host and link faults within a tick range, as lines of a failure explanation (a "story").
+ * @param slice the indexes of the events that are relevant to the failure
+ */
 export function formatFaults(
   events: readonly TraceEvent[],
   slice: readonly number[],
@@ -22,7 +25,7 @@ export function formatFaults(
   return slice.flatMap((eventIndex): LineDraft[] => {
     const event = events[eventIndex];
     if (event?.kind === 'host-crashed') crashedNodes.add(event.node);
-    // The start of a program is mentioned only after a crash.
+    // For programs, only restarts are worth a line, not the initial start.
     if (event?.kind === 'host-started' && runsPrograms && !crashedNodes.has(event.node)) return [];
     if (event === undefined || event.tick < span.from || event.tick > span.to) return [];
     const text = formatNewIdentity(event, scenario.hosts.length) ?? formatFault(event, scenario);
@@ -40,11 +43,13 @@ function formatStart({ tick, node }: Extract<TraceEvent, { readonly kind: 'host-
     weight: 'plain',
     group: `starts ${tick}`,
     node,
-    format: (who: string, several: boolean) => `${who} ${several ? 'start' : 'starts'}`,
+    format: (subject: string, isPlural: boolean) => `${subject} ${isPlural ? 'start' : 'starts'}`,
   } as const;
 }
 
-/** Crashes and restarts before the start of the story. The state that a program lost may matter much later. */
+/**
+ * Describes the crashes and restarts before `endTick`, since state that a program lost can matter much later.
+ */
 export function formatEarlierCrashes(
   events: readonly TraceEvent[],
   endTick: number,
@@ -60,7 +65,7 @@ export function formatEarlierCrashes(
   });
 }
 
-/** Link faults that began before the story and were still active at its start. */
+/** Describes the link faults that began before `startTick` and were still active then. */
 export function formatActiveLinkFaults(
   events: readonly TraceEvent[],
   startTick: number,
@@ -77,7 +82,7 @@ export function formatActiveLinkFaults(
   return [...activeFaults.values()];
 }
 
-/** Describes the fault that an event starts or ends; `undefined` if it does neither. */
+/** Describes the fault that an event starts or ends. Returns undefined for other events. */
 export function formatFault(event: TraceEvent, scenario: Scenario): string | undefined {
   switch (event.kind) {
     case 'fault-installed':
@@ -86,7 +91,7 @@ export function formatFault(event: TraceEvent, scenario: Scenario): string | und
       return `no longer: ${formatFaultName(event, scenario)}`;
     case 'clock-changed':
     case 'disk-changed': {
-      // Healing resets all clocks and disks, including those without a fault.
+      // Skip resets: a heal resets every clock and disk, including those that had no fault.
       const fault = findHostFault(event, scenario);
       return fault?.description === undefined
         ? undefined
@@ -107,10 +112,10 @@ export function formatFault(event: TraceEvent, scenario: Scenario): string | und
   }
 }
 
-/** A host that starts with a new identity has lost its disk. */
-function formatNewIdentity(event: TraceEvent, hosts: number): string | undefined {
-  if (event.kind !== 'host-started' || event.node <= hosts) return undefined;
-  return `${nodeName(hostNumber(event.node, hosts))} comes back with an empty disk, and so as a new node, ${nodeName(event.node)}`;
+/** Describes a restart after disk loss, which shows in a node ID above the number of hosts. */
+function formatNewIdentity(event: TraceEvent, hostCount: number): string | undefined {
+  if (event.kind !== 'host-started' || event.node <= hostCount) return undefined;
+  return `${nodeName(hostNumber(event.node, hostCount))} comes back with an empty disk, and so as a new node, ${nodeName(event.node)}`;
 }
 
 function formatFaultName(

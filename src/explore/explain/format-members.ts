@@ -9,15 +9,17 @@ import { findNewestHeartbeat } from '../../trace/membership-json.ts';
 import { isMemberNote } from './focus.ts';
 import type { LineDraft } from './line.ts';
 
-/** A node, and a member about which it recorded notes. */
+/** A node, and a member in that node's membership list. */
 export interface ObservedMember {
   readonly observer: NodeId;
   readonly member: NodeId;
 }
 
 /**
- * Lists the pairs of nodes in a witness about membership: nodes that recorded notes, each with the member in its note.
- * Without notes, these are the surveyed nodes, each with the members that it lacks.
+ * Returns the observer and member pairs that a membership failure is about, given the events that prove it.
+ *
+ * The pairs come from notes such as `member-removed`. If there are none, they come from the surveys (dumps of
+ * each node's final state): each node is paired with the members that are missing from its list.
  */
 export function findObservedMembers(witness: readonly TraceEvent[]): readonly ObservedMember[] {
   const pairs = witness.flatMap((event): ObservedMember[] =>
@@ -35,7 +37,7 @@ export function findObservedMembers(witness: readonly TraceEvent[]): readonly Ob
   );
 }
 
-/** Describes what the observer learned of the member up to the event `lastIndex`. */
+/** Describes how the observer's view of the member changed, up to and including the event at `lastIndex`. */
 export function formatObservations(
   events: readonly TraceEvent[],
   { observer, member }: ObservedMember,
@@ -70,17 +72,18 @@ const NOTE_VERBS = {
 } as const;
 
 /**
- * Follows the heartbeats of a member: the last one that reached the observer, and since then those that the member sent
- * and that were lost.
+ * Tracks the last fresh heartbeat of a member that reached the observer, and how many gossip messages the
+ * member has sent and lost since then.
  */
 class HeartbeatTracker {
   readonly #observer: NodeId;
   readonly #member: NodeId;
   #newestHeartbeat = -1;
-  #lastNews: { readonly eventIndex: number; readonly tick: number; readonly from: NodeId } | undefined;
-  #sentSince = 0;
-  #lostSince = new Map<DropReason, number>();
-  #formattedAt = -1;
+  #lastReceipt: { readonly eventIndex: number; readonly tick: number; readonly from: NodeId } | undefined;
+  #sentCount = 0;
+  #dropCountByReason = new Map<DropReason, number>();
+  /** The event index of the receipt that `formatSilence` described last. */
+  #lastFormattedIndex = -1;
 
   constructor(observer: NodeId, member: NodeId) {
     this.#observer = observer;
@@ -93,41 +96,44 @@ class HeartbeatTracker {
     if (message.kind !== 'gossip' && message.kind !== 'joined' && message.kind !== 'waves') return;
     if (event.kind === 'received') {
       if (node !== this.#observer) return;
-      const beat =
+      const heartbeat =
         message.kind === 'waves'
           ? findNewestHeartbeat(message.waves, this.#member)
           : findHeartbeat(message.members, this.#member);
-      if (beat === undefined || beat <= this.#newestHeartbeat) return;
-      this.#newestHeartbeat = beat;
-      this.#lastNews = { eventIndex, tick: event.tick, from: event.from };
-      this.#sentSince = 0;
-      this.#lostSince = new Map();
+      if (heartbeat === undefined || heartbeat <= this.#newestHeartbeat) return;
+      this.#newestHeartbeat = heartbeat;
+      this.#lastReceipt = { eventIndex, tick: event.tick, from: event.from };
+      this.#sentCount = 0;
+      this.#dropCountByReason = new Map();
       return;
     }
     if (node !== this.#member) return;
-    if (event.kind === 'sent') this.#sentSince += 1;
-    else this.#lostSince.set(event.reason, (this.#lostSince.get(event.reason) ?? 0) + 1);
+    if (event.kind === 'sent') this.#sentCount += 1;
+    else this.#dropCountByReason.set(event.reason, (this.#dropCountByReason.get(event.reason) ?? 0) + 1);
   }
 
   /**
-   * Describes the last heartbeat received before each silence, and what happened to the member's later heartbeats.
+   * Describes the last heartbeat that arrived and what happened to the later ones. Each silence is described
+   * only once.
    */
   formatSilence(): readonly LineDraft[] {
-    const lastNews = this.#lastNews;
-    if (lastNews === undefined || lastNews.eventIndex === this.#formattedAt) return [];
-    this.#formattedAt = lastNews.eventIndex;
+    const lastReceipt = this.#lastReceipt;
+    if (lastReceipt === undefined || lastReceipt.eventIndex === this.#lastFormattedIndex) return [];
+    this.#lastFormattedIndex = lastReceipt.eventIndex;
     const observer = nodeName(this.#observer);
     const member = nodeName(this.#member);
-    const route = lastNews.from === this.#member ? 'directly' : `by way of ${nodeName(lastNews.from)}`;
-    const losses = [...this.#lostSince].map(
-      ([reason, number]) => `${number} not delivered (${formatDrop(reason)})`,
+    const route = lastReceipt.from === this.#member ? 'directly' : `by way of ${nodeName(lastReceipt.from)}`;
+    const losses = [...this.#dropCountByReason].map(
+      ([reason, dropCount]) => `${dropCount} not delivered (${formatDrop(reason)})`,
     );
     const lossText =
-      this.#sentSince === 0
+      this.#sentCount === 0
         ? `${member} sends no heartbeat any more`
-        : `of the ${this.#sentSince} messages of gossip that ${member} sends to anyone after that, ${losses.length === 0 ? 'none is lost' : list(losses)}`;
+        : `of the ${this.#sentCount} messages of gossip that ${member} sends to anyone after that, ${losses.length === 0 ? 'none is lost' : list(losses)}`;
     const text = `the last heartbeat of ${member} that reaches ${observer}, ${route}; ${lossText}`;
-    return [{ tick: lastNews.tick, eventIndex: lastNews.eventIndex, weight: 'strong', format: () => text }];
+    return [
+      { tick: lastReceipt.tick, eventIndex: lastReceipt.eventIndex, weight: 'strong', format: () => text },
+    ];
   }
 }
 

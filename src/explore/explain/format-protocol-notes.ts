@@ -1,38 +1,45 @@
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
 import type { LineDraft } from './line.ts';
 
-/** The note of a service that waits, such as `waits (500 ms)`. Notes of other nodes show what it waits for. */
-const WAIT = /^waits \(/;
+/**
+ * Matches a note such as `waits (500 ms)`, which adds little: the other nodes' notes show what is being
+ * waited for.
+ */
+const WAIT_NOTE = /^waits \(/;
 
 /**
- * Describes the notes of nodes of a custom protocol, from a tick on. Only the nodes know which of their
- * messages matter.
+ * Describes the notes (log lines, decisions and failed assertions) of custom protocol nodes. These explain a
+ * failure better than the packets do, since only the protocol knows which messages matter.
+ * @param slice the indexes of the events that are relevant to the failure
+ * @param fromTick earlier notes are skipped
  */
 export function formatNotes(
   events: readonly TraceEvent[],
   slice: readonly number[],
-  from: number,
+  fromTick: number,
 ): readonly LineDraft[] {
   const verboseStarts = findVerboseStarts(events);
   return slice.flatMap((eventIndex): readonly LineDraft[] => {
     const event = events[eventIndex];
-    const text = event === undefined || event.tick < from ? undefined : formatNote(event);
+    const text = event === undefined || event.tick < fromTick ? undefined : formatNote(event);
     if (event?.kind !== 'noted' || text === undefined) return [];
     const startNotes = verboseStarts.get(event.node);
     if (startNotes !== undefined && event.tick === startNotes.tick && event.note.kind === 'said') {
+      // Collapse a noisy startup into a single line.
       if (startNotes.eventIndex !== eventIndex) return [];
-      const lines = `prints ${startNotes.count} lines when it starts; replay shows them`;
+      const summary = `prints ${startNotes.count} lines when it starts; replay shows them`;
       return [
         {
           tick: event.tick,
           eventIndex,
           weight: 'slight',
           node: event.node,
-          format: (who) => `${who}: ${lines}`,
+          format: (subject) => `${subject}: ${summary}`,
         },
       ];
     }
-    const weight = event.note.kind !== 'said' ? 'strong' : WAIT.test(text) ? 'slight' : 'plain';
+    const logWeight = WAIT_NOTE.test(text) ? 'slight' : 'plain';
+    const weight = event.note.kind === 'said' ? logWeight : 'strong';
     return [
       {
         tick: event.tick,
@@ -40,7 +47,7 @@ export function formatNotes(
         weight,
         group: `said ${event.tick} ${text}`,
         node: event.node,
-        format: (who) => `${who}: ${text}`,
+        format: (subject) => `${subject}: ${text}`,
       },
     ];
   });
@@ -49,34 +56,49 @@ export function formatNotes(
 /** The notes that a node records in the tick in which it starts, such as a server's version and settings. */
 interface StartNotes {
   readonly tick: number;
-  /** Position of the first note among all events. */
+  /** The trace index of the first note. */
   readonly eventIndex: number;
   count: number;
+  /** Whether the program exited in the same tick, after logging something. */
+  hasExited: boolean;
 }
 
 /** Maximum number of startup notes to show. They are rarely relevant to a failure. */
 const MAX_START_NOTES = 2;
-const EXIT = /^exits\b/;
+const EXIT_NOTE = /^exits\b/;
 
-/** Finds nodes with more than `MAX_START_NOTES` notes in the tick of their last start. */
+/**
+ * Finds the nodes that logged more than `MAX_START_NOTES` notes on startup. Programs that exited right away
+ * are excluded, since their notes contain the reason.
+ */
 function findVerboseStarts(events: readonly TraceEvent[]): ReadonlyMap<number, StartNotes> {
-  const starts = new Map<number, number>();
-  const notesOfStarts = new Map<number, StartNotes>();
+  const startTickByNode = new Map<number, number>();
+  const startNotesByNode = new Map<number, StartNotes>();
   for (const [eventIndex, event] of events.entries()) {
-    if (event.kind === 'host-started') starts.set(event.node, event.tick);
-    if (event.kind !== 'noted' || event.note.kind !== 'said' || starts.get(event.node) !== event.tick)
+    if (event.kind === 'host-started') startTickByNode.set(event.node, event.tick);
+    if (
+      event.kind !== 'noted' ||
+      event.note.kind !== 'said' ||
+      startTickByNode.get(event.node) !== event.tick
+    )
       continue;
-    const startNotes = notesOfStarts.get(event.node);
-    // If a program ends at once, its notes contain the reason, so all are shown.
-    if (startNotes?.tick === event.tick)
-      // Minus infinity stays below the limit, however many notes follow.
-      startNotes.count += EXIT.test(event.note.text) ? Number.NEGATIVE_INFINITY : 1;
-    else notesOfStarts.set(event.node, { tick: event.tick, eventIndex, count: 1 });
+    const startNotes = startNotesByNode.get(event.node);
+    if (startNotes?.tick === event.tick) {
+      startNotes.count += 1;
+      startNotes.hasExited ||= EXIT_NOTE.test(event.note.text);
+    } else {
+      startNotesByNode.set(event.node, { tick: event.tick, eventIndex, count: 1, hasExited: false });
+    }
   }
-  return new Map([...notesOfStarts].filter(([, { count }]) => count > MAX_START_NOTES));
+  return new Map(
+    [...startNotesByNode].filter(([, { count, hasExited }]) => count > MAX_START_NOTES && !hasExited),
+  );
 }
 
-/** Whether the event is a decision of a node or a failed assertion. Its reasons can be anywhere in the run. */
+/**
+ * Whether the event is a node's decision or a failed assertion, whose causes can lie anywhere earlier in the
+ * run.
+ */
 export function isDecision(event: RareEvent): boolean {
   return event.kind === 'noted' && (event.note.kind === 'decided' || event.note.kind === 'claim-failed');
 }

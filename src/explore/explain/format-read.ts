@@ -1,3 +1,4 @@
+import { addToList } from '../../check/collections.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { StoredRecord } from '../../core/record.ts';
 import { compareVersion } from '../../core/version.ts';
@@ -19,16 +20,20 @@ import {
 import type { OperationTrace, ReplicaResult } from './operation-trace.ts';
 import { isStoreResult, parseReplicaRequest } from './replica-request.ts';
 
-/** The result of one replica of a read, which the coordinator had received before it decided. */
+/** A replica's answer to a read that reached the coordinator in time to count. */
 interface ReplicaAnswer {
   readonly result: ReplicaResult;
-  /** The record that was sent. The coordinator's own copy is not in the trace. */
+  /**
+   * The record in the reply. Undefined if there was none, and for the coordinator's own copy, which is never
+   * sent.
+   */
   readonly record: StoredRecord | undefined;
 }
 
 /**
- * Describes a read of a client: the answer of each replica, and which writes of the key in the story it had
- * missed.
+ * Describes a client read for a failure explanation: the request, lost packets, replicas that answered with
+ * outdated values, read repairs, and the reply.
+ * @param writes the writes to the same key that a replica may have missed
  */
 export function formatRead(
   operation: OperationTrace,
@@ -36,7 +41,7 @@ export function formatRead(
 ): readonly LineDraft[] {
   const { requested, replicaRequests, replicaReplies, id } = operation;
   const coordinator = requested.event.node;
-  // At level one, only one replica is asked; the others are asked if it does not answer.
+  // At level `one` the coordinator tries replicas one at a time, so list only those that it actually asked.
   const replicas = findReplicas(operation).filter(
     (replica) => replica === coordinator || replicaRequests.some(({ sent }) => sent.event.to === replica),
   );
@@ -45,7 +50,7 @@ export function formatRead(
     replicas.length === 0
       ? ''
       : `; ${nodeName(coordinator)} asks ${determiner}${formatNodes(replicas, coordinator)}`;
-  const head: LineDraft = {
+  const requestLine: LineDraft = {
     tick: requested.tick,
     eventIndex: requested.eventIndex,
     weight: 'plain',
@@ -54,7 +59,7 @@ export function formatRead(
   };
   const replicaAnswers = listAnswers(operation);
   return [
-    head,
+    requestLine,
     ...replicaRequests.flatMap((request) =>
       formatLoss(request, formatRequestName(parseReplicaRequest(request.sent.event.message), operation)),
     ),
@@ -65,7 +70,7 @@ export function formatRead(
   ];
 }
 
-/** The newest answer of each replica when the coordinator decided. */
+/** Returns the answers that the coordinator had received when it decided the result. */
 function listAnswers(operation: OperationTrace): readonly ReplicaAnswer[] {
   const { requested, replicaResults, replicaReplies, decided } = operation;
   const decisionIndex = decided?.eventIndex ?? Number.POSITIVE_INFINITY;
@@ -83,7 +88,7 @@ function listAnswers(operation: OperationTrace): readonly ReplicaAnswer[] {
   });
 }
 
-/** Explains why a replica returned an older record than others already had. */
+/** If a replica's answer missed any of the writes, explains why. */
 function formatOutdatedAnswer(
   answer: ReplicaAnswer,
   writes: readonly OperationTrace[],
@@ -95,6 +100,10 @@ function formatOutdatedAnswer(
   return [{ tick: result.tick, eventIndex: result.eventIndex, weight: 'strong', format: () => text }];
 }
 
+/**
+ * Explains why an answer does not reflect a write. Returns undefined if it does, or if the trace shows no
+ * reason.
+ */
 function explainMissingWrite({ result, record }: ReplicaAnswer, write: OperationTrace): string | undefined {
   const { requested, replicaRequests } = write;
   const { node } = result;
@@ -105,24 +114,26 @@ function explainMissingWrite({ result, record }: ReplicaAnswer, write: Operation
   if (requested.eventIndex > result.eventIndex || includesWrite(result, record, writtenRecord, write))
     return undefined;
   const valueText = formatWrittenValue(write);
-  const from = nodeName(requested.event.node);
+  const coordinator = nodeName(requested.event.node);
   if (delivery === undefined) {
     if (node === requested.event.node) return explainLateWrite(write, result, valueText);
     return findReplicas(write).includes(node) || writtenRecord === undefined
       ? undefined
-      : `${from} counted the replicas ${formatNodes(findReplicas(write))} and never sent it ${valueText}`;
+      : `${coordinator} counted the replicas ${formatNodes(findReplicas(write))} and never sent it ${valueText}`;
   }
   const { sent, fate } = delivery;
   if (fate.kind === 'dropped')
-    return `the copy of ${valueText} that ${from} sent it at tick ${sent.tick} did not arrive (${formatDrop(fate.reason)})`;
+    return `the copy of ${valueText} that ${coordinator} sent it at tick ${sent.tick} did not arrive (${formatDrop(fate.reason)})`;
   if (fate.kind === 'under-way')
-    return `the copy of ${valueText} that ${from} sent it at tick ${sent.tick} has not arrived and never will in this run`;
+    return `the copy of ${valueText} that ${coordinator} sent it at tick ${sent.tick} has not arrived and never will in this run`;
   if (fate.eventIndex > result.eventIndex)
-    return `the copy of ${valueText} that ${from} sent it at tick ${sent.tick} arrives only at tick ${fate.tick}`;
+    return `the copy of ${valueText} that ${coordinator} sent it at tick ${sent.tick} arrives only at tick ${fate.tick}`;
   return explainLateWrite(write, result, valueText);
 }
 
-/** Whether the result of a replica includes this write, or a newer one. */
+/**
+ * Whether a replica's answer reflects this write or a newer one. Compares values if a version is unavailable.
+ */
 function includesWrite(
   { note }: ReplicaResult,
   record: StoredRecord | undefined,
@@ -135,6 +146,7 @@ function includesWrite(
   return note.value === ('value' in operation ? operation.value : null);
 }
 
+/** Explains a missed write that the replica stored only after it had answered the read. */
 function explainLateWrite(
   write: OperationTrace,
   { node, eventIndex }: ReplicaResult,
@@ -152,19 +164,20 @@ function formatRepairs(operation: OperationTrace): readonly LineDraft[] {
   return repairs.flatMap(({ sent, fate }): LineDraft[] => {
     const { message } = sent.event;
     const value = message.kind === 'store' ? (message.records[0]?.value ?? null) : null;
-    const from = nodeName(requested.event.node);
+    const coordinator = nodeName(requested.event.node);
     const repair: LineDraft = {
       tick: sent.tick,
       eventIndex: sent.eventIndex,
       weight: 'plain',
       group: `${id} repair`,
       node: sent.event.to,
-      format: (who) => `${from} writes ${valueName(value)} back to ${who}`,
+      format: (who) => `${coordinator} writes ${valueName(value)} back to ${who}`,
     };
-    return [repair, ...formatLoss({ sent, fate }, `what ${from} writes back`)];
+    return [repair, ...formatLoss({ sent, fate }, `what ${coordinator} writes back`)];
   });
 }
 
+/** Describes the reply to the client, or the client's timeout. */
 function formatEnd(
   operation: OperationTrace,
   replicaAnswers: readonly ReplicaAnswer[],
@@ -190,13 +203,8 @@ function formatEnd(
 }
 
 /** Formats answers grouped by value: `'a' from n1 and n2, 'b' from n5`. */
-function formatAnswers(replicaAnswers: readonly ReplicaAnswer[], self: NodeId): string {
-  const byValue = new Map<string, NodeId[]>();
-  for (const { result } of replicaAnswers) {
-    const value = valueName(result.note.value);
-    const nodes = byValue.get(value) ?? [];
-    nodes.push(result.node);
-    byValue.set(value, nodes);
-  }
-  return list([...byValue].map(([value, nodes]) => `${value} from ${formatNodes(nodes, self)}`));
+function formatAnswers(replicaAnswers: readonly ReplicaAnswer[], coordinator: NodeId): string {
+  const nodesByValue = new Map<string, NodeId[]>();
+  for (const { result } of replicaAnswers) addToList(nodesByValue, valueName(result.note.value), result.node);
+  return list([...nodesByValue].map(([value, nodes]) => `${value} from ${formatNodes(nodes, coordinator)}`));
 }

@@ -6,14 +6,14 @@ import { findReplicas } from './operation-facts.ts';
 import type { OperationTrace } from './operation-trace.ts';
 
 /**
- * Describes members that joined or left between two operations on a key, if the operations used different
- * replicas because of them. Membership is taken from the coordinator of the later operation.
+ * Describes the membership changes that made two operations on the same key use different replicas. Only
+ * changes seen by the later operation's coordinator count.
  */
 export function formatReplicaChanges(
   events: readonly TraceEvent[],
   operations: readonly OperationTrace[],
 ): readonly LineDraft[] {
-  const drafts = new Map<number, LineDraft>();
+  const drafts: LineDraft[] = [];
   for (const [eventIndex, event] of events.entries()) {
     if (event.kind !== 'noted') continue;
     const { note, node } = event;
@@ -24,37 +24,37 @@ export function formatReplicaChanges(
     const text = isRemoval
       ? `${nodeName(node)} removes ${nodeName(note.member)} from the members, so it is no replica of ${keyName(key)} any more`
       : `${nodeName(node)} counts ${nodeName(note.member)} among the members, so it is a replica of ${keyName(key)}`;
-    drafts.set(eventIndex, { tick: event.tick, eventIndex, weight: 'strong', format: () => text });
+    drafts.push({ tick: event.tick, eventIndex, weight: 'strong', format: () => text });
   }
-  return [...drafts.values()];
+  return drafts;
 }
 
-/** The key whose replicas changed between an earlier operation and a later one of this node. */
+/** A member that was added to or removed from the membership list of `node`. */
+interface MembershipChange {
+  readonly eventIndex: number;
+  readonly node: NodeId;
+  readonly member: NodeId;
+  readonly isRemoval: boolean;
+}
+
+/** Returns a key that lost or gained the member as a replica, judging by the operations before and after the change. */
 function findAffectedKey(
   operations: readonly OperationTrace[],
-  change: {
-    readonly eventIndex: number;
-    readonly node: NodeId;
-    readonly member: NodeId;
-    readonly isRemoval: boolean;
-  },
+  { eventIndex, node, member, isRemoval }: MembershipChange,
 ): string | undefined {
-  const { eventIndex, node, member, isRemoval } = change;
-  const usesMember = (operation: OperationTrace) => findReplicas(operation).includes(member);
-  return operations
-    .map((later) => ({ later, key: later.requested.event.operation.key }))
-    .find(({ later, key }) => {
-      if (
-        later.requested.eventIndex < eventIndex ||
-        later.requested.event.node !== node ||
-        usesMember(later) !== !isRemoval
-      )
-        return false;
-      if (findReplicas(later).length === 0) return false;
-      const earlier = operations.findLast(
-        (operation) =>
-          operation.requested.event.operation.key === key && operation.requested.eventIndex < eventIndex,
-      );
-      return earlier !== undefined && findReplicas(earlier).length > 0 && usesMember(earlier) === isRemoval;
-    })?.key;
+  for (const later of operations) {
+    if (later.requested.eventIndex < eventIndex || later.requested.event.node !== node) continue;
+    const { key } = later.requested.event.operation;
+    const earlier = operations.findLast(
+      ({ requested }) => requested.event.operation.key === key && requested.eventIndex < eventIndex,
+    );
+    if (earlier === undefined) continue;
+    const replicasBefore = findReplicas(earlier);
+    const replicasAfter = findReplicas(later);
+    if (replicasBefore.length === 0 || replicasAfter.length === 0) continue;
+    const wasReplica = replicasBefore.includes(member);
+    const isReplica = replicasAfter.includes(member);
+    if (isRemoval ? wasReplica && !isReplica : !wasReplica && isReplica) return key;
+  }
+  return undefined;
 }

@@ -7,8 +7,8 @@ import type { ReplicaRequest } from './replica-request.ts';
 import { parseReplicaRequest } from './replica-request.ts';
 
 /**
- * The first request of a write's coordinator to the replicas, as the end of a sentence; empty if nothing was
- * sent.
+ * Describes the first round of requests that a write's coordinator sent to the replicas, as a clause to
+ * append to a sentence: `; n1 sends it to the replicas n2 and n3`. Returns '' if nothing was sent.
  */
 export function formatFirstRequest(operation: OperationTrace): string {
   const [firstPhase] = listPhases(operation);
@@ -21,21 +21,27 @@ export function formatFirstRequest(operation: OperationTrace): string {
   return `; ${nodeName(coordinator)} asks ${replicas} ${formatReplicaRequest(request)}`;
 }
 
-/** The later requests of the coordinator. */
+/**
+ * Describes the rounds after the first, such as the accept phase of Paxos or a retry, with one line for each.
+ */
 export function formatLaterRequests(operation: OperationTrace): readonly LineDraft[] {
   const coordinator = nodeName(operation.requested.event.node);
   const phases = listPhases(operation);
-  // `formatFirstRequest` covers the first phase, so an index into the remaining phases points at the previous
-  // phase in `phases`.
-  return phases.slice(1).map(({ request, eventIndex, tick }, previousIndex): LineDraft => {
-    const text =
-      request.kind !== 'store' || request.underBallot
-        ? `${coordinator} asks the replicas ${formatReplicaRequest(request)}`
-        : phases[previousIndex]?.request.kind === 'store'
-          ? `${coordinator} hears of a newer version and sends the write again as ${versionName(request.record.version)}`
-          : `${coordinator} sends ${formatContent(request)} to the replicas as ${versionName(request.record.version)}`;
-    return { tick, eventIndex, weight: 'plain', format: () => text };
+  return phases.flatMap(({ request, eventIndex, tick }, index): LineDraft[] => {
+    const previousPhase = phases[index - 1];
+    if (previousPhase === undefined) return [];
+    const text = `${coordinator} ${formatLaterRequest(request, previousPhase.request)}`;
+    return [{ tick, eventIndex, weight: 'plain', format: () => text }];
   });
+}
+
+function formatLaterRequest(request: ReplicaRequest, previousRequest: ReplicaRequest): string {
+  if (request.kind !== 'store' || request.underBallot)
+    return `asks the replicas ${formatReplicaRequest(request)}`;
+  const version = versionName(request.record.version);
+  return previousRequest.kind === 'store'
+    ? `hears of a newer version and sends the write again as ${version}`
+    : `sends ${formatContent(request)} to the replicas as ${version}`;
 }
 
 function formatReplicaRequest(replicaRequest: ReplicaRequest): string {
@@ -53,21 +59,22 @@ function formatContent({ record }: Extract<ReplicaRequest, { kind: 'store' }>): 
   return record.value === null ? 'the deletion' : valueName(record.value);
 }
 
+/** One round of an operation, in which the coordinator sends the same request to all replicas. */
 interface Phase {
   readonly request: ReplicaRequest;
   readonly eventIndex: number;
   readonly tick: number;
 }
 
-/** Equal requests to all replicas form one phase. */
+/** Groups an operation's replica requests into phases. Each phase has the position of its first packet. */
 function listPhases({ replicaRequests }: OperationTrace): readonly Phase[] {
-  const knownPhases = new Set<string>();
+  const seenPhaseKeys = new Set<string>();
   return replicaRequests.flatMap(({ sent }): Phase[] => {
     const request = parseReplicaRequest(sent.event.message);
     if (request === undefined) return [];
     const phaseKey = request.kind === 'read' ? request.kind : request.kind + versionName(getVersion(request));
-    if (knownPhases.has(phaseKey)) return [];
-    knownPhases.add(phaseKey);
+    if (seenPhaseKeys.has(phaseKey)) return [];
+    seenPhaseKeys.add(phaseKey);
     return [{ request, eventIndex: sent.eventIndex, tick: sent.tick }];
   });
 }

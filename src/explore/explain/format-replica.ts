@@ -11,8 +11,8 @@ import { findReplicaRequest } from './replica-request.ts';
 export type Durability = Pick<Settings, 'acknowledgeDurable'>;
 
 /**
- * Describes how one replica replied to a read, a prepare or a write. Replicas with identical replies share a
- * `group`, and are merged into one sentence.
+ * Describes how one replica handled a read, a Paxos prepare or a write, as a line of a failure explanation.
+ * Lines with identical replies share a `group`, so that they can be merged into one sentence.
  */
 export function formatReplica(
   operation: OperationTrace,
@@ -31,7 +31,10 @@ export function formatReplica(
   };
 }
 
-/** The predicate of a sentence, with its verb in both numbers: `promises`, `promise`, `ballot 3@n1.1`. */
+/**
+ * A sentence without its subject, with singular and plural verb forms: `promises`, `promise`, `ballot
+ * 3@n1.1`.
+ */
 type Predicate = readonly [singularVerb: string, pluralVerb: string, complement: string];
 
 function describeReply(operation: OperationTrace, result: ReplicaResult, durability: Durability): Predicate {
@@ -54,7 +57,7 @@ function formatNewerClause(replicaRequest: ReplicaRequest | undefined): string {
   return replicaRequest?.kind === 'store' && replicaRequest.acceptsNewer ? ', or something newer,' : '';
 }
 
-const REFUSALS = {
+const REFUSAL_REASONS = {
   applied: '',
   absent: 'it holds no such key',
   exists: 'the key exists',
@@ -62,11 +65,13 @@ const REFUSALS = {
   promised: 'it has promised a higher ballot',
 };
 
+/** Returns the reason why a replica rejected a write, taken from its reply to the coordinator. */
 function explainRefusal({ replicaReplies }: OperationTrace, { node, eventIndex }: ReplicaResult): string {
   for (const { sent } of replicaReplies) {
     if (sent.event.node !== node || sent.eventIndex < eventIndex) continue;
     const { message } = sent.event;
-    if (message.kind === 'replicated' && message.judgement !== 'applied') return REFUSALS[message.judgement];
+    if (message.kind === 'replicated' && message.judgement !== 'applied')
+      return REFUSAL_REASONS[message.judgement];
     if (message.kind === 'accepted' && message.higher !== undefined)
       return formatHigherBallot(message.higher);
   }
@@ -74,8 +79,8 @@ function explainRefusal({ replicaReplies }: OperationTrace, { node, eventIndex }
 }
 
 /**
- * Describes the ballots that replicas refused to promise. These come from the replies, since a refusal leaves no
- * note.
+ * Describes the Paxos prepares that replicas rejected. A rejection is not traced as a note, so this reads the
+ * replies.
  */
 export function formatRefusedBallots({ replicaReplies, id }: OperationTrace): readonly LineDraft[] {
   return replicaReplies.flatMap(({ sent }): LineDraft[] => {
@@ -102,12 +107,12 @@ function formatHigherBallot(higher: Version): string {
 /** Names a request from the coordinator to a replica, for sentences about messages that did not arrive. */
 export function formatRequestName(
   replicaRequest: ReplicaRequest | undefined,
-  { requested, ...rest }: OperationTrace,
+  operation: OperationTrace,
 ): string {
-  const coordinator = nodeName(requested.event.node);
+  const coordinator = nodeName(operation.requested.event.node);
   if (replicaRequest === undefined || replicaRequest.kind === 'read') return `${coordinator}'s question`;
   if (replicaRequest.kind === 'prepare')
     return `${coordinator}'s ballot ${versionName(replicaRequest.ballot)}`;
   const { value } = replicaRequest.record;
-  return `${coordinator}'s copy of ${value === null ? formatWrittenValue({ requested, ...rest }) : valueName(value)}`;
+  return `${coordinator}'s copy of ${value === null ? formatWrittenValue(operation) : valueName(value)}`;
 }

@@ -5,28 +5,28 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { bodyName, nodeName } from '../../trace/format/name.ts';
 import type { LineDraft } from './line.ts';
 
-/** Fields that identify a message. They are left out, since they say nothing about the request. */
-const IDS = ['msg_id', 'in_reply_to'];
-/** Maximum number of replies that are described. The latest are kept, since they are most relevant to a failure. */
+/** Omitted from the output, since they say nothing about the content of a message. */
+const MESSAGE_ID_FIELDS = ['msg_id', 'in_reply_to'];
+/** Maximum number of replies to describe. The latest are kept, since they are closest to the failure. */
 const MAX_REPLIES = 60;
 
-/** Whether a host is a service of Maelstrom, such as `seq-kv`. */
+/** Whether a node is one of Maelstrom's built-in services, such as `seq-kv`. */
 export function isService(node: number, { hosts }: Scenario): boolean {
   return hosts[hostNumber(node, hosts.length) - 1]?.service !== undefined;
 }
 
 /**
- * Describes the requests to Maelstrom's services and their replies between two ticks, in the order in which
- * they took effect.
- * @param isAbout whether a message matters to the story
+ * Describes the requests that Maelstrom's built-in services answered within a tick range, as lines of a
+ * failure explanation. The lines are in the order in which the requests took effect.
+ * @param isRelevant a request is included if this accepts either the request or its reply
  */
 export function formatServices(
   events: readonly TraceEvent[],
   scenario: Scenario,
   { from, to }: { readonly from: number; readonly to: number },
-  isAbout: (body: MessageBody) => boolean,
+  isRelevant: (body: MessageBody) => boolean,
 ): readonly LineDraft[] {
-  const requests = new Map<string, MessageBody>();
+  const requestsById = new Map<string, MessageBody>();
   const drafts: LineDraft[] = [];
   for (const [eventIndex, event] of events.entries()) {
     if (event.tick > to) break;
@@ -34,18 +34,19 @@ export function formatServices(
     if (!isService(event.node, scenario)) continue;
     const { body } = JSON.parse(event.message.text) as { readonly body: MessageBody };
     if (event.kind === 'received') {
-      requests.set(`${event.node} ${event.from} ${String(body['msg_id'])}`, body);
+      requestsById.set(`${event.node} ${event.from} ${String(body['msg_id'])}`, body);
       continue;
     }
-    const request = requests.get(`${event.node} ${event.to} ${String(body['in_reply_to'])}`);
-    if (event.tick < from || request === undefined || !(isAbout(request) || isAbout(body))) continue;
+    const request = requestsById.get(`${event.node} ${event.to} ${String(body['in_reply_to'])}`);
+    if (event.tick < from || request === undefined || !(isRelevant(request) || isRelevant(body))) continue;
     const text = `${nodeName(event.node)} replies to ${nodeName(event.to)}: ${formatBody(request)} → ${formatBody(body)}`;
     drafts.push({ tick: event.tick, eventIndex, weight: 'plain', format: () => text });
   }
-  return withoutEarliest(drafts);
+  return truncateToLatest(drafts);
 }
 
-function withoutEarliest(drafts: readonly LineDraft[]): readonly LineDraft[] {
+/** Keeps the last `MAX_REPLIES` lines, and replaces the earlier ones with a line that counts them. */
+function truncateToLatest(drafts: readonly LineDraft[]): readonly LineDraft[] {
   const omittedCount = drafts.length - MAX_REPLIES;
   const [firstDraft] = drafts;
   if (omittedCount <= 0 || firstDraft === undefined) return drafts;
@@ -55,6 +56,8 @@ function withoutEarliest(drafts: readonly LineDraft[]): readonly LineDraft[] {
 
 function formatBody(body: MessageBody): string {
   return bodyName(
-    JSON.stringify(Object.fromEntries(Object.entries(body).filter(([name]) => !IDS.includes(name)))),
+    JSON.stringify(
+      Object.fromEntries(Object.entries(body).filter(([name]) => !MESSAGE_ID_FIELDS.includes(name))),
+    ),
   );
 }

@@ -8,10 +8,14 @@ import { describeLatency } from '../../scenario/faults/links/latency.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 
 /**
- * Protections of records, versions and acknowledgements: the setting, the value that disables it, and the consequence.
- * Those of membership, restarts and hints are not described.
+ * Safety mechanisms that a scenario can turn off to demonstrate a bug. Only those for records, versions and
+ * acknowledgments are listed, not those for membership, restarts and hints.
  */
-const PROTECTIONS: readonly (readonly [keyof Protections, boolean | number, string])[] = [
+const PROTECTIONS: readonly (readonly [
+  setting: keyof Protections,
+  disabledValue: boolean | number,
+  consequence: string,
+])[] = [
   [
     'readWriteBack',
     false,
@@ -31,8 +35,8 @@ const PROTECTIONS: readonly (readonly [keyof Protections, boolean | number, stri
   ['purgeFloor', false, 'replicas do not remember which versions were purged'],
 ];
 
-/** Describes, for each way to keep caches coherent, when a coordinator answers reads from its own copy. */
-const CACHES: Readonly<Partial<Record<Coherence, (settings: Settings) => string>>> = {
+/** For each cache coherence mode, describes when a coordinator serves reads from its cache. */
+const CACHE_DESCRIPTIONS: Readonly<Partial<Record<Coherence, (settings: Settings) => string>>> = {
   ttl: ({ cacheTtlTicks }) =>
     `a node answers reads from its own copy for ${cacheTtlTicks} ticks of its clock, even if the value has changed`,
   validate: () => 'a node answers reads from its own copy if the replicas confirm that it is the newest',
@@ -45,8 +49,9 @@ const CACHES: Readonly<Partial<Record<Coherence, (settings: Settings) => string>
 };
 
 /**
- * Describes the settings that matter to a story.
- * @param levels consistency levels of the operations in the story
+ * Describes the settings that a reader needs in order to understand a failure: quorum sizes, latency,
+ * caching, and disabled safety mechanisms.
+ * @param levels the consistency levels of the operations in the explanation
  */
 export function formatSettings(scenario: Scenario, levels: ReadonlySet<Level>): readonly string[] {
   const latencyText = `a packet takes ${describeLatency(scenario.network.latency)}`;
@@ -56,22 +61,23 @@ export function formatSettings(scenario: Scenario, levels: ReadonlySet<Level>): 
   if (programs.size > 0) return [`the hosts run ${[...programs].join(', ')}; ${latencyText}`];
   if (scenario.protocol !== undefined) return [`the nodes run ${scenario.protocol.file}; ${latencyText}`];
   const settings = resolveSettings(scenario);
-  const isOne = levels.has('one');
-  const quorums = isOne && levels.size === 1 ? '' : `, ${formatQuorums(settings)}`;
+  const usesLevelOne = levels.has('one');
+  const quorums = usesLevelOne && levels.size === 1 ? '' : `, ${formatQuorums(settings)}`;
   const lines = [`N = ${settings.replicas} replicas${quorums}; ${latencyText}`];
-  if (isOne) lines.push('level one: a single replica decides, so a read may miss a completed write');
+  if (usesLevelOne) lines.push('level one: a single replica decides, so a read may miss a completed write');
   const { cacheCoherence } = settings;
-  const describeCache = CACHES[cacheCoherence];
+  const describeCache = CACHE_DESCRIPTIONS[cacheCoherence];
   if (describeCache !== undefined && [...levels].some((level) => canServe(cacheCoherence, level)))
     lines.push(`cacheCoherence = ${cacheCoherence}: ${describeCache(settings)}`);
-  for (const [name, disabled, effect] of PROTECTIONS)
-    if (settings[name] === disabled) lines.push(`${name} = ${formatValue(disabled)}: ${effect}`);
+  for (const [name, disabledValue, consequence] of PROTECTIONS)
+    if (settings[name] === disabledValue)
+      lines.push(`${name} = ${formatValue(disabledValue)}: ${consequence}`);
   if (scenario.profile === 'drill' && settings.antiEntropyIntervalTicks === 0)
     lines.push('antiEntropyIntervalTicks = 0: replicas never compare their records');
   return lines;
 }
 
-/** Formats a value as in scenario files. */
+/** Formats a setting's value in scenario file syntax. */
 function formatValue(value: boolean | number): string {
   if (typeof value === 'number') return `${value}`;
   return value ? 'on' : 'off';

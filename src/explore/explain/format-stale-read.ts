@@ -1,3 +1,4 @@
+import type { Version } from '../../core/version.ts';
 import { compareVersion } from '../../core/version.ts';
 import { nodeName, valueName } from '../../trace/format/name.ts';
 import type { CausalGraph } from './causal-graph.ts';
@@ -6,34 +7,38 @@ import { findWrittenRecord, formatClient, formatWrittenValue } from './operation
 import type { OperationTrace } from './operation-trace.ts';
 import { collectOperations } from './operation-trace.ts';
 
-/** The version that an operation wrote or returned to its client. */
-interface VisibleVersion {
+/** A completed operation, with the record version that it wrote or read. */
+interface CompletedOperation {
   readonly operation: OperationTrace;
-  readonly requestedAt: number;
-  readonly repliedAt: number;
-  readonly version: NonNullable<ReturnType<typeof findWrittenRecord>>['version'] | undefined;
+  readonly requestIndex: number;
+  readonly replyIndex: number;
+  /** Undefined for a read that found nothing. */
+  readonly version: Version | undefined;
 }
 
 /**
- * Describes the first stale read: one that returned an older version than an operation which had ended before the read
- * was requested. The line follows the reply to the read, so it is numbered between that event and the next.
+ * Describes the first stale read, if any: a read that returned an older version than an operation that had
+ * completed before the read began.
+ * @param slice the indexes of the events that are relevant to the failure
  */
 export function formatStaleRead(graph: CausalGraph, slice: readonly number[]): readonly LineDraft[] {
   const operations = collectOperations(graph, slice);
-  const visibleVersions = operations.flatMap((operation) => findVisibleVersion(operation, operations) ?? []);
-  for (const staleVersion of visibleVersions) {
-    const { event } = staleVersion.operation.requested;
-    if (event.operation.kind !== 'read') continue;
-    const newerVersion = visibleVersions.find(
-      (version) =>
-        version.repliedAt < staleVersion.requestedAt &&
-        version.operation.requested.event.operation.key === event.operation.key &&
-        version.version !== undefined &&
-        (staleVersion.version === undefined || compareVersion(staleVersion.version, version.version) < 0),
+  const completedOperations = operations.flatMap(
+    (operation) => toCompletedOperation(operation, operations) ?? [],
+  );
+  for (const read of completedOperations) {
+    const { kind, key } = read.operation.requested.event.operation;
+    if (kind !== 'read') continue;
+    const newer = completedOperations.find(
+      ({ operation, replyIndex, version }) =>
+        replyIndex < read.requestIndex &&
+        operation.requested.event.operation.key === key &&
+        version !== undefined &&
+        (read.version === undefined || compareVersion(read.version, version) < 0),
     );
-    if (newerVersion === undefined || staleVersion.operation.replied === undefined) continue;
-    const { eventIndex, tick } = staleVersion.operation.replied;
-    const text = `so operation ${staleVersion.operation.id}, sent after operation ${newerVersion.operation.id} had ${formatEarlierResult(newerVersion.operation)}, returns an older value`;
+    if (newer === undefined || read.operation.replied === undefined) continue;
+    const { eventIndex, tick } = read.operation.replied;
+    const text = `so operation ${read.operation.id}, sent after operation ${newer.operation.id} had ${formatEarlierResult(newer.operation)}, returns an older value`;
     // A fractional index sorts the line between the reply and the next event.
     return [{ tick, eventIndex: eventIndex + 0.5, weight: 'strong', format: () => text }];
   }
@@ -46,10 +51,11 @@ function formatEarlierResult(operation: OperationTrace): string {
   return `shown ${value} to ${formatClient(operation)} through ${nodeName(operation.requested.event.node)}`;
 }
 
-function findVisibleVersion(
+/** Returns undefined if the operation has no definite result, or if its version cannot be determined. */
+function toCompletedOperation(
   operation: OperationTrace,
   operations: readonly OperationTrace[],
-): VisibleVersion | undefined {
+): CompletedOperation | undefined {
   const { requested, replied, decided } = operation;
   if (replied === undefined) return undefined;
   const { outcome } = replied.event;
@@ -61,19 +67,21 @@ function findVisibleVersion(
     ? (decided?.event.version ?? findReadVersion(operation, operations))
     : findWrittenRecord(operation)?.version;
   if (outcome.kind === 'ok' && version === undefined) return undefined;
-  return { operation, requestedAt: requested.eventIndex, repliedAt: replied.eventIndex, version };
+  return { operation, requestIndex: requested.eventIndex, replyIndex: replied.eventIndex, version };
 }
 
-/** The result of a read at level one has no version, so the last write of the same value is taken. */
+/**
+ * Infers the version of a read at level `one`, whose result has none, from the last write of the same value.
+ */
 function findReadVersion(
   { requested, decided }: OperationTrace,
   operations: readonly OperationTrace[],
-): VisibleVersion['version'] {
+): Version | undefined {
   const value = decided?.event.value ?? null;
   if (value === null) return undefined;
   const { key } = requested.event.operation;
-  const writers = operations
+  const matchingRecords = operations
     .map(findWrittenRecord)
     .filter((record) => record?.key === key && record.value === value);
-  return writers.at(-1)?.version;
+  return matchingRecords.at(-1)?.version;
 }

@@ -11,11 +11,14 @@ import { findAcknowledgers, formatClient, formatWrittenValue } from './operation
 import type { Delivery, OperationTrace } from './operation-trace.ts';
 import { isStoreResult, parseReplicaRequest } from './replica-request.ts';
 
-/** Describes a write of a client, from the request to the answer. */
+/**
+ * Describes a client write for a failure explanation: the request, each replica's response, lost packets, and
+ * the reply.
+ */
 export function formatWrite(operation: OperationTrace, durability: Durability): readonly LineDraft[] {
   const { requested, replicaRequests, replicaReplies, replicaResults, id } = operation;
   const operationText = formatOperation(requested.event.operation);
-  const head: LineDraft = {
+  const requestLine: LineDraft = {
     tick: requested.tick,
     eventIndex: requested.eventIndex,
     weight: 'plain',
@@ -23,19 +26,19 @@ export function formatWrite(operation: OperationTrace, durability: Durability): 
       `${formatClient(operation)} asks ${nodeName(requested.event.node)} to ${operationText} (operation ${id})${formatFirstRequest(operation)}`,
   };
   return [
-    head,
+    requestLine,
     ...formatLaterRequests(operation),
-    ...replicaRequests.flatMap((question) =>
-      formatLoss(question, formatRequestName(parseReplicaRequest(question.sent.event.message), operation)),
+    ...replicaRequests.flatMap((request) =>
+      formatLoss(request, formatRequestName(parseReplicaRequest(request.sent.event.message), operation)),
     ),
     ...replicaResults.map((result) => formatReplica(operation, result, durability)),
     ...formatRefusedBallots(operation),
-    ...replicaReplies.flatMap((answer) => formatLoss(answer, `${nodeName(answer.sent.event.node)}'s answer`)),
+    ...replicaReplies.flatMap((reply) => formatLoss(reply, `${nodeName(reply.sent.event.node)}'s answer`)),
     ...formatEnd(operation),
   ];
 }
 
-/** Describes a packet that did not arrive. */
+/** Returns a line about a dropped packet, or nothing if it was not dropped. `subject` names the packet. */
 export function formatLoss({ sent, fate }: Delivery, subject: string): readonly LineDraft[] {
   if (fate.kind !== 'dropped') return [];
   const { node, to } = sent.event;
@@ -43,17 +46,18 @@ export function formatLoss({ sent, fate }: Delivery, subject: string): readonly 
   return [{ tick: fate.tick, eventIndex: fate.eventIndex, weight: 'strong', format: () => text }];
 }
 
+/** Describes the reply to the client, or the client's timeout. */
 function formatEnd(operation: OperationTrace): readonly LineDraft[] {
   const { requested, replied, gaveUp, id } = operation;
   const coordinator = nodeName(requested.event.node);
   const drafts: LineDraft[] = [];
   if (replied !== undefined) {
     const { outcome } = replied.event;
-    const voters = findAcknowledgers(operation);
+    const acknowledgers = findAcknowledgers(operation);
     const acknowledgements =
-      voters.length === 0
+      acknowledgers.length === 0
         ? ''
-        : ` has the acknowledgement of ${formatNodes(voters, requested.event.node)} and`;
+        : ` has the acknowledgement of ${formatNodes(acknowledgers, requested.event.node)} and`;
     const answer = outcome.kind === 'ok' ? 'ok' : `${outcome.kind} (${outcome.reason})`;
     const text = `${coordinator}${acknowledgements} answers ${formatClient(operation)}: ${formatWrittenValue(operation)} ${answer}`;
     drafts.push({ tick: replied.tick, eventIndex: replied.eventIndex, weight: 'plain', format: () => text });
@@ -65,22 +69,19 @@ function formatEnd(operation: OperationTrace): readonly LineDraft[] {
   return drafts;
 }
 
-/** Describes, in one line, a write that only provides context. */
+/** Summarizes in one line a write that is not part of the failure, but explains where a value came from. */
 export function formatEarlierWrite(operation: OperationTrace): LineDraft {
   const { requested, replicaResults, id, replied } = operation;
   const { operation: clientOperation, node } = requested.event;
-  const holders = [
-    ...new Set(
-      replicaResults
-        .filter((result) => result.note.success && isStoreResult(operation, result))
-        .map((result) => result.node),
-    ),
-  ].sort((a, b) => a - b);
-  const until = replied === undefined ? '' : `, answered at tick ${replied.tick}`;
+  const storeResults = replicaResults.filter(
+    (result) => result.note.success && isStoreResult(operation, result),
+  );
+  const holders = [...new Set(storeResults.map((result) => result.node))].sort((a, b) => a - b);
+  const replyText = replied === undefined ? '' : `, answered at tick ${replied.tick}`;
   const holdersText =
     holders.length === 0
       ? ''
       : `; ${list(holders.map(nodeName))} ${holders.length > 1 ? 'hold' : 'holds'} it`;
-  const text = `first, ${formatClient(operation)} asks ${nodeName(node)} to ${formatOperation(clientOperation)} (operation ${id}${until})${holdersText}`;
+  const text = `first, ${formatClient(operation)} asks ${nodeName(node)} to ${formatOperation(clientOperation)} (operation ${id}${replyText})${holdersText}`;
   return { tick: requested.tick, eventIndex: requested.eventIndex, weight: 'plain', format: () => text };
 }

@@ -5,8 +5,8 @@ import { fingerprint } from '../judge.ts';
 import { judgeRun } from '../judge-run.ts';
 
 /**
- * The number of futures of a run that fail in the same way. A future is a run that is identical up to some tick,
- * and makes different random choices after it.
+ * How many futures from `tick` on fail in the same way as the original run. A future is a rerun that is
+ * identical up to that tick, and makes different random choices from then on.
  */
 export interface FailureOdds {
   readonly tick: number;
@@ -14,10 +14,7 @@ export interface FailureOdds {
   readonly futures: number;
 }
 
-/**
- * The part of a run in which the failure became much more likely: the random choices of the ticks `from` ≤ t <
- * `to`.
- */
+/** The ticks `from` ≤ t < `to`, whose random choices made the failure more likely. */
 export interface Rise {
   readonly from: number;
   readonly to: number;
@@ -26,63 +23,70 @@ export interface Rise {
 }
 
 export interface FuturesPlan {
-  /** Number of continuations tried from each moment. */
+  /** Number of futures to run from each sampled tick. */
   readonly futures: number;
   /** Last tick of the failure. Random choices after it cannot matter. */
   readonly until: number;
-  /** Called after each moment, with the highest possible number of moments. */
+  /** Called after each sampled tick. `total` is an upper bound. */
   readonly onProgress?: (done: number, total: number) => void;
 }
 
-/** Moments spread evenly between the start of the run and the failure, including both. */
-const SPREAD_MOMENTS = 9;
-/** Moments used to locate the steepest rise more exactly. */
-const REFINING_MOMENTS = 7;
+/** Number of ticks sampled at even intervals from the start of the run to the failure, inclusive. */
+const EVEN_SAMPLES = 9;
+/** Number of additional ticks sampled to narrow down the steepest rise. */
+const BISECTION_SAMPLES = 7;
 
-/** Maximum number of moments that are examined. */
-export const MOMENTS = SPREAD_MOMENTS + REFINING_MOMENTS;
+/** Maximum number of ticks that `findOdds` samples. */
+export const MOMENTS = EVEN_SAMPLES + BISECTION_SAMPLES;
 
 /**
- * Finds the moment from which a failure was inevitable. Returns for several moments of the run, in order, how
- * many continuations fail like `row`. The acts of the scenario stay the same; choices of packets, gossip,
- * clients and disks are drawn again. The first moments are spread evenly, the others are placed where the share
- * rises most.
+ * Finds the point at which a failure became inevitable. For several ticks of the run, counts the futures that
+ * fail like `row`, and returns the counts in tick order.
+ *
+ * The scenario's scripted faults and requests stay the same; only the random choices of the network, gossip,
+ * clients and disks are redrawn. Ticks are first sampled evenly, then by bisecting the steepest rise.
  */
 export function findOdds(scenario: Scenario, row: JudgedRow, plan: FuturesPlan): readonly FailureOdds[] {
   const failureFingerprint = fingerprint(row);
-  const narrowed: Scenario = { ...scenario, expectations: [{ checker: row.checker, wanted: row.wanted }] };
+  const singleCheckerScenario: Scenario = {
+    ...scenario,
+    expectations: [{ checker: row.checker, wanted: row.wanted }],
+  };
   const odds: FailureOdds[] = [];
-  const examine = (tick: number): void => {
-    if (odds.some((examined) => examined.tick === tick)) return;
+  const sampleTick = (tick: number): void => {
+    if (odds.some((sample) => sample.tick === tick)) return;
     const failed =
-      tick > plan.until ? plan.futures : countFailures(narrowed, tick, plan.futures, failureFingerprint);
+      tick > plan.until
+        ? plan.futures
+        : countFailures(singleCheckerScenario, tick, plan.futures, failureFingerprint);
     odds.push({ tick, failed, futures: plan.futures });
     odds.sort((a, b) => a.tick - b.tick);
     plan.onProgress?.(odds.length, MOMENTS);
   };
   const endTick = plan.until + 1;
-  for (let index = 0; index < SPREAD_MOMENTS; index += 1)
-    examine(Math.floor((endTick * index) / (SPREAD_MOMENTS - 1)));
-  for (let index = 0; index < REFINING_MOMENTS; index += 1) {
+  for (let index = 0; index < EVEN_SAMPLES; index += 1)
+    sampleTick(Math.floor((endTick * index) / (EVEN_SAMPLES - 1)));
+  for (let index = 0; index < BISECTION_SAMPLES; index += 1) {
     const rise = findSteepestRise(odds);
     if (rise === undefined || rise.to - rise.from === 1) break;
-    examine(Math.floor((rise.from + rise.to) / 2));
+    sampleTick(Math.floor((rise.from + rise.to) / 2));
   }
   return odds;
 }
 
 /**
- * The largest increase between adjacent moments (the first, on a tie); `undefined` if the share never increases.
+ * Returns the largest increase between adjacent samples (the first on a tie), or undefined if there is no
+ * increase.
  */
 export function findSteepestRise(odds: readonly FailureOdds[]): Rise | undefined {
-  let best: Rise | undefined;
+  let steepest: Rise | undefined;
   for (const [index, after] of odds.entries()) {
     const previousOdds = odds[index - 1];
     if (previousOdds === undefined || after.failed <= previousOdds.failed) continue;
     const rise = { from: previousOdds.tick, to: after.tick, before: previousOdds, after };
-    if (best === undefined || getHeight(rise) > getHeight(best)) best = rise;
+    if (steepest === undefined || getHeight(rise) > getHeight(steepest)) steepest = rise;
   }
-  return best;
+  return steepest;
 }
 
 function getHeight({ before, after }: Rise): number {
@@ -92,17 +96,19 @@ function getHeight({ before, after }: Rise): number {
 function countFailures(
   scenario: Scenario,
   from: number,
-  futures: number,
+  futureCount: number,
   failureFingerprint: string,
 ): number {
-  let failed = 0;
-  for (let number = 1; number <= futures; number += 1) {
-    if (failsLike({ ...scenario, future: { from, number } }, failureFingerprint)) failed += 1;
+  let failureCount = 0;
+  for (let number = 1; number <= futureCount; number += 1) {
+    if (failsLike({ ...scenario, future: { from, number } }, failureFingerprint)) failureCount += 1;
   }
-  return failed;
+  return failureCount;
 }
 
-/** A run that ends with an error in a custom protocol counts as a different failure. */
+/**
+ * Whether the scenario fails with this fingerprint. A custom protocol error counts as a different failure.
+ */
 function failsLike(scenario: Scenario, failureFingerprint: string): boolean {
   try {
     return judgeRun(scenario).rows.some((row) => fingerprint(row) === failureFingerprint);

@@ -5,54 +5,60 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { describeFault } from './describe-fault.ts';
 import { formatHosts, formatNodes } from './line.ts';
 
-type Part = 'process' | 'pace' | 'clock' | 'disk';
+/** The part of a host that a fault affects. `pace` is its processing speed. */
+type Component = 'process' | 'pace' | 'clock' | 'disk';
 
-/** A fault of one part of a host, from an event on. */
+/** The start or end of a fault in one component of a host. */
 interface HostFault {
-  readonly part: Part;
+  readonly component: Component;
   readonly node: NodeId;
   readonly tick: number;
-  /** The text has no verb, so that it works for one host or several. `undefined` once the fault has ended. */
+  /**
+   * A phrase without a verb, such as `paused`, so that it fits one host or several. Undefined if the fault
+   * ends.
+   */
   readonly description: string | undefined;
 }
 
-/** Describes faults of these nodes that began before the story and were still active at its start. */
+/**
+ * Describes the faults of the given nodes that began before `startTick` and were still active then. A failure
+ * explanation lists these up front. Identical faults of several nodes share a line.
+ */
 export function formatActiveHostFaults(
   events: readonly TraceEvent[],
   startTick: number,
   scenario: Scenario,
   nodes: ReadonlySet<NodeId>,
 ): readonly string[] {
-  const openFaults = new Map<string, HostFault>();
+  const faultsByComponent = new Map<string, HostFault>();
   for (const event of events) {
     if (event.tick >= startTick) break;
-    if (event.kind === 'healed') openFaults.clear();
+    if (event.kind === 'healed') faultsByComponent.clear();
     const fault = findHostFault(event, scenario);
     if (fault === undefined) continue;
-    const partOfHost = `${fault.part} ${hostNumber(fault.node, scenario.hosts.length)}`;
-    openFaults.delete(partOfHost);
-    if (fault.description !== undefined) openFaults.set(partOfHost, fault);
+    const faultKey = `${fault.component} ${hostNumber(fault.node, scenario.hosts.length)}`;
+    faultsByComponent.delete(faultKey);
+    if (fault.description !== undefined) faultsByComponent.set(faultKey, fault);
   }
-  const active = [...openFaults.values()].filter(({ node }) => nodes.has(node));
-  const lines = active.map((fault) => {
-    const sameFaults = active.filter(
+  const activeFaults = [...faultsByComponent.values()].filter(({ node }) => nodes.has(node));
+  const lines = activeFaults.map((fault) => {
+    const sameFaults = activeFaults.filter(
       ({ tick, description }) => tick === fault.tick && description === fault.description,
     );
-    return `since tick ${fault.tick}: ${formatHostFault(
-      fault,
-      sameFaults.map(({ node }) => node),
-    )}`;
+    const affectedNodes = sameFaults.map(({ node }) => node);
+    return `since tick ${fault.tick}: ${formatHostFault(fault, affectedNodes)}`;
   });
   return [...new Set(lines)];
 }
 
-export function formatHostFault({ part, description }: HostFault, nodes: readonly NodeId[]): string {
+export function formatHostFault({ component, description }: HostFault, nodes: readonly NodeId[]): string {
   const nodesText = formatNodes(nodes);
-  return part === 'clock' || part === 'disk'
-    ? `${part} of ${nodesText} ${description}`
+  return component === 'clock' || component === 'disk'
+    ? `${component} of ${nodesText} ${description}`
     : `${nodesText} ${description}`;
 }
 
+/** Returns the host fault that an event starts or ends, or undefined for other events. */
 export function findHostFault(event: TraceEvent, scenario: Scenario): HostFault | undefined {
   switch (event.kind) {
     case 'host-crashed':
@@ -77,8 +83,8 @@ export function findHostFault(event: TraceEvent, scenario: Scenario): HostFault 
 
 function createHostFault(
   { node, tick }: { readonly node: NodeId; readonly tick: number },
-  part: Part,
+  component: Component,
   description: string | undefined,
 ): HostFault {
-  return { part, node, tick, description };
+  return { component, node, tick, description };
 }

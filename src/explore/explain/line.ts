@@ -2,38 +2,40 @@ import type { NodeId } from '../../core/ids.ts';
 import { list } from '../../lib/words.ts';
 import { nodeName } from '../../trace/format/name.ts';
 
-/** One step of a story: an event in words. */
+/** One step of a story, the numbered explanation of a failure that `explain` prints. */
 export interface StoryLine {
   readonly tick: number;
-  /** The index of the event among all events of the run. Lines are in this order. */
+  /** The trace index of the event that the line describes. Lines are sorted by this index. */
   readonly eventIndex: number;
   readonly text: string;
   /**
-   * `strong`: decisive events, such as losses, delays and crashes. `slight`: events that a short story leaves
-   * out.
+   * The line's importance: `strong` for decisive events such as losses, delays and crashes, and `slight` for
+   * details that a short story omits.
    */
   readonly weight: 'slight' | 'plain' | 'strong';
 }
 
 /**
- * An unformatted line. Adjacent drafts with the same `group` are merged into one line that names all their nodes.
+ * A story line whose text is not final yet. Adjacent drafts with the same `group` are merged into one line
+ * that names all their nodes, such as `n1 and n2 start`.
  */
 export interface LineDraft extends Omit<StoryLine, 'text'> {
   readonly group?: string;
   readonly node?: NodeId;
-  readonly format: (who: string, several: boolean) => string;
+  /** Returns the text, given the list of merged nodes as the subject of the sentence. */
+  readonly format: (subject: string, isPlural: boolean) => string;
 }
 
 /** Sorts the drafts, and merges adjacent ones of the same group. */
 export function composeLines(drafts: readonly LineDraft[]): readonly StoryLine[] {
-  const sorted = [...drafts].sort((a, b) => a.eventIndex - b.eventIndex);
+  const sortedDrafts = [...drafts].sort((a, b) => a.eventIndex - b.eventIndex);
   const lines: StoryLine[] = [];
-  for (let start = 0; start < sorted.length; ) {
-    const firstDraft = sorted[start];
+  for (let start = 0; start < sortedDrafts.length; ) {
+    const firstDraft = sortedDrafts[start];
     if (firstDraft === undefined) break;
     let end = start + 1;
-    while (firstDraft.group !== undefined && sorted[end]?.group === firstDraft.group) end += 1;
-    const names = sorted
+    while (firstDraft.group !== undefined && sortedDrafts[end]?.group === firstDraft.group) end += 1;
+    const names = sortedDrafts
       .slice(start, end)
       .flatMap(({ node }) => (node === undefined ? [] : [nodeName(node)]));
     const nodes = [...new Set(names)];
@@ -44,6 +46,7 @@ export function composeLines(drafts: readonly LineDraft[]): readonly StoryLine[]
   return lines;
 }
 
+/** Formats nodes as `n1, itself and n4`, where `itself` stands for `self`. */
 export function formatNodes(nodes: readonly NodeId[], self?: NodeId): string {
   return list(nodes.map((node) => (node === self ? 'itself' : nodeName(node))));
 }

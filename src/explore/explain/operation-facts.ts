@@ -5,12 +5,15 @@ import { valueName } from '../../trace/format/name.ts';
 import type { Delivery, OperationTrace } from './operation-trace.ts';
 import { isStoreResult } from './replica-request.ts';
 
-/** The client of an operation: one of the workload, or the scenario itself. */
+/** Names who sent an operation: a workload client, or the scenario for a scripted request. */
 export function formatClient({ requested }: OperationTrace): string {
   return requested.event.client === undefined ? 'the scenario' : `client ${requested.event.client}`;
 }
 
-/** The replicas that the coordinator asked, in order of preference, as far as the trace shows them. */
+/**
+ * Returns the operation's replicas in preference order. If the trace has no list, falls back to the nodes
+ * that were asked.
+ */
 export function findReplicas({ decided, replicaRequests }: OperationTrace): readonly NodeId[] {
   const notedReplicas = decided?.event.replicas;
   if (notedReplicas !== undefined) return notedReplicas;
@@ -19,7 +22,7 @@ export function findReplicas({ decided, replicaRequests }: OperationTrace): read
   return [...new Set(replicaRequests.map(({ sent }) => sent.event.to))];
 }
 
-/** The record that a write stores, in its newest version; `undefined` if it was never sent. */
+/** Returns the record in the last request that a write sent to a replica, or undefined if there is none. */
 export function findWrittenRecord({ replicaRequests }: OperationTrace): StoredRecord | undefined {
   const lastRequest = replicaRequests[replicaRequests.length - 1];
   return lastRequest === undefined ? undefined : getSentRecord(lastRequest);
@@ -30,20 +33,20 @@ export function getSentRecord({ sent }: Delivery): StoredRecord | undefined {
   return message.kind === 'replicate' || message.kind === 'accept' ? message.record : undefined;
 }
 
-/** The nodes that acknowledged the write to the coordinator before it decided. */
+/** Returns the nodes whose acknowledgment of a write reached the coordinator before it decided the result. */
 export function findAcknowledgers(operation: OperationTrace): readonly NodeId[] {
   const { requested, replicaReplies, decided, replicaResults } = operation;
-  const deadline = decided?.eventIndex ?? Number.POSITIVE_INFINITY;
+  const decisionIndex = decided?.eventIndex ?? Number.POSITIVE_INFINITY;
   const coordinator = requested.event.node;
   const acknowledgers = replicaReplies.flatMap(({ sent, fate }) =>
-    fate.kind === 'received' && fate.eventIndex < deadline && isAcknowledgement(sent.event.message)
+    fate.kind === 'received' && fate.eventIndex < decisionIndex && isAcknowledgement(sent.event.message)
       ? [sent.event.node]
       : [],
   );
   const isAcknowledgedLocally = replicaResults.some(
     (result) =>
       result.node === coordinator &&
-      result.eventIndex < deadline &&
+      result.eventIndex < decisionIndex &&
       result.note.success &&
       isStoreResult(operation, result),
   );
@@ -55,7 +58,7 @@ function isAcknowledgement(message: AnyMessage): boolean {
   return message.kind === 'accepted' && message.higher === undefined;
 }
 
-/** The value that an operation writes, for use in a sentence. */
+/** Formats the value that an operation writes, or `the deletion` for a delete. */
 export function formatWrittenValue({ requested }: OperationTrace): string {
   const { operation } = requested.event;
   return 'value' in operation && operation.value !== null ? valueName(operation.value) : 'the deletion';

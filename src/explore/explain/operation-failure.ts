@@ -1,3 +1,4 @@
+import { addToList } from '../../check/collections.ts';
 import type { FaultInterval } from '../../check/trace/fault-timeline.ts';
 import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
@@ -8,17 +9,20 @@ import type { RareEvent } from '../../trace/event.ts';
 import { keyName, nodeName } from '../../trace/format/name.ts';
 import { formatNodes } from './line.ts';
 
-/** An operation without a definite result, and the reason. */
+/** A client operation that failed or timed out, with the faults that explain it. */
 export interface OperationFailure {
   readonly request: RequestId;
   readonly key: Key;
-  /** `A read of k failed at tick 225`. */
+  /** The symptom, such as `A read of k failed at tick 225`. */
   readonly what: string;
-  /** `two of its three replicas, n2 and n3, had just crashed`; '' if no fault explains it. */
+  /**
+   * The cause, such as `two of its three replicas, n2 and n3, had just crashed`. Empty if no fault explains
+   * it.
+   */
   readonly why: string;
   /** The crashes and pauses that caused the failure. */
   readonly faults: readonly RareEvent[];
-  /** The link faults that caused the failure, by their fault numbers. */
+  /** The IDs of the link faults that caused the failure. */
   readonly linkFaults: readonly number[];
   /** The nodes that could not reply. */
   readonly nodes: readonly NodeId[];
@@ -27,35 +31,39 @@ export interface OperationFailure {
   readonly tick: number;
 }
 
-/** A fault that is at most this old has "just" happened. Unit: ticks. */
+/** A fault that began at most this many ticks ago is described as having "just" happened. */
 const RECENT_TICKS = 20;
-const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
+const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 
-/** Explains the operations that no quorum of replicas answered, in the order of their requests. */
-export function explainOperationFailures(trace: TraceIndex, hosts: number): readonly OperationFailure[] {
+/**
+ * Finds the operations that were unavailable, timed out or have an unknown result, and explains each, in
+ * request order.
+ */
+export function explainOperationFailures(trace: TraceIndex, hostCount: number): readonly OperationFailure[] {
   const timeline = new FaultTimeline(trace);
   return [...trace.requests.values()].flatMap(
-    (requested) => explainFailure(requested, timeline, hosts) ?? [],
+    (requestEvents) => explainFailure(requestEvents, timeline, hostCount) ?? [],
   );
 }
 
 function explainFailure(
-  requested: RequestEvents,
+  requestEvents: RequestEvents,
   timeline: FaultTimeline,
-  hosts: number,
+  hostCount: number,
 ): OperationFailure | undefined {
-  const [request] = requested.requested;
-  const end = describeEnd(requested);
+  const [request] = requestEvents.requested;
+  const end = describeEnd(requestEvents);
   if (request === undefined || end === undefined) return undefined;
+  const { id, replied, gaveUp, decided } = requestEvents;
   const { tick, node, operation } = request.event;
-  const until = (requested.replied[0] ?? requested.gaveUp[0])?.event.tick ?? Number.POSITIVE_INFINITY;
-  const replicas = requested.decided[0]?.note.replicas ?? [];
-  const isOver = requested.replied.length + requested.gaveUp.length > 0;
-  const unavailable = findUnavailable([node, ...replicas], { node, from: tick, until }, timeline, hosts);
+  const until = (replied[0] ?? gaveUp[0])?.event.tick ?? Number.POSITIVE_INFINITY;
+  const replicas = decided[0]?.note.replicas ?? [];
+  const isOver = replied.length + gaveUp.length > 0;
+  const unavailable = findUnavailable([node, ...replicas], { node, from: tick, until }, timeline, hostCount);
   // The run may simply have ended before the reply.
   if (!isOver && unavailable.size === 0) return undefined;
   return {
-    request: requested.id,
+    request: id,
     key: operation.key,
     what: `${operation.kind === 'update' ? 'An' : 'A'} ${operation.kind} of ${keyName(operation.key)} ${end} at tick ${tick}`,
     why: unavailable.has(node)
@@ -69,58 +77,58 @@ function explainFailure(
   };
 }
 
-/** Describes how an operation failed. Undefined if it has a definite result, such as the refusal of a condition. */
+/**
+ * Describes how an operation failed. Returns undefined if it succeeded or was rejected, such as a failed
+ * compare-and-set.
+ */
 function describeEnd({ replied, gaveUp }: RequestEvents): string | undefined {
   const outcome = replied[0]?.event.outcome;
-  if (
-    outcome === undefined ||
-    (gaveUp[0]?.position ?? Number.POSITIVE_INFINITY) < (replied[0]?.position ?? 0)
-  )
-    return 'got no reply';
+  const gaveUpFirst = (gaveUp[0]?.position ?? Number.POSITIVE_INFINITY) < (replied[0]?.position ?? 0);
+  if (outcome === undefined || gaveUpFirst) return 'got no reply';
   if (outcome.kind === 'unknown') return 'ended without a known result';
   return outcome.kind === 'failed' && outcome.reason === 'unavailable' ? 'failed' : undefined;
 }
 
 /** Why a node could not take part in an operation. */
 interface Unavailability {
-  /** Completes a sentence that begins with the node. */
+  /** The rest of a sentence whose subject is the node, such as `had just crashed`. */
   readonly reason: string;
   readonly cause?: RareEvent | undefined;
   readonly linkFault?: number;
 }
 
-/** An operation at its coordinator. */
+/** An operation's coordinator, and the ticks during which the operation was pending. */
 interface Attempt {
   readonly node: NodeId;
   readonly from: number;
   readonly until: number;
 }
 
-/** The nodes that could not take part in an operation, with the reason. */
+/** Returns those of `nodes` that were down, paused or partitioned from the coordinator during the attempt. */
 function findUnavailable(
   nodes: readonly NodeId[],
   attempt: Attempt,
   timeline: FaultTimeline,
-  hosts: number,
+  hostCount: number,
 ): ReadonlyMap<NodeId, Unavailability> {
   const unavailable = new Map<NodeId, Unavailability>();
-  const cuts = timeline
+  const partitions = timeline
     .findLinkFaults(attempt.from, attempt.until)
     .filter(({ groups = [] }) => groups.length > 1);
   const groupOf = (groups: readonly (readonly number[])[], node: NodeId) =>
-    groups.findIndex((group) => group.includes(hostNumber(node, hosts)));
+    groups.findIndex((group) => group.includes(hostNumber(node, hostCount)));
   for (const node of nodes) {
     const fault = timeline.findFault(node, attempt.from, attempt.until, ['down', 'paused']);
-    const cut = cuts.find(({ groups = [] }) => {
-      const [attemptGroup, nodeGroup] = [groupOf(groups, attempt.node), groupOf(groups, node)];
-      return attemptGroup >= 0 && nodeGroup >= 0 && attemptGroup !== nodeGroup;
+    const partition = partitions.find(({ groups = [] }) => {
+      const [coordinatorGroup, nodeGroup] = [groupOf(groups, attempt.node), groupOf(groups, node)];
+      return coordinatorGroup >= 0 && nodeGroup >= 0 && coordinatorGroup !== nodeGroup;
     });
     if (fault !== undefined)
       unavailable.set(node, { reason: describeNodeFault(fault, attempt), cause: fault.cause });
-    else if (cut !== undefined)
+    else if (partition !== undefined)
       unavailable.set(node, {
         reason: `could not be reached from ${nodeName(attempt.node)}`,
-        linkFault: cut.fault,
+        linkFault: partition.fault,
       });
   }
   return unavailable;
@@ -133,7 +141,7 @@ function describeNodeFault({ kind, from, cause }: FaultInterval, attempt: Attemp
   return attempt.from - from <= RECENT_TICKS ? `had just ${verb}` : `had ${verb} at tick ${from}`;
 }
 
-/** Replicas that were silent for the same reason share a clause. */
+/** Describes the unavailable replicas, with one clause for each distinct reason. */
 function describeReplicas(
   replicas: readonly NodeId[],
   unavailable: ReadonlyMap<NodeId, Unavailability>,
@@ -141,18 +149,15 @@ function describeReplicas(
   const nodesByReason = new Map<string, NodeId[]>();
   for (const replica of replicas) {
     const reason = unavailable.get(replica)?.reason;
-    if (reason !== undefined) nodesByReason.set(reason, [...(nodesByReason.get(reason) ?? []), replica]);
+    if (reason !== undefined) addToList(nodesByReason, reason, replica);
   }
   const [firstReason, ...otherReasons] = nodesByReason;
   if (firstReason === undefined) return '';
-  const total = NUMBERS[replicas.length] ?? `${replicas.length}`;
+  const total = NUMBER_WORDS[replicas.length] ?? `${replicas.length}`;
   if (otherReasons.length > 0)
     return `of its ${total} replicas, ${list([...nodesByReason].map(([reason, nodes]) => `${formatNodes(nodes)} ${reason}`))}`;
   const [reason, nodes] = firstReason;
-  const affected =
-    nodes.length === replicas.length ? `all ${total}` : (NUMBERS[nodes.length] ?? `${nodes.length}`);
-  return `${affected} of its ${total} replicas, ${formatNodes(nodes)}, ${reason}`.replace(
-    `all ${total} of its ${total}`,
-    `all ${total}`,
-  );
+  const affectedCount = NUMBER_WORDS[nodes.length] ?? `${nodes.length}`;
+  const quantifier = nodes.length === replicas.length ? 'all' : `${affectedCount} of its`;
+  return `${quantifier} ${total} replicas, ${formatNodes(nodes)}, ${reason}`;
 }

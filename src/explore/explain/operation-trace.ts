@@ -8,14 +8,14 @@ import type { CausalGraph } from './causal-graph.ts';
 type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { readonly kind: Kind }>;
 type NoteOf<Kind extends Note['kind']> = Extract<Note, { readonly kind: Kind }>;
 
-/** An event and its index among all events of the run. */
+/** An event with its index in the trace. */
 export interface NumberedEvent<Event> {
   readonly eventIndex: number;
   readonly tick: number;
   readonly event: Event;
 }
 
-/** The first delivery or drop of a packet. Later duplicates are ignored. */
+/** What happened to a packet. `under-way` means that it was still in flight when the run ended. */
 export type Fate =
   | { readonly kind: 'received'; readonly eventIndex: number; readonly tick: number }
   | {
@@ -32,6 +32,7 @@ export interface Delivery {
   readonly fate: Fate;
 }
 
+/** How one replica handled its part of an operation. */
 export interface ReplicaResult {
   readonly eventIndex: number;
   readonly tick: number;
@@ -39,36 +40,43 @@ export interface ReplicaResult {
   readonly note: NoteOf<'operation-judged'>;
 }
 
-/** Everything about one client operation that a slice contains. */
+/**
+ * The events and packets of one client operation, grouped by role. The `format-*` modules turn it into text.
+ */
 export interface OperationTrace {
   readonly id: RequestId;
   readonly requested: NumberedEvent<EventOf<'requested'>>;
-  /** Packets from the coordinator to the replicas. A write that was retried was sent more than once. */
+  /** Packets from the coordinator to the replicas, including retries. */
   readonly replicaRequests: readonly Delivery[];
   /** Packets from the replicas to the coordinator. */
   readonly replicaReplies: readonly Delivery[];
-  /** Packets of a read repair, and their acknowledgements. */
+  /** Read repair packets from the coordinator to outdated replicas. */
   readonly repairs: readonly Delivery[];
   readonly replicaResults: readonly ReplicaResult[];
+  /** The coordinator's decision on the result. */
   readonly decided: NumberedEvent<NoteOf<'operation-decided'>> | undefined;
   readonly replied: NumberedEvent<EventOf<'replied'>> | undefined;
+  /** The client's timeout. */
   readonly gaveUp: NumberedEvent<EventOf<'gave-up'>> | undefined;
 }
 
 /** Finds the delivery or drop of a packet. If it was duplicated, the first delivery wins. */
 export function findDelivery(graph: CausalGraph, eventIndex: number, event: EventOf<'sent'>): Delivery {
   const sent = { eventIndex, tick: event.tick, event };
-  const ends = graph.findEnds(eventIndex);
-  const arrived = ends.find((end) => graph.events[end]?.kind === 'received');
-  const end = arrived ?? ends[0];
-  const fate = end === undefined ? undefined : graph.events[end];
-  if (end === undefined || fate === undefined) return { sent, fate: { kind: 'under-way' } };
-  if (fate.kind === 'dropped')
-    return { sent, fate: { kind: 'dropped', eventIndex: end, tick: fate.tick, reason: fate.reason } };
-  return { sent, fate: { kind: 'received', eventIndex: end, tick: fate.tick } };
+  const endIndexes = graph.findEnds(eventIndex);
+  const receiveIndex = endIndexes.find((index) => graph.events[index]?.kind === 'received');
+  const endIndex = receiveIndex ?? endIndexes[0];
+  const end = endIndex === undefined ? undefined : graph.events[endIndex];
+  if (endIndex === undefined || end === undefined) return { sent, fate: { kind: 'under-way' } };
+  if (end.kind === 'dropped')
+    return { sent, fate: { kind: 'dropped', eventIndex: endIndex, tick: end.tick, reason: end.reason } };
+  return { sent, fate: { kind: 'received', eventIndex: endIndex, tick: end.tick } };
 }
 
-/** The operations of a slice, in the order of their requests. */
+/**
+ * Groups events by client operation. Operations whose request is not among the events are dropped.
+ * @param slice the indexes of the events, ascending
+ */
 export function collectOperations(graph: CausalGraph, slice: readonly number[]): readonly OperationTrace[] {
   const drafts = new Map<RequestId, OperationDraft>();
   for (const eventIndex of slice) {
@@ -80,6 +88,7 @@ export function collectOperations(graph: CausalGraph, slice: readonly number[]):
   );
 }
 
+/** A mutable `OperationTrace` that is still being collected. */
 interface OperationDraft {
   readonly id: RequestId;
   requested: NumberedEvent<EventOf<'requested'>> | undefined;
@@ -131,6 +140,7 @@ function addEvent(
   }
 }
 
+/** Returns the request that a message belongs to, and the `OperationTrace` list that it goes into. */
 function classifyMessage(
   message: SingleMessage,
 ):
@@ -159,9 +169,9 @@ function classifyMessage(
 }
 
 function findOrAddDraft(drafts: Map<RequestId, OperationDraft>, id: RequestId): OperationDraft {
-  const knownDraft = drafts.get(id);
-  if (knownDraft !== undefined) return knownDraft;
-  const created: OperationDraft = {
+  const existingDraft = drafts.get(id);
+  if (existingDraft !== undefined) return existingDraft;
+  const draft: OperationDraft = {
     id,
     requested: undefined,
     replicaRequests: [],
@@ -172,6 +182,6 @@ function findOrAddDraft(drafts: Map<RequestId, OperationDraft>, id: RequestId): 
     replied: undefined,
     gaveUp: undefined,
   };
-  drafts.set(id, created);
-  return created;
+  drafts.set(id, draft);
+  return draft;
 }

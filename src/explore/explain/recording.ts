@@ -7,13 +7,13 @@ import type { JudgedRow, JudgedRun } from '../judge.ts';
 import { Judge } from '../judge.ts';
 import { RunGrader } from '../run-grader.ts';
 
-/** A run with all its events. */
+/** A finished run with its full trace and its verdicts: the input for explaining a failure. */
 export interface Recording {
   readonly scenario: Scenario;
-  /** In order: the number of an event is its position here. */
+  /** All events in order. Other modules refer to an event by its index in this array. */
   readonly events: readonly TraceEvent[];
   readonly judged: JudgedRun;
-  /** Points of a graded run, such as the classic testcases. */
+  /** The points, if the scenario is graded (as classic testcases are). */
   readonly points: PointsTable | undefined;
   readonly digest: string;
 }
@@ -24,13 +24,16 @@ export interface JudgedRecording extends Omit<Recording, 'events'> {
   readonly unreachedGoals: readonly string[];
 }
 
-/** Runs and checks a scenario, and keeps all events. Witnesses contain the same event objects. */
+/** Simulates and checks a scenario, keeping all events. The verdicts refer to the same event objects. */
 export function recordRun(scenario: Scenario): Recording {
   const events: TraceEvent[] = [];
   return { events, ...runAndJudge(scenario, (event) => void events.push(event)) };
 }
 
-/** Runs a scenario and checks its expectations, and its points if it is graded. */
+/**
+ * Simulates a scenario, runs its checkers, and grades it if applicable. Events are passed to `onEvent` but
+ * not kept.
+ */
 export function runAndJudge(scenario: Scenario, onEvent?: (event: TraceEvent) => void): JudgedRecording {
   const judge = new Judge(scenario);
   const grader = scenario.grading === undefined ? undefined : new RunGrader(scenario.grading);
@@ -53,7 +56,9 @@ export function runAndJudge(scenario: Scenario, onEvent?: (event: TraceEvent) =>
   };
 }
 
-/** The violation to explain: the first unexpected one, or else the first expected one. */
+/**
+ * Picks the violation to explain: the first unexpected one if there is any, otherwise the first expected one.
+ */
 export function chooseRowToExplain({ rows }: JudgedRun): JudgedRow | undefined {
   const rowsWithWitness = rows.filter(({ witness }) => witness !== undefined);
   return rowsWithWitness.find(({ met }) => !met) ?? rowsWithWitness[0];

@@ -4,20 +4,23 @@ import { compareVersion } from '../../core/version.ts';
 import type { AnyMessage } from '../../trace/custom-protocol.ts';
 import type { OperationTrace, ReplicaResult } from './operation-trace.ts';
 
-/** A request of a coordinator to a replica: to return its record, to promise a ballot, or to store a record. */
+/**
+ * A coordinator's request to a replica, normalized across message types: read a record, promise a Paxos
+ * ballot, or store a record.
+ */
 export type ReplicaRequest =
   | { readonly kind: 'read' }
   | { readonly kind: 'prepare'; readonly ballot: Version }
   | {
       readonly kind: 'store';
       readonly record: StoredRecord;
-      /** Phase 2 of an atomic register, with the version of the record as the ballot. */
+      /** Whether this is a Paxos accept (phase 2). The record's version is the ballot. */
       readonly underBallot: boolean;
-      /** Whether a replica with a newer record also acknowledges. */
+      /** Whether a replica that already has a newer record acknowledges too. */
       readonly acceptsNewer: boolean;
     };
 
-/** `undefined` for messages that are not coordinator requests. */
+/** Converts a message to a `ReplicaRequest`. Returns undefined for other kinds of messages. */
 export function parseReplicaRequest(message: AnyMessage): ReplicaRequest | undefined {
   switch (message.kind) {
     case 'fetch':
@@ -39,33 +42,38 @@ export function parseReplicaRequest(message: AnyMessage): ReplicaRequest | undef
 }
 
 /**
- * The request to which the decision of a replica belongs: the one that its answer names, or else the newest
- * request of that type. Requests of a coordinator to itself are not in the trace, but equal those to the other
- * replicas. `undefined` if nothing was sent.
+ * Returns the request that a replica was handling when it produced `result`: the prepare that its reply
+ * names, or else the latest matching request before the result. Returns undefined if there is none.
+ *
+ * The coordinator sends no packet to itself, so for its own result, the requests to the other replicas stand
+ * in.
  */
 export function findReplicaRequest(
   { requested, replicaRequests, replicaReplies }: OperationTrace,
-  judged: ReplicaResult,
+  result: ReplicaResult,
 ): ReplicaRequest | undefined {
-  const { eventIndex, node, note } = judged;
+  const { eventIndex, node, note } = result;
   const isCoordinator = node === requested.event.node;
   const earlierRequests = replicaRequests.flatMap(({ sent }) => {
     const replicaRequest =
       isCoordinator || sent.event.to === node ? parseReplicaRequest(sent.event.message) : undefined;
     return sent.eventIndex < eventIndex && replicaRequest !== undefined ? [replicaRequest] : [];
   });
-  const answer = replicaReplies.find(({ sent }) => sent.event.node === node && sent.eventIndex > eventIndex)
+  const reply = replicaReplies.find(({ sent }) => sent.event.node === node && sent.eventIndex > eventIndex)
     ?.sent.event.message;
-  if (answer?.kind === 'promised') return { kind: 'prepare', ballot: answer.ballot };
-  const isStoreAnswer = answer?.kind === 'accepted' || answer?.kind === 'replicated';
-  const belongs = (replicaRequest: ReplicaRequest): boolean =>
+  if (reply?.kind === 'promised') return { kind: 'prepare', ballot: reply.ballot };
+  const isStoreReply = reply?.kind === 'accepted' || reply?.kind === 'replicated';
+  const matchesResult = (replicaRequest: ReplicaRequest): boolean =>
     replicaRequest.kind === 'store'
       ? note.version !== undefined && compareVersion(replicaRequest.record.version, note.version) === 0
-      : note.verb === 'read' && !isStoreAnswer;
-  return earlierRequests.findLast(belongs);
+      : note.verb === 'read' && !isStoreReply;
+  return earlierRequests.findLast(matchesResult);
 }
 
-/** Whether this is the decision to store or to reject the written record, and not an earlier step. */
-export function isStoreResult(operation: OperationTrace, judged: ReplicaResult): boolean {
-  return judged.note.verb !== 'read' || findReplicaRequest(operation, judged)?.kind === 'store';
+/**
+ * Whether the result is from storing or rejecting the written record, rather than from a preceding read or
+ * prepare.
+ */
+export function isStoreResult(operation: OperationTrace, result: ReplicaResult): boolean {
+  return result.note.verb !== 'read' || findReplicaRequest(operation, result)?.kind === 'store';
 }

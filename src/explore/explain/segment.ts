@@ -2,11 +2,14 @@ import { tryParseJson } from '../../lib/json.ts';
 
 /** Maximum length of a formatted segment. */
 const MAX_LENGTH = 120;
+/** Matches a 1xx status such as `100 Continue`, which does not complete a request. 101 (an upgrade) does. */
+const INTERIM_STATUS = /^1(?!01)\d\d/;
 
 /**
- * Formats a segment of a simulated TCP connection by what it carries: the first line of HTTP, the words of a Redis
- * command, or its size.
- * @returns undefined for a message that is not a segment
+ * Summarizes a segment of a simulated TCP connection between services: a control action, the HTTP start line,
+ * a Redis command, the first line of text, or the payload size.
+ * @param text the JSON text of a message
+ * @returns undefined if the message is not a TCP segment
  */
 export function formatSegment(text: string): string | undefined {
   const { kind, port, data } = parseSegment(text);
@@ -17,26 +20,27 @@ export function formatSegment(text: string): string | undefined {
   return typeof data === 'string' ? shorten(formatData(data)) : undefined;
 }
 
-/** A segment with which an HTTP request or response begins. */
+/** A TCP segment that starts an HTTP request or response. */
 export interface HttpSegment {
   readonly kind: 'request' | 'response';
-  /** `POST /buy`, or `200 OK`. */
+  /** The start line without the HTTP version, such as `POST /buy` or `200 OK`. */
   readonly line: string;
   readonly connection: string;
-  /** A key shared by a segment and its retransmissions. */
+  /** The sequence number, which a segment shares with its retransmissions. */
   readonly sequence: string;
 }
 
-/** @returns undefined for any other message */
+/**
+ * Parses the JSON text of a message. Returns undefined unless it starts an HTTP request or a final response.
+ */
 export function parseHttpSegment(text: string): HttpSegment | undefined {
   const { id, seq, data } = parseSegment(text);
   const start = typeof data === 'string' ? parseHttpStart(data) : undefined;
-  // An interim response, such as `100 Continue`, does not complete a request.
-  if (start === undefined || /^1(?!01)\d\d/.test(start.line)) return undefined;
+  if (start === undefined || INTERIM_STATUS.test(start.line)) return undefined;
   return { kind: start.kind, line: shorten(start.line), connection: `${id}`, sequence: `${seq}` };
 }
 
-/** @returns its fields; none for a message that is not a segment */
+/** Returns the fields of a segment, or an empty object if the message is not a segment. */
 function parseSegment(text: string): Readonly<Record<string, unknown>> {
   const segment = tryParseJson(text);
   return typeof segment === 'object' && segment !== null && ('seq' in segment || 'ack' in segment)
@@ -59,9 +63,11 @@ function formatData(data: string): string {
   // A Redis command is an array of length-prefixed strings: `*1\r\n$4\r\nPING`.
   if (/^\*\d+$/.test(firstLine))
     return [...data.matchAll(/\$\d+\r\n([^\r]*)/g)].map(([, word]) => word).join(' ');
-  return /^[\x20-\x7e]+$/.test(firstLine) ? firstLine : `${data.length} bytes`;
+  const isPrintable = /^[\x20-\x7e]+$/.test(firstLine);
+  return isPrintable ? firstLine : `${data.length} bytes`;
 }
 
+/** Replaces control characters with spaces, and truncates to `MAX_LENGTH`. */
 function shorten(text: string): string {
   const line = text.replaceAll(/[^\x20-\uffff]+/g, ' ');
   return line.length > MAX_LENGTH ? `${line.slice(0, MAX_LENGTH)}…` : line;

@@ -4,42 +4,46 @@ import type { Focus } from './focus.ts';
 import { isAbout } from './focus.ts';
 
 /**
- * Selects the events of an explanation: those that happened before the targets and are about the focus, and the deliveries
- * and drops of all packets that they sent. Later ones are included, since packets that were late or lost matter, too.
- * @returns the indexes of the events, ascending
+ * Computes the slice of a trace: the events that are relevant to explaining a failure.
+ *
+ * These are the events that causally precede a target and match the focus. The delivery or drop of each
+ * selected packet is included even if it comes later, since a late or lost packet is often the cause.
+ * @param targets the indexes of the events to explain
+ * @returns event indexes in ascending order
  */
 export function selectSlice(graph: CausalGraph, targets: readonly number[], focus: Focus): readonly number[] {
-  const past = graph.findPast(targets);
-  const selected = new Set<number>();
+  const causalPast = graph.findPast(targets);
+  const selectedIndexes = new Set<number>();
   for (const [eventIndex, event] of graph.events.entries()) {
-    if (past[eventIndex] !== 1 && !isHostOrLinkChangeBefore(event, targets, eventIndex)) continue;
+    if (causalPast[eventIndex] !== 1 && !isHostOrLinkChangeBefore(event, targets, eventIndex)) continue;
     if (!isAbout(event, focus)) continue;
-    selected.add(eventIndex);
-    if (event.kind === 'sent') for (const end of graph.findEnds(eventIndex)) selected.add(end);
+    selectedIndexes.add(eventIndex);
+    if (event.kind === 'sent') for (const end of graph.findEnds(eventIndex)) selectedIndexes.add(end);
   }
-  return [...selected].sort((a, b) => a - b);
+  return [...selectedIndexes].sort((a, b) => a - b);
 }
 
 /**
- * The positions of a witness's events among all events. If the witness contains a survey with only some of its
- * records, the complete survey is found.
+ * Returns the trace indexes of the events that prove a failure. Checkers may cite a trimmed copy of a survey
+ * (a dump of a node's final state), so surveys are also looked up by node.
  */
 export function findEventNumbers(graph: CausalGraph, witnessEvents: readonly RareEvent[]): readonly number[] {
-  const exact = new Map<TraceEvent, number>();
-  const surveys = new Map<number, number>();
+  const indexByEvent = new Map<TraceEvent, number>();
+  const surveyIndexByNode = new Map<number, number>();
   for (const [eventIndex, event] of graph.events.entries()) {
-    exact.set(event, eventIndex);
-    if (event.kind === 'surveyed') surveys.set(event.node, eventIndex);
+    indexByEvent.set(event, eventIndex);
+    if (event.kind === 'surveyed') surveyIndexByNode.set(event.node, eventIndex);
   }
   return witnessEvents.flatMap((event) => {
-    const eventIndex = exact.get(event) ?? (event.kind === 'surveyed' ? surveys.get(event.node) : undefined);
+    const eventIndex =
+      indexByEvent.get(event) ?? (event.kind === 'surveyed' ? surveyIndexByNode.get(event.node) : undefined);
     return eventIndex === undefined ? [] : [eventIndex];
   });
 }
 
 /**
- * Link faults, and faults of hosts that never restart, cause no event of a node. They are included by their
- * time.
+ * Whether the event is a host or link fault that comes before a target. These are selected by time, since
+ * link faults and crashes without a restart have no causal successor.
  */
 function isHostOrLinkChangeBefore(
   event: TraceEvent,

@@ -30,27 +30,34 @@ import { findServedRequests, formatServedRequests } from './served-requests.ts';
 import { findEventNumbers, selectSlice } from './slice.ts';
 import { WriterIndex } from './writer-index.ts';
 
-/** The explanation of one failure, and the part of the run that it covers. */
+/** A step-by-step explanation of one failure, as shown by `explain`, the HTML report and the dashboard. */
 export interface Story {
   readonly checker: string;
   /** What the checker requires. */
   readonly meaning: string;
   /** Whether the testcase expects the violation. */
   readonly isExpected: boolean;
-  /** The reason in one sentence. */
+  /** The violation in one sentence. */
   readonly why: string;
   /** The settings and faults that mattered. */
   readonly conditions: readonly string[];
-  /** The events in order. */
+  /** The steps, in trace order. */
   readonly lines: readonly StoryLine[];
-  /** The ticks of the first and the last event of the witness. */
+  /** The tick range that the story covers. */
   readonly from: number;
   readonly to: number;
   /** The indexes of the events that the story is based on. */
   readonly slice: readonly number[];
 }
 
-/** Explains why a checker failed. The row must have a witness. */
+/**
+ * Explains why a checker failed.
+ *
+ * Starting from the witness (the events that prove the violation), this determines which keys, nodes and
+ * requests are involved (the focus), selects the causally preceding events about them (the slice), and
+ * describes those.
+ * @param row the result of the failed checker
+ */
 export function explainFailure(recording: Recording, row: JudgedRow, witness: TraceWitness): Story {
   const { events, scenario } = recording;
   const graph = new CausalGraph(events);
@@ -58,7 +65,7 @@ export function explainFailure(recording: Recording, row: JudgedRow, witness: Tr
   const ticks = witnessIndexes.map((eventIndex) => events[eventIndex]?.tick ?? 0);
   const from = witness.events.some(isDecision) ? 0 : Math.min(...ticks);
   const focus = createFocus(witness);
-  // Copies are examined at the end of the run, even if the witness names earlier events only.
+  // A story about stored copies runs to the end, where the nodes' final state is recorded.
   const to = focus.includesCopies ? (events[events.length - 1]?.tick ?? 0) : Math.max(...ticks);
   const storyPart = focus.includesMembership
     ? formatMembership(graph, witness, witnessIndexes, focus)
@@ -90,6 +97,7 @@ export function explainFailure(recording: Recording, row: JudgedRow, witness: Tr
   };
 }
 
+/** The main part of a story, which is about either membership or client operations. */
 interface StoryPart {
   readonly drafts: readonly LineDraft[];
   readonly slice: readonly number[];
@@ -121,7 +129,7 @@ function formatOperations(
 ): StoryPart {
   const { events } = graph;
   const mainRequests = focus.requests;
-  const surveys = focus.includesCopies ? findSurveys(events) : [];
+  const surveyIndexes = focus.includesCopies ? findSurveyIndexes(events) : [];
   const backgroundWrites = findBackgroundWrites(events, focus, {
     first: Math.min(...witnessIndexes),
     last: Math.max(...witnessIndexes),
@@ -130,7 +138,7 @@ function formatOperations(
   const nodes = new Set([...focus.nodes, ...findInvolvedNodes(events, mainRequests)]);
   const hosts = new Set([...nodes, ...findProtocolNodes(events, focus.keys)]);
   const extendedFocus: Focus = { ...focus, requests, nodes, hosts };
-  const slice = selectSlice(graph, [...witnessIndexes, ...surveys], extendedFocus);
+  const slice = selectSlice(graph, [...witnessIndexes, ...surveyIndexes], extendedFocus);
   const operations = collectOperations(graph, slice);
   const isMain = ({ id }: OperationTrace) => mainRequests.has(id);
   const writes = operations.filter((operation) => operation.requested.event.operation.kind !== 'read');
@@ -144,17 +152,17 @@ function formatOperations(
     return formatRead(operation, writesOfKey);
   });
   const mainOperations = operations.filter(isMain);
-  const members = formatReplicaChanges(events, mainOperations);
-  const copies = focus.includesCopies ? formatCopies(graph, slice, extendedFocus) : [];
+  const replicaChanges = formatReplicaChanges(events, mainOperations);
+  const copyLines = focus.includesCopies ? formatCopies(graph, slice, extendedFocus) : [];
   const levels = new Set(
     mainOperations.map(({ requested }) => requested.event.operation.level ?? settings.level),
   );
-  return { drafts: [...drafts, ...members, ...copies], slice, levels, nodes: extendedFocus.nodes };
+  return { drafts: [...drafts, ...replicaChanges, ...copyLines], slice, levels, nodes: extendedFocus.nodes };
 }
 
 /**
- * Finds earlier writes that explain the witness: those whose values its reads returned, and those that were
- * found at the end.
+ * Finds the writes that provide context: those whose values the focused reads saw, and those whose records
+ * the nodes still hold at the end. `first` and `last` are the indexes of the witness's first and last event.
  */
 function findBackgroundWrites(
   events: readonly TraceEvent[],
@@ -179,7 +187,7 @@ function findBackgroundWrites(
   return backgroundWrites;
 }
 
-/** The coordinators of some operations and all nodes that they asked. */
+/** Returns the coordinators of the requests, and all nodes that exchanged messages for them. */
 function findInvolvedNodes(
   events: readonly TraceEvent[],
   requests: ReadonlySet<RequestId>,
@@ -193,7 +201,7 @@ function findInvolvedNodes(
   });
 }
 
-/** Nodes of a custom protocol that received messages about some keys. */
+/** Returns the custom protocol nodes that were sent a message mentioning one of the keys. */
 function findProtocolNodes(events: readonly TraceEvent[], keys: ReadonlySet<Key>): readonly NodeId[] {
   return events.flatMap((event): readonly NodeId[] => {
     if (event.kind !== 'sent' || event.message.kind !== 'guest') return [];
@@ -201,6 +209,7 @@ function findProtocolNodes(events: readonly TraceEvent[], keys: ReadonlySet<Key>
   });
 }
 
-function findSurveys(events: readonly TraceEvent[]): readonly number[] {
+/** Returns the indexes of the surveys, the events that record each node's final state. */
+function findSurveyIndexes(events: readonly TraceEvent[]): readonly number[] {
   return [...events.entries()].flatMap(([eventIndex, { kind }]) => (kind === 'surveyed' ? [eventIndex] : []));
 }

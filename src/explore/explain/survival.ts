@@ -4,7 +4,11 @@ import { count, list } from '../../lib/words.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { findSignal } from './signal-note.ts';
 
-/** Summarizes in one sentence which faults a run without a failure survived. @param hostEvents include its signals, which the index leaves out */
+/**
+ * Summarizes a run without failures in one sentence: how many operations were answered, and which faults it
+ * survived.
+ * @param hostEvents used to count signals, which `trace` does not index
+ */
 export function describeSurvival(
   trace: TraceIndex,
   hostEvents: readonly { readonly event: RareEvent }[],
@@ -15,29 +19,30 @@ export function describeSurvival(
   );
   const countFaults = (kind: (typeof nodeFaults)[number]['kind']) =>
     nodeFaults.filter((fault) => fault.kind === kind).length;
-  const partitions = timeline.linkFaults.filter(({ groups }) => groups !== undefined).length;
+  const partitionCount = timeline.linkFaults.filter(({ groups }) => groups !== undefined).length;
   const faults = [
-    ...countSome(countFaults('down'), 'crash', 'crashes'),
-    ...countSome(hostEvents.filter(({ event }) => findSignal(event) !== undefined).length, 'signal'),
-    ...countSome(countFaults('paused'), 'pause'),
-    ...countSome(countFaults('slow'), 'slow node'),
-    ...countSome(countFaults('clock'), 'wrong clock'),
-    ...countSome(partitions, 'partition'),
-    ...countSome(timeline.linkFaults.length - partitions, 'network fault'),
+    ...formatNonzeroCount(countFaults('down'), 'crash', 'crashes'),
+    ...formatNonzeroCount(hostEvents.filter(({ event }) => findSignal(event) !== undefined).length, 'signal'),
+    ...formatNonzeroCount(countFaults('paused'), 'pause'),
+    ...formatNonzeroCount(countFaults('slow'), 'slow node'),
+    ...formatNonzeroCount(countFaults('clock'), 'wrong clock'),
+    ...formatNonzeroCount(partitionCount, 'partition'),
+    ...formatNonzeroCount(timeline.linkFaults.length - partitionCount, 'network fault'),
   ];
-  const answered =
+  const answeredCount =
     [...trace.requests.values()].filter(({ replied }) => replied.length > 0).length +
     [...trace.calls.values()].filter(({ returned }) => returned !== undefined).length;
-  const [operations] = countSome(answered, 'operation');
-  const survived =
+  const [operationsText] = formatNonzeroCount(answeredCount, 'operation');
+  const faultsClause =
     faults.length === 0
       ? 'no fault of a host or link got in its way'
       : `the group went through ${list(faults)}`;
-  return operations === undefined
-    ? `Nothing failed: ${survived}`
-    : `Nothing failed: clients got a reply to ${operations}, and ${survived}`;
+  return operationsText === undefined
+    ? `Nothing failed: ${faultsClause}`
+    : `Nothing failed: clients got a reply to ${operationsText}, and ${faultsClause}`;
 }
 
-function countSome(number: number, singular: string, plural?: string): readonly string[] {
-  return number === 0 ? [] : [count(number, singular, plural)];
+/** Returns `['3 crashes']`, or an empty array for zero, so that the result can be spread into a list. */
+function formatNonzeroCount(amount: number, singular: string, plural?: string): readonly string[] {
+  return amount === 0 ? [] : [count(amount, singular, plural)];
 }

@@ -1,9 +1,13 @@
+import { addToList } from '../../check/collections.ts';
 import type { Key, RequestId } from '../../core/ids.ts';
 import type { Version } from '../../core/version.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { versionName } from '../../trace/format/name.ts';
 
-/** Finds the operation that wrote a record: by version, or by value if the version is unknown. */
+/**
+ * Looks up the request that wrote a record, so that a failure explanation can say where a value came from.
+ * Lookup is by version, or by value if the version is unknown.
+ */
 export class WriterIndex {
   readonly #byVersion = new Map<string, RequestId>();
   readonly #byValue = new Map<string, { readonly request: RequestId; readonly eventIndex: number }[]>();
@@ -12,8 +16,9 @@ export class WriterIndex {
     for (const [eventIndex, event] of events.entries()) {
       if (event.kind === 'requested') {
         const { operation, request } = event;
-        if ('value' in operation) this.#add(`${operation.key} ${operation.value}`, request, eventIndex);
-        if (operation.kind === 'delete') this.#add(`${operation.key}`, request, eventIndex);
+        if ('value' in operation)
+          addToList(this.#byValue, `${operation.key} ${operation.value}`, { request, eventIndex });
+        if (operation.kind === 'delete') addToList(this.#byValue, operation.key, { request, eventIndex });
       } else if (event.kind === 'sent' && event.message.kind === 'replicate') {
         const { record, request } = event.message;
         this.#byVersion.set(`${versionName(record.version)} ${record.key}`, request);
@@ -25,14 +30,8 @@ export class WriterIndex {
     return this.#byVersion.get(`${versionName(version)} ${key}`);
   }
 
-  /** The last write of this value that was requested before an event. */
+  /** Returns the last write of this value that was requested before the event at `endIndex`. */
   findByValue(key: Key, value: string, endIndex: number): RequestId | undefined {
     return this.#byValue.get(`${key} ${value}`)?.findLast(({ eventIndex }) => eventIndex < endIndex)?.request;
-  }
-
-  #add(keyAndValue: string, request: RequestId, eventIndex: number): void {
-    const writers = this.#byValue.get(keyAndValue);
-    if (writers === undefined) this.#byValue.set(keyAndValue, [{ request, eventIndex }]);
-    else writers.push({ request, eventIndex });
   }
 }

@@ -8,43 +8,55 @@ import type { Change, Removal } from './change.ts';
 import { isRemoval } from './change.ts';
 
 /**
- * The number of the first added entry. It is higher than any entry number in a file, so the random choices of the
- * file's own entries do not change.
+ * The number of the first added fault. Random choices are keyed by these numbers, so it is higher than any
+ * number in a file, which leaves the choices of the existing faults unchanged.
  */
-const FIRST_NUMBER = 50_000_000;
-/** Distance between the numbers of two entries: one may expand into several acts. */
-const BLOCK = 1000;
+const FIRST_ADDED_NUMBER = 50_000_000;
+/**
+ * The gap between the numbers of added faults, since one fault can expand into several acts (scheduled
+ * steps).
+ */
+const NUMBER_STRIDE = 1000;
 
 /**
- * Adds faults to a scenario, and removes some. The changes are written to the text of a scenario file, which is then read
- * like any other, so that all checks apply. The protocol that was loaded is kept.
- * @throws ScenarioError at the first error in a change
+ * Applies the changes that a user made in the player, which add or remove faults. The result is serialized
+ * and parsed again like any scenario file, so that it gets the same validation. The loaded protocol is
+ * reused.
+ * @throws ScenarioError if a change is invalid
  */
 export function changeScenario(scenario: Scenario, changes: readonly Change[]): Scenario {
   if (changes.length === 0) return scenario;
-  const remaining = withoutActs(scenario, changes.filter(isRemoval));
-  const fields: { readonly faults?: readonly unknown[] } = formatFields(remaining, false);
+  const reducedScenario = withoutActs(scenario, changes.filter(isRemoval));
+  const fields: { readonly faults?: readonly unknown[] } = formatFields(reducedScenario, false);
   const names = listHostNames(scenario);
-  const added = changes
+  const addedFaults = changes
     .filter((change) => !isRemoval(change))
-    .map((change, index) => ({ number: FIRST_NUMBER + index * BLOCK, ...renameHosts(change, names) }));
-  const text = JSON.stringify({ ...fields, faults: [...(fields.faults ?? []), ...added] });
-  const changed = readScenarioFile(text, 'the changed scenario').build(scenario.seed);
-  return scenario.protocol === undefined ? changed : { ...changed, protocol: scenario.protocol };
+    .map((change, index) => ({
+      number: FIRST_ADDED_NUMBER + index * NUMBER_STRIDE,
+      ...renameHosts(change, names),
+    }));
+  const text = JSON.stringify({ ...fields, faults: [...(fields.faults ?? []), ...addedFaults] });
+  const changedScenario = readScenarioFile(text, 'the changed scenario').build(scenario.seed);
+  return scenario.protocol === undefined
+    ? changedScenario
+    : { ...changedScenario, protocol: scenario.protocol };
 }
 
-/** The scenario without the given acts, and without the acts that end them. */
+/** Returns the scenario without the removed acts, and without the acts that end those faults. */
 export function withoutActs(scenario: Scenario, removals: readonly Removal[]): Scenario {
-  const numbers = new Set(removals.flatMap(({ without }) => without));
-  if (numbers.size === 0) return scenario;
-  const removed = scenario.acts.filter(({ number }) => numbers.has(number));
+  const removedNumbers = new Set(removals.flatMap(({ without }) => without));
+  if (removedNumbers.size === 0) return scenario;
+  const removedActs = scenario.acts.filter(({ number }) => removedNumbers.has(number));
   const acts = scenario.acts.filter(
-    (act) => !removed.includes(act) && !removed.some((beginAct) => isOwnEnd(act, beginAct)),
+    (act) => !removedActs.includes(act) && !removedActs.some((beginAct) => isOwnEnd(act, beginAct)),
   );
   return { ...scenario, acts };
 }
 
-/** Whether one act is the end of another: the field `until` of an entry expands into the act with the next number. */
+/**
+ * Whether `endAct` ends the fault that `beginAct` starts. A fault's `until` field expands into the next act
+ * number.
+ */
 function isOwnEnd(endAct: Scenario['acts'][number], beginAct: Scenario['acts'][number]): boolean {
   return endAct.number === beginAct.number + 1 && endAct.at >= beginAct.at && isEndOf(endAct, beginAct);
 }

@@ -1,14 +1,17 @@
-/** A change of a scenario as plain JSON: an additional entry of `faults`, or a `Removal`. */
+/** A user's edit of a scenario in the player, as plain JSON: a new entry for `faults`, or a `Removal`. */
 export type Change = { readonly at: number } & Readonly<Record<string, unknown>>;
 
-/** Whether a value from a page is a change. It must not have a number, since `changeScenario` assigns the numbers. */
+/**
+ * Validates untrusted JSON as a `Change`. A `number` field is rejected, since `changeScenario` assigns it.
+ */
 export function isChange(value: unknown): value is Change {
   if (typeof value !== 'object' || value === null || !('at' in value)) return false;
   return Number.isSafeInteger(value.at) && !('number' in value);
 }
 
-/** Removes acts of the scenario, by their numbers. The first of them is at tick `at`. */
+/** A change that removes acts (scheduled faults or requests). `at` is the tick of the earliest one. */
 export interface Removal extends Change {
+  /** The numbers of the acts to remove. */
   readonly without: readonly number[];
 }
 

@@ -12,84 +12,88 @@ import type { PlayedRun } from './played-run.ts';
 import { convertRecording } from './played-run.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
-/** Maximum number of events to scan across all stories of a run, since each story scans the whole run. */
-const STORY_EVENTS = 4_000_000;
+/**
+ * Limits how many failures get a story (a step-by-step explanation), since each story scans the whole trace.
+ */
+const MAX_SCANNED_EVENTS = 4_000_000;
 
-/** What went wrong in a run, or which faults it survived. */
+/** The failures of a run with their explanations, or the faults that it survived. */
 export type DescribedFindings = Pick<RecordedRun, 'findings' | 'stories'>;
 
-interface Described extends DescribedFindings {
+interface RunDescription extends DescribedFindings {
   readonly run: PlayedRun;
-  readonly named: (text: string) => string;
+  readonly renameNodes: (text: string) => string;
 }
 
-/** Describes what went wrong in a run, with the names that users know its nodes by. Enough for a summary. */
+/** Describes only the failures of a run, for a summary. Nodes have their user-facing names. */
 export function describeFindings(recording: Recording): DescribedFindings {
   const { findings, stories } = describe(recording);
   return { findings, stories };
 }
 
 /**
- * Describes everything that the page displays for a run, including the text of each event.
- * @param scenario the run as a testcase file; '' for a run of a real cluster
+ * Precomputes everything that the player displays for a run, including the text of each event.
+ * @param scenario the text of the scenario file; '' for a run of a real cluster
  */
 export function describeRecording(recording: Recording, scenario: string): RecordedRun {
-  const { run, named, findings, stories } = describe(recording);
-  const operations = run.playback.operations.map((bar) => ({ ...bar, text: named(bar.text) }));
+  const { run, renameNodes, findings, stories } = describe(recording);
+  const operations = run.playback.operations.map((bar) => ({ ...bar, text: renameNodes(bar.text) }));
   return {
     playback: { ...run.playback, operations },
     findings,
     stories,
     scenario,
-    ...numberTexts(recording, named),
+    ...internEventTexts(recording, renameNodes),
   };
 }
 
-function describe(recording: Recording): Described {
-  // `convertRecording` leaves out the events of long runs, and stories would then need another run.
+function describe(recording: Recording): RunDescription {
+  // `convertRecording` drops the events of long runs. Put them back, so that explaining does not need a
+  // rerun.
   const run = { ...convertRecording(recording), events: recording.events };
-  const named = createRenamer(recording.scenario);
+  const renameNodes = createRenamer(recording.scenario);
   const failures = findFailures(run);
-  const max = Math.max(1, Math.floor(STORY_EVENTS / Math.max(1, recording.events.length)));
-  const stories = failures.slice(0, max).flatMap((finding) => explainFinding(run, finding) ?? []);
+  const maxStories = Math.max(1, Math.floor(MAX_SCANNED_EVENTS / Math.max(1, recording.events.length)));
+  const stories = failures.slice(0, maxStories).flatMap((finding) => explainFinding(run, finding) ?? []);
   return {
     run,
-    named,
+    renameNodes,
     findings: {
       findings: failures.map(({ events: _, ...finding }) => ({
         ...finding,
-        what: named(finding.what),
-        why: named(finding.why),
+        what: renameNodes(finding.what),
+        why: renameNodes(finding.why),
       })),
       survival: describeSurvival(run.trace, run.playback.worldEvents),
     },
-    stories: stories.map((story) => renameNodesInStory(story, named)),
+    stories: stories.map((story) => renameNodesInStory(story, renameNodes)),
   };
 }
 
-/** Replaces n1, n2 … by the names that users know. */
-export function renameNodesInStory(story: Story, named: (text: string) => string): Story {
+/** Applies `renameNodes` to all text in a story. */
+export function renameNodesInStory(story: Story, renameNodes: (text: string) => string): Story {
   return {
     ...story,
-    why: named(story.why),
-    conditions: story.conditions.map(named),
-    lines: story.lines.map((line) => ({ ...line, text: named(line.text) })),
+    why: renameNodes(story.why),
+    conditions: story.conditions.map(renameNodes),
+    lines: story.lines.map((line) => ({ ...line, text: renameNodes(line.text) })),
   };
 }
 
-function numberTexts(
+/** Formats every event, and stores each distinct text only once. */
+function internEventTexts(
   { events }: Recording,
-  named: (text: string) => string,
+  renameNodes: (text: string) => string,
 ): Pick<RecordedRun, 'texts' | 'textOf'> {
-  const numbers = new Map<string, number>();
+  const indexByText = new Map<string, number>();
   const textOf = new Int32Array(events.length);
-  events.forEach((event, at) => {
+  events.forEach((event, eventIndex) => {
     const text = formatEventText(event);
-    const number = numbers.get(text) ?? numbers.size;
-    numbers.set(text, number);
-    textOf[at] = number;
+    const textIndex = indexByText.get(text) ?? indexByText.size;
+    indexByText.set(text, textIndex);
+    textOf[eventIndex] = textIndex;
   });
-  return { texts: [...numbers.keys()].map(named), textOf };
+  return { texts: [...indexByText.keys()].map(renameNodes), textOf };
 }
 
 function formatEventText(event: TraceEvent): string {

@@ -1,29 +1,29 @@
 import { must } from '../../lib/assert.ts';
 import { EVENT_KINDS } from '../event-kinds.ts';
 
-/** The outcomes of operations; an event log contains positions in this list. */
+/** The possible outcomes of an operation. `EventLog.peer` stores an index into this list. */
 export const OUTCOMES = ['ok', 'failed', 'unknown'] as const;
 
 /** Sentinel for the row of an event that does not exist. */
 export const NONE = -1;
 
 /**
- * The events of a run as columns, so that a million of them need little memory, and move between threads without being
- * copied. The number of an event is its row.
+ * A trace in columnar form, for the player in the browser. Row n of each column describes event n. Typed
+ * arrays keep a million events small, and can be transferred from a worker without copying.
  */
 export interface EventLog {
   readonly length: number;
-  /** Codes of the kinds of events, see `getKindCode`; for a note the code of its own kind. */
+  /** The kind of event, encoded by `getKindCode`. For a note, the kind of the note. */
   readonly kind: Uint8Array<ArrayBuffer>;
   readonly tick: Int32Array<ArrayBuffer>;
-  /** The node of the event; 0 if there is none. */
+  /** The node on which the event happened, or 0. */
   readonly node: Int32Array<ArrayBuffer>;
   /**
-   * For a packet the other node, for a note the node that it is about; 0 if there is none. For the end of an operation its
-   * outcome, as a position in `OUTCOMES`.
+   * For a packet, the node at the other end. For a note, the node that it is about. For the end of an
+   * operation, the index of its outcome in `OUTCOMES`. Otherwise 0.
    */
   readonly peer: Int32Array<ArrayBuffer>;
-  /** For a packet, the code of its message; otherwise `NO_MESSAGE`. */
+  /** For a packet, the kind of its message, encoded by `getKindCode`. Otherwise `NO_MESSAGE`. */
   readonly message: Uint8Array<ArrayBuffer>;
   /**
    * The row of the paired event: a send is paired with its delivery or drop, and a request with its reply. `NONE`
@@ -32,7 +32,10 @@ export interface EventLog {
   readonly partner: Int32Array<ArrayBuffer>;
 }
 
-/** Finds the first row of each tick from 0 to `lastTick + 1`. Tick t has the rows `starts[t]` ≤ n < `starts[t + 1]`. */
+/**
+ * Returns the first row of each tick from 0 to `lastTick + 1`. Tick t has the rows `starts[t]` ≤ n <
+ * `starts[t + 1]`.
+ */
 export function tickStarts({ tick, length }: EventLog, lastTick: number): Int32Array {
   const starts = new Int32Array(lastTick + 2).fill(length);
   for (let row = length - 1; row >= 0; row -= 1) starts[tick[row] as number] = row;
@@ -41,12 +44,14 @@ export function tickStarts({ tick, length }: EventLog, lastTick: number): Int32A
   return starts;
 }
 
-/** Sentinel for the code of a message, for events without a message. */
+/** The value in `EventLog.message` for events that carry no message. */
 export const NO_MESSAGE = 255;
 
-const CODES: ReadonlyMap<string, number> = new Map(EVENT_KINDS.map((name, code) => [name, code]));
+const CODE_BY_KIND: ReadonlyMap<string, number> = new Map(EVENT_KINDS.map((name, code) => [name, code]));
 
-/** The code of a kind of events, notes or messages: its position in `EVENT_KINDS`. */
+/**
+ * Encodes the kind of an event, note or message as its index in `EVENT_KINDS`. Throws for an unknown kind.
+ */
 export function getKindCode(name: string): number {
-  return must(CODES.get(name), `code of ${name}`);
+  return must(CODE_BY_KIND.get(name), `code of ${name}`);
 }

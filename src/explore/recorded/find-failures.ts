@@ -16,7 +16,10 @@ import type { JudgedRow } from '../judge.ts';
 import type { Finding } from './finding.ts';
 import type { PlayedRun } from './played-run.ts';
 
-/** Lists the failures of a run: first unexpected violations, then expected ones, then operations that failed. */
+/**
+ * Lists the failures of a run with a one-sentence description of each, for the player. Unexpected checker
+ * violations come first, then expected ones, then failed operations.
+ */
 export function findFailures(run: PlayedRun): readonly Finding[] {
   const violations = run.judged.rows.flatMap((row, rowIndex) => describeViolation(run, row, rowIndex) ?? []);
   const failures = explainOperationFailures(run.trace, run.scenario.hosts.length);
@@ -27,6 +30,10 @@ export function findFailures(run: PlayedRun): readonly Finding[] {
   ];
 }
 
+/**
+ * Describes a checker violation. The headline defaults to the checker's own message, and is replaced by a
+ * more specific one where possible. Returns undefined if the checker found no violation.
+ */
 function describeViolation(run: PlayedRun, row: JudgedRow, rowIndex: number): Finding | undefined {
   const { witness } = row;
   if (witness === undefined) return undefined;
@@ -54,13 +61,16 @@ function describeViolation(run: PlayedRun, row: JudgedRow, rowIndex: number): Fi
   const staleRead = describeStaleRead(recording, run.trace, explainFailure(recording, row, witness));
   return {
     ...finding,
-    ...(row.checker === 'register' ? describeOldValue(witness.events) : {}),
+    ...(row.checker === 'register' ? describeOverwrittenRead(witness.events) : {}),
     ...describeAssertion(run.events, witness.events),
     ...staleRead,
   };
 }
 
-/** Describes a failed assertion. Its message states the expected condition, so it cannot serve as the headline. */
+/**
+ * Describes a failed assertion. Its message states what should have held, so it is quoted rather than used as
+ * is.
+ */
 function describeAssertion(events: readonly TraceEvent[], witness: readonly RareEvent[]): Partial<Finding> {
   const [event] = witness;
   if (event?.kind !== 'noted' || event.note.kind !== 'claim-failed') return {};
@@ -71,8 +81,8 @@ function describeAssertion(events: readonly TraceEvent[], witness: readonly Rare
   };
 }
 
-/** Describes a read that returned a value which had been overwritten before. */
-function describeOldValue(events: readonly RareEvent[]): Partial<Finding> {
+/** Describes a read that returned a value which a completed write had already overwritten. */
+function describeOverwrittenRead(events: readonly RareEvent[]): Partial<Finding> {
   const completedOperations = events.flatMap((requested) => {
     if (requested.kind !== 'requested') return [];
     const replied = events.find((event) => event.kind === 'replied' && event.request === requested.request);
@@ -89,10 +99,10 @@ function describeOldValue(events: readonly RareEvent[]): Partial<Finding> {
     const value = newerWrite === undefined ? null : writtenValue(newerWrite.requested.operation);
     if (kind !== 'read' || newerWrite === undefined || value === null || value === outcome.value) continue;
     // Concurrent writes may take effect in any order.
-    const sources = completedOperations.filter(
+    const writesOfReadValue = completedOperations.filter(
       (operation) => writtenValue(operation.requested.operation) === outcome.value,
     );
-    if (sources.some((source) => source.replied.tick >= newerWrite.requested.tick)) continue;
+    if (writesOfReadValue.some((source) => source.replied.tick >= newerWrite.requested.tick)) continue;
     return {
       what: `A read of ${keyName(key)} returned ${valueName(outcome.value)} at tick ${replied.tick}, after ${valueName(value)} had been written`,
     };
@@ -100,26 +110,32 @@ function describeOldValue(events: readonly RareEvent[]): Partial<Finding> {
   return {};
 }
 
-/** Describes a stale read, with the replica that caused it, if the story contains one. */
+/**
+ * If the story (the step-by-step explanation) contains a stale read, describes it and blames the outdated
+ * replicas.
+ */
 function describeStaleRead({ events }: Recording, trace: TraceIndex, { lines }: Story): Partial<Finding> {
-  // `formatStaleRead` gives the line of a stale read an index between that of the reply and the next event.
-  const contradiction = lines.find(({ eventIndex }) => !Number.isInteger(eventIndex));
-  const replied = contradiction === undefined ? undefined : events[Math.floor(contradiction.eventIndex)];
-  if (contradiction === undefined || replied?.kind !== 'replied') return {};
+  // `formatStaleRead` marks its line with a fractional index, just after that of the reply.
+  const staleReadLine = lines.find(({ eventIndex }) => !Number.isInteger(eventIndex));
+  const replied = staleReadLine === undefined ? undefined : events[Math.floor(staleReadLine.eventIndex)];
+  if (staleReadLine === undefined || replied?.kind !== 'replied') return {};
   const requested = events.find((event) => event.kind === 'requested' && event.request === replied.request);
   if (requested?.kind !== 'requested') return {};
-  const reasons = lines.filter(({ eventIndex, weight }) => {
+  const outdatedAnswerLines = lines.filter(({ eventIndex, weight }) => {
     const event = events[eventIndex];
     if (weight !== 'strong' || event?.kind !== 'noted' || event.note.kind !== 'operation-judged')
       return false;
     return event.note.request === replied.request;
   });
   return {
-    what: `A read of ${keyName(requested.operation.key)} returned an outdated value at tick ${contradiction.tick}`,
-    why: describePause(trace, requested, events[reasons[0]?.eventIndex ?? -1]) ?? reasons[0]?.text ?? '',
-    moment: Math.floor(contradiction.eventIndex) + 1,
+    what: `A read of ${keyName(requested.operation.key)} returned an outdated value at tick ${staleReadLine.tick}`,
+    why:
+      describePause(trace, requested, events[outdatedAnswerLines[0]?.eventIndex ?? -1]) ??
+      outdatedAnswerLines[0]?.text ??
+      '',
+    moment: Math.floor(staleReadLine.eventIndex) + 1,
     key: requested.operation.key,
-    nodes: reasons.flatMap(({ eventIndex }) => {
+    nodes: outdatedAnswerLines.flatMap(({ eventIndex }) => {
       const event = events[eventIndex];
       return event !== undefined && 'node' in event ? [event.node] : [];
     }),
@@ -127,8 +143,8 @@ function describeStaleRead({ events }: Recording, trace: TraceIndex, { lines }: 
 }
 
 /**
- * Describes the pause of a replica, if it lasted throughout the last acknowledged write before a read.
- * @param answer the event in which the replica answered the read with an older value
+ * Describes the pause that made a replica miss the last write acknowledged before a read, if there was one.
+ * @param answer the event in which the replica answered the read with an outdated value
  */
 function describePause(
   trace: TraceIndex,
@@ -170,14 +186,14 @@ function describeOperationFailure(run: PlayedRun, failure: OperationFailure): Fi
   };
 }
 
-const ACT_KINDS: Readonly<Partial<Record<RareEvent['kind'], Act['kind']>>> = {
+const ACT_KIND_BY_EVENT_KIND: Readonly<Partial<Record<RareEvent['kind'], Act['kind']>>> = {
   'host-crashed': 'crash',
   'host-paused': 'pause',
 };
 
 /**
- * Finds the acts that injected the faults which caused a failure. An act that picks its hosts at run time may
- * match any fault.
+ * Returns the numbers of the acts (scheduled scenario steps) that injected the faults behind a failure. An
+ * act that picks its hosts at run time is assumed to match any host.
  */
 function findResponsibleActs(
   { scenario }: PlayedRun,
@@ -186,7 +202,8 @@ function findResponsibleActs(
   const responsibleActs = scenario.acts.filter((act) => {
     if (act.kind === 'install-fault' || act.kind === 'isolate') return linkFaults.includes(act.fault);
     return faults.some((event) => {
-      if (act.at !== event.tick || act.kind !== ACT_KINDS[event.kind] || !('hosts' in act)) return false;
+      if (act.at !== event.tick || act.kind !== ACT_KIND_BY_EVENT_KIND[event.kind] || !('hosts' in act))
+        return false;
       const host = 'node' in event ? hostNumber(event.node, scenario.hosts.length) : 0;
       return act.hosts.kind !== 'numbers' || act.hosts.numbers.includes(host);
     });
@@ -194,11 +211,11 @@ function findResponsibleActs(
   return responsibleActs.map(({ number }) => number);
 }
 
-/** The numbers of the acts that began a fault up to a tick. */
+/** Returns the numbers of all acts that started a fault at or before `tick`. */
 function findFaultActs({ scenario }: PlayedRun, tick: number): readonly number[] {
-  const harmlessActs: readonly Act['kind'][] = ['request', 'call', 'heal', 'steer', 'remove-fault'];
+  const nonFaultKinds: readonly Act['kind'][] = ['request', 'call', 'heal', 'steer', 'remove-fault'];
   return scenario.acts.flatMap((act) =>
-    act.at > tick || harmlessActs.includes(act.kind) || isEndAct(act) ? [] : [act.number],
+    act.at > tick || nonFaultKinds.includes(act.kind) || isEndAct(act) ? [] : [act.number],
   );
 }
 

@@ -15,8 +15,11 @@ const AVAILABILITY_ROW: JudgedRow = {
   seen: '',
 };
 
-/** Explains a finding in steps. If the events of the run were not kept, the scenario is run again. */
-export function explainFinding(run: PlayedRun, { what, row, events: proof }: Finding): Story | undefined {
+/**
+ * Builds the step-by-step explanation of a finding. If the run was too long to keep its events, simulates it
+ * again.
+ */
+export function explainFinding(run: PlayedRun, { what, row, events: evidence }: Finding): Story | undefined {
   const { scenario, judged, playback, events } = run;
   const { points, digest } = playback.outcome;
   const recording = events === undefined ? recordRun(scenario) : { scenario, events, judged, points, digest };
@@ -27,18 +30,22 @@ export function explainFinding(run: PlayedRun, { what, row, events: proof }: Fin
       : explainFailure(recording, judgedRow, judgedRow.witness);
   }
   // A rerun creates new event objects with the same contents.
-  const proofInRecording = events === undefined ? findEqualEvents(recording.events, proof) : proof;
-  const witness: TraceWitness = { kind: 'unanswered', why: what, events: proofInRecording };
+  const witnessEvents = events === undefined ? findEqualEvents(recording.events, evidence) : evidence;
+  const witness: TraceWitness = { kind: 'unanswered', why: what, events: witnessEvents };
   return explainFailure(recording, AVAILABILITY_ROW, witness);
 }
 
-function findEqualEvents(events: readonly object[], proof: TraceWitness['events']): TraceWitness['events'] {
-  const proofTexts = new Set(proof.map((event) => JSON.stringify(event)));
+/** Returns the request, reply and timeout events that are deeply equal to an event in `evidence`. */
+function findEqualEvents(
+  events: readonly object[],
+  evidence: TraceWitness['events'],
+): TraceWitness['events'] {
+  const evidenceTexts = new Set(evidence.map((event) => JSON.stringify(event)));
   return events.filter((event): event is TraceWitness['events'][number] => {
     const kind = 'kind' in event ? event.kind : '';
     return (
       (kind === 'requested' || kind === 'replied' || kind === 'gave-up') &&
-      proofTexts.has(JSON.stringify(event))
+      evidenceTexts.has(JSON.stringify(event))
     );
   });
 }

@@ -1,33 +1,33 @@
 import type { RareEvent } from '../../trace/event.ts';
 
-/** A failure in a run, described in one sentence, with its position in the run. */
+/** A failure as the player lists it: a one-sentence description, and where in the run it happened. */
 export interface Finding {
-  /** The failure: `A read of k failed at tick 225`. */
+  /** The symptom, such as `A read of k failed at tick 225`. */
   readonly what: string;
-  /** The cause: `two of its three replicas, n2 and n3, had just crashed`. Empty if it is unknown. */
+  /** The cause, such as `two of its three replicas, n2 and n3, had just crashed`. Empty if unknown. */
   readonly why: string;
-  /** The number of events up to the failure. The player jumps there. */
+  /** The position that the player jumps to, as the number of events up to and including the failure. */
   readonly moment: number;
-  /** The ticks from its cause to its end. */
+  /** The tick range from the cause to the end of the failure. */
   readonly from: number;
   readonly to: number;
   readonly key: string | undefined;
-  /** The nodes that caused it. */
+  /** The nodes that caused the failure. */
   readonly nodes: readonly number[];
-  /** The kind of faults whose removal the player offers: of nodes, of links, or all faults. */
+  /** Which faults the player offers to remove for a rerun. */
   readonly blame: 'nodes' | 'links' | 'all';
-  /** The numbers of the acts that may have caused it. */
+  /** The numbers of the acts (scheduled scenario steps) that may have caused the failure. */
   readonly acts: readonly number[];
-  /** The index of its verdict; undefined for an operation that failed. */
+  /** The index of the violated checker in `JudgedRun.rows`. Undefined for a failed operation. */
   readonly row: number | undefined;
-  /** The events that prove it. */
+  /** The events that prove the failure. */
   readonly events: readonly RareEvent[];
 }
 
-/** The result of a run in sentences. */
+/** The plain-language summary of a run. */
 export interface RunFindings {
   /** Unexpected violations first, then expected ones, then failed operations. */
   readonly findings: readonly Omit<Finding, 'events'>[];
-  /** For a run without a failure, the faults that it survived. */
+  /** A sentence about the faults that the run survived, shown if there are no findings. */
   readonly survival: string;
 }

@@ -9,7 +9,10 @@ const SENT = getKindCode('sent');
 const RECEIVED = getKindCode('received');
 const DROPPED = getKindCode('dropped');
 
-/** Writes events to the columns of an event log, and links those that belong together. */
+/**
+ * Builds an `EventLog` one event at a time, pairing sends with their deliveries and requests with their
+ * replies.
+ */
 export class EventLogWriter {
   #length = 0;
   #kind = new Uint8Array(INITIAL_ROWS);
@@ -19,9 +22,9 @@ export class EventLogWriter {
   #message = new Uint8Array(INITIAL_ROWS);
   #partner = new Int32Array(INITIAL_ROWS);
   /** For each message, the rows of its send events, one per receiver. */
-  readonly #sendings = new WeakMap<AnyMessage, number[]>();
+  readonly #sendRowsByMessage = new WeakMap<AnyMessage, number[]>();
   /** The row of each request, by request number. */
-  readonly #requests = new Map<number, number>();
+  readonly #requestRows = new Map<number, number>();
 
   get length(): number {
     return this.#length;
@@ -30,32 +33,15 @@ export class EventLogWriter {
   add(event: TraceEvent): void {
     switch (event.kind) {
       case 'sent':
-        return this.#addSending(event);
+        return this.#addSend(event);
       case 'received':
-        return this.#addPacketEnd(
-          RECEIVED,
-          event.tick,
-          event.node,
-          event.from,
-          event.message,
-          event.from,
-          event.node,
-        );
       case 'dropped':
-        return this.#addPacketEnd(
-          DROPPED,
-          event.tick,
-          event.node,
-          event.to,
-          event.message,
-          event.node,
-          event.to,
-        );
+        return this.#addPacketEnd(event);
       case 'noted':
         return this.#addRow(getKindCode(event.note.kind), event.tick, event.node, findPeer(event.note));
       case 'requested':
       case 'keys-requested':
-        this.#requests.set(event.request, this.#length);
+        this.#requestRows.set(event.request, this.#length);
         return this.#addRow(getKindCode(event.kind), event.tick, event.node, 0);
       case 'replied':
       case 'keys-replied':
@@ -66,7 +52,7 @@ export class EventLogWriter {
     }
   }
 
-  /** Returns the columns, cut to the number of events. */
+  /** Returns the log, with its columns trimmed to the number of events. */
   finish(): EventLog {
     const end = this.#length;
     return {
@@ -80,37 +66,34 @@ export class EventLogWriter {
     };
   }
 
-  #addSending({ tick, node, to, message }: Extract<TraceEvent, { kind: 'sent' }>): void {
-    const rows = this.#sendings.get(message);
-    if (rows === undefined) this.#sendings.set(message, [this.#length]);
+  #addSend({ tick, node, to, message }: Extract<TraceEvent, { kind: 'sent' }>): void {
+    const rows = this.#sendRowsByMessage.get(message);
+    if (rows === undefined) this.#sendRowsByMessage.set(message, [this.#length]);
     else rows.push(this.#length);
     this.#addRow(SENT, tick, node, to, getKindCode(message.kind));
   }
 
   /** Pairs a delivery or drop with its send event. For a duplicated packet, the send keeps its first partner. */
-  #addPacketEnd(
-    kind: number,
-    tick: number,
-    node: number,
-    peer: number,
-    message: AnyMessage,
-    from: number,
-    to: number,
-  ): void {
-    const sendingRow = this.#sendings
+  #addPacketEnd(event: Extract<TraceEvent, { kind: 'received' | 'dropped' }>): void {
+    const { tick, node, message } = event;
+    // A delivery is recorded at the receiver, and a drop at the sender.
+    const isDelivery = event.kind === 'received';
+    const from = isDelivery ? event.from : node;
+    const to = isDelivery ? node : event.to;
+    const sendRow = this.#sendRowsByMessage
       .get(message)
       ?.findLast((row) => this.#node[row] === from && this.#peer[row] === to);
-    if (sendingRow !== undefined && this.#partner[sendingRow] === NONE)
-      this.#partner[sendingRow] = this.#length;
-    this.#addRow(kind, tick, node, peer, getKindCode(message.kind), sendingRow);
+    if (sendRow !== undefined && this.#partner[sendRow] === NONE) this.#partner[sendRow] = this.#length;
+    const peer = isDelivery ? from : to;
+    this.#addRow(isDelivery ? RECEIVED : DROPPED, tick, node, peer, getKindCode(message.kind), sendRow);
   }
 
   #addReply(event: Extract<TraceEvent, { kind: 'replied' | 'keys-replied' | 'gave-up' }>): void {
-    const requestRow = this.#requests.get(event.request);
+    const requestRow = this.#requestRows.get(event.request);
     if (requestRow !== undefined && this.#partner[requestRow] === NONE)
       this.#partner[requestRow] = this.#length;
-    const node =
-      'node' in event ? event.node : requestRow === undefined ? 0 : (this.#node[requestRow] as number);
+    const coordinator = requestRow === undefined ? 0 : (this.#node[requestRow] as number);
+    const node = 'node' in event ? event.node : coordinator;
     this.#addRow(
       getKindCode(event.kind),
       event.tick,
@@ -151,7 +134,7 @@ export class EventLogWriter {
   }
 }
 
-/** The outcome of an operation; unknown if the client gave up. */
+/** Returns the outcome of an operation, which is `unknown` if the client timed out. */
 function getOutcome(
   event: Extract<TraceEvent, { kind: 'replied' | 'keys-replied' | 'gave-up' }>,
 ): (typeof OUTCOMES)[number] {
@@ -159,7 +142,7 @@ function getOutcome(
   return event.kind === 'replied' ? event.outcome.kind : event.page.kind;
 }
 
-/** The other node that a note is about; 0 if there is none. */
+/** Returns the other node that a note is about, or 0 if there is none. */
 function findPeer(note: Extract<TraceEvent, { kind: 'noted' }>['note']): number {
   if ('member' in note) return note.member;
   if ('target' in note && typeof note.target === 'number') return note.target;

@@ -8,81 +8,88 @@ import type { EventLog } from './event-log.ts';
 /** The result of a run, and the properties of its scenario that the player shows. */
 export interface RunOutcome {
   readonly title: string;
+  /** The scenario's own description of its purpose. */
   readonly why: string;
   readonly source: string;
   readonly seed: number;
   readonly digest: string;
+  /** Total numbers of events and of sent messages. */
   readonly events: number;
   readonly messages: number;
   readonly endTick: number;
   readonly hosts: number;
   readonly verdict: Verdict;
   readonly remarks: readonly string[];
-  /** The points of a classic testcase; undefined for any other. */
+  /** The points, if the scenario is graded (as classic testcases are). */
   readonly points: PointsTable | undefined;
   readonly rows: readonly VerdictRow[];
 }
 
 /** The verdict of one checker. */
 export type VerdictRow = Omit<JudgedRow, 'witness'> & {
-  /** The violation in one sentence; '' if there is none. */
+  /** The violation in one sentence, or '' if there is none. */
   readonly why: string;
 };
 
-/** A rare event that changes how the player draws hosts and links. */
+/** An event that changes how the player draws hosts and links, such as a crash or a partition. */
 export interface WorldEvent {
-  /** The index of the event among all events of the run. */
+  /** The event's index in the trace. */
   readonly at: number;
   readonly event: RareEvent;
 }
 
-/** The settings from which the player computes the ring. */
+/** The settings that the player needs to compute the hash ring. */
 export interface RingPlan {
   readonly replicas: number;
   readonly quorum: number;
   readonly tokensPerNode: number;
-  /** Whether the owners agree on the ring, in epochs. Otherwise each node computes it from its own members. */
+  /**
+   * Whether nodes agree on the ring by consensus. If not, each node derives it from its own membership list.
+   */
   readonly isAgreed: boolean;
-  /** The seat of each host: its zone and weight. */
+  /** Each host's zone and weight, packed into one number (see `core/membership/seat.ts`). */
   readonly seats: readonly number[];
 }
 
-/** An operation of a client, from its request to its end. */
+/** A client operation, drawn as a bar on the player's timeline. */
 export interface OperationBar {
-  /** The index of its first event. */
+  /** The trace index of the request. */
   readonly requestEvent: number;
-  /** The index of its last event; `NONE` if it did not end. */
+  /** The trace index of the reply or timeout, or `NONE` if the operation never ended. */
   readonly endEvent: number;
   /** The tick of the request. */
   readonly from: number;
-  /** The tick of the end; infinity if there is none. */
+  /** The tick of the reply or timeout, or `Infinity` if the operation never ended. */
   readonly to: number;
-  /** The number of the request, which is the same in every fork of the run. */
+  /** The request ID, which stays the same when the user changes the scenario and reruns it. */
   readonly request: number;
   readonly key: string | undefined;
   /** The operation, such as `read k`. */
   readonly text: string;
   readonly result: string;
-  /** `refused`: a definite result, since a condition did not hold. `open`: the run ended before the operation. */
+  /**
+   * `refused` is a definite rejection, such as a failed condition. `open` means still pending at the end of
+   * the run.
+   */
   readonly end: 'ok' | 'refused' | 'failed' | 'open';
 }
 
-/** The data that the player shows of one run, simulated or recorded. */
+/** Everything that the player, the run viewer in the browser, needs to animate one run. */
 export interface Playback {
   readonly outcome: RunOutcome;
   readonly log: EventLog;
-  /** Events of hosts and links, and new epochs of the ring, in order. */
+  /** Host and link faults, signals, and ring changes, in trace order. */
   readonly worldEvents: readonly WorldEvent[];
   readonly ring: RingPlan;
-  /** The names of the hosts for users, in order. */
+  /** The user-facing host names, in host order. */
   readonly names: readonly string[];
-  /** Keys that clients asked for, in code-unit order. */
+  /** The keys that clients accessed, sorted by code unit. */
   readonly keys: readonly string[];
-  /** The operations of clients, in order of their requests. */
+  /** The client operations, in request order. */
   readonly operations: readonly OperationBar[];
 }
 
-/** The name of a node for users: that of its host, or `n` with its identity if the host has no other name. */
+/** Returns a node's user-facing name: the custom name of its host if there is one, otherwise `n<id>`. */
 export function getNodeName({ names }: Pick<Playback, 'names'>, id: number): string {
   const host = names.length === 0 ? id : hostNumber(id, names.length);
   const name = names[host - 1] ?? `n${host}`;

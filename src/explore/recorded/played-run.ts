@@ -19,12 +19,12 @@ import { listOperations } from './list-operations.ts';
 import { EventLogWriter } from './log-writer.ts';
 import type { Playback, RingPlan, RunOutcome, WorldEvent } from './playback.ts';
 
-/** Maximum number of events that are kept as objects. Without them, explanations need another run. */
+/** Longer runs do not keep their event objects, to save memory. Explaining their failures takes a rerun. */
 const MAX_KEPT_EVENTS = 1_500_000;
-/** Number of events between two reports of progress. */
+/** Number of events between calls to `onProgress`. */
 const PROGRESS_EVENTS = 65_536;
 
-/** A finished run: the data for the player, and what is needed to explain its failures. */
+/** A finished run, with the data that the player displays and the data needed to explain its failures. */
 export interface PlayedRun {
   readonly scenario: Scenario;
   readonly playback: Playback;
@@ -32,14 +32,15 @@ export interface PlayedRun {
   /** All events; undefined if there are too many to keep. */
   readonly events: readonly TraceEvent[] | undefined;
   readonly trace: TraceIndex;
-  /** The number of a rare event; -1 if it belongs to another run. */
+  /** Returns a rare event's index in the trace, or -1 if the event is not from this run. */
   getEventNumber(event: RareEvent): number;
 }
 
 /**
- * Runs a scenario, collects its events, and checks it as the command line does.
- * @param isChanged whether a user changed the scenario; then it is not graded, and expected violations need not occur
- * @param onProgress called with the finished share of the run, from 0 to 1
+ * Simulates and checks a scenario for the player.
+ * @param isChanged whether the user edited the scenario, in which case it is not graded and expected
+ * violations are no longer required
+ * @param onProgress called periodically with the completed fraction, from 0 to 1
  */
 export function playScenario(
   scenario: Scenario,
@@ -48,13 +49,13 @@ export function playScenario(
 ): PlayedRun {
   const judge = new Judge(isChanged ? withoutExpectedViolations(scenario) : scenario);
   const isGraded = scenario.grading !== undefined && !isChanged;
-  const grading = isGraded ? new RunGrader(scenario.grading) : undefined;
+  const grader = isGraded ? new RunGrader(scenario.grading) : undefined;
   const collector = new RunCollector();
   let eventCount = 0;
   const recorder = new Recorder({
     onRareEvent: (event) => {
       judge.add(event);
-      grading?.add(event);
+      grader?.add(event);
       collector.addRare(event);
     },
     onEvent: (event) => {
@@ -67,22 +68,22 @@ export function playScenario(
   return collector.finish({
     scenario,
     judged: judge.end(),
-    points: grading?.end(),
+    points: grader?.end(),
     digest: `${recorder.digest}`,
   });
 }
 
-/** Converts a recording of a simulated or real run. */
-export function convertRecording({ events, ...judged }: Recording): PlayedRun {
+/** Converts an existing recording of a simulated or real run for the player. */
+export function convertRecording({ events, ...result }: Recording): PlayedRun {
   const collector = new RunCollector();
   for (const event of events) {
     if (isRare(event)) collector.addRare(event);
     collector.add(event);
   }
-  return collector.finish(judged);
+  return collector.finish(result);
 }
 
-/** Collects the events of one run. */
+/** Builds a `PlayedRun` from a stream of events. */
 class RunCollector {
   readonly #trace = new TraceIndex();
   readonly #eventNumbers = new Map<RareEvent, number>();
@@ -90,7 +91,7 @@ class RunCollector {
   readonly #worldEvents: WorldEvent[] = [];
   readonly #keys = new Set<string>();
   readonly #events: TraceEvent[] = [];
-  #messages = 0;
+  #messageCount = 0;
 
   /** Must be called for each rare event before `add`. */
   addRare(event: RareEvent): void {
@@ -102,7 +103,7 @@ class RunCollector {
 
   add(event: TraceEvent): void {
     this.#log.add(event);
-    if (event.kind === 'sent') this.#messages += 1;
+    if (event.kind === 'sent') this.#messageCount += 1;
     if (this.#events.length <= MAX_KEPT_EVENTS) this.#events.push(event);
   }
 
@@ -117,7 +118,7 @@ class RunCollector {
       seed,
       endTick,
       remarks,
-      messages: this.#messages,
+      messages: this.#messageCount,
       points,
       verdict: isClassic ? getPointsVerdict(points) : getScenarioVerdict(judged, points),
       digest,
@@ -142,7 +143,10 @@ class RunCollector {
   }
 }
 
-/** Whether recorders count the event as rare. Suspicions are as frequent as packets. */
+/**
+ * Whether `Recorder` would pass the event to `onRareEvent`. Suspicion notes are excluded for being as
+ * frequent as packets.
+ */
 function isRare(event: TraceEvent): event is RareEvent {
   switch (event.kind) {
     case 'sent':
@@ -158,7 +162,10 @@ function isRare(event: TraceEvent): event is RareEvent {
   }
 }
 
-/** The scenario without expected violations, which need not occur after a user has changed it. */
+/**
+ * Turns every `broken` expectation into `holds`, since an edited scenario may no longer trigger the
+ * violation.
+ */
 export function withoutExpectedViolations(scenario: Scenario): Scenario {
   const expectations = scenario.expectations.map((expectation) =>
     expectation.wanted === 'broken' ? { ...expectation, wanted: 'holds' } : expectation,

@@ -6,49 +6,54 @@ import type { RunFindings } from './finding.ts';
 import type { OperationBar, Playback } from './playback.ts';
 import type { Holding, StoredRecords } from './stored-records.ts';
 
-/** A run together with every text that the page displays. Used for reports, which cannot simulate or check runs. */
+/**
+ * A run with all display text precomputed, for pages that cannot simulate or check it, such as HTML reports.
+ */
 export interface RecordedRun {
   readonly playback: Playback;
   readonly findings: RunFindings;
-  /** The explanations of the first findings, in their order. */
+  /** Step-by-step explanations of the first few findings, in the same order. */
   readonly stories: readonly Story[];
-  /** The texts of events, each text once. */
+  /** The distinct event texts. */
   readonly texts: readonly string[];
   /** For each event, the index of its text in `texts`. */
   readonly textOf: Int32Array<ArrayBuffer>;
-  /** The run as a testcase file; '' for a run of a real cluster, which has none. */
+  /** The text of the scenario file, or '' for a run of a real cluster. */
   readonly scenario: string;
-  /** Undefined if only the events of the run were recorded. */
+  /** What each node stored over time. Undefined if only the events were recorded. */
   readonly stored?: StoredRecords;
 }
 
 type Column = Exclude<keyof EventLog, 'length'> | 'text';
 
-/** An operation in JSON form, where null stands for infinity. */
-type PlainBar = Omit<OperationBar, 'to'> & { readonly to: number | null };
+/** An `OperationBar` for JSON, with null in place of `Infinity`. */
+type SerializedBar = Omit<OperationBar, 'to'> & { readonly to: number | null };
 
-interface PlainRecords {
+interface SerializedRecords {
   readonly hosts: number;
   readonly ticks: readonly number[];
   readonly records: readonly number[];
   readonly holdings: readonly (readonly [key: string, holdings: readonly Holding[]])[];
 }
 
-interface PlainRun extends Pick<RecordedRun, 'findings' | 'stories' | 'texts' | 'scenario'> {
+interface SerializedRun extends Pick<RecordedRun, 'findings' | 'stories' | 'texts' | 'scenario'> {
   /** The rest of the playback. The name `film` is part of the released JSON format. */
   readonly film: Omit<Playback, 'log' | 'operations'>;
-  readonly operations: readonly PlainBar[];
+  readonly operations: readonly SerializedBar[];
   readonly columns: Readonly<Record<Column, readonly number[]>>;
-  readonly stored?: PlainRecords;
+  readonly stored?: SerializedRecords;
 }
 
-/** Formats a run as JSON that compresses well: numbers are small, and equal for similar events. */
+/**
+ * Serializes a run as JSON that compresses well. Ticks are delta-encoded, and partners are stored as row
+ * offsets (0 for none), so that the numbers are small and repetitive.
+ */
 export function formatRecordedRun({ playback, textOf, stored, ...rest }: RecordedRun): string {
-  const { log, operations, ...others } = playback;
-  const plain: PlainRun = {
+  const { log, operations, ...playbackRest } = playback;
+  const serialized: SerializedRun = {
     ...rest,
-    ...(stored === undefined ? {} : { stored: toPlainRecords(stored) }),
-    film: others,
+    ...(stored === undefined ? {} : { stored: serializeRecords(stored) }),
+    film: playbackRest,
     operations: operations.map((bar) => ({ ...bar, to: Number.isFinite(bar.to) ? bar.to : null })),
     columns: {
       kind: [...log.kind],
@@ -57,35 +62,35 @@ export function formatRecordedRun({ playback, textOf, stored, ...rest }: Recorde
       peer: [...log.peer],
       message: [...log.message],
       partner: Array.from(log.partner, (partner, row) => (partner === NONE ? 0 : partner - row)),
-      text: newTextsAsZero(textOf),
+      text: encodeTextIndexes(textOf),
     },
   };
-  return JSON.stringify(plain);
+  return JSON.stringify(serialized);
 }
 
 /**
- * Writes 0 for each new text, and the number plus 1 for a known one. Texts are numbered in the order of their first use,
- * so a reader can count the new ones.
+ * Encodes the first use of a text as 0, and each later use as its index plus 1. Texts are indexed in order of
+ * first use, so the decoder recovers the index by counting zeros: `[0, 1, 0, 2]` becomes `[0, 0, 1, 0]`.
  */
-function newTextsAsZero(textOf: Int32Array): readonly number[] {
-  let nextNumber = 0;
-  return Array.from(textOf, (text) => {
-    if (text !== nextNumber) return text + 1;
-    nextNumber += 1;
+function encodeTextIndexes(textOf: Int32Array): readonly number[] {
+  let nextNewIndex = 0;
+  return Array.from(textOf, (textIndex) => {
+    if (textIndex !== nextNewIndex) return textIndex + 1;
+    nextNewIndex += 1;
     return 0;
   });
 }
 
-/** Reads what `formatRecordedRun` wrote. */
+/** The inverse of `formatRecordedRun`. */
 export function parseRecordedRun(json: string): RecordedRun {
-  const { film, operations, columns, stored, ...rest } = JSON.parse(json) as PlainRun;
+  const { film, operations, columns, stored, ...rest } = JSON.parse(json) as SerializedRun;
   const tick = Int32Array.from(columns.tick);
   for (let row = 1; row < tick.length; row += 1)
     tick[row] = must(tick[row], 'a tick') + must(tick[row - 1], 'a tick');
-  let newTexts = 0;
+  let newTextCount = 0;
   return {
     ...rest,
-    ...(stored === undefined ? {} : { stored: fromPlainRecords(stored) }),
+    ...(stored === undefined ? {} : { stored: deserializeRecords(stored) }),
     playback: {
       ...film,
       operations: operations.map((bar) => ({ ...bar, to: bar.to ?? Number.POSITIVE_INFINITY })),
@@ -101,20 +106,20 @@ export function parseRecordedRun(json: string): RecordedRun {
         ),
       },
     },
-    textOf: Int32Array.from(columns.text, (text) => {
-      if (text > 0) return text - 1;
-      newTexts += 1;
-      return newTexts - 1;
+    textOf: Int32Array.from(columns.text, (code) => {
+      if (code > 0) return code - 1;
+      newTextCount += 1;
+      return newTextCount - 1;
     }),
   };
 }
 
-function toPlainRecords({ counts, holdings }: StoredRecords): PlainRecords {
+function serializeRecords({ counts, holdings }: StoredRecords): SerializedRecords {
   const { ticks, records, hosts } = counts;
   return { hosts, ticks: [...ticks], records: [...records], holdings: [...holdings] };
 }
 
-function fromPlainRecords({ hosts, ticks, records, holdings }: PlainRecords): StoredRecords {
+function deserializeRecords({ hosts, ticks, records, holdings }: SerializedRecords): StoredRecords {
   return {
     counts: { hosts, ticks: Int32Array.from(ticks), records: Int32Array.from(records) },
     holdings: new Map(holdings),

@@ -5,38 +5,44 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { versionName } from '../../trace/format/name.ts';
 import { Recorder } from '../../trace/recorder.ts';
 
-/** The record that a node has of a key, from a tick on. */
+/** The record that a node holds for a key from `tick` on. */
 export interface Holding {
   readonly tick: number;
   readonly node: number;
-  /** Its version as text; '' if the node holds nothing. */
+  /** The formatted version, or '' if the node has no record. */
   readonly version: string;
-  /** null: a tombstone, or nothing. */
+  /** Null for a tombstone or a missing record. */
   readonly value: string | null;
 }
 
-/** How many records each host held at the end of a tick: records of all keys, with tombstones. */
+/** Samples of how many records, including tombstones, each host held. */
 export interface RecordCounts {
+  /** The sampled ticks. */
   readonly ticks: Int32Array<ArrayBuffer>;
-  /** By tick, then by host. */
+  /** The count for sample `s` and host index `h` is at `s * hosts + h`. */
   readonly records: Int32Array<ArrayBuffer>;
   readonly hosts: number;
 }
 
-/** The records that the nodes of a store had at each time of a run. */
+/**
+ * What the nodes stored over the course of a run, for the player's charts and its view of a key's replicas.
+ */
 export interface StoredRecords {
   readonly counts: RecordCounts;
-  /** By key, in the order of time. */
+  /** For each key, the changes on all nodes in tick order. */
   readonly holdings: ReadonlyMap<string, readonly Holding[]>;
 }
 
-/** The records are counted at most this many times in a run. */
-const MAX_COUNTS = 400;
+/** Maximum number of samples in `RecordCounts`. */
+const MAX_SAMPLES = 400;
 
 /** This many record lookups take a fraction of a second. */
 const MAX_LOOKUPS = 10_000_000;
 
-/** Whether tracking all these keys is cheap enough to do when only one was requested. */
+/**
+ * Whether `followRecords` is cheap enough to run for all of these keys at once, rather than for one key on
+ * demand.
+ */
 export function canFollow({ hosts, endTick }: Scenario, keys: readonly string[]): boolean {
   return keys.length * hosts.length * endTick <= MAX_LOOKUPS;
 }
@@ -44,35 +50,35 @@ export function canFollow({ hosts, endTick }: Scenario, keys: readonly string[])
 /** Simulates a scenario, and samples after each tick what every host stores for these keys. */
 export function followRecords(scenario: Scenario, keys: readonly string[]): StoredRecords {
   const { endTick, hosts } = scenario;
-  const interval = Math.max(1, Math.ceil(endTick / MAX_COUNTS));
+  const sampleInterval = Math.max(1, Math.ceil(endTick / MAX_SAMPLES));
   const ticks: number[] = [];
-  const records: number[] = [];
-  const followed = keys.map((key) => ({
+  const recordCounts: number[] = [];
+  const trackedKeys = keys.map((key) => ({
     key: key as Key,
-    last: new Map<number, unknown>(),
-    found: [] as Holding[],
+    lastRecordByNode: new Map<number, unknown>(),
+    holdings: [] as Holding[],
   }));
   const simulation = openSimulation(scenario, new Recorder());
   const { world } = simulation;
   while (!simulation.isOver) {
     const tick = world.now;
     simulation.playTick();
-    const isCounted = tick % interval === 0;
-    if (isCounted) ticks.push(tick);
+    const isSampled = tick % sampleInterval === 0;
+    if (isSampled) ticks.push(tick);
     for (const { node, nodeId, state } of world.hosts) {
       const store = getStore(node);
-      if (isCounted) records.push(state === 'crashed' ? 0 : (store?.heldKeys().length ?? 0));
-      for (const { key, last, found } of followed) {
+      if (isSampled) recordCounts.push(state === 'crashed' ? 0 : (store?.heldKeys().length ?? 0));
+      for (const { key, lastRecordByNode, holdings } of trackedKeys) {
         const record = store?.getRecord(key);
-        if (last.get(nodeId) === record) continue;
-        last.set(nodeId, record);
+        if (lastRecordByNode.get(nodeId) === record) continue;
+        lastRecordByNode.set(nodeId, record);
         const version = record === undefined ? '' : versionName(record.version);
-        found.push({ tick, node: nodeId, version, value: record?.value ?? null });
+        holdings.push({ tick, node: nodeId, version, value: record?.value ?? null });
       }
     }
   }
   return {
-    counts: { ticks: Int32Array.from(ticks), records: Int32Array.from(records), hosts: hosts.length },
-    holdings: new Map(followed.map(({ key, found }) => [key, found])),
+    counts: { ticks: Int32Array.from(ticks), records: Int32Array.from(recordCounts), hosts: hosts.length },
+    holdings: new Map(trackedKeys.map(({ key, holdings }) => [key, holdings])),
   };
 }

@@ -6,22 +6,24 @@ import type { Schedule } from './run-schedule.ts';
 import { runSchedule, runSchedules } from './run-schedule.ts';
 
 /** The number of runs that share one infinite-loop watchdog, since starting a watchdog takes as long as a run. */
-const RUNS_PER_TIMER = 50;
+const RUNS_PER_WATCHDOG = 50;
 
 export interface ExploreOptions {
   /** Maximum number of lost or delayed packets in one run. */
   readonly deviations: number;
   /** Longest additional delay of a packet. Unit: ticks. */
   readonly maxDelayTicks: number;
-  /** The first tick whose packets may deviate. */
+  /** Packets sent before this tick are never lost or delayed. */
   readonly firstTick: number;
   /** Maximum number of schedules. */
   readonly maxSchedules: number;
-  /** Called after each run with the estimated number of all runs. */
-  readonly onRun?: (about: number) => void;
+  /** Called after each run with the estimated total number of runs. */
+  readonly onRun?: (estimatedRuns: number) => void;
 }
 
-/** The result of an exploration. `counts` has the number of schedules without deviations, with one, with two … */
+/**
+ * The result of `exploreSchedules`. `counts[n]` is the number of schedules with n deviations that were run.
+ */
 export type Exploration = { readonly counts: readonly number[] } & (
   | { readonly kind: 'explored'; readonly met: JudgedRun['met'] }
   /** A failing schedule. No schedule with fewer deviations fails. */
@@ -31,74 +33,82 @@ export type Exploration = { readonly counts: readonly number[] } & (
 );
 
 /**
- * Tries all runs of a scenario in which at most this many packets are lost or delayed, those with the fewest
- * first. A delayed packet arrives after the next event of its receiver, or after the second next, and so on:
- * within the limit, this covers every order in which a node can receive its inputs.
+ * Bounded model checking for the `explore` command: runs a scenario under every schedule in which at most
+ * `deviations` packets are lost or delayed, breadth-first by the number of deviations.
+ *
+ * A delayed packet is tried after its receiver's next input, after the one after that, and so on. Within the
+ * limits, this covers every order in which a node can see its inputs.
  */
 export function exploreSchedules(scenario: Scenario, options: ExploreOptions): Exploration {
-  const { deviations: mostDeviations, maxDelayTicks, firstTick, maxSchedules, onRun } = options;
-  const base = leaveFirstTickFree(scenario);
-  const firstDeviationTick = firstTick + base.endTick - scenario.endTick;
+  const { deviations: maxDeviations, maxDelayTicks, firstTick, maxSchedules, onRun } = options;
+  const baseScenario = avoidSendsAtTickZero(scenario);
+  const firstDeviationTick = firstTick + baseScenario.endTick - scenario.endTick;
   const levels: ScheduleLevel[] = [];
   let met: JudgedRun['met'] = 'yes';
   let schedules: Schedule[] = [[]];
-  while (schedules.length > 0 && levels.length <= mostDeviations) {
-    const losses = schedules.length;
+  while (schedules.length > 0 && levels.length <= maxDeviations) {
+    const lossCount = schedules.length;
     const counts = levels.map(({ runCount }) => runCount);
     const previousRuns = counts.reduce((sum, count) => sum + count, 0);
-    const estimate = estimateSchedules(levels, losses, mostDeviations);
+    const estimate = estimateSchedules(levels, lossCount, maxDeviations);
     const nextSchedules: Schedule[] = [];
     let runCount = 0;
-    // The list grows during the loop.
+    // `schedules` grows during the loop, as each loss adds its delayed variants.
     while (runCount < schedules.length) {
       const estimatedRuns = Math.max(estimate, previousRuns + schedules.length);
       if (estimatedRuns > maxSchedules) return { kind: 'too-many', about: estimatedRuns, counts };
-      for (const run of runSchedules(base, schedules.slice(runCount, runCount + RUNS_PER_TIMER))) {
+      for (const run of runSchedules(baseScenario, schedules.slice(runCount, runCount + RUNS_PER_WATCHDOG))) {
         runCount += 1;
         onRun?.(estimatedRuns);
         if (run.met === 'no')
           return { kind: 'failed', counts: [...counts, runCount], scenario: run.scenario };
         if (run.met === 'undecided') met = 'undecided';
         schedules.push(...delayLastLoss(run, maxDelayTicks));
-        if (levels.length < mostDeviations)
+        if (levels.length < maxDeviations)
           nextSchedules.push(...addDeviation(run, firstDeviationTick, maxDelayTicks));
       }
     }
-    levels.push({ losses, runCount });
+    levels.push({ losses: lossCount, runCount });
     schedules = nextSchedules;
   }
   return { kind: 'explored', met, counts: levels.map(({ runCount }) => runCount) };
 }
 
-/** Faults of single packets are installed a tick before, so no packet may be sent in the first tick. */
-function leaveFirstTickFree(scenario: Scenario): Scenario {
-  const sendsAtOnce = runSchedule(scenario, []).packets.some(({ packet }) => packet.sentAt === 0);
-  return sendsAtOnce ? moveEarlier(scenario, -1, -1) : scenario;
+/**
+ * Shifts the scenario by one tick if it sends at tick 0, since a packet fault is installed the tick before
+ * the send.
+ */
+function avoidSendsAtTickZero(scenario: Scenario): Scenario {
+  const sendsAtTickZero = runSchedule(scenario, []).packets.some(({ packet }) => packet.sentAt === 0);
+  return sendsAtTickZero ? moveEarlier(scenario, -1, -1) : scenario;
 }
 
-/** The schedules with the same number of deviations. */
+/** Statistics for all schedules with the same number of deviations. */
 export interface ScheduleLevel {
-  /** Number of schedules whose last deviation is a lost packet. For each there are others in which it is delayed. */
+  /**
+   * Number of schedules that the level started with, mostly losses. The delayed variants are derived from
+   * these.
+   */
   readonly losses: number;
-  /** Number of all schedules that were run. */
+  /** Total number of schedules that were run. */
   readonly runCount: number;
 }
 
 /**
- * Estimates the number of all schedules, assuming that every run has as many packets as the first.
- * @param levels those that were run, beginning with the one without deviations
+ * Estimates the total number of schedules, assuming that every run has as many packets as the first.
+ * @param levels the completed levels, starting with the level without deviations
  * @param losses the number of schedules that the next level starts with
  */
-function estimateSchedules(levels: readonly ScheduleLevel[], losses: number, deviations: number): number {
+function estimateSchedules(levels: readonly ScheduleLevel[], losses: number, maxDeviations: number): number {
   const lastLevel = levels.at(-1) ?? { losses: 1, runCount: 1 };
   const deviationsPerPacket = lastLevel.runCount / lastLevel.losses;
-  const packets = levels[1]?.losses ?? losses;
+  const packetCount = levels[1]?.losses ?? losses;
   let total = levels.reduce((sum, { runCount }) => sum + runCount, 0);
   let levelEstimate = losses * deviationsPerPacket;
-  for (let depth = levels.length; depth <= deviations && levelEstimate >= 1; depth += 1) {
+  for (let depth = levels.length; depth <= maxDeviations && levelEstimate >= 1; depth += 1) {
     total += levelEstimate;
     // From (n choose k) to (n choose k + 1), times the ways in which the additional packet can deviate.
-    levelEstimate *= (deviationsPerPacket * (packets - depth)) / (depth + 1);
+    levelEstimate *= (deviationsPerPacket * (packetCount - depth)) / (depth + 1);
   }
   return Math.round(total);
 }

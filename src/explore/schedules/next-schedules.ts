@@ -4,8 +4,8 @@ import { isHeartbeat } from '../shrink/packets.ts';
 import type { Deviation, Schedule, ScheduleResult } from './run-schedule.ts';
 
 /**
- * Schedules in which the last lost packet arrives late instead. Until then the run is the same, so its events
- * show after which of them the packet can arrive.
+ * If the run's last deviation is a loss, returns the schedules in which that packet is delayed instead. The
+ * runs are identical until the packet arrives, so this run shows which arrival times are worth trying.
  */
 export function delayLastLoss(run: ScheduleResult, maxDelayTicks: number): readonly Schedule[] {
   const lastDeviation = run.deviations.at(-1);
@@ -15,9 +15,10 @@ export function delayLastLoss(run: ScheduleResult, maxDelayTicks: number): reado
 }
 
 /**
- * Schedules with one more deviation, of a packet that is sent after all others, so that each schedule occurs
- * once. Losing a packet that is dropped anyway changes nothing.
- * @param firstTick tick whose packets may deviate
+ * Returns the schedules that extend the run's schedule by one deviation. Only packets sent after the last
+ * deviating packet are considered, so that no schedule is generated twice. Heartbeats and packets that the
+ * network drops anyway are skipped.
+ * @param firstTick packets sent before this tick are skipped
  */
 export function addDeviation(
   run: ScheduleResult,
@@ -27,11 +28,11 @@ export function addDeviation(
   const { deviations, packets } = run;
   const lastPacket = deviations.at(-1)?.packet;
   const lastPacketIndex = packets.findIndex(
-    ({ packet }) => lastPacket !== undefined && isSame(packet, lastPacket),
+    ({ packet }) => lastPacket !== undefined && isSamePacket(packet, lastPacket),
   );
-  return packets.slice(lastPacketIndex + 1).flatMap((tracked) => {
-    const { packet, message, wasReceived } = tracked;
-    const [dueAt] = tracked.arrivalTicks;
+  return packets.slice(lastPacketIndex + 1).flatMap((trackedPacket) => {
+    const { packet, message, wasReceived } = trackedPacket;
+    const [dueAt] = trackedPacket.arrivalTicks;
     if (dueAt === undefined || packet.sentAt < firstTick || isHeartbeat(message)) return [];
     const loss: Deviation = { packet: { ...packet, effect: { kind: 'lost' } }, dueAt };
     // Losing a packet that no node receives changes nothing, so it can only be delayed.
@@ -41,21 +42,22 @@ export function addDeviation(
 }
 
 /**
- * The same deviation with each possible delay of its packet: until after one of the events of its receiver.
- * @param run in which the packet does not arrive
+ * Returns one delay for each tick in which the receiver has an input, so that the packet arrives just after
+ * it.
+ * @param run a run in which the receiver does not get the packet
  */
 function listDelays(
   { packet, dueAt }: Deviation,
   { busyTicks, scenario }: ScheduleResult,
   maxDelayTicks: number,
 ): readonly Deviation[] {
-  const end = Math.min(dueAt + maxDelayTicks, scenario.endTick - 1);
+  const latestArrival = Math.min(dueAt + maxDelayTicks, scenario.endTick - 1);
   const ticks = busyTicks.get(packet.to) ?? [];
   return ticks
-    .filter((tick) => tick >= dueAt && tick < end)
+    .filter((tick) => tick >= dueAt && tick < latestArrival)
     .map((tick) => ({ packet: { ...packet, effect: { kind: 'late', by: tick + 1 - dueAt } }, dueAt }));
 }
 
-function isSame(a: TrackedPacket['packet'], b: TrackedPacket['packet']): boolean {
+function isSamePacket(a: TrackedPacket['packet'], b: TrackedPacket['packet']): boolean {
   return a.from === b.from && a.to === b.to && a.sentAt === b.sentAt && a.nth === b.nth;
 }

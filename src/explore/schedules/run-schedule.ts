@@ -1,4 +1,7 @@
-/** Runs a scenario in which chosen packets are lost or late, and records what further schedules are derived from. */
+/**
+ * Runs a scenario under a schedule (a list of lost or late packets), and collects what is needed to derive
+ * more schedules.
+ */
 import type { SinglePacket } from '../../scenario/faults/links/packet.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { hostNumber } from '../../sim/identity.ts';
@@ -13,7 +16,7 @@ import { addPacketFaults } from '../shrink/packets.ts';
 /** A packet that is lost or delayed. */
 export interface Deviation {
   readonly packet: SinglePacket;
-  /** The tick at which it would have arrived. */
+  /** The tick at which the packet would normally arrive. */
   readonly dueAt: number;
 }
 
@@ -24,15 +27,15 @@ export type Schedule = readonly Deviation[];
 export interface ScheduleResult {
   readonly deviations: Schedule;
   readonly scenario: Scenario;
-  /** Whether the run meets its expectations. Also `no` if the run itself ended by an error. */
+  /** Whether the run met its expectations. `no` if an error aborted the run. */
   readonly met: JudgedRun['met'];
-  /** In order of sending. */
+  /** All packets, in send order. */
   readonly packets: readonly TrackedPacket[];
-  /** For each host, the ticks with inputs of its node, ascending. */
+  /** For each host, the ticks in which its node had an input, ascending. */
   readonly busyTicks: ReadonlyMap<number, readonly number[]>;
 }
 
-/** The inputs of a node; everything else that it does follows from them. */
+/** The events that are inputs to a node. Everything else that a node does is a reaction to these. */
 const INPUT_EVENTS: readonly TraceEvent['kind'][] = [
   'appended',
   'elapsed',
@@ -44,12 +47,13 @@ const INPUT_EVENTS: readonly TraceEvent['kind'][] = [
   'watch-opened',
 ];
 
-/** Timeout of several runs together. Hundreds of small runs take less. */
-const RUNS_TIMEOUT_MS = 2_000;
+/** The time limit for a whole batch. Hundreds of small runs fit into it. */
+const BATCH_TIMEOUT_MS = 2_000;
 
 /**
- * Runs schedules in order, until the time limit. At least one result is returned, even if a protocol runs into an
- * endless loop.
+ * Runs schedules in order until the batch times out, and returns the completed results. If none completed,
+ * reruns the first schedule on its own, so that an infinite loop in the protocol is reported as that
+ * schedule's failure.
  */
 export function runSchedules(base: Scenario, schedules: readonly Schedule[]): readonly ScheduleResult[] {
   const results: ScheduleResult[] = [];
@@ -58,25 +62,25 @@ export function runSchedules(base: Scenario, schedules: readonly Schedule[]): re
   };
   const { runWithTimeLimit } = base.protocol?.program ?? {};
   if (runWithTimeLimit === undefined) runAll();
-  else runWithTimeLimit(runAll, RUNS_TIMEOUT_MS);
+  else runWithTimeLimit(runAll, BATCH_TIMEOUT_MS);
   return results.length > 0 ? results : schedules.slice(0, 1).map((schedule) => runSchedule(base, schedule));
 }
 
-/** Runs the scenario once with these packets lost or late, and judges the run. */
+/** Runs and checks the scenario once, with the given packets lost or delayed. */
 export function runSchedule(base: Scenario, deviations: Schedule): ScheduleResult {
   const scenario = addPacketFaults(
     base,
     deviations.map(({ packet }) => packet),
   );
-  const hosts = scenario.hosts.length;
-  const tracker = new PacketTracker(hosts);
+  const hostCount = scenario.hosts.length;
+  const tracker = new PacketTracker(hostCount);
   const busyTicks = new Map<number, number[]>();
   let met: JudgedRun['met'] = 'no';
   runUntilFailure(() => {
     const { judged } = runAndJudge(scenario, (event) => {
       tracker.add(event);
       if (!INPUT_EVENTS.includes(event.kind) || !('node' in event)) return;
-      const host = hostNumber(event.node, hosts);
+      const host = hostNumber(event.node, hostCount);
       const ticks = busyTicks.get(host) ?? [];
       if (ticks.at(-1) !== event.tick) ticks.push(event.tick);
       busyTicks.set(host, ticks);

@@ -1,4 +1,7 @@
-/** Shrinking passes that remove faults and requests. A fault is only removed together with the act that ends it. */
+/**
+ * Shrinking passes that remove acts, the scheduled faults and requests of a scenario. A fault is always
+ * removed together with the act that ends it.
+ */
 import type { Act } from '../../scenario/act.ts';
 import { isEndOf } from '../../scenario/faults/end-acts.ts';
 import { isTopology } from '../../scenario/maelstrom/topology.ts';
@@ -10,35 +13,35 @@ import type { ShrinkSearch } from './search.ts';
 /** Acts that are removed together: a fault and its end, or a single act. */
 export type ActGroup = readonly Act[];
 
-/** The acts of a scenario by groups, in the order of their beginnings. */
+/** Pairs each fault with the act that ends it. The groups are ordered by their first act. */
 export function groupActs({ acts }: Pick<Scenario, 'acts'>): readonly ActGroup[] {
-  const ends = new Set<Act>();
+  const pairedEnds = new Set<Act>();
   const groups: ActGroup[] = [];
   acts.forEach((act, index) => {
-    if (ends.has(act)) return;
+    if (pairedEnds.has(act)) return;
     if (act.kind === 'call') {
       groups.push([act]);
       return;
     }
-    const end = acts.slice(index + 1).find((later) => !ends.has(later) && isEndOf(later, act));
-    if (end !== undefined) ends.add(end);
+    const end = acts.slice(index + 1).find((later) => !pairedEnds.has(later) && isEndOf(later, act));
+    if (end !== undefined) pairedEnds.add(end);
     groups.push(end === undefined ? [act] : [act, end]);
   });
   return groups;
 }
 
-/** The same scenario with only these groups. */
+/** Returns a copy of the scenario that has only the acts in `groups`. */
 function keepGroups(scenario: Scenario, groups: readonly ActGroup[]): Scenario {
   const remainingActs = new Set(groups.flat());
   return { ...scenario, acts: scenario.acts.filter((act) => remainingActs.has(act)) };
 }
 
-/** The same scenario with some acts changed. Acts of one tick keep their order. */
+/** Returns a copy of the scenario with `change` applied to every act, and the acts sorted again. */
 export function changeActs(scenario: Scenario, change: (act: Act) => Act): Scenario {
   return { ...scenario, acts: sortActs(scenario.acts.map(change)) };
 }
 
-/** Orders acts by time. Those of one tick keep their order. */
+/** Sorts acts by tick. The sort is stable. */
 export function sortActs(acts: readonly Act[]): readonly Act[] {
   return [...acts].sort((a, b) => a.at - b.at);
 }
@@ -57,7 +60,7 @@ export function isHealing(group: ActGroup): boolean {
   return group[0]?.kind === 'heal';
 }
 
-/** Removes faults with their ends, and requests, until all that remain are needed. */
+/** Removes as many faults and requests as possible while the scenario still fails. */
 export function removeActGroups(search: ShrinkSearch): void {
   const scenario = search.best;
   const groups = groupActs(scenario);
@@ -68,16 +71,18 @@ export function removeActGroups(search: ShrinkSearch): void {
   );
 }
 
-/** Reduces the hosts and links of each remaining fault. */
+/** Tries to remove each host from each fault that names it. */
 export function removeHostsFromFaults(search: ShrinkSearch): void {
   for (const group of groupActs(search.best)) {
-    let current = group;
+    let currentGroup = group;
     for (const host of group.slice(0, 1).flatMap(listHosts)) {
-      const reduced = current.flatMap(
+      const reducedGroup = currentGroup.flatMap(
         (act) => changeHosts(act, (hosts) => hosts.filter((other) => other !== host)) ?? [],
       );
-      if (reduced.length < current.length) continue;
-      if (search.keepIfFails(replaceGroup(search.best, current, reduced))) current = reduced;
+      // Skip if an act would be left without hosts.
+      if (reducedGroup.length < currentGroup.length) continue;
+      if (search.keepIfFails(replaceGroup(search.best, currentGroup, reducedGroup)))
+        currentGroup = reducedGroup;
     }
   }
 }

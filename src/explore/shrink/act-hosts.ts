@@ -1,11 +1,11 @@
-/** Reads and replaces the hosts that an act names, whatever its kind. */
+/** Reads and rewrites the host lists of any kind of act (a scheduled fault or request), for the shrinker. */
 import type { Act } from '../../scenario/act.ts';
 import type { LinkFault } from '../../scenario/faults/link-faults.ts';
 
 /** Maps a list of hosts to its replacement. */
 type ChangeHosts = (hosts: readonly number[]) => readonly number[];
 
-/** The hosts that an act names, each once. */
+/** Returns the distinct hosts that an act's fault names. */
 export function listHosts(act: Act): readonly number[] {
   const hostNumbers = new Set<number>();
   changeHosts(act, (hosts) => {
@@ -15,7 +15,9 @@ export function listHosts(act: Act): readonly number[] {
   return [...hostNumbers];
 }
 
-/** The same act with other hosts; undefined if a list of hosts would be empty. */
+/**
+ * Returns a copy of the act with `change` applied to each host list, or undefined if a list becomes empty.
+ */
 export function changeHosts(act: Act, change: ChangeHosts): Act | undefined {
   if (act.kind === 'install-fault') {
     const fault = changeHostsOfFault(act.linkFault, change);

@@ -4,42 +4,45 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { changeHosts } from './act-hosts.ts';
 import type { ShrinkSearch } from './search.ts';
 
-/** The replication factor of a store without the setting `replicas`. */
+/** The replication factor if the scenario does not set `replicas`. */
 const DEFAULT_REPLICAS = 3;
 
 /**
- * Removes hosts one by one, starting with the last, and renumbers the higher ones. Keeps at least as many hosts as
- * the replication factor, since a smaller store would behave differently.
+ * Shrinking pass that tries to remove each host, last to first, and renumbers the hosts above it. A store
+ * keeps at least as many hosts as its replication factor, since it would behave differently with fewer.
  */
 export function removeHosts(search: ShrinkSearch): void {
   const runsPrograms =
     search.best.protocol?.speaks !== undefined || search.best.hosts[0]?.process !== undefined;
   const minHosts = runsPrograms ? 1 : (search.best.settings.replicas ?? DEFAULT_REPLICAS);
   for (let host = countNodes(search.best); host >= 1 && countNodes(search.best) > minHosts; host -= 1) {
-    const smaller = removeHost(search.best, host);
-    if (smaller !== undefined) tryWithSeveralSeeds(search, smaller);
+    const candidate = removeHost(search.best, host);
+    if (candidate !== undefined) tryWithSeveralSeeds(search, candidate);
   }
 }
 
-/** Number of other seeds that are tried with a smaller group of services. */
-const OTHER_SEEDS = 8;
+/** Number of additional seeds to try when the hosts run services. */
+const EXTRA_SEEDS = 8;
 
 /**
- * Tries a scenario with one host less, for services also with other seeds: the random numbers of a process depend on the
- * number of its host, so the same failure may need another seed.
+ * Tries a candidate, and for services retries with other seeds. A process's random numbers depend on its host
+ * number, so after renumbering, the same failure may need a different seed.
  */
-function tryWithSeveralSeeds(search: ShrinkSearch, smaller: Scenario): void {
-  const otherSeeds = smaller.hosts[0]?.process === undefined ? 0 : OTHER_SEEDS;
-  for (let seedOffset = 0; seedOffset <= otherSeeds; seedOffset += 1)
-    if (search.keepIfFails({ ...smaller, seed: smaller.seed + seedOffset })) return;
+function tryWithSeveralSeeds(search: ShrinkSearch, candidate: Scenario): void {
+  const extraSeeds = candidate.hosts[0]?.process === undefined ? 0 : EXTRA_SEEDS;
+  for (let seedOffset = 0; seedOffset <= extraSeeds; seedOffset += 1)
+    if (search.keepIfFails({ ...candidate, seed: candidate.seed + seedOffset })) return;
 }
 
-/** Number of hosts without those of Maelstrom's services, which come last. */
+/** Counts the hosts, excluding Maelstrom's built-in services, which come last. */
 function countNodes({ hosts }: Scenario): number {
   return hosts.filter(({ service }) => service === undefined).length;
 }
 
-/** @returns undefined if an act needs the host, or no introducer would be left */
+/**
+ * Returns the scenario without a host, or undefined if an act depends on that host or if no introducer (a
+ * node through which others join) would remain.
+ */
 function removeHost(scenario: Scenario, host: number): Scenario | undefined {
   const hosts = scenario.hosts
     .filter(({ number }) => number !== host)
@@ -47,12 +50,12 @@ function removeHost(scenario: Scenario, host: number): Scenario | undefined {
   const [firstHost] = hosts;
   if (firstHost?.process !== undefined) hosts[0] = { ...firstHost, introducer: true };
   if (!hosts.some(({ introducer }) => introducer)) return undefined;
-  const nodes = countNodes(scenario);
+  const nodeCount = countNodes(scenario);
   const acts = scenario.acts
     .filter((act) => act.kind !== 'call' || act.by !== host)
     .map((act) =>
       act.kind === 'call'
-        ? { ...act, by: renumber(act.by, host), body: withoutNode(act.body, host, nodes) }
+        ? { ...act, by: renumber(act.by, host), body: withoutNode(act.body, host, nodeCount) }
         : removeHostFromAct(act, host),
     );
   return acts.includes(undefined)
@@ -60,19 +63,23 @@ function removeHost(scenario: Scenario, host: number): Scenario | undefined {
     : { ...scenario, hosts, acts: acts.filter((act) => act !== undefined) };
 }
 
-function renumber(number: number, removed: number): number {
-  return number > removed ? number - 1 : number;
+function renumber(number: number, removedHost: number): number {
+  return number > removedHost ? number - 1 : number;
 }
 
-function removeHostFromAct(act: Act, removed: number): Act | undefined {
+/**
+ * Removes a host from an act and renumbers the others. Returns undefined if the act cannot work without the
+ * host.
+ */
+function removeHostFromAct(act: Act, removedHost: number): Act | undefined {
   if (act.kind === 'request') {
     if (act.by === undefined) return act;
-    return act.by === removed ? undefined : { ...act, by: renumber(act.by, removed) };
+    return act.by === removedHost ? undefined : { ...act, by: renumber(act.by, removedHost) };
   }
-  const changed = changeHosts(act, (hosts) =>
-    hosts.filter((host) => host !== removed).map((host) => renumber(host, removed)),
+  const changedAct = changeHosts(act, (hosts) =>
+    hosts.filter((host) => host !== removedHost).map((host) => renumber(host, removedHost)),
   );
-  if (changed?.kind !== 'restart' || changed.disk.kind !== 'swapped') return changed;
-  if (changed.disk.with === removed) return undefined;
-  return { ...changed, disk: { kind: 'swapped', with: renumber(changed.disk.with, removed) } };
+  if (changedAct?.kind !== 'restart' || changedAct.disk.kind !== 'swapped') return changedAct;
+  if (changedAct.disk.with === removedHost) return undefined;
+  return { ...changedAct, disk: { kind: 'swapped', with: renumber(changedAct.disk.with, removedHost) } };
 }

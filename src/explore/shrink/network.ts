@@ -1,4 +1,7 @@
-/** Shrinking passes for the network: plain latency, single packets in place of random loss, and weaker faults. */
+/**
+ * Shrinking passes that simplify the network: constant latency, specific packet faults instead of random
+ * ones, and milder faults.
+ */
 import type { Act } from '../../scenario/act.ts';
 import { getHostFault } from '../../scenario/faults/host-faults.ts';
 import type { Severity } from '../../scenario/faults/hosts/host-fault.ts';
@@ -26,37 +29,46 @@ export function simplifyLatency(search: ShrinkSearch): void {
   minimizeNumber(maxLatency, 2, (max) => tryLatency({ kind: 'uniform', min: 1, max }));
 }
 
-/** Maximum number of faults of single packets in the result. More are hard to read. */
-const MAX_FAULTS = 10;
+/** A result with more single-packet faults than this is harder to read than the random fault. */
+const MAX_PACKET_FAULTS = 10;
 
-/** Replaces random loss and delays by faults of single packets, if few matter. */
+/**
+ * Replaces random loss, duplication and delay with faults on specific packets, if only a few of them are
+ * needed.
+ */
 export function replaceRandomFaults(search: ShrinkSearch): void {
   const scenarioBefore = search.best;
-  const candidates = [false, true].map((heartbeats) => toPacketFaults(scenarioBefore, heartbeats));
+  const candidates = [false, true].map((includeHeartbeats) =>
+    toPacketFaults(scenarioBefore, includeHeartbeats),
+  );
   if (!candidates.some((candidate) => candidate !== undefined && search.keepIfFails(candidate))) return;
   removeActGroups(search);
-  if (countPacketFaults(search.best) > MAX_FAULTS) search.restore(scenarioBefore);
+  if (countPacketFaults(search.best) > MAX_PACKET_FAULTS) search.restore(scenarioBefore);
 }
 
 function countPacketFaults({ acts }: Scenario): number {
   return acts.filter((act) => act.kind === 'install-fault' && act.linkFault.kind === 'packet').length;
 }
 
-/** Reduces the remaining faults: shares of packets, and delays. */
+/** Lowers the severity of each fault, such as its loss rate or delay, as far as the scenario still fails. */
 export function weakenFaults(search: ShrinkSearch): void {
   for (const act of search.best.acts) {
     let currentAct = act;
     const { current, reduceTo } = getSeverity(act) ?? { current: 0, reduceTo: () => act };
     minimizeNumber(current, 1, (severity) => {
-      const weaker = reduceTo(severity);
-      if (!search.keepIfFails(changeActs(search.best, (other) => (other === currentAct ? weaker : other))))
+      const weakerAct = reduceTo(severity);
+      if (!search.keepIfFails(changeActs(search.best, (other) => (other === currentAct ? weakerAct : other))))
         return false;
-      currentAct = weaker;
+      currentAct = weakerAct;
       return true;
     });
   }
 }
 
+/**
+ * Returns an act's severity and a function that reduces it, or undefined if its fault has no adjustable
+ * severity.
+ */
 function getSeverity(act: Act): Severity<Act> | undefined {
   if (act.kind === 'install-fault') {
     const severity = getLinkFault(act.linkFault).severity?.(act.linkFault);

@@ -1,4 +1,7 @@
-/** Replaces the random faults of a network by faults of single packets, which can then be removed one by one. */
+/**
+ * Converts random network faults into faults on specific packets, which the shrinker can then remove one by
+ * one.
+ */
 import { simulate } from '../../hosted/simulate.ts';
 import type { Act } from '../../scenario/act.ts';
 import { NUMBERS_PER_ENTRY } from '../../scenario/expand/expansion.ts';
@@ -13,33 +16,34 @@ import { sortActs } from './act-groups.ts';
 import { moveEarlier } from './times.ts';
 import { firstFreeBlock } from './workload.ts';
 
-/** Maximum number of faults of single packets. More are harder to understand than a random share. */
-const MAX_PACKETS = 400;
+/** The conversion is abandoned if it would create more faults than this. */
+const MAX_PACKET_FAULTS = 400;
 
 /**
- * The same scenario with faults of single packets instead of random ones: every loss, duplicate and delay in
- * its run becomes a fault of its own, and all other packets have the shortest latency.
- * @param heartbeats whether to include delays of gossip, which are very frequent
- * @returns undefined if nothing is random, or there are too many faults
+ * Runs the scenario, and returns a version without network randomness: every loss, duplicate and delay that
+ * occurred becomes its own fault, and all other packets have the minimum latency.
+ * @param includeHeartbeats whether to also keep the delays of heartbeats, of which there are very many
+ * @returns undefined if the network is not random, or if there would be too many faults
  */
-export function toPacketFaults(scenario: Scenario, heartbeats: boolean): Scenario | undefined {
-  const randomFaults = new Set(
+export function toPacketFaults(scenario: Scenario, includeHeartbeats: boolean): Scenario | undefined {
+  const randomFaultIds = new Set(
     scenario.acts.flatMap((act) => (act.kind === 'install-fault' && isRandom(act) ? [act.fault] : [])),
   );
   const { latency } = scenario.network;
   const latencyTicks = getShortestLatency(latency);
-  const varies = latency.kind !== 'uniform' || latency.max > latencyTicks;
-  if (randomFaults.size === 0 && !varies) return undefined;
-  const faults = findPacketFaults(scenario, latencyTicks, heartbeats);
-  if (faults.length > MAX_PACKETS) return undefined;
-  // No fault can be installed before the first tick, so everything happens a tick later.
+  const hasVariableLatency = latency.kind !== 'uniform' || latency.max > latencyTicks;
+  if (randomFaultIds.size === 0 && !hasVariableLatency) return undefined;
+  const faults = findPacketFaults(scenario, latencyTicks, includeHeartbeats);
+  if (faults.length > MAX_PACKET_FAULTS) return undefined;
+  // A packet fault is installed the tick before the send. If that would be tick -1, delay everything by one
+  // tick.
   const shift = faults.some(({ sentAt }) => sentAt === 0) ? 1 : 0;
-  const shifted = moveEarlier(scenario, -1, -shift);
-  const otherActs = shifted.acts.filter((act) => !('fault' in act && randomFaults.has(act.fault)));
+  const shiftedScenario = moveEarlier(scenario, -1, -shift);
+  const otherActs = shiftedScenario.acts.filter((act) => !('fault' in act && randomFaultIds.has(act.fault)));
   const packetFaults = faults.map((packet) => ({ ...packet, sentAt: packet.sentAt + shift }));
   return addPacketFaults(
     {
-      ...shifted,
+      ...shiftedScenario,
       network: { latency: { kind: 'uniform', min: latencyTicks, max: latencyTicks } },
       acts: otherActs,
     },
@@ -47,7 +51,7 @@ export function toPacketFaults(scenario: Scenario, heartbeats: boolean): Scenari
   );
 }
 
-/** Adds these faults to a scenario. None of them may be of a packet in the first tick. */
+/** Returns the scenario with the given packet faults added. No fault may target a packet sent at tick 0. */
 export function addPacketFaults(scenario: Scenario, faults: readonly SinglePacket[]): Scenario {
   const firstBlock = firstFreeBlock(scenario.acts);
   const faultActs = faults.map((packet, index): Act => {
@@ -66,42 +70,41 @@ function getShortestLatency(latency: Scenario['network']['latency']): number {
   return latency.kind === 'bimodal' ? latency.fast.min : 1;
 }
 
-const HEARTBEATS: readonly AnyMessage['kind'][] = ['gossip', 'waves', 'probe', 'probed', 'rumours'];
+const HEARTBEAT_KINDS: readonly AnyMessage['kind'][] = ['gossip', 'waves', 'probe', 'probed', 'rumours'];
 
-/** Messages that nodes of the store send periodically. */
+/** Whether the message is periodic failure detector traffic. */
 export function isHeartbeat({ kind }: AnyMessage): boolean {
-  return HEARTBEATS.includes(kind);
+  return HEARTBEAT_KINDS.includes(kind);
 }
 
-/** The losses, duplicates and delays of packets in a run. */
+/** Simulates the scenario and returns a fault for each packet that was lost, duplicated or delayed. */
 function findPacketFaults(
   scenario: Scenario,
   latencyTicks: number,
-  heartbeats: boolean,
+  includeHeartbeats: boolean,
 ): readonly SinglePacket[] {
-  const hosts = scenario.hosts.length;
-  const tracker = new PacketTracker(hosts);
+  const tracker = new PacketTracker(scenario.hosts.length);
   const recorder = new Recorder({ onEvent: (event) => tracker.add(event) });
   runUntilFailure(() => simulate(scenario, recorder));
-  return tracker.packets.flatMap((packet) => {
-    const expected = packet.packet.sentAt + latencyTicks;
-    return listEffects(packet, expected, scenario.endTick)
-      .filter(({ kind }) => heartbeats || kind !== 'late' || !isHeartbeat(packet.message))
-      .map((effect) => ({ ...packet.packet, effect }));
+  return tracker.packets.flatMap((tracked) => {
+    const { packet, message } = tracked;
+    return listEffects(tracked, packet.sentAt + latencyTicks, scenario.endTick)
+      .filter(({ kind }) => includeHeartbeats || kind !== 'late' || !isHeartbeat(message))
+      .map((effect) => ({ ...packet, effect }));
   });
 }
 
 /**
- * The faults that explain what happened to a packet.
- * @param expected tick of its arrival without a fault
- * @param end last tick of the run; a packet without an arrival counts as delayed until then
+ * Returns the fault effects that reproduce what happened to a packet.
+ * @param expectedTick when the packet would arrive without a fault
+ * @param endTick the end of the run; a packet that is still in flight counts as delayed until then
  */
-function listEffects(packet: TrackedPacket, expected: number, end: number): readonly PacketEffect[] {
+function listEffects(packet: TrackedPacket, expectedTick: number, endTick: number): readonly PacketEffect[] {
   const { arrivalTicks, loss } = packet;
   if (loss === 'lost') return [{ kind: 'lost' }];
   if (loss === 'cut') return [];
   const duplicates: readonly PacketEffect[] = arrivalTicks.length > 1 ? [{ kind: 'twice' }] : [];
-  const firstArrival = arrivalTicks[0] ?? end;
-  if (firstArrival <= expected) return duplicates;
-  return [...duplicates, { kind: 'late', by: firstArrival - expected }];
+  const firstArrival = arrivalTicks[0] ?? endTick;
+  if (firstArrival <= expectedTick) return duplicates;
+  return [...duplicates, { kind: 'late', by: firstArrival - expectedTick }];
 }

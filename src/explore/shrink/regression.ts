@@ -5,16 +5,17 @@ import type { Failure } from '../failures.ts';
 import { parseFingerprint } from '../fingerprint.ts';
 import type { Shrunk } from './shrink.ts';
 
-/** The origin of a shrunk scenario. */
+/** The testcase and seed that a scenario was shrunk from. */
 export interface Origin {
   readonly testcase: string;
   readonly seed: number;
 }
 
 /**
- * Converts a shrunk scenario to a testcase. It has the expectation of the original that its run violates, so it fails
- * until the bug is fixed. If the original expected the violation, so does the testcase, and it passes while the violation
- * occurs.
+ * Records the violation and the origin in a shrunk scenario's description.
+ *
+ * The scenario keeps the original expectation, so as a testcase it fails until the bug is fixed. If the
+ * original expected the violation, the testcase passes for as long as the violation occurs.
  */
 function toRegression(shrunk: Shrunk, { testcase, seed }: Origin): Scenario {
   const { scenario, failure } = shrunk;
@@ -33,7 +34,7 @@ export function formatRegression(shrunk: Shrunk, origin: Origin): string {
   return formatScenario(toRegression(shrunk, origin));
 }
 
-/** Names the file after the testcase, the seed and the checker: `partition-7-register`. */
+/** Returns a file name made of the testcase, the seed and the checker, such as `partition-7-register`. */
 export function regressionName({ fingerprint }: Failure, { testcase, seed }: Origin): string {
   const testcaseName = testcase.slice(testcase.lastIndexOf('/') + 1);
   return `${testcaseName}-${seed}-${parseFingerprint(fingerprint).checker}`;

@@ -6,32 +6,31 @@ import { findFailures } from '../failures.ts';
 export interface ShrinkSearchOptions {
   /** The fingerprint of the failure to keep. */
   readonly targetFingerprint: string;
-  /** The failed checker; `protocol` or `assertion` if the run itself ended. */
+  /** The name of the failed checker, or `protocol` or `assertion` if an error aborted the run. */
   readonly checker: string;
   /** Maximum number of runs. */
   readonly runs: number;
-  /** Called before each run: true ends the shrinking, for example after a deadline. */
+  /** Polled before each run. Returning true stops the search, for example after a deadline. */
   readonly isOver?: (() => boolean) | undefined;
-  /** A further condition on candidates, tested only for those that fail. */
+  /** An extra condition that a candidate must meet. Only called for candidates that reproduce the failure. */
   readonly admits?: ((candidate: Scenario) => boolean) | undefined;
   /** Called after each run. */
   readonly onRun?: ((search: ShrinkSearch) => void) | undefined;
 }
 
 /**
- * The state of a shrink: the smallest failing scenario so far. The passes propose candidates, and each one that fails
- * in the same way replaces it. No candidate is run twice.
+ * Tracks the smallest failing scenario found so far. Each shrinking pass proposes candidates through
+ * `keepIfFails`. Rejected candidates are remembered by hash, so that they are not run again.
  */
 export class ShrinkSearch {
   readonly checker: string;
   readonly #options: ShrinkSearchOptions;
-  readonly #rejected = new Set<string>();
+  readonly #rejectedHashes = new Set<string>();
   #best: Scenario;
   #runs = 0;
 
-  /** @param first the scenario to shrink */
-  constructor(first: Scenario, options: ShrinkSearchOptions) {
-    this.#best = first;
+  constructor(scenario: Scenario, options: ShrinkSearchOptions) {
+    this.#best = scenario;
     this.#options = options;
     this.checker = options.checker;
   }
@@ -44,30 +43,33 @@ export class ShrinkSearch {
     return this.#runs;
   }
 
-  /** Whether the limit is reached, so that the best scenario may not be minimal. */
+  /** Whether the run limit or the deadline is reached, in which case `best` may not be minimal. */
   get isOutOfBudget(): boolean {
     const { runs, isOver } = this.#options;
     // The first run must complete, since it shows that there is a failure to shrink.
     return this.#runs >= runs || (this.#runs > 0 && isOver?.() === true);
   }
 
-  /** Runs a candidate, which becomes the best scenario if it fails in the same way. @returns whether it did */
+  /**
+   * Runs a candidate and makes it `best` if it reproduces the failure. Returns whether the candidate was
+   * accepted.
+   */
   keepIfFails(candidate: Scenario): boolean {
     const candidateText = JSON.stringify(candidate);
     const candidateHash = `${hashText(candidateText, 1)}.${hashText(candidateText, 2)}.${candidateText.length}`;
-    if (this.isOutOfBudget || this.#rejected.has(candidateHash)) return false;
+    if (this.isOutOfBudget || this.#rejectedHashes.has(candidateHash)) return false;
     this.#runs += 1;
     const { targetFingerprint, admits, onRun } = this.#options;
     const failures = findFailures(candidate);
     const isAccepted =
       failures.some(({ fingerprint }) => fingerprint === targetFingerprint) && (admits?.(candidate) ?? true);
     if (isAccepted) this.#best = candidate;
-    else this.#rejected.add(candidateHash);
+    else this.#rejectedHashes.add(candidateHash);
     onRun?.(this);
     return isAccepted;
   }
 
-  /** Returns to an earlier best scenario, because the steps after it did not help. */
+  /** Rolls `best` back to an earlier scenario. Used when a multi-step reduction does not pay off. */
   restore(earlier: Scenario): void {
     this.#best = earlier;
   }

@@ -16,31 +16,32 @@ import { closeGaps, endEarlier, shortenFaults } from './times.ts';
 import { replaceWorkload, shortenWorkload } from './workload.ts';
 
 export interface ShrinkOptions {
-  /** Maximum number of runs. The best scenario by then is the result, though it may not be minimal. */
-  readonly runs: number;
-  /** Called before each run: true ends the shrinking, for example after a deadline. */
-  readonly isOver?: () => boolean;
   /**
-   * A further condition on the result besides failing in the same way: for example, that it passes with another
-   * build of the core.
+   * Maximum number of runs. When it is reached, the best scenario so far is returned, even if it is not
+   * minimal.
    */
+  readonly runs: number;
+  /** Polled before each run. Returning true stops the shrinking, for example after a deadline. */
+  readonly isOver?: () => boolean;
+  /** An extra condition that the result must meet, for example that it passes on a build without the bug. */
   readonly admits?: (candidate: Scenario) => boolean;
   /** Called after each run with the number of runs and the current size. */
   readonly onProgress?: (runs: number, size: Size) => void;
 }
 
+/** The result of `shrink`. */
 export interface Shrunk {
   readonly scenario: Scenario;
-  /** The failure of the scenario in its last run. */
+  /** The failure, as it occurs in the shrunk scenario. */
   readonly failure: Failure;
   readonly runs: number;
   readonly before: Size;
   readonly after: Size;
-  /** Whether the scenario is minimal: no part of it can be removed. */
+  /** Whether shrinking finished within its limits, so that no pass can reduce the scenario further. */
   readonly isMinimal: boolean;
 }
 
-/** Reductions, beginning with those that speed up later runs the most. */
+/** The shrinking passes. Those that speed up later runs the most come first. */
 const PASSES: readonly ((search: ShrinkSearch) => void)[] = [
   endEarlier,
   removeActGroups,
@@ -59,10 +60,12 @@ const PASSES: readonly ((search: ShrinkSearch) => void)[] = [
 ];
 
 /**
- * Finds a small scenario that fails like this one: the same checker with the same kind of witness. Each step is
- * a run. Random choices depend on names, so removing something changes no other choice.
- * @param targetFingerprint fingerprint of the failure
- * @returns undefined if the scenario does not fail in that way
+ * Reduces a failing scenario to a small one with the same failure fingerprint (the same checker and kind of
+ * violation).
+ *
+ * Every candidate is tested by simulating it. This works well because random streams are keyed by name, so
+ * removing one part of a scenario does not change the random choices of the others.
+ * @returns undefined if the scenario does not fail with `targetFingerprint`
  */
 export function shrink(
   scenario: Scenario,
@@ -72,7 +75,7 @@ export function shrink(
   const { checker } = parseFingerprint(targetFingerprint);
   const originalSize = measureSize(scenario);
   const search = new ShrinkSearch(scenario, {
-    targetFingerprint: targetFingerprint,
+    targetFingerprint,
     checker,
     runs: options.runs,
     isOver: options.isOver,
@@ -81,6 +84,7 @@ export function shrink(
   });
   if (!search.keepIfFails(scenario)) return undefined;
   search.keepIfFails({ ...scenario, expectations: selectExpectation(scenario, checker) });
+  // The length of the JSON serves as the measure of progress.
   for (let previousLength = Number.POSITIVE_INFINITY; ; ) {
     for (const pass of PASSES) pass(search);
     const textLength = JSON.stringify(search.best).length;
@@ -102,7 +106,7 @@ export function shrink(
   };
 }
 
-/** The violated expectation: one of the scenario, or one of every run. None if the run ended with an error. */
+/** Returns only the expectation of the named checker, or none if the name stands for an aborted run. */
 function selectExpectation({ expectations }: Scenario, name: string): readonly Expectation[] {
   const checker = CHECKER_NAMES.find((checkerName) => checkerName === name);
   if (checker === undefined) return [];
@@ -111,16 +115,22 @@ function selectExpectation({ expectations }: Scenario, name: string): readonly E
   ];
 }
 
-/** Maximum number of separate requests. More are harder to read than a workload. */
+/** A result with more scripted requests than this is harder to read than a workload... */
 const MAX_REQUESTS = 10;
+/** ...unless it has at most one in this many of the original operations. */
+const MIN_REDUCTION_FACTOR = 4;
 
-/** Replaces the workload by the requests that matter, if there are few. */
+/**
+ * Replaces the random workload with the individual requests that the failure needs, if that simplifies the
+ * scenario.
+ */
 function separateRequests(search: ShrinkSearch): void {
   const scenarioBefore = search.best;
   const candidate = replaceWorkload(scenarioBefore);
   if (candidate === undefined || !search.keepIfFails(candidate)) return;
   removeActGroups(search);
   const remainingOperations = measureSize(search.best).operations;
-  if (remainingOperations > MAX_REQUESTS && 4 * remainingOperations > measureSize(scenarioBefore).operations)
+  const originalOperations = measureSize(scenarioBefore).operations;
+  if (remainingOperations > MAX_REQUESTS && MIN_REDUCTION_FACTOR * remainingOperations > originalOperations)
     search.restore(scenarioBefore);
 }

@@ -1,12 +1,12 @@
 import type { Scenario } from '../../scenario/scenario.ts';
 import { groupActs, isHealing } from './act-groups.ts';
 
-/** The size of a scenario, counted in the things that a reader has to understand. */
+/** The size of a scenario, as the shrinker reports it before and after. */
 export interface Size {
   readonly hosts: number;
-  /** The number of faults. The act that ends a fault is not counted separately, and neither is the final heal. */
+  /** A fault and its end count as one. The final heal is not counted. */
   readonly faults: number;
-  /** Number of operations, both of the workload and of requests in the scenario itself. */
+  /** Workload operations plus scripted requests. */
   readonly operations: number;
   readonly clients: number;
   readonly ticks: number;
@@ -14,12 +14,12 @@ export interface Size {
 
 export function measureSize(scenario: Scenario): Size {
   const { hosts, workload, acts, endTick } = scenario;
-  const requests = acts.filter(({ kind }) => kind === 'request' || kind === 'call').length;
-  const groups = groupActs(scenario).filter((group) => !isHealing(group)).length;
+  const requestCount = acts.filter(({ kind }) => kind === 'request' || kind === 'call').length;
+  const groupCount = groupActs(scenario).filter((group) => !isHealing(group)).length;
   return {
     hosts: hosts.filter(({ service }) => service === undefined).length,
-    faults: groups - requests,
-    operations: (workload?.operations ?? 0) + requests,
+    faults: groupCount - requestCount,
+    operations: (workload?.operations ?? 0) + requestCount,
     clients: workload?.clients ?? 0,
     ticks: endTick,
   };

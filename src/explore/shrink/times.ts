@@ -1,4 +1,7 @@
-/** Shrinking passes that make a run shorter: an earlier end, shorter faults, and no idle time between acts. */
+/**
+ * Shrinking passes that shorten a run: an earlier end, shorter faults, and less idle time between acts (the
+ * scheduled faults and requests).
+ */
 import type { Act } from '../../scenario/act.ts';
 import type { CheckerName } from '../../scenario/expectation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -7,10 +10,10 @@ import { minimizeNumber } from './ddmin.ts';
 import type { ShrinkSearch } from './search.ts';
 
 /**
- * Checkers whose violations are final, so that the run can end right after one. All others check the state at the end of a
- * run, which needs time to settle.
+ * Checkers of safety properties. Their violations cannot be undone, so the run may end right after one. The
+ * other checkers examine the final state, which needs time to settle.
  */
-const FINAL_VIOLATIONS: readonly (CheckerName | 'protocol' | 'assertion')[] = [
+const SAFETY_CHECKERS: readonly (CheckerName | 'protocol' | 'assertion')[] = [
   'protocol',
   'assertion',
   'register',
@@ -27,13 +30,16 @@ const FINAL_VIOLATIONS: readonly (CheckerName | 'protocol' | 'assertion')[] = [
   'txn-rw-register',
 ];
 
-function isFinalViolation({ checker }: ShrinkSearch): boolean {
-  return FINAL_VIOLATIONS.some((name) => name === checker);
+function isSafetyViolation({ checker }: ShrinkSearch): boolean {
+  return SAFETY_CHECKERS.some((name) => name === checker);
 }
 
-/** Ends the run and all faults as early as possible. */
+/**
+ * Ends the run as early as possible. Unless the failure is a safety violation, this moves the final heal
+ * earlier too.
+ */
 export function endEarlier(search: ShrinkSearch): void {
-  if (isFinalViolation(search)) {
+  if (isSafetyViolation(search)) {
     search.keepIfFails(removeHealing(search.best));
     const scenario = search.best;
     minimizeNumber(scenario.endTick, 1, (tick) => search.keepIfFails(endAt(scenario, tick)));
@@ -65,9 +71,9 @@ export function shortenFaults(search: ShrinkSearch): void {
   }
 }
 
-/** Removes gaps between acts, if the violated expectation does not depend on times. */
+/** Shortens the gaps between acts. Only applies to safety violations, which need no time to settle. */
 export function closeGaps(search: ShrinkSearch): void {
-  if (!isFinalViolation(search)) return;
+  if (!isSafetyViolation(search)) return;
   const ticks = listTicks(search.best);
   // Go from the last gap to the first, so that the ticks before each gap are still unchanged.
   for (let index = ticks.length - 1; index > 0; index -= 1) {
@@ -80,14 +86,18 @@ export function closeGaps(search: ShrinkSearch): void {
   }
 }
 
+/** Returns the distinct ticks at which something is scheduled, including the start and the end, ascending. */
 function listTicks({ acts, endTick, workload }: Scenario): readonly number[] {
   const ticks = [0, ...acts.map(({ at }) => at), ...(workload === undefined ? [] : [workload.startTick])];
   return [...new Set([...ticks, endTick])].sort((a, b) => a - b);
 }
 
-/** Moves everything after a tick to `ticks` earlier; a negative number moves it later. */
-export function moveEarlier(scenario: Scenario, tick: number, ticks: number): Scenario {
-  const moveTick = (at: number): number => (at > tick ? at - ticks : at);
+/**
+ * Moves everything that is scheduled after `afterTick` earlier by `shiftTicks`. A negative shift moves it
+ * later.
+ */
+export function moveEarlier(scenario: Scenario, afterTick: number, shiftTicks: number): Scenario {
+  const moveTick = (at: number): number => (at > afterTick ? at - shiftTicks : at);
   const { hosts, workload, heal, endTick } = scenario;
   return {
     ...changeActs(scenario, (act) => moveAct(act, moveTick)),
@@ -117,6 +127,7 @@ function removeHealing(scenario: Scenario): Scenario {
   };
 }
 
+/** Truncates the scenario at `tick`, dropping everything that would start later. */
 function endAt(scenario: Scenario, tick: number): Scenario {
   const { acts, workload, heal } = scenario;
   const hasHealing = heal !== undefined && heal.at < tick;
@@ -131,15 +142,16 @@ function endAt(scenario: Scenario, tick: number): Scenario {
   };
 }
 
+/** Moves the final heal to `tick`, and the end of the run by the same amount. */
 function healAt(scenario: Scenario, tick: number): Scenario {
   const { heal, endTick } = scenario;
   if (heal === undefined) return scenario;
-  const difference = heal.at - tick;
-  const acts = scenario.acts.filter(({ kind, at }) => kind !== 'request' || at < endTick - difference);
-  const healed = changeActs({ ...scenario, acts }, (act) => {
+  const shiftTicks = heal.at - tick;
+  const acts = scenario.acts.filter(({ kind, at }) => kind !== 'request' || at < endTick - shiftTicks);
+  const shiftedScenario = changeActs({ ...scenario, acts }, (act) => {
     if (act.kind === 'heal' && act.at === heal.at) return { ...act, at: tick };
     // The clients' final reads keep their distance from the final heal.
-    return act.kind === 'call' && act.at > tick ? { ...act, at: Math.max(tick, act.at - difference) } : act;
+    return act.kind === 'call' && act.at > tick ? { ...act, at: Math.max(tick, act.at - shiftTicks) } : act;
   });
-  return { ...healed, heal: { ...heal, at: tick }, endTick: endTick - difference };
+  return { ...shiftedScenario, heal: { ...heal, at: tick }, endTick: endTick - shiftTicks };
 }

@@ -1,4 +1,4 @@
-/** Shrinking passes for the workload: fewer operations, and then single requests in its place. */
+/** Shrinking passes for the workload, the randomly generated client operations of a scenario. */
 import { simulate } from '../../hosted/simulate.ts';
 import type { Act } from '../../scenario/act.ts';
 import { NUMBERS_PER_ENTRY } from '../../scenario/expand/expansion.ts';
@@ -13,31 +13,32 @@ import { minimizeNumber } from './ddmin.ts';
 import type { ShrinkSearch } from './search.ts';
 
 /**
- * Reduces the operations, clients and keys of the workload. The first operations of each client stay the same.
+ * Removes the workload, or else minimizes its operations, clients, keys and retries. The operations that
+ * remain are a prefix of what each client did before.
  */
 export function shortenWorkload(search: ShrinkSearch): void {
-  const tryChange = (changes: (plan: WorkloadPlan) => Partial<WorkloadPlan>) => {
+  const tryChange = (changes: Partial<WorkloadPlan>) => {
     const { best } = search;
     const plan = best.workload;
-    return plan !== undefined && search.keepIfFails({ ...best, workload: { ...plan, ...changes(plan) } });
+    return plan !== undefined && search.keepIfFails({ ...best, workload: { ...plan, ...changes } });
   };
   const { workload } = search.best;
   if (workload === undefined || search.keepIfFails({ ...search.best, workload: undefined })) return;
-  minimizeNumber(workload.operations, 1, (operations) => tryChange(() => ({ operations })));
+  minimizeNumber(workload.operations, 1, (operations) => tryChange({ operations }));
   const operationsPerClient = Math.ceil((search.best.workload?.operations ?? 0) / workload.clients);
   minimizeNumber(workload.clients, 1, (clients) =>
-    tryChange(() => ({ clients, operations: clients * operationsPerClient })),
+    tryChange({ clients, operations: clients * operationsPerClient }),
   );
-  minimizeNumber(workload.keys, 1, (keys) => tryChange(() => ({ keys })));
-  tryChange(() => ({ retries: 0 }));
+  minimizeNumber(workload.keys, 1, (keys) => tryChange({ keys }));
+  tryChange({ retries: 0 });
 }
 
-/** Maximum number of requests as separate acts. Removing more of them one by one would take too long. */
+/** Larger workloads are not converted, since removing their requests one by one would take too long. */
 const MAX_REQUESTS = 600;
 
 /**
- * The same scenario with each request of the workload as an act of its own. Undefined without a workload, or if it has too
- * many requests.
+ * Runs the scenario, and returns a version in which each workload request is a scripted act that can be
+ * removed on its own. Returns undefined if there is no workload, or if it has too many requests.
  */
 export function replaceWorkload(scenario: Scenario): Scenario | undefined {
   if (scenario.workload === undefined) return undefined;
@@ -50,16 +51,27 @@ export function replaceWorkload(scenario: Scenario): Scenario | undefined {
   runUntilFailure(() => simulate(scenario, recorder));
   if (requests.length > MAX_REQUESTS) return undefined;
   const firstBlock = firstFreeBlock(scenario.acts);
-  const ownRequests = scenario.acts.filter(({ kind }) => kind === 'request').length;
+  const scriptedRequestCount = scenario.acts.filter(({ kind }) => kind === 'request').length;
   const acts = requests.map(({ tick, node, operation, expected }, index): Act => {
     const by = hostNumber(node, scenario.hosts.length);
     const number = (firstBlock + index) * NUMBERS_PER_ENTRY;
-    return { kind: 'request', at: tick, number, request: ownRequests + index, operation, expected, by };
+    return {
+      kind: 'request',
+      at: tick,
+      number,
+      request: scriptedRequestCount + index,
+      operation,
+      expected,
+      by,
+    };
   });
   return { ...scenario, workload: undefined, acts: sortActs([...scenario.acts, ...acts]) };
 }
 
-/** The first block of numbers above those of all acts. */
+/**
+ * Returns the first unused block of act numbers. Each entry of a scenario file owns `NUMBERS_PER_ENTRY`
+ * numbers.
+ */
 export function firstFreeBlock(acts: readonly Act[]): number {
   return acts.reduce((block, { number }) => Math.max(block, Math.floor(number / NUMBERS_PER_ENTRY) + 1), 1);
 }
