@@ -88,7 +88,7 @@ export class CausalGraph {
   }
 
   /** Returns the send event that belongs to a delivery or drop event. */
-  findSending(endIndex: number): number | undefined {
+  findSendEvent(endIndex: number): number | undefined {
     const kind = this.events[endIndex]?.kind;
     const sendIndex = this.#origin[endIndex] ?? NONE;
     return (kind === 'received' || kind === 'dropped') && sendIndex !== NONE ? sendIndex : undefined;

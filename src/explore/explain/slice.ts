@@ -27,7 +27,7 @@ export function selectSlice(graph: CausalGraph, targets: readonly number[], focu
  * Returns the trace indexes of the events that prove a failure. Checkers may cite a trimmed copy of a survey
  * (a dump of a node's final state), so surveys are also looked up by node.
  */
-export function findEventNumbers(graph: CausalGraph, witnessEvents: readonly RareEvent[]): readonly number[] {
+export function findEventIndexes(graph: CausalGraph, witnessEvents: readonly RareEvent[]): readonly number[] {
   const indexByEvent = new Map<TraceEvent, number>();
   const surveyIndexByNode = new Map<number, number>();
   for (const [eventIndex, event] of graph.events.entries()) {

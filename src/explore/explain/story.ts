@@ -27,7 +27,7 @@ import type { OperationTrace } from './operation-trace.ts';
 import { collectOperations } from './operation-trace.ts';
 import type { Recording } from './recording.ts';
 import { findServedRequests, formatServedRequests } from './served-requests.ts';
-import { findEventNumbers, selectSlice } from './slice.ts';
+import { findEventIndexes, selectSlice } from './slice.ts';
 import { WriterIndex } from './writer-index.ts';
 
 /** A step-by-step explanation of one failure, as shown by `explain`, the HTML report and the dashboard. */
@@ -61,7 +61,7 @@ export interface Story {
 export function explainFailure(recording: Recording, row: JudgedRow, witness: TraceWitness): Story {
   const { events, scenario } = recording;
   const graph = new CausalGraph(events);
-  const witnessIndexes = findEventNumbers(graph, witness.events);
+  const witnessIndexes = findEventIndexes(graph, witness.events);
   const ticks = witnessIndexes.map((eventIndex) => events[eventIndex]?.tick ?? 0);
   const from = witness.events.some(isDecision) ? 0 : Math.min(...ticks);
   const focus = createFocus(witness);

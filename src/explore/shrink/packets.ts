@@ -14,7 +14,7 @@ import type { TrackedPacket } from '../packet-tracker.ts';
 import { PacketTracker } from '../packet-tracker.ts';
 import { sortActs } from './act-groups.ts';
 import { moveEarlier } from './times.ts';
-import { firstFreeBlock } from './workload.ts';
+import { findFirstFreeBlock } from './workload.ts';
 
 /** The conversion is abandoned if it would create more faults than this. */
 const MAX_PACKET_FAULTS = 400;
@@ -53,7 +53,7 @@ export function toPacketFaults(scenario: Scenario, includeHeartbeats: boolean): 
 
 /** Returns the scenario with the given packet faults added. No fault may target a packet sent at tick 0. */
 export function addPacketFaults(scenario: Scenario, faults: readonly SinglePacket[]): Scenario {
-  const firstBlock = firstFreeBlock(scenario.acts);
+  const firstBlock = findFirstFreeBlock(scenario.acts);
   const faultActs = faults.map((packet, index): Act => {
     const number = (firstBlock + index) * NUMBERS_PER_ENTRY;
     return { kind: 'install-fault', at: packet.sentAt - 1, number, fault: number, linkFault: packet };

@@ -115,9 +115,9 @@ function selectExpectation({ expectations }: Scenario, name: string): readonly E
   ];
 }
 
-/** A result with more scripted requests than this is harder to read than a workload... */
+/** A result with more scripted requests than this is harder to read than a workload. */
 const MAX_REQUESTS = 10;
-/** ...unless it has at most one in this many of the original operations. */
+/** A longer list is still kept if it has this many times fewer operations than the workload. */
 const MIN_REDUCTION_FACTOR = 4;
 
 /**

@@ -50,7 +50,7 @@ export function replaceWorkload(scenario: Scenario): Scenario | undefined {
   });
   runUntilFailure(() => simulate(scenario, recorder));
   if (requests.length > MAX_REQUESTS) return undefined;
-  const firstBlock = firstFreeBlock(scenario.acts);
+  const firstBlock = findFirstFreeBlock(scenario.acts);
   const scriptedRequestCount = scenario.acts.filter(({ kind }) => kind === 'request').length;
   const acts = requests.map(({ tick, node, operation, expected }, index): Act => {
     const by = hostNumber(node, scenario.hosts.length);
@@ -72,6 +72,6 @@ export function replaceWorkload(scenario: Scenario): Scenario | undefined {
  * Returns the first unused block of act numbers. Each entry of a scenario file owns `NUMBERS_PER_ENTRY`
  * numbers.
  */
-export function firstFreeBlock(acts: readonly Act[]): number {
+export function findFirstFreeBlock(acts: readonly Act[]): number {
   return acts.reduce((block, { number }) => Math.max(block, Math.floor(number / NUMBERS_PER_ENTRY) + 1), 1);
 }
