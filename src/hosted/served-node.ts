@@ -15,14 +15,20 @@ type TimedClientInput = Extract<
   }
 >;
 
-/** An input from a client, without the time of its arrival. The conditional type omits `now` from each variant. */
-export type ClientInput = TimedClientInput extends infer One
-  ? One extends TimedClientInput
-    ? Omit<One, 'now'>
+/**
+ * A client request as the node's `Input`, minus the arrival time. The conditional type omits `now` from each
+ * variant.
+ */
+export type ClientInput = TimedClientInput extends infer Variant
+  ? Variant extends TimedClientInput
+    ? Omit<Variant, 'now'>
     : never
   : never;
 
-/** A simulated node that accepts requests of clients. It replies through the request queue. */
+/**
+ * A simulated node that serves clients: a store node, a custom protocol node, or a Maelstrom program. It
+ * sends its replies through the `RequestQueue`.
+ */
 export interface ServedNode extends HostedNode {
   request(request: ClientInput, now: Tick): void;
 }

@@ -13,10 +13,13 @@ import type { ServedNode } from './served-node.ts';
 import { StoreHosting } from './store/store-hosting.ts';
 import type { StoreNode } from './store/store-node.ts';
 
-/** Creates a run of a scenario, which is then executed tick by tick. Its events are passed to the recorder. */
+/**
+ * Sets up a simulation that the caller advances tick by tick. The scenario decides what the hosts run:
+ * Maelstrom programs (`protocol.speaks`), a custom protocol, or by default the built-in store.
+ */
 export function openSimulation(scenario: Scenario, recorder: Recorder): Simulation<ServedNode> {
   const { protocol, hosts } = scenario;
-  const createRequestQueue = (world: World<ServedNode>) => createRequests(scenario, world, recorder);
+  const createRequestQueue = (world: World<ServedNode>) => createQueueAndClients(scenario, world, recorder);
   if (protocol?.speaks !== undefined)
     return new Simulation<MaelstromNode>(
       scenario,
@@ -37,15 +40,16 @@ export function openSimulation(scenario: Scenario, recorder: Recorder): Simulati
       );
 }
 
-/** Runs a scenario from the first tick to the last. */
+/** Runs a scenario to its end and returns the final world. All events are passed to `recorder`. */
 export function simulate(scenario: Scenario, recorder: Recorder): World<ServedNode> {
   const program = scenario.protocol?.program;
-  if (scenario.protocol?.speaks !== undefined) return runPrograms(openSimulation(scenario, recorder));
+  if (scenario.protocol?.speaks !== undefined) return runMaelstrom(openSimulation(scenario, recorder));
   if (program === undefined) return openSimulation(scenario, recorder).run();
-  const opened: Simulation<ServedNode>[] = [];
-  const openRun = (recorded = new Recorder()) => {
-    const simulation = openSimulation(scenario, recorded);
-    opened.push(simulation);
+  // A custom protocol runs under a watchdog, which opens a second simulation to locate an infinite loop.
+  const simulations: Simulation<ServedNode>[] = [];
+  const openRun = (runRecorder = new Recorder()) => {
+    const simulation = openSimulation(scenario, runRecorder);
+    simulations.push(simulation);
     return simulation;
   };
   try {
@@ -53,17 +57,17 @@ export function simulate(scenario: Scenario, recorder: Recorder): World<ServedNo
     endPrograms(world);
     return world;
   } finally {
-    for (const simulation of opened) closeSimulation(simulation);
+    for (const simulation of simulations) closeSimulation(simulation);
   }
 }
 
-/** Releases resources of the programs on all hosts, no matter how the run ended. */
+/** Releases the resources of all custom protocol nodes. Call it however the run ended. */
 export function closeSimulation({ world }: Simulation<ServedNode>): void {
-  for (const { node } of world.hosts) if (node instanceof ProtocolNode) node.discard(true);
+  for (const { node } of world.hosts) if (node instanceof ProtocolNode) node.discard({ isRunOver: true });
 }
 
-/** Ends all programs with the run, even after an error. */
-function runPrograms(simulation: Simulation<ServedNode>): World<ServedNode> {
+/** Runs a Maelstrom simulation, and stops its programs even if the run throws. */
+function runMaelstrom(simulation: Simulation<ServedNode>): World<ServedNode> {
   try {
     return simulation.run();
   } finally {
@@ -72,8 +76,8 @@ function runPrograms(simulation: Simulation<ServedNode>): World<ServedNode> {
 }
 
 /**
- * Ends a run before the last tick of its scenario.
- * @throws CustomProtocolError if a condition of `eventually` has not come true
+ * Ends a simulation before the scenario's last tick.
+ * @throws CustomProtocolError if an `eventually` condition never became true
  */
 export function endSimulation(simulation: Simulation<ServedNode>): void {
   endPrograms(simulation.end());
@@ -85,7 +89,11 @@ function endPrograms(world: World<ServedNode>): void {
 }
 
 /** Creates the request queue, and starts the clients of the workload if there is one. */
-function createRequests(scenario: Scenario, world: World<ServedNode>, recorder: Recorder): RequestQueue {
+function createQueueAndClients(
+  scenario: Scenario,
+  world: World<ServedNode>,
+  recorder: Recorder,
+): RequestQueue {
   const requests = new RequestQueue(world, recorder);
   const { workload, acts, hosts } = scenario;
   if (workload === undefined) return requests;

@@ -14,23 +14,23 @@ import { KnownValues } from './known-values.ts';
 import type { WatchersWorld } from './watchers.ts';
 import { Watchers } from './watchers.ts';
 
-/** The functions of the simulator that clients use. */
+/** What `Clients` needs from its environment. The simulator's implementation is `RequestQueue`. */
 export interface ClientsWorld extends WatchersWorld {
   readonly now: number;
-  /** Sends all operations at once. Each gets its own reply, addressed to its client number. */
+  /** Sends a batch of operations to a host. Each operation gets its own reply. */
   send(host: number, operations: readonly ClientOperation[]): void;
   sendListing(host: number, client: number, request: number, listing: Listing): void;
-  /** Calls `wake(client)` after this number of ticks. */
-  scheduleWake(client: number, after: number): void;
-  /** Calls `handleTimeout(client, request)` after this number of ticks. */
-  scheduleTimeout(client: number, request: number, after: number): void;
+  /** Calls `Clients.wake(client)` after `delayTicks`. */
+  scheduleWake(client: number, delayTicks: number): void;
+  /** Calls `Clients.handleTimeout(client, request)` after `delayTicks`. */
+  scheduleTimeout(client: number, request: number, delayTicks: number): void;
   recordTimeout(client: number, request: number): void;
 }
 
 /** Keys per page when a client lists keys. */
 const KEYS_PER_PAGE = 8;
 
-/** An operation with its request number, and the client number that the trace uses for it. */
+/** An operation with its request ID, and the client number that it has in the trace. */
 export interface ClientOperation {
   readonly client: number;
   readonly request: number;
@@ -40,35 +40,36 @@ export interface ClientOperation {
 interface Client {
   readonly number: number;
   readonly plannedOperations: number;
-  /** Number of operations that were begun; a turn begins a whole batch. */
+  /** Number of operations started so far. Each turn adds a whole batch. */
   startedOperations: number;
-  /** The current turn, from 1. */
+  /** The current turn, counted from 1. */
   turn: number;
-  /** How often the operations of this turn were sent. */
+  /** Number of times that this turn's operations were sent. */
   attempts: number;
   readonly knownValues: KnownValues;
-  readonly openOperations: ClientOperation[];
-  /** The listing that the client is waiting for. */
-  openListing: number | undefined;
-  /** Where the next page of the listing starts. */
+  readonly pendingOperations: ClientOperation[];
+  /** The request ID of the key listing that the client is waiting for. */
+  pendingListing: number | undefined;
+  /** The key after which the next page of the listing starts. */
   cursor: Key | undefined;
 }
 
-/** Purposes of random numbers, which distinguish those of one turn. Those of `drawOperations` are in its file. */
+/** IDs that keep the random draws of one turn independent of each other. `draw-operation.ts` defines more. */
 const COORDINATOR_DRAW = 4;
 const LISTING_DRAW = 5;
 
 /**
- * The simulated clients of a workload. Each executes its operations one after the other: it chooses a coordinator,
- * waits for the reply, and retries after a definite failure. A write with an unknown result is never retried.
+ * The clients of a workload. In each turn, a client generates a batch of operations, sends it to a
+ * coordinator, and waits for the replies. It retries if the store was unavailable, but never after an unknown
+ * result.
  *
- * In a turn a client sends one batch of operations. Checkers expect that a client waits for one reply at a time, so
- * each operation of a batch has a client number of its own: with C clients, client i also uses i + C, i + 2C …
+ * Checkers assume that a client has one operation in flight at a time, so each operation of a batch gets its
+ * own client number: with C clients, client i also uses i + C, i + 2C, and so on.
  */
 export class Clients {
   readonly #plan: WorkloadPlan;
   readonly #world: ClientsWorld;
-  readonly #hosts: number;
+  readonly #hostCount: number;
   readonly #stream: RandomStream;
   readonly #clients: readonly Client[];
   readonly #lastTick: number;
@@ -78,9 +79,8 @@ export class Clients {
   readonly watchers: Watchers | undefined;
 
   /**
-   * @param options.firstRequest the first request number of clients
-   * @param options.lastTick no operation starts after this tick, so that no write disturbs the convergence of
-   * replicas
+   * @param options.firstRequest the first request ID to use
+   * @param options.lastTick no operation starts after this tick, so that the replicas have time to converge
    */
   constructor(
     plan: WorkloadPlan,
@@ -90,7 +90,7 @@ export class Clients {
     this.#plan = plan;
     this.#batchSize = plan.batch ?? 1;
     this.#world = world;
-    this.#hosts = options.hosts;
+    this.#hostCount = options.hosts;
     this.#stream = options.random.openStream('clients');
     this.#nextRequest = options.firstRequest;
     this.#lastTick = options.lastTick;
@@ -102,8 +102,8 @@ export class Clients {
       turn: 0,
       attempts: 0,
       knownValues: new KnownValues(),
-      openOperations: [],
-      openListing: undefined,
+      pendingOperations: [],
+      pendingListing: undefined,
       cursor: undefined,
     }));
     this.watchers = plan.watch === undefined ? undefined : this.#createWatchers(plan.watch, options.random);
@@ -123,126 +123,136 @@ export class Clients {
     });
   }
 
-  /** Starts one client per tick, from `tick` on. */
+  /** Starts the clients, one per tick, beginning at `tick`. */
   start(tick: number): void {
     for (const { number } of this.#clients) this.#world.scheduleWake(number, tick + number - 1);
     this.watchers?.start(tick);
   }
 
   /** Begins the next turn of a client. */
-  wake(number: number): void {
+  wake(clientNumber: number): void {
     if (this.#world.now > this.#lastTick) return;
-    const client = this.#getClient(number);
-    const { loop } = this.#plan;
-    // A turn is skipped, and does not count, if the client is still busy.
-    const isBusy = client.openOperations.length > 0 || client.openListing !== undefined;
-    const remaining = client.plannedOperations - client.startedOperations - (isBusy ? 0 : this.#batchSize);
-    if (loop.kind === 'open' && remaining > 0) this.#world.scheduleWake(number, loop.everyTicks);
-    // In an open loop, turns come at fixed times. A client sends only one request at a time, so turns in
-    // between are skipped.
+    const client = this.#getClient(clientNumber);
+    const { loop, lists } = this.#plan;
+    // An open loop wakes the client at fixed intervals. If it is still busy, the turn is skipped and does not count.
+    const isBusy = client.pendingOperations.length > 0 || client.pendingListing !== undefined;
+    const remainingAfterTurn =
+      client.plannedOperations - client.startedOperations - (isBusy ? 0 : this.#batchSize);
+    if (loop.kind === 'open' && remainingAfterTurn > 0)
+      this.#world.scheduleWake(clientNumber, loop.everyTicks);
     if (isBusy || client.startedOperations >= client.plannedOperations) return;
     client.startedOperations += this.#batchSize;
     client.turn += 1;
     client.attempts = 0;
-    const { lists } = this.#plan;
-    if (lists !== undefined && draw(this.#stream, number, client.turn, LISTING_DRAW, 0) < threshold(lists)) {
+    if (
+      lists !== undefined &&
+      draw(this.#stream, clientNumber, client.turn, LISTING_DRAW, 0) < threshold(lists)
+    ) {
       this.#sendListing(client);
       return;
     }
+    const operations = drawOperations(
+      this.#plan,
+      this.#stream,
+      clientNumber,
+      client.turn,
+      client.knownValues,
+    );
     this.#send(
       client,
-      drawOperations(this.#plan, this.#stream, number, client.turn, client.knownValues).map(
-        (operation, index) => ({
-          client: number + index * this.#plan.clients,
-          operation,
-        }),
-      ),
+      operations.map((operation, index) => ({
+        client: clientNumber + index * this.#plan.clients,
+        operation,
+      })),
     );
   }
 
-  handleReply(number: number, request: number, result: OperationResult): void {
-    const client = this.#getClient(number);
-    const finished = this.#removeOpenOperation(client, request);
-    if (finished === undefined) return;
-    client.knownValues.update(finished.operation, result);
+  handleReply(clientNumber: number, request: number, result: OperationResult): void {
+    const client = this.#getClient(clientNumber);
+    const clientOperation = this.#takePendingOperation(client, request);
+    if (clientOperation === undefined) return;
+    client.knownValues.update(clientOperation.operation, result);
     const isUnavailable = result.kind === 'failed' && result.reason === 'unavailable';
-    if (isUnavailable && client.attempts <= this.#plan.retries) this.#send(client, [finished]);
+    if (isUnavailable && client.attempts <= this.#plan.retries) this.#send(client, [clientOperation]);
     else this.#scheduleNextTurn(client);
   }
 
-  handlePage(number: number, request: number, page: KeyPage): void {
-    const client = this.#getClient(number);
-    if (client.openListing !== request) return;
-    client.openListing = undefined;
+  handlePage(clientNumber: number, request: number, page: KeyPage): void {
+    const client = this.#getClient(clientNumber);
+    if (client.pendingListing !== request) return;
+    client.pendingListing = undefined;
     // After a failure, the same page is requested again later.
     if (page.kind === 'ok') client.cursor = page.next;
     this.#scheduleNextTurn(client);
   }
 
-  handleTimeout(number: number, request: number): void {
-    const client = this.#getClient(number);
-    if (client.openListing === request) {
-      client.openListing = undefined;
+  handleTimeout(clientNumber: number, request: number): void {
+    const client = this.#getClient(clientNumber);
+    if (client.pendingListing === request) {
+      client.pendingListing = undefined;
       this.#scheduleNextTurn(client);
       return;
     }
-    const finished = this.#removeOpenOperation(client, request);
-    if (finished === undefined) return;
-    client.knownValues.forget(finished.operation.key);
-    this.#world.recordTimeout(number, request);
+    const clientOperation = this.#takePendingOperation(client, request);
+    if (clientOperation === undefined) return;
+    client.knownValues.forget(clientOperation.operation.key);
+    this.#world.recordTimeout(clientNumber, request);
     this.#scheduleNextTurn(client);
   }
 
-  #removeOpenOperation(client: Client, request: number): ClientOperation | undefined {
-    const index = client.openOperations.findIndex((operation) => operation.request === request);
-    return index === -1 ? undefined : client.openOperations.splice(index, 1)[0];
+  #takePendingOperation(client: Client, request: number): ClientOperation | undefined {
+    const index = client.pendingOperations.findIndex((operation) => operation.request === request);
+    return index === -1 ? undefined : client.pendingOperations.splice(index, 1)[0];
   }
 
-  /** Requests a page of all keys of the workload. */
+  /** Requests the next page of the workload's keys from a random host. */
   #sendListing(client: Client): void {
-    const reachable = this.#world.reachable();
-    const host =
-      reachable[scale(draw(this.#stream, client.number, client.turn, COORDINATOR_DRAW, 0), reachable.length)];
+    const host = this.#chooseRandomHost(client, 0);
     if (host === undefined) {
       this.#scheduleNextTurn(client);
       return;
     }
-    client.openListing = this.#nextRequest;
+    client.pendingListing = this.#nextRequest;
     this.#nextRequest += 1;
-    this.#world.scheduleTimeout(client.number, client.openListing, this.#plan.timeoutTicks);
+    this.#world.scheduleTimeout(client.number, client.pendingListing, this.#plan.timeoutTicks);
     // All keys of a workload begin with k.
     const listing = { prefix: 'k', after: client.cursor, limit: KEYS_PER_PAGE };
-    this.#world.sendListing(host, client.number, client.openListing, listing);
+    this.#world.sendListing(host, client.number, client.pendingListing, listing);
   }
 
   #send(client: Client, drawnOperations: readonly Omit<ClientOperation, 'request'>[]): void {
     const [first] = drawnOperations;
     const host = first === undefined ? undefined : this.#chooseCoordinator(client, first.operation);
-    const operations = drawnOperations.map(({ client: name, operation }, index) => ({
-      client: name,
+    const operations = drawnOperations.map(({ client: clientNumber, operation }, index) => ({
+      client: clientNumber,
       request: this.#nextRequest + index,
       operation,
     }));
     this.#nextRequest += operations.length;
     client.attempts += 1;
-    // No node can reply, so the operation never started.
+    // No coordinator is reachable, so the operations are dropped without being sent.
     if (host === undefined) {
       this.#scheduleNextTurn(client);
       return;
     }
-    client.openOperations.push(...operations);
+    client.pendingOperations.push(...operations);
     for (const operation of operations)
       this.#world.scheduleTimeout(operation.client, operation.request, this.#plan.timeoutTicks);
     this.#world.send(host, operations);
   }
 
-  /** Waits before the next turn, once all replies are there. */
+  /** In a closed loop, schedules the next turn once all replies have arrived. */
   #scheduleNextTurn(client: Client): void {
-    if (client.openOperations.length > 0) return;
+    if (client.pendingOperations.length > 0) return;
     const { loop } = this.#plan;
     if (loop.kind === 'closed' && client.startedOperations < client.plannedOperations) {
       this.#world.scheduleWake(client.number, Math.max(1, loop.thinkTicks));
     }
+  }
+
+  #chooseRandomHost({ number, turn }: Client, attempt: number): number | undefined {
+    const reachable = this.#world.reachable();
+    return reachable[scale(draw(this.#stream, number, turn, COORDINATOR_DRAW, attempt), reachable.length)];
   }
 
   #chooseCoordinator(client: Client, operation: Operation): number | undefined {
@@ -250,33 +260,30 @@ export class Clients {
     if (reachable.length === 0) return undefined;
     switch (this.#plan.coordinator) {
       case 'any':
-        return reachable[
-          scale(
-            draw(this.#stream, client.number, client.turn, COORDINATOR_DRAW, client.attempts),
-            reachable.length,
-          )
-        ];
+        return this.#chooseRandomHost(client, client.attempts);
       case 'one':
-        return chooseFixedHost(client.number - 1, this.#hosts, reachable);
+        return chooseFixedHost(client.number - 1, this.#hostCount, reachable);
       case 'owner':
-        return chooseFixedHost(hashText(operation.key, 0) >>> 0, this.#hosts, reachable);
+        return chooseFixedHost(hashText(operation.key, 0) >>> 0, this.#hostCount, reachable);
     }
   }
 
-  #getClient(number: number): Client {
-    return must(this.#clients[(number - 1) % this.#clients.length], 'client', number);
+  /** Also accepts the extra client numbers of a batch. */
+  #getClient(clientNumber: number): Client {
+    return must(this.#clients[(clientNumber - 1) % this.#clients.length], 'client', clientNumber);
   }
 }
 
-/** Always chooses the same host, or none while it is unreachable. */
-function chooseFixedHost(index: number, hosts: number, reachable: readonly number[]): number | undefined {
-  const host = (index % hosts) + 1;
+/** Maps `index` to a host. Returns undefined while that host is unreachable. */
+function chooseFixedHost(index: number, hostCount: number, reachable: readonly number[]): number | undefined {
+  const host = (index % hostCount) + 1;
   return reachable.includes(host) ? host : undefined;
 }
 
 /**
- * The last tick at which clients start operations: a quarter of the time between healing and the end. So some
- * operations run after all faults have ended, and replicas then have time to converge.
+ * Returns the last tick at which clients may start operations: a quarter of the way into the convergence
+ * period after the final heal. Some operations thus run without faults, and the replicas still have time to
+ * converge.
  */
 export function getLastOperationTick({ heal, endTick }: Scenario): number {
   return heal === undefined ? endTick : heal.at + Math.floor(heal.convergeTicks / 4);

@@ -1,5 +1,5 @@
 import type { Key } from '../../core/ids.ts';
-import { key as keyNamed } from '../../core/ids.ts';
+import { key as toKey } from '../../core/ids.ts';
 import type { Operation } from '../../core/operation.ts';
 import { ticks } from '../../core/time.ts';
 import type { RandomStream } from '../../lib/random.ts';
@@ -8,31 +8,33 @@ import { threshold } from '../../lib/ratio.ts';
 import type { WorkloadPlan } from '../../scenario/workload.ts';
 import type { KnownValues } from './known-values.ts';
 
-/**
- * The purposes of the random draws for one operation. They are coordinates in the random stream of the
- * workload.
- */
+/** IDs that keep the random draws for one operation independent. A draw is a hash of client, turn and ID. */
 const KEY_DRAW = 0;
 const HOT_KEY_DRAW = 1;
 const READ_DRAW = 2;
 const VERB_DRAW = 3;
 const TTL_DRAW = 4;
 
-const CONDITIONAL: ReadonlySet<Operation['kind']> = new Set(['create', 'update', 'cas']);
+const CONDITIONAL_KINDS: ReadonlySet<Operation['kind']> = new Set(['create', 'update', 'cas']);
 
-/** Half of the range of a random draw, which has 32 bits. */
-const HALF_OF_DRAWS = 0x8000_0000;
-/** In the workload `hot-key`, nine of ten operations use the first key. */
-const HOT_SHARE = threshold({ numerator: 9, denominator: 10 });
-/** `mixed` changes its pattern after this number of turns. */
+/** Half of all 32-bit draws are below this value. */
+const HALF_THRESHOLD = 0x8000_0000;
+/** In the `hot-key` workload, nine out of ten operations use the first key. */
+const HOT_KEY_THRESHOLD = threshold({ numerator: 9, denominator: 10 });
+/** The `mixed` workload alternates between Zipf and sequential access after this many turns. */
 const MIXED_PATTERN_TURNS = 8;
-/** Small enough that the weights of 65 536 keys add up to less than 2^21, where `scale` is exact. */
+/**
+ * The weight of the first key. It is small enough that all weights add up to less than 2^21, where `scale` is
+ * exact.
+ */
 const ZIPF_UNIT = 0x1_0000;
 
 /**
- * The operations of one turn of a client: all of one type, on neighbouring keys if there are several.
- * They depend only on the seed, the client and the turn; a compare-and-set also depends on what the client
- * knows. Every write has a unique value, except for counters.
+ * Generates a workload client's batch of operations for one turn. All have the same kind, and use adjacent
+ * keys.
+ *
+ * The result depends only on the seed, the client and the turn, except that a compare-and-set expects the
+ * value that the client last saw. Written values are unique, except in the `counters` workload.
  */
 export function drawOperations(
   plan: WorkloadPlan,
@@ -44,7 +46,7 @@ export function drawOperations(
   const operations: Operation[] = [];
   for (let index = 0; index < (plan.batch ?? 1); index += 1) {
     const operation = drawOperation(plan, stream, client, turn, index, knownValues);
-    const level = CONDITIONAL.has(operation.kind) ? (plan.conditions ?? plan.level) : plan.level;
+    const level = CONDITIONAL_KINDS.has(operation.kind) ? (plan.conditions ?? plan.level) : plan.level;
     operations.push(level === undefined ? operation : { level, ...operation });
   }
   return operations;
@@ -61,28 +63,28 @@ function drawOperation(
   if (plan.kind === 'counters' && knownValues.latestKey !== undefined)
     return createIncrement(knownValues.latestKey, knownValues);
   const drawFor = (purpose: number) => draw(stream, client, turn, purpose, 0);
-  const expiry = plan.ttl !== undefined && drawFor(TTL_DRAW) < HALF_OF_DRAWS ? { ttl: ticks(plan.ttl) } : {};
+  const expiry = plan.ttl !== undefined && drawFor(TTL_DRAW) < HALF_THRESHOLD ? { ttl: ticks(plan.ttl) } : {};
   const value = batchIndex === 0 ? `c${client}.${turn}` : `c${client}.${turn}.${batchIndex}`;
   const isSequential =
     plan.kind === 'sequential' ||
     (plan.kind === 'mixed' && turn % (2 * MIXED_PATTERN_TURNS) >= MIXED_PATTERN_TURNS);
-  const firstIndex = isSequential ? getSequentialKey(plan, client, turn) : drawKey(plan, drawFor);
-  const index = (firstIndex + batchIndex) % plan.keys;
+  const firstKeyIndex = isSequential ? getSequentialKey(plan, client, turn) : drawKey(plan, drawFor);
+  const keyIndex = (firstKeyIndex + batchIndex) % plan.keys;
   const isRead = drawFor(READ_DRAW) < threshold(plan.reads);
-  const writableIndex = plan.singleWriter && !isRead ? findWritableKey(plan, client, index) : index;
-  const key = keyNamed(`k${writableIndex ?? index}`);
+  const writableIndex = plan.singleWriter && !isRead ? findWritableKey(plan, client, keyIndex) : keyIndex;
+  const key = toKey(`k${writableIndex ?? keyIndex}`);
   if (isRead || writableIndex === undefined || plan.kind === 'counters') return { kind: 'read', key };
-  // Each kind of write gets a number of sixths of all writes.
-  const verb = scale(drawFor(VERB_DRAW), 6);
+  // Roll a six-sided die to pick the kind of write.
+  const roll = scale(drawFor(VERB_DRAW), 6);
   switch (plan.kind) {
     case 'crud':
-      if (verb < 2) return { kind: 'create', key, value, ...expiry };
-      return verb < 4 ? { kind: 'update', key, value, ...expiry } : { kind: 'delete', key };
+      if (roll < 2) return { kind: 'create', key, value, ...expiry };
+      return roll < 4 ? { kind: 'update', key, value, ...expiry } : { kind: 'delete', key };
     case 'churn':
-      return verb < 3 ? { kind: 'create', key, value, ...expiry } : { kind: 'delete', key };
+      return roll < 3 ? { kind: 'create', key, value, ...expiry } : { kind: 'delete', key };
     case 'cas': {
       const expected = knownValues.get(key) ?? null;
-      return verb < 2 ? { kind: 'put', key, value } : { kind: 'cas', key, expected, value };
+      return roll < 2 ? { kind: 'put', key, value } : { kind: 'cas', key, expected, value };
     }
     case 'registers':
     case 'hot-key':
@@ -93,39 +95,44 @@ function drawOperation(
   }
 }
 
-/** A compare-and-set from the value that was read to the next number. */
+/** Creates a compare-and-set that adds 1 to the value that the client last saw. */
 function createIncrement(key: Key, knownValues: KnownValues): Operation {
   const expected = knownValues.get(key) ?? null;
   return { kind: 'cas', key, expected, value: `${Number(expected ?? '0') + 1}` };
 }
 
 function drawKey(plan: WorkloadPlan, drawFor: (purpose: number) => number): number {
-  if (plan.kind === 'hot-key' && drawFor(HOT_KEY_DRAW) < HOT_SHARE) return 0;
+  if (plan.kind === 'hot-key' && drawFor(HOT_KEY_DRAW) < HOT_KEY_THRESHOLD) return 0;
   if (plan.kind === 'zipf' || plan.kind === 'mixed') return drawZipf(drawFor(KEY_DRAW), plan.keys);
   return scale(drawFor(KEY_DRAW), plan.keys);
 }
 
-/** Each client starts at a different key. */
+/** Returns the key index for a sequential scan. The clients start at evenly spaced keys. */
 function getSequentialKey({ keys, clients }: WorkloadPlan, client: number, turn: number): number {
   return (Math.floor((keys * ((client - 1) % clients)) / clients) + turn) % keys;
 }
 
-/** Key i has a weight proportional to 1 / (i + 1), in whole units: Zipf's law with exponent 1. */
-function drawZipf(randomBits: number, keys: number): number {
+/**
+ * Picks a key index by Zipf's law with exponent 1: key i has an integer weight proportional to 1 / (i + 1).
+ */
+function drawZipf(randomBits: number, keyCount: number): number {
   let totalWeight = 0;
-  for (let i = 0; i < keys; i += 1) totalWeight += Math.floor(ZIPF_UNIT / (i + 1));
+  for (let i = 0; i < keyCount; i += 1) totalWeight += Math.floor(ZIPF_UNIT / (i + 1));
   let remainingWeight = scale(randomBits, totalWeight);
-  for (let i = 0; i < keys; i += 1) {
+  for (let i = 0; i < keyCount; i += 1) {
     remainingWeight -= Math.floor(ZIPF_UNIT / (i + 1));
     if (remainingWeight < 0) return i;
   }
-  return keys - 1;
+  return keyCount - 1;
 }
 
-/** The key nearest to `index` that this client may write; `undefined` if there is none. */
-function findWritableKey(plan: WorkloadPlan, client: number, index: number): number | undefined {
+/**
+ * In single-writer mode, keys are dealt to the clients round-robin. Returns a key of this client close to
+ * `keyIndex`, or undefined if the client has no keys.
+ */
+function findWritableKey(plan: WorkloadPlan, client: number, keyIndex: number): number | undefined {
   const firstOwnKey = (client - 1) % plan.clients;
   if (firstOwnKey >= plan.keys) return undefined;
   const ownKeyCount = Math.floor((plan.keys - 1 - firstOwnKey) / plan.clients) + 1;
-  return firstOwnKey + plan.clients * (Math.floor(index / plan.clients) % ownKeyCount);
+  return firstOwnKey + plan.clients * (Math.floor(keyIndex / plan.clients) % ownKeyCount);
 }

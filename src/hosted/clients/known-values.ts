@@ -3,24 +3,28 @@ import type { Operation, OperationResult } from '../../core/operation.ts';
 import { writtenValue } from '../../core/operation.ts';
 
 /**
- * The values that one client knows of each key from the results of its operations: the value that it last read or wrote,
- * `null` for none.
+ * The value that a workload client last read or wrote for each key, which it uses as the expected value of a
+ * compare-and-set. Null means that the key was absent.
  */
 export class KnownValues {
   readonly #values = new Map<Key, string | null>();
 
-  /** `undefined` if the client does not know the value, or no longer. */
+  /**
+   * Returns undefined if the client never saw the key, or if its last operation on the key left the value
+   * uncertain.
+   */
   get(key: Key): string | null | undefined {
     return this.#values.get(key);
   }
 
-  /** The key whose value the client learned last. */
+  /** The key whose value the client learned most recently. */
   get latestKey(): Key | undefined {
     return [...this.#values.keys()].at(-1);
   }
 
   update(operation: Operation, result: OperationResult): void {
     const { key } = operation;
+    // Delete first, so that the map's insertion order reflects recency.
     this.#values.delete(key);
     if (result.kind === 'ok')
       this.#values.set(key, operation.kind === 'read' ? result.value : writtenValue(operation));

@@ -18,20 +18,22 @@ import type { WatchRequest } from './watchers.ts';
 
 type ServedHost = Host<ServedNode>;
 
-/** The purposes of timers of clients and watchers. */
-const TIMER_KIND = { wake: 0, expire: 1, checkCoordinator: 2, consumed: 3 } as const;
+/** The kinds of timers that clients and watchers schedule. `eventDue` dispatches on them. */
+const TIMER_KIND = { wake: 0, timeout: 1, checkCoordinator: 2, consumed: 3 } as const;
 
 /**
- * Connects simulated clients with simulated nodes. Passes requests of clients to hosts and replies to clients, records
- * both in the trace, and knows which client waits for which reply.
+ * Connects simulated clients to simulated nodes. It delivers requests to hosts, routes each reply to the
+ * waiting client, and records both in the trace.
  */
 export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> {
   readonly #world: World<ServedNode>;
   readonly #recorder: Recorder;
   #clients: Clients | undefined;
-  /** For each watch its host, and the number of starts of that host when the watch began. */
+  /**
+   * For each watch, its host and the host's boot count when the watch was opened. A restart ends the watch.
+   */
   readonly #watchLocations = new Map<number, { readonly host: ServedHost; readonly boots: number }>();
-  /** For operations of a workload, the client that waits for the reply. */
+  /** The workload client that is waiting for each request. */
   readonly #clientByRequest = new Map<number, number>();
 
   constructor(world: World<ServedNode>, recorder: Recorder) {
@@ -39,7 +41,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
     this.#recorder = recorder;
   }
 
-  /** Sets the clients that receive replies. Replies to the scenario's own requests need none. */
+  /** Sets the workload clients. Replies to a scenario's scripted requests are only traced. */
   setClients(clients: Clients): void {
     this.#clients = clients;
   }
@@ -54,7 +56,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
       .map(({ number }) => number);
   }
 
-  /** Sends a request of the scenario itself. */
+  /** Sends a request that is scripted in the scenario. */
   play({ request, operation, expected }: Extract<Act, { kind: 'request' }>, host: ServedHost): void {
     this.#recordRequest(host, request, operation, expected);
     const clientRequest: ClientInput = { kind: 'requested', request: requestId(request), operation };
@@ -62,11 +64,11 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
   }
 
   /**
-   * A client may retry while the node that rejected it is still executing its step, so the request is delivered
-   * after that step.
+   * Sends a client's batch. A client can retry from inside the node's reply, so delivery waits until the node
+   * has finished its current step.
    */
-  send(number: number, operations: readonly ClientOperation[]): void {
-    const host = this.#world.host(number);
+  send(hostNumber: number, operations: readonly ClientOperation[]): void {
+    const host = this.#world.host(hostNumber);
     const requests = operations.map(({ client, request, operation }): Request => {
       this.#clientByRequest.set(request, client);
       this.#recordRequest(host, request, operation, writtenValue(operation), client);
@@ -82,8 +84,8 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
     );
   }
 
-  sendListing(number: number, client: number, requestNumber: number, listing: Listing): void {
-    const host = this.#world.host(number);
+  sendListing(hostNumber: number, client: number, requestNumber: number, listing: Listing): void {
+    const host = this.#world.host(hostNumber);
     const [tick, request] = [this.now, requestId(requestNumber)];
     this.#clientByRequest.set(requestNumber, client);
     host.openRequests += 1;
@@ -91,8 +93,8 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
     this.#deliverNext(host, { kind: 'requested-keys', request, listing });
   }
 
-  openWatch(number: number, watchNumber: number, { client, ...request }: WatchRequest): void {
-    const host = this.#world.host(number);
+  openWatch(hostNumber: number, watchNumber: number, { client, ...request }: WatchRequest): void {
+    const host = this.#world.host(hostNumber);
     const [tick, watch] = [this.now, requestId(watchNumber)];
     const { credit, ...recordedFields } = request;
     this.#watchLocations.set(watchNumber, { host, boots: host.boots });
@@ -128,24 +130,26 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
     this.#recorder.rare({ kind: 'watch-closed', tick: this.now, node: location.host.nodeId, watch });
   }
 
-  scheduleWatcher(watcher: number, after: number, watch?: number): void {
-    if (watch === undefined) this.#world.scheduleRequestEvent(after, TIMER_KIND.checkCoordinator, watcher, 0);
-    else this.#world.scheduleRequestEvent(after, TIMER_KIND.consumed, watcher, watch);
+  scheduleWatcher(watcher: number, delayTicks: number, watch?: number): void {
+    if (watch === undefined)
+      this.#world.scheduleRequestEvent(delayTicks, TIMER_KIND.checkCoordinator, watcher, 0);
+    else this.#world.scheduleRequestEvent(delayTicks, TIMER_KIND.consumed, watcher, watch);
   }
 
-  scheduleWake(client: number, after: number): void {
-    this.#world.scheduleRequestEvent(after, TIMER_KIND.wake, client, 0);
+  scheduleWake(client: number, delayTicks: number): void {
+    this.#world.scheduleRequestEvent(delayTicks, TIMER_KIND.wake, client, 0);
   }
 
-  scheduleTimeout(client: number, request: number, after: number): void {
-    this.#world.scheduleRequestEvent(after, TIMER_KIND.expire, client, request);
+  scheduleTimeout(client: number, request: number, delayTicks: number): void {
+    this.#world.scheduleRequestEvent(delayTicks, TIMER_KIND.timeout, client, request);
   }
 
-  eventDue(timer: number, client: number, request: number): void {
+  /** Called when a timer fires. For a watcher's timer, `client` is the watcher's index and `request` is the watch. */
+  eventDue(timerKind: number, client: number, request: number): void {
     const clients = this.#clients;
-    if (timer === TIMER_KIND.wake) clients?.wake(client);
-    else if (timer === TIMER_KIND.expire) clients?.handleTimeout(client, request);
-    else if (timer === TIMER_KIND.checkCoordinator) clients?.watchers?.checkCoordinator(client);
+    if (timerKind === TIMER_KIND.wake) clients?.wake(client);
+    else if (timerKind === TIMER_KIND.timeout) clients?.handleTimeout(client, request);
+    else if (timerKind === TIMER_KIND.checkCoordinator) clients?.watchers?.checkCoordinator(client);
     else clients?.watchers?.handleConsumed(client, request);
   }
 
@@ -153,7 +157,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
     this.#recorder.rare({ kind: 'gave-up', tick: this.now, request: requestId(request), client });
   }
 
-  // Called by the node that is executing a step.
+  // Nodes call the next three methods during a step.
 
   reply(host: Host, request: RequestId, outcome: OperationResult): void {
     this.#recorder.rare({ kind: 'replied', tick: this.now, node: host.nodeId, request, outcome });
@@ -174,13 +178,13 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
 
   #recordRequest(
     host: Host,
-    number: number,
+    requestNumber: number,
     operation: Operation,
     expected: string | null,
     client?: number,
   ): void {
     host.openRequests += 1;
-    const [tick, request] = [this.now, requestId(number)];
+    const [tick, request] = [this.now, requestId(requestNumber)];
     const event = { kind: 'requested', tick, node: host.nodeId, request, operation, expected } as const;
     this.#recorder.rare(client === undefined ? event : { client, ...event });
   }
@@ -189,7 +193,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
     this.#world.requestNext(host, (node, now) => node.request(request, now));
   }
 
-  /** @returns the client that waits for the reply */
+  /** Marks a request as answered, and returns the workload client that was waiting for it, if any. */
   #removeRequest(host: Host, request: RequestId): number | undefined {
     host.openRequests -= 1;
     const client = this.#clientByRequest.get(request);

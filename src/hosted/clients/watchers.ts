@@ -4,44 +4,48 @@ import type { RandomStream } from '../../lib/random.ts';
 import { draw, scale } from '../../lib/random.ts';
 import type { WatchPlan } from '../../scenario/workload.ts';
 
-/** The functions of the simulator that watchers use. */
+/** What `Watchers` needs from its environment. The simulator's implementation is `RequestQueue`. */
 export interface WatchersWorld {
-  /** The hosts that a client can try: those that have started and not crashed. */
+  /** Returns the hosts that have started and have not crashed. */
   reachable(): readonly number[];
-  /** Whether the host is still in the incarnation in which the watch was opened. */
+  /** Whether the watch's host has neither crashed nor restarted since the watch was opened. */
   isOpen(watch: number): boolean;
   openWatch(host: number, watch: number, request: WatchRequest): void;
+  /** Allows the node to send this many more events (flow control). */
   addCredit(watch: number, events: number): void;
   closeWatch(watch: number): void;
   /**
-   * Calls `checkCoordinator(watcher)`, or `handleConsumed(watcher, watch)` if a watch is given, after this number of
-   * ticks.
+   * After `delayTicks`, calls `handleConsumed(watcher, watch)` if `watch` is given, and
+   * `checkCoordinator(watcher)` otherwise.
    */
-  scheduleWatcher(watcher: number, after: number, watch?: number): void;
+  scheduleWatcher(watcher: number, delayTicks: number, watch?: number): void;
 }
 
 export interface WatchRequest {
   readonly client: number;
   readonly selection: Selection;
+  /** How many events the node may send before it has to wait for more credit. */
   readonly credit: number;
+  /** The position to resume from. */
   readonly after?: WatchPosition;
 }
 
 interface Watcher {
   readonly number: number;
+  /** The ID of the current watch. */
   watch: number | undefined;
-  /** The position from which the watch continues at another coordinator. */
+  /** The last position that the node reported. A new watch resumes from here. */
   position: WatchPosition | undefined;
-  openedWatches: number;
+  openCount: number;
 }
 
 /** Ticks between checks of whether the coordinator is still running. */
 const CHECK_INTERVAL_TICKS = 20;
 
 /**
- * Simulated clients that watch keys. Each watches at one node until that node crashes, and then continues at
- * another node from the last position. Handling a change takes time, and the number of unhandled changes is
- * limited.
+ * Workload clients that watch keys for changes. Each watches through one node until that node crashes, and
+ * then resumes at a random live node. A watcher takes time to handle each change, which exercises flow
+ * control.
  */
 export class Watchers {
   readonly #plan: WatchPlan;
@@ -51,8 +55,8 @@ export class Watchers {
   readonly #watchers: readonly Watcher[];
 
   /**
-   * @param options.firstNumber the number of the first watcher in the trace; the others follow
-   * @param options.nextNumber number of the next watch
+   * @param options.firstNumber the client number of the first watcher in the trace
+   * @param options.nextNumber allocates a watch ID
    */
   constructor(
     plan: WatchPlan,
@@ -71,7 +75,7 @@ export class Watchers {
       number: options.firstNumber + index,
       watch: undefined,
       position: undefined,
-      openedWatches: 0,
+      openCount: 0,
     }));
   }
 
@@ -79,18 +83,19 @@ export class Watchers {
     for (const index of this.#watchers.keys()) this.#world.scheduleWatcher(index, tick + index);
   }
 
-  /** Checks whether the coordinator is still running, and otherwise continues at the next one. */
+  /** Called periodically. Opens a new watch if there is none, or if its node has crashed. */
   checkCoordinator(index: number): void {
     const watcher = this.#getWatcher(index);
     if (watcher.watch === undefined || !this.#world.isOpen(watcher.watch)) this.#open(watcher);
     this.#world.scheduleWatcher(index, CHECK_INTERVAL_TICKS);
   }
 
-  /** Called when the watcher has handled an event. */
+  /** Called when the watcher has finished handling an event. Returns one credit to the node. */
   handleConsumed(index: number, watch: number): void {
     if (this.#getWatcher(index).watch === watch && this.#world.isOpen(watch)) this.#world.addCredit(watch, 1);
   }
 
+  /** Called when a node delivers an event for a watch. */
   notify(watch: number, event: WatchEvent): void {
     const index = this.#watchers.findIndex((watcher) => watcher.watch === watch);
     if (index === -1) return;
@@ -103,9 +108,9 @@ export class Watchers {
     watcher.watch = undefined;
     const reachable = this.#world.reachable();
     const host =
-      reachable[scale(draw(this.#stream, watcher.number, watcher.openedWatches, 0, 0), reachable.length)];
+      reachable[scale(draw(this.#stream, watcher.number, watcher.openCount, 0, 0), reachable.length)];
     if (host === undefined) return;
-    watcher.openedWatches += 1;
+    watcher.openCount += 1;
     watcher.watch = this.#nextNumber();
     const { selection, room: credit } = this.#plan;
     const { position: after } = watcher;

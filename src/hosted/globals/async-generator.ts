@@ -1,39 +1,50 @@
 import type { NodePromise } from './node-promise.ts';
 
-type Kind = 'next' | 'throw' | 'return';
+type RequestKind = 'next' | 'throw' | 'return';
 
-/** The object into which the bundler converts `await` in an async generator. Source: esbuild, internal/runtime. */
+/**
+ * The marker that esbuild's compiled code yields for an `await` in an async generator. See esbuild's
+ * internal/runtime.
+ */
 export interface Awaited {
+  /** The awaited value. */
   readonly 0: unknown;
-  /** Whether it is the reply of an inner generator to `yield*`. */
+  /** Truthy if the value is a result of the inner iterator of a `yield*`. */
   readonly 1?: unknown;
 }
 
+/** A pending call to `next`, `throw` or `return`. */
 interface GeneratorRequest {
-  readonly kind: Kind;
+  readonly kind: RequestKind;
   readonly value: unknown;
   readonly resolve: (result: IteratorResult<unknown>) => void;
   readonly reject: (reason: unknown) => void;
 }
 
 /**
- * Executes an async generator that the bundler compiled to a generator. This replaces esbuild's helper, which
- * ends the generator at the first `await` in a `finally` block that a `break` has reached, and does not keep
- * requests in order. Source: ECMA-262, section AsyncGenerator Abstract Operations.
+ * Runs a custom protocol's async generator, which esbuild compiled to a plain generator, on simulated
+ * promises.
+ *
+ * This replaces esbuild's own helper, which does not queue requests, and which ends the generator at the
+ * first `await` in a `finally` block reached by `break`. See ECMA-262, "AsyncGenerator Abstract Operations".
  */
 class AsyncGenerator {
-  readonly #promise: typeof NodePromise;
+  readonly #promiseClass: typeof NodePromise;
   readonly #isAwaited: (value: unknown) => value is Awaited;
   readonly #body: Generator;
   readonly #requests: GeneratorRequest[] = [];
   #state: 'new' | 'begun' | 'done' = 'new';
-  /** Whether the next yielded value was already awaited by the inner generator of `yield*`. */
-  #isInner = false;
+  /** Whether the next yielded value comes from a `yield*`, and so has already been awaited. */
+  #isDelegating = false;
   /** The awaited value of a `return` request. */
   #returnedValue: unknown;
 
-  constructor(promise: typeof NodePromise, isAwaited: (value: unknown) => value is Awaited, body: Generator) {
-    this.#promise = promise;
+  constructor(
+    promiseClass: typeof NodePromise,
+    isAwaited: (value: unknown) => value is Awaited,
+    body: Generator,
+  ) {
+    this.#promiseClass = promiseClass;
     this.#isAwaited = isAwaited;
     this.#body = body;
   }
@@ -58,20 +69,20 @@ class AsyncGenerator {
     return this.#request('return', value);
   }
 
-  #request(kind: Kind, value: unknown): NodePromise {
-    return new this.#promise((resolve, reject) => {
+  #request(kind: RequestKind, value: unknown): NodePromise {
+    return new this.#promiseClass((resolve, reject) => {
       this.#requests.push({ kind, value, resolve, reject });
-      if (this.#requests.length === 1) this.#handleNext();
+      if (this.#requests.length === 1) this.#processNextRequest();
     });
   }
 
-  /** Executes requests one after the other. */
-  #handleNext(): void {
+  /** Starts on the oldest request. Settling it starts the next one. */
+  #processNextRequest(): void {
     const [request] = this.#requests;
     if (request === undefined) return;
     const { kind, value } = request;
     if (this.#state === 'new') this.#state = kind === 'next' ? 'begun' : 'done';
-    if (this.#state === 'done') return this.#handleDone(kind, value);
+    if (this.#state === 'done') return this.#processAfterCompletion(kind, value);
     if (kind !== 'return') return this.#resume(kind, value);
     this.#await(
       value,
@@ -80,80 +91,88 @@ class AsyncGenerator {
     );
   }
 
-  #handleDone(kind: Kind, value: unknown): void {
-    if (kind === 'next') this.#reply(undefined, true);
-    else if (kind === 'throw') this.#fail(value);
-    else this.#finish(value);
+  #processAfterCompletion(kind: RequestKind, value: unknown): void {
+    if (kind === 'next') this.#resolveRequest(undefined, true);
+    else if (kind === 'throw') this.#rejectRequest(value);
+    else this.#awaitAndComplete(value);
   }
 
-  #resume(kind: Kind, sent: unknown): void {
-    if (kind === 'return') this.#returnedValue = sent;
+  #resume(kind: RequestKind, input: unknown): void {
+    if (kind === 'return') this.#returnedValue = input;
     try {
-      const { done = false, value } = this.#body[kind](sent);
+      const { done = false, value } = this.#body[kind](input);
       if (done) {
         this.#state = 'done';
-        if (value === undefined || value === this.#returnedValue) this.#reply(value, true);
-        else this.#finish(value);
-      } else if (this.#isAwaited(value)) this.#awaitWithin(value, kind);
-      else if (this.#isInner) this.#reply(value, false);
+        if (value === undefined || value === this.#returnedValue) this.#resolveRequest(value, true);
+        else this.#awaitAndComplete(value);
+      } else if (this.#isAwaited(value)) this.#handleAwait(value, kind);
+      else if (this.#isDelegating) this.#resolveRequest(value, false);
       else
         this.#await(
           value,
-          (result) => this.#reply(result, false),
+          (result) => this.#resolveRequest(result, false),
           (reason) => this.#resume('throw', reason),
         );
     } catch (error) {
       this.#state = 'done';
-      this.#fail(error);
+      this.#rejectRequest(error);
     }
   }
 
   /**
-   * If the generator is to return, `yield*` has to be resumed with `return` again. Everything else continues
-   * with `next`.
+   * Awaits a value and resumes the body. A `yield*` that was forwarding `return` must be resumed with
+   * `return` again.
    */
-  #awaitWithin({ 0: awaited, 1: isReply }: Awaited, kind: Kind): void {
-    const nextKind = isReply && kind === 'return' ? 'return' : 'next';
+  #handleAwait({ 0: awaited, 1: isFromYieldStar }: Awaited, kind: RequestKind): void {
+    const nextKind = isFromYieldStar && kind === 'return' ? 'return' : 'next';
     this.#await(
       awaited,
       (result) => {
-        this.#isInner = Boolean(isReply) && !(result as IteratorResult<unknown>).done;
+        this.#isDelegating = Boolean(isFromYieldStar) && !(result as IteratorResult<unknown>).done;
         this.#resume(nextKind, result);
       },
       (reason) => this.#resume('throw', reason),
     );
   }
 
-  #finish(value: unknown): void {
+  #awaitAndComplete(value: unknown): void {
     this.#await(
       value,
-      (result) => this.#reply(result, true),
-      (reason) => this.#fail(reason),
+      (result) => this.#resolveRequest(result, true),
+      (reason) => this.#rejectRequest(reason),
     );
   }
 
-  #await(value: unknown, then: (value: unknown) => void, fail: (reason: unknown) => void): void {
-    this.#promise.from(this.#promise, value).then(then, fail);
+  #await(value: unknown, onFulfilled: (value: unknown) => void, onRejected: (reason: unknown) => void): void {
+    this.#promiseClass.from(this.#promiseClass, value).then(onFulfilled, onRejected);
   }
 
-  #reply(value: unknown, done: boolean): void {
-    this.#isInner = false;
+  #resolveRequest(value: unknown, done: boolean): void {
+    this.#isDelegating = false;
     this.#requests.shift()?.resolve({ value, done });
-    this.#handleNext();
+    this.#processNextRequest();
   }
 
-  #fail(reason: unknown): void {
+  #rejectRequest(reason: unknown): void {
     this.#requests.shift()?.reject(reason);
-    this.#handleNext();
+    this.#processNextRequest();
   }
 }
 
-/** The function that compiled code calls for each async generator. `Await` is the class of what these await. */
-export function defineAsyncGenerators(promise: typeof NodePromise) {
-  return (Await: new () => Awaited, self: unknown, args: ArrayLike<unknown> | null, body: () => Generator) =>
+/**
+ * Returns the helper that compiled code calls to create an async generator. `Await` is esbuild's marker
+ * class.
+ */
+export function defineAsyncGenerators(promiseClass: typeof NodePromise) {
+  return (
+    Await: new () => Awaited,
+    thisArg: unknown,
+    args: ArrayLike<unknown> | null,
+    body: () => Generator,
+  ) =>
     new AsyncGenerator(
-      promise,
+      promiseClass,
       (value): value is Awaited => value instanceof Await,
-      Reflect.apply(body, self, args ?? []),
+      Reflect.apply(body, thisArg, args ?? []),
     );
 }

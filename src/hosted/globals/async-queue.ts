@@ -5,20 +5,23 @@ interface PendingRead {
   readonly reject: (reason: unknown) => void;
 }
 
-/** A queue of values that arrive at any time, such as events, for a `for await` loop. */
+/**
+ * An async iterator that buffers pushed values for a `for await` loop. It backs the simulated `events.on` and
+ * the `setInterval` of `timers/promises`.
+ */
 export class AsyncQueue {
-  readonly #promise: typeof NodePromise;
-  readonly #stop: () => void;
+  readonly #promiseClass: typeof NodePromise;
+  readonly #onClose: () => void;
   readonly #values: unknown[] = [];
   readonly #pendingReads: PendingRead[] = [];
-  /** The loop gets the error after it has taken all values. */
+  /** An error to throw once all buffered values have been read. */
   #failure: { readonly reason: unknown } | undefined;
-  #isOver = false;
+  #isClosed = false;
 
-  /** @param stop called when the loop has ended */
-  constructor(promise: typeof NodePromise, stop: () => void) {
-    this.#promise = promise;
-    this.#stop = stop;
+  /** @param onClose called once, when the consumer stops iterating or the queue fails */
+  constructor(promiseClass: typeof NodePromise, onClose: () => void) {
+    this.#promiseClass = promiseClass;
+    this.#onClose = onClose;
   }
 
   [Symbol.asyncIterator](): this {
@@ -26,25 +29,25 @@ export class AsyncQueue {
   }
 
   push(value: unknown): void {
-    const next = this.#pendingReads.shift();
-    if (next === undefined) this.#values.push(value);
-    else next.resolve({ value, done: false });
+    const pendingRead = this.#pendingReads.shift();
+    if (pendingRead === undefined) this.#values.push(value);
+    else pendingRead.resolve({ value, done: false });
   }
 
   fail(reason: unknown): void {
-    const next = this.#pendingReads.shift();
-    if (next === undefined) this.#failure = { reason };
-    else next.reject(reason);
+    const pendingRead = this.#pendingReads.shift();
+    if (pendingRead === undefined) this.#failure = { reason };
+    else pendingRead.reject(reason);
     this.#close();
   }
 
   next(): NodePromise {
-    return new this.#promise((resolve, reject) => {
+    return new this.#promiseClass((resolve, reject) => {
       if (this.#values.length > 0) return resolve({ value: this.#values.shift(), done: false });
       if (this.#failure !== undefined) {
         reject(this.#failure.reason);
         this.#failure = undefined;
-      } else if (this.#isOver) resolve({ value: undefined, done: true });
+      } else if (this.#isClosed) resolve({ value: undefined, done: true });
       else this.#pendingReads.push({ resolve, reject });
     });
   }
@@ -56,9 +59,9 @@ export class AsyncQueue {
   }
 
   #close(): void {
-    if (this.#isOver) return;
-    this.#isOver = true;
-    this.#stop();
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#onClose();
     for (const { resolve } of this.#pendingReads.splice(0)) resolve({ value: undefined, done: true });
   }
 }

@@ -20,33 +20,39 @@ import { defineTimers } from './timers.ts';
 import { InertFinalizationRegistry, StrongRef } from './weak-references.ts';
 import { defineYieldStar } from './yield-star.ts';
 
-/** A real process has run for a while when its code starts. Some packages treat a time of 0 as unset. */
-const STARTED_MS = 25;
+/**
+ * The initial value of `performance.now()`. It is never 0 in a real process, and some packages treat 0 as
+ * unset.
+ */
+const STARTUP_MS = 25;
 
-/** Values by name. */
+/** Global variables or modules, by name. */
 export type Globals = Readonly<Record<string, unknown>>;
 
-/** The globals and modules of Node for simulated programs, with virtual time and randomness from the seed. */
+/** Deterministic replacements for Node's globals and modules, with virtual time and seeded randomness. */
 export interface SimulatedEnvironment {
   readonly promise: typeof NodePromise;
   readonly globals: Globals;
-  /** Modules of Node, without the prefix `node:`. */
+  /** Node modules, keyed by name without the `node:` prefix. */
   readonly modules: Globals;
-  /** Functions that compiled code calls for async generators, and for `yield*` in them. */
+  /** Runtime helpers that compiled code calls for async generators and for `yield*` inside them. */
   readonly helpers: {
     readonly asyncGenerator: ReturnType<typeof defineAsyncGenerators>;
     readonly yieldStar: ReturnType<typeof defineYieldStar>;
   };
 }
 
-/** @param realm the built-ins of the realm in which the program runs */
+/**
+ * Creates the environment that custom protocols and services run in.
+ * @param realm the built-in constructors of the JavaScript context that runs the program
+ */
 export function createGlobals(loop: EventLoop, realm: Realm): SimulatedEnvironment {
   const promise = definePromise(loop, realm);
   const timers = defineTimers(loop);
   const timerPromises = defineTimerPromises(realm, promise, timers);
   const crypto = defineCrypto(loop);
-  const now = (): number => STARTED_MS + loop.node.now;
-  const performance = { now, timeOrigin: EPOCH_MS - STARTED_MS };
+  const now = (): number => STARTUP_MS + loop.node.now;
+  const performance = { now, timeOrigin: EPOCH_MS - STARTUP_MS };
   const date = defineDate(loop, realm);
   const DOMException = defineException(realm);
   const events = defineEventTarget(loop);
@@ -71,13 +77,13 @@ export function createGlobals(loop: EventLoop, realm: Realm): SimulatedEnvironme
       fetch: () => {
         throw new CustomProtocolError('fetch is not for nodes: node.send(to, message) reaches other nodes');
       },
-      // Objects are kept until the node ends, since garbage collection could not be repeated.
+      // Garbage collection is not deterministic, so weak references never let go.
       WeakRef: StrongRef,
       FinalizationRegistry: InertFinalizationRegistry,
-      // Removed, since its results depend on the machine.
+      // Removed because their results depend on the machine.
       Intl: undefined,
       Atomics: undefined,
-      // Removed, since its promises would not be under the control of the simulator.
+      // Removed because its promises would bypass the simulated event loop.
       WebAssembly: undefined,
     },
     modules: {

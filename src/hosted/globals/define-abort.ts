@@ -2,7 +2,7 @@ import type { ExceptionClass } from './define-exception.ts';
 import type { Event, EventTarget } from './event-target.ts';
 
 type Listener = (event: Event) => unknown;
-/** The parts of a signal that waiting functions use. */
+/** The subset of `AbortSignal` that the simulated timers and events use. */
 export interface AbortSignal extends EventTarget {
   readonly aborted: boolean;
   readonly reason: unknown;
@@ -17,8 +17,8 @@ interface Platform {
 }
 
 /**
- * `AbortController` and `AbortSignal`. Timeouts use the clock of the node. Source: WHATWG DOM, section
- * Aborting.
+ * Creates `AbortController` and `AbortSignal` for simulated programs, with timeouts in virtual time. See
+ * WHATWG DOM, "Aborting ongoing activities".
  */
 export function defineAbort(
   { Event, EventTarget, DOMException }: Platform,
@@ -27,7 +27,7 @@ export function defineAbort(
   class Signal extends EventTarget {
     aborted = false;
     reason: unknown;
-    /** Signals that depend on this one. */
+    /** The signals that `AbortSignal.any` derived from this signal. */
     readonly dependents: Signal[] = [];
     #onabort: Listener | null = null;
 
@@ -47,14 +47,17 @@ export function defineAbort(
   }
   const listWithDependents = (signal: Signal): readonly Signal[] =>
     signal.aborted ? [] : [signal, ...signal.dependents.flatMap(listWithDependents)];
-  /** All dependent signals are aborted before the first listener is called. */
+  /**
+   * Marks the signal and all its dependents as aborted, and only then fires their listeners, as the spec
+   * requires.
+   */
   const abort = (
     signal: Signal,
     reason: unknown = new DOMException('This operation was aborted', 'AbortError'),
   ): void => {
     const signals = new Set(listWithDependents(signal));
     for (const abortedSignal of signals) Object.assign(abortedSignal, { aborted: true, reason });
-    for (const signal of signals) signal.dispatchEvent(new Event('abort'));
+    for (const abortedSignal of signals) abortedSignal.dispatchEvent(new Event('abort'));
   };
   const AbortSignal = class extends Signal {
     static override readonly name = 'AbortSignal';
@@ -73,12 +76,12 @@ export function defineAbort(
     }
 
     static any(signals: Iterable<Signal>): Signal {
-      const first = new AbortSignal();
+      const combinedSignal = new AbortSignal();
       for (const signal of signals) {
-        if (signal.aborted) abort(first, signal.reason);
-        else signal.dependents.push(first);
+        if (signal.aborted) abort(combinedSignal, signal.reason);
+        else signal.dependents.push(combinedSignal);
       }
-      return first;
+      return combinedSignal;
     }
   };
   const AbortController = class {

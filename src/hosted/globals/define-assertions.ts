@@ -2,19 +2,20 @@ import { CustomProtocolError } from '../protocol/custom-protocol-error.ts';
 import type { EventLoop } from './event-loop.ts';
 import { formatValue } from './format-value.ts';
 
-/** Prefix of the note that a node reached a `sometimes`. */
+/** Prefix of the trace note that is recorded when a node reaches a `sometimes` call. */
 export const SOMETIMES_PREFIX = 'sometimes: ';
 
 const NAME_EXPECTED = 'the first argument is the name of the condition, such as "one leader"';
 
 /**
- * Whether a condition of `always` is true. Functions and promises always look true.
- * @throws CustomProtocolError
+ * Validates the arguments of `always`, and returns whether the condition holds.
+ * @throws CustomProtocolError if the name is not a string, or if the condition is a function or a promise,
+ * either of which would always be truthy
  */
 export function evaluateAlways(name: unknown, condition: unknown): boolean {
   if (typeof name !== 'string')
     throw new CustomProtocolError(`always(${formatValue(name)}, …): ${NAME_EXPECTED}`);
-  rejectPromise(`always ${name}`, condition);
+  requireNotPromise(`always ${name}`, condition);
   if (typeof condition === 'function')
     throw new CustomProtocolError(
       `always ${name}: the condition is a function; allowed: its result, true or false`,
@@ -23,8 +24,8 @@ export function evaluateAlways(name: unknown, condition: unknown): boolean {
 }
 
 /**
- * The condition of `eventually`, which is evaluated again until it is true.
- * @throws CustomProtocolError
+ * Validates the arguments of `eventually`, and returns the predicate to poll.
+ * @throws CustomProtocolError if the name is not a string or the condition is not a function
  */
 export function parseEventually(name: unknown, condition: unknown): () => boolean {
   if (typeof name !== 'string')
@@ -35,12 +36,12 @@ export function parseEventually(name: unknown, condition: unknown): () => boolea
     );
   return () => {
     const result: unknown = condition();
-    rejectPromise(`eventually ${name}`, result);
+    requireNotPromise(`eventually ${name}`, result);
     return Boolean(result);
   };
 }
 
-function rejectPromise(assertion: string, result: unknown): void {
+function requireNotPromise(assertion: string, result: unknown): void {
   if (typeof result === 'object' && result !== null && 'then' in result)
     throw new CustomProtocolError(
       `${assertion}: the condition is a promise; allowed: true or false, so await it first`,
@@ -48,8 +49,9 @@ function rejectPromise(assertion: string, result: unknown): void {
 }
 
 /**
- * `always`, `sometimes` and `eventually`, which protocols import from `orrery-sim` to check their own
- * conditions.
+ * Creates the assertions that custom protocols import from `orrery-sim`: `always` (must hold whenever it is
+ * reached), `sometimes` (should be reached in some run) and `eventually` (must become true before the run
+ * ends).
  */
 export function defineAssertions(loop: EventLoop) {
   return {

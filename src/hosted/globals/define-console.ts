@@ -2,39 +2,41 @@ import type { NodeRuntime } from '../../scenario/protocol-program.ts';
 import type { EventLoop } from './event-loop.ts';
 import { formatLine } from './format-value.ts';
 
+/** The per-node state of `console.group`, `console.count` and `console.time`. */
 interface ConsoleState {
   indent: string;
   readonly counts: Map<string, number>;
-  readonly starts: Map<string, number>;
+  readonly startTimes: Map<string, number>;
 }
 
 const INDENT = '  ';
-const DEFAULT = 'default';
+const DEFAULT_LABEL = 'default';
 
 /**
- * `console`, whose lines become notes of the node.
- * @param now milliseconds on its clock
+ * Creates the `console` for simulated programs. Its output is recorded in the trace as notes of the current
+ * node.
+ * @param now returns the node's virtual time in milliseconds
  */
 export function defineConsole(loop: EventLoop, now: () => number) {
   const states = new WeakMap<NodeRuntime, ConsoleState>();
   const getState = ({ node }: EventLoop): ConsoleState => {
-    const state = states.get(node) ?? { indent: '', counts: new Map(), starts: new Map() };
+    const state = states.get(node) ?? { indent: '', counts: new Map(), startTimes: new Map() };
     states.set(node, state);
     return state;
   };
   const log = (...args: unknown[]): void => loop.node.note(`${getState(loop).indent}${formatLine(args)}`);
-  const timeLog = (label = DEFAULT, ...args: unknown[]): void =>
-    log(`${label}: ${now() - (getState(loop).starts.get(label) ?? now())}ms`, ...args);
+  const timeLog = (label = DEFAULT_LABEL, ...args: unknown[]): void =>
+    log(`${label}: ${now() - (getState(loop).startTimes.get(label) ?? now())}ms`, ...args);
   return {
     assert: (condition: unknown, ...args: unknown[]) => {
       if (!condition) log('Assertion failed', ...args);
     },
-    count: (label = DEFAULT) => {
+    count: (label = DEFAULT_LABEL) => {
       const { counts } = getState(loop);
       counts.set(label, (counts.get(label) ?? 0) + 1);
       log(`${label}: ${counts.get(label)}`);
     },
-    countReset: (label = DEFAULT) => void getState(loop).counts.delete(label),
+    countReset: (label = DEFAULT_LABEL) => void getState(loop).counts.delete(label),
     debug: log,
     dir: (value: unknown) => log(value),
     error: log,
@@ -49,10 +51,10 @@ export function defineConsole(loop: EventLoop, now: () => number) {
     info: log,
     log,
     table: (rows: unknown) => log(rows),
-    time: (label = DEFAULT) => void getState(loop).starts.set(label, now()),
-    timeEnd: (label = DEFAULT) => {
+    time: (label = DEFAULT_LABEL) => void getState(loop).startTimes.set(label, now()),
+    timeEnd: (label = DEFAULT_LABEL) => {
       timeLog(label);
-      getState(loop).starts.delete(label);
+      getState(loop).startTimes.delete(label);
     },
     timeLog,
     trace: log,

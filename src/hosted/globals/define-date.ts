@@ -1,57 +1,63 @@
 import type { EventLoop } from './event-loop.ts';
 import type { Realm } from './realm.ts';
 
-type Moment = InstanceType<DateConstructor>;
+type DateInstance = InstanceType<DateConstructor>;
 
 /** 2020-01-01T00:00:00Z: the time at which every run starts. */
 export const EPOCH_MS = 1_577_836_800_000;
 
-/** Parts of a date that exist in local time and in UTC. */
+/** The date components that have both local and UTC accessors, such as `getHours` and `getUTCHours`. */
 const DATE_PARTS = ['Date', 'Day', 'FullYear', 'Hours', 'Milliseconds', 'Minutes', 'Month', 'Seconds'];
-/** A text with a time zone, or without a time of day. It means the same in every time zone. */
-const IS_SAME_IN_ALL_ZONES =
+/**
+ * Matches date strings that parse the same in every time zone: those with an explicit zone, and ISO dates
+ * without a time.
+ */
+const ZONE_INDEPENDENT_DATE =
   /(?:z|utc?|gmt|[ecmp][sd]t|[+-]\d\d:?\d\d)(?:\s*\(.*\))?\s*$|^[+-]?\d+-\d\d(?:-\d\d)?$/i;
 
-/** `Date` on the clock of the node, always in UTC. */
+/**
+ * Creates the `Date` for simulated programs. It reads the node's virtual clock, and its local time zone is
+ * always UTC.
+ */
 export function defineDate(loop: EventLoop, realm: Realm): DateConstructor {
   const now = (): number => EPOCH_MS + loop.node.now;
   const parse = (text: string): number => {
-    const inUtc = IS_SAME_IN_ALL_ZONES.test(text)
-      ? Number.NaN
-      : realm.Date.parse(`${text}${/T\d/.test(text) ? 'Z' : ' UTC'}`);
-    return Number.isNaN(inUtc) ? realm.Date.parse(text) : inUtc;
+    if (ZONE_INDEPENDENT_DATE.test(text)) return realm.Date.parse(text);
+    const utcSuffix = /T\d/.test(text) ? 'Z' : ' UTC';
+    const utcTime = realm.Date.parse(`${text}${utcSuffix}`);
+    return Number.isNaN(utcTime) ? realm.Date.parse(text) : utcTime;
   };
-  const parseArguments = (parts: readonly unknown[]): number => {
-    const [first] = parts;
-    if (parts.length === 0) return now();
-    if (parts.length > 1) return realm.Date.UTC(...(parts as [number, number]));
+  const parseArguments = (args: readonly unknown[]): number => {
+    const [first] = args;
+    if (args.length === 0) return now();
+    if (args.length > 1) return realm.Date.UTC(...(args as [number, number]));
     return typeof first === 'string' ? parse(first) : new realm.Date(first as number).getTime();
   };
-  const define = class extends realm.Date {
-    constructor(...parts: readonly unknown[]) {
-      super(parseArguments(parts));
+  const SimulatedDate = class extends realm.Date {
+    constructor(...args: readonly unknown[]) {
+      super(parseArguments(args));
     }
     static override readonly now = now;
     static override readonly parse = parse;
     static override readonly name = 'Date';
   };
-  Object.defineProperties(define.prototype, createUtcMethods(realm.Date.prototype));
-  // `Date()` without `new` returns a text.
-  return new Proxy(define as DateConstructor, { apply: () => `${new define()}` });
+  Object.defineProperties(SimulatedDate.prototype, createUtcMethods(realm.Date.prototype));
+  // Calling `Date()` without `new` returns the current time as a string.
+  return new Proxy(SimulatedDate as DateConstructor, { apply: () => `${new SimulatedDate()}` });
 }
 
-/** Makes the methods for local time use UTC. */
-function createUtcMethods(prototype: Moment): PropertyDescriptorMap {
+/** Returns overrides that make the local-time methods of `Date` use UTC. */
+function createUtcMethods(prototype: DateInstance): PropertyDescriptorMap {
   const methods = prototype as object as Readonly<Record<string, (...args: unknown[]) => unknown>>;
-  const shared = DATE_PARTS.flatMap((part) =>
+  const utcAccessors = DATE_PARTS.flatMap((part) =>
     ['get', 'set'].map((verb) => [`${verb}${part}`, methods[`${verb}UTC${part}`]] as const),
   );
-  const createFormatter = (from: (date: Moment) => string) =>
-    function (this: Moment): string {
-      return Number.isNaN(this.getTime()) ? 'Invalid Date' : from(this);
+  const createFormatter = (format: (date: DateInstance) => string) =>
+    function (this: DateInstance): string {
+      return Number.isNaN(this.getTime()) ? 'Invalid Date' : format(this);
     };
   const methodsByName = {
-    ...Object.fromEntries(shared),
+    ...Object.fromEntries(utcAccessors),
     getTimezoneOffset: () => 0,
     toDateString: createFormatter(formatDay),
     toTimeString: createFormatter(formatTime),
@@ -64,12 +70,12 @@ function createUtcMethods(prototype: Moment): PropertyDescriptorMap {
   );
 }
 
-/** `Wed Jan 01 2020` */
-function formatDay(date: Moment): string {
+/** Formats like `toDateString`: `Wed Jan 01 2020`. */
+function formatDay(date: DateInstance): string {
   const [weekday = '', day, month, year] = date.toUTCString().split(' ');
   return `${weekday.slice(0, 3)} ${month} ${day} ${year}`;
 }
 
-function formatTime(date: Moment): string {
+function formatTime(date: DateInstance): string {
   return `${date.toUTCString().split(' ')[4]} GMT+0000 (Coordinated Universal Time)`;
 }

@@ -2,10 +2,17 @@ import type { Realm } from './realm.ts';
 
 export type ExceptionClass = ReturnType<typeof defineException>;
 
-/** Numeric codes that programs compare with. Source: Web IDL, section DOMException names. */
-const CODES: Readonly<Record<string, number>> = { AbortError: 20, TimeoutError: 23, DataCloneError: 25 };
+/** The numeric `code` of the errors that the simulated globals throw. See Web IDL, "DOMException names". */
+const LEGACY_CODES: Readonly<Record<string, number>> = {
+  AbortError: 20,
+  TimeoutError: 23,
+  DataCloneError: 25,
+};
 
-/** `DOMException`, the class of errors such as `AbortError`. */
+/**
+ * Creates `DOMException` for simulated programs. It extends the `Error` of the program's own JavaScript
+ * context (`realm`), so that `instanceof Error` works there.
+ */
 export function defineException(realm: Realm) {
   return class DOMException extends realm.Error {
     override readonly name: string;
@@ -15,7 +22,7 @@ export function defineException(realm: Realm) {
       const { name = 'Error', cause } = typeof options === 'string' ? { name: options } : options;
       super(message, cause === undefined ? undefined : { cause });
       this.name = name;
-      this.code = CODES[name] ?? 0;
+      this.code = LEGACY_CODES[name] ?? 0;
     }
   };
 }

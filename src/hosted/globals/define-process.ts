@@ -3,13 +3,15 @@ import type { EventLoop } from './event-loop.ts';
 
 const MS_PER_S = 1000;
 const NS_PER_MS = 1_000_000;
+const NS_PER_S = MS_PER_S * NS_PER_MS;
 
 /**
- * `process` as bundlers provide it for browsers, so that packages do not expect all of Node.
- * @param now milliseconds on the clock of the node
+ * Creates a minimal `process` for custom protocols. It resembles the shim that bundlers use for browsers, so
+ * that packages do not assume that all of Node is available. Output is recorded in the trace.
+ * @param now returns the node's virtual time in milliseconds
  */
 export function defineProcess(loop: EventLoop, now: () => number) {
-  const output = {
+  const outputStream = {
     isTTY: false,
     write: (text: unknown) => {
       const line = `${text}`.replace(/\n$/, '');
@@ -18,31 +20,31 @@ export function defineProcess(loop: EventLoop, now: () => number) {
     },
   };
   const hrtime = ([seconds, nanoseconds]: readonly [number, number] = [0, 0]): readonly [number, number] => {
-    const elapsedNs = now() * NS_PER_MS - (seconds * MS_PER_S * NS_PER_MS + nanoseconds);
-    return [Math.floor(elapsedNs / (MS_PER_S * NS_PER_MS)), elapsedNs % (MS_PER_S * NS_PER_MS)];
+    const elapsedNs = now() * NS_PER_MS - (seconds * NS_PER_S + nanoseconds);
+    return [Math.floor(elapsedNs / NS_PER_S), elapsedNs % NS_PER_S];
   };
-  const defined = {
+  const simulatedProcess = {
     env: { NODE_ENV: 'test' },
     argv: [],
     browser: true,
     version: '',
     versions: {},
-    stdout: output,
-    stderr: output,
+    stdout: outputStream,
+    stderr: outputStream,
     nextTick: (callback: (...args: unknown[]) => unknown, ...args: unknown[]) =>
       loop.addTick(() => callback(...args)),
     hrtime: Object.assign(hrtime, { bigint: () => BigInt(now()) * BigInt(NS_PER_MS) }),
     uptime: () => now() / MS_PER_S,
     cwd: () => '/',
-    // There are no signals or exits to listen to.
-    on: () => defined,
-    once: () => defined,
-    off: () => defined,
-    removeListener: () => defined,
+    // No process events are ever emitted, so listeners are ignored.
+    on: () => simulatedProcess,
+    once: () => simulatedProcess,
+    off: () => simulatedProcess,
+    removeListener: () => simulatedProcess,
     emitWarning: () => {},
     exit: () => {
       throw new CustomProtocolError('process.exit is not for nodes: an error that nobody catches ends one');
     },
   };
-  return defined;
+  return simulatedProcess;
 }

@@ -4,32 +4,35 @@ import type { Realm } from './realm.ts';
 
 type PromiseClass = typeof NodePromise;
 type Values = Iterable<unknown>;
-type Act = (...args: unknown[]) => unknown;
+type AnyFunction = (...args: unknown[]) => unknown;
 
-/** `Promise` for the nodes of one protocol. */
+/**
+ * Creates the global `Promise` for one simulated program: a subclass of `NodePromise` that is bound to the
+ * program's event loop and has the standard static methods.
+ */
 export function definePromise(loop: EventLoop, realm: Realm): PromiseClass {
-  const define = class extends NodePromise {
+  const SimulatedPromise = class extends NodePromise {
     static override readonly loop = loop;
     static override readonly realm = realm;
     static override readonly name = 'Promise';
   };
-  // `this` can be a subclass that the program has defined.
-  return Object.assign(define, {
+  // These methods use `this`, so that they also work on the program's own subclasses.
+  return Object.assign(SimulatedPromise, {
     resolve(this: PromiseClass, value?: unknown) {
       return NodePromise.from(this, value);
     },
     reject(this: PromiseClass, reason?: unknown) {
       return new this((_, reject) => reject(reason));
     },
-    try(this: PromiseClass, callback: Act, ...args: unknown[]) {
+    try(this: PromiseClass, callback: AnyFunction, ...args: unknown[]) {
       return new this((resolve) => resolve(callback(...args)));
     },
     withResolvers(this: PromiseClass) {
-      let settle = {};
+      let resolvers = {};
       const promise = new this((resolve, reject) => {
-        settle = { resolve, reject };
+        resolvers = { resolve, reject };
       });
-      return { promise, ...settle };
+      return { promise, ...resolvers };
     },
     race(this: PromiseClass, values: Values) {
       return new this((resolve, reject) => {
@@ -38,15 +41,15 @@ export function definePromise(loop: EventLoop, realm: Realm): PromiseClass {
     },
     all(this: PromiseClass, values: Values) {
       return new this((resolve, reject) =>
-        collect(this, values, resolve, (promise, add) => promise.then(add, reject)),
+        collect(this, values, resolve, (promise, setResult) => promise.then(setResult, reject)),
       );
     },
     allSettled(this: PromiseClass, values: Values) {
       return new this((resolve) =>
-        collect(this, values, resolve, (promise, add) =>
+        collect(this, values, resolve, (promise, setResult) =>
           promise.then(
-            (value) => add({ status: 'fulfilled', value }),
-            (reason) => add({ status: 'rejected', reason }),
+            (value) => setResult({ status: 'fulfilled', value }),
+            (reason) => setResult({ status: 'rejected', reason }),
           ),
         ),
       );
@@ -55,31 +58,35 @@ export function definePromise(loop: EventLoop, realm: Realm): PromiseClass {
       return new this((resolve, reject) => {
         const fail = (reasons: unknown[]): void =>
           reject(new realm.AggregateError(reasons, 'All promises were rejected'));
-        collect(this, values, fail, (promise, add) => promise.then(resolve, add));
+        collect(this, values, fail, (promise, setResult) => promise.then(resolve, setResult));
       });
     },
   });
 }
 
-/** Calls `done` with the results for all values, in their order. */
+/**
+ * The shared part of `all`, `allSettled` and `any`. Calls `subscribe` for each value, and calls `onComplete`
+ * with the results in input order once every `setResult` has been called.
+ */
 function collect(
-  define: PromiseClass,
+  promiseClass: PromiseClass,
   values: Values,
-  done: (results: unknown[]) => void,
-  watch: (promise: NodePromise, add: (one: unknown) => void) => void,
+  onComplete: (results: unknown[]) => void,
+  subscribe: (promise: NodePromise, setResult: (result: unknown) => void) => void,
 ): void {
-  const results = new define.realm.Array<unknown>();
+  const results = new promiseClass.realm.Array<unknown>();
+  // Starts at 1, so that `onComplete` cannot fire before the loop has finished.
   let pendingCount = 1;
-  let length = 0;
+  let inputCount = 0;
   const finishOne = (): void => {
     pendingCount -= 1;
-    if (pendingCount === 0) done(results);
+    if (pendingCount === 0) onComplete(results);
   };
   for (const value of values) {
-    const index = length;
-    length += 1;
+    const index = inputCount;
+    inputCount += 1;
     pendingCount += 1;
-    watch(NodePromise.from(define, value), (result) => {
+    subscribe(NodePromise.from(promiseClass, value), (result) => {
       results[index] = result;
       finishOne();
     });

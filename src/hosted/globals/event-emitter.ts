@@ -5,36 +5,39 @@ import type { NodePromise } from './node-promise.ts';
 import { createAbortError, failOnAbort } from './timer-promises.ts';
 
 type Listener = (...args: unknown[]) => unknown;
-type Name = string | symbol;
+type EventName = string | symbol;
 
 /**
- * Stored outside the emitters, since older programs call methods of `EventEmitter` on objects that were not
- * created by its constructor.
+ * Listeners are stored outside the emitters, because legacy code mixes `EventEmitter` methods into objects
+ * that its constructor never initialized.
  */
-const listenersByEmitter = new WeakMap<object, Map<Name, readonly Listener[]>>();
+const listenersByEmitter = new WeakMap<object, Map<EventName, readonly Listener[]>>();
 /** The original listener of each wrapper that `once` created. */
 const originalListeners = new WeakMap<Listener, Listener>();
 
 const DEFAULT_MAX_LISTENERS = 10;
 
+/**
+ * A reimplementation of Node's `EventEmitter` for simulated programs, which also have to run in a browser.
+ */
 class Emitter {
-  on(name: Name, listener: Listener): this {
+  on(name: EventName, listener: Listener): this {
     return addListener(this, name, listener, 'push');
   }
 
-  prependListener(name: Name, listener: Listener): this {
+  prependListener(name: EventName, listener: Listener): this {
     return addListener(this, name, listener, 'unshift');
   }
 
-  once(name: Name, listener: Listener): this {
+  once(name: EventName, listener: Listener): this {
     return addListener(this, name, wrapOnce(this, name, listener), 'push');
   }
 
-  prependOnceListener(name: Name, listener: Listener): this {
+  prependOnceListener(name: EventName, listener: Listener): this {
     return addListener(this, name, wrapOnce(this, name, listener), 'unshift');
   }
 
-  off(name: Name, listener: Listener): this {
+  off(name: EventName, listener: Listener): this {
     const listeners = getListeners(this).get(name) ?? [];
     const index = listeners.findLastIndex(
       (existing) => existing === listener || originalListeners.get(existing) === listener,
@@ -48,10 +51,10 @@ class Emitter {
   }
 
   /**
-   * Removes the latest listeners first, and those of `removeListener` last, since they are called for each
+   * Removes the newest listeners first. `removeListener` listeners go last, so that they see every other
    * removal.
    */
-  removeAllListeners(name?: Name): this {
+  removeAllListeners(name?: EventName): this {
     const names =
       name === undefined ? this.eventNames().filter((eventName) => eventName !== 'removeListener') : [name];
     for (const eventName of names)
@@ -60,26 +63,26 @@ class Emitter {
     return this;
   }
 
-  emit(name: Name, ...args: unknown[]): boolean {
+  emit(name: EventName, ...args: unknown[]): boolean {
     const listeners = getListeners(this).get(name) ?? [];
-    if (listeners.length === 0 && name === 'error') throw asError(args[0]);
+    if (listeners.length === 0 && name === 'error') throw toUnhandledError(args[0]);
     for (const listener of [...listeners]) Reflect.apply(listener, this, args);
     return listeners.length > 0;
   }
 
-  eventNames(): readonly Name[] {
+  eventNames(): readonly EventName[] {
     return [...getListeners(this).keys()];
   }
 
-  listeners(name: Name): readonly Listener[] {
+  listeners(name: EventName): readonly Listener[] {
     return this.rawListeners(name).map((listener) => originalListeners.get(listener) ?? listener);
   }
 
-  rawListeners(name: Name): readonly Listener[] {
+  rawListeners(name: EventName): readonly Listener[] {
     return [...(getListeners(this).get(name) ?? [])];
   }
 
-  listenerCount(name: Name): number {
+  listenerCount(name: EventName): number {
     return this.rawListeners(name).length;
   }
 
@@ -92,7 +95,11 @@ class Emitter {
   }
 }
 
-function asError(value: unknown): unknown {
+/**
+ * Returns what to throw for an `error` event without a listener: the value if it is an error, or else a
+ * wrapper.
+ */
+function toUnhandledError(value: unknown): unknown {
   return Object.prototype.toString.call(value) === '[object Error]'
     ? value
     : Object.assign(new Error(`Unhandled error. (${formatValue(value)})`), {
@@ -101,15 +108,15 @@ function asError(value: unknown): unknown {
       });
 }
 
-function getListeners(emitter: Emitter): Map<Name, readonly Listener[]> {
-  const listenersByName = listenersByEmitter.get(emitter) ?? new Map<Name, readonly Listener[]>();
+function getListeners(emitter: Emitter): Map<EventName, readonly Listener[]> {
+  const listenersByName = listenersByEmitter.get(emitter) ?? new Map<EventName, readonly Listener[]>();
   listenersByEmitter.set(emitter, listenersByName);
   return listenersByName;
 }
 
 function addListener<T extends Emitter>(
   emitter: T,
-  name: Name,
+  name: EventName,
   listener: Listener,
   method: 'push' | 'unshift',
 ): T {
@@ -124,7 +131,7 @@ function addListener<T extends Emitter>(
   return emitter;
 }
 
-function wrapOnce(emitter: Emitter, name: Name, listener: Listener): Listener {
+function wrapOnce(emitter: Emitter, name: EventName, listener: Listener): Listener {
   const wrapper = (...args: unknown[]): unknown => {
     emitter.off(name, wrapper);
     return Reflect.apply(listener, emitter, args);
@@ -137,16 +144,16 @@ interface SignalOption {
   readonly signal?: AbortSignal;
 }
 
-/** The module `events`. Source: Node's documentation of events. */
-export function defineEvents(define: typeof NodePromise) {
-  const methods = Object.getOwnPropertyDescriptors(Emitter.prototype);
-  const { on: add, off } = Emitter.prototype;
-  // Older programs copy the methods by enumeration, so they have to be enumerable.
-  for (const [name, { value }] of Object.entries({
-    ...methods,
-    addListener: { value: add },
+/** Creates the `node:events` module. Its `once` and `on` functions return simulated promises. */
+export function defineEvents(promiseClass: typeof NodePromise) {
+  const { on: addListenerMethod, off } = Emitter.prototype;
+  const methods = {
+    ...Object.getOwnPropertyDescriptors(Emitter.prototype),
+    addListener: { value: addListenerMethod },
     removeListener: { value: off },
-  }))
+  };
+  // Legacy code copies the methods with `for...in`, so they have to be enumerable.
+  for (const [name, { value }] of Object.entries(methods))
     if (name !== 'constructor')
       Object.defineProperty(Emitter.prototype, name, {
         value,
@@ -154,47 +161,48 @@ export function defineEvents(define: typeof NodePromise) {
         writable: true,
         configurable: true,
       });
-  const once = (emitter: Emitter, name: Name, { signal }: SignalOption = {}): NodePromise =>
-    new define((resolve, reject) => {
+  const once = (emitter: Emitter, name: EventName, { signal }: SignalOption = {}): NodePromise =>
+    new promiseClass((resolve, reject) => {
       const removeListeners = (): void => {
-        emitter.off(name, succeed);
-        emitter.off('error', fail);
-        signal?.removeEventListener('abort', abort);
+        emitter.off(name, onEvent);
+        emitter.off('error', onError);
+        signal?.removeEventListener('abort', onAbort);
       };
-      const fail = (error: unknown): void => {
+      const onError = (error: unknown): void => {
         removeListeners();
         reject(error);
       };
-      const succeed = (...args: unknown[]): void => {
+      const onEvent = (...args: unknown[]): void => {
         removeListeners();
         resolve(args);
       };
-      const abort = (): void => signal && fail(createAbortError(define.realm, signal));
-      if (signal?.aborted) return abort();
-      signal?.addEventListener('abort', abort);
-      emitter.on(name, succeed);
-      if (name !== 'error') emitter.on('error', fail);
+      const onAbort = (): void => signal && onError(createAbortError(promiseClass.realm, signal));
+      if (signal?.aborted) return onAbort();
+      signal?.addEventListener('abort', onAbort);
+      emitter.on(name, onEvent);
+      if (name !== 'error') emitter.on('error', onError);
     });
-  const on = (emitter: Emitter, name: Name, { signal }: SignalOption = {}): AsyncQueue => {
+  const on = (emitter: Emitter, name: EventName, { signal }: SignalOption = {}): AsyncQueue => {
     const addEvent = (...args: unknown[]): void => events.push(args);
-    const fail = (error: unknown): void => events.fail(error);
-    const events = new AsyncQueue(define, () => {
+    const onError = (error: unknown): void => events.fail(error);
+    const events = new AsyncQueue(promiseClass, () => {
       emitter.off(name, addEvent);
-      emitter.off('error', fail);
+      emitter.off('error', onError);
     });
     emitter.on(name, addEvent);
-    if (name !== 'error') emitter.on('error', fail);
-    failOnAbort(define.realm, events, signal);
+    if (name !== 'error') emitter.on('error', onError);
+    failOnAbort(promiseClass.realm, events, signal);
     return events;
   };
-  // Older classes call the constructor without `new`. There is nothing to initialize.
+  // Legacy subclasses call `EventEmitter.call(this)`. That can be a no-op, since there is nothing to
+  // initialize.
   const EventEmitter = new Proxy(Emitter, { apply: () => undefined });
   return Object.assign(EventEmitter, {
     EventEmitter,
     default: EventEmitter,
     defaultMaxListeners: DEFAULT_MAX_LISTENERS,
-    getEventListeners: (emitter: Emitter, name: Name) => emitter.listeners(name),
-    listenerCount: (emitter: Emitter, name: Name) => emitter.listenerCount(name),
+    getEventListeners: (emitter: Emitter, name: EventName) => emitter.listeners(name),
+    listenerCount: (emitter: Emitter, name: EventName) => emitter.listenerCount(name),
     on,
     once,
     setMaxListeners: () => {},

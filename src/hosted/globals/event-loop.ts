@@ -2,7 +2,7 @@ import type { NodeRuntime } from '../../scenario/protocol-program.ts';
 import { CustomProtocolError } from '../protocol/custom-protocol-error.ts';
 import { JobQueue } from './job-queue.ts';
 
-/** Used while a protocol is loaded for the first time to read its exports. */
+/** A placeholder node, used while a protocol is loaded only to read its exports. */
 const NO_NODE: NodeRuntime = {
   hostKey: {},
   now: 0,
@@ -21,48 +21,56 @@ export interface Rejection {
   readonly reason: unknown;
 }
 
-/** If a step has more jobs than this, they are assumed to create each other endlessly. */
+/** A step that runs more jobs than this is assumed to be in an infinite loop. */
 const MAX_JOBS = 1_000_000;
 
 /**
- * Executes what handlers leave behind when they return: jobs of promises, `process.nextTick` and
- * `setImmediate`, in the order of Node. All of them are executed in the step that created them, so jobs of
- * different nodes are never in the queue together. Source: Node's lib/internal/process/task_queues.js.
+ * The event loop of a simulated program. After a handler returns, `run` executes the pending
+ * `process.nextTick` callbacks, promise jobs and immediates in the same order as Node (see
+ * lib/internal/process/task_queues.js).
+ *
+ * The queues are drained within the step that filled them, so several nodes can share one loop.
  */
 export class EventLoop {
+  /** The node that is executing the current step. The simulated globals act on this node. */
   node: NodeRuntime = NO_NODE;
-  readonly #ticks = new JobQueue();
-  readonly #jobs = new JobQueue();
-  readonly #immediates = new JobQueue();
-  readonly #unhandled = new Set<Rejection>();
-  #isInJobs = false;
+  readonly #nextTickQueue = new JobQueue();
+  readonly #microtaskQueue = new JobQueue();
+  readonly #immediateQueue = new JobQueue();
+  readonly #unhandledRejections = new Set<Rejection>();
+  #isDrainingMicrotasks = false;
 
+  /** Queues a `process.nextTick` callback. */
   addTick(callback: () => void): void {
-    this.#ticks.push(callback);
+    this.#nextTickQueue.push(callback);
   }
 
+  /** Queues a microtask. */
   addJob(callback: () => void): void {
-    this.#jobs.push(callback);
+    this.#microtaskQueue.push(callback);
   }
 
   addImmediate(callback: () => void): void {
-    this.#immediates.push(callback);
+    this.#immediateQueue.push(callback);
   }
 
   /** Records a rejection that has no handler yet. */
   addRejection(rejection: Rejection): void {
-    this.#unhandled.add(rejection);
+    this.#unhandledRejections.add(rejection);
   }
 
   removeRejection(rejection: Rejection): void {
-    this.#unhandled.delete(rejection);
+    this.#unhandledRejections.delete(rejection);
   }
 
-  /** Executes all jobs. @throws the error of a job, or the reason of a rejection without a handler */
+  /**
+   * Runs jobs until all queues are empty.
+   * @throws the error of a job, or the reason of an unhandled rejection
+   */
   run(): void {
     try {
       for (let remainingJobs = MAX_JOBS; remainingJobs > 0; remainingJobs -= 1) {
-        const job = this.#next();
+        const job = this.#takeNextJob();
         if (job === undefined) return;
         job();
       }
@@ -73,22 +81,25 @@ export class EventLoop {
     }
   }
 
-  /** Removes the remaining jobs of a step that failed. */
+  /** Discards all pending jobs. Called when a step fails. */
   clear(): void {
-    for (const queue of [this.#ticks, this.#jobs, this.#immediates]) queue.clear();
-    this.#unhandled.clear();
-    this.#isInJobs = false;
+    for (const queue of [this.#nextTickQueue, this.#microtaskQueue, this.#immediateQueue]) queue.clear();
+    this.#unhandledRejections.clear();
+    this.#isDrainingMicrotasks = false;
   }
 
-  /** All jobs of promises are executed before the next `nextTick`, and immediates come last. */
-  #next(): (() => void) | undefined {
-    const tick = this.#isInJobs ? undefined : this.#ticks.shift();
-    if (tick !== undefined) return tick;
-    const job = this.#jobs.shift();
-    this.#isInJobs = job !== undefined;
+  /**
+   * Microtasks are drained before further `nextTick` callbacks run. Immediates come after both, and after the
+   * check for unhandled rejections.
+   */
+  #takeNextJob(): (() => void) | undefined {
+    const nextTick = this.#isDrainingMicrotasks ? undefined : this.#nextTickQueue.shift();
+    if (nextTick !== undefined) return nextTick;
+    const job = this.#microtaskQueue.shift();
+    this.#isDrainingMicrotasks = job !== undefined;
     if (job !== undefined) return job;
-    if (this.#ticks.isEmpty && this.#unhandled.size > 0)
-      for (const { reason } of this.#unhandled) throw reason;
-    return this.#ticks.shift() ?? this.#immediates.shift();
+    if (this.#nextTickQueue.isEmpty && this.#unhandledRejections.size > 0)
+      for (const { reason } of this.#unhandledRejections) throw reason;
+    return this.#nextTickQueue.shift() ?? this.#immediateQueue.shift();
   }
 }

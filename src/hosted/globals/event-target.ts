@@ -13,7 +13,7 @@ interface Registration {
   readonly once: boolean;
 }
 
-/** Source: WHATWG DOM, section Events. Features that require a tree of nodes are left out. */
+/** The DOM `Event` for simulated programs, without bubbling and capturing. See WHATWG DOM, "Events". */
 export class Event {
   readonly type: string;
   readonly cancelable: boolean;
@@ -50,8 +50,12 @@ class CustomEvent extends Event {
   }
 }
 
+/**
+ * The DOM `EventTarget` for simulated programs. Errors in listeners are reported through the simulated event
+ * loop.
+ */
 export class EventTarget {
-  /** The event loop of the protocol, set by `defineEventTarget`. */
+  /** The program's event loop. `defineEventTarget` sets it on a subclass. */
   static readonly loop: EventLoop;
   #registrations: readonly Registration[] = [];
 
@@ -75,13 +79,15 @@ export class EventTarget {
       if (event.isStopped) break;
       if (type !== event.type || !this.#registrations.includes(registration)) continue;
       if (once) this.removeEventListener(type, listener);
-      this.#call(listener, event);
+      this.#invokeListener(listener, event);
     }
     return !event.defaultPrevented;
   }
 
-  /** An error in a listener does not affect the other listeners. It ends the process, as in Node. */
-  #call(listener: Listener, event: Event): void {
+  /**
+   * As in Node, an error is rethrown later as an uncaught exception, so that the other listeners still run.
+   */
+  #invokeListener(listener: Listener, event: Event): void {
     try {
       if (typeof listener === 'function') Reflect.apply(listener, this, [event]);
       else listener.handleEvent(event);
@@ -105,11 +111,11 @@ interface EventClasses {
   readonly CustomEvent: typeof CustomEvent;
 }
 
-/** `EventTarget` and its events, for the nodes of one protocol. */
+/** Creates the event classes for one simulated program, bound to its event loop. */
 export function defineEventTarget(loop: EventLoop): EventClasses {
-  const define = class extends EventTarget {
+  const BoundEventTarget = class extends EventTarget {
     static override readonly loop = loop;
     static override readonly name = 'EventTarget';
   };
-  return { EventTarget: define, Event, CustomEvent };
+  return { EventTarget: BoundEventTarget, Event, CustomEvent };
 }

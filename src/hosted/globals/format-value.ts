@@ -1,22 +1,20 @@
 const MAX_DEPTH = 4;
-/** A date of any realm. */
-interface Moment {
+/** A date that may come from another JavaScript context, where `instanceof Date` fails. */
+interface DateLike {
   getTime(): number;
   toISOString(): string;
 }
 
-/** `%s` and similar. Source: WHATWG Console, section Formatter. */
+/** Matches format specifiers such as `%s`. See WHATWG Console, "Formatter". */
 const PLACEHOLDER = /%[sdifjoOc%]/g;
 
-/**
- * Formats the arguments of `console.log`: texts are unchanged, and everything else is formatted as source code.
- */
+/** Formats the arguments of a simulated `console.log` call, like Node's `util.format`. */
 export function formatLine(args: readonly unknown[]): string {
   const [first, ...rest] = args;
   if (typeof first !== 'string' || rest.length === 0) return args.map(formatArgument).join(' ');
-  const text = first.replace(PLACEHOLDER, (place) => {
-    if (place === '%%') return '%';
-    return rest.length === 0 ? place : formatPlaceholder(place, rest.shift());
+  const text = first.replace(PLACEHOLDER, (placeholder) => {
+    if (placeholder === '%%') return '%';
+    return rest.length === 0 ? placeholder : formatPlaceholder(placeholder, rest.shift());
   });
   return [text, ...rest.map(formatArgument)].join(' ');
 }
@@ -44,7 +42,10 @@ function formatPlaceholder(placeholder: string, argument: unknown): string {
   }
 }
 
-/** Formats a value as source code. */
+/**
+ * Formats a value for display, like a simplified `util.inspect`. Objects nested deeper than `depth` are
+ * elided.
+ */
 export function formatValue(value: unknown, depth = MAX_DEPTH): string {
   if (typeof value === 'string') return `'${value}'`;
   if (typeof value === 'bigint') return `${value}n`;
@@ -52,7 +53,7 @@ export function formatValue(value: unknown, depth = MAX_DEPTH): string {
   if (typeof value !== 'object' || value === null) return Object.is(value, -0) ? '-0' : String(value);
   const className = Object.prototype.toString.call(value).slice('[object '.length, -1);
   if (className === 'Error') return `${(value as Error).name}: ${(value as Error).message}`;
-  if (className === 'Date') return formatDate(value as Moment);
+  if (className === 'Date') return formatDate(value as DateLike);
   if (className === 'RegExp') return String(value);
   const isList = Array.isArray(value) || (ArrayBuffer.isView(value) && Symbol.iterator in value);
   if (depth === 0) return isList ? '[…]' : '{…}';
@@ -60,14 +61,18 @@ export function formatValue(value: unknown, depth = MAX_DEPTH): string {
     [...members].map((member) => formatValue(member, depth - 1)).join(', ');
   if (isList) return `[${formatMembers(value as Iterable<unknown>)}]`;
   if (className === 'Set') return `Set {${formatMembers(value as Set<unknown>)}}`;
-  const isMap = className === 'Map';
-  const members = [...(isMap ? (value as Map<unknown, unknown>) : Object.entries(value))].map(
-    ([name, member]) =>
-      `${isMap ? `${formatValue(name, depth - 1)} =>` : `${String(name)}:`} ${formatValue(member, depth - 1)}`,
-  );
-  return `${isMap ? 'Map ' : ''}{${members.length === 0 ? '' : ` ${members.join(', ')} `}}`;
+  const format = (member: unknown) => formatValue(member, depth - 1);
+  if (className === 'Map') {
+    const entries = [...(value as Map<unknown, unknown>)];
+    return `Map ${formatBraces(entries.map(([key, member]) => `${format(key)} => ${format(member)}`))}`;
+  }
+  return formatBraces(Object.entries(value).map(([name, member]) => `${name}: ${format(member)}`));
 }
 
-function formatDate(date: Moment): string {
+function formatBraces(entries: readonly string[]): string {
+  return entries.length === 0 ? '{}' : `{ ${entries.join(', ')} }`;
+}
+
+function formatDate(date: DateLike): string {
   return Number.isNaN(date.getTime()) ? 'Invalid Date' : date.toISOString();
 }

@@ -1,9 +1,12 @@
 type Job = () => void;
 
-/** A first-in, first-out queue that does not move its elements. */
+/**
+ * A FIFO queue for the simulated event loop. `shift` advances an index instead of moving the elements, and
+ * the array is reset whenever the queue runs empty.
+ */
 export class JobQueue {
   readonly #jobs: Job[] = [];
-  #next = 0;
+  #headIndex = 0;
 
   get isEmpty(): boolean {
     return this.#jobs.length === 0;
@@ -14,14 +17,14 @@ export class JobQueue {
   }
 
   shift(): Job | undefined {
-    const job = this.#jobs[this.#next];
-    this.#next += 1;
-    if (this.#next >= this.#jobs.length) this.clear();
+    const job = this.#jobs[this.#headIndex];
+    this.#headIndex += 1;
+    if (this.#headIndex >= this.#jobs.length) this.clear();
     return job;
   }
 
   clear(): void {
     this.#jobs.length = 0;
-    this.#next = 0;
+    this.#headIndex = 0;
   }
 }

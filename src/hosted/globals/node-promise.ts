@@ -5,69 +5,72 @@ type Handler = ((value: unknown) => unknown) | null | undefined;
 type Settle = (value?: unknown) => void;
 type Executor = (resolve: Settle, reject: Settle) => void;
 
-/** A callback of `then`, and the promise that it settles. */
+/** The callbacks of one `then` call, and the promise that the call returned. */
 interface Reaction {
-  readonly fulfilled: Handler;
-  readonly rejected: Handler;
+  readonly onFulfilled: Handler;
+  readonly onRejected: Handler;
   readonly result: NodePromise;
 }
 
 const NO_REACTIONS: readonly Reaction[] = [];
-/** For promises that this file settles itself. */
-const SETTLED_INTERNALLY: Executor = () => {};
+/**
+ * A sentinel that skips creating resolve and reject functions, for promises that this class settles directly.
+ */
+const NO_EXECUTOR: Executor = () => {};
 
 /**
- * `Promise` of simulated nodes. It behaves like the built-in one, but its jobs wait in the event loop of the
- * protocol, so that the simulator decides when they are executed. Async functions use it as well, since
- * protocols are compiled to generators. Source: ECMA-262, section Promise Objects.
+ * The `Promise` of simulated nodes. It follows ECMA-262, "Promise Objects", but queues its jobs in the
+ * simulated event loop, so that the simulator controls when they run. Async functions use it too, because
+ * protocols are compiled to generators.
  */
 export class NodePromise {
-  /** Event loop and realm of the protocol, set by `definePromise`. */
+  /** The program's event loop and built-in constructors. `definePromise` sets them on a subclass. */
   static readonly loop: EventLoop;
   static readonly realm: Realm;
   #state: 'pending' | 'fulfilled' | 'rejected' = 'pending';
   #value: unknown;
-  /** Most promises have at most one. */
+  /** Pending `then` callbacks. The shared empty array saves an allocation for each promise. */
   #reactions: readonly Reaction[] = NO_REACTIONS;
   #isHandled = false;
 
   constructor(executor: Executor) {
-    if (executor === SETTLED_INTERNALLY) return;
+    if (executor === NO_EXECUTOR) return;
     if (typeof executor !== 'function')
       throw new this.#class.realm.TypeError(`Promise resolver ${String(executor)} is not a function`);
-    this.#settleBy(executor);
+    this.#runExecutor(executor);
   }
 
   get [Symbol.toStringTag](): string {
     return 'Promise';
   }
 
+  /** Makes this promise a `Rejection`, so that the event loop can report it as unhandled. */
   get reason(): unknown {
     return this.#value;
   }
 
   // biome-ignore lint/suspicious/noThenProperty: it is a promise.
-  then(fulfilled?: Handler, rejected?: Handler): NodePromise {
-    const { [Symbol.species]: define = this.#class } = this.#class as {
+  then(onFulfilled?: Handler, onRejected?: Handler): NodePromise {
+    const { [Symbol.species]: promiseClass = this.#class } = this.#class as {
       readonly [Symbol.species]?: typeof NodePromise;
     };
-    const result = new define(SETTLED_INTERNALLY);
-    const reaction = { fulfilled, rejected, result };
+    const result = new promiseClass(NO_EXECUTOR);
+    const reaction = { onFulfilled, onRejected, result };
     if (this.#state === 'pending')
       this.#reactions = this.#reactions === NO_REACTIONS ? [reaction] : [...this.#reactions, reaction];
-    else this.#react(reaction);
+    else this.#scheduleReaction(reaction);
     if (this.#state === 'rejected' && !this.#isHandled) this.#class.loop.removeRejection(this);
     this.#isHandled = true;
     return result;
   }
 
-  catch(rejected?: Handler): NodePromise {
-    return this.then(undefined, rejected);
+  catch(onRejected?: Handler): NodePromise {
+    return this.then(undefined, onRejected);
   }
 
   finally(callback?: (() => unknown) | null): NodePromise {
     if (typeof callback !== 'function') return this.then(callback, callback);
-    const runCallback = (then: () => unknown) => NodePromise.from(this.#class, callback()).then(then);
+    const runCallback = (next: () => unknown) => NodePromise.from(this.#class, callback()).then(next);
     return this.then(
       (value) => runCallback(() => value),
       (reason) =>
@@ -77,10 +80,10 @@ export class NodePromise {
     );
   }
 
-  /** Returns `value` itself if it is already a promise of this class. */
-  static from(define: typeof NodePromise, value: unknown): NodePromise {
-    if (value instanceof NodePromise && value.constructor === define) return value;
-    const result = new define(SETTLED_INTERNALLY);
+  /** Implements `Promise.resolve`. Returns `value` itself if it is already a promise of `promiseClass`. */
+  static from(promiseClass: typeof NodePromise, value: unknown): NodePromise {
+    if (value instanceof NodePromise && value.constructor === promiseClass) return value;
+    const result = new promiseClass(NO_EXECUTOR);
     result.#resolve(value);
     return result;
   }
@@ -89,8 +92,8 @@ export class NodePromise {
     return this.constructor as typeof NodePromise;
   }
 
-  /** Only the first call of `resolve` or `reject` has an effect. */
-  #settleBy(executor: Executor): void {
+  /** Calls the executor with `resolve` and `reject` functions, of which only the first call has an effect. */
+  #runExecutor(executor: Executor): void {
     let isSettled = false;
     const reject = (reason: unknown): void => {
       if (!isSettled) this.#settle('rejected', reason);
@@ -108,7 +111,7 @@ export class NodePromise {
     }
   }
 
-  /** Follows `value` if it is a promise. */
+  /** Fulfills the promise with `value`, or adopts the state of `value` if it is a thenable. */
   #resolve(value: unknown): void {
     const { loop, realm } = this.#class;
     if (value === this)
@@ -118,7 +121,9 @@ export class NodePromise {
     try {
       const { then } = value as { readonly then?: unknown };
       if (typeof then !== 'function') return this.#settle('fulfilled', value);
-      loop.addJob(() => this.#settleBy((resolve, reject) => Reflect.apply(then, value, [resolve, reject])));
+      loop.addJob(() =>
+        this.#runExecutor((resolve, reject) => Reflect.apply(then, value, [resolve, reject])),
+      );
     } catch (error) {
       this.#settle('rejected', error);
     }
@@ -130,12 +135,12 @@ export class NodePromise {
     if (state === 'rejected' && !this.#isHandled) this.#class.loop.addRejection(this);
     const reactions = this.#reactions;
     this.#reactions = NO_REACTIONS;
-    for (const reaction of reactions) this.#react(reaction);
+    for (const reaction of reactions) this.#scheduleReaction(reaction);
   }
 
-  #react({ fulfilled, rejected, result }: Reaction): void {
+  #scheduleReaction({ onFulfilled, onRejected, result }: Reaction): void {
     const [state, value] = [this.#state, this.#value];
-    const handler = state === 'fulfilled' ? fulfilled : rejected;
+    const handler = state === 'fulfilled' ? onFulfilled : onRejected;
     this.#class.loop.addJob(() => {
       if (typeof handler !== 'function')
         return state === 'fulfilled' ? result.#resolve(value) : result.#settle('rejected', value);

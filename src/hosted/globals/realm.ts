@@ -1,6 +1,7 @@
 /**
- * The built-ins of the realm in which a protocol runs. Objects for the protocol are created with these, since
- * `instanceof` only recognizes objects of the same realm.
+ * The built-ins of the JavaScript realm (a global scope, such as a `vm` context) that a simulated program
+ * runs in. Objects that are handed to the program are created from these, since `instanceof` fails across
+ * realms.
  */
 export interface Realm {
   readonly Array: ArrayConstructor;
@@ -20,6 +21,6 @@ export interface Realm {
   readonly Date: DateConstructor;
   readonly Math: object;
   readonly JSON: JSON;
-  /** Exists in Node only. */
+  /** Undefined in a browser. */
   readonly Buffer?: { from(buffer: ArrayBufferLike): Uint8Array };
 }

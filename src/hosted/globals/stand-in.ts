@@ -1,15 +1,17 @@
-interface StandInUse {
+interface StandInHandlers {
+  /** Called for each property access. */
   readonly get: (target: object, key: string | symbol) => unknown;
-  /** Called when the object is called or constructed. */
+  /** Called when the stand-in is called or constructed. */
   readonly use: () => unknown;
 }
 
 /**
- * An object that replaces anything absent: a function, a class that can be extended, or an object with any
- * properties.
+ * Creates a proxy that stands in for a module or export that is unavailable in the simulator. It can be
+ * called, constructed, extended and read from, and forwards each use to the handlers.
  */
-export function createStandIn({ get, use }: StandInUse): object {
-  // Bundlers copy modules, and also look for missing properties in the prototype.
+export function createStandIn({ get, use }: StandInHandlers): object {
+  // Bundlers wrap a module in an object with the same prototype, so the prototype must trap property reads
+  // too.
   const prototype = new Proxy(class {}, { get });
   return new Proxy(class {}, {
     get,

@@ -1,7 +1,10 @@
 import type { ExceptionClass } from './define-exception.ts';
 import type { Realm } from './realm.ts';
 
-/** Errors whose copies keep their class. Source: HTML, StructuredSerializeInternal. */
+/**
+ * The error classes that survive cloning. Others become a plain `Error`. See HTML,
+ * StructuredSerializeInternal.
+ */
 const ERROR_CLASSES = [
   'EvalError',
   'RangeError',
@@ -10,35 +13,35 @@ const ERROR_CLASSES = [
   'TypeError',
   'URIError',
 ] as const;
-/** Objects that cannot be copied. */
 const NOT_CLONEABLE = new Set(['Promise', 'WeakMap', 'WeakSet', 'WeakRef']);
 const PRIMITIVE_WRAPPERS = new Set(['Number', 'String', 'Boolean', 'BigInt']);
 
 /**
- * Creates a deep copy of a value, which can contain cycles. Source: HTML, section Safe passing of structured
- * data. Types that exist only in browsers are left out.
+ * Creates `structuredClone` for simulated programs. The clones are built from the constructors of the
+ * program's own JavaScript context (`realm`). See HTML, "Safe passing of structured data"; browser-only types
+ * are not supported.
  */
 export function defineStructuredClone(
   realm: Realm,
-  define: { readonly Date: DateConstructor; readonly DOMException: ExceptionClass },
+  simulatedClasses: { readonly Date: DateConstructor; readonly DOMException: ExceptionClass },
 ): (value: unknown) => unknown {
   return (root) => {
     const copies = new Map<object, object>();
-    /** Calls `fill` after the copy is registered, since the value can contain itself. */
+    /** Remembers the copy before filling it, so that cyclic references resolve to the copy. */
     const register = <T extends object>(value: object, copy: T, fill: (copy: T) => void = () => {}): T => {
       copies.set(value, copy);
       fill(copy);
       return copy;
     };
-    const refuse = (value: unknown): never => {
-      throw new define.DOMException(`${String(value)} could not be cloned.`, 'DataCloneError');
+    const throwNotCloneable = (value: unknown): never => {
+      throw new simulatedClasses.DOMException(`${String(value)} could not be cloned.`, 'DataCloneError');
     };
     const clone = (value: unknown): unknown => {
-      if (typeof value === 'function' || typeof value === 'symbol') refuse(value);
+      if (typeof value === 'function' || typeof value === 'symbol') throwNotCloneable(value);
       if (typeof value !== 'object' || value === null) return value;
       return copies.get(value) ?? cloneObject(value);
     };
-    const fillMembers = (value: object) => (copy: object) => {
+    const copyProperties = (value: object) => (copy: object) => {
       for (const [name, member] of Object.entries(value))
         Object.defineProperty(copy, name, {
           value: clone(member),
@@ -52,14 +55,14 @@ export function defineStructuredClone(
       const length = 'length' in view ? view.length : byteLength;
       // The copy of a `Buffer` is a plain `Uint8Array`.
       const isBuffer = view.constructor.name === 'Buffer';
-      const define = isBuffer ? Object.getPrototypeOf(view.constructor) : view.constructor;
-      return new define(clone(buffer), byteOffset, length);
+      const ViewClass = isBuffer ? Object.getPrototypeOf(view.constructor) : view.constructor;
+      return new ViewClass(clone(buffer), byteOffset, length);
     };
     const cloneObject = (value: object): object => {
-      if (Array.isArray(value)) return register(value, new realm.Array(value.length), fillMembers(value));
+      if (Array.isArray(value)) return register(value, new realm.Array(value.length), copyProperties(value));
       if (ArrayBuffer.isView(value)) return register(value, cloneView(value));
       const className = Object.prototype.toString.call(value).slice('[object '.length, -1);
-      if (NOT_CLONEABLE.has(className)) refuse(`#<${className}>`);
+      if (NOT_CLONEABLE.has(className)) throwNotCloneable(`#<${className}>`);
       if (PRIMITIVE_WRAPPERS.has(className)) return register(value, realm.Object(value.valueOf()) as object);
       switch (className) {
         case 'Map':
@@ -71,7 +74,7 @@ export function defineStructuredClone(
             for (const member of value as Set<unknown>) copy.add(clone(member));
           });
         case 'Date':
-          return register(value, new define.Date(Number(value)));
+          return register(value, new simulatedClasses.Date(Number(value)));
         case 'RegExp':
           return register(value, new realm.RegExp(value as RegExp));
         case 'ArrayBuffer':
@@ -81,7 +84,7 @@ export function defineStructuredClone(
             if ('cause' in value) copy.cause = clone(value.cause);
           });
         default:
-          return register(value, new realm.Object(), fillMembers(value));
+          return register(value, new realm.Object(), copyProperties(value));
       }
     };
     return clone(root);
@@ -89,8 +92,8 @@ export function defineStructuredClone(
 }
 
 function cloneError(realm: Realm, { name, message, stack }: Error): Error {
-  const define = realm[ERROR_CLASSES.find((className) => className === name) ?? 'Error'];
-  const copy = new define(message);
+  const ErrorClass = realm[ERROR_CLASSES.find((className) => className === name) ?? 'Error'];
+  const copy = new ErrorClass(message);
   Object.defineProperty(copy, 'stack', { value: stack, writable: true, configurable: true });
   return copy;
 }

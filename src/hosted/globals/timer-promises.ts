@@ -8,43 +8,43 @@ interface WaitOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The error of Node's functions. The `reason` of a signal itself is a different error. */
+/** Creates the `AbortError` that Node's APIs reject with. The signal's `reason` becomes its `cause`. */
 export function createAbortError(realm: Realm, { reason }: AbortSignal): Error {
   const error = new realm.Error('The operation was aborted', { cause: reason });
   return Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' });
 }
 
-/** Ends the queue with an error when the signal is aborted. */
+/** Fails the queue with an `AbortError` when the signal is aborted, or right away if it already is. */
 export function failOnAbort(realm: Realm, queue: AsyncQueue, signal: AbortSignal | undefined): void {
-  const fail = (): void => signal && queue.fail(createAbortError(realm, signal));
-  if (signal?.aborted) fail();
-  else signal?.addEventListener('abort', fail, { once: true });
+  const onAbort = (): void => signal && queue.fail(createAbortError(realm, signal));
+  if (signal?.aborted) onAbort();
+  else signal?.addEventListener('abort', onAbort, { once: true });
 }
 
-/** The module `timers/promises`. Source: Node's documentation of timers. */
+/** Creates `node:timers/promises` for simulated programs, on top of the virtual-time `timers`. */
 export function defineTimerPromises(
   realm: Realm,
-  promise: typeof NodePromise,
+  promiseClass: typeof NodePromise,
   timers: ReturnType<typeof defineTimers>,
 ) {
   /**
-   * @param start starts waiting
-   * @returns a function that stops it
+   * Returns a promise that resolves to `value` when a timer fires, or rejects if `signal` aborts first.
+   * @param startTimer starts the timer, and returns a function that cancels it
    */
-  const waitFor = (start: (wake: () => void) => () => void, value: unknown, signal?: AbortSignal) =>
-    new promise((resolve, reject) => {
+  const waitFor = (startTimer: (wake: () => void) => () => void, value: unknown, signal?: AbortSignal) =>
+    new promiseClass((resolve, reject) => {
       if (signal?.aborted) return reject(createAbortError(realm, signal));
-      const fail = (): void => {
-        stopTimer();
+      const onAbort = (): void => {
+        cancelTimer();
         if (signal !== undefined) reject(createAbortError(realm, signal));
       };
-      const stopTimer = start(() => {
-        signal?.removeEventListener('abort', fail);
+      const cancelTimer = startTimer(() => {
+        signal?.removeEventListener('abort', onAbort);
         resolve(value);
       });
-      signal?.addEventListener('abort', fail, { once: true });
+      signal?.addEventListener('abort', onAbort, { once: true });
     });
-  const wait = (ms?: number, value?: unknown, { signal }: WaitOptions = {}) =>
+  const waitForTimeout = (ms?: number, value?: unknown, { signal }: WaitOptions = {}) =>
     waitFor(
       (wake) => {
         const timer = timers.setTimeout(wake, ms);
@@ -53,7 +53,7 @@ export function defineTimerPromises(
       value,
       signal,
     );
-  const waitForOthers = (value?: unknown, { signal }: WaitOptions = {}) =>
+  const waitForImmediate = (value?: unknown, { signal }: WaitOptions = {}) =>
     waitFor(
       (wake) => {
         const immediate = timers.setImmediate(wake);
@@ -62,15 +62,20 @@ export function defineTimerPromises(
       value,
       signal,
     );
-  const repeat = (ms?: number, value?: unknown, { signal }: WaitOptions = {}) => {
+  const iterateInterval = (ms?: number, value?: unknown, { signal }: WaitOptions = {}) => {
     const timer = timers.setInterval(() => queue.push(value), ms);
-    const queue = new AsyncQueue(promise, () => timers.clearInterval(timer));
+    const queue = new AsyncQueue(promiseClass, () => timers.clearInterval(timer));
     failOnAbort(realm, queue, signal);
     return queue;
   };
   const scheduler = {
-    wait: (ms?: number, options?: WaitOptions) => wait(ms, undefined, options),
-    yield: () => waitForOthers(),
+    wait: (ms?: number, options?: WaitOptions) => waitForTimeout(ms, undefined, options),
+    yield: () => waitForImmediate(),
   };
-  return { setTimeout: wait, setImmediate: waitForOthers, setInterval: repeat, scheduler };
+  return {
+    setTimeout: waitForTimeout,
+    setImmediate: waitForImmediate,
+    setInterval: iterateInterval,
+    scheduler,
+  };
 }

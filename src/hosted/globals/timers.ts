@@ -3,17 +3,17 @@ import { CustomProtocolError } from '../protocol/custom-protocol-error.ts';
 
 type Callback = (...args: unknown[]) => unknown;
 
-/** As in Node, longer times are replaced by 1 ms. */
-const MAX_MS = 0x7fff_ffff;
+/** As in Node, longer delays are replaced by 1 ms. */
+const MAX_DELAY_MS = 0x7fff_ffff;
 
-/** Symbols that exist only in newer versions of Node. */
+/** Older versions of Node lack `Symbol.dispose`. */
 const { dispose = Symbol.for('nodejs.dispose') } = Symbol as { readonly dispose?: symbol };
 
 type Clock = Pick<NodeRuntime, 'startTimer' | 'stopTimer'>;
 
 /**
- * What timers need: the clock of the node that executes a step, and a queue for what comes before time
- * advances.
+ * What the timers need from the event loop: the current node's clock, and the queues for immediates and
+ * microtasks.
  */
 export interface TimerLoop {
   readonly node: Clock;
@@ -21,15 +21,20 @@ export interface TimerLoop {
   addJob(callback: () => void): void;
 }
 
-/** For each node its timeouts, by the numbers that programs have requested. */
+/**
+ * For each node, the timeouts that were converted to a numeric ID, at index ID - 1. `clearTimeout` accepts
+ * these IDs.
+ */
 const timeoutsByNode = new WeakMap<Clock, Timeout[]>();
 
-/** The result of `setTimeout`, as in Node: an object with methods that can be converted to a number. */
+/** The object that `setTimeout` and `setInterval` return, like Node's `Timeout`. */
 class Timeout {
   readonly #start: () => number;
   readonly #node: Clock;
+  /** The simulator's timer. Undefined once the timeout has fired or was cleared. */
   #timer: number | undefined;
-  #number = 0;
+  /** The numeric ID, assigned lazily. 0 until then. */
+  #id = 0;
   #isRef = true;
 
   constructor(node: Clock, start: (timeout: Timeout) => number) {
@@ -38,7 +43,7 @@ class Timeout {
     this.#timer = this.#start();
   }
 
-  /** Marks the timeout as elapsed and releases its number. */
+  /** Called when the timer fires. Forgets the simulator's timer, since its number can now be reused. */
   elapse(): void {
     this.#timer = undefined;
   }
@@ -60,7 +65,7 @@ class Timeout {
     return this;
   }
 
-  /** Has no effect, since a node never ends by itself. */
+  /** Only affects `hasRef`, since a simulated node does not exit when it runs out of timers. */
   unref(): this {
     this.#isRef = false;
     return this;
@@ -77,12 +82,12 @@ class Timeout {
   [Symbol.toPrimitive](): number {
     const nodeTimeouts = timeoutsByNode.get(this.#node) ?? [];
     timeoutsByNode.set(this.#node, nodeTimeouts);
-    if (this.#number === 0) this.#number = nodeTimeouts.push(this);
-    return this.#number;
+    if (this.#id === 0) this.#id = nodeTimeouts.push(this);
+    return this.#id;
   }
 }
 
-/** The result of `setImmediate`. */
+/** The object that `setImmediate` returns. */
 class Immediate {
   isCleared = false;
   #isRef = true;
@@ -108,39 +113,40 @@ class Immediate {
 
 export type Timers = ReturnType<typeof defineTimers>;
 
-/** Timers as in Node, on the clock of the node. A tick is a millisecond. */
+/**
+ * Creates Node's timer functions for simulated programs. They run in virtual time, where one tick is one
+ * millisecond.
+ */
 export function defineTimers(loop: TimerLoop) {
-  const start = (name: string, isRepeated: boolean) => {
+  const createSetter = (name: 'setTimeout' | 'setInterval') => {
     return (callback: Callback, ms?: unknown, ...args: unknown[]): Timeout => {
       requireFunction(callback, name);
-      const after = toTicks(ms);
+      const delayTicks = toTicks(ms);
       const { node } = loop;
       return new Timeout(node, (timeout) =>
-        node.startTimer(name, after, () => {
+        node.startTimer(name, delayTicks, () => {
           timeout.elapse();
-          if (isRepeated) timeout.refresh();
+          if (name === 'setInterval') timeout.refresh();
           Reflect.apply(callback, timeout, args);
         }),
       );
     };
   };
-  const clearTimer = (timeout: unknown): void => {
-    const object =
-      typeof timeout === 'number' || typeof timeout === 'string'
-        ? timeoutsByNode.get(loop.node)?.[Number(timeout) - 1]
-        : timeout;
-    if (object instanceof Timeout) object.close();
+  const clearTimer = (timeoutOrId: unknown): void => {
+    const isId = typeof timeoutOrId === 'number' || typeof timeoutOrId === 'string';
+    const timeout = isId ? timeoutsByNode.get(loop.node)?.[Number(timeoutOrId) - 1] : timeoutOrId;
+    if (timeout instanceof Timeout) timeout.close();
   };
   return {
-    setTimeout: start('setTimeout', false),
-    setInterval: start('setInterval', true),
+    setTimeout: createSetter('setTimeout'),
+    setInterval: createSetter('setInterval'),
     clearTimeout: clearTimer,
     clearInterval: clearTimer,
     ...defineImmediates(loop),
   };
 }
 
-/** Functions whose callbacks are called before time advances. */
+/** Creates the functions whose callbacks run within the current step, before virtual time advances. */
 function defineImmediates(loop: TimerLoop) {
   return {
     setImmediate: (callback: Callback, ...args: unknown[]): Immediate => {
@@ -168,6 +174,6 @@ function requireFunction(callback: unknown, name: string): void {
 
 /** Converts a delay as Node does: whole milliseconds, and 1 for invalid values. */
 function toTicks(ms: unknown): number {
-  const after = Math.trunc(Number(ms));
-  return after >= 1 && after <= MAX_MS ? after : 1;
+  const delayTicks = Math.trunc(Number(ms));
+  return delayTicks >= 1 && delayTicks <= MAX_DELAY_MS ? delayTicks : 1;
 }

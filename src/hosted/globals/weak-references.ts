@@ -1,5 +1,6 @@
 /**
- * A `FinalizationRegistry` that never calls back, since the time of garbage collection differs between runs.
+ * The `FinalizationRegistry` of simulated programs. It never calls back, since garbage collection is not
+ * deterministic.
  */
 export class InertFinalizationRegistry {
   register(): void {}
@@ -8,6 +9,7 @@ export class InertFinalizationRegistry {
   }
 }
 
+/** The `WeakRef` of simulated programs. It keeps its target alive, so `deref` is deterministic. */
 export class StrongRef<T> {
   readonly #target: T;
   constructor(target: T) {

@@ -2,35 +2,38 @@ import type { Awaited } from './async-generator.ts';
 import type { NodePromise } from './node-promise.ts';
 
 type Method = 'next' | 'throw' | 'return';
-type Iteration = Readonly<Partial<Record<Method, (sent?: unknown) => unknown>>>;
-type AwaitedClass = new (value: unknown, isReply?: unknown) => Awaited;
+type AnyIterator = Readonly<Partial<Record<Method, (input?: unknown) => unknown>>>;
+type AwaitedClass = new (value: unknown, isFromYieldStar?: unknown) => Awaited;
 
 interface AnyIterable {
-  readonly [Symbol.asyncIterator]?: () => Iteration;
-  readonly [Symbol.iterator]?: () => Iteration;
+  readonly [Symbol.asyncIterator]?: () => AnyIterator;
+  readonly [Symbol.iterator]?: () => AnyIterator;
 }
 
 /**
- * Replaces the iterator of `yield*` in an async generator that was compiled to a generator. It is called twice
- * for each step: once to await the reply of the inner iterator, and once to pass it on. Source: ECMA-262,
- * section YieldExpression.
+ * Returns the helper that implements `yield*` in an async generator that was compiled to a plain generator.
+ * See ECMA-262, "YieldExpression".
+ *
+ * The helper wraps the async iterable in a synchronous iterator that takes two calls per element. The first
+ * calls the inner iterator and yields an `Await` marker. The second receives the awaited result and passes it
+ * on.
  */
-export function defineYieldStar(promise: typeof NodePromise) {
-  return (Await: AwaitedClass, values: AnyIterable): Iterable<unknown> => {
-    const inner = values[Symbol.asyncIterator]?.() ?? awaitEach(promise, values);
-    let isAwaited = false;
-    const createMethod = (method: Method) => (sent: unknown) => {
-      isAwaited = !isAwaited;
-      if (isAwaited) return { done: false, value: new Await(inner[method]?.(sent), true) };
-      if (method === 'throw') throw sent;
-      return sent;
+export function defineYieldStar(promiseClass: typeof NodePromise) {
+  return (Await: AwaitedClass, iterable: AnyIterable): Iterable<unknown> => {
+    const innerIterator = iterable[Symbol.asyncIterator]?.() ?? toAsyncIterator(promiseClass, iterable);
+    let isAwaiting = false;
+    const createMethod = (method: Method) => (input: unknown) => {
+      isAwaiting = !isAwaiting;
+      if (isAwaiting) return { done: false, value: new Await(innerIterator[method]?.(input), true) };
+      if (method === 'throw') throw input;
+      return input;
     };
     const next = createMethod('next');
     const iterator = {
       next,
-      // An inner iterator without `throw` ends the outer generator.
-      throw: inner.throw === undefined ? (error: unknown) => raise(error) : createMethod('throw'),
-      ...(inner.return === undefined ? {} : { return: createMethod('return') }),
+      // If the inner iterator has no `throw`, the error is thrown in the outer generator.
+      throw: innerIterator.throw === undefined ? (error: unknown) => raise(error) : createMethod('throw'),
+      ...(innerIterator.return === undefined ? {} : { return: createMethod('return') }),
     };
     return { [Symbol.iterator]: () => iterator as Iterator<unknown> };
   };
@@ -40,18 +43,23 @@ function raise(error: unknown): never {
   throw error;
 }
 
-/** An iterator whose values can be promises. Source: ECMA-262, section Async-from-Sync Iterator Objects. */
-function awaitEach(promise: typeof NodePromise, values: AnyIterable): Iteration {
-  const inner = (values[Symbol.iterator] as () => Iterator<unknown>).call(values);
-  const createMethod = (method: Method) => (sent: unknown) => {
-    const { done, value }: IteratorResult<unknown> = Reflect.apply(inner[method] as () => never, inner, [
-      sent,
-    ]);
-    return promise.from(promise, value).then((result) => ({ value: result, done }));
+/**
+ * Adapts a synchronous iterable by awaiting each of its values. See ECMA-262, "Async-from-Sync Iterator
+ * Objects".
+ */
+function toAsyncIterator(promiseClass: typeof NodePromise, iterable: AnyIterable): AnyIterator {
+  const innerIterator = (iterable[Symbol.iterator] as () => Iterator<unknown>).call(iterable);
+  const createMethod = (method: Method) => (input: unknown) => {
+    const { done, value }: IteratorResult<unknown> = Reflect.apply(
+      innerIterator[method] as () => never,
+      innerIterator,
+      [input],
+    );
+    return promiseClass.from(promiseClass, value).then((result) => ({ value: result, done }));
   };
   return {
     next: createMethod('next'),
-    ...(inner.throw && { throw: createMethod('throw') }),
-    ...(inner.return && { return: createMethod('return') }),
+    ...(innerIterator.throw && { throw: createMethod('throw') }),
+    ...(innerIterator.return && { return: createMethod('return') }),
   };
 }

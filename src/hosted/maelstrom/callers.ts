@@ -8,37 +8,41 @@ import { ClientState } from './conversation.ts';
 import type { MaelstromNode, MessageBody } from './maelstrom-protocol.ts';
 import { formatContent } from './maelstrom-protocol.ts';
 
-/** The kind of the event that ends a call without a reply. The numbers below it belong to the request queue. */
+/** The timer kind for call timeouts. Lower numbers are reserved for `RequestQueue`. */
 export const CALL_TIMEOUT_EVENT = 16;
 
 interface Caller {
   readonly number: number;
   readonly state: ClientState;
-  /** The call that waits for a reply; undefined if there is none. */
-  openCall: OpenCall | undefined;
-  /** Final reads that follow the open call. Other calls are skipped while one is open. */
-  readonly waitingCalls: { readonly call: ProgramCall; readonly host: Host<MaelstromNode> }[];
+  /** The call that is waiting for a reply, if any. */
+  pendingCall: PendingCall | undefined;
+  /**
+   * Final reads that wait for the pending call to finish. Other calls are dropped while the client is busy.
+   */
+  readonly queuedFinalCalls: { readonly call: ProgramCall; readonly host: Host<MaelstromNode> }[];
   messageCount: number;
 }
 
-interface OpenCall {
+/** A scripted call in progress. It can take several requests, which `conversation` produces. */
+interface PendingCall {
   readonly call: ProgramCall;
   readonly host: Host<MaelstromNode>;
   readonly conversation: Conversation;
-  /** Number of the current request in the trace. */
+  /** The trace ID of the current request. */
   callNumber: number;
   messageId: number;
 }
 
 /**
- * The simulated clients of Maelstrom's workloads. Each waits for the reply to one request at a time. No message between
- * a client and its node is lost or late, since that would hide errors of nodes. Source: maelstrom/net.clj.
+ * The simulated clients of Maelstrom workloads. Each client has at most one request in flight. Messages
+ * between a client and its node are never lost or delayed, since that would hide bugs in the node (as in
+ * maelstrom/net.clj).
  */
 export class Callers {
   readonly #world: World<MaelstromNode>;
   readonly #recorder: Recorder;
   readonly #callers = new Map<number, Caller>();
-  readonly #logs = new Set<string>();
+  readonly #kafkaLogKeys = new Set<string>();
   #callCount = 0;
 
   constructor(world: World<MaelstromNode>, recorder: Recorder) {
@@ -48,66 +52,74 @@ export class Callers {
 
   call(call: ProgramCall, host: Host<MaelstromNode>): void {
     const caller = this.#getCaller(call.client);
-    if (caller.openCall === undefined) this.#beginCall(caller, call, host);
-    else if (call.isFinal === true) caller.waitingCalls.push({ call, host });
+    if (caller.pendingCall === undefined) this.#beginCall(caller, call, host);
+    else if (call.isFinal === true) caller.queuedFinalCalls.push({ call, host });
   }
 
-  /** Passes a message of the node that executes a step to a client. */
+  /** Called when a node sends a message to a client, such as `c3`. */
   reply(client: string, body: MessageBody): void {
     const caller = this.#callers.get(Number(client.slice(1)));
-    const openCall = caller?.openCall;
-    // Ignores replies that arrive after the timeout, or to no request.
-    if (caller === undefined || openCall === undefined || body['in_reply_to'] !== openCall.messageId) return;
-    this.#recordReturn(openCall, formatContent(body));
-    this.#continueCall(caller, openCall, body);
+    const pendingCall = caller?.pendingCall;
+    // Ignore late and unsolicited replies.
+    if (caller === undefined || pendingCall === undefined || body['in_reply_to'] !== pendingCall.messageId)
+      return;
+    this.#recordReturn(pendingCall, formatContent(body));
+    this.#continueCall(caller, pendingCall, body);
   }
 
-  expire(client: number, call: number): void {
+  /** Called when a request's timeout fires. A no-op if the request was already answered. */
+  expire(client: number, callNumber: number): void {
     const caller = this.#getCaller(client);
-    const { openCall } = caller;
-    if (openCall === undefined || openCall.callNumber !== call) return;
-    this.#recordReturn(openCall, undefined);
-    this.#continueCall(caller, openCall, undefined);
+    const { pendingCall } = caller;
+    if (pendingCall === undefined || pendingCall.callNumber !== callNumber) return;
+    this.#recordReturn(pendingCall, undefined);
+    this.#continueCall(caller, pendingCall, undefined);
   }
 
   #beginCall(caller: Caller, call: ProgramCall, host: Host<MaelstromNode>): void {
     const conversation = caller.state.startConversation(JSON.parse(call.body) as CallBody);
-    const openCall: OpenCall = { call, host, conversation, callNumber: 0, messageId: 0 };
-    caller.openCall = openCall;
+    const pendingCall: PendingCall = { call, host, conversation, callNumber: 0, messageId: 0 };
+    caller.pendingCall = pendingCall;
     const firstRequest = conversation.next();
-    if (firstRequest.done !== true) this.#send(caller, openCall, firstRequest.value);
+    if (firstRequest.done !== true) this.#send(caller, pendingCall, firstRequest.value);
   }
 
-  #continueCall(caller: Caller, open: OpenCall, reply: MessageBody | undefined): void {
-    const nextRequest = reply === undefined ? undefined : open.conversation.next(reply);
+  /** Sends the call's next request, or finishes the call. `reply` is undefined after a timeout. */
+  #continueCall(caller: Caller, pendingCall: PendingCall, reply: MessageBody | undefined): void {
+    const nextRequest = reply === undefined ? undefined : pendingCall.conversation.next(reply);
     if (nextRequest !== undefined && nextRequest.done !== true)
-      return this.#send(caller, open, nextRequest.value);
-    caller.openCall = undefined;
-    const waitingCall = caller.waitingCalls.shift();
-    if (waitingCall !== undefined) this.#beginCall(caller, waitingCall.call, waitingCall.host);
+      return this.#send(caller, pendingCall, nextRequest.value);
+    caller.pendingCall = undefined;
+    const queuedCall = caller.queuedFinalCalls.shift();
+    if (queuedCall !== undefined) this.#beginCall(caller, queuedCall.call, queuedCall.host);
   }
 
-  #send(caller: Caller, open: OpenCall, body: CallBody): void {
-    const { call, host } = open;
+  #send(caller: Caller, pendingCall: PendingCall, body: CallBody): void {
+    const { call, host } = pendingCall;
     caller.messageCount += 1;
     this.#callCount += 1;
-    open.messageId = caller.messageCount;
-    open.callNumber = this.#callCount;
+    pendingCall.messageId = caller.messageCount;
+    pendingCall.callNumber = this.#callCount;
     this.#recorder.rare({
       kind: 'called',
       tick: this.#world.now,
       node: host.nodeId,
       client: caller.number,
-      call: open.callNumber,
+      call: pendingCall.callNumber,
       text: JSON.stringify(body),
       ...(call.isFinal === true ? { isFinal: true } : {}),
     });
-    this.#world.scheduleRequestEvent(call.timeoutTicks, CALL_TIMEOUT_EVENT, caller.number, open.callNumber);
-    const message = { ...body, msg_id: open.messageId };
+    this.#world.scheduleRequestEvent(
+      call.timeoutTicks,
+      CALL_TIMEOUT_EVENT,
+      caller.number,
+      pendingCall.callNumber,
+    );
+    const message = { ...body, msg_id: pendingCall.messageId };
     this.#world.requestNext(host, (node, now) => node.call(`c${caller.number}`, message, now));
   }
 
-  #recordReturn({ host, call, callNumber }: OpenCall, text: string | undefined): void {
+  #recordReturn({ host, call, callNumber }: PendingCall, text: string | undefined): void {
     this.#recorder.rare({
       kind: 'returned',
       tick: this.#world.now,
@@ -118,17 +130,17 @@ export class Callers {
     });
   }
 
-  #getCaller(number: number): Caller {
-    const existing = this.#callers.get(number);
+  #getCaller(client: number): Caller {
+    const existing = this.#callers.get(client);
     if (existing !== undefined) return existing;
     const caller: Caller = {
-      number,
-      state: new ClientState(this.#logs),
-      openCall: undefined,
-      waitingCalls: [],
+      number: client,
+      state: new ClientState(this.#kafkaLogKeys),
+      pendingCall: undefined,
+      queuedFinalCalls: [],
       messageCount: 0,
     };
-    this.#callers.set(number, caller);
+    this.#callers.set(client, caller);
     return caller;
   }
 }

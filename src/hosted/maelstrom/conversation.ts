@@ -2,34 +2,34 @@ import type { CallBody } from '../../scenario/maelstrom/call-workload.ts';
 import type { MessageBody } from './maelstrom-protocol.ts';
 
 /**
- * The requests that a client sends for one call of its workload; most calls need only one. Each `yield` returns the
- * reply; after a timeout the conversation is not continued.
+ * Yields the requests for one workload call, and receives each reply as the result of `yield`. Most calls
+ * need a single request. The generator is abandoned after a timeout.
  */
 export type Conversation = Generator<CallBody, void, MessageBody | undefined>;
 
 type Offsets = Record<string, number>;
 
-/** Limit for the polls of a client that reads all logs at the end. */
+/** Maximum number of polls in the final read of all logs. */
 const MAX_FINAL_POLLS = 1000;
 
 /**
- * The state of one client of Maelstrom. In the workload `kafka` these are its offsets in the logs that it reads; all
- * other workloads need none. Source: `Client` in maelstrom/workload/kafka.clj.
+ * The state that a Maelstrom client keeps between calls. Only the `kafka` workload has any: the client's read
+ * offset in each log. See `Client` in maelstrom/workload/kafka.clj.
  */
 export class ClientState {
-  /** Where the client continues reading, by log. */
+  /** The next offset to read, by log key. */
   #offsets: Offsets = {};
-  readonly #logs: Set<string>;
+  readonly #logKeys: Set<string>;
 
-  /** @param logs the logs to which any client has written; shared by all clients */
-  constructor(logs: Set<string>) {
-    this.#logs = logs;
+  /** @param logKeys the keys of all logs that any client has written to, shared by all clients */
+  constructor(logKeys: Set<string>) {
+    this.#logKeys = logKeys;
   }
 
   *startConversation(body: CallBody): Conversation {
     switch (body.type) {
       case 'send':
-        this.#logs.add(String(body['key']));
+        this.#logKeys.add(String(body['key']));
         yield body;
         return;
       case 'assign':
@@ -47,25 +47,28 @@ export class ClientState {
     }
   }
 
+  /** Subscribes to the given logs. A log that is new to this client starts at its committed offset. */
   *#assign(keys: readonly string[]): Conversation {
     const reply = yield { type: 'list_committed_offsets', keys };
     if (reply === undefined || reply['type'] === 'error') return;
-    const committed = parseOffsets(reply['offsets']);
+    const committedOffsets = parseOffsets(reply['offsets']);
     this.#offsets = Object.fromEntries(
-      keys.map((key) => [key, this.#offsets[key] ?? committed[key] ?? 0] as const),
+      keys.map((key) => [key, this.#offsets[key] ?? committedOffsets[key] ?? 0] as const),
     );
   }
 
   /** Reads each log from its beginning until a poll returns no new message. */
   *#readAll(): Conversation {
-    this.#offsets = Object.fromEntries([...this.#logs].map((key) => [key, 0]));
+    this.#offsets = Object.fromEntries([...this.#logKeys].map((key) => [key, 0]));
     for (let polls = 0; polls < MAX_FINAL_POLLS; polls += 1) {
       const reply = yield { type: 'poll', offsets: { ...this.#offsets } };
       if (Object.keys(this.#advance(reply)).length === 0) return;
     }
   }
 
-  /** @returns the highest offset that was read of each log */
+  /**
+   * Moves the offsets past the messages in a poll reply, and returns the highest offset read from each log.
+   */
   #advance(reply: MessageBody | undefined): Offsets {
     const readOffsets: Offsets = {};
     for (const [key, messages] of Object.entries(reply?.['msgs'] ?? {})) {

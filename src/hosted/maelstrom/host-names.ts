@@ -5,9 +5,12 @@ import type { HostPlan } from '../../scenario/scenario.ts';
 import type { World } from '../../sim/world.ts';
 import type { MaelstromNode } from './maelstrom-protocol.ts';
 
-/** The names of hosts in the protocol of Maelstrom: `n0` for a program, `lin-kv` for a service. */
+/**
+ * Translates between simulated hosts and Maelstrom's node names: `n0` for a program, `lin-kv` for a built-in
+ * service.
+ */
 export class HostNames {
-  /** The names of all programs. */
+  /** The names of the program nodes, without the services. */
   readonly nodes: readonly string[];
   readonly #world: World<MaelstromNode>;
   readonly #hosts: readonly HostPlan[];
@@ -22,7 +25,7 @@ export class HostNames {
     return must(this.#hosts[host - 1], 'host', host).service ?? getNodeName(host, this.nodes.length);
   }
 
-  /** The node that has this name now; undefined if there is none. */
+  /** Returns the current node ID for a name, or undefined if the name is unknown. */
   findNode(name: string): NodeId | undefined {
     const host =
       findHost(name, this.nodes.length) ?? this.#hosts.find(({ service }) => service === name)?.number;

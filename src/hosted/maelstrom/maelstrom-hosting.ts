@@ -28,22 +28,25 @@ const SERVICES: Readonly<Record<ServiceName, new (dice: Dice) => Service>> = {
   'lin-tso': TimestampOracle,
 };
 
-/** Runs programs that speak the protocol of Maelstrom on simulated hosts, and the services of Maelstrom. */
+/**
+ * Runs Maelstrom programs (external processes that exchange JSON messages over stdin and stdout) and
+ * Maelstrom's built-in services on simulated hosts.
+ */
 export class MaelstromHosting implements Hosting<MaelstromNode> {
   readonly requests: ExternalRequests<MaelstromNode>;
   readonly #queue: RequestQueue;
   readonly #callers: Callers;
   readonly #runner: ProgramRunner;
   readonly #env: Readonly<Record<string, string>>;
-  /** Programs that were started before the run, so that all of them load at the same time. By host. */
+  /** Programs by host, spawned ahead of the first boot so that they all load in parallel. */
   readonly #preparedPrograms = new Map<number, SteppedProgram>();
   readonly #onError: CustomProtocol['onError'];
   readonly #hosts: Scenario['hosts'];
   readonly #names: HostNames;
   readonly #world: World<MaelstromNode>;
-  /** Nodes that got messages in this tick, and have not processed them yet. */
+  /** Nodes that received messages in this tick and have not run yet. */
   readonly #dueNodes: ProgramNode[] = [];
-  /** The program that each host started last. */
+  /** The most recent node on each host. */
   readonly #nodes = new Map<number, ProgramNode>();
 
   constructor(
@@ -64,7 +67,10 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     this.#callers = new Callers(world, options.recorder);
     for (const { number, service } of hosts)
       if (service === undefined)
-        this.#preparedPrograms.set(number, this.#start(this.#names.getName(number), 1, false));
+        this.#preparedPrograms.set(
+          number,
+          this.#spawnProgram(this.#names.getName(number), { boots: 1, keepsFolder: false }),
+        );
     for (const { number, startTick } of hosts)
       if (startTick === 0) this.#preparedPrograms.get(number)?.begin?.(0);
     this.requests = {
@@ -86,7 +92,9 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
       return new ServiceNode(name, new SERVICES[service](dice), this.#world.effects);
     }
     this.#nodes.get(number)?.end();
-    const program = this.#preparedPrograms.get(number) ?? this.#start(name, host.boots, host.incarnation > 1);
+    const program =
+      this.#preparedPrograms.get(number) ??
+      this.#spawnProgram(name, { boots: host.boots, keepsFolder: host.incarnation > 1 });
     this.#preparedPrograms.delete(number);
     const node: ProgramNode = new ProgramNode(program, {
       name,
@@ -98,31 +106,35 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
       runSoon: () => {
         this.#dueNodes.push(node);
         this.#world.requestNext(host, (_, now) => {
+          // Start all due programs before waiting for this one, so that they run in parallel.
           for (const dueNode of this.#dueNodes.splice(0)) dueNode.begin(this.#world.now);
           node.runNow(now);
         });
       },
-      fail: (why, now) => this.#handleFailure(host, why, now),
+      fail: (problem, now) => this.#handleFailure(host, problem, now),
     });
     this.#nodes.set(number, node);
     return node;
   }
 
-  /**
-   * Starts the program of a node.
-   * @param boots how often its host has started
-   */
-  #start(node: string, boots: number, keepsFolder: boolean): SteppedProgram {
+  /** Spawns a node's program, with a 32-bit seed derived from its name and its host's boot count. */
+  #spawnProgram(
+    node: string,
+    { boots, keepsFolder }: { boots: number; keepsFolder: boolean },
+  ): SteppedProgram {
     const dice = new Dice(this.#world.random.openStream(`program/${node}/${boots}`));
     const seed = dice.below(0x1_0000) * 0x1_0000 + dice.below(0x1_0000);
     return this.#runner.start({ node, keepsFolder, seed, env: this.#env });
   }
 
-  /** Ends all programs. Called when the run is over, even after an error. */
+  /** Stops all programs. Called when the run is over, even after an error. */
   end(): void {
     this.#runner.end();
   }
 
+  /**
+   * Aborts the run, unless the scenario's `onError` says to crash (and possibly restart) the host instead.
+   */
   #handleFailure(host: Host<MaelstromNode>, problem: string, now: Tick): void {
     const name = this.#names.getName(host.number);
     if (this.#onError === undefined) {

@@ -6,7 +6,7 @@ import type { ServedNode } from '../served-node.ts';
 
 export type MessageBody = { readonly [name: string]: Json };
 
-/** A message that a program writes to its standard output. Source: doc/protocol.md of jepsen-io/maelstrom. */
+/** One line of a Maelstrom program's stdout. See doc/protocol.md in jepsen-io/maelstrom. */
 interface ProgramMessage {
   readonly src: string;
   readonly dest: string;
@@ -16,7 +16,10 @@ interface ProgramMessage {
 const EXPECTED_FORM = 'each line is one message: {"src": "n0", "dest": "c1", "body": {…}}';
 const MAX_SHOWN_LENGTH = 300;
 
-/** @returns the message, or a description of the error. Numbers that JSON would round become texts. */
+/**
+ * Parses a line of a program's output. Numbers that `JSON.parse` would round are kept as strings.
+ * @returns the message, or an error description if the line is invalid
+ */
 export function parseMessage(line: string): ProgramMessage | string {
   let value: unknown;
   try {
@@ -36,8 +39,8 @@ export function formatContent(body: MessageBody): string {
   return JSON.stringify(content);
 }
 
-/** A host in the protocol of Maelstrom: a program that speaks it, or a service for these programs. */
+/** A simulated node that speaks Maelstrom's protocol: a user's program, or a built-in service. */
 export interface MaelstromNode extends ServedNode {
-  /** A client sends a message. */
+  /** Delivers a message from a client, such as `c1`. */
   call(client: string, body: MessageBody, now: Tick): void;
 }

@@ -14,7 +14,7 @@ import type { MaelstromNode, MessageBody } from './maelstrom-protocol.ts';
 import { parseMessage } from './maelstrom-protocol.ts';
 import { createRequestBody, getRequestNumber, parseResult, STORE_CLIENT } from './store-client.ts';
 
-/** What a host provides to its program. */
+/** The dependencies of a `ProgramNode`. */
 interface ProgramNodeOptions {
   readonly name: string;
   readonly host: Host;
@@ -24,34 +24,37 @@ interface ProgramNodeOptions {
   readonly effects: HostEffects;
   /** Schedules `runNow` after all messages of this tick have arrived. */
   readonly runSoon: () => void;
-  /** Called if the program ended or violated the protocol. */
-  readonly fail: (why: string, now: Tick) => void;
+  /** Called if the program exits or violates the protocol. */
+  readonly fail: (problem: string, now: Tick) => void;
 }
 
-const TIMERS = { wake: 0, ownMessages: 1, init: 2 } as const;
-/** How the trace shows each of `TIMERS`. */
+const TIMERS = { wake: 0, loopbackMessages: 1, init: 2 } as const;
+/** The names of `TIMERS` in the trace, indexed by timer. */
 const TIMER_LABELS = ['wakes', 'hears itself', 'init is due'];
-/** The time in which a program must reply to `init`. Source: `rpc!` in maelstrom/db.clj. */
+/** How long a program has to reply to `init`. See `rpc!` in maelstrom/db.clj. */
 const INIT_TIMEOUT_TICKS = 10_000 as Ticks;
 const INIT_MESSAGE_ID = 1;
 const NANOSECONDS_PER_TICK = 1_000_000;
-/** Limit for steps within one tick. More are taken for an endless loop. */
+/** A program that wakes more often than this within one tick is assumed to be in an infinite loop. */
 const MAX_STEPS_PER_TICK = 10_000;
 
-/** A program that speaks the protocol of Maelstrom on its standard input and output. */
+/**
+ * A simulated node that is backed by a Maelstrom program. It writes incoming messages to the program's stdin,
+ * runs the program in virtual time until it blocks, and routes the messages from its stdout.
+ */
 export class ProgramNode implements MaelstromNode {
   readonly #program: SteppedProgram;
   readonly #options: ProgramNodeOptions;
-  /** Operations of Orrery's own clients, by request. */
-  readonly #operations = new Map<number, Operation>();
-  /** Messages that the program has sent to itself, which arrive in the next tick. */
-  #ownMessages: string[] = [];
-  /** Messages of clients that arrived before the program was initialized; undefined from then on. */
-  #earlyMessages: string[] | undefined = [];
-  /** Whether `runSoon` was called, and `runNow` not yet. */
+  /** Unanswered operations of Orrery's own workloads, by request ID. */
+  readonly #pendingOperations = new Map<number, Operation>();
+  /** Messages that the program sent to itself. They are delivered in the next tick. */
+  #loopbackMessages: string[] = [];
+  /** Client messages that are buffered until the program replies to `init`. Undefined after that. */
+  #preInitMessages: string[] | undefined = [];
+  /** Whether a `runNow` call is pending. */
   #isScheduled = false;
   #hasEnded = false;
-  /** The latest time at which the program was run. Unit: nanoseconds. */
+  /** The program's virtual time in nanoseconds. It never goes backward. */
   #programTime = 0;
 
   constructor(program: SteppedProgram, options: ProgramNodeOptions) {
@@ -75,16 +78,16 @@ export class ProgramNode implements MaelstromNode {
 
   receive(_from: NodeId, message: AnyMessage, now: Tick): void {
     assert(message.kind === 'guest', 'a program was sent', message.kind);
-    this.#acceptLine(message.text, now);
+    this.#deliverLine(message.text, now);
   }
 
   call(client: string, body: MessageBody, now: Tick): void {
     const line = JSON.stringify({ src: client, dest: this.#options.name, body });
-    if (this.#earlyMessages === undefined) this.#acceptLine(line, now);
-    else this.#earlyMessages.push(line);
+    if (this.#preInitMessages === undefined) this.#deliverLine(line, now);
+    else this.#preInitMessages.push(line);
   }
 
-  /** Clients of Orrery's own workloads use the store that the workload `lin-kv` tests. */
+  /** Handles a request from one of Orrery's own workloads, by translating it to Maelstrom's `lin-kv` API. */
   request(request: ClientInput, now: Tick): void {
     const clientRequests = request.kind === 'requested-many' ? request.requests : [request];
     const { requests, host } = this.#options;
@@ -93,13 +96,16 @@ export class ProgramNode implements MaelstromNode {
       const body = createRequestBody(clientRequest.request, clientRequest.operation);
       if (body === undefined) requests.reply(host, clientRequest.request, UNAVAILABLE);
       else {
-        this.#operations.set(clientRequest.request, clientRequest.operation);
+        this.#pendingOperations.set(clientRequest.request, clientRequest.operation);
         this.call(STORE_CLIENT, body, now);
       }
     }
   }
 
-  /** Lets the program run at the same time as others. @param tick time of the simulation, not of the host's clock */
+  /**
+   * Lets the program start running without waiting for it, so that programs run in parallel.
+   * @param tick the simulation's time, not the host's local time
+   */
   begin(tick: Tick): void {
     const { host } = this.#options;
     if (this.#hasEnded || host.state !== 'up') return;
@@ -107,7 +113,7 @@ export class ProgramNode implements MaelstromNode {
     this.#program.begin?.(this.#programTime);
   }
 
-  /** Runs the program after all messages of this tick have arrived. */
+  /** Runs the program. Called after all messages of this tick have arrived. */
   runNow(now: Tick): void {
     this.#isScheduled = false;
     this.#run(now);
@@ -127,14 +133,14 @@ export class ProgramNode implements MaelstromNode {
 
   #handleTimer(timer: Timer, now: Tick): void {
     if (timer === TIMERS.init) {
-      if (this.#earlyMessages === undefined || this.#hasEnded) return;
+      if (this.#preInitMessages === undefined || this.#hasEnded) return;
       const problem =
         'it did not reply to init within 10 seconds; a reply must be written out at once (flush), with in_reply_to';
       return this.#options.fail(problem, now);
     }
-    if (timer === TIMERS.ownMessages) {
-      const messages = this.#ownMessages;
-      this.#ownMessages = [];
+    if (timer === TIMERS.loopbackMessages) {
+      const messages = this.#loopbackMessages;
+      this.#loopbackMessages = [];
       for (const line of messages) this.#program.write(line);
     }
     this.#run(now);
@@ -144,16 +150,16 @@ export class ProgramNode implements MaelstromNode {
     this.#program.write(JSON.stringify({ src: client, dest: this.#options.name, body }));
   }
 
-  #acceptLine(line: string, now: Tick): void {
+  #deliverLine(line: string, now: Tick): void {
     this.#program.write(line);
     if (this.#isScheduled) return;
-    // A message to a slow host has already been delayed, and scheduling the run would delay it again.
+    // On a slow host the message was already delayed, and scheduling the run would delay it a second time.
     if (this.#options.host.slowBy > 0) return this.#run(now);
     this.#isScheduled = true;
     this.#options.runSoon();
   }
 
-  /** Runs the program until it waits for input or for a time after this tick. */
+  /** Runs the program until it blocks on input or sleeps past the end of this tick. */
   #run(now: Tick): void {
     if (this.#hasEnded) return;
     const tickEnd = (now + 1) * NANOSECONDS_PER_TICK;
@@ -161,14 +167,14 @@ export class ProgramNode implements MaelstromNode {
     for (let steps = 0; steps < MAX_STEPS_PER_TICK; steps += 1) {
       const { lines, wakeAt, ended } = this.#program.run(this.#programTime);
       for (const line of lines) {
-        const problem = this.#send(line, now);
+        const problem = this.#routeOutputLine(line, now);
         if (problem !== undefined) return this.#fail(problem, now);
       }
       if (ended !== undefined) return this.#fail(`it ended: ${ended}`, now);
       if (wakeAt === undefined) return;
       if (wakeAt >= tickEnd) {
-        const after = Math.floor(wakeAt / NANOSECONDS_PER_TICK) - now;
-        return this.#options.effects.setTimer(TIMERS.wake as Timer, after as Ticks);
+        const delayTicks = Math.floor(wakeAt / NANOSECONDS_PER_TICK) - now;
+        return this.#options.effects.setTimer(TIMERS.wake as Timer, delayTicks as Ticks);
       }
       this.#programTime = Math.max(this.#programTime, wakeAt);
     }
@@ -181,33 +187,33 @@ export class ProgramNode implements MaelstromNode {
     this.#options.fail(problem, now);
   }
 
-  /** @returns a description of the error if the line is invalid */
-  #send(line: string, now: Tick): string | undefined {
+  /** Routes a line of output to a client or node. Returns an error description if the line is invalid. */
+  #routeOutputLine(line: string, now: Tick): string | undefined {
     const message = parseMessage(line);
     if (typeof message === 'string') return message;
     const { dest, body } = message;
     const { names, effects, host } = this.#options;
-    // Clients are named c0, c1 …
-    if (/^c\d+$/.test(dest)) return this.#reply(dest, body, now);
+    // Clients are named c0, c1, and so on.
+    if (/^c\d+$/.test(dest)) return this.#replyToClient(dest, body, now);
     const to = names.findNode(dest);
     if (to === undefined) return `it sent a message to ${JSON.stringify(dest)}, which is nobody: ${line}`;
     if (to !== host.nodeId) effects.send(to, { kind: 'guest', text: line });
     else {
-      if (this.#ownMessages.length === 0) effects.setTimer(TIMERS.ownMessages as Timer, 1 as Ticks);
-      this.#ownMessages.push(line);
+      if (this.#loopbackMessages.length === 0) effects.setTimer(TIMERS.loopbackMessages as Timer, 1 as Ticks);
+      this.#loopbackMessages.push(line);
     }
     return undefined;
   }
 
-  #reply(client: string, body: MessageBody, now: Tick): string | undefined {
+  #replyToClient(client: string, body: MessageBody, now: Tick): string | undefined {
     if (client !== STORE_CLIENT) {
       this.#options.callers.reply(client, body);
       return undefined;
     }
     if (body['in_reply_to'] === INIT_MESSAGE_ID) return this.#handleInitReply(body, now);
     const request = getRequestNumber(body);
-    const operation = this.#operations.get(request);
-    this.#operations.delete(request);
+    const operation = this.#pendingOperations.get(request);
+    this.#pendingOperations.delete(request);
     if (operation !== undefined)
       this.#options.requests.reply(this.#options.host, request, parseResult(operation, body));
     return undefined;
@@ -216,10 +222,10 @@ export class ProgramNode implements MaelstromNode {
   #handleInitReply(body: MessageBody, now: Tick): string | undefined {
     if (body['type'] !== 'init_ok')
       return `it replied to init with ${JSON.stringify(body)}; expected init_ok`;
-    const earlyMessages = this.#earlyMessages ?? [];
-    this.#earlyMessages = undefined;
+    const preInitMessages = this.#preInitMessages ?? [];
+    this.#preInitMessages = undefined;
     this.#options.effects.cancelTimer(TIMERS.init as Timer);
-    for (const line of earlyMessages) this.#acceptLine(line, now);
+    for (const line of preInitMessages) this.#deliverLine(line, now);
     return undefined;
   }
 }

@@ -6,7 +6,10 @@ import type { MaelstromNode } from './maelstrom-protocol.ts';
 import { parseMessage } from './maelstrom-protocol.ts';
 import type { Service } from './services/service.ts';
 
-/** A service on a host of its own. Requests of nodes travel through the simulated network as all messages do. */
+/**
+ * Runs a built-in Maelstrom service, such as `lin-kv`, on its own host. Its messages go through the simulated
+ * network, so they are subject to faults.
+ */
 export class ServiceNode implements MaelstromNode {
   readonly #name: string;
   readonly #service: Service;
@@ -28,7 +31,7 @@ export class ServiceNode implements MaelstromNode {
     this.#effects.send(from, { kind: 'guest', text });
   }
 
-  // A service only reacts to messages of nodes: it has no timers, and clients do not call it.
+  // A service only reacts to messages from nodes. It has no timers and no clients.
   step(): void {}
   request(): void {}
   call(): void {}

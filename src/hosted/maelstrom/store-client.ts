@@ -1,20 +1,27 @@
+/**
+ * Translates the operations of Orrery's own workloads to Maelstrom's `lin-kv` messages, and the replies back.
+ */
 import type { RequestId } from '../../core/ids.ts';
 import type { Operation, OperationResult } from '../../core/operation.ts';
 import { UNAVAILABLE, writtenValue } from '../../core/operation.ts';
 import type { MessageBody } from './maelstrom-protocol.ts';
+import { ERROR_CODE } from './services/service.ts';
 
-/** Errors after which an operation certainly did not happen, and never will. Source: resources/errors.edn of Maelstrom. */
+/**
+ * Error codes that guarantee that the operation did not and will not take effect. See Maelstrom's
+ * resources/errors.edn.
+ */
 const DEFINITE_ERRORS: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30]);
 
-/** The name under which programs know the clients of Orrery's own workloads. */
+/** The client name that Orrery's own workloads use in Maelstrom messages. */
 export const STORE_CLIENT = 'c0';
-/** Message 1 of that client is `init`. */
-const FIRST_REQUEST_MESSAGE = 2;
+/** Request n is sent with `msg_id` n + 2, because `msg_id` 1 is used for `init`. */
+const MESSAGE_ID_OFFSET = 2;
 
-/** Converts an operation to a request of the workload `lin-kv`; undefined if that has none for it. */
+/** Converts an operation to a `lin-kv` request. Returns undefined if `lin-kv` has no equivalent. */
 export function createRequestBody(request: RequestId, operation: Operation): MessageBody | undefined {
   const { kind, key } = operation;
-  const msg_id = request + FIRST_REQUEST_MESSAGE;
+  const msg_id = request + MESSAGE_ID_OFFSET;
   if (kind === 'read') return { type: 'read', key, msg_id };
   if (kind === 'put') return { type: 'write', key, value: operation.value, msg_id };
   if (kind === 'cas' && operation.expected !== null && operation.value !== null)
@@ -22,17 +29,18 @@ export function createRequestBody(request: RequestId, operation: Operation): Mes
   return undefined;
 }
 
-/** The request to which a reply belongs. */
+/** Returns the ID of the request that a reply answers. */
 export function getRequestNumber(body: MessageBody): RequestId {
-  return (Number(body['in_reply_to']) - FIRST_REQUEST_MESSAGE) as RequestId;
+  return (Number(body['in_reply_to']) - MESSAGE_ID_OFFSET) as RequestId;
 }
 
-/** Converts a program's reply. Maelstrom's error 20 is `key-does-not-exist`, and 22 is `precondition-failed`. */
+/** Converts a program's reply to an operation result. */
 export function parseResult(operation: Operation, { type, code, value }: MessageBody): OperationResult {
   const isRead = operation.kind === 'read';
   if (type !== 'error') return { kind: 'ok', value: isRead ? formatValue(value) : writtenValue(operation) };
-  if (code === 20) return isRead ? { kind: 'ok', value: null } : { kind: 'failed', reason: 'not-found' };
-  if (code === 22) return { kind: 'failed', reason: 'mismatch' };
+  if (code === ERROR_CODE.keyDoesNotExist)
+    return isRead ? { kind: 'ok', value: null } : { kind: 'failed', reason: 'not-found' };
+  if (code === ERROR_CODE.preconditionFailed) return { kind: 'failed', reason: 'mismatch' };
   if (DEFINITE_ERRORS.has(code)) return UNAVAILABLE;
   return { kind: 'unknown', reason: 'timeout' };
 }

@@ -9,19 +9,19 @@ import { createStandInModule, createTolerantModule } from './stand-in-module.ts'
 import { startProtocol } from './start-protocol.ts';
 
 /**
- * The files of a protocol as one function, which evaluates all of them again on each call. `scope` contains
- * their globals.
+ * A custom protocol's source files, bundled into one function. Each call evaluates them afresh with `scope`
+ * as their globals.
  */
 export type Bundle = (scope: Scope) => void;
 
-/** Modules and globals of the real environment that nodes can use unchanged. */
+/** Real modules and globals that are deterministic, so nodes can use them as they are. */
 export interface RealEnvironment {
   readonly globals: Globals;
-  /** By name, without the prefix `node:`. */
+  /** Keyed by name without the `node:` prefix. */
   readonly modules: Globals;
 }
 
-/** The globals of the files. */
+/** The global scope of one evaluation of a bundle. */
 interface Scope extends Globals {
   readonly module: { readonly exports: unknown };
   readonly helpers: SimulatedEnvironment['helpers'];
@@ -30,53 +30,54 @@ interface Scope extends Globals {
 
 interface Require {
   (name: string): unknown;
-  /** For test files: returns a stand-in if nodes do not have the module. */
+  /**
+   * Like `require`, but returns a stand-in for an unavailable module. Used for protocols that are defined in
+   * test files.
+   */
   readonly orPlaceholder: (name: string) => unknown;
 }
 
 export interface BundledProgram extends Omit<ProtocolProgram, 'locateError'> {
-  /** Loads the files to read their exports before a run. */
+  /** Evaluates the bundle outside of a run, and returns its exports. */
   readonly readExports: () => unknown;
 }
 
-/**
- * Splits the name of a protocol in a scenario, such as `replica.ts` or `replica.ts#Replica`, into file and
- * export.
- */
+/** Splits `replica.ts#Replica` into a file and an export name. The name defaults to `default`. */
 export function parseProtocolName(protocol: string): { readonly file: string; readonly name: string } {
   const [, file = protocol, name = 'default'] = /^(.*)#([^#/\\]+)$/.exec(protocol) ?? [];
   return { file, name };
 }
 
-/** The export with this name. CommonJS files can export a single function instead. */
+/** Returns the named export. A CommonJS file's `module.exports` function counts as the default export. */
 export function getProtocol(exports: unknown, name: string): unknown {
   return name === 'default' && typeof exports === 'function' ? exports : (exports as Globals)[name];
 }
 
 /**
- * Creates a program whose time, random numbers and promises belong to the node that executes a step.
- * @param name name of the protocol among the exports
- * @param realm the built-ins of the realm in which the bundle runs
- * @param shared modules and globals that are not simulated
+ * Wraps a bundled custom protocol so that the simulator can run it. Each node gets its own evaluation of the
+ * bundle, and the clock, randomness and promises are those of the node that is currently running.
+ * @param exportName the export that holds the protocol
+ * @param realm the built-ins of the JavaScript context that runs the bundle
+ * @param real modules and globals that are not simulated
  */
 export function createProgram(
   bundle: Bundle,
-  name: string,
+  exportName: string,
   realm: Realm,
-  shared: RealEnvironment = { globals: {}, modules: {} },
+  real: RealEnvironment = { globals: {}, modules: {} },
 ): BundledProgram {
   const loop = new EventLoop();
-  const virtual = createGlobals(loop, realm);
-  const { promise, globals } = virtual;
-  const parts = { ...virtual, modules: mergeModules(shared.modules, virtual.modules) };
-  // Created only once, since this takes as long as the start of a small protocol.
+  const simulated = createGlobals(loop, realm);
+  const { promise, globals } = simulated;
+  const environment = { ...simulated, modules: mergeModules(real.modules, simulated.modules) };
+  // Built once rather than per node, since this costs as much as starting a small protocol.
   const globalPrototype = Object.create(
     realm,
-    Object.getOwnPropertyDescriptors({ ...shared.globals, ...globals }),
+    Object.getOwnPropertyDescriptors({ ...real.globals, ...globals }),
   );
   let isLoading = false;
   const evaluate = (): unknown => {
-    const scope = createScope(parts, globalPrototype, () => isLoading);
+    const scope = createScope(environment, globalPrototype, () => isLoading);
     isLoading = true;
     try {
       bundle(scope);
@@ -85,20 +86,22 @@ export function createProgram(
     }
     return scope.module.exports;
   };
+  // Adds the promise-returning forms of `sleep` and `save`, and copies arrays into the protocol's realm.
   const withPromises = (node: NodeContext): NodeContext => ({
     ...node,
     nodes: realm.Array.from(node.nodes),
     saved: realm.Array.from(node.saved),
-    sleep: (ticks) => new promise((wake) => loop.node.startTimer('sleep', ticks, wake)) as PromiseLike<void>,
-    save: (entry: unknown, then?: () => void) =>
-      (then === undefined
-        ? new promise((wake) => node.save(entry, wake))
-        : node.save(entry, then)) as PromiseLike<void>,
+    sleep: (ticks) =>
+      new promise((resolve) => loop.node.startTimer('sleep', ticks, resolve)) as PromiseLike<void>,
+    save: (entry: unknown, onDurable?: () => void) =>
+      (onDurable === undefined
+        ? new promise((resolve) => node.save(entry, resolve))
+        : node.save(entry, onDurable)) as PromiseLike<void>,
   });
   return {
     readExports: evaluate,
     start: (node) =>
-      startProtocol(getProtocol(evaluate(), name) as Protocol | ProtocolClass, withPromises(node)),
+      startProtocol(getProtocol(evaluate(), exportName) as Protocol | ProtocolClass, withPromises(node)),
     runStep: (node, callback) => {
       loop.node = node;
       try {
@@ -113,23 +116,24 @@ export function createProgram(
   };
 }
 
-/** If a module has a simulated and a real part, the simulated part takes precedence. */
-function mergeModules(shared: Globals, virtual: Globals): Globals {
-  const sharedNames = Object.keys(virtual).filter((name) => typeof shared[name] === 'object');
-  const mergedModules = sharedNames.map((name) => [
+/** Merges the module tables. For a module that is in both, simulated exports override real ones. */
+function mergeModules(real: Globals, simulated: Globals): Globals {
+  const commonNames = Object.keys(simulated).filter((name) => typeof real[name] === 'object');
+  const mergedModules = commonNames.map((name) => [
     name,
-    { ...(shared[name] as object), ...(virtual[name] as object) },
+    { ...(real[name] as object), ...(simulated[name] as object) },
   ]);
-  return { ...shared, ...virtual, ...Object.fromEntries(mergedModules) };
+  return { ...real, ...simulated, ...Object.fromEntries(mergedModules) };
 }
 
 /** Globals that programs sometimes modify, such as `console.log` or `process.env`. */
 const MUTABLE_GLOBALS = ['console', 'crypto', 'performance', 'process'] as const;
 
 /**
- * Each evaluation gets its own objects, so that nodes share none.
- * @param globalPrototype prototype of `globalThis`
- * @param isLoading whether the files are being evaluated
+ * Creates the scope for one evaluation of a bundle. Mutable globals are copied, so that nodes cannot share
+ * state.
+ * @param globalPrototype the prototype for `globalThis`
+ * @param isLoading returns whether the bundle's top-level code is still running
  */
 export function createScope(
   { globals, modules, helpers }: Omit<SimulatedEnvironment, 'promise'>,
@@ -149,15 +153,15 @@ export function createScope(
       ? createTolerantModule(foundModule, name, isLoading)
       : (foundModule ?? createStandInModule(name, isLoading));
   };
-  const ownGlobals = Object.create(globalPrototype);
-  for (const name of MUTABLE_GLOBALS) ownGlobals[name] = { ...(globals[name] as object) };
-  ownGlobals.process.env = { ...ownGlobals.process.env };
-  ownGlobals.Math = Object.create(globals['Math'] as object);
-  ownGlobals.globalThis = ownGlobals;
-  ownGlobals.global = ownGlobals;
+  const globalObject = Object.create(globalPrototype);
+  for (const name of MUTABLE_GLOBALS) globalObject[name] = { ...(globals[name] as object) };
+  globalObject.process.env = { ...globalObject.process.env };
+  globalObject.Math = Object.create(globals['Math'] as object);
+  globalObject.globalThis = globalObject;
+  globalObject.global = globalObject;
   return {
     ...globals,
-    ...ownGlobals,
+    ...globalObject,
     helpers,
     module,
     exports: module.exports,

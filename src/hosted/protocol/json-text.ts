@@ -1,8 +1,9 @@
 import { CustomProtocolError } from './custom-protocol-error.ts';
 
 /**
- * Converts a value to JSON. @throws CustomProtocolError if JSON would silently omit or change a part, such as a
- * Map
+ * Serializes a value that a custom protocol sends or saves.
+ * @throws CustomProtocolError if JSON would silently drop or change part of the value, such as a `Map` or
+ * `NaN`
  */
 export function stringify(value: unknown): string {
   const text = JSON.stringify(value, isFlatRecord(value) ? undefined : checkMember) as string | undefined;
@@ -11,7 +12,10 @@ export function stringify(value: unknown): string {
   return text;
 }
 
-/** Whether a value is a plain object of texts, finite numbers and booleans. JSON is much faster without a replacer. */
+/**
+ * Whether the value is a plain object of strings, finite numbers and booleans. These can skip the slow
+ * replacer.
+ */
 function isFlatRecord(value: unknown): boolean {
   if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype)
     return false;
@@ -24,19 +28,20 @@ function isFlatRecord(value: unknown): boolean {
   );
 }
 
+/** A `JSON.stringify` replacer that throws for values that JSON cannot represent. */
 function checkMember(name: string, value: unknown): unknown {
   const className = Object.prototype.toString.call(value).slice('[object '.length, -1);
   if (JSON_TYPES.has(className) && (className !== 'Number' || Number.isFinite(value))) return value;
-  const place = name === '' ? '' : ` at '${name}'`;
+  const location = name === '' ? '' : ` at '${name}'`;
   throw new CustomProtocolError(
-    `a ${className === 'Number' ? String(value) : className}${place} cannot be sent as JSON; allowed: a JSON value`,
+    `a ${className === 'Number' ? String(value) : className}${location} cannot be sent as JSON; allowed: a JSON value`,
   );
 }
 
-/** The types that JSON keeps. `Undefined` is allowed, since such properties are simply left out. */
+/** The types that JSON preserves. `Undefined` is allowed because such properties are simply omitted. */
 const JSON_TYPES = new Set(['String', 'Number', 'Boolean', 'Null', 'Array', 'Object', 'Undefined']);
 
-/** Converts any value to a readable text. */
+/** Returns a string as it is, and any other value as JSON. */
 export function formatText(value: unknown): string {
   return typeof value === 'string' ? value : stringify(value);
 }

@@ -1,29 +1,29 @@
 import { findSimilarName } from '../../lib/similar-name.ts';
 import type { Handlers } from '../../scenario/protocol.ts';
 
-const HANDLERS: readonly string[] = [
+const HANDLER_NAMES: readonly string[] = [
   'received',
   'elapsed',
   'requested',
   'state',
 ] satisfies (keyof Handlers)[];
 
+/** Kept low, since a method such as `request` may well be unrelated to the handler `requested`. */
+const MAX_EDIT_DISTANCE = 1;
+
 /**
- * Finds a method of a protocol that was probably meant to be the missing handler. Only one letter may differ, since a
- * method such as `request` may have another purpose than the handler `requested`.
+ * Returns the method of a custom protocol that looks like a misspelling of a missing handler, if there is
+ * one.
  */
-export function findMisspelt(handlers: object, missing: keyof Handlers): string | undefined {
-  return findSimilarName(
-    missing,
-    listMethods(handlers).filter((name) => !HANDLERS.includes(name)),
-    1,
-  );
+export function findMisspelledHandler(handlers: object, missing: keyof Handlers): string | undefined {
+  const otherMethods = listMethods(handlers).filter((name) => !HANDLER_NAMES.includes(name));
+  return findSimilarName(missing, otherMethods, MAX_EDIT_DISTANCE);
 }
 
-/** Names of all methods, with those that classes inherit. */
+/** Returns the names of all own and inherited methods. */
 function listMethods(handlers: object): readonly string[] {
   const prototype: unknown = Object.getPrototypeOf(handlers);
-  // The end of the prototype chain: the methods of `Object.prototype` are not handlers.
+  // Stop at `Object.prototype`, whose methods are not handlers.
   if (typeof prototype !== 'object' || prototype === null) return [];
   const ownProperties = Object.entries(Object.getOwnPropertyDescriptors(handlers));
   return [

@@ -13,7 +13,10 @@ import { CustomProtocolError } from './custom-protocol-error.ts';
 import { ProtocolNode } from './protocol-node.ts';
 import type { Progress } from './protocol-runtime.ts';
 
-/** Runs a custom protocol on simulated hosts. */
+/**
+ * Runs a custom protocol (the user's own code in place of the store) on simulated hosts. The simulator calls
+ * `boot` each time a host starts.
+ */
 export class ProtocolHosting implements Hosting<ProtocolNode> {
   readonly requests: RequestQueue;
   readonly progress: Progress = { steps: 0, host: 0, now: 0 };
@@ -24,7 +27,7 @@ export class ProtocolHosting implements Hosting<ProtocolNode> {
 
   constructor(
     { file, program, onError }: CustomProtocol,
-    plans: readonly ServiceHost[],
+    hostPlans: readonly ServiceHost[],
     world: World<ProtocolNode>,
     requests: RequestQueue,
   ) {
@@ -33,13 +36,13 @@ export class ProtocolHosting implements Hosting<ProtocolNode> {
         `${file} is not here: run the testcase on the command line, where its protocol is read, or watch it with play`,
       );
     this.#program = program;
-    this.#hostPlans = plans;
+    this.#hostPlans = hostPlans;
     this.#onError = onError;
     this.#world = world;
     this.requests = requests;
   }
 
-  /** The name of a host in messages for users. */
+  /** Returns the name of a host for error messages. */
   getHostName(host: number): string {
     return this.#program.getHostName?.(host, this.#hostPlans) ?? `node ${host}`;
   }
@@ -48,6 +51,9 @@ export class ProtocolHosting implements Hosting<ProtocolNode> {
     this.#world.request(host, (node, now) => node.signal(name, now));
   }
 
+  /**
+   * Crashes a host whose protocol threw, and schedules a restart if the scenario's `onError` asks for one.
+   */
   #crash({ number }: Host): void {
     const host = this.#world.host(number);
     this.#world.crash(host);
@@ -55,7 +61,7 @@ export class ProtocolHosting implements Hosting<ProtocolNode> {
   }
 
   boot(host: Host<ProtocolNode>, recovered: Recovery, now: Tick): ProtocolNode {
-    host.node?.discard(false);
+    host.node?.discard({ isRunOver: false });
     const { hosts, random } = this.#world;
     const options = {
       host,

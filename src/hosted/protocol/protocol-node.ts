@@ -12,16 +12,17 @@ import { formatValue } from '../globals/format-value.ts';
 import type { ClientInput, ServedNode } from '../served-node.ts';
 import { CustomProtocolError } from './custom-protocol-error.ts';
 import { stringify } from './json-text.ts';
-import { findMisspelt } from './misspelt-handler.ts';
+import { findMisspelledHandler } from './misspelt-handler.ts';
 import type { ProtocolNodeOptions } from './protocol-runtime.ts';
-import { ASYNC_NOT_EXPORTED, ProtocolRuntime } from './protocol-runtime.ts';
+import { ASYNC_NOT_EXPORTED_MESSAGE, ProtocolRuntime } from './protocol-runtime.ts';
 
-/** If a node sends itself more messages than this in one step, they are assumed to cause each other endlessly. */
+/** A node that sends itself more messages than this in one step is assumed to be in an infinite loop. */
 const MAX_OWN_MESSAGES = 10_000;
 
 /**
- * A node of a custom protocol. Everything that it sends, saves and records is converted to JSON, so that nodes
- * never share an object.
+ * Runs one node of a custom protocol (the user's own code in place of the store). It dispatches the
+ * simulator's inputs to the protocol's handlers, and adds context to their errors. Calls in the other
+ * direction go through `ProtocolRuntime`.
  */
 export class ProtocolNode implements ServedNode {
   readonly #program: ProtocolProgram;
@@ -53,17 +54,17 @@ export class ProtocolNode implements ServedNode {
     this.#runStep(now, () => this.#program.signal?.(this.#runtime, name));
   }
 
-  /** Called when the node will execute no more steps. */
-  discard(isRunOver: boolean): void {
+  /** Releases the node's resources. Called when its host boots a replacement, or when the run is over. */
+  discard({ isRunOver }: { readonly isRunOver: boolean }): void {
     this.#program.discard?.(this.#runtime, isRunOver);
   }
 
   /**
    * Called at the end of the run.
-   * @throws CustomProtocolError if a condition of `eventually` has not come true
+   * @throws CustomProtocolError if an `eventually` condition never became true
    */
   end(): void {
-    this.#locateErrors(() => {
+    this.#withErrorContext(() => {
       const error = this.#runtime.checkExpectations();
       if (error !== undefined) throw error;
     });
@@ -75,10 +76,12 @@ export class ProtocolNode implements ServedNode {
 
   ownState(): string | undefined {
     const handlers = this.#handlers;
-    return handlers.state === undefined ? undefined : this.#locateErrors(() => stringify(handlers.state?.()));
+    return handlers.state === undefined
+      ? undefined
+      : this.#withErrorContext(() => stringify(handlers.state?.()));
   }
 
-  /** Only the members that the protocol has reported: it has no records that the simulator could see. */
+  /** Returns the members that the protocol has reported. Its records are opaque to the simulator. */
   view(): NodeView {
     return { members: this.#runtime.members(), records: [] };
   }
@@ -91,49 +94,53 @@ export class ProtocolNode implements ServedNode {
     progress.host = host.number;
     progress.now = now;
     try {
-      this.#locateErrors(() => {
+      this.#withErrorContext(() => {
         this.#runWithPromises(callback);
         this.#deliverOwnMessages();
         this.#runtime.checkExpectations();
       });
     } catch (error) {
-      this.#crash(error);
+      this.#crashOrRethrow(error);
     }
     this.#runtime.isStepping = false;
   }
 
-  /** @throws the error if it ends the run: errors of the simulator itself and failed conditions always do */
-  #crash(error: unknown): void {
+  /**
+   * Crashes the host if the program threw and the scenario allows that. Rethrows otherwise, and always for
+   * simulator errors, API misuse and failed assertions.
+   */
+  #crashOrRethrow(error: unknown): void {
     const { crash } = this.#options;
     const isProgramError =
       error instanceof CustomProtocolError && !(error.cause instanceof CustomProtocolError);
     if (crash === undefined || !isProgramError) throw error;
-    // Without the position in the file: it contains the folder, which would change the digest.
+    // Omit the source location: its path depends on the machine, and would change the run's digest.
     this.#runtime.note(`throws ${getMessage(error.cause)}`);
     crash();
   }
 
-  /** Runs the callback, and then the promise jobs that it causes. */
+  /** Runs the callback, and then the promise jobs that it queued. */
   #runWithPromises(callback: () => void): void {
     if (this.#program.runStep === undefined) callback();
     else this.#program.runStep(this.#runtime, callback);
   }
 
-  /** Adds node, tick and position to errors of the protocol. */
-  #locateErrors<T>(callback: () => T): T {
+  /** Runs the callback, and rethrows its error with the node, the tick and the source location added. */
+  #withErrorContext<T>(callback: () => T): T {
     try {
       return callback();
     } catch (error) {
       if (error instanceof InvariantError) throw error;
-      const position =
-        [error, ...listCauses(error)].map(this.#program.locateError).find((found) => found !== '') ?? '';
-      const positionText = position === '' ? '' : ` (${position})`;
+      const location =
+        [error, ...listCauses(error)].map(this.#program.locateError).find((candidate) => candidate !== '') ??
+        '';
+      const locationText = location === '' ? '' : ` (${location})`;
       const description = isError(error)
         ? [getMessage(error), ...new Set(listCauses(error).map(getMessage))].join('; ')
         : `it threw, or rejected a promise with, ${formatValue(error)}; an Error would name its line`;
       const { host, hostPlans } = this.#options;
       const name = this.#program.getHostName?.(host.number, hostPlans) ?? `node ${host.number}`;
-      throw new CustomProtocolError(`${name}, tick ${this.#runtime.now}: ${description}${positionText}`, {
+      throw new CustomProtocolError(`${name}, tick ${this.#runtime.now}: ${description}${locationText}`, {
         cause: error,
       });
     }
@@ -168,12 +175,12 @@ export class ProtocolNode implements ServedNode {
     const callback = this.#runtime.takeTimerCallback(timer);
     if (callback !== undefined) callback();
     else if (this.#handlers.elapsed === undefined) this.#checkSpelling('elapsed');
-    else this.#rejectPromise(this.#handlers.elapsed(this.timerName(timer)));
+    else this.#requireSynchronous(this.#handlers.elapsed(this.timerName(timer)));
   }
 
-  /** @throws CustomProtocolError if the missing handler seems to be misspelt, which would silently disable it */
+  /** Throws if a missing handler seems to be misspelled, which would otherwise disable it silently. */
   #checkSpelling(handler: keyof Handlers): void {
-    const misspelt = findMisspelt(this.#handlers, handler);
+    const misspelt = findMisspelledHandler(this.#handlers, handler);
     if (misspelt !== undefined)
       throw new CustomProtocolError(
         `there is no handler ${handler}, but ${misspelt}; did you mean ${handler}?`,
@@ -206,24 +213,24 @@ export class ProtocolNode implements ServedNode {
 
   #receive(from: number, text: string): void {
     if (this.#handlers.received === undefined) this.#checkSpelling('received');
-    else this.#rejectPromise(this.#handlers.received(from, this.#options.parseJson(text)));
+    else this.#requireSynchronous(this.#handlers.received(from, this.#options.parseJson(text)));
   }
 
   #handleOperation({ request, operation }: Request): void {
     this.#runtime.addRequest(request);
     if (this.#handlers.requested !== undefined) {
       const parsed = this.#options.parseJson(JSON.stringify(operation)) as Operation;
-      this.#rejectPromise(this.#handlers.requested(request, parsed));
+      this.#requireSynchronous(this.#handlers.requested(request, parsed));
       return;
     }
     this.#checkSpelling('requested');
     this.#runtime.reply(request, UNAVAILABLE);
   }
 
-  /** If promises are not simulated, rejects handlers that would continue after their step. */
-  #rejectPromise(answer: unknown): void {
-    if (this.#program.runStep !== undefined || typeof answer !== 'object' || answer === null) return;
-    if ('then' in answer) throw new CustomProtocolError(ASYNC_NOT_EXPORTED);
+  /** Throws if a handler returned a real promise, which would continue outside of the simulator's control. */
+  #requireSynchronous(result: unknown): void {
+    if (this.#program.runStep !== undefined || typeof result !== 'object' || result === null) return;
+    if ('then' in result) throw new CustomProtocolError(ASYNC_NOT_EXPORTED_MESSAGE);
   }
 }
 
@@ -231,13 +238,13 @@ function isError(value: unknown): boolean {
   return typeof value === 'object' && value !== null && 'message' in value;
 }
 
-/** The errors in an `AggregateError`, such as `Promise.any` throws; none for any other error. */
+/** Returns the inner errors of an `AggregateError`, or an empty array for any other error. */
 function listCauses(error: unknown): readonly unknown[] {
   const { errors } = (error ?? {}) as Partial<AggregateError>;
   return Array.isArray(errors) ? errors : [];
 }
 
-/** Errors of a program can belong to a different realm, so `instanceof` does not recognize them. */
+/** Avoids `instanceof Error`, which fails for errors from the program's own JavaScript context. */
 function getMessage(error: unknown): string {
   const { message = String(error) } = (error ?? {}) as Partial<Error>;
   return message;

@@ -14,68 +14,77 @@ import type { RequestQueue } from '../clients/request-queue.ts';
 import { CustomProtocolError } from './custom-protocol-error.ts';
 import { formatText, stringify } from './json-text.ts';
 
-/** Where a run is, for messages about endless loops: shared by all nodes, which update it in each step. */
+/**
+ * The position of a run, updated by every node in every step. The watchdog uses it to report infinite loops.
+ */
 export interface Progress {
-  /** Number of steps of all nodes together. */
+  /** Total number of steps of all nodes. */
   steps: number;
-  /** The host of the last step, and the time on its clock. */
+  /** The host that ran the last step, and its local time. */
   host: number;
   now: number;
 }
 
-/** How a node was started, and what it can use. */
+/** The dependencies of a custom protocol node. */
 export interface ProtocolNodeOptions {
   readonly host: Host;
+  /** The numbers of all hosts. */
   readonly nodes: readonly number[];
   readonly hostPlans: readonly ServiceHost[];
-  /** The current node of a host. A host that lost its disk has a new identity. */
+  /** Returns a host's current node ID, which changes when the host loses its disk. */
   readonly getIdentity: (host: number) => NodeId;
   readonly getHostNumber: (identity: NodeId) => number;
+  /** What the node read from its disk on startup. */
   readonly recovered: Recovery;
   readonly dice: Dice;
   readonly effects: HostEffects;
   readonly requests: RequestQueue;
   readonly progress: Progress;
-  /** Crashes the host after an error of the program; `undefined` if an error ends the run. */
+  /** Crashes the host after the program throws. Undefined if such an error aborts the run instead. */
   readonly crash: (() => void) | undefined;
-  /** Parses JSON for the program, with objects of its realm. */
+  /** Parses JSON into objects of the program's own JavaScript context. */
   readonly parseJson: (text: string) => unknown;
 }
 
-/** The error for a protocol that uses real promises: the simulator cannot control when they continue. */
-export const ASYNC_NOT_EXPORTED =
+/** The error message for a protocol that uses real promises, which the simulator cannot schedule. */
+export const ASYNC_NOT_EXPORTED_MESSAGE =
   'an asynchronous protocol cannot run from where it is defined; export it from a file of its own, and import it';
 
-/** Upper limit of draws of `Dice`. */
+/** The largest bound that `Dice.below` supports. */
 const MAX_RANDOM = 0x20_0000;
 
 /**
- * What one node of a custom protocol can do, and its unfinished operations. All values that leave it are
- * converted to JSON.
+ * The API that one custom protocol node calls into: messages, timers, disk writes, replies and assertions. It
+ * also tracks the node's pending timers, writes and requests. Everything that leaves the node is serialized
+ * as JSON, so that nodes never share an object.
  */
 export class ProtocolRuntime implements NodeRuntime {
-  /** Time of the last step on the clock of the host. */
+  /** The host's local time in the current or last step. */
   now: Tick;
-  /** Whether the node is executing a step. It cannot act at any other time. */
+  /** Whether the node is executing a step. Side effects at any other time throw. */
   isStepping = false;
   readonly #options: ProtocolNodeOptions;
   #nextEntryIndex: number;
-  readonly #timers = new Map<string, Timer>();
+  /** The timers that the protocol set with `setTimer`. They fire its `elapsed` handler. */
+  readonly #namedTimers = new Map<string, Timer>();
   readonly #timerNames: string[] = [];
-  /** Actions of timers that the protocol did not name, and timer numbers that can be used again. */
+  /** The callbacks of timers such as `setTimeout`. Their numbers are recycled through `#freeTimers`. */
   readonly #timerCallbacks = new Map<Timer, () => void>();
-  readonly #unusedTimers: Timer[] = [];
-  readonly #openRequests = new Set<number>();
+  readonly #freeTimers: Timer[] = [];
+  readonly #pendingRequests = new Set<number>();
+  /** Callbacks that wait for a saved entry to reach the disk, by entry index. */
   readonly #durableCallbacks = new Map<number, () => void>();
-  /** Conditions that the protocol passed to `eventually`. */
+  /** The `eventually` conditions that have not become true yet. */
   #expectations: readonly { readonly condition: () => unknown; readonly error: Error }[] = [];
-  /** Conditions of `always` that are already in the trace: each is recorded only once. */
+  /** The `always` assertions that were already traced as passed. Each is traced only once. */
   readonly #passedAssertions = new Set<string>();
   readonly #ownMessages: string[] = [];
-  /** For each host the identity that its node had when it joined. */
+  /**
+   * The members that the protocol has reported, as a map from host to the node ID that it had when it joined.
+   */
   readonly #members: Map<number, NodeId>;
 
-  /** An object that stands for the host, and stays the same when it restarts. */
+  /** An object that identifies the host across restarts. */
   get hostKey(): object {
     return this.#options.host;
   }
@@ -95,21 +104,18 @@ export class ProtocolRuntime implements NodeRuntime {
     return must(this.#timerNames[timer], 'name of timer', timer);
   }
 
-  /**
-   * Returns and removes the action of an elapsed timer; `undefined` for timers with a name, which the handler
-   * of the protocol receives.
-   */
+  /** Removes and returns the callback of a timer that fired. Returns undefined for a named timer. */
   takeTimerCallback(timer: Timer): (() => void) | undefined {
     const callback = this.#timerCallbacks.get(timer);
     if (callback !== undefined) this.#releaseTimer(timer);
     return callback;
   }
 
-  startTimer(name: string, after: number, callback: () => void): Timer {
-    const timer = this.#unusedTimers.pop() ?? (this.#timerNames.length as Timer);
+  startTimer(name: string, delayTicks: number, callback: () => void): Timer {
+    const timer = this.#freeTimers.pop() ?? (this.#timerNames.length as Timer);
     this.#timerNames[timer] = name;
     this.#timerCallbacks.set(timer, callback);
-    this.#effects.setTimer(timer, checkTicks(name, after));
+    this.#effects.setTimer(timer, checkTicks(name, delayTicks));
     return timer;
   }
 
@@ -118,10 +124,10 @@ export class ProtocolRuntime implements NodeRuntime {
     this.#releaseTimer(timer as Timer);
   }
 
-  random(below: number): number {
-    if (!(Number.isInteger(below) && below >= 1 && below <= MAX_RANDOM))
-      throw new CustomProtocolError(`a random number below ${below}; allowed: 1 to ${MAX_RANDOM}`);
-    return this.#options.dice.below(below);
+  random(bound: number): number {
+    if (!(Number.isInteger(bound) && bound >= 1 && bound <= MAX_RANDOM))
+      throw new CustomProtocolError(`a random number below ${bound}; allowed: 1 to ${MAX_RANDOM}`);
+    return this.#options.dice.below(bound);
   }
 
   note(text: string): void {
@@ -129,7 +135,7 @@ export class ProtocolRuntime implements NodeRuntime {
   }
 
   recordPassedAssertion(assertion: string): void {
-    // Conditions of `eventually` are evaluated after the step, when nothing can be recorded.
+    // This can be called outside of a step, from an `eventually` condition. Nothing can be traced then.
     if (this.#passedAssertions.has(assertion) || !this.isStepping) return;
     this.#passedAssertions.add(assertion);
     this.#effects.note({ kind: 'claim-held', claim: formatText(assertion) });
@@ -144,8 +150,8 @@ export class ProtocolRuntime implements NodeRuntime {
   }
 
   /**
-   * Removes conditions that have come true.
-   * @returns the error of the first that has not
+   * Polls the `eventually` conditions, and drops those that are true.
+   * @returns the error of the first condition that is still false
    */
   checkExpectations(): Error | undefined {
     if (this.#expectations.length > 0)
@@ -163,7 +169,7 @@ export class ProtocolRuntime implements NodeRuntime {
     return this.#ownMessages.shift();
   }
 
-  /** Everything that the node saved up to this entry is durable. */
+  /** Called when all entries up to `lastIndex` have reached the disk. Runs their callbacks. */
   handleDurable(lastIndex: number): void {
     for (const [index, callback] of this.#durableCallbacks) {
       if (index > lastIndex) return;
@@ -172,21 +178,20 @@ export class ProtocolRuntime implements NodeRuntime {
     }
   }
 
-  /** A client waits for the reply to this request. */
+  /** Registers a client request that needs a reply. */
   addRequest(request: number): void {
-    this.#openRequests.add(request);
+    this.#pendingRequests.add(request);
   }
 
   reply(request: number, answer: Answer): void {
     const outcome = parseAnswer(answer);
-    // Ignores replies that nobody waits for: to a request that was answered before, or was sent to an earlier
-    // incarnation.
-    if (!this.#openRequests.delete(request)) return;
+    // Ignore duplicate replies, and replies to requests from before a restart.
+    if (!this.#pendingRequests.delete(request)) return;
     this.#assertStepping();
     this.#options.requests.reply(this.#options.host, request as RequestId, outcome);
   }
 
-  /** The object that is passed to the protocol. */
+  /** Creates the `node` object that is passed to the protocol. */
   createContext(): NodeContext {
     const { host, nodes, getIdentity, recovered, parseJson } = this.#options;
     const requireNode = (node: number): number => {
@@ -205,12 +210,13 @@ export class ProtocolRuntime implements NodeRuntime {
         if (requireNode(to) === host.number) this.#ownMessages.push(text);
         else this.#effects.send(getIdentity(to), { kind: 'guest', text });
       },
-      setTimer: (name, after) => this.#effects.setTimer(this.#getTimer(name), checkTicks(name, after)),
-      cancelTimer: (name) => this.#effects.cancelTimer(this.#getTimer(name)),
+      setTimer: (name, delayTicks) =>
+        this.#effects.setTimer(this.#getNamedTimer(name), checkTicks(name, delayTicks)),
+      cancelTimer: (name) => this.#effects.cancelTimer(this.#getNamedTimer(name)),
       sleep: () => {
-        throw new CustomProtocolError(ASYNC_NOT_EXPORTED);
+        throw new CustomProtocolError(ASYNC_NOT_EXPORTED_MESSAGE);
       },
-      // The variant that returns a promise exists only in asynchronous protocols, which replace this function.
+      // `createProgram` overrides `sleep` and `save` with versions that return simulated promises.
       save: (entry: unknown, then?: () => void) => this.#save(entry, then) as never,
       reply: (request, answer) => this.reply(request, answer),
       note: (text) => this.note(text),
@@ -242,7 +248,7 @@ export class ProtocolRuntime implements NodeRuntime {
   }
 
   #releaseTimer(timer: Timer): void {
-    if (this.#timerCallbacks.delete(timer)) this.#unusedTimers.push(timer);
+    if (this.#timerCallbacks.delete(timer)) this.#freeTimers.push(timer);
   }
 
   get #effects(): HostEffects {
@@ -254,26 +260,26 @@ export class ProtocolRuntime implements NodeRuntime {
     if (!this.isStepping) throw new CustomProtocolError('a node acted by itself, outside of its handlers');
   }
 
-  #getTimer(name: string): Timer {
-    const existing = this.#timers.get(name);
+  #getNamedTimer(name: string): Timer {
+    const existing = this.#namedTimers.get(name);
     if (existing !== undefined) return existing;
     const timer = (this.#timerNames.push(name) - 1) as Timer;
-    this.#timers.set(name, timer);
+    this.#namedTimers.set(name, timer);
     return timer;
   }
 }
 
-function checkTicks(name: string, after: number): Ticks {
-  if (Number.isSafeInteger(after) && after >= 1) return after as Ticks;
-  throw new CustomProtocolError(`timer ${name} after ${after} ticks; allowed: a whole number from 1`);
+function checkTicks(name: string, delayTicks: number): Ticks {
+  if (Number.isSafeInteger(delayTicks) && delayTicks >= 1) return delayTicks as Ticks;
+  throw new CustomProtocolError(`timer ${name} after ${delayTicks} ticks; allowed: a whole number from 1`);
 }
 
-const REASONS: Readonly<Record<Exclude<Answer['kind'], 'ok'>, readonly string[]>> = {
+const VALID_REASONS: Readonly<Record<Exclude<Answer['kind'], 'ok'>, readonly string[]>> = {
   failed: ['not-found', 'exists', 'mismatch', 'unavailable'],
   unknown: ['timeout', 'partial-write'],
 };
 
-/** Converts the unchecked answer of a program. @throws CustomProtocolError if it is invalid */
+/** Validates a protocol's reply to a client. Throws `CustomProtocolError` if it is malformed. */
 function parseAnswer(answer: Answer): OperationResult {
   const { kind, value, reason } = (answer ?? {}) as {
     readonly kind?: unknown;
@@ -281,9 +287,9 @@ function parseAnswer(answer: Answer): OperationResult {
     readonly reason?: unknown;
   };
   if (kind === 'ok' && (typeof value === 'string' || value === null)) return { kind, value };
-  if ((kind === 'failed' || kind === 'unknown') && REASONS[kind].includes(String(reason)))
+  if ((kind === 'failed' || kind === 'unknown') && VALID_REASONS[kind].includes(String(reason)))
     return { kind, reason } as OperationResult;
   throw new CustomProtocolError(
-    `an answer is ${JSON.stringify(answer)}; allowed: { kind: 'ok', value: a text or null }, failed (${REASONS.failed.join(', ')}) or unknown (${REASONS.unknown.join(', ')}) with a reason`,
+    `an answer is ${JSON.stringify(answer)}; allowed: { kind: 'ok', value: a text or null }, failed (${VALID_REASONS.failed.join(', ')}) or unknown (${VALID_REASONS.unknown.join(', ')}) with a reason`,
   );
 }

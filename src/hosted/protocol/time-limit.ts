@@ -7,26 +7,29 @@ import { CustomProtocolError } from './custom-protocol-error.ts';
 import { ProtocolHosting } from './protocol-hosting.ts';
 import type { Progress } from './protocol-runtime.ts';
 
-/** Time limit of a tick. A longer one contains an endless loop: most ticks take less than 1 ms. */
+/** The wall-clock limit for one tick. Most take under 1 ms, so exceeding it indicates an infinite loop. */
 const TICK_LIMIT_MS = 1_200;
-/** Additional time for each node, since all can act in one tick, and load their files in the first. */
+/** Extra time per node, since all nodes can run in the same tick, and each loads its code on startup. */
 const EXTRA_MS_PER_NODE = 100;
-/** While no node executes a step, the time is checked only once in this many ticks, which take less than 1 ms. */
+/** While no node runs, the wall clock is read only once per this many ticks. */
 const UNCHECKED_IDLE_TICKS = 1_000;
-/** Time limit if the loop is already known. */
+/** A shorter limit for a tick that is already known to hang. */
 const KNOWN_LOOP_LIMIT_MS = 100;
 
-/** Reported if a tick took too long once, but not when it was repeated: then the protocol was not the cause. */
+/**
+ * The error message for a tick that timed out but finished when it was replayed, so the protocol is not at
+ * fault.
+ */
 export const MACHINE_BUSY =
   'the machine was too busy for this tick, which ends in time when it is played again; run it again';
 
-/** A tick that did not end. It is remembered, so that other runs of the same scenario need not wait as long. */
+/** A tick that timed out. It is cached, so that reruns of the same scenario need not wait as long. */
 interface EndlessTick {
   readonly seed: number;
   readonly tick: Tick;
-  /** Steps of all nodes before the endless one. */
+  /** Total number of node steps before the tick. */
   readonly steps: number;
-  /** `undefined` until the loop was located. */
+  /** The error message. Undefined until the loop has been located. */
   readonly message?: string;
 }
 
@@ -34,9 +37,9 @@ interface EndlessTick {
 const endlessTicks = new WeakMap<ProtocolProgram, EndlessTick>();
 
 /**
- * Executes a run of a custom protocol until its last tick, and detects endless loops in the protocol.
- * @param open creates the run; called a second time to locate a loop
- * @throws CustomProtocolError if a tick does not end
+ * Runs a custom protocol's simulation to its last tick, under a watchdog that detects infinite loops.
+ * @param open creates the simulation; called a second time to replay up to a loop and locate it
+ * @throws CustomProtocolError if a tick times out
  */
 export function simulateWithTimeLimit(
   open: (recorder?: Recorder) => Simulation<ServedNode>,
@@ -45,11 +48,11 @@ export function simulateWithTimeLimit(
   recorder: Recorder,
 ): Simulation<ServedNode> {
   const simulation = open(recorder);
-  const play = { simulation, program, seed, playTick: () => simulation.playTick() };
-  const endless = findEndlessTick(play, () => simulation.isOver);
-  if (endless === undefined) return simulation;
-  const message = endless.message ?? describeLoop(open(), program, endless, getProgress(simulation));
-  endlessTicks.set(program, { ...endless, message });
+  const timedRun = { simulation, program, seed, playTick: () => simulation.playTick() };
+  const endlessTick = findEndlessTick(timedRun, () => simulation.isOver);
+  if (endlessTick === undefined) return simulation;
+  const message = endlessTick.message ?? describeLoop(open(), program, endlessTick, getProgress(simulation));
+  endlessTicks.set(program, { ...endlessTick, message });
   throw new CustomProtocolError(message);
 }
 
@@ -61,18 +64,18 @@ interface TimedRun {
 }
 
 /**
- * Executes ticks until `isOver`.
- * @returns the tick that did not end, if there is one
+ * Plays ticks until `isOver` returns true. The ticks run in time slices, each under its own watchdog.
+ * @returns the tick that timed out, if any
  */
 export function findEndlessTick(
   { simulation, program, seed, playTick }: TimedRun,
   isOver: () => boolean,
 ): EndlessTick | undefined {
-  const { runWithTimeLimit = playAll } = program;
+  const { runWithTimeLimit = runWithoutTimeLimit } = program;
   const { world } = simulation;
   const progress = getProgress(simulation);
   const knownTick = endlessTicks.get(program);
-  const isKnown = (): boolean =>
+  const isAtKnownLoop = (): boolean =>
     knownTick?.tick === world.now && knownTick.steps === progress.steps && knownTick.seed === seed;
   let stepsBeforeTick = 0;
   const isIdle = (): boolean => progress.steps === stepsBeforeTick && world.now % UNCHECKED_IDLE_TICKS !== 0;
@@ -80,43 +83,44 @@ export function findEndlessTick(
     do {
       stepsBeforeTick = progress.steps;
       playTick();
-    } while (!isOver() && !isKnown() && (isIdle() || !isLate()));
+    } while (!isOver() && !isAtKnownLoop() && (isIdle() || !isLate()));
   };
   while (!isOver()) {
-    const isKnownHere = isKnown();
-    if (
-      runWithTimeLimit(
-        playUntilLate,
-        isKnownHere ? KNOWN_LOOP_LIMIT_MS : TICK_LIMIT_MS + EXTRA_MS_PER_NODE * world.hosts.length,
-      )
-    )
-      continue;
-    const endless =
-      isKnownHere && knownTick !== undefined ? knownTick : { seed, tick: world.now, steps: stepsBeforeTick };
-    endlessTicks.set(program, endless);
-    return endless;
+    const expectsLoop = isAtKnownLoop();
+    const limitMs = expectsLoop
+      ? KNOWN_LOOP_LIMIT_MS
+      : TICK_LIMIT_MS + EXTRA_MS_PER_NODE * world.hosts.length;
+    const finishedInTime = runWithTimeLimit(playUntilLate, limitMs);
+    if (finishedInTime) continue;
+    const endlessTick =
+      expectsLoop && knownTick !== undefined ? knownTick : { seed, tick: world.now, steps: stepsBeforeTick };
+    endlessTicks.set(program, endlessTick);
+    return endlessTick;
   }
   return undefined;
 }
 
-/** Replaces `runWithTimeLimit` for programs that cannot be interrupted: plays without a limit. */
-function playAll(play: (isLate: () => boolean) => void): boolean {
+/** The fallback for programs that cannot be interrupted. */
+function runWithoutTimeLimit(play: (isLate: () => boolean) => void): boolean {
   play(() => false);
   return true;
 }
 
-/** @param repeatedRun the same run from the start */
+/**
+ * Replays a fresh simulation up to the endless tick, and returns an error message with the loop's source
+ * location.
+ */
 function describeLoop(
-  repeatedRun: Simulation<ServedNode>,
+  replay: Simulation<ServedNode>,
   { locateEndlessLoop }: ProtocolProgram,
   { tick }: EndlessTick,
   { host, now }: Progress,
 ): string {
-  while (repeatedRun.world.now < tick) repeatedRun.playTick();
-  const where = `${getHosting(repeatedRun).getHostName(host)}, tick ${now}`;
-  const place = locateEndlessLoop?.(() => repeatedRun.playTick());
-  if (place === undefined) return `${where}: ${MACHINE_BUSY}`;
-  return `${where}: it is in an endless loop${place === '' ? '' : ` (${place})`}`;
+  while (replay.world.now < tick) replay.playTick();
+  const hostAndTick = `${getHosting(replay).getHostName(host)}, tick ${now}`;
+  const location = locateEndlessLoop?.(() => replay.playTick());
+  if (location === undefined) return `${hostAndTick}: ${MACHINE_BUSY}`;
+  return `${hostAndTick}: it is in an endless loop${location === '' ? '' : ` (${location})`}`;
 }
 
 function getProgress(simulation: Simulation<ServedNode>): Progress {

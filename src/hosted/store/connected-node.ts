@@ -12,35 +12,36 @@ import { StoreEffects } from './store-effects.ts';
 import { StoreNode } from './store-node.ts';
 
 /**
- * A process of the store, in scenarios in which two processes may run as the same node because a disk was copied. It
- * accepts messages from only one of two such rivals, and refuses the claims of the other.
+ * A store node for scenarios that copy a disk, after which two "rival" processes can claim the same node ID.
+ * It accepts messages from only one of the rivals, and rejects the other's claim.
  */
 export class ConnectedNode extends StoreNode {
-  readonly #connected: ConnectedEffects;
+  readonly #connectedEffects: ConnectedEffects;
 
   constructor(process: NamedNode, effects: ConnectedEffects) {
     super(process, effects);
-    this.#connected = effects;
+    this.#connectedEffects = effects;
   }
 
   override receive(from: NodeId, message: Message, now: Tick): void {
-    const sender = this.#connected.identifySender(from);
-    if (sender === 'rival') this.#connected.refuse(from, message);
+    const sender = this.#connectedEffects.identifySender(from);
+    if (sender === 'rival') this.#connectedEffects.refuse(from, message);
     else if (sender !== undefined) super.receive(sender, message, now);
   }
 }
 
-/** Ticks until a supervisor restarts a process that has ended. */
+/** How long the simulated supervisor waits before restarting a process that exited. */
 const RESTART_DELAY_TICKS = 200;
 /**
- * If two rivals each got some of the grants, one must back off: after a random time below this it closes its
- * connections, and stays silent for this long. Unit: ticks.
+ * If the peers are split between two rivals, one has to back off. After a random delay below this limit, it
+ * closes its connections and stays silent for this long.
  */
-const MAX_YIELD_TICKS = 150;
+const MAX_BACKOFF_TICKS = 150;
 
 /**
- * The effects of a `ConnectedNode`. They simulate what a real process does (`src/live/notes.ts`): it sends to the
- * process that it has accepted for a node, backs off if a rival holds its identity, and ends when it is superseded.
+ * The effects of a `ConnectedNode`, which mimic a real process (see `src/live/notes.ts`). It sends to
+ * whichever process it has accepted for a node ID, backs off if a rival holds its own ID, and exits when it
+ * is superseded.
  */
 export class ConnectedEffects extends StoreEffects {
   readonly #connections: Connections;
@@ -49,8 +50,8 @@ export class ConnectedEffects extends StoreEffects {
   readonly #world: World<StoreNode>;
   readonly #random: RandomStream;
   readonly #isTaken: () => boolean;
-  #refusals = 0;
-  #yieldTick: number | undefined;
+  #refusalCount = 0;
+  #backoffTick: number | undefined;
 
   constructor(options: {
     readonly host: Host<StoreNode>;
@@ -59,7 +60,7 @@ export class ConnectedEffects extends StoreEffects {
     readonly connections: Connections;
     readonly self: StoreProcess;
     readonly random: RandomStream;
-    /** Whether other nodes accept another process with this identity. */
+    /** Whether the peers have accepted another process for this node ID. */
     readonly isTaken: () => boolean;
   }) {
     super(options.host, options.world.effects, options.requests);
@@ -75,7 +76,7 @@ export class ConnectedEffects extends StoreEffects {
     return this.#connections.identifySender(this.#self, address);
   }
 
-  /** The reply to a process whose identity is used by another one. */
+  /** Tells a rival that the node ID it claims is taken. Its other messages are ignored. */
   refuse(address: NodeId, message: Message): void {
     if (message.kind === 'claim')
       super.send(address, {
@@ -87,7 +88,7 @@ export class ConnectedEffects extends StoreEffects {
   }
 
   override send(to: NodeId, message: Message): void {
-    this.#yieldIfDue();
+    this.#backOffIfDue();
     const address = this.#connections.findAddress(this.#self, to);
     if (address !== undefined && address !== this.#self.address) super.send(address, message);
   }
@@ -100,14 +101,15 @@ export class ConnectedEffects extends StoreEffects {
     super.note(note);
     if (note.kind === 'superseded') this.#restartProcess();
     if (note.kind !== 'claim-refused' || note.because !== 'taken') return;
-    this.#refusals += 1;
-    this.#yieldTick ??= this.#world.now + scale(draw(this.#random, this.#refusals, 0, 0, 0), MAX_YIELD_TICKS);
+    this.#refusalCount += 1;
+    this.#backoffTick ??=
+      this.#world.now + scale(draw(this.#random, this.#refusalCount, 0, 0, 0), MAX_BACKOFF_TICKS);
   }
 
-  #yieldIfDue(): void {
-    if (this.#yieldTick === undefined || this.#world.now < this.#yieldTick) return;
-    this.#yieldTick = undefined;
-    if (this.#isTaken()) this.#connections.closeAll(this.#self, MAX_YIELD_TICKS);
+  #backOffIfDue(): void {
+    if (this.#backoffTick === undefined || this.#world.now < this.#backoffTick) return;
+    this.#backoffTick = undefined;
+    if (this.#isTaken()) this.#connections.closeAll(this.#self, MAX_BACKOFF_TICKS);
   }
 
   #restartProcess(): void {

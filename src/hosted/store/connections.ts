@@ -1,6 +1,9 @@
 import type { NodeId } from '../../lib/numbers.ts';
 
-/** Longest time for which packets of the previous process can still arrive. Unit: ticks. */
+/**
+ * After an address changes its node ID, its packets are dropped for this long, since they may be from the old
+ * process.
+ */
 const STALE_PACKET_TICKS = 100;
 
 /** A process on a host, as other processes see it. */
@@ -8,40 +11,37 @@ export interface StoreProcess {
   /** The address of its host. */
   readonly address: NodeId;
   /**
-   * The identity that it claims. It is that of another host's node if the process works with a copy of that
+   * The node ID that the process claims. It differs from `address` if the process runs on a copy of another
    * node's disk.
    */
   readonly node: NodeId;
-  /** The nonce of the process: see `NodeOptions.name`. */
+  /** A random nonce that tells processes with the same node ID apart. See `NodeOptions.name`. */
   readonly name: number;
-  /** Whether this process remembers the process with that nonce as the one that runs as `node`. */
+  /** Whether this process has recorded the process with nonce `name` as the rightful `node`. */
   readonly isKnown: (node: NodeId, name: number) => boolean;
-  /** Whether the process still runs. */
   readonly isUp: () => boolean;
 }
 
-/** A process that was accepted under the identity that it claims, and the time of its last message. */
+/** The process that is accepted for a node ID, and the tick of its last message. */
 interface Peer {
   readonly process: StoreProcess;
   heardAt: number;
 }
 
 /**
- * Simulates the connections between real processes, to decide which one is accepted if two claim the same identity. As
- * in `src/live/grpc/mesh.ts`, each process accepts one of them: the first, until that one has ended or was silent for
- * longer than a connection lasts, or until the other is remembered as the node.
+ * Models the connections between store processes, to decide which of two processes that claim the same node
+ * ID a peer talks to. As in `src/live/grpc/mesh.ts`, the peer keeps the first one until that process exits or
+ * goes silent, or until the other one is recorded as the rightful node.
  */
 export class Connections {
   readonly #now: () => number;
   readonly #silenceTicks: number;
-  /** For each address its process, and the time when that started. */
-  readonly #processes = new Map<NodeId, { readonly process: StoreProcess; readonly since: number }>();
+  /** The current process at each address, and the tick at which the address last changed its node ID. */
+  readonly #processByAddress = new Map<NodeId, { readonly process: StoreProcess; readonly since: number }>();
+  /** For each process, the peer that it accepts for each node ID. */
   readonly #peers = new Map<StoreProcess, Map<NodeId, Peer>>();
-  /**
-   * Processes that have closed their connections, so that another one with the same identity is accepted, and
-   * the time until which they are silent.
-   */
-  readonly #silent = new Map<StoreProcess, number>();
+  /** Processes that have backed off in favor of a rival, with the tick at which they may speak again. */
+  readonly #silentUntil = new Map<StoreProcess, number>();
 
   /** @param silenceTicks time after which a silent process is considered gone */
   constructor(now: () => number, silenceTicks: number) {
@@ -50,52 +50,64 @@ export class Connections {
   }
 
   addProcess(process: StoreProcess): void {
-    const previousProcess = this.#processes.get(process.address)?.process;
+    const previousProcess = this.#processByAddress.get(process.address)?.process;
     if (previousProcess !== undefined) this.#peers.delete(previousProcess);
-    const isSame = (previousProcess?.node ?? process.address) === process.node;
+    const keepsNodeId = (previousProcess?.node ?? process.address) === process.node;
     // A host that restarts as the same node is accepted immediately.
-    const since = isSame ? Number.NEGATIVE_INFINITY : this.#now();
-    this.#processes.set(process.address, { process, since });
+    const since = keepsNodeId ? Number.NEGATIVE_INFINITY : this.#now();
+    this.#processByAddress.set(process.address, { process, since });
     this.#peers.set(process, new Map());
   }
 
-  /** The address at which a process reaches a node; `undefined` if no process there has this identity. */
-  findAddress(by: StoreProcess, node: NodeId): NodeId | undefined {
-    const peer = this.#peers.get(by)?.get(node)?.process;
-    if (peer !== undefined && this.#processes.get(peer.address)?.process === peer) return peer.address;
-    const processAtAddress = this.#processes.get(node)?.process;
+  /**
+   * Returns the address at which `observer` reaches a node, or undefined if another node has taken over its
+   * address.
+   */
+  findAddress(observer: StoreProcess, node: NodeId): NodeId | undefined {
+    const peer = this.#peers.get(observer)?.get(node)?.process;
+    if (peer !== undefined && this.#processByAddress.get(peer.address)?.process === peer) return peer.address;
+    const processAtAddress = this.#processByAddress.get(node)?.process;
     return processAtAddress === undefined || processAtAddress.node === node ? node : undefined;
   }
 
   /**
-   * @returns the node that sent a packet; `rival` if another process is accepted under the same identity;
-   * `undefined` if the packet is lost
+   * Decides who sent a packet that `observer` received from `address`.
+   * @returns the sender's node ID; `rival` if `observer` accepts another process for that ID; undefined if
+   * the packet must be dropped
    */
-  identifySender(by: StoreProcess, address: NodeId): NodeId | 'rival' | undefined {
+  identifySender(observer: StoreProcess, address: NodeId): NodeId | 'rival' | undefined {
     const now = this.#now();
-    const from = this.#processes.get(address);
-    const ownEntry = this.#processes.get(by.address);
-    if (from === undefined || ownEntry?.process !== by) return address;
-    if (now - Math.max(from.since, ownEntry.since) < STALE_PACKET_TICKS) return undefined;
-    const { process } = from;
-    if (process.node === by.node || (this.#silent.get(process) ?? 0) > now) return undefined;
-    const peers = this.#peers.get(by);
+    const senderEntry = this.#processByAddress.get(address);
+    const observerEntry = this.#processByAddress.get(observer.address);
+    if (senderEntry === undefined || observerEntry?.process !== observer) return address;
+    if (now - Math.max(senderEntry.since, observerEntry.since) < STALE_PACKET_TICKS) return undefined;
+    const { process } = senderEntry;
+    if (process.node === observer.node || (this.#silentUntil.get(process) ?? 0) > now) return undefined;
+    const peers = this.#peers.get(observer);
     const knownPeer = peers?.get(process.node);
-    if (knownPeer !== undefined && knownPeer.process !== process && !this.#canReplace(by, knownPeer, process))
+    if (
+      knownPeer !== undefined &&
+      knownPeer.process !== process &&
+      !this.#canReplace(observer, knownPeer, process)
+    )
       return 'rival';
     peers?.set(process.node, { process, heardAt: now });
     return process.node;
   }
 
-  /** Closes all connections, so that other nodes can accept another process with this identity. */
+  /** Closes a process's connections and silences it for `ticks`, so that the peers can accept its rival. */
   closeAll(process: StoreProcess, ticks: number): void {
-    this.#silent.set(process, this.#now() + ticks);
+    this.#silentUntil.set(process, this.#now() + ticks);
     for (const peers of this.#peers.values())
       if (peers.get(process.node)?.process === process) peers.delete(process.node);
   }
 
-  #canReplace(by: StoreProcess, { process, heardAt }: Peer, next: StoreProcess): boolean {
-    const isGone = this.#processes.get(process.address)?.process !== process || !process.isUp();
-    return isGone || this.#now() - heardAt >= this.#silenceTicks || by.isKnown(next.node, next.name);
+  #canReplace(observer: StoreProcess, { process, heardAt }: Peer, candidate: StoreProcess): boolean {
+    const isGone = this.#processByAddress.get(process.address)?.process !== process || !process.isUp();
+    return (
+      isGone ||
+      this.#now() - heardAt >= this.#silenceTicks ||
+      observer.isKnown(candidate.node, candidate.name)
+    );
   }
 }

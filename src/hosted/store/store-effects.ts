@@ -11,7 +11,10 @@ import type { Host } from '../../sim/host.ts';
 import type { HostEffects } from '../../sim/hosted-node.ts';
 import type { RequestQueue } from '../clients/request-queue.ts';
 
-/** Effects of a store node in the simulator. Most are provided by its host; replies go to the request queue. */
+/**
+ * Carries out a store node's side effects in the simulator. Network, timer, disk and trace effects go to the
+ * simulated host, and replies to clients go to the `RequestQueue`.
+ */
 export class StoreEffects implements Effects {
   readonly #host: Host;
   readonly #effects: HostEffects;

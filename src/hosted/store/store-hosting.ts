@@ -30,18 +30,23 @@ import { StoreNode } from './store-node.ts';
 
 type StoreHost = Host<StoreNode>;
 
-/** Runs the store on simulated hosts: starts its nodes, and changes their ring as an operator does. */
+/**
+ * Runs the built-in store on simulated hosts. It boots the nodes, and plays the operator who requests changes
+ * to the ring.
+ */
 export class StoreHosting implements Hosting<StoreNode> {
   readonly requests: RequestQueue;
   readonly #world: World<StoreNode>;
   readonly #settings: Settings;
-  readonly #rings: RingCache;
+  readonly #ringCache: RingCache;
+  /** Each host's zone and ring weight. */
   readonly #seats: ReturnType<typeof assignSeats>;
+  /** The hosts that new nodes contact to join the cluster. */
   readonly #introducers: readonly StoreHost[];
-  /** Hosts that start later, and own nothing before the others agree. */
-  readonly #joining: ReadonlySet<number>;
+  /** Hosts that join later, and so are not part of the initial ring. */
+  readonly #joiningHosts: ReadonlySet<number>;
 
-  /** `undefined` if no host runs a second process of another host's node. */
+  /** Only set if the scenario copies a disk, so that two processes can claim the same node ID. */
   readonly #connections: Connections | undefined;
 
   constructor(scenario: Scenario, world: World<StoreNode>, requests: RequestQueue) {
@@ -50,10 +55,12 @@ export class StoreHosting implements Hosting<StoreNode> {
     this.#settings = resolveSettings(scenario);
     if (scenario.acts.some((act) => act.kind === 'restart' && act.disk.kind === 'copied'))
       this.#connections = new Connections(() => world.now, this.#settings.suspectAfterTicks);
-    this.#rings = new RingCache(this.#settings.tokensPerNode);
+    this.#ringCache = new RingCache(this.#settings.tokensPerNode);
     this.#seats = assignSeats(scenario.hosts);
     this.#introducers = world.hosts.filter((_, index) => scenario.hosts[index]?.introducer);
-    this.#joining = new Set(scenario.hosts.flatMap(({ number, joins }) => (joins === true ? [number] : [])));
+    this.#joiningHosts = new Set(
+      scenario.hosts.flatMap(({ number, joins }) => (joins === true ? [number] : [])),
+    );
   }
 
   boot(host: StoreHost, recovered: Recovery, now: Tick): StoreNode {
@@ -62,24 +69,29 @@ export class StoreHosting implements Hosting<StoreNode> {
     const settings = this.#settings;
     const options: NodeOptions = {
       id,
-      ...this.#identifyProcess(host),
+      ...this.#getProcessIdentity(host),
       seat: must(this.#seats[hostNumber(id, hosts.length) - 1], 'seat of node', id),
-      rings: this.#rings,
-      // The disk contains only entries of the store.
+      rings: this.#ringCache,
+      // The cast is safe because only the store writes to these disks.
       recovered: recovered as RecoveredLog,
       introducers: listIntroducers(host, this.#introducers, hosts),
-      founders: settings.agreedRing ? listFounders(hosts, this.#seats, this.#joining, cluster) : [],
+      founders: settings.agreedRing ? listFounders(hosts, this.#seats, this.#joiningHosts, cluster) : [],
       replaces: earlierNodeIds(id, hosts.length),
       settings: cluster === undefined ? settings : { ...settings, cluster },
       openStream: (name: string) => this.#world.random.openStream(`node/n${nodeId}/${incarnation}/${name}`),
     };
     const namedNode = new NamedNode(options, now);
     if (this.#connections !== undefined)
-      return this.#connect(host, namedNode, { node: id, name: options.name ?? 0 }, this.#connections);
+      return this.#createConnectedNode(
+        host,
+        namedNode,
+        { node: id, name: options.name ?? 0 },
+        this.#connections,
+      );
     return new StoreNode(namedNode, new StoreEffects(host, this.#world.effects, this.requests));
   }
 
-  #connect(
+  #createConnectedNode(
     host: StoreHost,
     namedNode: NamedNode,
     identity: Pick<StoreProcess, 'node' | 'name'>,
@@ -107,10 +119,11 @@ export class StoreHosting implements Hosting<StoreNode> {
   }
 
   /**
-   * If a scenario restores copies of disks, a process has a nonce (`name`), and its disk determines the incarnation, as
-   * on real machines. Otherwise the host counts incarnations, and no process has to claim its identity.
+   * Normally the host counts a node's incarnations (boots). If the scenario can restore old copies of the
+   * disk, the process instead works as on a real machine: it gets a random nonce (`name`), and takes its
+   * incarnation from the disk.
    */
-  #identifyProcess({
+  #getProcessIdentity({
     number,
     incarnation,
     boots,
@@ -129,6 +142,7 @@ export class StoreHosting implements Hosting<StoreNode> {
     return store?.getReplicas(key) ?? [];
   }
 
+  /** Cancels, pauses or resumes the ring change in progress. Returns false if there is none. */
   controlRingChange(host: StoreHost, action: 'cancel' | 'halt' | 'go-on'): boolean {
     const epoch = this.#findNewestEpoch();
     if (epoch?.target === undefined) return false;
@@ -142,6 +156,7 @@ export class StoreHosting implements Hosting<StoreNode> {
     return true;
   }
 
+  /** Asks `host` to remove a node from the ring. */
   remove(node: NodeId, host: StoreHost, isLost: boolean): void {
     const leave = { kind: 'leave', node, epoch: this.#findNewestEpoch()?.number ?? 0 } as const;
     this.#requestRingChange(host, isLost ? { ...leave, lost: true } : leave);
@@ -151,7 +166,9 @@ export class StoreHosting implements Hosting<StoreNode> {
     this.#world.call(host, (node, now) => node.requestRingChange(ringChangeRequest, now));
   }
 
-  /** An operator reads the ring before changing it, and may send the change to a node that is behind. */
+  /**
+   * Returns the newest ring version on any live node. The node that gets the change request may be behind it.
+   */
   #findNewestEpoch(): Epoch | undefined {
     const epochs = this.#world.live().flatMap(({ node }) => node?.epoch ?? []);
     return epochs.reduce<Epoch | undefined>(
@@ -162,18 +179,16 @@ export class StoreHosting implements Hosting<StoreNode> {
 }
 
 /**
- * The first owners of the ring of a cluster.
- *
- * @param seats of all hosts, in order
- * @param joining hosts that start later, and own nothing before the others agree
+ * Returns the owners of a cluster's initial ring: all of its hosts except those that join later.
+ * @param seats the zone and weight of every host, in host order
  */
 function listFounders(
   hosts: readonly Host[],
   seats: readonly Seat[],
-  joining: ReadonlySet<number>,
+  joiningHosts: ReadonlySet<number>,
   cluster: string | undefined,
 ): readonly Pick<Owner, 'id' | 'seat'>[] {
-  const founders = hosts.filter((host) => host.cluster === cluster && !joining.has(host.number));
+  const founders = hosts.filter((host) => host.cluster === cluster && !joiningHosts.has(host.number));
   return founders.map(({ number }) => ({
     id: nodeId(number),
     seat: must(seats[number - 1], 'seat of host', number),
@@ -181,15 +196,15 @@ function listFounders(
 }
 
 /**
- * The nodes that a starting node asks for admission: the current nodes of the introducing hosts. A host that
- * has lost its disk asks all others, since an introducing host may have been replaced as well.
+ * Returns the nodes that a starting node contacts to join. A host that lost its disk contacts all other
+ * hosts, since the usual introducers may have been replaced too.
  */
 function listIntroducers(
   host: Host,
-  introducing: readonly Host[],
+  introducerHosts: readonly Host[],
   hosts: readonly Host[],
 ): readonly NodeId[] {
   const introducers =
-    host.nodeId === host.number ? introducing : hosts.filter((candidate) => candidate !== host);
+    host.nodeId === host.number ? introducerHosts : hosts.filter((candidate) => candidate !== host);
   return introducers.map(({ nodeId }) => nodeId);
 }

@@ -8,7 +8,10 @@ import type { NodeId, Tick } from '../../lib/numbers.ts';
 import type { HostedNode, HostInput, NodeView } from '../../sim/hosted-node.ts';
 import type { ClientInput, ServedNode } from '../served-node.ts';
 
-/** A store node on a simulated host. */
+/**
+ * Adapts a node of the built-in store (`core/`) to the simulator, by forwarding each input along with the
+ * simulated effects.
+ */
 export class StoreNode implements ServedNode {
   readonly #process: NamedNode;
   readonly #effects: Effects;
@@ -19,14 +22,14 @@ export class StoreNode implements ServedNode {
   }
 
   /**
-   * For observers that need the store's own state. `undefined` until the others have confirmed the identity of
-   * this process.
+   * The underlying store node, for inspection. Undefined until the peers have confirmed this process's
+   * identity.
    */
   get store(): Node | undefined {
     return this.#process.node;
   }
 
-  /** The agreed ring as this process knows it. */
+  /** The latest agreed version of the ring that this process knows. */
   get epoch(): Epoch | undefined {
     return this.#process.epoch;
   }
@@ -45,7 +48,7 @@ export class StoreNode implements ServedNode {
     this.#process.step({ now, ...request }, this.#effects);
   }
 
-  /** A request of an operator to change the ring. */
+  /** Handles an operator's request to change the ring. */
   requestRingChange(ringChangeRequest: RingChangeRequest, now: Tick): void {
     this.#process.step({ kind: 'ring-change-requested', now, change: ringChangeRequest }, this.#effects);
   }
@@ -62,7 +65,10 @@ export class StoreNode implements ServedNode {
   }
 }
 
-/** For observers: the node of the store, if the host runs one. */
+/**
+ * Returns the underlying store node, or undefined if the host runs something else or has not confirmed its
+ * identity.
+ */
 export function getStore(node: HostedNode | undefined): Node | undefined {
   return node instanceof StoreNode ? node.store : undefined;
 }

@@ -6,8 +6,8 @@ import type { MessageBody } from '../maelstrom-protocol.ts';
 import type { Service } from './service.ts';
 import { applyToKey, createUnsupportedReply, getKey } from './service.ts';
 
-/** Source: `eventual` in maelstrom/service.clj. */
-const REPLICAS = 2;
+/** The same as for `eventual` in maelstrom/service.clj. */
+const REPLICA_COUNT = 2;
 
 interface TimestampedValue {
   readonly timestamp: number;
@@ -15,23 +15,23 @@ interface TimestampedValue {
 }
 
 interface Replica {
-  /** Lamport clock: number of writes that the replica knows of. */
+  /** A Lamport clock that advances with each write. */
   clock: number;
   readonly values: Map<string, TimestampedValue>;
-  /** For each other replica, keys that were written here since it was merged into that one. */
+  /** Indexed by replica: the keys that changed here since the last merge into that replica. */
   readonly unsentKeys: readonly Set<string>[];
 }
 
 /**
- * `lww-kv`: each replica replies without asking the others, and replicas are merged at random times. Of two values the
- * one with the later timestamp wins. So writes can be lost, and reads can be stale.
+ * Maelstrom's `lww-kv` service, a last-write-wins store. Each request goes to a random replica, which answers
+ * on its own, and replicas merge at random times. Reads can therefore be stale, and writes can be lost.
  */
 export class LastWriteWinsStore implements Service {
   readonly #dice: Dice;
-  readonly #replicas: readonly Replica[] = Array.from({ length: REPLICAS }, () => ({
+  readonly #replicas: readonly Replica[] = Array.from({ length: REPLICA_COUNT }, () => ({
     clock: 0,
     values: new Map(),
-    unsentKeys: Array.from({ length: REPLICAS }, () => new Set<string>()),
+    unsentKeys: Array.from({ length: REPLICA_COUNT }, () => new Set<string>()),
   }));
 
   constructor(dice: Dice) {
@@ -39,10 +39,10 @@ export class LastWriteWinsStore implements Service {
   }
 
   handle(request: MessageBody): MessageBody {
-    this.#merge(this.#dice.below(REPLICAS), this.#dice.below(REPLICAS));
-    const replica = this.#getReplica(this.#dice.below(REPLICAS));
+    this.#merge(this.#dice.below(REPLICA_COUNT), this.#dice.below(REPLICA_COUNT));
+    const replica = this.#getReplica(this.#dice.below(REPLICA_COUNT));
     const key = getKey(request);
-    // This service ignores `create_if_not_exists`. Source: `LWWKV` in maelstrom/service.clj.
+    // Like `LWWKV` in maelstrom/service.clj, this service ignores `create_if_not_exists`.
     const requestWithoutCreation = { ...request, create_if_not_exists: false };
     const outcome = applyToKey(requestWithoutCreation, replica.values.get(key)?.value);
     if (outcome === undefined) return createUnsupportedReply(request, 'lww-kv');
@@ -56,22 +56,22 @@ export class LastWriteWinsStore implements Service {
   #merge(from: number, to: number): void {
     if (from === to) return;
     const [source, target] = [this.#getReplica(from), this.#getReplica(to)];
-    const unsent = must(source.unsentKeys[to], 'replica', to);
-    for (const key of unsent) {
+    const unsentKeys = must(source.unsentKeys[to], 'replica', to);
+    for (const key of unsentKeys) {
       const sourceValue = must(source.values.get(key), 'value of', key);
-      if (replaces(sourceValue, target.values.get(key))) writeValue(target, key, sourceValue);
+      if (shouldReplace(sourceValue, target.values.get(key))) writeValue(target, key, sourceValue);
     }
-    unsent.clear();
+    unsentKeys.clear();
     target.clock = Math.max(target.clock, source.clock);
   }
 
-  #getReplica(number: number): Replica {
-    return must(this.#replicas[number], 'replica', number);
+  #getReplica(index: number): Replica {
+    return must(this.#replicas[index], 'replica', index);
   }
 }
 
-/** Whether an incoming value replaces the current one. With equal timestamps, the incoming one does. */
-function replaces(incoming: TimestampedValue, current: TimestampedValue | undefined): boolean {
+/** Whether an incoming value replaces the current one. On a timestamp tie, it does if the values differ. */
+function shouldReplace(incoming: TimestampedValue, current: TimestampedValue | undefined): boolean {
   if (current === undefined || incoming.timestamp > current.timestamp) return true;
   return (
     incoming.timestamp === current.timestamp && canonicalText(incoming.value) !== canonicalText(current.value)

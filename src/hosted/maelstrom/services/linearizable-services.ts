@@ -3,7 +3,10 @@ import type { MessageBody } from '../maelstrom-protocol.ts';
 import type { Service } from './service.ts';
 import { applyToKey, createUnsupportedReply, getKey } from './service.ts';
 
-/** `lin-kv`: a linearizable key-value store. Every request sees the effects of all earlier ones. */
+/**
+ * Maelstrom's `lin-kv` service, a linearizable key-value store: every request sees the effects of all earlier
+ * ones.
+ */
 export class LinearizableStore implements Service {
   readonly #values = new Map<string, Json>();
 
@@ -16,13 +19,13 @@ export class LinearizableStore implements Service {
   }
 }
 
-/** `lin-tso`: a timestamp oracle. It issues integers from 0 on, each once and in ascending order. */
+/** Maelstrom's `lin-tso` service, a timestamp oracle that returns 0, 1, 2, and so on. */
 export class TimestampOracle implements Service {
-  #next = 0;
+  #nextTimestamp = 0;
 
   handle(request: MessageBody): MessageBody {
     if (request['type'] !== 'ts') return createUnsupportedReply(request, 'lin-tso');
-    this.#next += 1;
-    return { type: 'ts_ok', ts: this.#next - 1 };
+    this.#nextTimestamp += 1;
+    return { type: 'ts_ok', ts: this.#nextTimestamp - 1 };
   }
 }

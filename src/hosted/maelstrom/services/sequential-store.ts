@@ -5,18 +5,19 @@ import type { MessageBody } from '../maelstrom-protocol.ts';
 import type { Service } from './service.ts';
 import { applyToKey, createUnsupportedReply, getKey } from './service.ts';
 
-/** Number of past states that requests can still read. */
+/** How many of the most recent states can be read. States are numbered, and each write creates a new one. */
 const REMEMBERED_STATES = 32;
 
 interface Version {
-  /** The state in which the key got this value. */
+  /** The first state in which the key has this value. */
   readonly firstState: number;
   readonly value: Json;
 }
 
 /**
- * `seq-kv`: a sequentially consistent key-value store. A node may read a past state, but none older than it has already
- * seen. Only requests that change nothing are executed on a past state; all others use the latest one.
+ * Maelstrom's `seq-kv` service, a sequentially consistent key-value store. Each request is tried on a random
+ * recent state that is no older than the last one its client saw. If it would change that state, it runs on
+ * the latest state instead.
  */
 export class SequentialStore implements Service {
   readonly #dice: Dice;
@@ -42,10 +43,10 @@ export class SequentialStore implements Service {
       this.#lastStateByClient.set(client, state);
       return outcome.reply;
     }
-    return this.#handleNow(request, key, client);
+    return this.#handleOnLatestState(request, key, client);
   }
 
-  #handleNow(request: MessageBody, key: string, client: string): MessageBody {
+  #handleOnLatestState(request: MessageBody, key: string, client: string): MessageBody {
     const currentValue = this.#getValueAt(key, this.#latestState);
     const outcome = applyToKey(request, currentValue);
     if (outcome === undefined) return createUnsupportedReply(request, 'seq-kv');
@@ -65,14 +66,14 @@ export class SequentialStore implements Service {
     const versions = this.#versions.get(key) ?? [];
     this.#versions.set(key, versions);
     versions.push({ firstState: this.#latestState, value });
-    // Drops versions that no remembered state can see. The newest version before the oldest state is still visible.
+    // Drop the versions that were already overwritten in the oldest readable state.
     while ((versions[1]?.firstState ?? Infinity) <= this.#latestState - REMEMBERED_STATES + 1)
       versions.shift();
   }
 }
 
 /** Whether a request leaves the value of its key unchanged. */
-function isUnchanged(written: Json | undefined, currentValue: Json | undefined): boolean {
-  if (written === undefined) return true;
-  return currentValue !== undefined && canonicalText(written) === canonicalText(currentValue);
+function isUnchanged(writtenValue: Json | undefined, currentValue: Json | undefined): boolean {
+  if (writtenValue === undefined) return true;
+  return currentValue !== undefined && canonicalText(writtenValue) === canonicalText(currentValue);
 }

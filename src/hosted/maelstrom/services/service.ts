@@ -2,12 +2,15 @@ import type { Json } from '../../../lib/json.ts';
 import { canonicalText } from '../../../lib/json.ts';
 import type { MessageBody } from '../maelstrom-protocol.ts';
 
-/** A service to which nodes send requests. Source: maelstrom/service.clj. */
+/** Maelstrom's error codes, from its resources/errors.edn. */
+export const ERROR_CODE = { notSupported: 10, keyDoesNotExist: 20, preconditionFailed: 22 } as const;
+
+/**
+ * A built-in Maelstrom service, such as `lin-kv`, that programs can send requests to. See
+ * maelstrom/service.clj.
+ */
 export interface Service {
-  /**
-   * @param client the name of the node that asks
-   * @returns the body of the reply
-   */
+  /** Returns the body of the reply. `client` is the name of the requesting node. */
   handle(request: MessageBody, client: string): MessageBody;
 }
 
@@ -16,24 +19,27 @@ function createErrorReply(code: number, text: string): MessageBody {
 }
 
 export function createUnsupportedReply({ type }: MessageBody, service: string): MessageBody {
-  return createErrorReply(10, `${service} does not know ${JSON.stringify(type ?? null)}`);
+  return createErrorReply(
+    ERROR_CODE.notSupported,
+    `${service} does not know ${JSON.stringify(type ?? null)}`,
+  );
 }
 
 /** The reply to a request, and its effect on the value of its key. */
 interface KeyOutcome {
   readonly reply: MessageBody;
-  /** The new value; undefined if the request writes none. */
+  /** The key's new value, or undefined if the request does not write. */
   readonly written?: Json;
 }
 
 /**
- * Applies a request that all key-value stores support.
- * @param value the current value; undefined if the key does not exist
- * @returns undefined for a request of another type
+ * Evaluates a `read`, `write` or `cas` request against a key's value. The caller stores the result.
+ * @param value the current value, or undefined if the key does not exist
+ * @returns undefined for any other type of request
  */
 export function applyToKey(request: MessageBody, value: Json | undefined): KeyOutcome | undefined {
   const { type, from = null, to = null } = request;
-  const missingKeyOutcome = { reply: createErrorReply(20, 'key does not exist') };
+  const missingKeyOutcome = { reply: createErrorReply(ERROR_CODE.keyDoesNotExist, 'key does not exist') };
   switch (type) {
     case 'read':
       return value === undefined ? missingKeyOutcome : { reply: { type: 'read_ok', value } };
@@ -46,13 +52,17 @@ export function applyToKey(request: MessageBody, value: Json | undefined): KeyOu
           : missingKeyOutcome;
       if (canonicalText(value) === canonicalText(from)) return { reply: { type: 'cas_ok' }, written: to };
       return {
-        reply: createErrorReply(22, `current value ${JSON.stringify(value)} is not ${JSON.stringify(from)}`),
+        reply: createErrorReply(
+          ERROR_CODE.preconditionFailed,
+          `current value ${JSON.stringify(value)} is not ${JSON.stringify(from)}`,
+        ),
       };
     default:
       return undefined;
   }
 }
 
+/** Returns the request's key, which can be any JSON value, as a canonical string. */
 export function getKey(request: MessageBody): string {
   return canonicalText(request['key'] ?? null);
 }
