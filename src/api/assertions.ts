@@ -1,5 +1,9 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { evaluateAlways, parseEventually, SOMETIMES_PREFIX } from '../hosted/globals/define-assertions.ts';
+import {
+  createEventuallyPredicate,
+  evaluateAlways,
+  SOMETIMES_PREFIX,
+} from '../hosted/globals/define-assertions.ts';
 import { CustomProtocolError } from '../hosted/protocol/custom-protocol-error.ts';
 
 /**
@@ -53,7 +57,7 @@ export function eventually(name: string, condition: () => boolean): void {
   currentRecorder
     .getStore()
     ?.expectEventually(
-      parseEventually(name, condition),
+      createEventuallyPredicate(name, condition),
       new CustomProtocolError(`eventually ${name}: the condition never became true`),
     );
 }

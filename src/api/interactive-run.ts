@@ -1,5 +1,5 @@
 import { badInput, badUsage } from '../cli/user-error.ts';
-import { findEndlessTick, MACHINE_BUSY } from '../hosted/protocol/time-limit.ts';
+import { findEndlessTick, MACHINE_BUSY_MESSAGE } from '../hosted/protocol/time-limit.ts';
 import { closeSimulation, endSimulation, openSimulation, simulate } from '../hosted/simulate.ts';
 import type { Act, Action } from '../scenario/act.ts';
 import type { Scenario } from '../scenario/scenario.ts';
@@ -191,7 +191,7 @@ export class InteractiveRun {
     // replay succeeds, the machine was merely busy.
     if (findEndlessTick(play, shouldStop) === undefined) return;
     simulate(this.#recordUntil(this.now + 2), new Recorder());
-    throw badInput(`tick ${this.now}: ${MACHINE_BUSY}`);
+    throw badInput(`tick ${this.now}: ${MACHINE_BUSY_MESSAGE}`);
   }
 
   #dropFulfilledConditions(): void {

@@ -11,7 +11,7 @@ import { getLinkFault, getLinks } from '../scenario/faults/link-faults.ts';
 import type { LinkSet } from '../scenario/faults/links/link-rule.ts';
 import { separates } from '../scenario/faults/links/partition.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { hostNumber } from '../sim/identity.ts';
+import { hostNumber } from '../sim/node-ids.ts';
 
 const MAX_SMALL_CLUSTER_SIZE = 25;
 /**
@@ -28,7 +28,7 @@ const BASE_GOSSIP_ROUNDS = 5;
  * - With SWIM, the node must be probed and suspected, and get time to refute the suspicion. Then the news must reach
  *   all nodes.
  */
-export function removalTicks(scenario: Scenario): number {
+export function getRemovalDeadlineTicks(scenario: Scenario): number {
   const settings = resolveSettings(scenario);
   const { removeAfterTicks, gossipIntervalTicks } = settings;
   const clusterSize = scenario.hosts.length;

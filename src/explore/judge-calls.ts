@@ -15,7 +15,7 @@ import type { MaelstromWorkload } from '../scenario/maelstrom/call-workload.ts';
 import { WORKLOAD_NAMES } from '../scenario/maelstrom/call-workload.ts';
 import { getNodeName } from '../scenario/maelstrom/node-names.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { hostNumber } from '../sim/identity.ts';
+import { hostNumber } from '../sim/node-ids.ts';
 import type { CheckerInput } from './checker-input.ts';
 
 /** Creates one checker for each Maelstrom workload, keyed by workload name. */

@@ -43,9 +43,9 @@ import { getLinks } from '../scenario/faults/link-faults.ts';
 import type { LinkSet } from '../scenario/faults/links/link-rule.ts';
 import { parseShare } from '../scenario/file/exact-ratio.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { hostNumber } from '../sim/identity.ts';
+import { hostNumber } from '../sim/node-ids.ts';
 import type { CheckerInput } from './checker-input.ts';
-import { createLinkExcuse, removalTicks } from './detector-limits.ts';
+import { createLinkExcuse, getRemovalDeadlineTicks } from './detector-limits.ts';
 import { checkSuccessfulCalls, createWorkloadCheckers } from './judge-calls.ts';
 import { checkRegister, toTraceVerdict } from './judge-register.ts';
 
@@ -74,10 +74,10 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
   'agreed-ring': ({ trace, scenario }) =>
     checkAgreedRing(trace, { clusterOf: createClusterLookup(scenario) }),
   'detector-completeness': ({ trace, scenario }) =>
-    checkDetectorCompleteness(trace, { withinTicks: removalTicks(scenario) }),
+    checkDetectorCompleteness(trace, { withinTicks: getRemovalDeadlineTicks(scenario) }),
   'detector-accuracy': ({ trace, scenario }) =>
     checkDetectorAccuracy(trace, {
-      lookBackTicks: removalTicks(scenario),
+      lookBackTicks: getRemovalDeadlineTicks(scenario),
       isObserverPauseExcused: !resolveSettings(scenario).excuseByOwnLag,
       isExcusedBy: createLinkExcuse(scenario),
     }),
@@ -148,7 +148,7 @@ function checkCompletedShare({ trace, scenario, wanted }: CheckerInput): Judgeme
  */
 function computeSettleTicks(scenario: Scenario): number {
   const { antiEntropyIntervalTicks, stabilizeStaggerTicks } = resolveSettings(scenario);
-  return removalTicks(scenario) + stabilizeStaggerTicks + antiEntropyIntervalTicks;
+  return getRemovalDeadlineTicks(scenario) + stabilizeStaggerTicks + antiEntropyIntervalTicks;
 }
 
 /** Returns a function that maps a node ID to the name of the cluster that its host belongs to. */

@@ -1,6 +1,6 @@
 import { addToList } from '../check/collections.ts';
 import type { SinglePacket } from '../scenario/faults/links/packet.ts';
-import { hostNumber } from '../sim/identity.ts';
+import { hostNumber } from '../sim/node-ids.ts';
 import type { AnyMessage } from '../trace/custom-protocol.ts';
 import type { TraceEvent } from '../trace/event.ts';
 

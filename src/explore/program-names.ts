@@ -1,7 +1,7 @@
 import { listHostNames } from '../scenario/host-names.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { rewordForServices } from '../scenario/services.ts';
-import { hostNumber } from '../sim/identity.ts';
+import { hostNumber } from '../sim/node-ids.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { isService } from './explain/format-services.ts';
 
@@ -38,7 +38,7 @@ function createNodeRenamer(scenario: Scenario): (text: string) => string {
  * Whether an event happened on the host of a built-in Maelstrom service. Reports omit these events, since the
  * services simply run from the first tick to the last.
  */
-export function isOfService(event: RareEvent, scenario: Scenario): boolean {
+export function isServiceHostEvent(event: RareEvent, scenario: Scenario): boolean {
   return 'node' in event && isService(event.node, scenario);
 }
 

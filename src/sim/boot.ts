@@ -3,7 +3,7 @@ import type { DiskAtRestart } from '../scenario/faults/hosts/host-controls.ts';
 import type { AnyLogEntry } from '../trace/custom-protocol.ts';
 import type { Recovery } from './disk/disk-content.ts';
 import type { Host } from './host.ts';
-import { nextNodeId } from './identity.ts';
+import { nextNodeId } from './node-ids.ts';
 
 /** The `diskLabel` of a blank disk. Any other disk is labeled with the ID of the node whose log it holds. */
 const NEW_DISK = 0;

@@ -3,7 +3,7 @@ import type { HostPlan } from '../scenario/scenario.ts';
 import { HostClock } from './clock.ts';
 import { HostDisk } from './disk/host-disk.ts';
 import type { HostedNode } from './hosted-node.ts';
-import { firstNodeId } from './identity.ts';
+import { firstNodeId } from './node-ids.ts';
 import type { RandomStreams } from './random-streams.ts';
 import { Timers } from './timers.ts';
 

@@ -4,7 +4,7 @@ import type { Recorder } from '../trace/recorder.ts';
 import { FaultInjector } from './fault-injector.ts';
 import type { HostedNode } from './hosted-node.ts';
 import type { Hosting } from './hosting.ts';
-import { firstNodeId } from './identity.ts';
+import { firstNodeId } from './node-ids.ts';
 import { World } from './world.ts';
 
 /**

@@ -15,9 +15,9 @@ import type { Host } from './host.ts';
 import { createHost } from './host.ts';
 import type { HostedNode, HostInput } from './hosted-node.ts';
 import type { Hosting } from './hosting.ts';
-import { hostNumber } from './identity.ts';
 import { Network } from './network/network.ts';
 import { NodeEffects } from './node-effects.ts';
+import { hostNumber } from './node-ids.ts';
 import { RandomStreams } from './random-streams.ts';
 
 /** A callback through which a client or operator calls into a node. `now` is read from the host's clock. */

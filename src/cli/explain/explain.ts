@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { TraceWitness } from '../../check/trace/witness.ts';
 import type { FailureOdds, FuturesPlan } from '../../explore/explain/futures.ts';
-import { findOdds, findSteepestRise, MOMENTS } from '../../explore/explain/futures.ts';
+import { findOdds, findSteepestRise, MAX_SAMPLED_TICKS } from '../../explore/explain/futures.ts';
 import type { Recording } from '../../explore/explain/recording.ts';
 import { chooseRowToExplain, recordRun } from '../../explore/explain/recording.ts';
 import type { Story } from '../../explore/explain/story.ts';
@@ -182,7 +182,7 @@ function planFutures(
       futures: 0,
       remark: 'how likely it was: --futures 10 runs the programs some hundred times more',
     };
-  const affordableFutures = Math.floor(EVENT_BUDGET / (MOMENTS * Math.max(1, eventCount)));
+  const affordableFutures = Math.floor(EVENT_BUDGET / (MAX_SAMPLED_TICKS * Math.max(1, eventCount)));
   if (affordableFutures >= MAX_FUTURES) return { futures: MAX_FUTURES, remark: undefined };
   const futures = Math.max(MIN_FUTURES, affordableFutures);
   return {

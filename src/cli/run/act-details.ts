@@ -3,7 +3,7 @@ import { ranges } from '../../lib/words.ts';
 import type { ActDetails } from '../../report/terminal/act-formatter.ts';
 import { formatSelector } from '../../scenario/faults/format-fault.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { hostNumber } from '../../sim/identity.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 import type { RareEvent } from '../../trace/event.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { createRenamer, isOfService } from '../../explore/program-names.ts';
+import { createRenamer, isServiceHostEvent } from '../../explore/program-names.ts';
 import { ActFormatter } from '../../report/terminal/act-formatter.ts';
 import type { Paint } from '../../report/terminal/paint.ts';
 import type { RunSummary } from '../../report/terminal/run.ts';
@@ -96,7 +96,8 @@ function runAndPrint(
     folder,
     trace: options.trace,
     onRareEvent: (event) => {
-      if (!isOfService(event, scenario)) for (const line of actFormatter.add(event)) printRenamed(line);
+      if (!isServiceHostEvent(event, scenario))
+        for (const line of actFormatter.add(event)) printRenamed(line);
     },
   });
   for (const line of actFormatter.end()) printRenamed(line);

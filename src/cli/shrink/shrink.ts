@@ -8,8 +8,8 @@ import type { Failure } from '../../explore/failures.ts';
 import { findFailures } from '../../explore/failures.ts';
 import { parseFingerprint } from '../../explore/fingerprint.ts';
 import { gradeRun } from '../../explore/run-grader.ts';
-import { formatRegression, regressionName } from '../../explore/shrink/regression.ts';
-import type { ShrinkOptions, Shrunk } from '../../explore/shrink/shrink.ts';
+import { formatRegression, formatRegressionName } from '../../explore/shrink/regression.ts';
+import type { ShrinkOptions, ShrinkResult } from '../../explore/shrink/shrink.ts';
 import { shrink } from '../../explore/shrink/shrink.ts';
 import { must } from '../../lib/assert.ts';
 import { formatShrunk, formatSize } from '../../report/terminal/shrink.ts';
@@ -60,7 +60,8 @@ function shrinkOpened(opened: OpenedRun, options: ShrinkRunOptions): ExitStatus 
   const failure = chooseFailure(failures, options.checker);
   if (failure === undefined) throw badInput(explainNoFailure(opened, options.checker));
   const origin = { testcase, seed: scenario.seed };
-  const file = options.out ?? join('testcases', 'regression', `${regressionName(failure, origin)}.yaml`);
+  const file =
+    options.out ?? join('testcases', 'regression', `${formatRegressionName(failure, origin)}.yaml`);
   if (existsSync(file)) throw badInput(`${file}: exists already; choose another file with --out FILE`);
   out.line(`${testcase}  seed ${scenario.seed}: ${failure.fingerprint}`);
   const startedAt = performance.now();
@@ -120,7 +121,7 @@ function writeTestcase(file: string, text: string): void {
 }
 
 /** A shrunk scenario, and the text of its testcase file. */
-export interface ShrunkTestcase extends Shrunk {
+export interface ShrunkTestcase extends ShrinkResult {
   readonly text: string;
 }
 

@@ -1,7 +1,7 @@
 import type { Change } from '../../explore/recorded/change.ts';
 import type { EventLog } from '../../explore/recorded/event-log.ts';
 import { getKindCode, NONE } from '../../explore/recorded/event-log.ts';
-import { hostNumber } from '../../sim/identity.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 
 const SENT = getKindCode('sent');
 /** Maximum number of packets to overtake, since each one needs a separate change. */

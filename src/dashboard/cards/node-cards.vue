@@ -5,7 +5,7 @@
 import { computed, ref, shallowRef, watch } from 'vue';
 import { getNodeName } from '../../explore/recorded/playback.ts';
 import type { RecordCounts } from '../../explore/recorded/stored-records.ts';
-import { hostNumber } from '../../sim/identity.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 import { keyName, valueName } from '../../trace/format/name.ts';
 import { usePlayer } from '../player/player.ts';
 import { getRingView } from '../ring/views.ts';

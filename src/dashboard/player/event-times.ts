@@ -1,5 +1,5 @@
 import type { EventLog } from '../../explore/recorded/event-log.ts';
-import { tickStarts } from '../../explore/recorded/event-log.ts';
+import { findTickStarts } from '../../explore/recorded/event-log.ts';
 
 /** Compensates for rounding errors, so that `eventsAt(timeOf(n))` equals n. */
 const EPSILON = 1e-9;
@@ -17,7 +17,7 @@ export class EventTimes {
   constructor(log: EventLog, endTick: number) {
     this.#log = log;
     this.lastTick = Math.max(endTick - 1, log.tick[log.length - 1] ?? 0);
-    this.#firstEventByTick = tickStarts(log, this.lastTick);
+    this.#firstEventByTick = findTickStarts(log, this.lastTick);
   }
 
   /** Returns the number of events before `tick`. */

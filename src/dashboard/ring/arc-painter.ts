@@ -1,6 +1,6 @@
 import { placeTokens } from '../../core/ring/tokens.ts';
 import type { RingPlan } from '../../explore/recorded/playback.ts';
-import { hostNumber } from '../../sim/identity.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 import type { Palette } from '../style/palette.ts';
 import { nodeColor } from '../style/palette.ts';
 import { BAND_RADIUS, CENTER, positionToAngle } from './layout.ts';

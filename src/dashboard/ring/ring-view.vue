@@ -5,7 +5,7 @@
 
 import { computed, ref, watch } from 'vue';
 import { getNodeName } from '../../explore/recorded/playback.ts';
-import { hostNumber } from '../../sim/identity.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/player.ts';
 import ActionMenu from '../shell/action-menu.vue';

@@ -1,6 +1,6 @@
 import type { RingMembers } from '../../core/ring/ring-members.ts';
 import type { RingPlan } from '../../explore/recorded/playback.ts';
-import { hostNumber } from '../../sim/identity.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 import type { NodeRows } from '../world/node-rows.ts';
 import type { WorldState } from '../world/world-state.ts';
 import { getOpinion, OPINION } from '../world/world-state.ts';

@@ -12,7 +12,7 @@ import { explainFinding } from '../../explore/recorded/finding-story.ts';
 import type { PlayedRun } from '../../explore/recorded/played-run.ts';
 import { playScenario } from '../../explore/recorded/played-run.ts';
 import type { Holding, RecordCounts, StoredRecords } from '../../explore/recorded/stored-records.ts';
-import { canFollow, followRecords } from '../../explore/recorded/stored-records.ts';
+import { canFollowAllKeys, followRecords } from '../../explore/recorded/stored-records.ts';
 import { simulate } from '../../hosted/simulate.ts';
 import { must } from '../../lib/assert.ts';
 import type { HistoryReport } from '../../report/terminal/history-report.ts';
@@ -121,7 +121,7 @@ export class Session implements Simulator {
     const cached = this.#recordsByRun.get(playedRun);
     if (cached !== undefined && requested.every((key) => cached.holdings.has(key))) return cached;
     const { scenario, playback } = playedRun;
-    const extraKeys = cached === undefined && canFollow(scenario, playback.keys) ? playback.keys : [];
+    const extraKeys = cached === undefined && canFollowAllKeys(scenario, playback.keys) ? playback.keys : [];
     const { counts, holdings } = followRecords(scenario, [...new Set([...requested, ...extraKeys])]);
     const records = { counts, holdings: new Map([...(cached?.holdings ?? []), ...holdings]) };
     this.#recordsByRun.set(playedRun, records);

@@ -6,7 +6,7 @@ import { getHostFault } from '../../scenario/faults/host-faults.ts';
 import { getLinkFault } from '../../scenario/faults/link-faults.ts';
 import type { HostSelector } from '../../scenario/host-selector.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { hostNumber } from '../../sim/identity.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
 /**

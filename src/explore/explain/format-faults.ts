@@ -1,6 +1,6 @@
 import type { Scenario } from '../../scenario/scenario.ts';
 import { SERVICES } from '../../scenario/services.ts';
-import { hostNumber } from '../../sim/identity.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { formatRareEvent } from '../../trace/format/event.ts';
 import { nodeName } from '../../trace/format/name.ts';

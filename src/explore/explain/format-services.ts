@@ -1,6 +1,6 @@
 import type { MessageBody } from '../../check/calls/call-history.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { hostNumber } from '../../sim/identity.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { bodyName, nodeName } from '../../trace/format/name.ts';
 import type { LineDraft } from './line.ts';

@@ -37,7 +37,7 @@ const EVEN_SAMPLES = 9;
 const BISECTION_SAMPLES = 7;
 
 /** Maximum number of ticks that `findOdds` samples. */
-export const MOMENTS = EVEN_SAMPLES + BISECTION_SAMPLES;
+export const MAX_SAMPLED_TICKS = EVEN_SAMPLES + BISECTION_SAMPLES;
 
 /**
  * Finds the point at which a failure became inevitable. For several ticks of the run, counts the futures that
@@ -61,7 +61,7 @@ export function findOdds(scenario: Scenario, row: JudgedRow, plan: FuturesPlan):
         : countFailures(singleCheckerScenario, tick, plan.futures, failureFingerprint);
     odds.push({ tick, failed, futures: plan.futures });
     odds.sort((a, b) => a.tick - b.tick);
-    plan.onProgress?.(odds.length, MOMENTS);
+    plan.onProgress?.(odds.length, MAX_SAMPLED_TICKS);
   };
   const endTick = plan.until + 1;
   for (let index = 0; index < EVEN_SAMPLES; index += 1)

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/ids.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { hostNumber } from '../../sim/identity.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { describeFault } from './describe-fault.ts';
 import { formatHosts, formatNodes } from './line.ts';

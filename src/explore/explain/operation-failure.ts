@@ -4,7 +4,7 @@ import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Key, NodeId, RequestId } from '../../core/ids.ts';
 import { list } from '../../lib/words.ts';
-import { hostNumber } from '../../sim/identity.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { keyName, nodeName } from '../../trace/format/name.ts';
 import { formatNodes } from './line.ts';

@@ -18,7 +18,6 @@ export class WriterIndex {
         const { operation, request } = event;
         if ('value' in operation)
           addToList(this.#byValue, `${operation.key} ${operation.value}`, { request, eventIndex });
-        if (operation.kind === 'delete') addToList(this.#byValue, operation.key, { request, eventIndex });
       } else if (event.kind === 'sent' && event.message.kind === 'replicate') {
         const { record, request } = event.message;
         this.#byVersion.set(`${versionName(record.version)} ${record.key}`, request);

@@ -36,7 +36,7 @@ export interface EventLog {
  * Returns the first row of each tick from 0 to `lastTick + 1`. Tick t has the rows `starts[t]` ≤ n <
  * `starts[t + 1]`.
  */
-export function tickStarts({ tick, length }: EventLog, lastTick: number): Int32Array {
+export function findTickStarts({ tick, length }: EventLog, lastTick: number): Int32Array {
   const starts = new Int32Array(lastTick + 2).fill(length);
   for (let row = length - 1; row >= 0; row -= 1) starts[tick[row] as number] = row;
   // A tick without events starts where the next one does.

@@ -3,7 +3,7 @@ import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import { writtenValue } from '../../core/operation.ts';
 import type { Act } from '../../scenario/act.ts';
 import { isEndAct } from '../../scenario/faults/end-acts.ts';
-import { hostNumber } from '../../sim/identity.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 import type { RareEvent, TraceEvent } from '../../trace/event.ts';
 import { keyName, nodeName, valueName } from '../../trace/format/name.ts';
 import type { OperationFailure } from '../explain/operation-failure.ts';

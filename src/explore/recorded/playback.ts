@@ -1,5 +1,5 @@
 import type { PointsTable } from '../../check/points/points-table.ts';
-import { hostNumber } from '../../sim/identity.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { JudgedRow } from '../judge.ts';
 import type { Verdict } from '../verdict.ts';

@@ -43,7 +43,7 @@ const MAX_LOOKUPS = 10_000_000;
  * Whether `followRecords` is cheap enough to run for all of these keys at once, rather than for one key on
  * demand.
  */
-export function canFollow({ hosts, endTick }: Scenario, keys: readonly string[]): boolean {
+export function canFollowAllKeys({ hosts, endTick }: Scenario, keys: readonly string[]): boolean {
   return keys.length * hosts.length * endTick <= MAX_LOOKUPS;
 }
 

@@ -4,7 +4,7 @@
  */
 import type { SinglePacket } from '../../scenario/faults/links/packet.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { hostNumber } from '../../sim/identity.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { runAndJudge } from '../explain/recording.ts';
 import { runUntilFailure } from '../failures.ts';

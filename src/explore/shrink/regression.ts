@@ -3,7 +3,7 @@ import { formatScenario } from '../../scenario/format/format.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Failure } from '../failures.ts';
 import { parseFingerprint } from '../fingerprint.ts';
-import type { Shrunk } from './shrink.ts';
+import type { ShrinkResult } from './shrink.ts';
 
 /** The testcase and seed that a scenario was shrunk from. */
 export interface Origin {
@@ -17,7 +17,7 @@ export interface Origin {
  * The scenario keeps the original expectation, so as a testcase it fails until the bug is fixed. If the
  * original expected the violation, the testcase passes for as long as the violation occurs.
  */
-function toRegression(shrunk: Shrunk, { testcase, seed }: Origin): Scenario {
+function toRegression(shrunk: ShrinkResult, { testcase, seed }: Origin): Scenario {
   const { scenario, failure } = shrunk;
   const { why } = scenario;
   const { row, fingerprint } = failure;
@@ -30,12 +30,12 @@ function toRegression(shrunk: Shrunk, { testcase, seed }: Origin): Scenario {
 }
 
 /** Formats a shrunk scenario as the text of a testcase file. */
-export function formatRegression(shrunk: Shrunk, origin: Origin): string {
+export function formatRegression(shrunk: ShrinkResult, origin: Origin): string {
   return formatScenario(toRegression(shrunk, origin));
 }
 
 /** Returns a file name made of the testcase, the seed and the checker, such as `partition-7-register`. */
-export function regressionName({ fingerprint }: Failure, { testcase, seed }: Origin): string {
+export function formatRegressionName({ fingerprint }: Failure, { testcase, seed }: Origin): string {
   const testcaseName = testcase.slice(testcase.lastIndexOf('/') + 1);
   return `${testcaseName}-${seed}-${parseFingerprint(fingerprint).checker}`;
 }

@@ -30,7 +30,7 @@ export interface ShrinkOptions {
 }
 
 /** The result of `shrink`. */
-export interface Shrunk {
+export interface ShrinkResult {
   readonly scenario: Scenario;
   /** The failure, as it occurs in the shrunk scenario. */
   readonly failure: Failure;
@@ -71,7 +71,7 @@ export function shrink(
   scenario: Scenario,
   targetFingerprint: string,
   options: ShrinkOptions,
-): Shrunk | undefined {
+): ShrinkResult | undefined {
   const { checker } = parseFingerprint(targetFingerprint);
   const originalSize = measureSize(scenario);
   const search = new ShrinkSearch(scenario, {

@@ -4,7 +4,7 @@ import type { Act } from '../../scenario/act.ts';
 import { NUMBERS_PER_ENTRY } from '../../scenario/expand/expansion.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { WorkloadPlan } from '../../scenario/workload.ts';
-import { hostNumber } from '../../sim/identity.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { Recorder } from '../../trace/recorder.ts';
 import { runUntilFailure } from '../failures.ts';

@@ -27,7 +27,7 @@ export function evaluateAlways(name: unknown, condition: unknown): boolean {
  * Validates the arguments of `eventually`, and returns the predicate to poll.
  * @throws CustomProtocolError if the name is not a string or the condition is not a function
  */
-export function parseEventually(name: unknown, condition: unknown): () => boolean {
+export function createEventuallyPredicate(name: unknown, condition: unknown): () => boolean {
   if (typeof name !== 'string')
     throw new CustomProtocolError(`eventually(${formatValue(name)}, …): ${NAME_EXPECTED}`);
   if (typeof condition !== 'function')
@@ -63,7 +63,7 @@ export function defineAssertions(loop: EventLoop) {
     sometimes: (name: string): void => loop.node.note(`${SOMETIMES_PREFIX}${name}`),
     eventually: (name: string, condition: () => unknown): void =>
       loop.node.expectEventually(
-        parseEventually(name, condition),
+        createEventuallyPredicate(name, condition),
         new CustomProtocolError(`eventually ${name}: the condition never became true`),
       ),
   };

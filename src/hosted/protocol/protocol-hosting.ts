@@ -6,7 +6,7 @@ import type { ServiceHost } from '../../scenario/services.ts';
 import type { Recovery } from '../../sim/disk/disk-content.ts';
 import type { Host } from '../../sim/host.ts';
 import type { Hosting } from '../../sim/hosting.ts';
-import { hostNumber } from '../../sim/identity.ts';
+import { hostNumber } from '../../sim/node-ids.ts';
 import type { World } from '../../sim/world.ts';
 import type { RequestQueue } from '../clients/request-queue.ts';
 import { CustomProtocolError } from './custom-protocol-error.ts';

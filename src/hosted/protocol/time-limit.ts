@@ -20,7 +20,7 @@ const KNOWN_LOOP_LIMIT_MS = 100;
  * The error message for a tick that timed out but finished when it was replayed, so the protocol is not at
  * fault.
  */
-export const MACHINE_BUSY =
+export const MACHINE_BUSY_MESSAGE =
   'the machine was too busy for this tick, which ends in time when it is played again; run it again';
 
 /** A tick that timed out. It is cached, so that reruns of the same scenario need not wait as long. */
@@ -119,7 +119,7 @@ function describeLoop(
   while (replay.world.now < tick) replay.playTick();
   const hostAndTick = `${getHosting(replay).getHostName(host)}, tick ${now}`;
   const location = locateEndlessLoop?.(() => replay.playTick());
-  if (location === undefined) return `${hostAndTick}: ${MACHINE_BUSY}`;
+  if (location === undefined) return `${hostAndTick}: ${MACHINE_BUSY_MESSAGE}`;
   return `${hostAndTick}: it is in an endless loop${location === '' ? '' : ` (${location})`}`;
 }
 

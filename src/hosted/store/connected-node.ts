@@ -1,4 +1,4 @@
-import type { NamedNode } from '../../core/identity/named-node.ts';
+import type { GatedNode } from '../../core/identity/gated-node.ts';
 import type { Message } from '../../core/message.ts';
 import type { Note } from '../../core/note.ts';
 import type { NodeId, Tick } from '../../lib/numbers.ts';
@@ -18,7 +18,7 @@ import { StoreNode } from './store-node.ts';
 export class ConnectedNode extends StoreNode {
   readonly #connectedEffects: ConnectedEffects;
 
-  constructor(process: NamedNode, effects: ConnectedEffects) {
+  constructor(process: GatedNode, effects: ConnectedEffects) {
     super(process, effects);
     this.#connectedEffects = effects;
   }

@@ -1,4 +1,4 @@
-import { NamedNode } from '../../core/identity/named-node.ts';
+import { GatedNode } from '../../core/identity/gated-node.ts';
 import type { Key } from '../../core/ids.ts';
 import { nodeId } from '../../core/ids.ts';
 import type { LogEntry, RecoveredLog } from '../../core/log-entry.ts';
@@ -17,7 +17,7 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import type { Recovery } from '../../sim/disk/disk-content.ts';
 import type { Host } from '../../sim/host.ts';
 import type { Hosting } from '../../sim/hosting.ts';
-import { earlierNodeIds, hostNumber } from '../../sim/identity.ts';
+import { earlierNodeIds, hostNumber } from '../../sim/node-ids.ts';
 import type { World } from '../../sim/world.ts';
 import type { AnyLogEntry } from '../../trace/custom-protocol.ts';
 import type { RequestQueue } from '../clients/request-queue.ts';
@@ -80,20 +80,20 @@ export class StoreHosting implements Hosting<StoreNode> {
       settings: cluster === undefined ? settings : { ...settings, cluster },
       openStream: (name: string) => this.#world.random.openStream(`node/n${nodeId}/${incarnation}/${name}`),
     };
-    const namedNode = new NamedNode(options, now);
+    const gatedNode = new GatedNode(options, now);
     if (this.#connections !== undefined)
       return this.#createConnectedNode(
         host,
-        namedNode,
+        gatedNode,
         { node: id, name: options.name ?? 0 },
         this.#connections,
       );
-    return new StoreNode(namedNode, new StoreEffects(host, this.#world.effects, this.requests));
+    return new StoreNode(gatedNode, new StoreEffects(host, this.#world.effects, this.requests));
   }
 
   #createConnectedNode(
     host: StoreHost,
-    namedNode: NamedNode,
+    gatedNode: GatedNode,
     identity: Pick<StoreProcess, 'node' | 'name'>,
     connections: Connections,
   ): StoreNode {
@@ -102,7 +102,7 @@ export class StoreHosting implements Hosting<StoreNode> {
     const self: StoreProcess = {
       ...identity,
       address,
-      isKnown: (node, name) => namedNode.knowsProcess(node, name),
+      isKnown: (node, name) => gatedNode.knowsProcess(node, name),
       isUp: () => host.boots === boots && host.state !== 'crashed',
     };
     connections.addProcess(self);
@@ -113,9 +113,9 @@ export class StoreHosting implements Hosting<StoreNode> {
       connections,
       self,
       random: world.random.openStream(`yield/n${number}/${boots}`),
-      isTaken: () => namedNode.isTaken(host.clock.read(world.now)),
+      isTaken: () => gatedNode.isTaken(host.clock.read(world.now)),
     });
-    return new ConnectedNode(namedNode, effects);
+    return new ConnectedNode(gatedNode, effects);
   }
 
   /**

@@ -1,5 +1,5 @@
 import type { Effects } from '../../core/effect.ts';
-import type { NamedNode } from '../../core/identity/named-node.ts';
+import type { GatedNode } from '../../core/identity/gated-node.ts';
 import type { Message } from '../../core/message.ts';
 import type { Node } from '../../core/node.ts';
 import type { Epoch } from '../../core/ownership/epoch.ts';
@@ -13,10 +13,10 @@ import type { ClientInput, ServedNode } from '../served-node.ts';
  * simulated effects.
  */
 export class StoreNode implements ServedNode {
-  readonly #process: NamedNode;
+  readonly #process: GatedNode;
   readonly #effects: Effects;
 
-  constructor(process: NamedNode, effects: Effects) {
+  constructor(process: GatedNode, effects: Effects) {
     this.#process = process;
     this.#effects = effects;
   }

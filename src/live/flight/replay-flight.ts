@@ -1,5 +1,5 @@
 import type { Effects } from '../../core/effect.ts';
-import { NamedNode } from '../../core/identity/named-node.ts';
+import { GatedNode } from '../../core/identity/gated-node.ts';
 import type { Input } from '../../core/input.ts';
 import type { Node } from '../../core/node.ts';
 import { openStream } from '../../lib/random.ts';
@@ -58,7 +58,7 @@ export function replayFlight(path: string, listeners: FlightListeners = {}): Rep
   const { head, recovered, frames } = openFlight(path);
   const observer = new EffectObserver(head.id, listeners);
   const { id, incarnation, name, introducers, founders, settings, nextIndex } = head;
-  const namedNode = new NamedNode(
+  const gatedNode = new GatedNode(
     {
       id,
       incarnation,
@@ -86,7 +86,7 @@ export function replayFlight(path: string, listeners: FlightListeners = {}): Rep
     endedAt = frame.input.now;
     listeners.onInput?.(frame.input, frame.at, head);
     observer.onInput(frame.input);
-    namedNode.step(frame.input, effects);
+    gatedNode.step(frame.input, effects);
   }
   const { digest, sentCount: sent, receivedCount: received } = observer;
   return {
@@ -97,7 +97,7 @@ export function replayFlight(path: string, listeners: FlightListeners = {}): Rep
     sent,
     received,
     firstDifferenceAt,
-    node: namedNode.node,
+    node: gatedNode.node,
     endedAt,
   };
 }

@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import type { Effects } from '../../core/effect.ts';
-import { NamedNode } from '../../core/identity/named-node.ts';
+import { GatedNode } from '../../core/identity/gated-node.ts';
 import type { Key, NodeId, RequestId } from '../../core/ids.ts';
 import { requestId } from '../../core/ids.ts';
 import type { Input } from '../../core/input.ts';
@@ -68,7 +68,7 @@ interface OpenRequest {
  */
 export class Runtime implements Effects {
   /** The core node, wrapped in the protocol that claims its node ID at startup. */
-  readonly process: NamedNode;
+  readonly process: GatedNode;
   readonly #environment: RuntimeEnvironment;
   readonly #timers = new Timers<Timer>((timer) => this.#step({ kind: 'elapsed', now: this.#now, timer }));
   readonly #openOperations = new ChurnMap<RequestId, OpenRequest>();
@@ -90,7 +90,7 @@ export class Runtime implements Effects {
     const { now = environment.clock.now(), firstRequest = 0 } = start;
     this.#environment = environment;
     this.#lastRequestId = firstRequest;
-    this.process = new NamedNode(options, now);
+    this.process = new GatedNode(options, now);
   }
 
   /** The core node. Undefined until the other nodes have granted this process its node ID. */

@@ -1,13 +1,13 @@
-import type { Shrunk } from '../../explore/shrink/shrink.ts';
+import type { ShrinkResult } from '../../explore/shrink/shrink.ts';
 import { count } from '../../lib/words.ts';
 
-type Size = Shrunk['after'];
+type Size = ShrinkResult['after'];
 
 /**
  * Formats the result of shrinking, which reduces a failing scenario to a smaller one that still fails: the
  * sizes before and after, and the number of runs that it took.
  */
-export function formatShrunk({ before, after, runs, isMinimal }: Shrunk): readonly string[] {
+export function formatShrunk({ before, after, runs, isMinimal }: ShrinkResult): readonly string[] {
   return [
     `  before  ${formatSize(before)}`,
     `  after   ${formatSize(after)}`,

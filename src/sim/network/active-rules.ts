@@ -4,7 +4,7 @@ import type { LinkFault } from '../../scenario/faults/link-faults.ts';
 import { getLinkFault } from '../../scenario/faults/link-faults.ts';
 import type { LinkDraws, LinkSet, PacketRule, RuleStage } from '../../scenario/faults/links/link-rule.ts';
 import { RULE_STAGES } from '../../scenario/faults/links/link-rule.ts';
-import { hostNumber } from '../identity.ts';
+import { hostNumber } from '../node-ids.ts';
 import type { RandomStreams } from '../random-streams.ts';
 import { openLatency } from './latency-shape.ts';
 import { RandomShare } from './random-share.ts';

@@ -1,8 +1,8 @@
 import test from 'ava';
 import { findFailures } from '../../../src/explore/failures.ts';
 import { groupActs } from '../../../src/explore/shrink/act-groups.ts';
-import { formatRegression, regressionName } from '../../../src/explore/shrink/regression.ts';
-import type { Shrunk } from '../../../src/explore/shrink/shrink.ts';
+import { formatRegression, formatRegressionName } from '../../../src/explore/shrink/regression.ts';
+import type { ShrinkResult } from '../../../src/explore/shrink/shrink.ts';
 import { shrink } from '../../../src/explore/shrink/shrink.ts';
 import { must } from '../../../src/lib/assert.ts';
 import { readScenarioFile } from '../../../src/scenario/file/read.ts';
@@ -11,8 +11,8 @@ import { BAD_SEED, GOOD_SEED, storm, WANTED } from './storm.ts';
 
 const origin = { testcase: 'storms/storm', seed: BAD_SEED };
 
-let found: Shrunk | undefined;
-function shrunk(): Shrunk {
+let found: ShrinkResult | undefined;
+function shrunk(): ShrinkResult {
   found ??= shrink(storm(BAD_SEED), WANTED, { runs: 2000 });
   return must(found, 'a failure to shrink');
 }
@@ -46,7 +46,7 @@ test('the result is a testcase that violates the same expectation', (t) => {
   t.deepEqual(again.expectations, [{ checker: 'register', wanted: 'linearizable' }]);
   t.true(failsAs(again, WANTED));
   t.true(again.source.includes(`storms/storm, seed ${BAD_SEED}`));
-  t.is(regressionName(shrunk().failure, origin), `storm-${BAD_SEED}-register`);
+  t.is(formatRegressionName(shrunk().failure, origin), `storm-${BAD_SEED}-register`);
 });
 
 test('shrinking is deterministic', (t) => {

@@ -22,7 +22,7 @@ const CLAIM_RETRY_TIMER = timer('ring');
  *
  * If `NodeOptions.name` (the process's nonce) is absent, the node starts immediately.
  */
-export class NamedNode {
+export class GatedNode {
   readonly #options: NodeOptions;
   readonly #identity: Identity | undefined;
   #node: Node | undefined;

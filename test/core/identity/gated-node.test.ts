@@ -1,5 +1,5 @@
 import test from 'ava';
-import { NamedNode } from '../../../src/core/identity/named-node.ts';
+import { GatedNode } from '../../../src/core/identity/gated-node.ts';
 import { nodeId } from '../../../src/core/ids.ts';
 import type { Input } from '../../../src/core/input.ts';
 import { EMPTY_LOG } from '../../../src/core/log-entry.ts';
@@ -24,7 +24,7 @@ function openNewcomer() {
     openStream: (name: string) => openStream(1, name),
     recovered: EMPTY_LOG,
   };
-  const newcomer = new NamedNode(options, now);
+  const newcomer = new GatedNode(options, now);
   const step = (input: Input) => {
     newcomer.step(input, effects);
     const first = effects.take();
