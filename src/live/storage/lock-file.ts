@@ -56,7 +56,10 @@ export class LockFile {
     for (;;) {
       try {
         const lock = new LockFile(folder, owner, await open(join(folder, 'lock'), 'wx'));
-        await lock.#write();
+        await lock.#write().catch((error: unknown) => {
+          lock.remove();
+          throw error;
+        });
         if (!owner.isRenewed) return lock;
         // Processes that find a stale lock at the same time may delete each other's new locks. The last one
         // wins, so wait and check again.

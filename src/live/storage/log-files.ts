@@ -237,15 +237,18 @@ export class LogFileEngine implements Engine {
  */
 async function rewriteFile(path: string): Promise<void> {
   const file = await open(path, 'r+');
-  const buffer = Buffer.alloc(REWRITE_BUFFER_BYTES);
-  for (let position = 0; ; ) {
-    const { bytesRead } = await file.read(buffer, 0, REWRITE_BUFFER_BYTES, position);
-    if (bytesRead === 0) break;
-    await file.write(buffer, 0, bytesRead, position);
-    position += bytesRead;
+  try {
+    const buffer = Buffer.alloc(REWRITE_BUFFER_BYTES);
+    for (let position = 0; ; ) {
+      const { bytesRead } = await file.read(buffer, 0, REWRITE_BUFFER_BYTES, position);
+      if (bytesRead === 0) break;
+      await file.write(buffer, 0, bytesRead, position);
+      position += bytesRead;
+    }
+    await file.sync();
+  } finally {
+    await file.close();
   }
-  await file.sync();
-  await file.close();
 }
 
 /**

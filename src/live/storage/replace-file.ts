@@ -25,8 +25,11 @@ export async function replaceFile(path: string, content: string | Iterable<Uint8
 /** Fsyncs a directory, which makes file creations, renames and deletions in it durable. */
 export async function syncFolder(path: string): Promise<void> {
   const folder = await open(path);
-  await folder.sync();
-  await folder.close();
+  try {
+    await folder.sync();
+  } finally {
+    await folder.close();
+  }
 }
 
 /** Synchronous variant of `replaceFile`. */
