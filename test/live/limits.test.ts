@@ -20,4 +20,7 @@ test('each refusal beyond a limit names the limit', async (t) => {
   t.regex(await refused('PUT', `/kv/k?timeout_ms=${LIMITS.timeoutMs + 1}`, value), /^400 .* to 60000$/);
   const large = JSON.stringify({ value: 'x'.repeat(1024 * 1024) });
   t.regex(await refused('PUT', '/kv/k', large), /^413 .* 1048576 bytes; --max-value-bytes allows more$/);
+  const larger = JSON.stringify({ value: 'x'.repeat(1024 * 1024 + 2_000) });
+  t.regex(await refused('PUT', '/kv/k', larger), /^413 .* 1048576 bytes; --max-value-bytes allows more$/);
+  t.is(await refused('POST', '/cluster/change', ' '.repeat(5_000)), '413 the body is larger than 4096 bytes');
 });

@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { ENVELOPE_BYTES, readBody } from '../rest/body.ts';
+import { readValueBody } from '../rest/body.ts';
 import { parseKeyInPath } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
@@ -39,7 +39,7 @@ export async function forwardWrite(
 ): Promise<HttpReply> {
   const worker = pool.workers.find(({ state }) => state === 'up');
   if (worker === undefined) return throwNoNode();
-  const body = method === 'DELETE' ? undefined : await readBody(request, maxValueBytes + ENVELOPE_BYTES);
+  const body = method === 'DELETE' ? undefined : await readValueBody(request, maxValueBytes);
   const headers = pickHeaders(request.headers, WRITE_HEADERS);
   const response = await pool.writeTo(worker.address, `${path}?${query}`, method, body, headers);
   const detail = `node ${worker.node} did not reply: read the key to see whether the write happened`;

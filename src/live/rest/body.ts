@@ -4,27 +4,46 @@ import { brotliDecompress, gunzip, inflate } from 'node:zlib';
 import { badRequest, Problem } from './problem.ts';
 
 /** Allowance for the JSON around the value in a write's body. */
-export const ENVELOPE_BYTES = 1_024;
-/** Body size limit for admin requests. */
+const ENVELOPE_BYTES = 1_024;
 const MAX_COMMAND_BYTES = 4_096;
+
+/** The size limit of a body, and the detail of the 413 response beyond it. */
+interface BodyLimit {
+  readonly maxBytes: number;
+  readonly detail: string;
+}
+
+/** The limit for admin requests. */
+const COMMAND_LIMIT: BodyLimit = {
+  maxBytes: MAX_COMMAND_BYTES,
+  detail: `the body is larger than ${MAX_COMMAND_BYTES} bytes`,
+};
 
 /**
  * Reads the JSON body of an admin request and returns one field of it. Throws `Problem` if the body is not
  * JSON.
  */
 export async function readBodyField(request: IncomingMessage, name: string): Promise<unknown> {
-  const body = parseJson(await readBody(request, MAX_COMMAND_BYTES));
+  const body = parseJson(await readBody(request, COMMAND_LIMIT));
   return typeof body === 'object' && body !== null ? Reflect.get(body, name) : undefined;
 }
 
+/** Reads the body of a write as text. Throws `Problem` if it is too large for a value of `maxValueBytes`. */
+export function readValueBody(request: IncomingMessage, maxValueBytes: number): Promise<string> {
+  return readBody(request, {
+    maxBytes: maxValueBytes + ENVELOPE_BYTES,
+    detail: `the body is too large for a value of at most ${maxValueBytes} bytes; --max-value-bytes allows more`,
+  });
+}
+
 /**
- * Reads a request body as text, decompressing it if needed. Throws `Problem` if it exceeds `maxBytes` or is
+ * Reads a request body as text, decompressing it if needed. Throws `Problem` if it exceeds the limit or is
  * not UTF-8.
  */
-export async function readBody(request: IncomingMessage, maxBytes: number): Promise<string> {
+async function readBody(request: IncomingMessage, limit: BodyLimit): Promise<string> {
   const encoding = request.headers['content-encoding']?.trim().toLowerCase() ?? 'identity';
-  const encodedBody = await readBytes(request, maxBytes);
-  const body = encoding === 'identity' ? encodedBody : await decompress(encodedBody, encoding, maxBytes);
+  const encodedBody = await readBytes(request, limit);
+  const body = encoding === 'identity' ? encodedBody : await decompress(encodedBody, encoding, limit);
   if (isUtf8(body)) return body.toString();
   throw badRequest('the body is not valid UTF-8');
 }
@@ -36,8 +55,8 @@ const DECOMPRESSORS: ReadonlyMap<string, typeof gunzip> = new Map([
   ['br', brotliDecompress],
 ]);
 
-/** Throws `Problem` if the encoding is unknown, the data is invalid, or the result exceeds `maxBytes`. */
-function decompress(body: Buffer, encoding: string, maxBytes: number): Promise<Buffer> {
+/** Throws `Problem` if the encoding is unknown, the data is invalid, or the result exceeds the limit. */
+function decompress(body: Buffer, encoding: string, limit: BodyLimit): Promise<Buffer> {
   const decompressor = DECOMPRESSORS.get(encoding);
   const allowed = 'gzip, deflate, br';
   if (decompressor === undefined)
@@ -46,32 +65,27 @@ function decompress(body: Buffer, encoding: string, maxBytes: number): Promise<B
       allowed,
     ]);
   return new Promise((resolve, reject) => {
-    decompressor(body, { maxOutputLength: maxBytes }, (error, decompressed) => {
+    decompressor(body, { maxOutputLength: limit.maxBytes }, (error, decompressed) => {
       if (error === null) resolve(decompressed);
-      else if ('code' in error && error.code === 'ERR_BUFFER_TOO_LARGE')
-        reject(createTooLargeProblem(maxBytes));
+      else if ('code' in error && error.code === 'ERR_BUFFER_TOO_LARGE') reject(createTooLargeProblem(limit));
       else reject(badRequest(`the body is not valid ${encoding}`));
     });
   });
 }
 
-function createTooLargeProblem(maxBytes: number): Problem {
-  return new Problem(
-    413,
-    'Too large',
-    `the body is larger than ${maxBytes} bytes; --max-value-bytes allows more`,
-  );
+function createTooLargeProblem({ detail }: BodyLimit): Problem {
+  return new Problem(413, 'Too large', detail);
 }
 
-function readBytes(request: IncomingMessage, maxBytes: number): Promise<Buffer> {
-  if (Number(request.headers['content-length']) > maxBytes)
-    return Promise.reject(createTooLargeProblem(maxBytes));
+function readBytes(request: IncomingMessage, limit: BodyLimit): Promise<Buffer> {
+  if (Number(request.headers['content-length']) > limit.maxBytes)
+    return Promise.reject(createTooLargeProblem(limit));
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
     let totalBytes = 0;
     request.on('data', (chunk: Buffer) => {
       totalBytes += chunk.length;
-      if (totalBytes > maxBytes) reject(createTooLargeProblem(maxBytes));
+      if (totalBytes > limit.maxBytes) reject(createTooLargeProblem(limit));
       else chunks.push(chunk);
     });
     request.on('end', () => resolve(chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks)));

@@ -1,7 +1,7 @@
 import { LIMITS } from '../limits.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import type { Watchers } from '../runtime/watchers.ts';
-import { readBody } from './body.ts';
+import { readValueBody } from './body.ts';
 import { handleCollection } from './collection.ts';
 import type { KvRoutes } from './kv.ts';
 import {
@@ -92,7 +92,7 @@ export interface KeyContext {
 }
 
 function handleKey({ kv }: KeyContext, { request, response, method, parameter, query }: RouteCall) {
-  const readText = (maxBytes: number) => readBody(request, maxBytes);
+  const readText = (maxValueBytes: number) => readValueBody(request, maxValueBytes);
   return kv.handle({ method, headers: request.headers, readText }, response, parameter, query);
 }
 

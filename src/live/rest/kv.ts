@@ -6,7 +6,7 @@ import { choosePath } from '../../core/replication/level.ts';
 import { formatVersion } from '../../core/version.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import type { DecisionNote } from '../runtime/runtime.ts';
-import { ENVELOPE_BYTES, parseJson } from './body.ts';
+import { parseJson } from './body.ts';
 import { computeEtag, matchesEtag, matchesIfNoneMatch } from './etag.ts';
 import { findLossyNumber } from './lossy-number.ts';
 import { exceedsBytes, parseKeyInPath, QueryParameters } from './parameters.ts';
@@ -31,9 +31,9 @@ export interface KvRequest {
   readonly headers: IncomingHttpHeaders;
   /**
    * Reads the body; returns a promise if it has not fully arrived yet.
-   * @throws Problem if the body is larger than `maxBytes`
+   * @throws Problem if the body is too large for a value of `maxValueBytes`
    */
-  readonly readText: (maxBytes: number) => string | Promise<string>;
+  readonly readText: (maxValueBytes: number) => string | Promise<string>;
 }
 
 /** A parsed request for one key, together with its response. */
@@ -214,7 +214,7 @@ export class KvRoutes {
     { request }: KeyExchange,
     handle: (value: string) => void | Promise<void>,
   ): void | Promise<void> {
-    const text = request.readText(this.#options.maxValueBytes + ENVELOPE_BYTES);
+    const text = request.readText(this.#options.maxValueBytes);
     if (typeof text === 'string') return handle(this.#extractValue(text));
     return text.then((received) => handle(this.#extractValue(received)));
   }
