@@ -141,10 +141,11 @@ export async function runCommandLine(
     // yargs also calls this for errors thrown by commands. Its own usage errors are named YError.
     if (error !== undefined && error.name !== 'YError') throw error;
     const flags = listFlags((parser as object as OptionsSource).getOptions()).names;
-    const problem = formatUsageError(removeMarks(message ?? error?.message ?? ''), {
-      args: markedArgs,
-      flags,
-    });
+    const [firstArg = ''] = markedArgs;
+    // After an unknown command, yargs complains about its flags, which the default command does not have.
+    const problem = isUnknownCommand(firstArg, commandNames)
+      ? `there is no command or testcase called ${firstArg}`
+      : formatUsageError(removeMarks(message ?? error?.message ?? ''), { args: markedArgs, flags });
     throw badUsage(`${problem}; for help: ${formatHelpCommand(markedArgs, commandNames)}`);
   });
   // This needs the complete `commandNames`. The callbacks above only read it during parsing.
@@ -188,8 +189,15 @@ function checkCommandName(args: readonly string[], commandNames: readonly string
   );
   if (misplacedCommand !== undefined)
     throw badUsage(`${misplacedCommand} is a command and must be the first argument`);
-  if (!/^[a-z-]+$/i.test(firstArg) || existsSync(locateTestcase(firstArg))) return;
+  if (!isUnknownCommand(firstArg, commandNames)) return;
   const suggestion = findSimilarName(firstArg, [...commandNames, '--version']);
   if (suggestion !== undefined)
     throw badUsage(`there is no command or testcase called ${firstArg} (did you mean ${suggestion}?)`);
+}
+
+/** Whether `arg` looks like a command, but names neither a command nor a testcase. */
+function isUnknownCommand(arg: string, commandNames: readonly string[]): boolean {
+  const isHiddenCommand = COMMANDS.some((command) => getCommandName(command) === arg);
+  if (commandNames.includes(arg) || isHiddenCommand) return false;
+  return /^[a-z][a-z-]*$/i.test(arg) && !existsSync(locateTestcase(arg));
 }

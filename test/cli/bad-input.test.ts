@@ -107,6 +107,12 @@ const COMMANDS: readonly (readonly [string, readonly string[], number, RegExp])[
     64,
     /^explain is a command and must be the first argument/,
   ],
+  [
+    'an unknown command with a flag',
+    ['list', '--at', 'x'],
+    64,
+    /^there is no command or testcase called list; /,
+  ],
   ['a flag without its dashes', ['version'], 64, /called version \(did you mean --version\?\)$/m],
   [
     'a file in place of data',
