@@ -4,6 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import test from 'ava';
+import { SnapshotWriter } from '../../src/cli/backup/snapshot-file.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { follow } from '../cli/follow.ts';
 import { send } from './clients.ts';
@@ -69,7 +70,8 @@ test.serial('a snapshot of a running or stopped node can be restored to another 
   const whole = readFileSync(join(folder, 'stopped'), 'utf8');
   for (const [what, text, why] of [
     ['changed', whole.replace('"n":1', '"n":2'), /changed:4: wrong checksum/],
-    ['cut', whole.slice(0, -10), /cut:4: not a key|cut: the end is missing/],
+    ['cut', whole.slice(0, -10), /cut: the end is missing: the file was cut off/],
+    ['torn', whole.replace('"n":1}', ''), /torn:2: not a key with a value: the file was changed/],
     ['ended', whole.split('\n').slice(0, 2).join('\n'), /ended: the end is missing/],
     ['later', whole.replace('"format":1', '"format":2'), /later has format 2; .* reads format 1/],
     ['other', 'hello\n', /other is not a snapshot/],
@@ -81,4 +83,18 @@ test.serial('a snapshot of a running or stopped node can be restored to another 
   }
   t.regex(await run('restore', 'nowhere', '--at', second.address), /^3: nowhere: /);
   t.regex(await run('snapshot', 'x', '--data', 'n3'), /^3: n3 holds no data of a node/);
+});
+
+test.serial('a restore that fails on one key reports the reason, and how many keys it wrote', async (t) => {
+  const folder = temporaryFolder(t);
+  const writer = new SnapshotWriter(join(folder, 'saved'));
+  writer.add({ key: 'large', value: 'x'.repeat(2_000) });
+  for (let index = 0; index < 99; index += 1) writer.add({ key: `k${index}`, value: index });
+  writer.finish();
+  const { address } = await openLoneServer(t, { maxValueBytes: 100, data: join(folder, 'n1') });
+  const { status, stderr } = await follow(['restore', 'saved', '--at', address], folder);
+  t.is(status, 3);
+  t.regex(stderr, /^large could not be written: the [^{]* 100 bytes; --max-value-bytes allows more\n/);
+  t.regex(stderr, /\nsaved: stopped with 63 of 100 keys written; fix the cause/);
+  t.is((JSON.parse(await get(address, '/kv?limit=100')) as { keys: string[] }).keys.length, 63);
 });

@@ -5,11 +5,11 @@ import type { Client } from '../../client/client.ts';
 import { UnansweredError } from '../../client/errors.ts';
 import { compareText } from '../../lib/order.ts';
 import { count } from '../../lib/words.ts';
-import { sendRequest } from '../client/request.ts';
+import { findProblem, formatResponse, sendRequest } from '../client/request.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { ERASE_LINE, err, out } from '../output.ts';
-import { badInput } from '../user-error.ts';
+import { badInput, UserError } from '../user-error.ts';
 import type { SavedKey } from './snapshot-file.ts';
 import { readSnapshot, SnapshotWriter, verifySnapshot } from './snapshot-file.ts';
 
@@ -48,7 +48,7 @@ export async function restoreRunning(
   file: string,
   { onlyAbsent }: { readonly onlyAbsent: boolean },
 ): Promise<ExitStatus> {
-  await verifySnapshot(file);
+  const keyCount = await verifySnapshot(file);
   let writtenCount = 0;
   let existingCount = 0;
   const putKey = async ({ key, value, expires }: SavedKey): Promise<void> => {
@@ -59,19 +59,27 @@ export async function restoreRunning(
     const { status, body } = await sendWithRetries(write);
     if (status === 200 || status === 201) writtenCount += 1;
     else if (status === 409) existingCount += 1;
-    else
-      throw badInput(
-        `${key} could not be written: ${JSON.stringify(body)}; ${writtenCount} keys were written, and the same command continues`,
-      );
+    else throw badInput(`${key} could not be written: ${describeFailure(body)}`);
+  };
+  // Waits for the whole batch even if a write fails, so that the reported count is final.
+  const putBatch = async (savedKeys: readonly SavedKey[]): Promise<void> => {
+    const results = await Promise.allSettled(savedKeys.map(putKey));
+    const failure = results.find((result) => result.status === 'rejected');
+    if (failure === undefined) return;
+    if (!(failure.reason instanceof UserError)) throw failure.reason;
+    throw badInput(
+      `${failure.reason.message}\n${file}: stopped with ${writtenCount} of ${count(keyCount, 'key')} written; ` +
+        'fix the cause, then run the same command again, which starts over from the first key',
+    );
   };
   let batch: SavedKey[] = [];
   for await (const savedKey of readSnapshot(file)) {
     batch.push(savedKey);
     if (batch.length < CONCURRENT_REQUESTS) continue;
-    await Promise.all(batch.map(putKey));
+    await putBatch(batch);
     batch = [];
   }
-  await Promise.all(batch.map(putKey));
+  await putBatch(batch);
   out.line(
     `${file}: ${count(writtenCount, 'key')} written${existingCount > 0 ? `, ${existingCount} existed and are unchanged` : ''}`,
   );
@@ -148,7 +156,7 @@ async function listKeys(client: Client, limit: number, cursorQuery: string): Pro
   const response = await sendListRequest(`&limit=${limit}&values=true&expires=true`);
   const { status, body } =
     response.status === 400 ? await sendListRequest(`&limit=${Math.min(limit, MAX_SINGLE_READS)}`) : response;
-  if (status !== 200) throw badInput(`keys cannot be listed: ${JSON.stringify(body)}`);
+  if (status !== 200) throw badInput(`keys cannot be listed: ${describeFailure(body)}`);
   return body as ListedPage;
 }
 
@@ -163,8 +171,14 @@ function toSavedKey(key: string, result: Exclude<KeyResult, { outcome: 'failed' 
 async function readKey(client: Client, key: string): Promise<SavedKey | undefined> {
   const { status, body, expires } = await sendWithRetries(() => client.get(key));
   if (status === 404) return undefined;
-  if (status !== 200) throw badInput(`${key} cannot be read: ${JSON.stringify(body)}`);
+  if (status !== 200) throw badInput(`${key} cannot be read: ${describeFailure(body)}`);
   return { key, value: (body as { readonly value: unknown }).value, expires };
+}
+
+/** Returns the explanation in an error response, or the whole body if it has none. */
+function describeFailure(body: unknown): string {
+  const hasDetail = typeof body === 'object' && body !== null && 'detail' in body;
+  return findProblem(body) ?? formatResponse(hasDetail ? body.detail : body);
 }
 
 const MAX_ATTEMPTS = 10;

@@ -22,6 +22,8 @@ export interface SavedKey {
 const FORMAT_VERSION = 1;
 const CHUNK_BYTES = 1 << 20;
 
+const NOT_A_KEY = 'not a key with a value: the file was changed, use another copy of it';
+
 const HEADER = v.object({ orrery: v.literal('snapshot'), format: v.number() });
 const SAVED_KEY = v.strictObject({
   key: v.pipe(v.string(), v.minLength(1)),
@@ -110,25 +112,28 @@ export async function* readSnapshot(path: string): AsyncGenerator<SavedKey> {
   let lineNumber = 0;
   let keyCount = 0;
   let hasFooter = false;
+  // The error for a line that is not JSON. It is thrown only if another line follows: otherwise the file is truncated.
+  let invalidLineError: Error | undefined;
   for await (const line of await openLines(path)) {
+    if (invalidLineError !== undefined) throw invalidLineError;
     lineNumber += 1;
     const createCorruptionError = (why: string) => badInput(`${path}:${lineNumber}: ${why}`);
     const parsed = tryParseJson(line);
     if (lineNumber === 1) checkHeader(path, parsed);
     else if (hasFooter) throw createCorruptionError('something follows the end: the file was changed');
+    else if (parsed === undefined) invalidLineError = createCorruptionError(NOT_A_KEY);
     else if (v.is(FOOTER, parsed)) {
       if (parsed.keys !== keyCount || parsed.sha256 !== hash.digest('hex'))
         throw createCorruptionError('wrong checksum: the file was changed, use another copy of it');
       hasFooter = true;
     } else {
-      if (!v.is(SAVED_KEY, parsed))
-        throw createCorruptionError('not a key with a value: the file was changed, use another copy of it');
+      if (!v.is(SAVED_KEY, parsed)) throw createCorruptionError(NOT_A_KEY);
       keyCount += 1;
       yield parsed;
     }
     if (!hasFooter) hash.update(`${line}\n`);
   }
-  if (!hasFooter) throw badInput(`${path}: the end is missing, use another copy of it`);
+  if (!hasFooter) throw badInput(`${path}: the end is missing: the file was cut off, use another copy of it`);
 }
 
 async function openLines(path: string): Promise<Interface> {
