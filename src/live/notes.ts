@@ -39,7 +39,7 @@ export function handleClaimNote(note: Note, node: ClaimingNode, announcedIncarna
   }, Math.random() * MAX_RECONNECT_DELAY_MS).unref();
 }
 
-/** Logs a note from the core. Notes about the node's claim get a full sentence; others are logged by kind. */
+/** Logs a note from the core. Notes about the node's claim and the ring get a full sentence; others are logged by kind. */
 export function logNote(note: Note, log: Log, node: NodeId, duplicateAddress: string | undefined): void {
   switch (note.kind) {
     case 'operation-judged':
@@ -52,11 +52,22 @@ export function logNote(note: Note, log: Log, node: NodeId, duplicateAddress: st
         note,
         note.because === 'taken' ? formatDuplicateNode(node, duplicateAddress) : formatOutdatedDisk(node),
       );
+    case 'epoch-adopted':
+      return logOwners(note, log);
     case 'owners-given-up':
       return log.warn(note, note.kind);
     default:
       return log[note.kind.startsWith('member-') ? 'info' : 'debug'](note, note.kind);
   }
+}
+
+/** Logs a new epoch (version of the ring): the start of a change of the owners, or its result. */
+function logOwners(note: Extract<Note, { kind: 'epoch-adopted' }>, log: Log): void {
+  const { owners, target } = note;
+  if (target === undefined) return log.info(note, 'the ring has these owners');
+  const joining = target.filter((node) => !owners.includes(node));
+  const leaving = owners.filter((node) => !target.includes(node));
+  log.info({ ...note, joining, leaving }, 'the owners of the ring are changing');
 }
 
 type Health = 'alive' | 'suspected';

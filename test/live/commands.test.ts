@@ -62,6 +62,14 @@ test.serial('a paused owner is listed as down by each command that lists nodes',
   await until('its return', async () => !(await isDown()) || undefined);
 });
 
+test.serial('remove-node --dead on a live node prints only the refusal, which names the flag', async (t) => {
+  for (const address of [cluster.node(1), cluster.controller.replace('http://', '')]) {
+    const [status, output] = await run(address, 'remove-node', '2', '--dead');
+    t.is(status, 1);
+    t.regex(output, /^node 2 [^\n]*: leave out --dead [^\n]*\n$/);
+  }
+});
+
 test.serial('remove-node warns if fewer nodes are left than the replication factor', async (t) => {
   const controller = cluster.controller.replace('http://', '');
   const none = await run(controller, 'remove-node', '9');

@@ -1,5 +1,6 @@
 import type { ExecutionContext } from 'ava';
 import { readConfiguration } from '../../src/live/configuration.ts';
+import type { Log } from '../../src/live/log.ts';
 import type { RunningServer } from '../../src/live/server.ts';
 import { openServer } from '../../src/live/server.ts';
 
@@ -12,13 +13,11 @@ const silent = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {
 export async function openLoneServer(
   t: ExecutionContext,
   overrides: Readonly<Record<string, unknown>> = {},
+  log: Log = silent,
 ): Promise<Pick<RunningServer, 'address' | 'close' | 'node' | 'failed' | 'faultInjection'>> {
   const longTimeouts = { operationTimeoutMs: 5_000, requestTimeoutMs: 60_000 };
   const settings = { listen: '127.0.0.1:0', replicas: 1, ...longTimeouts, ...overrides };
-  const server = await openServer(
-    readConfiguration([{ formatName: (name) => name, values: settings }]),
-    silent,
-  );
+  const server = await openServer(readConfiguration([{ formatName: (name) => name, values: settings }]), log);
   let closed: Promise<void> | undefined;
   const close = () => {
     closed ??= server.close();
@@ -28,4 +27,12 @@ export async function openLoneServer(
   void server.failed.then((error) => t.log(error));
   const { address, node, failed, faultInjection } = server;
   return { address, close, node, failed, faultInjection };
+}
+
+/** A log that collects its entries from level info up, as lines such as `warn message {"field":1}`. */
+export function createRecordingLog(): Log & { readonly lines: readonly string[] } {
+  const lines: string[] = [];
+  const record = (level: string) => (fields: object, message: string) =>
+    void lines.push(`${level} ${message} ${JSON.stringify(fields)}`);
+  return { ...silent, lines, info: record('info'), warn: record('warn'), error: record('error') };
 }

@@ -43,28 +43,29 @@ export async function addNode(flags: ClientFlags): Promise<ExitStatus> {
  */
 export async function removeNode(flags: ClientFlags, node: number, query: string): Promise<ExitStatus> {
   const client = createClient(flags);
-  await warnIfTooFewNodes(client, node);
+  // Ask first: once the node has left, it may no longer answer.
+  const warning = await findTooFewNodesWarning(client, node);
   const answer = await sendRequest(() => client.ask('DELETE', `/cluster/nodes/${node}${query}`));
   if (answer.status !== 202) return printAnswer(answer);
+  if (warning !== undefined) err.line(warning);
   return waitForChange(client, (ring) => !ring.members.some((member) => member.node_id === node));
 }
 
-/** Warns if removing a node would leave fewer nodes than the replication factor. */
-async function warnIfTooFewNodes(client: Client, leavingNode: number): Promise<void> {
+/** Returns a warning if removing a node would leave fewer nodes than the replication factor. */
+async function findTooFewNodesWarning(client: Client, leavingNode: number): Promise<string | undefined> {
   const ring = await sendRequest(() => client.ask('GET', '/ring'));
   const status = await sendRequest(() => client.ask('GET', '/status'));
-  if (!isRing(ring.body) || !isStatus(status.body)) return;
+  if (!isRing(ring.body) || !isStatus(status.body)) return undefined;
   const { members } = ring.body;
   const remainingCount = members.filter(
     ({ node_id: id, state }) => id !== leavingNode && state !== 'leaving',
   ).length;
   const replicationFactor = status.body.replica_count;
-  // No warning for an unknown node or the last node: the cluster rejects those requests anyway.
-  if (remainingCount === members.length || remainingCount === 0 || remainingCount >= replicationFactor)
-    return;
-  err.line(
-    `${count(remainingCount, 'node')} will be left for ${replicationFactor} copies of each key: start another one with add-node`,
-  );
+  if (remainingCount === members.length || remainingCount >= replicationFactor) return undefined;
+  // Only a node reports an ID of its own. `add-node` needs a controller.
+  const command =
+    'node_id' in status.body ? 'serve --join, or add-node if there is a controller' : 'add-node';
+  return `${count(remainingCount, 'node')} will be left for ${replicationFactor} copies of each key: start another one with ${command}`;
 }
 
 /** Polls `/ring` and prints its progress until no change is pending and `isDone` returns true. */

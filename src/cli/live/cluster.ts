@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { inspect } from 'node:util';
 import { isLoopback, splitAddress } from '../../live/address.ts';
 import { DEFAULT_REPLICAS } from '../../live/cluster-joiner.ts';
 import { checkAccess } from '../../live/configuration.ts';
@@ -11,7 +12,7 @@ import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { homeFolder } from '../home.ts';
 import { replayIncident } from '../incident/replay-incident.ts';
-import { out } from '../output.ts';
+import { err, out } from '../output.ts';
 import { badInput } from '../user-error.ts';
 import type { Flags } from './configure.ts';
 import { readClusterSettings, readNodeSettings } from './configure.ts';
@@ -46,6 +47,7 @@ export async function cluster(flags: Flags): Promise<ExitStatus> {
       token,
       readToken,
       report: printWorkerEvent,
+      reportError: (error) => err.line(`internal error while handling a request: ${inspect(error)}`),
       compat: configuration.compat,
       tls,
       site,

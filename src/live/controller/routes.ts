@@ -190,7 +190,7 @@ export function createControllerHandler(
       checkSameOrigin(options.compat ? getEffectiveMethod(method, path) : method, request.headers);
       await routeRequest(routing, exchange);
     } catch (error) {
-      replyError(response, error, () => {});
+      replyError(response, error, options.reportError);
     }
   };
 }

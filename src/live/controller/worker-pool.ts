@@ -37,6 +37,8 @@ export interface ControllerOptions {
   readonly launch: (flags: readonly string[], workerNumber: number) => ChildProcess;
   /** Called when the state of a worker changes. */
   readonly report: (worker: Worker, event: string) => void;
+  /** Called with an internal error (a bug) in a request handler. */
+  readonly reportError: (error: unknown) => void;
   /**
    * Replays an incident from the nodes' recorded inputs, and returns the run as JSON for the dashboard's
    * player. Rejects with `Problem` on failure. Undefined if the nodes do not record (no `--flight`).
@@ -155,7 +157,7 @@ export class WorkerPool {
       throw new Problem(
         409,
         'It is alive',
-        `node ${node} is up: leave dead=true out, so that it hands over its keys`,
+        `node ${node} is up: leave out --dead (in HTTP, dead=true), so that it hands over its keys`,
       );
     const response = await this.requestFromAny(
       `/cluster/nodes/${node}?${query}`,

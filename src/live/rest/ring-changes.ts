@@ -60,7 +60,7 @@ export class RingChanges {
     throw new Problem(
       503,
       'Unreachable',
-      `${address} cannot reach node ${id} at ${nodeAddress ?? 'any address'}: if it is lost for good, add ?dead=true`,
+      `${address} cannot reach node ${id} at ${nodeAddress ?? 'any address'}: if it is lost for good, add --dead (in HTTP, ?dead=true)`,
     );
   }
 
@@ -71,7 +71,7 @@ export class RingChanges {
       throw new Problem(
         409,
         'It is alive',
-        `node ${id} replies at ${nodeAddress}: leave dead=true out, so that it hands over its keys`,
+        `node ${id} replies at ${nodeAddress}: leave out --dead (in HTTP, dead=true), so that it hands over its keys`,
       );
     this.#node.requestRingChange({
       kind: 'leave',
