@@ -8,7 +8,7 @@ import type { ClientOptions } from './check-options.ts';
 import { checkOptions } from './check-options.ts';
 import type { Attempt, AttemptResult } from './connections.ts';
 import { Connections } from './connections.ts';
-import { createUnreachableError, UnansweredError } from './errors.ts';
+import { createUnansweredError, createUnreachableError, pointsToTls } from './errors.ts';
 import type { Change } from './events.ts';
 import type { RequestKind } from './retry.ts';
 import { backOff, findFailure, maxBackoffMs, RETRY_RULES } from './retry.ts';
@@ -57,6 +57,12 @@ interface KeyRequest {
   readonly cachedEtag?: string | undefined;
   readonly body?: unknown;
   readonly kind: RequestKind;
+}
+
+/** A failed attempt, with its rank from `RETRY_RULES`. */
+interface RankedResult {
+  readonly result: AttemptResult;
+  readonly rank: number;
 }
 
 const DEFAULT_TIMEOUT_MS = 5_000;
@@ -180,6 +186,7 @@ export class Client {
       },
       open: (address, path) => this.#connections.open(address, path),
       isClosed: () => this.#connections.isClosed,
+      mayNeedTls: () => this.#connections.mayNeedTls,
     });
   }
 
@@ -251,7 +258,7 @@ export class Client {
     const halfway = (performance.now() + deadline) / 2;
     let headers = request.headers;
     // The most informative failure so far, which the caller gets if no attempt succeeds.
-    let bestResult: { readonly result: AttemptResult; readonly rank: number } | undefined;
+    let bestResult: RankedResult | undefined;
     for (let attempt = 0; ; attempt += 1) {
       const address = addresses[attempt % addresses.length] ?? '';
       const isFirstRound = attempt < addresses.length;
@@ -264,9 +271,9 @@ export class Client {
         deadline: attemptDeadline,
       });
       const failure = findFailure(result);
-      if (failure === undefined) return getAnswerOrThrow(result, addresses, kind);
+      if (failure === undefined) return this.#getAnswerOrThrow(result, addresses, kind);
       const { mayRepeat, rank } = rules[failure];
-      if (bestResult === undefined || rank >= bestResult.rank) bestResult = { result, rank };
+      if (bestResult === undefined || outranks(rank, bestResult)) bestResult = { result, rank };
       if (result.kind === 'answered') this.#ring.markOutdated();
       else this.#ring.markUnresponsive(address);
       if (result.kind !== 'not-sent' && 'idempotency-key' in headers)
@@ -276,7 +283,15 @@ export class Client {
       if (!mayRepeat || areAllUnreachable || isTooLateToRetry(deadline, attempt)) break;
       if (result.kind === 'answered' || isRoundOver) await backOff(attempt);
     }
-    return getAnswerOrThrow(bestResult.result, addresses, kind);
+    return this.#getAnswerOrThrow(bestResult.result, addresses, kind);
+  }
+
+  /** Returns the response of an attempt, or throws `UnreachableError` or `UnansweredError` if there was none. */
+  #getAnswerOrThrow(result: AttemptResult, addresses: readonly string[], kind: RequestKind): Answer {
+    if (result.kind === 'answered') return result.answer;
+    const { mayNeedTls } = this.#connections;
+    if (result.kind === 'not-sent') throw createUnreachableError(addresses, result.error, mayNeedTls);
+    throw createUnansweredError(result.error, { isWrite: kind !== 'read', mayNeedTls });
   }
 }
 
@@ -294,14 +309,10 @@ function hedgeDeadline(): number {
   return performance.now() + HEDGE_AFTER_MS;
 }
 
-/**
- * Returns the response of an attempt, or throws `UnreachableError` or `UnansweredError` if there was none.
- */
-function getAnswerOrThrow(result: AttemptResult, addresses: readonly string[], kind: RequestKind): Answer {
-  if (result.kind === 'answered') return result.answer;
-  if (result.kind === 'not-sent') throw createUnreachableError(addresses, result.error);
-  const warning = kind === 'read' ? '' : '; what was asked for may have happened';
-  throw new UnansweredError(`no answer in time${warning}`, { cause: result.error });
+/** Whether a failure replaces the best one so far. On a tie it does, unless the earlier one points to TLS. */
+function outranks(rank: number, best: RankedResult): boolean {
+  if (rank !== best.rank) return rank > best.rank;
+  return best.result.kind === 'answered' || !pointsToTls(best.result.error);
 }
 
 function isTooLateToRetry(deadline: number, attempt: number): boolean {

@@ -57,6 +57,7 @@ export class Connections {
   readonly #scheme: string;
   readonly #headers: Readonly<Record<string, string>>;
   readonly #abortOnClose = new AbortController();
+  #hasResponse = false;
 
   constructor(options: {
     readonly token: string | undefined;
@@ -95,6 +96,7 @@ export class Connections {
       // undici ignores the signal while a request waits for a connection, so race against it. An aborted
       // request is not sent later.
       const response = await Promise.race([responsePromise, rejectOnAbort(signal)]);
+      this.#hasResponse = true;
       const text = await response.body.text();
       const isJson = String(response.headers['content-type']).includes('json');
       const { etag, 'record-version': version, 'record-expires': expires } = response.headers;
@@ -122,11 +124,17 @@ export class Connections {
         bodyTimeout: STREAM_SILENCE_TIMEOUT_MS,
         signal: this.#abortOnClose.signal,
       });
+      this.#hasResponse = true;
       return { kind: 'opened', status, body };
     } catch (error) {
       // A GET has no side effects, so there is no need to know whether it was sent.
       return { kind: 'unanswered', error };
     }
+  }
+
+  /** Whether the nodes may require TLS although this client uses none: no node has ever responded to it. */
+  get mayNeedTls(): boolean {
+    return this.#scheme === 'http' && !this.#hasResponse;
   }
 
   get isClosed(): boolean {

@@ -17,7 +17,7 @@ export type Failure = 'not-sent' | 'refused' | 'unanswered' | 'unknown';
 
 interface RetryRule {
   readonly mayRepeat: boolean;
-  /** If all attempts fail, the caller gets the failure with the highest rank; on a tie, the latest. */
+  /** If all attempts fail, the caller gets the failure with the highest rank. */
   readonly rank: number;
 }
 

@@ -2,7 +2,7 @@ import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { tryParseJson } from '../lib/json.ts';
 import type { StreamResult } from './connections.ts';
-import { createUnreachableError, UnreachableError } from './errors.ts';
+import { createUnreachableError, pointsToTls, UnreachableError } from './errors.ts';
 import type { Change } from './events.ts';
 import { parseChange, parseEvents } from './events.ts';
 import { backOff } from './retry.ts';
@@ -43,10 +43,12 @@ export async function* watchKeys<Value>(options: {
   readonly addresses: () => readonly string[];
   readonly open: (address: string, path: string) => Promise<StreamResult>;
   readonly isClosed: () => boolean;
+  readonly mayNeedTls: () => boolean;
 }): AsyncGenerator<Change<Value>> {
   let position = options.after;
   let failureCount = 0;
   let failingSince = 0;
+  let connectionError: unknown;
   for (let nodeIndex = options.firstNode; ; nodeIndex += 1) {
     const addresses = options.addresses();
     const query = new URLSearchParams({
@@ -57,6 +59,7 @@ export async function* watchKeys<Value>(options: {
     let refusal: WatchRefusedError | undefined;
     if (stream.kind === 'opened' && stream.status === 200) {
       failureCount = 0;
+      connectionError = undefined;
       try {
         for await (const event of parseEvents(stream.body)) {
           position = event.get('id') ?? position;
@@ -69,7 +72,7 @@ export async function* watchKeys<Value>(options: {
     } else if (stream.kind === 'opened') {
       refusal = await readRefusal(stream.status, stream.body);
       if (!TEMPORARY_STATUSES.includes(refusal.status)) throw refusal;
-    }
+    } else if (!pointsToTls(connectionError)) connectionError = stream.error;
     if (options.isClosed()) return;
     if (failureCount === 0) failingSince = performance.now();
     failureCount += 1;
@@ -79,7 +82,7 @@ export async function* watchKeys<Value>(options: {
         throw new UnreachableError(`${addresses.join(', ')} accepted no watch: ${refusal.message}`, {
           cause: refusal,
         });
-      throw createUnreachableError(addresses, stream.kind === 'opened' ? undefined : stream.error);
+      throw createUnreachableError(addresses, connectionError, options.mayNeedTls());
     }
     await backOff(failureCount - 1);
   }

@@ -58,7 +58,7 @@ export class Metrics {
     if (tls !== undefined)
       addGauge(
         'orrery_certificate_end_seconds',
-        'End of the validity of the TLS certificate, in seconds since 1970.',
+        'End of the validity of the TLS certificate or of its CA, whichever is first, in seconds since 1970.',
         () => tls.expiresAt / 1_000,
       );
     const notes = new Counter({

@@ -75,6 +75,7 @@ export async function openServer(configuration: Configuration, log: Log): Promis
     const recovery = await folder.engine.recover();
     const portNumber = await port.listen(host, requestedPort);
     const address = configuration.advertise ?? getAdvertisedAddress(host, portNumber, networkInterfaces());
+    tls?.checkHost(splitAddress(address).host);
     const [failed, onFailure] = createDeferred<Error>();
     const [left, onLeft] = createDeferred<void>();
     const dependencies = { configuration, log, tls, httpClient, tracing };

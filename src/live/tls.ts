@@ -1,6 +1,8 @@
-import { X509Certificate } from 'node:crypto';
 import { readFileSync, unwatchFile, watchFile } from 'node:fs';
-import { createSecureContext } from 'node:tls';
+import { checkServerIdentity, createSecureContext } from 'node:tls';
+import { must } from '../lib/assert.ts';
+import type { Certificate } from './certificate-chain.ts';
+import { findChain, findFirstToEnd, parseCertificates } from './certificate-chain.ts';
 import type { Configuration } from './configuration.ts';
 import type { Log } from './log.ts';
 import { ServeError } from './serve-error.ts';
@@ -34,14 +36,18 @@ export class TlsFiles {
   readonly #listeners: ((tls: Tls) => void)[] = [];
   readonly #reload = (): void => this.#update();
   #current: Tls;
-  #lifetime: Lifetime;
+  #chain: Chain;
+  /** The host that the certificate must name. Undefined until `checkHost` is called. */
+  #host: string | undefined;
+  /** Set while the files hold an expired certificate, and the previous one is still in use. */
+  #rejectedRenewal: string | undefined;
 
   /** Throws `ServeError` if the files are unreadable or invalid. Renewals are reported to `log`. */
   constructor(paths: TlsPaths, log?: Pick<Log, 'info' | 'warn'>) {
     this.#paths = paths;
     this.#log = log;
     this.#current = readTls(paths);
-    this.#lifetime = readLifetime(this.#current);
+    this.#chain = readChain(this.#current);
     for (const path of this.#watchedPaths)
       watchFile(path, { interval: CHECK_INTERVAL_MS, persistent: false }, this.#reload);
   }
@@ -64,20 +70,21 @@ export class TlsFiles {
     return this.#current;
   }
 
-  /** When the certificate expires, in Unix milliseconds. */
+  /** When the certificate, its chain or the CA that signs it expires, whichever is first, in Unix milliseconds. */
   get expiresAt(): number {
-    return this.#lifetime.end;
+    return this.#chain.firstToEnd.end;
   }
 
-  /** A warning for the operator if the certificate has expired or is about to; otherwise undefined. */
+  /** Tells the operator why others refuse the certificate, or soon will. Undefined if nothing is wrong. */
   get warning(): string | undefined {
-    const { begin, end } = this.#lifetime;
-    const remainingMs = end - Date.now();
-    if (remainingMs > RENEWAL_SHARE * (end - begin)) return undefined;
-    const expiryDate = new Date(end).toISOString();
-    return remainingMs > 0
-      ? `the certificate ends at ${expiryDate}: renew ${this.#paths.cert}`
-      : `the certificate ended at ${expiryDate}, so clients and other nodes refuse new connections: renew ${this.#paths.cert}`;
+    const warnings = [this.#rejectedRenewal, this.#validityWarning, this.#signerWarning, this.#hostWarning];
+    return warnings.filter((warning) => warning !== undefined).join('; ') || undefined;
+  }
+
+  /** Sets the host that the certificate must name, and logs any warning. Called once the node knows its address. */
+  checkHost(host: string): void {
+    this.#host = host;
+    this.#logWarning();
   }
 
   /** Registers a listener that is called after each successful reload. */
@@ -94,34 +101,95 @@ export class TlsFiles {
     return ca === undefined ? [cert, key] : [cert, key, ca];
   }
 
+  get #validityWarning(): string | undefined {
+    const { leaf, firstToEnd, isCaFirstToEnd } = this.#chain;
+    if (leaf.begin > Date.now())
+      return `the certificate in ${this.#paths.cert} is not valid before ${formatTime(leaf.begin)}: check the clock`;
+    const { begin, end } = firstToEnd;
+    const remainingMs = end - Date.now();
+    if (remainingMs > RENEWAL_SHARE * (end - begin)) return undefined;
+    const subject = firstToEnd === leaf ? 'the certificate' : 'the certificate of the CA';
+    const advice = `renew ${isCaFirstToEnd ? this.#paths.ca : this.#paths.cert}`;
+    return remainingMs > 0
+      ? `${subject} ends at ${formatTime(end)}: ${advice}`
+      : `${subject} ended at ${formatTime(end)}, so clients and other nodes refuse new connections: ${advice}`;
+  }
+
+  get #signerWarning(): string | undefined {
+    const { cert, ca } = this.#paths;
+    if (ca === undefined || this.#chain.isSignedByCa) return undefined;
+    return `the certificate in ${cert} is not signed by a root CA in ${ca}, so other nodes with that file refuse it: replace one of the two, or add the missing CA`;
+  }
+
+  get #hostWarning(): string | undefined {
+    const host = this.#host;
+    if (host === undefined) return undefined;
+    if (checkServerIdentity(host, this.#chain.leaf.x509.toLegacyObject()) === undefined) return undefined;
+    return `the certificate in ${this.#paths.cert} does not name ${host}, so other nodes refuse it: reissue it for that host, or change --advertise`;
+  }
+
+  #logWarning(): void {
+    const { warning } = this;
+    if (warning !== undefined) this.#log?.warn({ why: warning }, 'the TLS files need attention');
+  }
+
   /**
    * Reloads the files. The certificate and key are not replaced atomically, so keep the old pair until they
-   * match.
+   * match. A certificate from an unknown CA is used, with a warning: in a rotation, the CA file may change last.
    */
   #update(): void {
     try {
-      const renewed = readTls(this.#paths);
-      if (hasSameFiles(renewed, this.#current)) return;
+      const previousRejection = this.#rejectedRenewal;
+      const renewed = this.#withoutExpiredRenewal(readTls(this.#paths));
+      if (hasSameFiles(renewed, this.#current) && this.#rejectedRenewal === previousRejection) return;
       this.#current = renewed;
-      this.#lifetime = readLifetime(renewed);
+      this.#chain = readChain(renewed);
       for (const listener of this.#listeners) listener(renewed);
-      this.#log?.info({ ends: new Date(this.expiresAt).toISOString() }, 'using the renewed TLS files');
+      if (this.warning !== undefined) this.#logWarning();
+      else this.#log?.info({ ends: formatTime(this.expiresAt) }, 'using the renewed TLS files');
     } catch (error) {
       if (!(error instanceof ServeError)) throw error;
       this.#log?.warn({ why: error.message }, 'the renewed TLS files cannot be used yet');
     }
   }
+
+  /** Keeps the current certificate and key if they are still valid and the renewed ones are not. */
+  #withoutExpiredRenewal(renewed: Tls): Tls {
+    const { end } = readChain(renewed).leaf;
+    const isRejected = end <= Date.now() && this.#chain.leaf.end > Date.now();
+    this.#rejectedRenewal = isRejected
+      ? `the certificate in ${this.#paths.cert} ended at ${formatTime(end)}, so the previous one stays in use until a restart: renew the file`
+      : undefined;
+    return isRejected ? { ...renewed, cert: this.#current.cert, key: this.#current.key } : renewed;
+  }
 }
 
-/** A certificate's validity period, in Unix milliseconds. */
-interface Lifetime {
-  readonly begin: number;
-  readonly end: number;
+/** The server's own certificate (the leaf), and what its validity depends on. */
+interface Chain {
+  readonly leaf: Certificate;
+  readonly isSignedByCa: boolean;
+  /** The leaf, or a certificate that signs it directly or indirectly. */
+  readonly firstToEnd: Certificate;
+  /** Whether `firstToEnd` is in the CA file rather than in the certificate file. */
+  readonly isCaFirstToEnd: boolean;
 }
 
-function readLifetime({ cert }: Tls): Lifetime {
-  const { validFrom, validTo } = new X509Certificate(cert);
-  return { begin: Date.parse(validFrom), end: Date.parse(validTo) };
+function readChain({ cert, ca }: Tls): Chain {
+  const presented = parseCertificates(cert);
+  const trusted = ca === undefined ? [] : parseCertificates(ca);
+  const leaf = must(presented[0], 'a certificate, which readTls has checked');
+  const chain = findChain(leaf, presented.slice(1), trusted);
+  const firstToEnd = findFirstToEnd(chain ?? presented);
+  return {
+    leaf,
+    isSignedByCa: chain !== undefined,
+    firstToEnd,
+    isCaFirstToEnd: trusted.includes(firstToEnd),
+  };
+}
+
+function formatTime(unixMs: number): string {
+  return new Date(unixMs).toISOString();
 }
 
 function hasSameFiles(a: Tls, b: Tls): boolean {
@@ -145,6 +213,8 @@ function readTls(paths: TlsPaths): Tls {
       cause: error,
     });
   }
+  // `createSecureContext` accepts an empty file, which a renewal may leave for a moment.
+  if (parseCertificates(tls.cert).length === 0) throw new ServeError('--tls-cert holds no PEM certificate');
   return tls;
 }
 

@@ -1,5 +1,5 @@
-import { generateKeyPairSync, sign } from 'node:crypto';
-import { writeFileSync } from 'node:fs';
+import { createPrivateKey, createPublicKey, generateKeyPairSync, sign } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** DER encoding of an element, with lengths up to 65535 (X.690, §8.1.3). */
@@ -15,7 +15,8 @@ const oid = (...bytes: readonly number[]) => der(0x06, Buffer.from(bytes));
 const octets = (bytes: Buffer) => der(0x04, bytes);
 const yes = der(0x01, Buffer.from([0xff]));
 const ED25519 = sequence(oid(0x2b, 0x65, 0x70));
-const NAME = sequence(der(0x31, sequence(oid(0x55, 4, 3), der(0x0c, Buffer.from('orrery test')))));
+const commonName = (name: string) =>
+  sequence(der(0x31, sequence(oid(0x55, 4, 3), der(0x0c, Buffer.from(name)))));
 /** As `YYMMDDHHMMSSZ`, which serves until 2049. */
 const utcTime = (date: Date) =>
   der(0x17, Buffer.from(`${date.toISOString().replace(/\D/g, '').slice(2, 14)}Z`));
@@ -24,17 +25,36 @@ export interface CertificateOptions {
   readonly validUntil?: Date;
   /** The IPv4 address for which it is valid. */
   readonly ip?: string;
+  readonly name?: string;
+  /** The CA that signs it. */
+  readonly issuer?: CertificateFiles;
+  /** An earlier certificate, whose key is used again. */
+  readonly keyOf?: CertificateFiles;
+}
+
+export interface CertificateFiles {
+  readonly cert: string;
+  readonly key: string;
+  readonly name: string;
 }
 
 /**
- * Writes `cert.pem` and `key.pem`: a self-signed certificate, which is its own CA (RFC 5280, RFC
- * 8410).
+ * Writes `cert.pem` and `key.pem` (RFC 5280, RFC 8410). Without an `issuer`, the certificate is
+ * self-signed, and is its own CA.
  */
 export function writeCertificate(
   folder: string,
-  { validUntil = new Date('2049-12-31T23:59:59Z'), ip = '127.0.0.1' }: CertificateOptions = {},
-): { readonly cert: string; readonly key: string } {
-  const { publicKey, privateKey } = generateKeyPairSync('ed25519');
+  {
+    validUntil = new Date('2049-12-31T23:59:59Z'),
+    ip = '127.0.0.1',
+    name = 'orrery test',
+    issuer,
+    keyOf,
+  }: CertificateOptions = {},
+): CertificateFiles {
+  const readKey = ({ key }: CertificateFiles) => createPrivateKey(readFileSync(key));
+  const privateKey = keyOf === undefined ? generateKeyPairSync('ed25519').privateKey : readKey(keyOf);
+  const signingKey = issuer === undefined ? privateKey : readKey(issuer);
   const address = der(0x87, Buffer.from(ip.split('.').map(Number)));
   const extensions = sequence(
     sequence(oid(0x55, 0x1d, 0x13), yes, octets(sequence(yes))),
@@ -44,15 +64,15 @@ export function writeCertificate(
     der(0xa0, der(0x02, Buffer.from([2]))),
     der(0x02, Buffer.from([1])),
     ED25519,
-    NAME,
+    commonName(issuer?.name ?? name),
     sequence(utcTime(new Date('2020-01-01')), utcTime(validUntil)),
-    NAME,
-    publicKey.export({ type: 'spki', format: 'der' }),
+    commonName(name),
+    createPublicKey(privateKey).export({ type: 'spki', format: 'der' }),
     der(0xa3, extensions),
   );
-  const signature = der(0x03, Buffer.concat([Buffer.from([0]), sign(null, facts, privateKey)]));
+  const signature = der(0x03, Buffer.concat([Buffer.from([0]), sign(null, facts, signingKey)]));
   const bytes = sequence(facts, ED25519, signature).toString('base64').replace(/.{64}/g, '$&\n');
-  const files = { cert: join(folder, 'cert.pem'), key: join(folder, 'key.pem') };
+  const files = { cert: join(folder, 'cert.pem'), key: join(folder, 'key.pem'), name };
   writeFileSync(files.cert, `-----BEGIN CERTIFICATE-----\n${bytes}\n-----END CERTIFICATE-----\n`);
   writeFileSync(files.key, privateKey.export({ type: 'pkcs8', format: 'pem' }));
   return files;

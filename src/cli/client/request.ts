@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import type { Answer } from '../../client/answer.ts';
 import { Client } from '../../client/client.ts';
-import { OptionsError, UnansweredError, UnreachableError } from '../../client/errors.ts';
+import { ADVICE, OptionsError, UnansweredError, UnreachableError } from '../../client/errors.ts';
 import { findLossyNumber } from '../../live/rest/lossy-number.ts';
 import { readEnvironmentVariable } from '../environment.ts';
 import type { ExitStatus } from '../exit-status.ts';
@@ -72,10 +72,24 @@ export async function sendRequest<T>(send: () => Promise<T>): Promise<T> {
   try {
     return await send();
   } catch (error) {
-    if (error instanceof UnreachableError) throw badInput(`${error.message} with --at`);
-    if (error instanceof UnansweredError) throw badInput(error.message);
+    if (error instanceof UnreachableError || error instanceof UnansweredError)
+      throw badInput(withFlagAdvice(error.message));
     throw error;
   }
+}
+
+/** Pairs the client library's advice with the same advice in terms of flags. */
+const FLAG_ADVICE = [
+  [ADVICE.noNode, 'start a node there, or name others with --at'],
+  [ADVICE.needsTls, 'if the nodes use TLS, give the CA that signs their certificates with --tls-ca'],
+  [ADVICE.noTls, 'leave out --tls-ca and ORRERY_TLS_CA, or start the nodes with --tls-cert and --tls-key'],
+  [ADVICE.unknownCa, 'give the CA that signs their certificates with --tls-ca'],
+  [ADVICE.wrongName, 'give --at an address that their certificates name, or reissue them for this one'],
+] as const;
+
+function withFlagAdvice(message: string): string {
+  const match = FLAG_ADVICE.find(([advice]) => message.endsWith(advice));
+  return match === undefined ? message : message.replace(match[0], match[1]);
 }
 
 /**

@@ -14,6 +14,14 @@ const MAX_RETRY_DELAY_MS = 3_000;
 /** Number of failures after which the delay no longer grows. */
 const MAX_DOUBLINGS = 6;
 
+/**
+ * A node of any version offers only the client API to a peer whose certificate it does not accept (see `Port`),
+ * so grpc-js answers the peer's call with this text.
+ */
+const NO_PEER_API = /^The server does not implement the method /;
+const CERTIFICATE_REFUSED =
+  'it refuses the certificate of this node: check that --tls-cert has not ended, allows client authentication, and is signed by a valid CA in the --tls-ca of that node';
+
 export const CHANNEL_OPTIONS = {
   'grpc.max_receive_message_length': 512 * 1024 * 1024,
   'grpc.max_send_message_length': -1,
@@ -85,7 +93,10 @@ export class Dialer {
     const onClosed: StreamListener['onClosed'] = (stream, reason) => {
       client.close();
       listener.onClosed(stream, reason);
-      if (!this.#isStopped && stream.peer === undefined) onRefused(reason ?? 'it hung up');
+      if (!this.#isStopped && stream.peer === undefined) {
+        const isCertificateRefused = tls() !== undefined && NO_PEER_API.test(reason ?? '');
+        onRefused(isCertificateRefused ? CERTIFICATE_REFUSED : (reason ?? 'it hung up'));
+      }
       this.#scheduleRetry();
     };
     this.#client = client;

@@ -36,7 +36,7 @@ export function createReadyPage(node: LiveNode, sources: readonly Pick<MemoryLim
   const warning = sources.flatMap((source) => source.warning ?? []).join('; ') || undefined;
   return unreadyReason === undefined
     ? json({ status: 'ready', node_id: node.id, warning })
-    : json({ status: 'not_ready', node_id: node.id, detail: unreadyReason }, 503);
+    : json({ status: 'not_ready', node_id: node.id, detail: unreadyReason, warning }, 503);
 }
 
 /** Builds the body of `GET /status`. */
