@@ -1,6 +1,5 @@
 import { readFileSync, unwatchFile, watchFile } from 'node:fs';
 import { checkServerIdentity, createSecureContext } from 'node:tls';
-import { must } from '../lib/assert.ts';
 import type { Certificate } from './certificate-chain.ts';
 import { findChain, findFirstToEnd, parseCertificates } from './certificate-chain.ts';
 import type { Configuration } from './configuration.ts';
@@ -177,8 +176,9 @@ interface Chain {
 function readChain({ cert, ca }: Tls): Chain {
   const presented = parseCertificates(cert);
   const trusted = ca === undefined ? [] : parseCertificates(ca);
-  const leaf = must(presented[0], 'a certificate, which readTls has checked');
-  const chain = findChain(leaf, presented.slice(1), trusted);
+  const [leaf, ...intermediates] = presented;
+  if (leaf === undefined) throw new ServeError('--tls-cert holds no PEM certificate');
+  const chain = findChain(leaf, intermediates, trusted);
   const firstToEnd = findFirstToEnd(chain ?? presented);
   return {
     leaf,
@@ -213,8 +213,6 @@ function readTls(paths: TlsPaths): Tls {
       cause: error,
     });
   }
-  // `createSecureContext` accepts an empty file, which a renewal may leave for a moment.
-  if (parseCertificates(tls.cert).length === 0) throw new ServeError('--tls-cert holds no PEM certificate');
   return tls;
 }
 

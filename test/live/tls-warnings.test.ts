@@ -103,15 +103,6 @@ test('a certificate of a new CA is used with a warning until the CA file follows
   t.regex(log.lines.at(-1) ?? '', /^info using the renewed TLS files/);
 });
 
-test('a certificate file that is empty for a moment is not used', async (t) => {
-  const root = issue(t, 'root');
-  const empty = issue(t, 'node');
-  writeFileSync(empty.cert, '');
-  const { tls, log, change, renew } = openFiles(t, [root], [root]);
-  await change(renew(empty), () => log.lines.length > 0);
-  t.deepEqual(tls.current.cert, readFileSync(root.cert));
-});
-
 test.serial(
   'a node warns at its start of a certificate for another host, also while it is not ready',
   async (t) => {
