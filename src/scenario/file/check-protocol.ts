@@ -1,21 +1,12 @@
 import { either } from '../../lib/words.ts';
 import type { CheckerName } from '../expectation.ts';
 import { PROTOCOL_CHECKERS } from '../expectation.ts';
-import type { Fault } from '../faults/forms.ts';
 import { SERVICES } from '../services.ts';
-import type { SwarmKind } from '../swarm/kinds.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import type { ReportError } from './with-check.ts';
 
 /** Entries of `faults` that only make sense for the built-in store's ring. */
-const RING_FAULTS: readonly Fault['what'][] = ['leave', 'dismiss', 'change'];
-/** The same for `swarm.faults`. */
-const RING_SWARM_KINDS: readonly SwarmKind[] = ['leave', 'dismiss', 'change', 'primary'];
-/**
- * Fields that select hosts by a key's replicas, which only the store has. `bystander-of` works without
- * replicas: it selects the first idle host.
- */
-const REPLICA_SELECTORS = ['isolate-primary', 'replicas-of'];
+const RING_FAULTS = ['leave', 'dismiss', 'change'];
 
 const NO_PROGRAM = 'Maelstrom requests without a program that replies to them';
 const EXPECTED_PROGRAM = 'protocol: { command, speaks: maelstrom } beside it';
@@ -63,41 +54,14 @@ export function checkProtocol(file: ScenarioFile, reportError: ReportError): voi
         `${checker} judges only the store, but the hosts run ${protocolName}`,
         either(applicableCheckers),
       );
-  for (const { name, path } of findRingFaults(file))
-    reportError(
-      path,
-      `${name} is only for the ring of the store, but the hosts run ${protocolName}`,
-      allowed,
-    );
-}
-
-/** Something that a scenario file names, and where. */
-interface Mention {
-  readonly name: string;
-  readonly path: readonly (string | number)[];
-}
-
-/** Finds the faults, host selectors and swarm kinds that do nothing without the store's ring. */
-function findRingFaults({ faults, swarm }: ScenarioFile): readonly Mention[] {
-  const inFaults = faults.flatMap((fault, index) => {
-    const path = ['faults', index];
-    if (RING_FAULTS.includes(fault.what)) return { name: fault.what, path: [...path, fault.what] };
-    // The body of a call is the user's own data, and may have fields of any name.
-    return fault.what === 'call' ? [] : findReplicaSelectors(fault, path);
+  faults.forEach(({ what }, index) => {
+    if (RING_FAULTS.includes(what))
+      reportError(
+        ['faults', index, what],
+        `${what} is only for the ring of the store, but the hosts run ${protocolName}`,
+        allowed,
+      );
   });
-  const inSwarm = (swarm?.faults ?? []).flatMap((name, index) =>
-    RING_SWARM_KINDS.includes(name) ? { name, path: ['swarm', 'faults', index] } : [],
-  );
-  return [...inFaults, ...inSwarm];
-}
-
-function findReplicaSelectors(value: unknown, path: Mention['path']): readonly Mention[] {
-  if (typeof value !== 'object' || value === null) return [];
-  return Object.entries(value).flatMap(([name, field]) =>
-    REPLICA_SELECTORS.includes(name)
-      ? { name, path: [...path, name] }
-      : findReplicaSelectors(field, [...path, name]),
-  );
 }
 
 /** Signals are only simulated for services (Node.js programs). */
