@@ -49,8 +49,8 @@ groups:
         expr: orrery_certificate_end_seconds - time() < 7 * 86400
         labels: { severity: critical }
         annotations:
-          summary: "the certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
-          description: Replace the files of --tls-cert and --tls-key. The node uses them without a restart.
+          summary: "the certificate of {{ $labels.instance }}, or its CA, ends in {{ $value | humanizeDuration }}"
+          description: Replace the file that /ready names, that of --tls-cert (with its key) or of --tls-ca. The node uses them without a restart.
       - alert: OrreryRingChangeStuck
         expr: orrery_ring_change_pending == 1
         for: 1h
