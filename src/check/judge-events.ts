@@ -22,7 +22,8 @@ import type { ClientOperation } from './operation.ts';
  */
 export function judgeEvents(table: EventTable, options: CheckOptions = {}): JudgedEvents {
   const notes: string[] = [...table.notes];
-  normalizeVerbs(table, options.model?.endsWith('queue'));
+  const isQueue = options.model?.endsWith('queue');
+  normalizeVerbs(table, isQueue);
   if (options.sortByTime === true || table.isOrderedByTime) orderByTime(table);
   else notes.push(...describeTimeContradiction(table));
   table.freeTimes();
@@ -37,6 +38,7 @@ export function judgeEvents(table: EventTable, options: CheckOptions = {}): Judg
   const verbs = findCalledVerbs(table, pairs);
   const model =
     options.model ?? guessColumnModel(table, verbs) ?? guessObjectModel(listOperations(table, pairs));
+  // With an explicit `--model counter`, all reads count.
   if (model === 'counter' && options.model === undefined) ignoreEarlyReads(table, pairs, notes);
   const judged = isColumnar(model, verbs)
     ? judgeRegisters(table, pairs, options, notes)
@@ -54,6 +56,7 @@ function considerTruncation(
   { isTruncated, isOrderedByTime }: EventTable,
   verdict: JudgedVerdict,
 ): JudgedVerdict {
+  // A whole operation can be lost only in formats with one record per operation, which are ordered by time.
   if (!isTruncated || !isOrderedByTime || verdict.kind !== 'broken' || verdict.anomaly === 'stale read')
     return verdict;
   return { kind: 'undecided', why: `${verdict.why}, unless the record that is cut off explains it` };
@@ -151,6 +154,7 @@ function guessColumnModel(table: EventTable, verbs: readonly string[]): ModelNam
   if (family === 'store') return 'kv';
   if (family === undefined) return undefined;
   if (verbs.includes('cas')) return 'cas-register';
+  // Find the first value. If it is an object or a list, the history may be of another model, such as a set.
   let row = 0;
   while (row < table.size && (table.valueAt(row) ?? null) === null) row++;
   return typeof (table.valueAt(row) ?? '') === 'object' ? undefined : 'register';

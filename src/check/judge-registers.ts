@@ -50,38 +50,50 @@ export function judgeRegisters(
   const resolved = resolveInitialValues(history, options, notes);
   const aligned = withIdempotentDeletes(resolved.aligned);
   const { initial } = resolved;
-  const lenientVerdict = checkLinearizable(aligned, { initial });
   const counts = { operations: history.size, keys: history.keys.length };
+  const toVerdict = (checkedHistory: History, witness: HistoryWitness) =>
+    toBrokenVerdict(addLongestOrder(checkedHistory, witness, initial), history, table, pairs);
+
+  const lenientVerdict = checkLinearizable(aligned, { initial });
   if (lenientVerdict.kind === 'undecided')
     return { ...counts, verdict: { kind: 'undecided', why: lenientVerdict.reason } };
-  const describeWitness = (checkedHistory: History, witness: HistoryWitness): BrokenVerdict => {
-    const { longest = [], ...details } = addLongestOrder(checkedHistory, witness, initial);
-    const rowsOf = (operations: readonly Operation[]) => operations.map(({ id }) => operationAt(history, id));
-    const operationsOf = (operations: readonly Operation[]) =>
-      operations.map(({ id }) => clientOperationAt(table, pairs, id));
-    return {
-      kind: 'broken',
-      anomaly: details.anomaly ?? 'not linearizable',
-      why: details.why,
-      operations: operationsOf(details.operations),
-      longest: operationsOf(longest),
-      rows: { operations: rowsOf(details.operations), longest: rowsOf(longest) },
-    };
-  };
   if (lenientVerdict.kind === 'broken')
-    return { ...counts, verdict: nameStaleRead(describeWitness(aligned, lenientVerdict.witness)) };
+    return { ...counts, verdict: nameStaleRead(toVerdict(aligned, lenientVerdict.witness)) };
+
   const isStrict = options.strictCas ?? table.hasValuesInFailures;
   const strictHistory = isStrict ? withMismatches(aligned, table, pairs) : undefined;
-  const strictVerdict =
-    strictHistory === undefined ? lenientVerdict : checkLinearizable(strictHistory, { initial });
+  if (strictHistory === undefined) return { ...counts, verdict: { kind: 'holds' } };
+  const strictVerdict = checkLinearizable(strictHistory, { initial });
   // If the strict pass runs out of budget, the verdict of the first pass stands.
-  if (strictHistory === undefined || strictVerdict.kind !== 'broken')
-    return { ...counts, verdict: { kind: 'holds' } };
+  if (strictVerdict.kind !== 'broken') return { ...counts, verdict: { kind: 'holds' } };
   notes.push('a cas that failed is taken to have found another value (--no-strict-cas: it proves nothing)');
-  return { ...counts, verdict: { ...describeWitness(strictHistory, strictVerdict.witness), ...FAILED_CAS } };
+  return { ...counts, verdict: { ...toVerdict(strictHistory, strictVerdict.witness), ...FAILED_CAS } };
 }
 
 type BrokenVerdict = Extract<JudgedVerdict, { kind: 'broken' }>;
+
+/**
+ * Converts a witness to a verdict. The witness comes from a rewritten history, so its operations are looked
+ * up again by ID, to show them as they were recorded.
+ */
+function toBrokenVerdict(
+  witness: HistoryWitness,
+  history: History,
+  table: EventTable,
+  pairs: PairedEvents,
+): BrokenVerdict {
+  const { anomaly = 'not linearizable', why, operations, longest = [] } = witness;
+  const toRow = ({ id }: Operation) => operationAt(history, id);
+  const toClientOperation = ({ id }: Operation) => clientOperationAt(table, pairs, id);
+  return {
+    kind: 'broken',
+    anomaly,
+    why,
+    operations: operations.map(toClientOperation),
+    longest: longest.map(toClientOperation),
+    rows: { operations: operations.map(toRow), longest: longest.map(toRow) },
+  };
+}
 
 const FAILED_CAS = {
   anomaly: 'failed compare-and-set',
@@ -128,7 +140,9 @@ function resolveInitialValues(
     (code) => !isStore || code === verbCode.get || code === verbCode.put,
   );
   if (initial !== undefined && !isRegisterLike)
+    // The problem concerns the whole history, so report it at line 1.
     throw new HistoryError(1, 'keys of this store come and go; expected an initial value for registers only');
+  // A register is never missing, so its "not found" value is just its initial value.
   const givenValue = initial === undefined && !isStore ? absent : initial;
   if (givenValue !== undefined) return { aligned: { ...history, family: 'register' }, initial: givenValue };
   const guessed = isRegisterLike ? guessInitialValues(history) : undefined;

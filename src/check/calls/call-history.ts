@@ -11,7 +11,17 @@ import type { TraceWitness } from '../trace/witness.ts';
 export type MessageBody = { readonly [name: string]: Json };
 
 /** Error codes that mean the request definitely had no effect. Source: Maelstrom's resources/errors.edn. */
-const DEFINITE_ERRORS = new Set<Json | undefined>([1, 10, 11, 12, 14, 20, 21, 22, 30]);
+const DEFINITE_ERRORS = new Set<Json | undefined>([
+  1, // node-not-found
+  10, // not-supported
+  11, // temporarily-unavailable
+  12, // malformed-request
+  14, // abort
+  20, // key-does-not-exist
+  21, // key-already-exists
+  22, // precondition-failed
+  30, // txn-conflict
+]);
 
 /** One call, with its request and reply parsed. */
 export interface CallRecord {
@@ -63,18 +73,18 @@ export function toOperations(
   toFields: (call: CallRecord) => OperationFields | undefined,
 ): readonly ClientOperation[] {
   // As in Jepsen, a client continues as a new process after each request with an unknown outcome.
-  const unknownResultCounts = new Map<number, number>();
+  const unknownCountByClient = new Map<number, number>();
   return calls.flatMap((call, index) => {
     const { events, outcome } = call;
     const { client } = events.called.event;
-    const unknownResults = unknownResultCounts.get(client) ?? 0;
-    if (outcome === 'unknown') unknownResultCounts.set(client, unknownResults + 1);
+    const unknownCount = unknownCountByClient.get(client) ?? 0;
+    if (outcome === 'unknown') unknownCountByClient.set(client, unknownCount + 1);
     const fields = toFields(call);
     if (fields === undefined) return [];
     return [
       {
         ...fields,
-        process: unknownResults === 0 ? client : `${client}.${unknownResults}`,
+        process: unknownCount === 0 ? client : `${client}.${unknownCount}`,
         call: events.called.position,
         ...(outcome === 'unknown' || events.returned === undefined
           ? {}

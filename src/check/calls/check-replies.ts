@@ -46,11 +46,9 @@ export function findMalformedReply(
   for (const call of calls) {
     const { request, reply } = call;
     if (reply === undefined) continue;
-    const expectedType = `${String(request['type'])}_ok`;
-    const fields =
-      expectedType === 'read_ok'
-        ? READ_REPLY_FIELDS[readShape]
-        : (REPLY_FIELDS[String(request['type'])] ?? {});
+    const requestType = String(request['type']);
+    const expectedType = `${requestType}_ok`;
+    const fields = requestType === 'read' ? READ_REPLY_FIELDS[readShape] : (REPLY_FIELDS[requestType] ?? {});
     const invalidField = Object.entries(fields).find(([name, { matches }]) => !matches(reply[name]));
     if (reply['type'] === expectedType && invalidField === undefined) continue;
     const [fieldName, fieldType] = invalidField ?? [];

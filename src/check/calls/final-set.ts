@@ -40,6 +40,7 @@ export function findSetAnomaly(
     const list = call.request['type'] === 'read' ? call.reply?.[replyField] : undefined;
     if (list === undefined) continue;
     const elements = new Set<string>();
+    // The cast is safe: `findMalformedReply` has already checked that this field is a list.
     for (const value of list as readonly Json[]) {
       const element = canonicalJson(value);
       if (elements.has(element)) {
@@ -84,5 +85,6 @@ function findLostElement(
       : `; ${count(lostElements.length, 'element')} of ${provenBy.size} are lost so`;
   const why = `${element}, sent to ${add?.node} at ${add === undefined ? '?' : formatTime(add)}, is missing at ${nodes} in the end${otherElements}`;
   const proof = provenBy.get(element);
+  // The add of an acknowledged element is its own proof, so list it only once.
   return createCallWitness('lost', why, proof === add ? [add, read] : [add, proof, read]);
 }

@@ -74,9 +74,9 @@ function createChecker(findAnomaly: FindAnomaly, readShape?: ReadReplyShape): Wo
  * undecided.
  */
 function createFinalChecker(findAnomaly: FindAnomaly, readShape: ReadReplyShape): WorkloadChecker {
-  const judge = createChecker(findAnomaly, readShape);
+  const checkCalls = createChecker(findAnomaly, readShape);
   return (calls, isolation) => {
-    const verdict = judge(calls, isolation);
+    const verdict = checkCalls(calls, isolation);
     const hasFinalRead = calls.some(({ isFinal, reply }) => isFinal && reply !== undefined);
     return verdict.kind === 'holds' && !hasFinalRead
       ? undecided('no node replied to a read in the end')
@@ -112,6 +112,7 @@ function checkByModel(
   }
 }
 
+/** Converts a `lin-kv` call to an operation of `cas-register`. Skips other request types. */
 function toRegisterOperation({ request, reply }: CallRecord): OperationFields | undefined {
   const { type, from = null, to = null } = request;
   const key = JSON.stringify(request['key'] ?? null);

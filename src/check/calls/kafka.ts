@@ -17,64 +17,80 @@ interface LoggedMessage {
  * Source: jepsen/tests/kafka.clj.
  */
 export function findLogAnomaly(calls: readonly CallRecord[]): TraceWitness | undefined {
-  const logs = new Map<string, Map<number, LoggedMessage>>();
-  const offsetsByMessage = new Map<string, { readonly offset: number; readonly observedIn: CallRecord }>();
-  const recordAndCheckOffset = (
+  const index = new LogIndex();
+  for (const call of calls) {
+    const anomaly = index.addCall(call);
+    if (anomaly !== undefined) return anomaly;
+  }
+  // Skipped messages can be recognized only once the offsets of all messages are known.
+  return findWrongPoll(calls, index.logs);
+}
+
+/** Collects the offsets that replies reveal, and checks that offsets and messages map one to one. */
+class LogIndex {
+  /** The messages of each log, by offset. */
+  readonly logs = new Map<string, Map<number, LoggedMessage>>();
+  /** Keyed by log and message. */
+  readonly #offsetsByMessage = new Map<
+    string,
+    { readonly offset: number; readonly observedIn: CallRecord }
+  >();
+
+  /** Adds the messages of a successful send or poll. Returns a witness for the first contradiction. */
+  addCall(call: CallRecord): TraceWitness | undefined {
+    const { request, reply } = call;
+    if (reply === undefined) return undefined;
+    if (request['type'] === 'send') {
+      const message = canonicalJson(request['msg'] ?? null);
+      return this.#addMessage(String(request['key']), Number(reply['offset']), message, call);
+    }
+    for (const { log, messages } of parsePolls(call))
+      for (const [offset, message] of messages) {
+        const anomaly = this.#addMessage(log, offset, message, call);
+        if (anomaly !== undefined) return anomaly;
+      }
+    return undefined;
+  }
+
+  #addMessage(
     log: string,
     offset: number,
     message: string,
     observedIn: CallRecord,
-  ): TraceWitness | undefined => {
-    const messages = logs.get(log) ?? new Map<number, LoggedMessage>();
-    logs.set(log, messages);
+  ): TraceWitness | undefined {
+    const messages = this.logs.get(log) ?? new Map<number, LoggedMessage>();
+    this.logs.set(log, messages);
     const loggedMessage = messages.get(offset);
     if (loggedMessage !== undefined && loggedMessage.message !== message) {
       const explanation = `offset ${offset} of log ${log} is ${loggedMessage.message} to one client and ${message} to another`;
       return createCallWitness('inconsistent offsets', explanation, [loggedMessage.observedIn, observedIn]);
     }
     const messageKey = `${log} ${message}`;
-    const firstSeen = offsetsByMessage.get(messageKey);
+    const firstSeen = this.#offsetsByMessage.get(messageKey);
     if (firstSeen !== undefined && firstSeen.offset !== offset) {
       const explanation = `message ${message} of log ${log} is at offset ${firstSeen.offset} and at ${offset}`;
       return createCallWitness('duplicated', explanation, [firstSeen.observedIn, observedIn]);
     }
     if (loggedMessage === undefined) messages.set(offset, { message, observedIn });
-    if (firstSeen === undefined) offsetsByMessage.set(messageKey, { offset, observedIn });
+    if (firstSeen === undefined) this.#offsetsByMessage.set(messageKey, { offset, observedIn });
     return undefined;
-  };
-  for (const call of calls) {
-    const { request, reply } = call;
-    if (reply === undefined) continue;
-    const anomaly =
-      request['type'] === 'send'
-        ? recordAndCheckOffset(
-            String(request['key']),
-            Number(reply['offset']),
-            canonicalJson(request['msg'] ?? null),
-            call,
-          )
-        : parsePolls(call).flatMap(({ log, messages }) =>
-            messages.flatMap(([offset, message]) => recordAndCheckOffset(log, offset, message, call) ?? []),
-          )[0];
-    if (anomaly !== undefined) return anomaly;
   }
-  return findWrongPoll(calls, logs);
 }
 
 /** The part of a poll's reply that concerns one log. */
 interface Poll {
   readonly log: string;
-  /** The first requested offset. */
-  readonly from: number;
+  readonly firstOffset: number;
   readonly messages: readonly (readonly [offset: number, message: string])[];
 }
 
+/** Returns one `Poll` for each log in a poll's reply, and none for any other call. */
 function parsePolls({ request, reply }: CallRecord): readonly Poll[] {
   if (request['type'] !== 'poll') return [];
   const requestedOffsets = (request['offsets'] ?? {}) as MessageBody;
   return Object.entries((reply?.['msgs'] ?? {}) as MessageBody).map(([log, messages]) => ({
     log,
-    from: Number(requestedOffsets[log] ?? 0),
+    firstOffset: Number(requestedOffsets[log] ?? 0),
     messages: parseMessages(messages),
   }));
 }
@@ -102,12 +118,15 @@ function findWrongPoll(
   return undefined;
 }
 
-function findDecreasingOffset(call: CallRecord, { log, from, messages }: Poll): TraceWitness | undefined {
-  let previousOffset = from - 1;
+function findDecreasingOffset(
+  call: CallRecord,
+  { log, firstOffset, messages }: Poll,
+): TraceWitness | undefined {
+  let previousOffset = firstOffset - 1;
   for (const [offset] of messages) {
     if (offset <= previousOffset) {
       const expectation =
-        previousOffset === from - 1 ? `${from} was asked for` : `it follows ${previousOffset}`;
+        previousOffset === firstOffset - 1 ? `${firstOffset} was asked for` : `it follows ${previousOffset}`;
       const explanation = `${formatPollContext(call, log)}: offset ${offset} came, and ${expectation}`;
       return createCallWitness('nonmonotonic poll', explanation, [call]);
     }
@@ -119,10 +138,10 @@ function findDecreasingOffset(call: CallRecord, { log, from, messages }: Poll): 
 /** Finds a known message that a poll skipped over. `loggedMessages` must be sorted by offset. */
 function findSkippedMessage(
   call: CallRecord,
-  { log, from, messages }: Poll,
+  { log, firstOffset, messages }: Poll,
   loggedMessages: readonly (readonly [offset: number, logged: LoggedMessage])[],
 ): TraceWitness | undefined {
-  let nextOffset = from;
+  let nextOffset = firstOffset;
   for (const [offset] of messages) {
     const skippedEntry =
       offset > nextOffset

@@ -37,6 +37,7 @@ export function measureCalls(calls: readonly CallRecord[]): CallMeasures {
   for (const { events, request, reply } of calls) {
     if (reply === undefined || events.returned === undefined) continue;
     const type = String(request['type']);
+    // `topology` only sets up the nodes, and is not part of the workload.
     if (type === 'topology') continue;
     addToList(latencies, type, events.returned.event.tick - events.called.event.tick);
   }
@@ -59,34 +60,35 @@ export function measureCalls(calls: readonly CallRecord[]): CallMeasures {
  */
 function measureVisibility(calls: readonly CallRecord[]): Quantiles | undefined {
   const elementNumbers = new Map<string, number>();
-  const addedAt: number[] = [];
+  const ackTicks: number[] = [];
   const reads: { readonly tick: number; readonly list: readonly Json[] }[] = [];
   for (const { events, request, reply } of calls) {
     if (reply === undefined || events.returned === undefined) continue;
+    // `broadcast` names these fields `message` and `messages`; `g-set` names them `element` and `value`.
     const element = request['message'] ?? request['element'];
     const list = reply['messages'] ?? reply['value'];
     if (element !== undefined) {
       const elementText = canonicalJson(element);
       const elementNumber = elementNumbers.get(elementText) ?? elementNumbers.size;
       elementNumbers.set(elementText, elementNumber);
-      addedAt[elementNumber] = events.returned.event.tick;
+      ackTicks[elementNumber] = events.returned.event.tick;
     } else if (Array.isArray(list)) reads.push({ tick: events.called.event.tick, list });
   }
   if (elementNumbers.size === 0 || reads.length === 0) return undefined;
-  // By element number: the index of the last read that had the element, and the tick of the last read that
-  // lacked it.
-  const lastSeenIn = new Int32Array(elementNumbers.size).fill(-1);
-  const lastMissingAt = new Float64Array(elementNumbers.size).fill(Number.NEGATIVE_INFINITY);
+  // Both are indexed by element number. The first holds indexes into `reads`.
+  const lastReadWithElement = new Int32Array(elementNumbers.size).fill(-1);
+  const lastMissingTicks = new Float64Array(elementNumbers.size).fill(Number.NEGATIVE_INFINITY);
   for (const [readIndex, { tick, list }] of reads.entries()) {
     for (const element of list) {
       const elementNumber = elementNumbers.get(canonicalJson(element));
-      if (elementNumber !== undefined) lastSeenIn[elementNumber] = readIndex;
+      if (elementNumber !== undefined) lastReadWithElement[elementNumber] = readIndex;
     }
-    for (let elementNumber = 0; elementNumber < lastSeenIn.length; elementNumber++)
-      if (lastSeenIn[elementNumber] !== readIndex) lastMissingAt[elementNumber] = tick;
+    for (let elementNumber = 0; elementNumber < lastReadWithElement.length; elementNumber++)
+      if (lastReadWithElement[elementNumber] !== readIndex) lastMissingTicks[elementNumber] = tick;
   }
+  // An element that no read missed after its acknowledgment was visible at once, which counts as 0.
   return computeQuantiles(
-    addedAt.map((tick, elementNumber) => Math.max(0, (lastMissingAt[elementNumber] ?? 0) - tick)),
+    ackTicks.map((tick, elementNumber) => Math.max(0, (lastMissingTicks[elementNumber] ?? 0) - tick)),
   );
 }
 

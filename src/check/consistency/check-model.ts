@@ -9,7 +9,7 @@ import type { Budget } from '../linearizable/round-robin.ts';
 import { defaultBudget } from '../linearizable/round-robin.ts';
 import { ZoneChecker } from '../linearizable/zones.ts';
 import { createKAtomicRegister } from '../specification/k-atomic.ts';
-import { findInitialValue } from '../specification/register.ts';
+import { findInitialValue, getStartingValue } from '../specification/register.ts';
 import type { HistoryWitness, Verdict } from '../verdict.ts';
 import { holds, mergeVerdicts, undecided, vacuous } from '../verdict.ts';
 import { checkConvergent } from './convergent.ts';
@@ -81,6 +81,7 @@ export function checkModel(
   }
 }
 
+/** Base options for the session models, each of which turns on one guarantee. */
 const NO_GUARANTEES = {
   monotonicReads: false,
   readYourWrites: false,
@@ -92,6 +93,7 @@ function checkSessionsByKey(
   initial: Json,
   guarantees: Parameters<typeof checkSession>[1],
 ): Verdict<HistoryWitness> {
+  // As many processes as operations: each client sent only one request.
   if (new Set(sessions.process).size === sessions.size)
     return vacuous('no client sent two requests, and the model compares those of one client');
   return checkByKey(sessions, initial, (keyHistory) => checkSession(keyHistory, guarantees));
@@ -104,8 +106,8 @@ function checkByKey(
 ): Verdict<HistoryWitness> {
   const partition = partitionByKey(history);
   return mergeVerdicts(
-    history.keys.map((name, key) => {
-      const keyHistory = buildKeyHistory(history, partition, key, initial);
+    history.keys.map((name, keyIndex) => {
+      const keyHistory = buildKeyHistory(history, partition, keyIndex, initial);
       return keyHistory === undefined
         ? undecided(
             `key ${name} is no register with values written once; those of workload kind registers are`,
@@ -118,8 +120,8 @@ function checkByKey(
 /** Checks convergence of every key. Undecided keys are ignored as long as at least one key passes. */
 function checkConvergentKeys(history: History, initial: Json): Verdict<HistoryWitness> {
   const partition = partitionByKey(history);
-  const verdicts = history.keys.map((_, key) => {
-    const keyHistory = buildKeyHistory(history, partition, key, initial);
+  const verdicts = history.keys.map((_, keyIndex) => {
+    const keyHistory = buildKeyHistory(history, partition, keyIndex, initial);
     return keyHistory === undefined
       ? undecided('no register with values written once')
       : checkConvergent(keyHistory);
@@ -133,12 +135,14 @@ function checkConvergentKeys(history: History, initial: Json): Verdict<HistoryWi
  * every k.
  */
 function checkKAtomic(history: History, k: number, initial: Json, budget: Budget): Verdict<HistoryWitness> {
-  const keyedHistory = groupHistory(history);
-  const { partition } = keyedHistory;
-  const initialOfRegister = history.family === 'store' ? undefined : initial;
-  const zones = new ZoneChecker(keyedHistory, findInitialValue(history, initialOfRegister));
-  if (history.keys.every((_, key) => zones.check(key) === 'holds')) return holds;
-  if (history.keys.some((_, key) => buildKeyHistory(history, partition, key, initial) === undefined))
+  const partitioned = groupHistory(history);
+  const { partition } = partitioned;
+  const startingValue = getStartingValue(history, initial);
+  const zones = new ZoneChecker(partitioned, findInitialValue(history, startingValue));
+  if (history.keys.every((_, keyIndex) => zones.check(keyIndex) === 'holds')) return holds;
+  if (
+    history.keys.some((_, keyIndex) => buildKeyHistory(history, partition, keyIndex, initial) === undefined)
+  )
     return undecided('k-atomicity is only checked for registers with values written once');
-  return searchLinearizable(history, createKAtomicRegister(k, initialOfRegister), budget);
+  return searchLinearizable(history, createKAtomicRegister(k, startingValue), budget);
 }

@@ -11,7 +11,7 @@ import { createSubHistory } from '../linearizable/sub-history.ts';
 import { removeUnreadWrites } from '../linearizable/unread-writes.ts';
 import { ZoneChecker } from '../linearizable/zones.ts';
 import { createKAtomicFrom } from '../specification/k-atomic.ts';
-import { findInitialValue } from '../specification/register.ts';
+import { findInitialValue, getStartingValue } from '../specification/register.ts';
 import type { ConsistencyModel } from './check-model.ts';
 import { CONSISTENCY_MODELS } from './check-model.ts';
 import { checkConvergent } from './convergent.ts';
@@ -43,17 +43,14 @@ export function findConsistencyByKey(
   history: History,
   options: ConsistencyOptions = {},
 ): readonly (KeyConsistency | undefined)[] {
-  const keyedHistory = groupHistory(history);
+  const partitioned = groupHistory(history);
   const initial = options.initial ?? null;
-  const zones = new ZoneChecker(
-    keyedHistory,
-    findInitialValue(history, history.family === 'store' ? undefined : initial),
-  );
-  return history.keys.map((_, key) => {
-    const keyHistory = buildKeyHistory(history, keyedHistory.partition, key, initial);
+  const zones = new ZoneChecker(partitioned, findInitialValue(history, getStartingValue(history, initial)));
+  return history.keys.map((_, keyIndex) => {
+    const keyHistory = buildKeyHistory(history, partitioned.partition, keyIndex, initial);
     return keyHistory === undefined
       ? undefined
-      : findKeyConsistency(keyHistory, zones.check(key) === 'holds', options);
+      : findKeyConsistency(keyHistory, zones.check(keyIndex) === 'holds', options);
   });
 }
 
@@ -62,6 +59,7 @@ function findKeyConsistency(
   isLinearizable: boolean,
   options: ConsistencyOptions,
 ): KeyConsistency {
+  // Linearizable means 1-atomic, so the search for other keys starts at k = 2.
   const atomicity: Atomicity = isLinearizable
     ? { kind: 'atomic', k: 1 }
     : findSmallestK(history, 2, options.maxK ?? 3, options.budget ?? defaultBudget);
@@ -78,6 +76,7 @@ function isSatisfied(
 ): boolean {
   if (model === 'regular') return checkRegular(history).kind === 'holds';
   if (model === 'convergent') return checkConvergent(history).kind === 'holds';
+  // The remaining models are the two session guarantees and their combination.
   const monotonicReads = model !== 'read your writes';
   const readYourWrites = model !== 'monotonic reads';
   return checkSession(history, { monotonicReads, readYourWrites, writesAppear: 'once' }).kind === 'holds';
@@ -90,13 +89,13 @@ export type Atomicity =
   | { readonly kind: 'undecided'; readonly reason: string };
 
 /**
- * Finds the smallest k from `min` to `max` for which the key is k-atomic: in some order that respects real
+ * Finds the smallest k from `minK` to `maxK` for which the key is k-atomic: in some order that respects real
  * time, every read returns one of the k latest values. Each k is a search that gets the full budget. A fast
  * algorithm exists for k = 2 (Golab, Li and Shah, 2011), but none is known for larger k.
  */
-export function findSmallestK(history: KeyHistory, min: number, max: number, budget: Budget): Atomicity {
+export function findSmallestK(history: KeyHistory, minK: number, maxK: number, budget: Budget): Atomicity {
   const subHistory = removeUnreadWrites(createSubHistory(history.operations, history.ids));
-  for (let k = min; k <= max; k++) {
+  for (let k = minK; k <= maxK; k++) {
     const result = searchRoundRobin(
       [subHistory],
       createKAtomicFrom(history.operations, k, history.initial),
@@ -105,5 +104,5 @@ export function findSmallestK(history: KeyHistory, min: number, max: number, bud
     if (result.kind === 'holds') return { kind: 'atomic', k };
     if (result.kind === 'undecided') return { kind: 'undecided', reason: `${k}-atomic: ${result.reason}` };
   }
-  return { kind: 'above', max };
+  return { kind: 'above', max: maxK };
 }

@@ -14,26 +14,28 @@ export function checkConvergent(
   history: KeyHistory,
   quietFrom: number = findEndOfWrites(history),
 ): Verdict<HistoryWitness> {
-  const lastReads = new Map<number, number>();
+  const lastReadByProcess = new Map<number, number>();
   for (const read of history.reads)
-    if (getCall(history, read) >= quietFrom) lastReads.set(history.operations.process[read] ?? 0, read);
-  const reads = [...lastReads.values()].sort((a, b) => getCall(history, a) - getCall(history, b));
+    if (getCall(history, read) >= quietFrom)
+      lastReadByProcess.set(history.operations.process[read] ?? 0, read);
+  const reads = [...lastReadByProcess.values()].sort((a, b) => getCall(history, a) - getCall(history, b));
   if (reads.length < 2) return undecided('fewer than two processes read after the last write');
   const { observed } = history.operations;
+  // A pending write is one with an unknown outcome.
   const sawPendingWrite = (read: number) =>
     getReturn(history, history.writers.get(read) ?? INITIAL) === NO_RETURN;
-  const settledReads = reads.filter((read) => !sawPendingWrite(read));
-  const pendingReads = reads.filter(sawPendingWrite);
-  const [firstSettled] = settledReads;
-  const differentRead = settledReads.find((read) => observed[read] !== observed[firstSettled ?? read]);
-  if (firstSettled !== undefined && differentRead !== undefined)
-    return createDisagreement(history, [firstSettled, differentRead]);
+  const readsOfCompletedWrites = reads.filter((read) => !sawPendingWrite(read));
+  const readsOfPendingWrites = reads.filter(sawPendingWrite);
+  const [firstRead] = readsOfCompletedWrites;
+  const differentRead = readsOfCompletedWrites.find((read) => observed[read] !== observed[firstRead ?? read]);
+  if (firstRead !== undefined && differentRead !== undefined)
+    return createDisagreement(history, [firstRead, differentRead]);
   // A pending write may land late, but once it has been read, the older value must not come back.
-  const latestRead = settledReads.at(-1);
+  const latestRead = readsOfCompletedWrites.at(-1);
   const revertedRead =
     latestRead === undefined
       ? undefined
-      : pendingReads.find((read) => getReturn(history, read) < getCall(history, latestRead));
+      : readsOfPendingWrites.find((read) => getReturn(history, read) < getCall(history, latestRead));
   if (latestRead !== undefined && revertedRead !== undefined)
     return createDisagreement(history, [revertedRead, latestRead]);
   return reads.every((read) => observed[read] === observed[reads[0] ?? read])

@@ -5,7 +5,7 @@ import type { OperationsByKey } from '../history/partition.ts';
 import { idsOfKey } from '../history/partition.ts';
 import { ABSENT } from '../history/value-table.ts';
 import { isBlindWrite, isReadOnly } from '../history/verb.ts';
-import { findInitialValue } from '../specification/register.ts';
+import { findInitialValue, getStartingValue } from '../specification/register.ts';
 import type { HistoryWitness } from '../verdict.ts';
 import { createHistoryWitness } from '../verdict.ts';
 
@@ -38,11 +38,11 @@ export interface KeyHistory {
 export function buildKeyHistory(
   operations: History,
   partition: OperationsByKey,
-  key: number,
+  keyIndex: number,
   initial: Json = null,
 ): KeyHistory | undefined {
-  const ids = idsOfKey(partition, key);
-  const initialNumber = findInitialValue(operations, operations.family === 'store' ? undefined : initial);
+  const ids = idsOfKey(partition, keyIndex);
+  const initialNumber = findInitialValue(operations, getStartingValue(operations, initial));
   const writerByValue = new Map<number, number>([[initialNumber, INITIAL]]);
   const writes: number[] = [];
   const reads: number[] = [];

@@ -3,7 +3,7 @@ import type { History } from '../history/history.ts';
 import { outcomeCode } from '../history/history.ts';
 import { ABSENT } from '../history/value-table.ts';
 import { verbCode } from '../history/verb.ts';
-import { findInitialValue } from '../specification/register.ts';
+import { findInitialValue, getStartingValue } from '../specification/register.ts';
 import type { HistoryWitness, Verdict } from '../verdict.ts';
 import { broken, createHistoryWitness, holds } from '../verdict.ts';
 
@@ -15,7 +15,7 @@ import { broken, createHistoryWitness, holds } from '../verdict.ts';
  */
 export function checkNoFabricatedValue(history: History, initial: Json = null): Verdict<HistoryWitness> {
   const { size, key, verb, observed, written, outcome, values, call } = history;
-  const initialValueId = findInitialValue(history, history.family === 'store' ? undefined : initial);
+  const initialValueId = findInitialValue(history, getStartingValue(history, initial));
   // Pack each (key, value) pair as `key * valueIdLimit + value`, which is a faster map key than a string.
   const valueIdLimit = values.size + 1;
   const firstWriteCalls = new Map<number, number>();
@@ -24,6 +24,7 @@ export function checkNoFabricatedValue(history: History, initial: Json = null): 
     if (verb[id] === verbCode.append) keysWithAppends.add(key[id] ?? 0);
     if (outcome[id] === outcomeCode.failed || written[id] === ABSENT) continue;
     const keyValueIndex = (key[id] ?? 0) * valueIdLimit + (written[id] ?? 0);
+    // Operations are in call order, so the first entry is the earliest call.
     if (!firstWriteCalls.has(keyValueIndex)) firstWriteCalls.set(keyValueIndex, call[id] ?? 0);
   }
   for (let id = 0; id < size; id++) {

@@ -28,6 +28,7 @@ export function checkRegular(history: KeyHistory): Verdict<HistoryWitness> {
       if (getCall(history, write) > getCall(history, latestWrite)) latestWrite = write;
     }
     const writer = history.writers.get(read) ?? INITIAL;
+    // The read is fine unless its write had returned before `latestWrite` was called.
     if (getReturn(history, writer) >= getCall(history, latestWrite)) continue;
     const ids = [writer, latestWrite, read].filter((id) => id !== INITIAL);
     return broken(

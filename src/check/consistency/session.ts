@@ -54,21 +54,22 @@ interface KnownWrite {
 function findSessionEdges(history: KeyHistory, guarantees: SessionGuarantees): readonly OrderEdge[] {
   const { process, verb, outcome } = history.operations;
   const edges: OrderEdge[] = [];
-  const lastRead = new Map<number, KnownWrite>();
-  const lastWrite = new Map<number, KnownWrite>();
+  const lastReadByClient = new Map<number, KnownWrite>();
+  const lastWriteByClient = new Map<number, KnownWrite>();
   for (const id of history.ids) {
     const client = must(process[id], 'process');
     if (outcome[id] !== outcomeCode.ok) continue;
     if (!isReadOnly(verb[id] ?? 0)) {
-      lastWrite.set(client, { write: id, learnedFrom: id });
+      lastWriteByClient.set(client, { write: id, learnedFrom: id });
       continue;
     }
+    // `findImpossibleRead` has ruled out reads without a write.
     const writer = must(history.writers.get(id), 'write of a possible read');
     if (guarantees.writesAppear === 'until-acknowledged' && getReturn(history, writer) > getCall(history, id))
       continue;
-    if (guarantees.monotonicReads) addEdge(edges, lastRead.get(client), writer, id);
-    if (guarantees.readYourWrites) addEdge(edges, lastWrite.get(client), writer, id);
-    lastRead.set(client, { write: writer, learnedFrom: id });
+    if (guarantees.monotonicReads) addEdge(edges, lastReadByClient.get(client), writer, id);
+    if (guarantees.readYourWrites) addEdge(edges, lastWriteByClient.get(client), writer, id);
+    lastReadByClient.set(client, { write: writer, learnedFrom: id });
   }
   return edges;
 }

@@ -21,11 +21,12 @@ const MAX_EDGES_TRIED = 64;
  */
 export function findCycle(history: KeyHistory, edges: readonly OrderEdge[]): readonly number[] | undefined {
   const graph = new VersionGraph(history, edges);
-  const remaining = graph.withoutSources();
+  const remaining = graph.pruneAcyclicNodes();
   if (remaining.size === 0) return undefined;
   // Some remaining nodes are only downstream of a cycle, so pick one edge that is definitely on a cycle.
   const cycle = graph.findAnyCycle(remaining);
   const cycleEdge = must(edges.find(isWithin(cycle)), 'an edge that contradicts real time');
+  // Close a cycle through each of several edges, and keep the one with the fewest operations.
   const shortest = [cycleEdge, ...edges.filter(isWithin(remaining)).slice(0, MAX_EDGES_TRIED)]
     .flatMap((edge) => {
       const path = graph.findShortestPath(edge.to, edge.from);
@@ -56,19 +57,20 @@ class VersionGraph {
       ...history.writes.filter((write) => getReturn(history, write) !== NO_RETURN),
     ];
     completedWrites.sort((a, b) => getReturn(history, a) - getReturn(history, b));
-    for (const [i, write] of completedWrites.entries()) {
-      this.#addEdge(write, returnNode(i));
-      if (i > 0) this.#addEdge(returnNode(i - 1), returnNode(i));
+    for (const [returnIndex, write] of completedWrites.entries()) {
+      this.#addEdge(write, getReturnNode(returnIndex));
+      if (returnIndex > 0) this.#addEdge(getReturnNode(returnIndex - 1), getReturnNode(returnIndex));
     }
-    let i = 0;
+    // Link each write from the last return before its call. Writes are in call order, so one pass suffices.
+    let returnIndex = 0;
     for (const write of history.writes) {
       for (
-        let nextWrite = completedWrites[i + 1];
+        let nextWrite = completedWrites[returnIndex + 1];
         nextWrite !== undefined && getReturn(history, nextWrite) < getCall(history, write);
-        nextWrite = completedWrites[i + 1]
+        nextWrite = completedWrites[returnIndex + 1]
       )
-        i++;
-      this.#addEdge(returnNode(i), write);
+        returnIndex++;
+      this.#addEdge(getReturnNode(returnIndex), write);
     }
     for (const { from, to, because } of edges) {
       this.#addEdge(from, to);
@@ -80,7 +82,7 @@ class VersionGraph {
    * Repeatedly removes nodes without predecessors (Kahn's algorithm). The result is empty if the graph is
    * acyclic.
    */
-  withoutSources(): ReadonlySet<number> {
+  pruneAcyclicNodes(): ReadonlySet<number> {
     const remaining = new Set(this.#successors.keys());
     const inDegrees = new Map<number, number>();
     for (const to of [...this.#successors.values()].flat()) {
@@ -99,7 +101,7 @@ class VersionGraph {
     return remaining;
   }
 
-  /** Returns the nodes of some cycle. `nodes` must be a non-empty result of `withoutSources`. */
+  /** Returns the nodes of some cycle. `nodes` must be a non-empty result of `pruneAcyclicNodes`. */
   findAnyCycle(nodes: ReadonlySet<number>): ReadonlySet<number> {
     const predecessor = new Map<number, number>();
     for (const from of nodes) for (const to of this.#successors.get(from) ?? []) predecessor.set(to, from);
@@ -133,6 +135,7 @@ class VersionGraph {
     if (!predecessor.has(to)) return undefined;
     const ids: number[] = [];
     for (let node = to; node !== from; node = must(predecessor.get(node), 'way back')) {
+      // Negative nodes are returns and `INITIAL`, which are not operations.
       if (node >= 0) ids.push(node);
       ids.push(...(this.#because.get(`${predecessor.get(node)} ${node}`) ?? []));
     }
@@ -147,6 +150,6 @@ class VersionGraph {
 /**
  * Returns the node for the i-th return. These count down from -2, because -1 is `INITIAL` and IDs start at 0.
  */
-function returnNode(i: number): number {
+function getReturnNode(i: number): number {
   return -2 - i;
 }

@@ -69,22 +69,23 @@ export class CsvReader implements FormatReader {
     if (isComplete && record.trim() !== '') this.#addRecord(record, this.#recordLine);
   }
 
-  #addRecord(record: string, line: number): void {
+  #addRecord(record: string, lineNumber: number): void {
     if (this.#columnNames.length === 0) {
       const delimiter = findDelimiter(record);
       if (delimiter === undefined) return;
       this.#delimiter = delimiter;
+      // `addRecord` looks up `type` by its exact name. It resolves the spelling of the other columns itself.
       this.#columnNames = splitCells(record, delimiter).map((name) =>
         findCanonicalName(name) === 'type' ? 'type' : name,
       );
       return;
     }
     const fields: { [name: string]: Json } = {};
-    for (const [i, cell] of splitCells(record, this.#delimiter).entries()) {
+    for (const [column, cell] of splitCells(record, this.#delimiter).entries()) {
       const value = parseCell(cell);
-      if (value !== undefined) fields[this.#columnNames[i] ?? ''] = value;
+      if (value !== undefined) fields[this.#columnNames[column] ?? ''] = value;
     }
-    if (Object.keys(fields).length > 0) addRecord(this.#table, fields, line);
+    if (Object.keys(fields).length > 0) addRecord(this.#table, fields, lineNumber);
   }
 }
 

@@ -59,6 +59,7 @@ export class EdnEventParser {
       return this.#rewind(cursor, start);
     if (key !== undefined && typeof key !== 'string') return this.#rewind(cursor, start);
     if (time !== undefined && typeof time !== 'number') return this.#rewind(cursor, start);
+    // Skip the closing brace.
     cursor.position++;
     const table = this.#table;
     table.add(type, table.findOrAddProcess(process), verb, key, value, time ?? Number.NaN, line);

@@ -19,7 +19,7 @@ export class EdnReader implements FormatReader {
   readonly #eventParser: EdnEventParser;
   #line: number;
   /** Unparsed text carried over to the next chunk. */
-  #incomplete = '';
+  #unparsed = '';
 
   /** @param line the line number of the first line */
   constructor(table: EventTable, line: number) {
@@ -29,13 +29,13 @@ export class EdnReader implements FormatReader {
   }
 
   push(chunk: string): void {
-    const text = this.#incomplete === '' ? chunk : this.#incomplete + chunk;
-    this.#incomplete = text.slice(this.#parse(text));
+    const text = this.#unparsed === '' ? chunk : this.#unparsed + chunk;
+    this.#unparsed = text.slice(this.#parse(text));
   }
 
   finish(): void {
     // Append a delimiter, so that a token at the very end counts as complete.
-    const rest = `${this.#incomplete}\n`;
+    const rest = `${this.#unparsed}\n`;
     const end = this.#parse(rest);
     const unparsedText = rest.slice(end);
     if (unparsedText.trim() === '') return;

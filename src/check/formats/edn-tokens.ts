@@ -13,6 +13,8 @@ const DIGIT_9 = 57;
 const SEMICOLON = 59;
 const OPEN_BRACE = 123;
 const CLOSE_BRACE = 125;
+/** Setting this bit maps the codes of `[` and `]` to those of `{` and `}`. */
+const BRACKET_TO_BRACE = 32;
 
 /** Named character literals, such as `\newline`. */
 export const NAMED_CHARACTERS = new Map([
@@ -39,9 +41,8 @@ export function isDelimiter(code: number): boolean {
     code === COMMA ||
     code === QUOTE ||
     code === SEMICOLON ||
-    // Setting bit 32 maps `[` to `{` and `]` to `}`.
-    (code | 32) === OPEN_BRACE ||
-    (code | 32) === CLOSE_BRACE ||
+    (code | BRACKET_TO_BRACE) === OPEN_BRACE ||
+    (code | BRACKET_TO_BRACE) === CLOSE_BRACE ||
     code === OPEN_PARENTHESIS ||
     code === CLOSE_PARENTHESIS
   );

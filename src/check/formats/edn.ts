@@ -179,7 +179,7 @@ export class EdnCursor {
    */
   #readUnreadable(): string {
     const text = this.#text;
-    const from = this.position;
+    const start = this.position;
     let depth = 0;
     do {
       const code = text.charCodeAt(this.position++);
@@ -187,41 +187,41 @@ export class EdnCursor {
       else if (code === GREATER_THAN) depth--;
       if (this.position > text.length) this.#throwUnfinished();
     } while (depth > 0);
-    return text.slice(from, this.position);
+    return text.slice(start, this.position);
   }
 
   #readString(): string {
     const text = this.#text;
-    const from = this.position + 1;
-    let end = from;
-    for (let c = text.charCodeAt(end); c !== QUOTE; c = text.charCodeAt(++end)) {
-      if (c === BACKSLASH) return this.#readEscapedString(from);
+    const start = this.position + 1;
+    let end = start;
+    for (let code = text.charCodeAt(end); code !== QUOTE; code = text.charCodeAt(++end)) {
+      if (code === BACKSLASH) return this.#readEscapedString(start);
       if (end >= text.length) this.#throwUnfinished();
     }
     this.position = end + 1;
-    return text.slice(from, end);
+    return text.slice(start, end);
   }
 
   /** The slow path of `#readString`, for strings with backslash escapes. */
-  #readEscapedString(from: number): string {
+  #readEscapedString(start: number): string {
     const text = this.#text;
     let unescaped = '';
-    let copiedUntil = from;
-    for (let end = from; end < text.length; end++) {
-      const code = text.charCodeAt(end);
+    let copiedUntil = start;
+    for (let index = start; index < text.length; index++) {
+      const code = text.charCodeAt(index);
       if (code === QUOTE) {
-        this.position = end + 1;
-        return unescaped + text.slice(copiedUntil, end);
+        this.position = index + 1;
+        return unescaped + text.slice(copiedUntil, index);
       }
       if (code !== BACKSLASH) continue;
-      unescaped += text.slice(copiedUntil, end);
-      const letter = text[++end] ?? '';
+      unescaped += text.slice(copiedUntil, index);
+      const letter = text[++index] ?? '';
       if (letter === 'u') {
         // Four hexadecimal digits follow.
-        unescaped += String.fromCharCode(Number.parseInt(text.slice(end + 1, end + 5), 16));
-        end += 4;
+        unescaped += String.fromCharCode(Number.parseInt(text.slice(index + 1, index + 5), 16));
+        index += 4;
       } else unescaped += STRING_ESCAPES.get(letter) ?? letter;
-      copiedUntil = end + 1;
+      copiedUntil = index + 1;
     }
     return this.#throwUnfinished();
   }
@@ -234,8 +234,9 @@ export class EdnCursor {
     const text = this.#text;
     let number = 0;
     let end = this.position;
-    for (let c = text.charCodeAt(end); c >= DIGIT_0 && c <= DIGIT_9; c = text.charCodeAt(++end))
-      number = number * 10 + c - DIGIT_0;
+    for (let code = text.charCodeAt(end); code >= DIGIT_0 && code <= DIGIT_9; code = text.charCodeAt(++end))
+      number = number * 10 + code - DIGIT_0;
+    // A digit run at the very end of the text may continue in the next chunk.
     if (
       end === this.position ||
       end - this.position > MAX_DIGITS ||
@@ -249,6 +250,7 @@ export class EdnCursor {
 
   #readCharacter(): string {
     this.position++;
+    // The first character may itself be a delimiter, as in `\(`, so it is not read as part of the token.
     const firstLetter = this.#text[this.position] ?? this.#throwUnfinished();
     this.position++;
     const rest = this.#readToken();
@@ -264,11 +266,11 @@ export class EdnCursor {
    */
   #readToken(): string {
     const text = this.#text;
-    const from = this.position;
-    let end = from;
+    const start = this.position;
+    let end = start;
     while (end < text.length && !isDelimiter(text.charCodeAt(end))) end++;
     if (end === text.length) this.#throwUnfinished();
     this.position = end;
-    return text.slice(from, end);
+    return text.slice(start, end);
   }
 }

@@ -19,16 +19,15 @@ const MAX_TITLE_LINES = 20;
 export class EventReader implements FormatReader {
   readonly table: EventTable;
   #reader: FormatReader | undefined;
-  readonly #line: number;
+  readonly #firstLineNumber: number;
   /** True if lines end with a bare carriage return, as on classic Mac OS. */
   #hasCrLineEndings = false;
   /** Text buffered until the format is known. */
   #head = '';
 
-  /** @param line the line number of the first line */
-  constructor(table = new EventTable(), line = 1) {
+  constructor(table = new EventTable(), firstLineNumber = 1) {
     this.table = table;
-    this.#line = line;
+    this.#firstLineNumber = firstLineNumber;
   }
 
   push(chunk: string): void {
@@ -48,7 +47,7 @@ export class EventReader implements FormatReader {
   #startReader(): void {
     this.#hasCrLineEndings = this.#head.includes('\r') && !this.#head.includes('\n');
     if (this.#hasCrLineEndings) this.#head = this.#head.replaceAll('\r', '\n');
-    this.#reader = createReader(this.#head, this.table, this.#line);
+    this.#reader = createReader(this.#head, this.table, this.#firstLineNumber);
     this.#reader.push(this.#head);
     this.#head = '';
   }
@@ -62,20 +61,20 @@ function hasCompleteRecord(head: string): boolean {
   return /\S[^\n]*\n\s*\S/.test(head) && !/^[\s[({]*$/.test(head);
 }
 
-function createReader(head: string, table: EventTable, line: number): FormatReader {
+function createReader(head: string, table: EventTable, firstLineNumber: number): FormatReader {
   // Skip the bracket around the whole history, which may be on its own line.
   const inner = head.replace(/^[\s[(]+/, '');
   // JSON: `{"type": …`
-  if (/^\{\s*"(?:[^"\\]|\\.)*"?\s*(:|$)/.test(inner)) return new JsonReader(table, line);
+  if (/^\{\s*"(?:[^"\\]|\\.)*"?\s*(:|$)/.test(inner)) return new JsonReader(table, firstLineNumber);
   // A Python dict, `{'type': ...`. The log reader rejects it with a helpful message.
-  if (/^\{\s*'/.test(inner)) return new JepsenLogReader(table, line);
+  if (/^\{\s*'/.test(inner)) return new JepsenLogReader(table, firstLineNumber);
   // EDN: `{:type …`, `#jepsen.history.Op{…`, a discarded value `#_…`, or a comment `; …`
-  if (/^(\{|#[\w.]*[{(]|#_|;)/.test(inner)) return new EdnReader(table, line);
+  if (/^(\{|#[\w.]*[{(]|#_|;)/.test(inner)) return new EdnReader(table, firstLineNumber);
   // Spreadsheets may have titles and settings above the header row.
   if (head.split('\n', MAX_TITLE_LINES).some((row) => findDelimiter(row) !== undefined))
-    return new CsvReader(table, line);
+    return new CsvReader(table, firstLineNumber);
   // Anything else is either a Jepsen log or an error, which the log reader reports.
-  return new JepsenLogReader(table, line);
+  return new JepsenLogReader(table, firstLineNumber);
 }
 
 /** Matches a field name with its separator: `"op":`, `'op': `, `op=` or `:op `. */
@@ -87,6 +86,7 @@ const CELL_DELIMITER = /[,;\t|]/;
  * server log. True if some record has fields for a process, an operation, and a key or value.
  */
 export function looksLikeHistory(text: string): boolean {
+  // Records of a JSON-like document end at a closing brace. Other formats have one record per line.
   const isDocument = /^[\s[(]*\{/.test(text);
   return text.split(isDocument ? '}' : '\n').some((record) => {
     const names = [...record.matchAll(FIELD_NAME)].map(([, name, keyword]) => name ?? keyword ?? '');

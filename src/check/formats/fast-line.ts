@@ -2,7 +2,10 @@ import type { EventType } from '../history/event.ts';
 import type { Verb } from '../history/verb.ts';
 import { verbNames } from '../history/verb.ts';
 
-/** The text that starts a line, for each event type. */
+/**
+ * The text that starts a line, for each event type. A line looks like this:
+ * `{"type":"ok","process":0,"operation":"read","key":"x","value":1,"time":5}`
+ */
 const typePrefixes: readonly { readonly type: EventType; readonly text: string }[] = (
   ['invoke', 'ok', 'fail', 'info'] as const
 ).map((type) => ({ type, text: `{"type":"${type}","process":` }));
@@ -100,8 +103,12 @@ export class FastLineParser {
   #scanNumber(text: string, start: number): number {
     let number = 0;
     let position = start;
-    for (let c = text.charCodeAt(position); c >= DIGIT_0 && c <= DIGIT_9; c = text.charCodeAt(++position))
-      number = number * 10 + c - DIGIT_0;
+    for (
+      let code = text.charCodeAt(position);
+      code >= DIGIT_0 && code <= DIGIT_9;
+      code = text.charCodeAt(++position)
+    )
+      number = number * 10 + code - DIGIT_0;
     const digitCount = position - start;
     const hasLeadingZero = digitCount > 1 && text.charCodeAt(start) === DIGIT_0;
     if (digitCount === 0 || digitCount > MAX_DIGITS || hasLeadingZero) return -1;
@@ -109,6 +116,7 @@ export class FastLineParser {
     return position;
   }
 
+  /** The key is optional, so a line without one is not a mismatch. */
   #scanKey(text: string, start: number): number {
     this.key = undefined;
     if (text.charCodeAt(start + NAME_INDEX) !== LETTER_K || !text.startsWith(KEY_PREFIX, start)) return start;
@@ -119,6 +127,7 @@ export class FastLineParser {
     return end + 1;
   }
 
+  /** Both fields are optional. */
   #scanValueAndTime(text: string, start: number): number {
     this.value = undefined;
     this.time = Number.NaN;

@@ -63,6 +63,7 @@ const ALIASES = {
     'completedat',
     'stop',
   ],
+  // Durations, by the unit in the field name. The empty suffix means that the name gives no unit.
   duration: listDurationNames(''),
   nanoseconds: listDurationNames('ns', 'nanos', 'nanoseconds'),
   microseconds: listDurationNames('us', 'µs', 'micros', 'microseconds'),
@@ -102,6 +103,7 @@ export function findCanonicalName(name: string): CanonicalName | undefined {
 }
 
 function findNameEntry(name: string): readonly [CanonicalName, number] | undefined {
+  // Try the exact name first, which saves the regular expression for the usual spellings.
   return entriesByAlias.get(name) ?? entriesByAlias.get(normalizeName(name));
 }
 

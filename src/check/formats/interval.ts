@@ -45,6 +45,7 @@ export function parseInterval(record: CanonicalFields, line: number): Interval {
   const rawStart = record.callTime ?? record.time;
   const start = parseInstant(rawStart, line);
   const duration = parseDuration(record);
+  // An end time of `null` counts as missing.
   const rawEnd = record.returnTime ?? undefined;
   if (rawEnd === undefined)
     return duration === undefined ? { start } : { start, end: addDuration(rawStart, start, duration, line) };
@@ -82,7 +83,7 @@ function parseDuration(record: CanonicalFields): Duration | undefined {
   const [, amount, suffix] = /^(\d+(?:\.\d+)?)\s*(ns|us|\u00b5s|ms|s)$/.exec(String(duration)) ?? [];
   return amount === undefined
     ? undefined
-    : { amount: Number(amount), unitNanos: NANOS_PER_SUFFIX[suffix as 'ns'] };
+    : { amount: Number(amount), unitNanos: NANOS_PER_SUFFIX[suffix as keyof typeof NANOS_PER_SUFFIX] };
 }
 
 /**
@@ -100,6 +101,7 @@ function addDuration(
   const timestampUnitNanos = isDate
     ? NANOS_PER_UNIT.microseconds
     : EPOCH_UNITS.find(({ minTime }) => start.time >= minTime)?.unitNanos;
+  // Either both units are known, or the duration has no unit and the start is a plain number.
   if ((unitNanos === undefined && isDate) || (unitNanos !== undefined && timestampUnitNanos === undefined))
     throw new HistoryError(
       line,

@@ -29,6 +29,7 @@ const RECORDED_TYPE = /\btype"?\s*:?\s*[":](invoke|ok|fail|info)\b/;
 const OTHER_FORMATS: readonly (readonly [RegExp, string])[] = [
   [/^</, 'HTML or XML'],
   [/^[[(\s]*\{\s*'/, 'a dict of Python, which json.dumps writes as JSON'],
+  // A `dbg.log` starts with the magic number 131, or with a node address and a tick.
   [/^(131$|\S+ \[\d+\] )/, 'a dbg.log, which the command grade reads'],
   [/^[[{\d"]/, 'JSON or EDN without operations'],
   [/^[\w.-]+:(\s|$)/, 'a testcase or YAML'],
@@ -38,9 +39,11 @@ const SUPPORTED_FORMATS =
   'a JSON object a line or a list of them, maps of EDN, lines of Jepsen, or CSV with a header';
 
 /**
- * Reads events from Jepsen's `history.txt` and log files, from lines such as `INFO jepsen.util - 0 :invoke
- * :write 1`, and skips all other lines. This is also the fallback reader, so it reports the error for files
- * in no known format.
+ * Reads events from Jepsen's `history.txt` and log files, and skips all other lines. An event looks like
+ * this:
+ * `INFO jepsen.util - 0 :invoke :write 1`
+ *
+ * This is also the fallback reader, so it reports the error for files in no known format.
  */
 export class JepsenLogReader implements FormatReader {
   readonly #table: EventTable;
@@ -106,12 +109,13 @@ export class JepsenLogReader implements FormatReader {
     const table = this.#table;
     table.hasValuesInFailures = true;
     table.add(
+      // `EVENT` matches only the four event types.
       type as EventType,
       table.findOrAddProcess(Number(process)),
       verb,
-      undefined,
+      undefined, // key
       type === 'invoke' || type === 'ok' ? readValue(value, lineNumber) : readEchoedArgument(value),
-      Number.NaN,
+      Number.NaN, // time
       lineNumber,
     );
   }
@@ -127,6 +131,7 @@ function isTruncatedEvent({ size, verbs }: EventTable, line: string): boolean {
   const isPartialVerb = !verbs.includes(verb) && verbs.some((knownVerb) => knownVerb.startsWith(verb));
   if (isPartialVerb) return true;
   if (type !== 'invoke' && type !== 'ok') return false;
+  // A call may lack a value, but an `ok` must have one.
   return value === '' ? type === 'ok' : readEdn(value) === undefined;
 }
 

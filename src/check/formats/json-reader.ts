@@ -4,7 +4,7 @@ import { hasLongNumber, quoteLongNumbers } from '../../lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { HistoryError, shortenText } from '../history/history-error.ts';
 import { FastLineParser } from './fast-line.ts';
-import type { RawRecord } from './field-names.ts';
+import type { CanonicalFields, RawRecord } from './field-names.ts';
 import { canonicalizeFields } from './field-names.ts';
 import type { FormatReader } from './format-reader.ts';
 import { isTruncatedRecord } from './format-reader.ts';
@@ -36,7 +36,7 @@ export class JsonReader implements FormatReader {
   /** True as long as every object has been on a line by itself. */
   #isOneObjectPerLine = true;
   /** Unparsed text carried over to the next chunk. */
-  #incomplete = '';
+  #unparsed = '';
 
   /** @param line the line number of the first line */
   constructor(table: EventTable, line: number) {
@@ -45,20 +45,21 @@ export class JsonReader implements FormatReader {
   }
 
   push(chunk: string): void {
-    const text = this.#incomplete === '' ? chunk : this.#incomplete + chunk;
+    const text = this.#unparsed === '' ? chunk : this.#unparsed + chunk;
     this.#hasLongNumbers = hasLongNumber(text);
-    this.#incomplete = text.slice(this.#parseObjects(text));
+    this.#unparsed = text.slice(this.#parseObjects(text));
   }
 
   finish(): void {
-    if (this.#incomplete === '') return;
-    if (this.#incomplete.charCodeAt(0) !== OPEN_BRACE) {
-      this.#skipOtherLine(this.#incomplete);
+    if (this.#unparsed === '') return;
+    if (this.#unparsed.charCodeAt(0) !== OPEN_BRACE) {
+      this.#skipOtherLine(this.#unparsed);
       return;
     }
-    if (this.#parse(this.#incomplete) === undefined && isTruncatedRecord(this.#table, this.#incomplete))
+    // The rest starts an object. If it is neither valid nor cut off, `#addObject` reports the error.
+    if (this.#tryParseObject(this.#unparsed) === undefined && isTruncatedRecord(this.#table, this.#unparsed))
       this.#table.isTruncated = true;
-    else this.#addObject(this.#incomplete);
+    else this.#addObject(this.#unparsed);
   }
 
   /** Parses all complete objects in `text`. Returns the offset where the unparsed remainder starts. */
@@ -113,21 +114,22 @@ export class JsonReader implements FormatReader {
   #addNextObject(text: string, start: number): number {
     const lineEnd = this.#isOneObjectPerLine ? text.indexOf('\n', start) : -1;
     if (lineEnd > 0 && text.charCodeAt(lineEnd - 1) === CLOSE_BRACE) {
-      const record = this.#parse(text.slice(start, lineEnd));
+      const record = this.#tryParseObject(text.slice(start, lineEnd));
       if (record !== undefined) {
         this.#addRecord(record);
         return lineEnd;
       }
     }
     const end = findObjectEnd(text, start);
+    // The line was not a whole object, or the object is an array element. Stop trying whole lines.
     if (lineEnd > 0 || text.charCodeAt(end) === COMMA) this.#isOneObjectPerLine = false;
     if (end > 0) this.#addObject(text.slice(start, end));
     return end;
   }
 
   #addObject(text: string): void {
-    const record = this.#parse(text);
-    if (record === undefined) throw this.#badJson();
+    const record = this.#tryParseObject(text);
+    if (record === undefined) throw this.#createBadJsonError();
     this.#addRecord(record, text);
     for (let lineFeed = text.indexOf('\n'); lineFeed >= 0; lineFeed = text.indexOf('\n', lineFeed + 1))
       this.#line++;
@@ -143,13 +145,14 @@ export class JsonReader implements FormatReader {
       addRecord(this.#table, record, this.#line);
       return;
     }
-    const listIndex = Object.values(record).filter(isArray).indexOf(records);
+    // `findRecordLines` numbers the document's arrays in the same order.
+    const listIndex = Object.values(record).filter(isList).indexOf(records);
     const lineOffsets = text.includes('\n') ? findRecordLines(text)[listIndex] : undefined;
     for (const [i, listedRecord] of records.entries())
       addRecord(this.#table, listedRecord, this.#line + (lineOffsets?.[i] ?? 0));
   }
 
-  #parse(text: string): RawRecord | undefined {
+  #tryParseObject(text: string): RawRecord | undefined {
     try {
       const parsed = JSON.parse(this.#hasLongNumbers ? quoteLongNumbers(text) : text) as Json;
       if (isObject(parsed)) return parsed;
@@ -159,7 +162,7 @@ export class JsonReader implements FormatReader {
     return undefined;
   }
 
-  #badJson(): HistoryError {
+  #createBadJsonError(): HistoryError {
     return new HistoryError(
       this.#line,
       'bad JSON; expected one object such as {"type":"invoke","process":0,"operation":"read","key":"x"}',
@@ -181,33 +184,21 @@ export class JsonReader implements FormatReader {
  * Returns undefined if it is an event itself, or if it does not have exactly one such list.
  */
 function findRecordList(record: RawRecord): readonly RawRecord[] | undefined {
+  // Only events and operations have these fields.
   if (record.type !== undefined || record.process !== undefined) return undefined;
   const lists = Object.values(record).filter(
-    (value): value is readonly RawRecord[] =>
-      value !== null &&
-      typeof value === 'object' &&
-      isList(value) &&
-      value.length > 0 &&
-      value.every(isObject),
+    (value): value is readonly RawRecord[] => isList(value) && value.length > 0 && value.every(isObject),
   );
   if (lists.length <= 1) return lists[0];
-  const histories = lists.filter(([firstRecord = {}]) => isRecord(canonicalizeFields(firstRecord)));
+  const histories = lists.filter(([firstRecord = {}]) =>
+    looksLikeHistoryRecord(canonicalizeFields(firstRecord)),
+  );
   return histories.length === 1 ? histories[0] : undefined;
 }
 
 /** Returns true if these fields look like an event or an operation. */
-function isRecord({
-  type,
-  callTime,
-  time,
-  process,
-  operation,
-}: ReturnType<typeof canonicalizeFields>): boolean {
+function looksLikeHistoryRecord({ type, callTime, time, process, operation }: CanonicalFields): boolean {
   return (type ?? callTime ?? time) !== undefined && (process ?? operation) !== undefined;
-}
-
-function isArray(value: Json): value is readonly Json[] {
-  return value !== null && typeof value === 'object' && isList(value);
 }
 
 function isObject(value: Json): value is RawRecord {
@@ -263,6 +254,7 @@ function findRecordLines(document: string): readonly (readonly number[])[] {
     else if (token === ']' || token === '}') depth--;
     else if (token === '[' || token === '{') {
       depth++;
+      // Depth 1 is the document, depth 2 its members, and depth 3 their elements.
       if (depth === 2) {
         list = token === '[' ? [] : undefined;
         if (list !== undefined) lists.push(list);

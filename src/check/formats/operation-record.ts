@@ -24,6 +24,7 @@ export function addOperation(table: EventTable, record: CanonicalFields, line: n
   const verb = parseVerb(request.operation ?? record.operation, line);
   const response = toFields(record.output);
   // Each operation gets a process of its own, because a client's operations may overlap in these formats.
+  // A record without a process name is named after its line.
   const process = table.newProcess(isProcess(record.process) ? record.process : line);
   const casPair = isCas(verb) ? (toCasPair(request) ?? toCasPair(record)) : undefined;
   const input = casPair ?? request.value ?? record.value;
@@ -38,9 +39,11 @@ export function addOperation(table: EventTable, record: CanonicalFields, line: n
     interval.start.remainder,
   );
   table.isOrderedByTime = true;
+  // Without a start field, `parseInterval` has used the record's only timestamp as the start.
   if ((record.callTime ?? undefined) === undefined)
     table.notes.add('the time of an operation with a duration is taken for that of its call');
   if (interval.end === undefined) return;
+  // Formats without an output field put a read's result into `value`.
   const result = isReadVerb(verb) && record.output === undefined ? record.value : response.value;
   const outcome = parseOutcome(verb, record, response, line);
   const value = response.found === false || outcome === 'missing' ? undefined : result;
@@ -51,6 +54,7 @@ export function addOperation(table: EventTable, record: CanonicalFields, line: n
     process,
     verb,
     key,
+    // A register always has a value, so a `read` of nothing returns `null`. A `get` returns no value.
     verb === 'read' ? (value ?? null) : value,
     interval.end.time,
     line,

@@ -1,6 +1,6 @@
 import type { Json } from '../../lib/json.ts';
 import { isList } from '../../lib/json.ts';
-import type { EventType } from '../history/event.ts';
+import type { EventType, ProcessName } from '../history/event.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { eventTypes } from '../history/event-table.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
@@ -50,18 +50,10 @@ export function addRecord(table: EventTable, record: RawRecord, line: number): v
   }
   // Jepsen's nemesis injects faults and is not a client.
   if (process === 'nemesis') return;
-  if (!isArray(value) && typeof operation === 'string' && isCas(operation))
+  // A compare-and-set may give `from` and `to` as fields of their own, instead of a pair.
+  if (!Array.isArray(value) && typeof operation === 'string' && isCas(operation))
     value = toCasPair(canonicalizeFields(record)) ?? value;
-  if (process === undefined && isTransaction(value))
-    throw new HistoryError(
-      line,
-      `the transaction ${formatShortValue(value)} has no process; expected one, such as "process": 0`,
-    );
-  if (!isProcess(process))
-    throw new HistoryError(
-      line,
-      `process ${formatShortValue(process)}; expected a whole number from 0 or a text`,
-    );
+  requireProcess(process, value, line);
   const verb = parseVerb(operation, type, value, line);
   const eventType = type === 'ok' ? parseEndType(record, verb, line) : type;
   const parsedTime = readTime(time, line);
@@ -78,17 +70,33 @@ export function addRecord(table: EventTable, record: RawRecord, line: number): v
   if (record['final?'] === true) table.markFinal();
 }
 
+/** Throws unless `process` is a valid process name. `value` serves only the error message. */
+function requireProcess(
+  process: Json | undefined,
+  value: Json | undefined,
+  line: number,
+): asserts process is ProcessName {
+  if (isProcess(process)) return;
+  const problem =
+    process === undefined && isTransaction(value)
+      ? `the transaction ${formatShortValue(value)} has no process; expected one, such as "process": 0`
+      : `process ${formatShortValue(process)}; expected a whole number from 0 or a text`;
+  throw new HistoryError(line, problem);
+}
+
 /**
  * Returns the real outcome of an event typed `ok`, `return` or `response`, whose other fields may report an
  * error.
  */
 function parseEndType(record: RawRecord, verb: string | undefined, line: number): EventType {
+  // An explicit `ok` stands, unless the record has an error and no value.
   if (normalizeWord(record.type) === 'ok')
     return isError(record['error']) && (record.value ?? null) === null ? 'info' : 'ok';
   const { outcome, error } = canonicalizeFields(record);
   if (outcome === undefined) return isError(error) ? 'info' : 'ok';
   const endType = parseStatus(outcome, line);
   if (endType !== 'missing') return endType;
+  // "Not found" is a valid result of a read. For any other operation, the outcome counts as unknown.
   return verb === 'get' || verb === 'read' ? 'ok' : 'info';
 }
 
@@ -109,6 +117,7 @@ function parseVerb(
   line: number,
 ): string | undefined {
   if (typeof operation === 'string') return operation;
+  // A completion may omit the verb, since its call has it.
   if (operation === undefined && type !== 'invoke') return undefined;
   if (operation === undefined && isTransaction(value)) return 'txn';
   throw new HistoryError(
@@ -117,19 +126,10 @@ function parseVerb(
   );
 }
 
-function isArray(value: Json | undefined): boolean {
-  return value !== undefined && value !== null && isList(value);
-}
-
 /**
- * Returns true for a list of lists such as `[["append", 3, 1], ["r", 4, null]]`. Elle's test data omits `f:
- * txn`.
+ * Returns true for a list of lists such as `[["append", 3, 1], ["r", 4, null]]`. Elle's test data gives such
+ * transactions no verb.
  */
 function isTransaction(value: Json | undefined): boolean {
-  return (
-    value !== undefined &&
-    value !== null &&
-    isList(value) &&
-    value.every((part) => part !== null && isList(part))
-  );
+  return value !== undefined && isList(value) && value.every(isList);
 }

@@ -45,6 +45,7 @@ const statusWords: Readonly<Record<Status, readonly string[]>> = {
   ],
   fail: ['fail', 'failed'],
   missing: ['notfound', 'nosuchkey', 'keynotfound'],
+  // `false` and `no` say that the operation did not succeed, but not that it had no effect.
   info: ['info', 'unknown', 'false', 'no', 'n', 'maybe', 'indeterminate', 'pending', 'open'],
 };
 
@@ -65,6 +66,8 @@ const ERROR_WORDS =
 const HTTP_STATUS = /^([1-5]\d\d)(\s.*)?$/;
 /** Codes that leave the outcome unknown: Accepted, Request Timeout, Too Early, and Client Closed Request. */
 const INDETERMINATE_HTTP_CODES = [202, 408, 425, 499];
+/** Not Found and Gone. */
+const HTTP_MISSING_CODES = [404, 410];
 
 /**
  * Parses a status field, ignoring case and punctuation. A missing status means `ok`.
@@ -86,8 +89,9 @@ export function parseStatus(status: Json | undefined, line: number): Status {
 
 function parseHttpStatus(code: number): Status {
   if (INDETERMINATE_HTTP_CODES.includes(code)) return 'info';
-  if (code === 404 || code === 410) return 'missing';
+  if (HTTP_MISSING_CODES.includes(code)) return 'missing';
   if (code >= 200 && code < 300) return 'ok';
+  // A client error (4xx) means that the request was rejected. Any other code leaves the outcome unknown.
   return code >= 400 && code < 500 ? 'fail' : 'info';
 }
 

@@ -33,8 +33,8 @@ export function readTime(value: Json | undefined, line: number): number {
 /**
  * Decimal places used to compute rounding errors. A double with 10 integer digits has at most 23 decimals.
  */
-const PLACES = 24;
-const SCALE = 1e24;
+const DECIMAL_PLACES = 24;
+const DECIMAL_SCALE = 1e24;
 
 /**
  * Returns the precision that `readTime` loses, in the same unit. Nanosecond Unix timestamps do not fit in a
@@ -53,12 +53,13 @@ function findRoundingError(text: string): number {
   const number = Number(text);
   // Short numbers lose nothing that matters, and `toFixed` switches to exponent notation at 1e21.
   if (text.length < 16 || !NUMBER.test(text) || Math.abs(number) >= 1e21) return 0;
-  return Number(toScaledInteger(text) - toScaledInteger(number.toFixed(PLACES))) / SCALE;
+  return Number(toScaledInteger(text) - toScaledInteger(number.toFixed(DECIMAL_PLACES))) / DECIMAL_SCALE;
 }
 
+/** Returns a decimal string times `DECIMAL_SCALE`, as an exact integer. */
 function toScaledInteger(text: string): bigint {
   const [whole = '', fraction = ''] = text.split('.');
-  return BigInt(whole + fraction.padEnd(PLACES, '0').slice(0, PLACES));
+  return BigInt(whole + fraction.padEnd(DECIMAL_PLACES, '0').slice(0, DECIMAL_PLACES));
 }
 
 function parseTime(text: string): number | undefined {
@@ -77,7 +78,7 @@ function parseTime(text: string): number | undefined {
     zone = 'Z',
   ] = parts;
   const minutes =
-    (countDays(Number(year), Number(month), Number(day)) * 24 + Number(hour)) * 60 + Number(minute);
+    (countDaysSinceEpoch(Number(year), Number(month), Number(day)) * 24 + Number(hour)) * 60 + Number(minute);
   const microseconds = Number(fraction.padEnd(MICROSECOND_DIGITS, '0').slice(0, MICROSECOND_DIGITS));
   return (
     (minutes - parseZoneMinutes(zone)) * MICROSECONDS_PER_MINUTE +
@@ -86,6 +87,7 @@ function parseTime(text: string): number | undefined {
   );
 }
 
+/** Returns the offset from UTC of a zone such as `Z`, `+02`, `+0200` or `-05:30`. */
 function parseZoneMinutes(zone: string): number {
   if (zone === 'Z') return 0;
   const minutes = Number(zone.slice(1, 3)) * 60 + Number(zone.slice(3).replace(':', ''));
@@ -99,7 +101,7 @@ const EPOCH_DAYS = 719_468;
  * Returns the days since 1970 in the Gregorian calendar. Counts years from March, so that the leap day comes
  * last.
  */
-function countDays(year: number, month: number, day: number): number {
+function countDaysSinceEpoch(year: number, month: number, day: number): number {
   const yearFromMarch = month > 2 ? year : year - 1;
   const monthFromMarch = (month + 9) % 12;
   // Starting in March, month lengths repeat as 31, 30, 31, 30, 31: 153 days per 5 months.

@@ -19,18 +19,20 @@ export function guessAbsentValues(history: History): readonly Json[] {
   const { size, verb, observed, outcome, written, values } = history;
   const readValues = new Set<number>();
   const writtenValues = new Set<number>();
-  let tracksPresence = false;
+  let hasPresenceVerbs = false;
   for (let id = 0; id < size; id++) {
     const code = verb[id] ?? 0;
     if (code === verbCode.get && outcome[id] === outcomeCode.ok) readValues.add(observed[id] ?? ABSENT);
     if (written[id] !== ABSENT) writtenValues.add(written[id] ?? ABSENT);
     if (code === verbCode.delete || code === verbCode.create || code === verbCode.update)
-      tracksPresence = true;
+      hasPresenceVerbs = true;
   }
   if (readValues.has(ABSENT)) return [];
   const returnedValues = commonAbsentValues.filter((value) => readValues.has(values.find(value)));
+  // The second condition: where keys are never deleted or created, a write of the first value that was read
+  // counts as clearing the key.
   return returnedValues.filter(
-    (value, index) => !writtenValues.has(values.find(value)) || (index === 0 && !tracksPresence),
+    (value, index) => !writtenValues.has(values.find(value)) || (index === 0 && !hasPresenceVerbs),
   );
 }
 

@@ -17,8 +17,8 @@ const REFUSABLE_VERBS = ['cas', 'create', 'update', 'delete', 'acquire', 'releas
  */
 export function markRefusedAsFailed(table: EventTable, { size, call, end }: PairedEvents): void {
   const { type, verb, verbs, value, pairFirst, values } = table;
-  const falseValue = values.find(false);
-  if (falseValue === ABSENT) return;
+  const falseNumber = values.find(false);
+  if (falseNumber === ABSENT) return;
   const isRefusable = verbs.map((name) => REFUSABLE_VERBS.includes(name));
   for (let id = 0; id < size; id++) {
     const callRow = call[id] ?? 0;
@@ -26,8 +26,9 @@ export function markRefusedAsFailed(table: EventTable, { size, call, end }: Pair
     if (endRow === NO_END || type[endRow] !== eventCode.ok || isRefusable[verb[callRow] ?? 0] !== true)
       continue;
     // If the call's own argument was `false`, the completion is merely echoing it.
-    const echoesArgument = value[callRow] === falseValue && pairFirst[callRow] === ABSENT;
-    if (value[endRow] === falseValue && pairFirst[endRow] === ABSENT && !echoesArgument)
+    // `pairFirst` must be `ABSENT`, or `false` would be only the second half of a pair.
+    const echoesArgument = value[callRow] === falseNumber && pairFirst[callRow] === ABSENT;
+    if (value[endRow] === falseNumber && pairFirst[endRow] === ABSENT && !echoesArgument)
       type[endRow] = eventCode.fail;
   }
 }
@@ -74,13 +75,13 @@ export function dropVersions(table: EventTable, notes: string[]): void {
  * read.
  */
 function hasVersions({ size, type, pairFirst, value, values }: EventTable): boolean {
-  const nullValue = values.find(null);
-  if (nullValue === ABSENT) return false;
+  const nullNumber = values.find(null);
+  if (nullNumber === ABSENT) return false;
   let hasReadCall = false;
   for (let row = 0; row < size; row++) {
     if (type[row] === eventCode.invoke) {
-      if (pairFirst[row] !== nullValue) return false;
-      hasReadCall ||= value[row] === nullValue;
+      if (pairFirst[row] !== nullNumber) return false;
+      hasReadCall ||= value[row] === nullNumber;
     } else if (type[row] === eventCode.ok) {
       const version = values.at(pairFirst[row] ?? ABSENT);
       if (version !== null && typeof version !== 'number') return false;

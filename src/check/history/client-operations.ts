@@ -7,23 +7,23 @@ import { NO_END, pairEvents } from './pair-events.ts';
 
 /** Returns the operation with index `id` in call order. */
 export function clientOperationAt(table: EventTable, pairs: PairedEvents, id: number): ClientOperation {
-  const call = pairs.call[id] ?? 0;
-  const end = pairs.end[id] ?? NO_END;
-  const type = end === NO_END ? eventCode.info : table.type[end];
-  const key = table.key[call] ?? UNNAMED;
-  const input = table.valueAt(call);
-  const output = type === eventCode.ok ? table.valueAt(end) : undefined;
+  const callRow = pairs.call[id] ?? 0;
+  const endRow = pairs.end[id] ?? NO_END;
+  const type = endRow === NO_END ? eventCode.info : table.type[endRow];
+  const keyNumber = table.key[callRow] ?? UNNAMED;
+  const input = table.valueAt(callRow);
+  const output = type === eventCode.ok ? table.valueAt(endRow) : undefined;
   const failedOrUnknown = type === eventCode.fail ? 'failed' : 'unknown';
   return {
-    process: table.processes[table.process[call] ?? 0] ?? '',
-    f: table.verbs[table.verb[call] ?? 0] ?? '',
-    ...(key === UNNAMED ? {} : { key: table.keys[key] ?? '' }),
+    process: table.processes[table.process[callRow] ?? 0] ?? '',
+    f: table.verbs[table.verb[callRow] ?? 0] ?? '',
+    ...(keyNumber === UNNAMED ? {} : { key: table.keys[keyNumber] ?? '' }),
     ...(input === undefined ? {} : { input }),
     ...(output === undefined ? {} : { output }),
-    call,
-    ...(type === eventCode.info ? {} : { return: end }),
+    call: callRow,
+    ...(type === eventCode.info ? {} : { return: endRow }),
     outcome: type === eventCode.ok ? 'ok' : failedOrUnknown,
-    line: table.line[call] ?? 0,
+    line: table.line[callRow] ?? 0,
   };
 }
 

@@ -21,6 +21,7 @@ const INITIAL_ROWS = 16;
  */
 export class EventTable {
   readonly values = new ValueTable();
+  // Index 0 of `verbs` and `keys` is reserved for `UNNAMED`.
   readonly verbs: string[] = [''];
   readonly keys: (string | undefined)[] = [undefined];
   /** Process names. Names may repeat: concurrent operations of one client get separate processes. */
@@ -194,17 +195,17 @@ export class EventTable {
     return number;
   }
 
-  /** Grows the columns to hold at least `rows` events. */
-  reserve(rows: number): void {
-    if (rows <= this.type.length) return;
-    this.type = growBytes(this.type, rows);
-    this.process = growInts(this.process, rows);
-    this.verb = growInts(this.verb, rows);
-    this.key = growInts(this.key, rows);
-    this.value = growInts(this.value, rows);
-    this.pairFirst = growInts(this.pairFirst, rows);
-    this.time = growFloats(this.time, rows);
-    this.line = growInts(this.line, rows);
+  /** Grows the columns to hold at least `rowCount` events. */
+  reserve(rowCount: number): void {
+    if (rowCount <= this.type.length) return;
+    this.type = growBytes(this.type, rowCount);
+    this.process = growInts(this.process, rowCount);
+    this.verb = growInts(this.verb, rowCount);
+    this.key = growInts(this.key, rowCount);
+    this.value = growInts(this.value, rowCount);
+    this.pairFirst = growInts(this.pairFirst, rowCount);
+    this.time = growFloats(this.time, rowCount);
+    this.line = growInts(this.line, rowCount);
   }
 }
 

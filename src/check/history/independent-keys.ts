@@ -17,7 +17,7 @@ export function splitTuples(table: EventTable, areTuples: boolean | undefined): 
   // For each process, the row of a pending call that had no tuple. It gets the key of its completion.
   const callsWithoutKey = new Map<number, number>();
   for (let row = 0; row < size; row++) {
-    const keyValue = pairFirst[row] ?? ABSENT;
+    const keyValueNumber = pairFirst[row] ?? ABSENT;
     const client = process[row] ?? 0;
     if (!isTuple(table, row)) {
       if (type[row] === eventCode.invoke) callsWithoutKey.set(client, row);
@@ -25,12 +25,13 @@ export function splitTuples(table: EventTable, areTuples: boolean | undefined): 
       table.setValue(row, undefined);
       continue;
     }
-    const keyNumber = keyNumberByValue.get(keyValue) ?? table.findOrAddKey(String(values.at(keyValue)));
-    keyNumberByValue.set(keyValue, keyNumber);
+    const keyNumber =
+      keyNumberByValue.get(keyValueNumber) ?? table.findOrAddKey(String(values.at(keyValueNumber)));
+    keyNumberByValue.set(keyValueNumber, keyNumber);
     key[row] = keyNumber;
     table.setValue(row, values.at(value[row] ?? ABSENT));
-    const call = callsWithoutKey.get(client);
-    if (call !== undefined && type[row] !== eventCode.invoke) key[call] = keyNumber;
+    const callRow = callsWithoutKey.get(client);
+    if (callRow !== undefined && type[row] !== eventCode.invoke) key[callRow] = keyNumber;
     callsWithoutKey.delete(client);
   }
   assignMissingKeys(table);
@@ -52,11 +53,12 @@ function assignMissingKeys({ size, type, key, keys }: EventTable): void {
  */
 function hasTupleValues(table: EventTable): boolean {
   const { size, type, verb, verbs, key } = table;
-  let tupleCalls = 0;
+  let tupleCallCount = 0;
   // Verbs that were called without a value at least once.
   const verbsWithoutValue = new Set<number>();
   let ambiguousRow = -1;
   for (let row = 0; row < size; row++) {
+    // Events that have a key of their own need no tuple.
     if (key[row] !== UNNAMED) return false;
     const isCall = type[row] === eventCode.invoke;
     const isResultOfBareCall = type[row] === eventCode.ok && verbsWithoutValue.has(verb[row] ?? 0);
@@ -64,12 +66,14 @@ function hasTupleValues(table: EventTable): boolean {
     // A plain `[from to]` of a compare-and-set is not a tuple.
     const isPlainCas = verbs[verb[row] ?? 0] === 'cas' && !hasPairAsValue(table, row);
     if (isTuple(table, row) && !isPlainCas) {
-      if (isCall) tupleCalls++;
+      if (isCall) tupleCallCount++;
       else ambiguousRow = row;
     } else if ((table.valueAt(row) ?? null) !== null) return false;
     else if (isCall) verbsWithoutValue.add(verb[row] ?? 0);
   }
-  if (tupleCalls === 0 || verbsWithoutValue.size === 0) return tupleCalls > 0;
+  // Some calls have a tuple and others no value. If the latter never return a pair, the pairs are plain
+  // values. If they do, both readings are possible.
+  if (tupleCallCount === 0 || verbsWithoutValue.size === 0) return tupleCallCount > 0;
   if (ambiguousRow < 0) return false;
   throw createErrorAt(
     table,

@@ -38,39 +38,22 @@ export interface InitialValues {
  * are assumed to)
  */
 export function guessInitialValues(history: History): InitialValues | undefined {
+  const { values } = history;
   const firstReads = findFirstReads(history);
-  const { observed, values } = history;
-  const isExplainedByWrite = new Uint8Array(firstReads.length);
-  // For each key, the earliest return of a successful write.
-  const firstWriteEnds = new Int32Array(firstReads.length).fill(NO_RETURN);
-  for (let id = 0; id < history.size; id++) {
-    const key = history.key[id] ?? 0;
-    if (isReadOnly(history.verb[id] ?? 0)) continue;
-    const end = history.return[id] ?? NO_RETURN;
-    if (history.outcome[id] === outcomeCode.ok)
-      firstWriteEnds[key] = Math.min(firstWriteEnds[key] ?? NO_RETURN, end);
-    const firstRead = firstReads[key] ?? UNKNOWN;
-    const isSource =
-      history.written[id] === observed[firstRead] &&
-      (history.call[id] ?? 0) < (history.return[firstRead] ?? 0);
-    // A failed write still counts as the source (so that the read is reported as an anomaly), unless the
-    // value is a common initial value.
-    const isLikelySource =
-      history.outcome[id] !== outcomeCode.failed ||
-      !isCommonInitialValue(values.at(observed[firstRead] ?? 0));
-    if (isSource && isLikelySource) isExplainedByWrite[key] = 1;
-  }
-  const byKey = firstReads.map((firstRead, key) => {
-    if (firstRead === UNKNOWN || isExplainedByWrite[key] === 1) return UNKNOWN;
-    const followsWrite = (firstWriteEnds[key] ?? NO_RETURN) < (history.call[firstRead] ?? 0);
-    return followsWrite ? UNKNOWN : (observed[firstRead] ?? ABSENT);
+  const firstWriteEnds = findFirstWriteEnds(history);
+  const isExplainedByWrite = findReadsExplainedByWrite(history, firstReads);
+  const byKey = firstReads.map((firstRead, keyNumber) => {
+    if (firstRead === UNKNOWN || isExplainedByWrite[keyNumber] === 1) return UNKNOWN;
+    const followsWrite = (firstWriteEnds[keyNumber] ?? NO_RETURN) < (history.call[firstRead] ?? 0);
+    return followsWrite ? UNKNOWN : (history.observed[firstRead] ?? ABSENT);
   });
   const beganEmpty = byKey.some(
     (valueNumber) => valueNumber !== UNKNOWN && (values.at(valueNumber) ?? null) === null,
   );
   if (beganEmpty || byKey.every((valueNumber) => valueNumber === UNKNOWN)) return undefined;
-  if (isProven(history, { byKey, firstWriteEnds, firstReads }))
+  if (hasEnoughEvidence(history, byKey, firstWriteEnds, firstReads))
     return { byKey, example: findExample(byKey, values), isProven: true };
+  // The uncommon values lack evidence, so fall back to the common ones, if there are any.
   const commonByKey = byKey.map((valueNumber) =>
     isCommonInitialValue(values.at(valueNumber)) ? valueNumber : UNKNOWN,
   );
@@ -78,6 +61,34 @@ export function guessInitialValues(history: History): InitialValues | undefined 
   return hasCommon
     ? { byKey: commonByKey, example: findExample(commonByKey, values), isProven: true }
     : { byKey, example: findExample(byKey, values), isProven: false };
+}
+
+/** Returns, for each key, the earliest return of a successful write, or `NO_RETURN`. */
+function findFirstWriteEnds({ size, keys, key, verb, outcome, return: returns }: History): Int32Array {
+  const firstWriteEnds = new Int32Array(keys.length).fill(NO_RETURN);
+  for (let id = 0; id < size; id++) {
+    if (outcome[id] !== outcomeCode.ok || isReadOnly(verb[id] ?? 0)) continue;
+    const keyNumber = key[id] ?? 0;
+    firstWriteEnds[keyNumber] = Math.min(firstWriteEnds[keyNumber] ?? NO_RETURN, returns[id] ?? NO_RETURN);
+  }
+  return firstWriteEnds;
+}
+
+/** Returns, for each key, 1 if a write of the first read's value was called before that read returned. */
+function findReadsExplainedByWrite(history: History, firstReads: Int32Array): Uint8Array {
+  const { size, key, verb, outcome, observed, written, call, values } = history;
+  const isExplained = new Uint8Array(firstReads.length);
+  for (let id = 0; id < size; id++) {
+    if (isReadOnly(verb[id] ?? 0)) continue;
+    const keyNumber = key[id] ?? 0;
+    const firstRead = firstReads[keyNumber] ?? UNKNOWN;
+    if (written[id] !== observed[firstRead] || (call[id] ?? 0) >= (history.return[firstRead] ?? 0)) continue;
+    // A failed write still counts as the source (so that the read is reported as an anomaly), unless the
+    // value is a common initial value.
+    if (outcome[id] !== outcomeCode.failed || !isCommonInitialValue(values.at(written[id] ?? ABSENT)))
+      isExplained[keyNumber] = 1;
+  }
+  return isExplained;
 }
 
 function findExample(byKey: Int32Array, values: ValueTable): Json {
@@ -94,28 +105,26 @@ export function isCommonInitialValue(value: Json | undefined): boolean {
 /**
  * Returns true if all the inferred values are common, or if enough reads and keys support the uncommon ones.
  */
-function isProven(
+function hasEnoughEvidence(
   { size, verb, outcome, key, observed, call, values }: History,
-  {
-    byKey,
-    firstWriteEnds,
-    firstReads,
-  }: { readonly byKey: Int32Array; readonly firstWriteEnds: Int32Array; readonly firstReads: Int32Array },
+  byKey: Int32Array,
+  firstWriteEnds: Int32Array,
+  firstReads: Int32Array,
 ): boolean {
   const uncommonValues = byKey.filter(
     (valueNumber) => valueNumber !== UNKNOWN && !isCommonInitialValue(values.at(valueNumber)),
   );
   if (uncommonValues.length === 0) return true;
-  const keysWithReads = firstReads.filter((firstRead) => firstRead !== UNKNOWN).length;
-  if (uncommonValues.length < MIN_SHARE_OF_KEYS * keysWithReads) return false;
-  let supportingReads = 0;
-  for (let id = 0; id < size && supportingReads < MIN_READS; id++) {
+  const readKeyCount = firstReads.filter((firstRead) => firstRead !== UNKNOWN).length;
+  if (uncommonValues.length < MIN_SHARE_OF_KEYS * readKeyCount) return false;
+  let supportingReadCount = 0;
+  for (let id = 0; id < size && supportingReadCount < MIN_READS; id++) {
     const keyNumber = key[id] ?? 0;
     const sawInitialValue =
       observed[id] === byKey[keyNumber] && (call[id] ?? 0) < (firstWriteEnds[keyNumber] ?? NO_RETURN);
-    if (sawInitialValue && outcome[id] === outcomeCode.ok && isReadOnly(verb[id] ?? 0)) supportingReads++;
+    if (sawInitialValue && outcome[id] === outcomeCode.ok && isReadOnly(verb[id] ?? 0)) supportingReadCount++;
   }
-  return supportingReads >= MIN_READS;
+  return supportingReadCount >= MIN_READS;
 }
 
 /**

@@ -30,6 +30,7 @@ export function orderByTime(table: EventTable): void {
     if (Number.isNaN(time[row]))
       throw createErrorAt(table, row, 'no time; expected one on every line, to sort by');
   const rows = Int32Array.from({ length: size }, (_, row) => row);
+  // Skip the sort if the rows are already in order. Equal times keep their line order (`a - b`).
   if (findDecreasingTime(table) !== undefined) rows.sort((a, b) => table.compareTimes(a, b) || a - b);
   for (let tieStart = 0; tieStart < size; ) {
     let tieEnd = tieStart + 1;

@@ -23,6 +23,7 @@ export interface PairedEvents {
  */
 export function pairEvents(table: EventTable): PairedEvents {
   const { size, type, process } = table;
+  // `call` and `end` hold rows, and are indexed by operation ID.
   const call = new Int32Array(countCalls(table));
   const end = new Int32Array(call.length).fill(NO_END);
   // For each process, the ID of its operation in flight, or `NO_END`.
@@ -58,9 +59,9 @@ export function pairEvents(table: EventTable): PairedEvents {
 }
 
 function countCalls({ size, type }: EventTable): number {
-  let calls = 0;
-  for (let row = 0; row < size; row++) if (type[row] === eventCode.invoke) calls++;
-  return calls;
+  let callCount = 0;
+  for (let row = 0; row < size; row++) if (type[row] === eventCode.invoke) callCount++;
+  return callCount;
 }
 
 /** Throws if a completion names a different verb or key than its call. It may omit either. */

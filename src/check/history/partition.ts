@@ -15,14 +15,14 @@ export interface OperationsByKey {
 }
 
 /** A history together with its index by key. */
-export interface KeyedHistory {
+export interface PartitionedHistory {
   readonly history: History;
   readonly partition: OperationsByKey;
   /** `history` with each key's rows contiguous. Checkers run on this copy, but witnesses refer to `history`. */
   readonly grouped: History;
 }
 
-export function groupHistory(history: History): KeyedHistory {
+export function groupHistory(history: History): PartitionedHistory {
   const partition = partitionByKey(history);
   return { history, partition, grouped: groupByKey(history, partition) };
 }
@@ -31,6 +31,7 @@ export function groupHistory(history: History): KeyedHistory {
 export function partitionByKey(history: History): OperationsByKey {
   const { key, size, keys } = history;
   const starts = new Int32Array(keys.length + 1);
+  // Count each key's operations one slot ahead, so that the running sum below gives the start offsets.
   for (let id = 0; id < size; id++) {
     const nextKey = (key[id] ?? 0) + 1;
     starts[nextKey] = (starts[nextKey] ?? 0) + 1;
@@ -49,8 +50,8 @@ export function partitionByKey(history: History): OperationsByKey {
   return { starts, ids, rows };
 }
 
-export function idsOfKey(partition: OperationsByKey, key: number): Int32Array {
-  return partition.ids.subarray(partition.starts[key], partition.starts[key + 1]);
+export function idsOfKey(partition: OperationsByKey, keyIndex: number): Int32Array {
+  return partition.ids.subarray(partition.starts[keyIndex], partition.starts[keyIndex + 1]);
 }
 
 /**
@@ -60,8 +61,8 @@ export function idsOfKey(partition: OperationsByKey, key: number): Int32Array {
  */
 function groupByKey(history: History, { starts, rows }: OperationsByKey): History {
   const { size } = history;
-  const keys = new Int32Array(size);
-  for (let k = 0; k + 1 < starts.length; k++) keys.fill(k, starts[k], starts[k + 1]);
+  const keyColumn = new Int32Array(size);
+  for (let k = 0; k + 1 < starts.length; k++) keyColumn.fill(k, starts[k], starts[k + 1]);
   // Sequential reads with scattered writes are faster than the reverse.
   const groupInts = (column: Int32Array): Int32Array => {
     const grouped = new Int32Array(size);
@@ -77,7 +78,7 @@ function groupByKey(history: History, { starts, rows }: OperationsByKey): Histor
     ...history,
     process: new Int32Array(0),
     verb: groupBytes(history.verb),
-    key: keys,
+    key: keyColumn,
     observed: groupInts(history.observed),
     written: groupInts(history.written),
     call: groupInts(history.call),
@@ -86,10 +87,10 @@ function groupByKey(history: History, { starts, rows }: OperationsByKey): Histor
   };
 }
 
-/** Returns the row numbers of a key in `KeyedHistory.grouped`. */
-export function rowsOfKey({ starts }: OperationsByKey, key: number): Int32Array {
-  const from = starts[key] ?? 0;
-  const rows = new Int32Array((starts[key + 1] ?? 0) - from);
+/** Returns the row numbers of a key in `PartitionedHistory.grouped`. */
+export function rowsOfKey({ starts }: OperationsByKey, keyIndex: number): Int32Array {
+  const from = starts[keyIndex] ?? 0;
+  const rows = new Int32Array((starts[keyIndex + 1] ?? 0) - from);
   for (let i = 0; i < rows.length; i++) rows[i] = from + i;
   return rows;
 }

@@ -20,7 +20,9 @@ import { getFamily, parseVerb } from './verb-names.ts';
  */
 export function toHistory(table: EventTable, pairs: PairedEvents): History {
   const { size, call, end } = pairs;
+  // The fallback to `read` is never used: `findCommonFamily` throws if a call has an unknown verb.
   const verbCodes = table.verbs.map((name) => verbCode[parseVerb(name) ?? 'read']);
+  // The first call decides whether the history has keys. All others must agree.
   const isKeyed = size > 0 && table.key[call[0] ?? 0] !== UNNAMED;
   const verb = new Uint8Array(size);
   const process = new Int32Array(size);
@@ -51,6 +53,7 @@ export function toHistory(table: EventTable, pairs: PairedEvents): History {
       written[id] = table.values.intern(newValue);
     } else if (code !== verbCode.delete) written[id] = readWrittenValue(table, callRow, code);
   }
+  // A history without keys has the single key `undefined`, unless it is empty.
   const implicitKeys = size === 0 ? [] : [undefined];
   return {
     family,
@@ -102,9 +105,9 @@ function findCommonFamily(table: EventTable, { size, call }: PairedEvents): Fami
 }
 
 /** Returns the value number of a successful read's result. Only a `get` may have no value. */
-function readObservedValue(table: EventTable, row: number, code: number): number {
+function readObservedValue(table: EventTable, row: number, verb: number): number {
   const value = table.valueNumberAt(row);
-  if (value === ABSENT && code === verbCode.read)
+  if (value === ABSENT && verb === verbCode.read)
     throw createErrorAt(
       table,
       row,
@@ -116,12 +119,12 @@ function readObservedValue(table: EventTable, row: number, code: number): number
 /**
  * Returns the value number of a write's argument. Throws if it is missing, or if an append's is not a string.
  */
-function readWrittenValue(table: EventTable, row: number, code: number): number {
+function readWrittenValue(table: EventTable, row: number, verb: number): number {
   const value = table.valueNumberAt(row);
-  const name = verbNames[code] ?? '';
+  const name = verbNames[verb] ?? '';
   if (value === ABSENT)
     throw createErrorAt(table, row, `${name} has no value; expected any JSON value, null included`);
-  if (code === verbCode.append && typeof table.values.at(value) !== 'string')
+  if (verb === verbCode.append && typeof table.values.at(value) !== 'string')
     throw createErrorAt(table, row, `append of ${JSON.stringify(table.values.at(value))}; expected a text`);
   return value;
 }

@@ -27,18 +27,18 @@ export class ValueTable {
 
   /** Returns the number of `value`, assigning a new one on first use. */
   intern(value: Json): number {
-    const knownId = this.find(value);
-    if (knownId !== ABSENT) return knownId;
-    const id = this.#values.push(value) - 1;
+    const knownNumber = this.find(value);
+    if (knownNumber !== ABSENT) return knownNumber;
+    const valueNumber = this.#values.push(value) - 1;
     if (isSmallInteger(value)) {
       while (value >= this.#integers.length) this.#integers = growInts(this.#integers);
-      this.#integers[value] = id;
+      this.#integers[value] = valueNumber;
     } else if (isScalar(value)) {
-      this.#scalars.set(value, id);
+      this.#scalars.set(value, valueNumber);
     } else {
-      this.#composites.set(canonicalJson(value), id);
+      this.#composites.set(canonicalJson(value), valueNumber);
     }
-    return id;
+    return valueNumber;
   }
 
   /** Stores `value` under a new number without deduplicating it. `find` will not return this number. */
@@ -55,8 +55,8 @@ export class ValueTable {
   }
 
   /** Returns the value with this number, or undefined for `ABSENT` and unassigned numbers. */
-  at(id: number): Json | undefined {
-    return this.#values[id];
+  at(valueNumber: number): Json | undefined {
+    return this.#values[valueNumber];
   }
 }
 

@@ -9,6 +9,7 @@ export function parseVerb(text: unknown): Verb | undefined {
 }
 
 export function getFamily(verb: Verb): Family {
+  // The register verbs have the lowest codes, ending with `cas`.
   return verbCode[verb] <= verbCode.cas ? 'register' : 'store';
 }
 
@@ -76,6 +77,7 @@ export function normalizeVerbs({ verbs }: EventTable, isQueue = false): void {
  */
 export function commonFamily(verbs: readonly string[]): Family | undefined {
   const families = new Set(verbs.filter((name) => name !== 'cas').map(parseFamily));
+  // Only `cas` was called.
   if (families.size === 0) return 'register';
   const [family] = families;
   return families.size === 1 ? family : undefined;

@@ -7,10 +7,10 @@ import type { Json } from '../../lib/json.ts';
 import { canonicalJson } from '../../lib/json.ts';
 import type { History, Operation } from '../history/history.ts';
 import { operationAt, outcomeCode } from '../history/history.ts';
-import type { KeyedHistory } from '../history/partition.ts';
+import type { PartitionedHistory } from '../history/partition.ts';
 import { groupHistory, idsOfKey, partitionByKey, rowsOfKey } from '../history/partition.ts';
 import { isReadOnly, verbCode } from '../history/verb.ts';
-import { createRegister, findInitialValue } from '../specification/register.ts';
+import { createRegister, findInitialValue, getStartingValue } from '../specification/register.ts';
 import type { CreateSpecification, Specification } from '../specification/specification.ts';
 import { createStoreKey } from '../specification/store-key.ts';
 import type { HistoryWitness, Verdict } from '../verdict.ts';
@@ -39,21 +39,21 @@ export function checkLinearizable(
   history: History,
   options: LinearizableOptions = {},
 ): Verdict<HistoryWitness> {
-  const initial = history.family === 'store' ? undefined : (options.initial ?? null);
+  const initial = getStartingValue(history, options.initial ?? null);
   const initialNumber = findInitialValue(history, initial);
   const createSpecification = history.family === 'store' ? createStoreKey : createRegister(initial);
-  const keyedHistory = groupHistory(history);
-  const zones = new ZoneChecker(keyedHistory, initialNumber);
-  const undecidedKeys: number[] = [];
-  for (let key = 0; key < history.keys.length; key++) {
-    const result = zones.check(key);
-    if (result === 'unsupported') undecidedKeys.push(key);
+  const partitioned = groupHistory(history);
+  const zones = new ZoneChecker(partitioned, initialNumber);
+  const keysToSearch: number[] = [];
+  for (let keyIndex = 0; keyIndex < history.keys.length; keyIndex++) {
+    const result = zones.check(keyIndex);
+    if (result === 'unsupported') keysToSearch.push(keyIndex);
     else if (result !== 'holds')
       return broken(
         createZoneWitness(history, result, zones.contradiction, createRegister(initial)(history)),
       );
   }
-  return searchKeys(keyedHistory, undecidedKeys, createSpecification, options.budget ?? defaultBudget);
+  return searchKeys(partitioned, keysToSearch, createSpecification, options.budget ?? defaultBudget);
 }
 
 /** Checks each key against an arbitrary specification, using only the search. */
@@ -67,7 +67,7 @@ export function searchLinearizable(
 }
 
 function searchKeys(
-  { history, partition, grouped }: KeyedHistory,
+  { history, partition, grouped }: PartitionedHistory,
   keys: readonly number[],
   createSpecification: CreateSpecification,
   budget: Budget,
@@ -75,6 +75,7 @@ function searchKeys(
   const parts = keys.map((key) => removeUnreadWrites(createSubHistory(grouped, rowsOfKey(partition, key))));
   const result = searchRoundRobin(parts, createSpecification(grouped), budget);
   if (result.kind !== 'broken') return result.kind === 'holds' ? holds : undecided(result.reason);
+  // Rebuild the failing part on `history`, because a witness must use its IDs rather than rows of `grouped`.
   const ids = idsOfKey(partition, must(keys[result.part], 'broken key'));
   const part = removeUnreadWrites(createSubHistory(history, ids));
   return broken(createSearchWitness(history, part, result, createSpecification(history)));
@@ -101,6 +102,7 @@ function createSearchWitness(
     const hasAppend = part.ids.some((id) => history.verb[id] === verbCode.append);
     if (source !== undefined)
       return { ...createZoneWitness(history, 'early', [firstId, source], specification), longest };
+    // With appends, a value can be legal although no single operation wrote it.
     if (!hasAppend) return { ...createZoneWitness(history, 'fabricated', [firstId], specification), longest };
   }
   const witness = createHistoryWitness(
@@ -129,15 +131,18 @@ const zoneReasons: Readonly<Record<ZoneViolation, string>> = {
 
 function createZoneWitness(
   history: History,
-  result: ZoneViolation,
+  violation: ZoneViolation,
   operations: readonly number[],
   specification: Specification,
 ): HistoryWitness {
   const subHistory = createSubHistory(history, Int32Array.from(operations));
   const ids = shrink(subHistory, specification, SHRINK_BUDGET).ids;
-  const failedWrite = result === 'fabricated' ? findFailedWrite(history, ids[0] ?? 0) : undefined;
+  const failedWrite = violation === 'fabricated' ? findFailedWrite(history, ids[0] ?? 0) : undefined;
   if (failedWrite === undefined)
-    return { ...createHistoryWitness(history, zoneReasons[result], ids), anomaly: zoneAnomalies[result] };
+    return {
+      ...createHistoryWitness(history, zoneReasons[violation], ids),
+      anomaly: zoneAnomalies[violation],
+    };
   const operationIds = [failedWrite, ...ids].sort((a, b) => a - b);
   return {
     ...createHistoryWitness(history, 'a read returned the value of a write that failed', operationIds),

@@ -20,15 +20,15 @@ export type ListConditions = (id: number) => readonly string[];
 
 /** Computes the dependencies among operations on registers or store keys. */
 export function findDependencies(subHistory: SubHistory): Dependencies {
-  const numberCondition = createConditionNumbers(subHistory);
+  const getConditionNumber = createConditionNumbers(subHistory);
   const dependencies = collectDependencies(
     subHistory,
     (id) => listRequired(subHistory, id),
     (id) => listProvided(subHistory, id),
-    numberCondition,
+    getConditionNumber,
   );
-  provideTexts(subHistory, numberCondition, dependencies.provides);
-  provideMismatches(subHistory, numberCondition, dependencies.provides);
+  addAppendDependencies(subHistory, getConditionNumber, dependencies.provides);
+  addMismatchDependencies(subHistory, getConditionNumber, dependencies.provides);
   return dependencies;
 }
 
@@ -37,18 +37,18 @@ export function collectDependencies(
   subHistory: SubHistory,
   listRequired: ListConditions,
   listProvided: ListConditions,
-  numberCondition: NumberCondition = createConditionNumbers(subHistory),
+  getConditionNumber: GetConditionNumber = createConditionNumbers(subHistory),
 ): Dependencies & { readonly provides: ReadonlyMap<number, number[]> } {
   const requires = new Map<number, readonly number[]>();
   const provides = new Map<number, number[]>();
   for (const id of subHistory.ids) {
     requires.set(
       id,
-      listRequired(id).map((condition) => numberCondition(id, condition)),
+      listRequired(id).map((condition) => getConditionNumber(id, condition)),
     );
     provides.set(
       id,
-      listProvided(id).map((condition) => numberCondition(id, condition)),
+      listProvided(id).map((condition) => getConditionNumber(id, condition)),
     );
   }
   return { requires, provides };
@@ -57,7 +57,7 @@ export function collectDependencies(
 /**
  * Returns a function that interns condition names. The same name gets different numbers on different keys.
  */
-function createConditionNumbers(subHistory: SubHistory): NumberCondition {
+function createConditionNumbers(subHistory: SubHistory): GetConditionNumber {
   const numbers = new Map<string, number>();
   return (id, condition) => {
     const keyCondition = `${subHistory.history.key[id]} ${condition}`;
@@ -119,9 +119,9 @@ function listProvided(subHistory: SubHistory, id: number): readonly string[] {
  * write of one of its prefixes, a delete, and appends of its substrings, so all of those provide the read's
  * condition.
  */
-function provideTexts(
+function addAppendDependencies(
   subHistory: SubHistory,
-  numberCondition: NumberCondition,
+  getConditionNumber: GetConditionNumber,
   provides: ReadonlyMap<number, number[]>,
 ): void {
   const { key, verb, observed, written, values } = subHistory.history;
@@ -132,7 +132,7 @@ function provideTexts(
   const knownConditions = new Set<number>();
   for (const get of gets) {
     const text = values.at(observed[get] ?? ABSENT);
-    const condition = numberCondition(get, `${observed[get]}`);
+    const condition = getConditionNumber(get, `${observed[get]}`);
     if (typeof text !== 'string' || knownConditions.has(condition)) continue;
     knownConditions.add(condition);
     for (const id of subHistory.ids) {
@@ -148,7 +148,7 @@ function provideTexts(
 }
 
 /** Returns the number of a named condition on the key of operation `id`. */
-export type NumberCondition = (id: number, condition: string) => number;
+export type GetConditionNumber = (id: number, condition: string) => number;
 
 /** Names the condition of a refused compare-and-set (`MISMATCH`): the key did not hold the expected value. */
 function formatMismatchCondition(id: number): string {
@@ -160,9 +160,9 @@ function formatMismatchCondition(id: number): string {
  * called before the compare-and-set returned and was not definitely overwritten before the compare-and-set
  * was called.
  */
-function provideMismatches(
+function addMismatchDependencies(
   { history, ids, returns }: SubHistory,
-  numberCondition: NumberCondition,
+  getConditionNumber: GetConditionNumber,
   provides: ReadonlyMap<number, number[]>,
 ): void {
   const { call, verb } = history;
@@ -176,7 +176,8 @@ function provideMismatches(
   for (const mismatch of mismatches) {
     const callTime = call[mismatch] ?? 0;
     const returnTime = history.return[mismatch] ?? 0;
-    const condition = numberCondition(mismatch, formatMismatchCondition(mismatch));
+    const condition = getConditionNumber(mismatch, formatMismatchCondition(mismatch));
+    // A write that returned before this call time had been overwritten when the compare-and-set was called.
     let latestCall = -1;
     for (const write of writes)
       if (write.returnTime < callTime) latestCall = Math.max(latestCall, write.callTime);

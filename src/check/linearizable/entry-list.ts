@@ -9,6 +9,7 @@ import type { SubHistory } from './sub-history.ts';
  * returned has no return entry.
  */
 export class EntryList {
+  /** By entry: the entry that follows it. Public so that the search's inner loop can read it directly. */
   readonly next: Int32Array;
   readonly #previous: Int32Array;
   readonly #size: number;
@@ -17,36 +18,36 @@ export class EntryList {
 
   constructor(subHistory: SubHistory) {
     const { history, ids, returns } = subHistory;
-    const { call: calls } = history;
-    const size = ids.length;
-    const next = new Int32Array(2 * size + 1);
-    const previous = new Int32Array(2 * size + 1);
-    const isOpen = new Uint8Array(size);
-    const byReturn = new Int32Array(size);
-    const returnCount = sortPositions(returns, size, byReturn);
-    let lastEntry = 2 * size;
+    const { call: callTimes } = history;
+    const operationCount = ids.length;
+    const next = new Int32Array(2 * operationCount + 1);
+    const previous = new Int32Array(2 * operationCount + 1);
+    const isOpen = new Uint8Array(operationCount);
+    const byReturn = new Int32Array(operationCount);
+    const returnCount = sortPositions(returns, operationCount, byReturn);
+    let lastEntry = 2 * operationCount;
     let returnIndex = 0;
     // Merge the calls, which are already sorted, with the sorted returns. The last iteration links the
     // sentinel.
-    for (let i = 0; i <= size; i++) {
-      const call = i < size ? (calls[ids[i] ?? 0] ?? 0) : NO_RETURN;
+    for (let i = 0; i <= operationCount; i++) {
+      const callTime = i < operationCount ? (callTimes[ids[i] ?? 0] ?? 0) : NO_RETURN;
       for (
         ;
-        returnIndex < returnCount && (returns[byReturn[returnIndex] ?? 0] ?? NO_RETURN) < call;
+        returnIndex < returnCount && (returns[byReturn[returnIndex] ?? 0] ?? NO_RETURN) < callTime;
         returnIndex++
       ) {
-        const entry = size + (byReturn[returnIndex] ?? 0);
+        const entry = operationCount + (byReturn[returnIndex] ?? 0);
         next[lastEntry] = entry;
         previous[entry] = lastEntry;
         lastEntry = entry;
       }
-      const entry = i < size ? i : 2 * size;
-      if (i < size && returns[i] === NO_RETURN) isOpen[i] = 1;
+      const entry = i < operationCount ? i : 2 * operationCount;
+      if (i < operationCount && returns[i] === NO_RETURN) isOpen[i] = 1;
       next[lastEntry] = entry;
       previous[entry] = lastEntry;
       lastEntry = entry;
     }
-    this.#size = size;
+    this.#size = operationCount;
     this.next = next;
     this.#previous = previous;
     this.#isOpen = isOpen;
@@ -88,6 +89,7 @@ export class EntryList {
     this.#previous[next] = previous;
   }
 
+  /** An unlinked entry still points to its former neighbors, so it can put itself back. */
   #relink(entry: number): void {
     this.next[this.#previous[entry] ?? 0] = entry;
     this.#previous[this.next[entry] ?? 0] = entry;

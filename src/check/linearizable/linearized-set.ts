@@ -1,3 +1,6 @@
+/** A word with all 32 bits set. */
+const FULL_WORD = -1;
+
 /**
  * The operations that the `Search` has linearized so far, as a bitset with an incremental hash.
  *
@@ -16,6 +19,7 @@ export class LinearizedSet {
   hash = 0;
 
   constructor(requiredCount: number, optionalCount: number) {
+    // A word has 32 bits: `>>> 5` divides by 32, and `& 31` gives the remainder.
     this.#requiredWords = (requiredCount + 31) >>> 5;
     this.#words = new Int32Array(this.#requiredWords + ((optionalCount + 31) >>> 5));
   }
@@ -35,7 +39,7 @@ export class LinearizedSet {
     this.hash ^= mixBit(bit);
     if (word >= this.#requiredWords) return;
     if (word >= this.#high) this.#high = word + 1;
-    while (this.#low < this.#high && this.#words[this.#low] === -1) this.#low++;
+    while (this.#low < this.#high && this.#words[this.#low] === FULL_WORD) this.#low++;
   }
 
   delete(bit: number): void {
@@ -45,6 +49,7 @@ export class LinearizedSet {
     if (word >= this.#requiredWords) return;
     if (word < this.#low) this.#low = word;
     while (this.#high > 0 && this.#words[this.#high - 1] === 0) this.#high--;
+    // Keep the range well-formed, so that equal sets serialize equally.
     if (this.#low > this.#high) this.#low = this.#high;
   }
 

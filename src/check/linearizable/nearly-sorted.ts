@@ -5,22 +5,22 @@ const MAX_MOVES_PER_ELEMENT = 16;
 
 /**
  * Argsort for nearly sorted input, such as the return times of one key: fills `target` with the indexes of
- * the first `count` of `times` in ascending order, skipping `NO_RETURN` entries. O(n) if nearly sorted, O(n
- * log n) otherwise.
+ * the first `count` of `times` in ascending order, skipping `NO_RETURN` entries.
+ * Takes O(n) if the input is nearly sorted, and O(n log n) otherwise.
  * @returns the number of indexes written
  */
 export function sortPositions(times: Int32Array, count: number, target: Int32Array): number {
   const maxMoves = MAX_MOVES_PER_ELEMENT * count;
   let sortedCount = 0;
-  let moves = 0;
+  let moveCount = 0;
   for (let i = 0; i < count; i++) {
     const time = times[i] ?? NO_RETURN;
     if (time === NO_RETURN) continue;
     let slot = sortedCount++;
-    for (; slot > 0 && (times[target[slot - 1] ?? 0] ?? 0) > time; slot--, moves++)
+    for (; slot > 0 && (times[target[slot - 1] ?? 0] ?? 0) > time; slot--, moveCount++)
       target[slot] = target[slot - 1] ?? 0;
     target[slot] = i;
-    if (moves > maxMoves) return sortAll(times, count, target);
+    if (moveCount > maxMoves) return sortAll(times, count, target);
   }
   return sortedCount;
 }
@@ -39,6 +39,7 @@ function sortAll(times: Int32Array, count: number, target: Int32Array): number {
   packed.subarray(0, sortedCount).sort();
   for (let i = 0; i < sortedCount; i++) {
     const packedNumber = packed[i] ?? 0;
+    // The remainder of the division by `count`, which is the index.
     target[i] = packedNumber - Math.floor(packedNumber / count) * count;
   }
   return sortedCount;

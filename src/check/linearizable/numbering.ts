@@ -10,10 +10,11 @@ export class Numbering {
 
   /** @param maxKeys an upper bound on the number of distinct keys; the table does not grow */
   constructor(maxKeys: number) {
-    let slots = 4;
-    while (slots < 2 * maxKeys) slots *= 2;
-    this.#keys = new Int32Array(slots);
-    this.#numbers = new Int32Array(slots);
+    // A power of two, so that a mask can wrap the index, and at most half full, so that probes stay short.
+    let slotCount = 4;
+    while (slotCount < 2 * maxKeys) slotCount *= 2;
+    this.#keys = new Int32Array(slotCount);
+    this.#numbers = new Int32Array(slotCount);
   }
 
   /** Returns the number of `key`, assigning the next unused number if the key is new. */

@@ -48,34 +48,37 @@ export function searchRoundRobin(
   budget: Budget,
 ): SearchResult {
   // A plain number is the index of a part whose search has not started. Starting lazily saves memory.
-  let undecidedParts: readonly (RunningSearch | number)[] = parts.map((_, part) => part);
+  let pendingParts: readonly (RunningSearch | number)[] = parts.map((_, part) => part);
   let remainingSteps = budget.steps;
   let undecidedReason = '';
   for (
     let stepsPerTurn = FIRST_TURN_STEPS;
-    undecidedParts.length > 0;
+    pendingParts.length > 0;
     stepsPerTurn = Math.min(stepsPerTurn * 2, MAX_TURN_STEPS)
   ) {
     const unfinished: RunningSearch[] = [];
     let usedWords = 0;
-    for (const undecidedPart of undecidedParts) {
+    for (const pendingPart of pendingParts) {
       if (remainingSteps <= 0)
         return { kind: 'undecided', reason: `not decided within ${budget.steps} steps` };
       const running =
-        typeof undecidedPart === 'number'
-          ? startSearch(parts, undecidedPart, specification, budget)
-          : undecidedPart;
+        typeof pendingPart === 'number'
+          ? startSearch(parts, pendingPart, specification, budget)
+          : pendingPart;
       const turnSteps = Math.min(remainingSteps, stepsPerTurn);
       const state = running.search.run(turnSteps);
       const { search, part } = running;
       if (state === 'broken') return { kind: state, part, furthest: search.furthest };
       if (state === 'holds') continue;
+      // Only unfinished turns are charged to the budget.
       remainingSteps -= turnSteps;
       usedWords += search.words;
+      // A search that exceeds the memory limit is dropped. The others go on, since they may still find a
+      // violation.
       if (state === 'running' && usedWords <= budget.words) unfinished.push(running);
       else undecidedReason = `not decided within ${budget.words} words of memory`;
     }
-    undecidedParts = unfinished;
+    pendingParts = unfinished;
   }
   return undecidedReason === '' ? { kind: 'holds' } : { kind: 'undecided', reason: undecidedReason };
 }

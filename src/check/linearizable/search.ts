@@ -105,7 +105,7 @@ export class Search {
       this.#looksAhead && specification.stateIsValue
         ? ValueSupply.create(subHistory, specification.initial)
         : undefined;
-    // Only a size hint.
+    // The argument is only a size hint: about one pair for every two operations.
     this.#visited = new VisitedPairs(operationCount >>> 1);
     this.#list = new EntryList(subHistory);
     this.#flags = new Uint8Array(operationCount);
@@ -171,6 +171,7 @@ export class Search {
     for (let i = 0; i < returns.length; i++) if (returns[i] !== NO_RETURN) requiredCount++;
     const linearized = new LinearizedSet(requiredCount, ids.length - requiredCount);
     const supply = this.#valueSupply;
+    // A `ValueSupply` already knows the unread writes. Without one, find them separately.
     const unread =
       this.#specification.stateIsValue && supply === undefined
         ? findUnreadWrites(this.#subHistory)
@@ -226,6 +227,10 @@ export class Search {
     this.#nextUnreadWrite = this.#findUnreadWrite();
   }
 
+  /**
+   * Returns the first unread write that can be taken now, or `NONE`. After an unread write, the greedy phase
+   * has taken them all.
+   */
   #findUnreadWrite(): number {
     if (this.#stateAfterUnread === NONE || (this.#flagsOfLast() & UNREAD) !== 0) return NONE;
     const operationCount = this.#stack.length;
@@ -271,10 +276,13 @@ export class Search {
    */
   #mayTake(position: number): boolean {
     const flags = this.#flags[position] ?? 0;
+    // Reads are taken in the greedy phase only.
     if ((flags & READ_ONLY) !== 0) return false;
     const identical = this.#previousIdenticalOpen?.[position] ?? NONE;
     if (identical !== NONE && !this.#linearized.has(this.#bit[identical] ?? 0)) return false;
     if (this.#nextUnreadWrite === NONE && (this.#flagsOfLast() & DROPPABLE) === 0) return true;
+    // An unread write is waiting, or the last operation was an open write. Either way, no other blind write
+    // may come next.
     return (
       position === this.#nextUnreadWrite ||
       !isBlindWrite(this.#subHistory.history.verb[this.#subHistory.ids[position] ?? 0] ?? 0)

@@ -35,9 +35,11 @@ export function shrink(
       const trial = removeOperations(current, dependencies, start, start + chunkSize);
       remainingSteps -= trial.ids.length + TRIAL_COST;
       const failingPart = findFailingPart(trial, specification);
+      // After a successful removal, `start` already points to the next chunk.
       if (failingPart === undefined) start += chunkSize;
       else current = failingPart;
     }
+    // Stop after a pass over single operations that removed nothing.
     if (remainingSteps <= 0 || (chunkSize === 1 && current.ids.length === previousLength)) return current;
     chunkSize = Math.max(1, Math.min(chunkSize >>> 1, current.ids.length >>> 1));
   }
@@ -67,6 +69,7 @@ function removeOperations(
       missingConditions.add(condition);
   };
   for (let i = from; i < to && i < ids.length; i++) remove(i);
+  // Repeat until no further condition goes missing.
   for (let previousSize = -1; previousSize !== missingConditions.size; ) {
     previousSize = missingConditions.size;
     for (let i = 0; i < ids.length; i++) {

@@ -37,10 +37,15 @@ export function createSubHistory(history: History, ids: Int32Array): SubHistory 
 export function truncateAt(subHistory: SubHistory, lastEvent: number): SubHistory {
   const { history, ids, returns } = subHistory;
   return selectOperations(
-    { history, ids, returns: returns.map((end) => (end <= lastEvent ? end : NO_RETURN)) },
-    (i, end) =>
-      (history.call[ids[i] ?? 0] ?? 0) <= lastEvent &&
-      !(end === NO_RETURN && isReadOnly(history.verb[ids[i] ?? 0] ?? 0)),
+    {
+      history,
+      ids,
+      returns: returns.map((returnTime) => (returnTime <= lastEvent ? returnTime : NO_RETURN)),
+    },
+    (position, returnTime) =>
+      (history.call[ids[position] ?? 0] ?? 0) <= lastEvent &&
+      // A read that loses its result constrains nothing.
+      !(returnTime === NO_RETURN && isReadOnly(history.verb[ids[position] ?? 0] ?? 0)),
   );
 }
 
@@ -52,7 +57,7 @@ export function selectOperations(
   const { history, ids, returns } = subHistory;
   return {
     history,
-    ids: ids.filter((_, i) => keep(i, returns[i] ?? NO_RETURN)),
-    returns: returns.filter((end, i) => keep(i, end)),
+    ids: ids.filter((_, position) => keep(position, returns[position] ?? NO_RETURN)),
+    returns: returns.filter((returnTime, position) => keep(position, returnTime)),
   };
 }

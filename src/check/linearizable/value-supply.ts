@@ -41,41 +41,43 @@ export class ValueSupply {
   static create(subHistory: SubHistory, initial: number): ValueSupply | undefined {
     const { verb } = subHistory.history;
     // Each operation mentions one value, or two for `cas` and `create`. The initial value adds one more.
-    let valueLimit = subHistory.ids.length + 1;
+    let maxValueCount = subHistory.ids.length + 1;
     for (let i = 0; i < subHistory.ids.length; i++) {
       const code = verb[subHistory.ids[i] ?? 0];
       if (code === verbCode.append) return undefined;
-      if (code === verbCode.cas || code === verbCode.create) valueLimit++;
+      if (code === verbCode.cas || code === verbCode.create) maxValueCount++;
     }
-    return new ValueSupply(subHistory, initial, valueLimit);
+    return new ValueSupply(subHistory, initial, maxValueCount);
   }
 
   /** @param valueLimit an upper bound on the number of distinct values */
-  private constructor(subHistory: SubHistory, initial: number, valueLimit: number) {
+  private constructor(subHistory: SubHistory, initial: number, maxValueCount: number) {
     const operationCount = subHistory.ids.length;
     const { verb: verbs, observed, written } = subHistory.history;
-    const numbers = new Numbering(valueLimit);
+    const numbers = new Numbering(maxValueCount);
     this.#currentValue = numbers.findOrAdd(initial);
     this.#stores = new Int32Array(operationCount).fill(NONE);
     this.#requires = new Int32Array(operationCount).fill(NONE);
-    this.#requiredCounts = new Int32Array(valueLimit);
-    this.#storingCounts = new Int32Array(valueLimit);
-    this.#lastRequiredUntil = new Int32Array(valueLimit).fill(NONE);
-    this.#observed = new Uint8Array(valueLimit);
+    this.#requiredCounts = new Int32Array(maxValueCount);
+    this.#storingCounts = new Int32Array(maxValueCount);
+    this.#lastRequiredUntil = new Int32Array(maxValueCount).fill(NONE);
+    this.#observed = new Uint8Array(maxValueCount);
     this.#stack = new Int32Array(operationCount);
     let checksPresence = false;
     for (let i = 0; i < operationCount; i++) {
       const id = subHistory.ids[i] ?? 0;
       const verb = verbs[id] ?? 0;
-      const end = subHistory.returns[i] ?? NO_RETURN;
+      const returnTime = subHistory.returns[i] ?? NO_RETURN;
       // The verbs after `put` are delete, create, update and `MISMATCH`.
       if (verb > verbCode.put) checksPresence = true;
       if (verb === MISMATCH) continue;
+      // Every operation that is not a read writes a value. Reads and `cas` need one, and `create` needs
+      // `ABSENT`.
       if (!isReadOnly(verb)) this.#addStored(i, numbers.findOrAdd(written[id] ?? ABSENT));
       if (!isReadOnly(verb) && verb !== verbCode.cas && verb !== verbCode.create) continue;
       const required = numbers.findOrAdd(verb === verbCode.create ? ABSENT : (observed[id] ?? ABSENT));
       this.#observed[required] = 1;
-      if (end !== NO_RETURN) this.#addRequired(i, required, end);
+      if (returnTime !== NO_RETURN) this.#addRequired(i, required, returnTime);
     }
     this.#checksPresence = checksPresence;
   }
@@ -96,10 +98,10 @@ export class ValueSupply {
     this.#storingCounts[value] = (this.#storingCounts[value] ?? 0) + 1;
   }
 
-  #addRequired(position: number, value: number, end: number): void {
+  #addRequired(position: number, value: number, returnTime: number): void {
     this.#requires[position] = value;
     this.#requiredCounts[value] = (this.#requiredCounts[value] ?? 0) + 1;
-    if (end > (this.#lastRequiredUntil[value] ?? NONE)) this.#lastRequiredUntil[value] = end;
+    if (returnTime > (this.#lastRequiredUntil[value] ?? NONE)) this.#lastRequiredUntil[value] = returnTime;
   }
 
   /**
@@ -127,6 +129,7 @@ export class ValueSupply {
    */
   findLostValue(position: number): number {
     const currentValue = this.#currentValue;
+    // The value is safe if this operation or a remaining one writes it again.
     if (this.#stores[position] === currentValue || (this.#storingCounts[currentValue] ?? 0) > 0) return NONE;
     const remaining =
       (this.#requiredCounts[currentValue] ?? 0) - (this.#requires[position] === currentValue ? 1 : 0);

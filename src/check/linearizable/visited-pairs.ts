@@ -11,15 +11,15 @@ export class VisitedPairs {
   #table: Int32Array<ArrayBuffer>;
   #arena: Int32Array<ArrayBuffer>;
   /** The next free arena offset. Starts at 1 so that no entry has offset 0. */
-  #end = 1;
+  #arenaEnd = 1;
   #count = 0;
 
   /** @param expectedPairs a size hint; the table grows as needed */
   constructor(expectedPairs: number) {
-    let slots = 16;
-    while (slots < 2 * expectedPairs) slots *= 2;
-    this.#table = new Int32Array(slots);
-    this.#arena = new Int32Array(4 * slots);
+    let slotCount = 16;
+    while (slotCount < 2 * expectedPairs) slotCount *= 2;
+    this.#table = new Int32Array(slotCount);
+    this.#arena = new Int32Array(4 * slotCount);
   }
 
   /** Allocated memory in 32-bit words. */
@@ -29,10 +29,12 @@ export class VisitedPairs {
 
   /** Adds the pair. Returns false if it was already present. */
   add(linearized: LinearizedSet, state: number): boolean {
+    // Mix the state into the set's hash with the multiplier of Fibonacci hashing.
     const hash = (linearized.hash ^ Math.imul(state + 1, 0x9e3779b1)) | 0;
     const slot = this.#find(linearized, state, hash);
     if (this.#table[slot] !== 0) return false;
     this.#table[slot] = this.#append(linearized, state, hash);
+    // Keep the table at most half full, so that probes stay short.
     if (++this.#count * 2 > this.#table.length) this.#rehash();
     return true;
   }
@@ -52,12 +54,12 @@ export class VisitedPairs {
 
   /** Writes an entry to the arena and returns its offset. */
   #append(linearized: LinearizedSet, state: number, hash: number): number {
-    const offset = this.#end;
+    const offset = this.#arenaEnd;
     // The 4 header words are the hash, the state, and the set's two bounds.
     while (offset + 4 + linearized.maxWords > this.#arena.length) this.#arena = growInts(this.#arena);
     this.#arena[offset] = hash;
     this.#arena[offset + 1] = state;
-    this.#end = linearized.write(this.#arena, offset + 2);
+    this.#arenaEnd = linearized.write(this.#arena, offset + 2);
     return offset;
   }
 

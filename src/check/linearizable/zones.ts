@@ -1,6 +1,6 @@
 import type { History } from '../history/history.ts';
 import { NO_RETURN, outcomeCode } from '../history/history.ts';
-import type { KeyedHistory, OperationsByKey } from '../history/partition.ts';
+import type { OperationsByKey, PartitionedHistory } from '../history/partition.ts';
 import { isBlindWrite, isReadOnly, MISMATCH } from '../history/verb.ts';
 import { sortPositions } from './nearly-sorted.ts';
 
@@ -11,8 +11,11 @@ export type ZoneViolation = 'fabricated' | 'early' | 'torn' | 'stale';
 export type ZoneResult = 'holds' | 'unsupported' | ZoneViolation;
 
 const NO_ROW = -1;
-/** Cluster 0 is the initial value. */
-const INITIAL = 0;
+const NO_CLUSTER = -1;
+/** The cluster of the initial value. */
+const INITIAL_CLUSTER = 0;
+/** The time at which the initial value counts as written. */
+const BEFORE_ALL_EVENTS = -1;
 
 /**
  * Checks a register for linearizability in O(n log n). Requires that no value is written twice, so that each
@@ -35,11 +38,11 @@ export class ZoneChecker {
   readonly #partition: OperationsByKey;
   readonly #history: History;
   readonly #initial: number;
-  /** By value number: the value's cluster. Valid only where `#stamps` equals `#stamp`. */
+  /** By value number: the value's cluster. Valid only where `#generationOf` equals `#generation`. */
   readonly #clusterOf: Int32Array;
-  readonly #stamps: Int32Array;
+  readonly #generationOf: Int32Array;
   /** Generation counter, incremented for each key so that `#clusterOf` never has to be cleared. */
-  #stamp = 0;
+  #generation = 0;
   /** Number of clusters in the current register. */
   #clusterCount = 0;
   // By cluster: the row of the write, the earliest return and latest call, and the rows of those two
@@ -55,22 +58,23 @@ export class ZoneChecker {
   #contradiction: readonly number[] = [];
 
   /** @param initial the `ValueTable` number of the initial value */
-  constructor({ grouped, partition }: KeyedHistory, initial: number) {
+  constructor({ grouped, partition }: PartitionedHistory, initial: number) {
     this.#partition = partition;
     this.#history = grouped;
     this.#initial = initial;
     this.#clusterOf = new Int32Array(grouped.values.size + 1);
-    this.#stamps = new Int32Array(grouped.values.size + 1);
+    this.#generationOf = new Int32Array(grouped.values.size + 1);
   }
 
   /** Checks one key. After a violation, `contradiction` holds the evidence. */
-  check(key: number): ZoneResult {
-    const from = this.#partition.starts[key] ?? 0;
-    const to = this.#partition.starts[key + 1] ?? 0;
-    this.#reserve(to - from + 1);
+  check(keyIndex: number): ZoneResult {
+    const startRow = this.#partition.starts[keyIndex] ?? 0;
+    const endRow = this.#partition.starts[keyIndex + 1] ?? 0;
+    // At most one cluster per row, plus one for the initial value.
+    this.#reset(endRow - startRow + 1);
     this.#contradiction = [];
-    if (!this.#addWrites(from, to)) return 'unsupported';
-    const result = this.#addReads(from, to);
+    if (!this.#addWrites(startRow, endRow)) return 'unsupported';
+    const result = this.#addReads(startRow, endRow);
     return result === 'holds' ? this.#compareZones() : result;
   }
 
@@ -80,11 +84,11 @@ export class ZoneChecker {
   }
 
   /** Resets the checker for a new key and makes room for this many clusters. */
-  #reserve(clusters: number): void {
-    this.#stamp++;
+  #reset(maxClusters: number): void {
+    this.#generation++;
     this.#clusterCount = 0;
-    if (clusters <= this.#writer.length) return;
-    const capacity = Math.max(clusters, this.#writer.length * 2);
+    if (maxClusters <= this.#writer.length) return;
+    const capacity = Math.max(maxClusters, this.#writer.length * 2);
     this.#writer = new Int32Array(capacity);
     this.#firstReturn = new Int32Array(capacity);
     this.#lastCall = new Int32Array(capacity);
@@ -97,7 +101,7 @@ export class ZoneChecker {
   #addCluster(value: number, writer: number, returnTime: number, callTime: number): void {
     const cluster = this.#clusterCount++;
     this.#clusterOf[value] = cluster;
-    this.#stamps[value] = this.#stamp;
+    this.#generationOf[value] = this.#generation;
     this.#writer[cluster] = writer;
     this.#firstReturn[cluster] = returnTime;
     this.#lastCall[cluster] = callTime;
@@ -106,40 +110,41 @@ export class ZoneChecker {
   }
 
   /** Creates a cluster for each write. Returns false if the key is unsupported. */
-  #addWrites(from: number, to: number): boolean {
-    const { verb, outcome, written, call, return: ends } = this.#history;
-    this.#addCluster(this.#initial, NO_ROW, -1, -1);
-    for (let row = from; row < to; row++) {
+  #addWrites(startRow: number, endRow: number): boolean {
+    const { verb, outcome, written, call, return: returns } = this.#history;
+    this.#addCluster(this.#initial, NO_ROW, BEFORE_ALL_EVENTS, BEFORE_ALL_EVENTS);
+    for (let row = startRow; row < endRow; row++) {
       const code = verb[row] ?? 0;
       if (code === MISMATCH) return false;
       if (isReadOnly(code)) continue;
       if (!isBlindWrite(code)) return false;
       if (outcome[row] === outcomeCode.failed) continue;
       const value = written[row] ?? 0;
-      if (this.#stamps[value] === this.#stamp) return false;
-      this.#addCluster(value, row, ends[row] ?? NO_RETURN, call[row] ?? 0);
+      // The value already has a cluster, so it is written twice.
+      if (this.#generationOf[value] === this.#generation) return false;
+      this.#addCluster(value, row, returns[row] ?? NO_RETURN, call[row] ?? 0);
     }
     return true;
   }
 
   /** Extends each cluster's zone by its reads. */
-  #addReads(from: number, to: number): ZoneResult {
-    const { verb, outcome, observed, call, return: ends } = this.#history;
-    for (let row = from; row < to; row++) {
+  #addReads(startRow: number, endRow: number): ZoneResult {
+    const { verb, outcome, observed, call, return: returns } = this.#history;
+    for (let row = startRow; row < endRow; row++) {
       if (!isReadOnly(verb[row] ?? 0) || outcome[row] !== outcomeCode.ok) continue;
       const value = observed[row] ?? 0;
-      if (this.#stamps[value] !== this.#stamp) return this.#report('fabricated', [row]);
+      if (this.#generationOf[value] !== this.#generation) return this.#report('fabricated', [row]);
       const cluster = this.#clusterOf[value] ?? 0;
       const writer = this.#writer[cluster] ?? NO_ROW;
-      const end = ends[row] ?? NO_RETURN;
-      if (writer !== NO_ROW && end < (call[writer] ?? 0)) return this.#report('early', [row, writer]);
-      if (end < (this.#firstReturn[cluster] ?? 0)) {
-        this.#firstReturn[cluster] = end;
+      const returnTime = returns[row] ?? NO_RETURN;
+      if (writer !== NO_ROW && returnTime < (call[writer] ?? 0)) return this.#report('early', [row, writer]);
+      if (returnTime < (this.#firstReturn[cluster] ?? 0)) {
+        this.#firstReturn[cluster] = returnTime;
         this.#firstReturnRow[cluster] = row;
       }
-      const start = call[row] ?? 0;
-      if (start > (this.#lastCall[cluster] ?? 0)) {
-        this.#lastCall[cluster] = start;
+      const callTime = call[row] ?? 0;
+      if (callTime > (this.#lastCall[cluster] ?? 0)) {
+        this.#lastCall[cluster] = callTime;
         this.#lastCallRow[cluster] = row;
       }
     }
@@ -149,13 +154,15 @@ export class ZoneChecker {
   /** Sweeps the zones in start order, comparing each with the most recent forward zone. */
   #compareZones(): ZoneResult {
     const zoneCount = this.#sortZones();
-    let coveredUntil = NO_ROW;
-    let coveringCluster = NO_ROW;
+    let coveredUntil = BEFORE_ALL_EVENTS;
+    let coveringCluster = NO_CLUSTER;
     for (let i = 0; i < zoneCount; i++) {
       const cluster = this.#sorted[i] ?? 0;
       const firstReturn = this.#firstReturn[cluster] ?? 0;
       const lastCall = this.#lastCall[cluster] ?? 0;
       const isForward = firstReturn < lastCall;
+      // `firstReturn` is the start of a forward zone and the end of a backward one, so this one test finds
+      // both an overlap and a zone that lies inside another.
       if (firstReturn < coveredUntil)
         return this.#report(isForward ? 'torn' : 'stale', [
           ...this.#listEdgeRows(coveringCluster),
@@ -176,7 +183,7 @@ export class ZoneChecker {
   #sortZones(): number {
     const zoneStarts = this.#zoneStarts;
     const count = this.#clusterCount;
-    for (let cluster = INITIAL; cluster < count; cluster++) {
+    for (let cluster = INITIAL_CLUSTER; cluster < count; cluster++) {
       const firstReturn = this.#firstReturn[cluster] ?? 0;
       const lastCall = this.#lastCall[cluster] ?? 0;
       zoneStarts[cluster] = firstReturn === NO_RETURN || firstReturn < lastCall ? firstReturn : lastCall;

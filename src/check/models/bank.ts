@@ -3,7 +3,7 @@ import { isList } from '../../lib/json.ts';
 import type { ClientOperation } from '../operation.ts';
 import { holds } from '../verdict.ts';
 import type { JsonObject } from './expect-value.ts';
-import { badValue, expectObject, isObject } from './expect-value.ts';
+import { createValueError, expectObject, isObject } from './expect-value.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import { createBrokenVerdict, createUnreadVerdict, judgeEach } from './verdicts.ts';
 
@@ -18,9 +18,9 @@ export const bank = {
   claim: 'every read has the same total, and no balance below zero',
   verbs: ['transfer', 'read'],
   initial: 'a number or an object',
-  isLikely: () => true,
+  isDefaultFor: () => true,
   judge: (objects, options) =>
-    judgeEach(objects, (operations) => judgeReads(operations, options, 'positive')),
+    judgeEach(objects, (operations) => judgeReads(operations, options, 'non-negative')),
 } as const satisfies ObjectModel;
 
 /** Like `bank`, but balances may be negative (`:negative-balances? true` in Jepsen). */
@@ -28,7 +28,7 @@ export const overdraftBank = {
   ...bank,
   name: 'overdraft-bank',
   claim: 'every read has the same total',
-  isLikely: () => false,
+  isDefaultFor: () => false,
   judge: (objects, options) => judgeEach(objects, (operations) => judgeReads(operations, options, 'any')),
 } as const satisfies ObjectModel;
 
@@ -41,24 +41,25 @@ interface BankRead {
 function judgeReads(
   operations: ObjectHistory,
   { initial }: ModelOptions,
-  allowedBalances: 'positive' | 'any',
+  allowedBalances: 'non-negative' | 'any',
 ): ModelVerdict {
   const reads = operations.flatMap(toBankRead);
   const [firstRead] = reads;
   if (firstRead === undefined)
     return createUnreadVerdict('no account was ever read, so nothing shows where the money went');
   const givenTotal = isObject(initial) ? sumBalances(initial) : initial;
-  const total = typeof givenTotal === 'number' ? givenTotal : findMostFrequentTotal(reads);
+  const expectedTotal = typeof givenTotal === 'number' ? givenTotal : findMostFrequentTotal(reads);
   const accounts = Object.keys(isObject(initial) ? initial : firstRead.balances);
   for (const read of reads) {
-    const violation = findViolation(read, accounts, total, allowedBalances);
+    const violation = findViolation(read, accounts, expectedTotal, allowedBalances);
     if (violation === undefined) continue;
     const { anomaly, why } = violation;
-    const readWithTotal = reads.find((otherRead) => otherRead !== read && otherRead.total === total);
+    // A wrong total is evident only next to a read with the right one.
+    const correctRead = reads.find((other) => other !== read && other.total === expectedTotal);
     return createBrokenVerdict(
       anomaly,
       why,
-      anomaly === 'wrong total' ? [read.operation, readWithTotal?.operation] : [read.operation],
+      anomaly === 'wrong total' ? [read.operation, correctRead?.operation] : [read.operation],
     );
   }
   return holds;
@@ -71,7 +72,7 @@ function toBankRead(operation: ClientOperation): readonly BankRead[] {
   // Older Jepsen tests return an array, indexed by account number.
   const balances = isList(output) ? Object.fromEntries(output.entries()) : expectObject(operation, output);
   const invalid = Object.values(balances).find((balance) => balance !== null && typeof balance !== 'number');
-  if (invalid !== undefined) throw badValue(operation, output, 'a number for each account');
+  if (invalid !== undefined) throw createValueError(operation, output, 'a number for each account');
   return [{ operation, balances, total: sumBalances(balances) }];
 }
 
@@ -99,7 +100,7 @@ function findViolation(
   { balances, total }: BankRead,
   accounts: readonly string[],
   expectedTotal: number,
-  allowedBalances: 'positive' | 'any',
+  allowedBalances: 'non-negative' | 'any',
 ): { readonly anomaly: string; readonly why: string } | undefined {
   const unknownAccount = Object.keys(balances).find((account) => !accounts.includes(account));
   if (unknownAccount !== undefined)

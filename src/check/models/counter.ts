@@ -16,7 +16,7 @@ export const counter = {
   claim: 'every read lies between what was certainly and what was possibly added',
   verbs: ['add', 'increment', 'decrement', 'read'],
   initial: 'a number',
-  isLikely: (operations) =>
+  isDefaultFor: (operations) =>
     operations.some(({ f }) => f === 'increment' || f === 'decrement') ||
     (collectVerbs(operations).has('add') &&
       operations.some(({ f, output }) => f === 'read' && typeof output === 'number')),
@@ -69,9 +69,11 @@ export function judgeReads(operations: ObjectHistory, options: ModelOptions): Mo
     const value = isCall ? undefined : getReadValue(operation);
     if (value === undefined) continue;
     const definiteSums = completedSumsAtCall.get(operation) ?? zeroSums;
+    // Lower bound: every pending subtraction took effect, and no pending addition did. Upper bound: the
+    // reverse.
     const min = initialValue + definiteSums.added + calledSums.subtracted;
     const max = initialValue + calledSums.added + definiteSums.subtracted;
-    if (value < min) return createTooLowVerdict(operations, operation, { value, initialValue, min });
+    if (value < min) return createTooLowVerdict(operations, operation, value, initialValue, min);
     if (value > max)
       return createBrokenVerdict('read too high', `a read returned ${value}, and there was ${max} at most`, [
         operation,
@@ -94,17 +96,16 @@ const MAX_WITNESS_ADDS = 6;
 function createTooLowVerdict(
   operations: ObjectHistory,
   read: ClientOperation,
-  {
-    value,
-    initialValue,
-    min,
-  }: { readonly value: number; readonly initialValue: number; readonly min: number },
+  value: number,
+  initialValue: number,
+  min: number,
 ): ModelVerdict {
   const why = `a read returned ${value}, and there was ${min} at least`;
   const adds = operations.filter(
     (operation) => operation.f !== 'read' && returnPosition(operation) < read.call,
   );
   const largestAdds = adds.sort((a, b) => getAmount(b) - getAmount(a)).slice(0, MAX_WITNESS_ADDS);
+  // Adds prove a lower bound only if nothing was ever subtracted.
   const addsAreProof =
     sumAmounts(largestAdds) + initialValue > value &&
     operations.every((operation) => operation.f === 'read' || getAmount(operation) >= 0);

@@ -15,27 +15,27 @@ export function isObject(value: Json | undefined): value is JsonObject {
 
 export function expectNumber(operation: ClientOperation, value: Json | undefined): number {
   if (typeof value === 'number') return value;
-  throw badValue(operation, value, 'a number');
+  throw createValueError(operation, value, 'a number');
 }
 
 export function expectList(operation: ClientOperation, value: Json | undefined): readonly Json[] {
   if (value !== undefined && isList(value)) return value;
-  throw badValue(operation, value, 'a list');
+  throw createValueError(operation, value, 'a list');
 }
 
 export function expectObject(operation: ClientOperation, value: Json | undefined): JsonObject {
   if (isObject(value)) return value;
-  throw badValue(operation, value, 'an object');
+  throw createValueError(operation, value, 'an object');
 }
 
 /** Returns the argument of the call, which must be present. */
 export function expectInput(operation: ClientOperation): Json {
   if (operation.input !== undefined) return operation.input;
-  throw badValue(operation, undefined, 'any JSON value, null included');
+  throw createValueError(operation, undefined, 'any JSON value, null included');
 }
 
 /** Creates the error for a value of the wrong type. `expected` is a phrase such as "a number". */
-export function badValue(
+export function createValueError(
   operation: ClientOperation,
   value: Json | undefined,
   expected: string,

@@ -13,7 +13,7 @@ export const fifoQueue = {
   claim: 'enqueues and dequeues are linearizable, and elements come out in their order',
   verbs: queueVerbs,
   takesAbsent: true,
-  isLikely: () => true,
+  isDefaultFor: () => true,
   judge: (objects, options) => judgeEach(objects, (operations) => judgeQueue(operations, options)),
 } as const satisfies ObjectModel;
 
@@ -25,6 +25,8 @@ function judgeQueue(operations: ObjectHistory, options: ModelOptions): ModelVerd
   const elements = matchElements(queue);
   const orderViolation = findDisorder(elements, queue.emptyDequeues);
   if (hasUniqueValues(queue)) return orderViolation ?? holds;
+  // With duplicates, `elements` is only one of several matchings: it can prove the history valid, but not
+  // invalid.
   return orderViolation === undefined && isMatchPossible(elements)
     ? holds
     : searchQueue(operations, queue, options.budget);

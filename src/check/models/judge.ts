@@ -65,7 +65,7 @@ export function getModelClaim(model: ModelName): string {
  */
 export function guessModel(operations: readonly ClientOperation[]): ModelName | undefined {
   const verbs = new Set(operations.map(({ f }) => f));
-  return models.find((model) => isLikely(model, verbs, operations))?.name;
+  return models.find((model) => isDefaultModel(model, verbs, operations))?.name;
 }
 
 /** Creates the error for a history that fits no model, pointing to the first offending operation. */
@@ -113,12 +113,12 @@ function findModel(name: ModelName): ObjectModel {
   );
 }
 
-function isLikely(
+function isDefaultModel(
   model: ObjectModel,
   verbs: ReadonlySet<string>,
   operations: readonly ClientOperation[],
 ): boolean {
-  return [...verbs].every((verb) => model.verbs.includes(verb)) && model.isLikely(operations);
+  return [...verbs].every((verb) => model.verbs.includes(verb)) && model.isDefaultFor(operations);
 }
 
 /** Returns why an option does not apply to the model, as the end of a sentence, or undefined if all apply. */
@@ -147,6 +147,7 @@ function requireKnownVerbs({ name, verbs }: ObjectModel, operations: readonly Cl
   );
 }
 
+/** Splits the operations into one history per object, each in call order. */
 function groupByKey(operations: readonly ClientOperation[]): readonly ObjectHistory[] {
   const objects = new Map<string | undefined, ClientOperation[]>();
   const isSorted = operations.every(({ call }, index) => call >= (operations[index - 1]?.call ?? 0));

@@ -1,7 +1,7 @@
 import type { Json } from '../../lib/json.ts';
 import { canonicalJson } from '../../lib/json.ts';
 import type { ClientOperation } from '../operation.ts';
-import { badValue, expectInput } from './expect-value.ts';
+import { createValueError, expectInput } from './expect-value.ts';
 import type { ObjectModel } from './object-model.ts';
 import type { OperationRow } from './search/columns.ts';
 import { collectVerbs, isPair, judgeLinearizable } from './search/judge-linearizable.ts';
@@ -15,7 +15,7 @@ export const kv = {
   claim: 'every key of the store is linearizable',
   verbs: ['get', 'put', 'append', 'cas', 'delete', 'create', 'update'],
   takesAbsent: true,
-  isLikely: () => true,
+  isDefaultFor: () => true,
   judge(objects, options) {
     const { absent } = options;
     const isAbsent = (value: Json | undefined): boolean =>
@@ -47,17 +47,18 @@ function toRow(
   if (f === 'get') return { verb: 'get', observed: toStored(operation.output) };
   if (f === 'delete') return { verb: 'delete' };
   if (f === 'cas') {
-    if (!isPair(operation.input)) throw badValue(operation, operation.input, '[from, to]');
+    if (!isPair(operation.input)) throw createValueError(operation, operation.input, '[from, to]');
     return { verb: 'cas', observed: toStored(operation.input[0]), written: toStored(operation.input[1]) };
   }
   const written = expectInput(operation);
   if (f === 'append') {
-    if (typeof written !== 'string') throw badValue(operation, written, 'a text');
+    if (typeof written !== 'string') throw createValueError(operation, written, 'a text');
     // Appending the value that means "missing" is treated as a no-op.
     return { verb: 'append', written, ...(isAbsent(written) ? { outcome: 'failed' } : {}) };
   }
+  // The write would look like a missing key, and so change what `create`, `update` and `delete` may do.
   if (checksPresence && isAbsent(written))
-    throw badValue(operation, written, 'another value than the one that stands for a missing key');
+    throw createValueError(operation, written, 'another value than the one that stands for a missing key');
   const verb = f === 'create' || f === 'update' ? f : 'put';
   return { verb, written: toStored(written) };
 }

@@ -16,7 +16,7 @@ export const linearizableCounter = {
   claim: 'adds to the counter and its reads are linearizable',
   verbs: ['add', 'increment', 'decrement', 'read'],
   initial: 'a number',
-  isLikely: () => false,
+  isDefaultFor: () => false,
   judge(objects, options) {
     // Run the cheap checks first. They also explain a violation better than the search does.
     const boundsVerdict = judgeEach(objects, (operations) => judgeReads(operations, options));
@@ -73,6 +73,7 @@ function judgeSingleAmount(operations: ObjectHistory, options: ModelOptions): Mo
   for (const { operation, isCall } of createTimeline(operations)) {
     if (operation.f !== 'read') {
       if (isCall && getAmount(operation) !== 0) pendingAdds.add(operation);
+      // An add that a read has already needed is no longer pending, and is not counted again.
       else if (!isCall && pendingAdds.delete(operation)) appliedCount++;
       continue;
     }
@@ -108,10 +109,11 @@ function createStaleReadVerdict(
   const completedOperations = operations.filter((operation) => returnPosition(operation) < read.call);
   const listAddsAfter = (earlierRead: ClientOperation): ObjectHistory =>
     listAdds(completedOperations).filter(({ call }) => call > returnPosition(earlierRead));
-  const countStepsAfter = (earlierRead: ClientOperation): number =>
+  // The adds that an earlier read reflects, plus those that were called after it returned.
+  const countProvenAdds = (earlierRead: ClientOperation): number =>
     (getReadValue(earlierRead) ?? 0) / amount + listAddsAfter(earlierRead).length;
   const reads = completedOperations.filter((operation) => getReadValue(operation) !== undefined);
-  const highestRead = reads.reduce((a, b) => (countStepsAfter(b) > countStepsAfter(a) ? b : a));
+  const highestRead = reads.reduce((a, b) => (countProvenAdds(b) > countProvenAdds(a) ? b : a));
   const why = `a read returned ${getReadValue(read)}, and the counter had already passed that value`;
   return createBrokenVerdict('stale read', why, [highestRead, ...listAddsAfter(highestRead), read]);
 }

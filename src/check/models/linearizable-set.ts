@@ -14,7 +14,7 @@ export const linearizableSet = {
   name: 'linearizable-set',
   claim: 'adds to the set and reads of all of it are linearizable',
   verbs: ['add', 'read'],
-  isLikely: () => false,
+  isDefaultFor: () => false,
   judge: (objects) => judgeEach(objects, judgeSet),
 } as const satisfies ObjectModel;
 
@@ -31,7 +31,7 @@ interface KnownElement {
  */
 function judgeSet(operations: ObjectHistory): ModelVerdict {
   const history = new SetHistory(operations.filter(({ outcome }) => outcome !== 'failed'));
-  const reads = history.reads.map((operation) => history.read(operation));
+  const reads = history.reads.map((operation) => history.parseRead(operation));
   for (const read of reads) {
     const violation = history.findViolation(read);
     if (violation !== undefined) return violation;
@@ -45,11 +45,13 @@ function judgeSet(operations: ObjectHistory): ModelVerdict {
   const firstMissing = reads.map(({ elements }) =>
     provenElements.find(({ element }) => !elements.has(element)),
   );
+  // Condition 2 fails if the missing element was in the set before the read was called...
   for (const [index, read] of reads.entries()) {
     const missingElement = firstMissing[index];
     if (missingElement !== undefined && returnPosition(missingElement.provenBy) < read.operation.call)
       return createMissingVerdict(history, read, missingElement, reads);
   }
+  // ...or before the add of one of the read's own elements was called.
   for (const [index, read] of reads.entries()) {
     const missingElement = firstMissing[index];
     const latestElement = read.elements.largest;
@@ -60,6 +62,7 @@ function judgeSet(operations: ObjectHistory): ModelVerdict {
     )
       return createOrderVerdict(history, read, missingElement, latestElement);
   }
+  // Condition 1.
   return findDisagreement(history, reads) ?? holds;
 }
 
@@ -113,6 +116,7 @@ function createOrderVerdict(
 /** Finds two reads where neither is a subset of the other. */
 function findDisagreement(history: SetHistory, reads: readonly SetRead[]): ModelVerdict | undefined {
   const bySize = [...reads].sort((a, b) => a.elements.size - b.elements.size);
+  // In a chain, each read is a subset of the next larger one, so comparing neighbors suffices.
   for (const [index, read] of bySize.entries()) {
     const smallerRead = bySize[index - 1];
     const extraElement = smallerRead?.elements.findExtra(read.elements) ?? -1;

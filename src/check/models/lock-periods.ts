@@ -69,6 +69,8 @@ export function findLockPeriods(operations: ObjectHistory, maxDepth: number): Ow
         return { kind: 'broken', verdict: createDoubleLockVerdict(firstAcquire, operation) };
       openAcquires.push(operation);
     } else if (firstAcquire !== undefined) {
+      // A release ends the period even if its outcome is unknown, because the lock is no longer certainly
+      // held.
       openAcquires.pop();
       if (openAcquires.length === 0) periods.push({ acquire: firstAcquire, release: operation });
     } else if (outcome === 'ok') {
@@ -100,13 +102,13 @@ function createReleaseVerdict(release: ClientOperation): ModelVerdict {
 
 /** Returns a `double lock` verdict if any two periods overlap. O(n log n). */
 export function findOverlap(periods: readonly LockPeriod[]): ModelVerdict | undefined {
-  let previous: LockPeriod | undefined;
+  let latestEnding: LockPeriod | undefined;
   for (const period of [...periods].sort((a, b) => acquireTime(a) - acquireTime(b))) {
-    if (previous !== undefined && acquireTime(period) < releaseTime(previous)) {
-      const operations = [previous.acquire, previous.release, period.acquire, period.release];
+    if (latestEnding !== undefined && acquireTime(period) < releaseTime(latestEnding)) {
+      const operations = [latestEnding.acquire, latestEnding.release, period.acquire, period.release];
       return createBrokenVerdict('double lock', 'two clients held the lock at the same time', operations);
     }
-    if (previous === undefined || releaseTime(period) > releaseTime(previous)) previous = period;
+    if (latestEnding === undefined || releaseTime(period) > releaseTime(latestEnding)) latestEnding = period;
   }
   return undefined;
 }

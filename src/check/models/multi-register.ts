@@ -1,7 +1,7 @@
 import { canonicalJson } from '../../lib/json.ts';
 import type { ClientOperation } from '../operation.ts';
 import { isObject } from './expect-value.ts';
-import type { ObjectHistory, ObjectModel } from './object-model.ts';
+import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from './object-model.ts';
 import type { Access, GetAccesses, Registers } from './registers/accesses.ts';
 import { formatAccess, isAccessList, parseAccesses } from './registers/accesses.ts';
 import { guessInitialRegisters } from './registers/initial-registers.ts';
@@ -22,39 +22,40 @@ export const multiRegister = {
   claim: 'operations on several registers at once are linearizable',
   verbs: ['read', 'write', 'txn'],
   initial: 'an object',
-  isLikely: (operations) => operations.every(usesSeveralRegisters) && haveDifferentRegisters(operations),
-  judge(objects, options) {
-    const accesses = new Map<ClientOperation, readonly Access[]>();
-    for (const operation of objects.flat()) accesses.set(operation, parseAccesses(operation));
-    const getAccesses: GetAccesses = (operation) => accesses.get(operation) ?? [];
-    const givenRegisters = isObject(options.initial) ? Object.entries(options.initial) : [];
-    // One search has one initial state, so group the objects by their initial registers.
-    const groupsByInitial = new Map<
-      string,
-      { readonly initialRegisters: Registers; readonly parts: ObjectHistory[] }
-    >();
-    for (const operations of objects) {
-      const initialRegisters = new Map([
-        ...guessInitialRegisters(operations, getAccesses),
-        ...givenRegisters,
-      ]);
-      const perRegisterVerdict = judgeEachRegister(operations, getAccesses, initialRegisters, options);
-      if (perRegisterVerdict.kind === 'broken') return perRegisterVerdict;
-      const part = removeUnreadWrites(operations, getAccesses);
-      const groupKey = formatRegisters(initialRegisters);
-      const group = groupsByInitial.get(groupKey);
-      if (group === undefined) groupsByInitial.set(groupKey, { initialRegisters, parts: [part] });
-      else group.parts.push(part);
-    }
-    const verdict = judgeEach(groupsByInitial.values(), ({ initialRegisters, parts }) =>
-      searchObjects(parts, createRegisters(getAccesses, initialRegisters), options.budget),
-    );
-    const isGuessed = [...groupsByInitial.values()].some(
-      ({ initialRegisters }) => initialRegisters.size > givenRegisters.length,
-    );
-    return isGuessed && verdict.kind === 'holds' ? { ...verdict, note: GUESSED_NOTE } : verdict;
-  },
+  isDefaultFor: (operations) => operations.every(usesSeveralRegisters) && haveDifferentRegisters(operations),
+  judge: judgeRegisters,
 } as const satisfies ObjectModel;
+
+/** Objects that start with the same register values, and can therefore share one search. */
+interface SearchGroup {
+  readonly initialRegisters: Registers;
+  readonly parts: ObjectHistory[];
+}
+
+/** Checks each register separately, which is fast, and then searches for an order of the whole operations. */
+function judgeRegisters(objects: readonly ObjectHistory[], options: ModelOptions): ModelVerdict {
+  const accesses = new Map(objects.flat().map((operation) => [operation, parseAccesses(operation)]));
+  const getAccesses: GetAccesses = (operation) => accesses.get(operation) ?? [];
+  const givenRegisters = isObject(options.initial) ? Object.entries(options.initial) : [];
+  const groups = new Map<string, SearchGroup>();
+  for (const operations of objects) {
+    // Given values come last, so that they override inferred ones.
+    const initialRegisters = new Map([...guessInitialRegisters(operations, getAccesses), ...givenRegisters]);
+    const perRegisterVerdict = judgeEachRegister(operations, getAccesses, initialRegisters, options);
+    if (perRegisterVerdict.kind === 'broken') return perRegisterVerdict;
+    const groupKey = formatRegisters(initialRegisters);
+    const group = groups.get(groupKey) ?? { initialRegisters, parts: [] };
+    group.parts.push(removeUnreadWrites(operations, getAccesses));
+    groups.set(groupKey, group);
+  }
+  const verdict = judgeEach(groups.values(), ({ initialRegisters, parts }) =>
+    searchObjects(parts, createRegisters(getAccesses, initialRegisters), options.budget),
+  );
+  const isGuessed = [...groups.values()].some(
+    ({ initialRegisters }) => initialRegisters.size > givenRegisters.length,
+  );
+  return isGuessed && verdict.kind === 'holds' ? { ...verdict, note: GUESSED_NOTE } : verdict;
+}
 
 /** The note for a verdict that depends on inferred initial values. */
 export const GUESSED_NOTE =

@@ -12,9 +12,12 @@ export const mutex = {
   name: 'mutex',
   claim: 'the lock is held by one client at a time',
   verbs: ['acquire', 'release'],
-  isLikely: () => true,
+  isDefaultFor: () => true,
   judge: (objects) => judgeEach(objects, judgeMutex),
 } as const satisfies ObjectModel;
+
+/** The lock is not reentrant. */
+const MAX_DEPTH = 1;
 
 function judgeMutex(operations: ObjectHistory): ModelVerdict {
   const verdict = judgeAlternation(operations);
@@ -29,8 +32,9 @@ function judgeMutex(operations: ObjectHistory): ModelVerdict {
 function findOwnerOverlap(operations: ObjectHistory): ModelVerdict | undefined {
   const owners = groupByOwner(operations);
   if (!owners.every(isSequential)) return undefined;
-  const ownerResults = owners.map((owner) => findLockPeriods(owner, 1));
+  const ownerResults = owners.map((owner) => findLockPeriods(owner, MAX_DEPTH));
   const violations = ownerResults.flatMap((result) => (result.kind === 'broken' ? [result.verdict] : []));
+  // This model lets a process release another's lock, so such a release is no explanation.
   if (
     violations.some(
       (violation) => violation.kind === 'broken' && violation.anomaly === 'release without lock',
@@ -60,6 +64,7 @@ function judgeAlternation(operations: ObjectHistory): ModelVerdict {
     // Skip an operation that already took effect early.
     if (!pending[kind].delete(operation)) continue;
     const isLocked = effectiveOperations.at(-1)?.f === 'acquire';
+    // An acquire of a held lock, or a release of a free one.
     if (isLocked === (kind === 'acquire')) {
       const pendingOpposites = isLocked ? pending.release : pending.acquire;
       const opposite = findFirstToReturn(pendingOpposites);
@@ -82,6 +87,7 @@ function createOutOfTurnVerdict(
 ): ModelVerdict {
   if (operation.f === 'release') {
     const why = 'the lock was released while nobody held it';
+    // Show the last acquire and the release that freed the lock.
     return createBrokenVerdict('release without lock', why, [...effectiveOperations.slice(-2), operation]);
   }
   const why = 'the lock was acquired twice without a release in between';

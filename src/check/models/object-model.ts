@@ -65,10 +65,10 @@ export interface ObjectModel {
   /** Set if the model supports the `isolation` option. */
   readonly takesIsolation?: true;
   /**
-   * Returns true if this model is a good guess for a history whose verbs it accepts. Return false to make the
-   * model available by name only.
+   * Returns true if this model should be used when the user names none. Called only for histories whose verbs
+   * the model accepts. A model that always returns false is available by name only.
    */
-  isLikely(operations: readonly ClientOperation[]): boolean;
+  isDefaultFor(operations: readonly ClientOperation[]): boolean;
   /** Checks one history per object. Throws a `HistoryError` if a value has the wrong type. */
   judge(objects: readonly ObjectHistory[], options: ModelOptions): ModelVerdict;
 }

@@ -6,6 +6,9 @@ import type { SearchedObject } from './search/search-objects.ts';
 import { searchObjects } from './search/search-objects.ts';
 import { judgeEach } from './verdicts.ts';
 
+/** The `maxDepth` of a lock that its holder cannot acquire again. */
+const NOT_REENTRANT = 1;
+
 /**
  * The `owner-mutex` model: a lock that only its holder may release, like `OwnerAwareMutex` in Jepsen's
  * Hazelcast tests. See `getOwner` for how holders are identified.
@@ -14,8 +17,9 @@ export const ownerMutex = {
   name: 'owner-mutex',
   claim: 'the lock is held by one client at a time, which alone releases it',
   verbs: ['acquire', 'release'],
-  isLikely: () => false,
-  judge: (objects, options) => judgeEach(objects, (operations) => judgeOwnerMutex(operations, 1, options)),
+  isDefaultFor: () => false,
+  judge: (objects, options) =>
+    judgeEach(objects, (operations) => judgeOwnerMutex(operations, NOT_REENTRANT, options)),
 } as const satisfies ObjectModel;
 
 /**
@@ -39,11 +43,11 @@ function judgeOwnerMutex(
 /** The lock's state during the search. */
 interface LockState {
   readonly owner: string;
-  /** The hold count; 0 if the lock is free. */
-  readonly count: number;
+  /** 0 if the lock is free. */
+  readonly holdCount: number;
 }
 
-const freeLock: LockState = { owner: '', count: 0 };
+const freeLock: LockState = { owner: '', holdCount: 0 };
 
 function createOwnedLock(maxDepth: number): SearchedObject<LockState> {
   // Shrinking must keep or remove all of an owner's operations together, or it could create a false
@@ -51,15 +55,15 @@ function createOwnedLock(maxDepth: number): SearchedObject<LockState> {
   const listOwnerCondition = (operation: ClientOperation): readonly string[] => [getOwner(operation)];
   return {
     initial: freeLock,
-    step({ owner, count }, operation) {
+    step({ owner, holdCount }, operation) {
       const requester = getOwner(operation);
-      if (count > 0 && requester !== owner) return undefined;
+      if (holdCount > 0 && requester !== owner) return undefined;
       if (operation.f === 'acquire')
-        return count < maxDepth ? { owner: requester, count: count + 1 } : undefined;
-      if (count === 0) return undefined;
-      return count === 1 ? freeLock : { owner, count: count - 1 };
+        return holdCount < maxDepth ? { owner: requester, holdCount: holdCount + 1 } : undefined;
+      if (holdCount === 0) return undefined;
+      return holdCount === 1 ? freeLock : { owner, holdCount: holdCount - 1 };
     },
-    formatState: ({ owner, count }) => `${count} ${owner}`,
+    formatState: ({ owner, holdCount }) => `${holdCount} ${owner}`,
     isRead: () => false,
     describeEffect: (operation) => [operation.f, getOwner(operation)],
     listRequired: listOwnerCondition,
@@ -75,7 +79,7 @@ export const reentrantMutex = {
   name: 'reentrant-mutex',
   claim: 'the lock is held by one client at a time, which releases it as often as it acquired it',
   verbs: ['acquire', 'release'],
-  isLikely: () => false,
+  isDefaultFor: () => false,
   judge: (objects, options) =>
     judgeEach(objects, (operations) => judgeOwnerMutex(operations, Number.POSITIVE_INFINITY, options)),
 } as const satisfies ObjectModel;

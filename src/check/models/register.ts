@@ -1,5 +1,5 @@
 import type { ClientOperation } from '../operation.ts';
-import { badValue, expectInput } from './expect-value.ts';
+import { createValueError, expectInput } from './expect-value.ts';
 import type { ObjectModel } from './object-model.ts';
 import type { OperationRow } from './search/columns.ts';
 import { isPair, judgeLinearizable, toReadRow } from './search/judge-linearizable.ts';
@@ -14,7 +14,7 @@ export const register = {
   claim: 'reads and writes of a register are linearizable',
   verbs: ['read', 'write'],
   initial: 'any value',
-  isLikely: () => true,
+  isDefaultFor: () => true,
   judge: (objects, options) => judgeLinearizable(objects, 'register', toRegisterRow, options),
 } as const satisfies ObjectModel;
 
@@ -32,13 +32,13 @@ export const casRegister = {
   claim: 'reads, writes and compare-and-sets of a register are linearizable',
   verbs: ['read', 'write', 'cas'],
   initial: 'any value',
-  isLikely: () => true,
+  isDefaultFor: () => true,
   judge: (objects, options) => judgeLinearizable(objects, 'register', toCasRegisterRow, options),
 } as const satisfies ObjectModel;
 
 function toCasRegisterRow(operation: ClientOperation): OperationRow {
   if (operation.f !== 'cas') return toRegisterRow(operation);
-  if (!isPair(operation.input)) throw badValue(operation, operation.input, '[from, to]');
+  if (!isPair(operation.input)) throw createValueError(operation, operation.input, '[from, to]');
   const [observed, written] = operation.input;
   return { verb: 'cas', observed, written };
 }

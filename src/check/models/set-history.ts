@@ -43,7 +43,7 @@ export class SetHistory {
   }
 
   /** Parses the result of a read. */
-  read(operation: ClientOperation): SetRead {
+  parseRead(operation: ClientOperation): SetRead {
     const elements = new ElementSet(this.adds.length);
     let unexpected: Json | undefined;
     let duplicate: Json | undefined;
@@ -80,6 +80,7 @@ export class SetHistory {
     const explain = (name: string): string => `a read has ${name}, which nobody had asked to be added`;
     if (unexpected !== undefined)
       return createBrokenVerdict('unexpected', explain(JSON.stringify(unexpected)), [operation]);
+    // Elements are numbered in the order of their adds, so only the largest can have been added too late.
     const latestElement = elements.largest;
     if (latestElement < 0 || this.firstAdd(latestElement).call < returnPosition(operation)) return undefined;
     return createBrokenVerdict('unexpected', explain(this.formatElement(latestElement)), [
@@ -101,6 +102,7 @@ export function findFirstProofs(
   const readElements = new ElementSet(adds.length);
   const readsByReturn = [...reads].sort((a, b) => returnPosition(a.operation) - returnPosition(b.operation));
   for (const { operation, elements } of readsByReturn) {
+    // Visit only the elements that no earlier read had.
     for (
       let element = elements.findExtra(readElements);
       element >= 0;
@@ -120,7 +122,7 @@ function findFirstSuccessful(operations: readonly ClientOperation[]): ClientOper
   return successfulOperations.sort((a, b) => returnPosition(a) - returnPosition(b))[0];
 }
 
-/** A fixed-capacity bitset of element numbers. */
+/** A fixed-capacity bitset of element numbers. Element n is bit `n & 31` of word `n >>> 5`. */
 class ElementSet {
   readonly #words: Int32Array;
   size = 0;

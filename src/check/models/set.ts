@@ -14,12 +14,13 @@ export const set = {
   name: 'set',
   claim: 'the last read has every element that was added, and no other',
   verbs: ['add', 'read'],
-  isLikely(operations) {
+  isDefaultFor(operations) {
+    // Fits a history that is never read, or that ends with its only read.
     const reads = operations.filter(({ f, output }) => f === 'read' && output !== undefined);
     const [read] = reads;
     if (read === undefined) return true;
-    const isLast = operations.every(({ f, call }) => f === 'read' || call < read.call);
-    return reads.length === 1 && isLast && Array.isArray(read.output);
+    const followsAllAdds = operations.every(({ f, call }) => f === 'read' || call < read.call);
+    return reads.length === 1 && followsAllAdds && Array.isArray(read.output);
   },
   judge: (objects) => judgeEach(objects, judgeLastRead),
 } as const satisfies ObjectModel;
@@ -29,7 +30,7 @@ function judgeLastRead(operations: ObjectHistory): ModelVerdict {
   const [lastRead] = [...history.reads].sort((a, b) => returnPosition(b) - returnPosition(a));
   if (lastRead === undefined)
     return createUnreadVerdict('the set was never read, so nothing shows what it kept');
-  const { elements, unexpected } = history.read(lastRead);
+  const { elements, unexpected } = history.parseRead(lastRead);
   for (const [element, adds] of history.adds.entries()) {
     const successfulAdd = adds.find(({ outcome }) => outcome === 'ok');
     if (successfulAdd === undefined || elements.has(element)) continue;
@@ -50,16 +51,16 @@ export const setFull = {
   name: 'set-full',
   claim: 'no element that was added is lost; reads may find it late',
   verbs: ['add', 'read'],
-  isLikely: (operations) => operations.some(({ f, output }) => f === 'read' && Array.isArray(output)),
+  isDefaultFor: (operations) => operations.some(({ f, output }) => f === 'read' && Array.isArray(output)),
   judge: (objects) => judgeEach(objects, judgeElements),
 } as const satisfies ObjectModel;
 
 /** The same checker under the name of Maelstrom's `g-set` workload. */
-export const gSet = { ...setFull, name: 'g-set', isLikely: () => false } as const satisfies ObjectModel;
+export const gSet = { ...setFull, name: 'g-set', isDefaultFor: () => false } as const satisfies ObjectModel;
 
 function judgeElements(operations: ObjectHistory): ModelVerdict {
   const history = new SetHistory(operations);
-  const reads = history.reads.map((operation) => history.read(operation));
+  const reads = history.reads.map((operation) => history.parseRead(operation));
   for (const read of reads) {
     const violation = history.findViolation(read);
     if (violation !== undefined) return violation;

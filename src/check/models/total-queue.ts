@@ -14,7 +14,7 @@ export const totalQueue = {
   claim: 'every element that was enqueued came out, at least once, and no other',
   verbs: queueVerbs,
   takesAbsent: true,
-  isLikely: (operations) => operations.some(({ f }) => f === 'drain'),
+  isDefaultFor: (operations) => operations.some(({ f }) => f === 'drain'),
   judge: (objects, options) => judgeEach(objects, (operations) => judgeTotals(operations, options)),
 } as const satisfies ObjectModel;
 

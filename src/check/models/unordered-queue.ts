@@ -18,7 +18,7 @@ export const unorderedQueue = {
   claim: 'every element that came out had been enqueued, as often as it came out',
   verbs: queueVerbs,
   takesAbsent: true,
-  isLikely: () => false,
+  isDefaultFor: () => false,
   judge: (objects, options) => judgeEach(objects, (operations) => judgeQueue(operations, options)),
 } as const satisfies ObjectModel;
 
@@ -29,6 +29,8 @@ function judgeQueue(operations: ObjectHistory, options: ModelOptions): ModelVerd
   const elements = matchElements(queue);
   const wronglyEmpty = findNeverEmpty(elements, queue.emptyDequeues);
   if (hasUniqueValues(queue)) return wronglyEmpty ?? holds;
+  // With duplicates, `elements` is only one of several matchings: it can prove the history valid, but not
+  // invalid.
   return wronglyEmpty === undefined && isMatchPossible(elements)
     ? holds
     : undecided('values were enqueued more than once, and a dequeue found the queue empty');
@@ -80,6 +82,7 @@ function createUnmatchedVerdict(
     ).length;
     const enqueueTimes = enqueueCount === 1 ? 'once' : `${enqueueCount} times`;
     const why = `${value} came out ${dequeues.length} times, and had been enqueued ${enqueueTimes}`;
+    // Keep the evidence short: only the last few enqueues and dequeues.
     return createBrokenVerdict('duplicated', why, [...enqueues.slice(-2), ...dequeues.slice(-3)]);
   }
   return createBrokenVerdict('unexpected', `${value} came out before it was enqueued`, operations);

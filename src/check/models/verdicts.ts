@@ -37,6 +37,7 @@ export function judgeEach<Part>(parts: Iterable<Part>, judge: (part: Part) => Mo
   for (const part of parts) {
     const partVerdict = judge(part);
     if (partVerdict.kind === 'broken') return partVerdict;
+    // An `undecided` replaces any `holds`, and any verdict replaces a `holds` without a note.
     if (verdict.kind === 'holds' && (partVerdict.kind !== 'holds' || verdict.note === undefined))
       verdict = partVerdict;
   }

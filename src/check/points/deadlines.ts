@@ -11,14 +11,14 @@ const SMALL_CLUSTER_NODES = 25;
  * Returns how many ticks a testcase's whole schedule is postponed so that a large cluster can finish
  * starting.
  */
-export function getStartDelay(nodes: number): number {
-  const lastStartTick = Math.floor((nodes - 1) / NODES_STARTED_PER_TICK);
+export function getStartDelay(nodeCount: number): number {
+  const lastStartTick = Math.floor((nodeCount - 1) / NODES_STARTED_PER_TICK);
   return Math.max(0, lastStartTick - LAST_START_TICK);
 }
 
 /** Returns how many ticks survivors have to remove a failed node. */
-export function removalTicks(nodes: number): number {
-  return nodes > SMALL_CLUSTER_NODES ? BASE_REMOVAL_TICKS + ceilLog2(nodes) : BASE_REMOVAL_TICKS;
+export function removalTicks(nodeCount: number): number {
+  return nodeCount > SMALL_CLUSTER_NODES ? BASE_REMOVAL_TICKS + ceilLog2(nodeCount) : BASE_REMOVAL_TICKS;
 }
 
 /** How many ticks nodes have to log the result of an operation. */

@@ -34,7 +34,7 @@ export const LOSSY_POINTS: MembershipPoints = { join: 15, completeness: 15, accu
 /** What a membership testcase does, and what it is worth. */
 export interface MembershipPlan {
   /** Returns the acceptable numbers of failed nodes for a cluster size. */
-  readonly failures: (nodes: number) => readonly number[];
+  readonly failures: (nodeCount: number) => readonly number[];
   /** The tick at which the nodes fail. */
   readonly failTick: number;
   /**
@@ -136,8 +136,10 @@ function judgeRemovals(group: Group, members: MembershipLog, plan: MembershipPla
       const describePair = (verb: string) => () =>
         `${formatAddress(survivor)} ${verb} ${formatAddress(failedNode)}`;
       if (removals > 1) violations.add(describePair('removed more than once'));
+      // "Took back": the survivor removed the node, and then logged it as joined again.
       else if (!isRemoved) violations.add(describePair(removals === 0 ? 'never removed' : 'took back'));
       else if (isLate) violations.add(describePair(`took until after tick ${lastRemovalTick} to remove`));
+      // Only packet loss can excuse a removal before the failure.
       else if (removals === 0 && plan.lossTick === undefined)
         violations.add(describePair('removed only before the failure'));
     }

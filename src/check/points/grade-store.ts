@@ -48,7 +48,7 @@ export function gradeDelete(log: StoreLog): readonly PointsRow[] {
     createRow(INVALID_DELETE_CLAIM, log, () => {
       const tick = DELETE_TICK + getStartDelay(log.group.size);
       const expected = WHOLE_GROUP.fail(log.group.size);
-      return judgeSingle(log, { verb: 'delete', tick, until: NO_END, isInvalidKey: true }, expected);
+      return judgeSingle(log, { verb: 'delete', tick, endTick: NO_END, isInvalidKey: true }, expected);
     }),
   ];
 }
@@ -83,7 +83,7 @@ function judgeBatch(
     return {
       violation: `${batch.length} operations on ${keys.size} keys at ${tick} instead of ${expectedKeyCount}`,
     };
-  const unmatched = findUnmatchedResult(operations, { tick, until: NO_END, isInvalidKey: false });
+  const unmatched = findUnmatchedResult(operations, { tick, endTick: NO_END, isInvalidKey: false });
   if (unmatched !== undefined) return unmatched;
   const expected = WHOLE_GROUP.success(group.size);
   const violations: string[] = [];
@@ -103,10 +103,10 @@ function judgeBatch(
 }
 
 /** Returns a violation unless nodes failed at exactly the planned ticks, up to the start of this part. */
-function findWrongFailures({ at }: GradedPart, { group }: StoreLog): Finding | undefined {
+function findWrongFailures({ tick: partTick }: GradedPart, { group }: StoreLog): Finding | undefined {
   const startDelay = getStartDelay(group.size);
-  const expectedTicks = failTicks(group.size, at).map((tick) => tick + startDelay);
-  const actualTicks = group.failures.map(({ tick }) => tick).filter((tick) => tick <= at + startDelay);
+  const expectedTicks = failTicks(group.size, partTick).map((tick) => tick + startDelay);
+  const actualTicks = group.failures.map(({ tick }) => tick).filter((tick) => tick <= partTick + startDelay);
   if (expectedTicks.join() === actualTicks.join()) return undefined;
   return {
     violation: `nodes failed at ${formatTicks(actualTicks)} instead of ${formatTicks(expectedTicks)}`,
@@ -121,7 +121,7 @@ function judgePart(part: GradedPart, verb: 'read' | 'update', log: StoreLog): Fi
   const { group } = log;
   const startDelay = getStartDelay(group.size);
   const isInvalidKey = part.key === 'invalid';
-  const query = { verb, tick: part.at + startDelay, until: part.until + startDelay, isInvalidKey };
+  const query = { verb, tick: part.tick + startDelay, endTick: part.endTick + startDelay, isInvalidKey };
   return judgeSingle(log, query, part.expect(group.size));
 }
 
@@ -130,7 +130,7 @@ interface OperationQuery {
   readonly verb: OperationRecord['verb'];
   readonly tick: number;
   /** Stray results that are logged before this tick count against the operation. */
-  readonly until: number;
+  readonly endTick: number;
   /** Whether the operation targets `INVALID_KEY`, which was never created. */
   readonly isInvalidKey: boolean;
 }
@@ -138,7 +138,7 @@ interface OperationQuery {
 /** Grades the operation that matches the query. There must be exactly one. */
 function judgeSingle(
   log: StoreLog,
-  { verb, tick, until, isInvalidKey }: OperationQuery,
+  { verb, tick, endTick, isInvalidKey }: OperationQuery,
   expected: ExpectedResults,
 ): Finding {
   const { group, operations } = log;
@@ -149,7 +149,7 @@ function judgeSingle(
   if (operation === undefined || candidates.length > 1)
     return { violation: `${candidates.length} such operations at ${tick} instead of 1` };
   const violation =
-    findUnmatchedResult(operations, { tick, until, isInvalidKey }) ??
+    findUnmatchedResult(operations, { tick, endTick, isInvalidKey }) ??
     (isInvalidKey ? undefined : findWrongCreation(operation, log));
   return violation ?? judgeOperation(operation, expected, group);
 }
@@ -160,7 +160,7 @@ function findUnmatchedResult(
   query: Omit<OperationQuery, 'verb'>,
 ): Finding | undefined {
   const unmatched = operations
-    .findUnmatched(query.tick, query.until)
+    .findUnmatched(query.tick, query.endTick)
     .find(({ key }) => (key === INVALID_KEY) === query.isInvalidKey);
   if (unmatched === undefined) return undefined;
   const { kind, verb, tick, transId, key } = unmatched;

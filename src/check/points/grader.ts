@@ -50,6 +50,7 @@ export class Grader {
       case 'server':
       case 'coordinator':
         return this.#operations.add(record);
+      // These records are not graded.
       case 'app-store':
       case 'group-started':
       case 'join-requested':
@@ -86,10 +87,13 @@ export class Grader {
       case 'single-failure':
         return gradeMembership(this.#group, this.#members, { ...plan, failures: () => [1] });
       case 'multi-failure':
-        return gradeMembership(this.#group, this.#members, { ...plan, failures: (nodes) => [halve(nodes)] });
+        return gradeMembership(this.#group, this.#members, {
+          ...plan,
+          failures: (nodeCount) => [halve(nodeCount)],
+        });
       case 'lossy-single-failure': {
         // Lossy testcases fail either one node or half of them. The log does not say which, so accept both.
-        const failures = (nodes: number): readonly number[] => [...new Set([1, halve(nodes)])];
+        const failures = (nodeCount: number): readonly number[] => [...new Set([1, halve(nodeCount)])];
         return gradeMembership(this.#group, this.#members, {
           failTick,
           lossTick: LOSS_TICK + getStartDelay(this.#group.size),
@@ -101,8 +105,8 @@ export class Grader {
   }
 }
 
-function halve(nodes: number): number {
-  return Math.floor(nodes / 2);
+function halve(nodeCount: number): number {
+  return Math.floor(nodeCount / 2);
 }
 
 /**
@@ -129,7 +133,7 @@ export function findLastActTick(subject: ClassicSubject): number {
       return DELETE_TICK;
     case 'read':
     case 'update':
-      return Math.max(...listGradedParts(subject).map(({ at }) => at));
+      return Math.max(...listGradedParts(subject).map(({ tick }) => tick));
     case 'single-failure':
     case 'multi-failure':
     case 'lossy-single-failure':

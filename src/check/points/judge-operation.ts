@@ -27,12 +27,12 @@ export function judgeOperation(operation: LoggedOperation, expected: ExpectedRes
   }
   const seen = formatResults(serverResults, coordinatorResults);
   const expectedText = `${expected.counts.join(' or ')} server ${expected.replicas} + 1 coordinator ${expected.coordinator}`;
-  const isAsExpected =
+  const hasExpectedResults =
     expected.counts.includes(serverResults.length) &&
     serverResults.every(({ success }) => success === (expected.replicas === 'success')) &&
     coordinatorResults.length === 1 &&
     coordinatorResults.every(({ success }) => success === (expected.coordinator === 'success'));
-  if (!isAsExpected) return { violation: `${seen} instead of ${expectedText}` };
+  if (!hasExpectedResults) return { violation: `${seen} instead of ${expectedText}` };
   const duplicateResult = serverResults.find(
     ({ node }, i) => serverResults.findIndex((result) => result.node === node) !== i,
   );

@@ -58,33 +58,31 @@ export class MembershipLog {
 
   add(record: MemberRecord): void {
     const { node: observer, member, tick } = record;
-    const failedAt = this.#group.failedAt(member);
-    const observerFailedAt = this.#group.failedAt(observer);
-    const isExpected =
-      failedAt !== undefined &&
-      tick >= failedAt &&
-      observerFailedAt === undefined &&
-      this.#group.nodes.has(observer);
-    if (record.kind === 'removed' && !isExpected) {
+    if (record.kind === 'removed' && !this.#isExpectedRemoval(record)) {
       this.#firstFalseRemoval ??= { observer, member, tick };
       this.#falseRemovalCount += 1;
     }
     const row = this.#findOrAddRow(observer);
     const column = this.#columns.get(member);
-    if (row === undefined || column === undefined || observerFailedAt !== undefined) return;
-    const previousBits = row[column] as number;
-    if (record.kind === 'joined') {
-      row[column] = (previousBits | JOINED) & ~REMOVED;
-      return;
-    }
-    const removedBits = previousBits | REMOVED;
-    if (failedAt === undefined) {
-      row[column] = removedBits;
-      return;
-    }
+    // Ignore nodes outside the cluster, and whatever an observer logs after it failed.
+    if (row === undefined || column === undefined || this.#group.failedAt(observer) !== undefined) return;
+    row[column] = this.#updateBits(row[column] ?? 0, record);
+  }
+
+  /** Returns true if a live node of the cluster removes a member that has failed. */
+  #isExpectedRemoval({ node: observer, member, tick }: MemberRecord): boolean {
+    const isLiveObserver = this.#group.nodes.has(observer) && this.#group.failedAt(observer) === undefined;
+    return isLiveObserver && tick >= (this.#group.failedAt(member) ?? Infinity);
+  }
+
+  /** Returns the state of a pair after the record. */
+  #updateBits(bits: number, { kind, member, tick }: MemberRecord): number {
+    if (kind === 'joined') return (bits | JOINED) & ~REMOVED;
+    const failedAt = this.#group.failedAt(member);
+    if (failedAt === undefined) return bits | REMOVED;
     const lateFlag = tick > failedAt + this.#deadlineTicks(this.#group.size) ? LATE : 0;
-    const increment = (previousBits & REMOVALS_MASK) < 2 * ONE_REMOVAL ? ONE_REMOVAL : 0;
-    row[column] = (removedBits + increment) | lateFlag;
+    const increment = (bits & REMOVALS_MASK) < 2 * ONE_REMOVAL ? ONE_REMOVAL : 0;
+    return (bits + increment) | REMOVED | lateFlag;
   }
 
   find(observer: number, member: number): MemberView {
@@ -102,6 +100,7 @@ export class MembershipLog {
     const knownRow = this.#rows.get(observer);
     if (knownRow !== undefined) return knownRow;
     if (!this.#group.nodes.has(observer)) return undefined;
+    // Columns are assigned on first use, because the group is still empty when this log is created.
     if (this.#columns.size < this.#group.size)
       for (const node of this.#group.nodes)
         if (!this.#columns.has(node)) this.#columns.set(node, this.#columns.size);

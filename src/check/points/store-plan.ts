@@ -12,7 +12,7 @@ export interface StoreClaim {
   readonly claim: string;
   readonly points: number;
   /** Returns true if a cluster of this size is large enough to test the requirement. */
-  readonly gradable: (nodes: number) => boolean;
+  readonly gradable: (nodeCount: number) => boolean;
   /** The required cluster size as text, such as `3 nodes`. */
   readonly needs: string;
 }
@@ -20,12 +20,12 @@ export interface StoreClaim {
 /** One graded step of the READ or UPDATE testcase: a single operation and its expected results. */
 export interface GradedPart extends StoreClaim {
   /** The tick of the operation, before adding `getStartDelay`. */
-  readonly at: number;
+  readonly tick: number;
   /** The tick at which the next part starts. Stray results before then count against this part. */
-  readonly until: number;
+  readonly endTick: number;
   /** Whether the operation targets a key that was created earlier, or `INVALID_KEY`. */
   readonly key: 'created' | 'invalid';
-  readonly expect: (nodes: number) => ExpectedResults;
+  readonly expect: (nodeCount: number) => ExpectedResults;
 }
 
 /** Number of replicas of each key. */
@@ -33,19 +33,20 @@ export const REPLICAS = 3;
 /** Number of replicas that a read or write needs to succeed. */
 export const QUORUM = 2;
 
-function expectAll(counts: readonly number[], result: 'success' | 'fail'): ExpectedResults {
-  return { replicas: result, counts, coordinator: result };
+/** Expects the coordinator, and any of these numbers of replicas, to log the same result. */
+function expectAll(replicaCounts: readonly number[], result: 'success' | 'fail'): ExpectedResults {
+  return { replicas: result, counts: replicaCounts, coordinator: result };
 }
 
-function requireNodes(nodes: number): Pick<GradedPart, 'gradable' | 'needs'> {
-  return { gradable: (size) => size >= nodes, needs: `${nodes} nodes` };
+function requireNodes(nodeCount: number): Pick<GradedPart, 'gradable' | 'needs'> {
+  return { gradable: (size) => size >= nodeCount, needs: `${nodeCount} nodes` };
 }
 
 /** Expectations for an operation while all nodes are up: every replica logs a result. */
 export const WHOLE_GROUP = {
   ...requireNodes(2),
-  success: (nodes: number): ExpectedResults => expectAll([Math.min(REPLICAS, nodes)], 'success'),
-  fail: (nodes: number): ExpectedResults => expectAll([Math.min(REPLICAS, nodes)], 'fail'),
+  success: (nodeCount: number): ExpectedResults => expectAll([Math.min(REPLICAS, nodeCount)], 'success'),
+  fail: (nodeCount: number): ExpectedResults => expectAll([Math.min(REPLICAS, nodeCount)], 'fail'),
 } as const;
 
 const LAST_FAILURE_TICK = 285;
@@ -53,30 +54,30 @@ const LAST_FAILURE_MIN_NODES = 7;
 
 /** The failure schedule of READ and UPDATE. A step is skipped in clusters smaller than `minNodes`. */
 const FAILURES = [
-  { at: 175, count: 1, minNodes: 3 },
-  { at: 225, count: 2, minNodes: 4 },
-  { at: LAST_FAILURE_TICK, count: 1, minNodes: LAST_FAILURE_MIN_NODES },
+  { tick: 175, count: 1, minNodes: 3 },
+  { tick: 225, count: 2, minNodes: 4 },
+  { tick: LAST_FAILURE_TICK, count: 1, minNodes: LAST_FAILURE_MIN_NODES },
 ] as const;
 
-/** Returns the scheduled failure tick of each node that has failed by `tick`, in a cluster of `nodes`. */
-export function failTicks(nodes: number, tick: number): readonly number[] {
-  return FAILURES.filter((failure) => failure.at <= tick && nodes >= failure.minNodes).flatMap((failure) =>
-    Array.from({ length: failure.count }, () => failure.at),
+/** Returns the scheduled failure tick of each node that has failed by `tick`, in a cluster of `nodeCount`. */
+export function failTicks(nodeCount: number, tick: number): readonly number[] {
+  return FAILURES.filter((failure) => failure.tick <= tick && nodeCount >= failure.minNodes).flatMap(
+    (failure) => Array.from({ length: failure.count }, () => failure.tick),
   );
 }
 
 /** Returns the number of nodes that are still up after all failures. */
-function countLiveAtEnd(nodes: number): number {
-  return nodes - failTicks(nodes, LAST_FAILURE_TICK).length;
+function countLiveAtEnd(nodeCount: number): number {
+  return nodeCount - failTicks(nodeCount, LAST_FAILURE_TICK).length;
 }
 
 /**
  * Returns the expected results for the operation on `INVALID_KEY`. The last node to fail may be one of its
  * replicas. The log does not say, so either two or three replicas may answer.
  */
-function expectInvalid(nodes: number): ExpectedResults {
+function expectInvalid(nodeCount: number): ExpectedResults {
   const replicaCounts =
-    nodes >= LAST_FAILURE_MIN_NODES ? [2, REPLICAS] : [Math.min(REPLICAS, countLiveAtEnd(nodes))];
+    nodeCount >= LAST_FAILURE_MIN_NODES ? [2, REPLICAS] : [Math.min(REPLICAS, countLiveAtEnd(nodeCount))];
   return expectAll(replicaCounts, 'fail');
 }
 
@@ -92,17 +93,18 @@ export function listGradedParts(verb: 'read' | 'update'): readonly GradedPart[] 
       ...WHOLE_GROUP,
       claim: `in the whole group ${operationName} succeeds at every replica`,
       points: 3,
-      at: 150,
-      until: 175,
+      tick: 150,
+      endTick: 175,
       expect: WHOLE_GROUP.success,
     },
     {
       ...onCreatedKey,
       ...requireNodes(3),
+      // TERTIARY is the assignment's name for the third replica of a key.
       claim: `with the TERTIARY failed ${operationName} succeeds at the other two replicas`,
       points: 9,
-      at: 175,
-      until: 225,
+      tick: 175,
+      endTick: 225,
       expect: () => expectAll([2], 'success'),
     },
     {
@@ -110,8 +112,8 @@ export function listGradedParts(verb: 'read' | 'update'): readonly GradedPart[] 
       ...requireNodes(4),
       claim: `with two of three replicas failed ${operationName} fails, and says so once`,
       points: 9,
-      at: 225,
-      until: 275,
+      tick: 225,
+      endTick: 275,
       expect: () => ({ replicas: 'success', counts: [1], coordinator: 'fail' }),
     },
     {
@@ -119,26 +121,27 @@ export function listGradedParts(verb: 'read' | 'update'): readonly GradedPart[] 
       ...requireNodes(5),
       claim: `once the copies are restored ${operationName} succeeds again`,
       points: 10,
-      at: 275,
-      until: 285,
-      expect: (nodes) => expectAll([Math.min(REPLICAS, nodes - 3)], 'success'),
+      tick: 275,
+      endTick: 285,
+      // Three nodes have failed by now.
+      expect: (nodeCount) => expectAll([Math.min(REPLICAS, nodeCount - 3)], 'success'),
     },
     {
       ...onCreatedKey,
       ...requireNodes(7),
       claim: `with a node failed that is no replica ${operationName} succeeds at every replica`,
       points: 6,
-      at: 285,
-      until: Number.POSITIVE_INFINITY,
+      tick: 285,
+      endTick: Number.POSITIVE_INFINITY,
       expect: () => expectAll([REPLICAS], 'success'),
     },
     {
       claim: `${operationName} of a key that was never created fails`,
       points: 3,
-      at: 285,
-      until: Number.POSITIVE_INFINITY,
+      tick: 285,
+      endTick: Number.POSITIVE_INFINITY,
       key: 'invalid',
-      gradable: (nodes) => countLiveAtEnd(nodes) >= 2,
+      gradable: (nodeCount) => countLiveAtEnd(nodeCount) >= 2,
       needs: '2 live nodes at the end',
       expect: expectInvalid,
     },
@@ -172,9 +175,9 @@ export const INVALID_DELETE_CLAIM: StoreClaim = {
 /** Returns the row for a requirement. Calls `judge` only if the cluster is large enough. */
 export function gradeClaim(
   { claim, points, gradable, needs }: StoreClaim,
-  nodes: number,
+  nodeCount: number,
   judge: () => Finding,
 ): PointsRow {
-  if (gradable(nodes)) return createGradedRow(claim, points, judge());
-  return createUngradableRow(claim, points, `needs ${needs}, the group has ${nodes}`);
+  if (gradable(nodeCount)) return createGradedRow(claim, points, judge());
+  return createUngradableRow(claim, points, `needs ${needs}, the group has ${nodeCount}`);
 }

@@ -15,6 +15,11 @@ export function createRegister(initial: Json | undefined): CreateSpecification {
   return (history) => createRegisterFrom(history, findInitialValue(history, initial));
 }
 
+/** Returns the value that keys start with: `initial` for registers, and undefined (missing) in a store. */
+export function getStartingValue({ family }: History, initial: Json): Json | undefined {
+  return family === 'store' ? undefined : initial;
+}
+
 /**
  * Returns the `ValueTable` number of `initial`, or an unused number if that value never occurs in the
  * history.
@@ -33,6 +38,7 @@ function createRegisterFrom(history: History, initial: number): Specification {
     stateIsValue: true,
     step(state, id) {
       const code = verb[id] ?? 0;
+      // A refused `cas` is legal only if the register does not hold the value that it expected.
       if (code === MISMATCH) return observed[id] === state ? IMPOSSIBLE : state;
       if (isReadOnly(code)) return observed[id] === state ? state : IMPOSSIBLE;
       if (code === verbCode.cas && observed[id] !== state) return IMPOSSIBLE;

@@ -30,30 +30,30 @@ export class TextStates {
   }
 
   /**
-   * Returns the state of `key` after appending the value numbered `suffix`, or `IMPOSSIBLE` if either is not
+   * Returns the state of the key after appending the value numbered `suffix`, or `IMPOSSIBLE` if either is not
    * a string.
    */
-  append(key: number, state: number, suffix: number): number {
+  append(keyIndex: number, state: number, suffix: number): number {
     if (state === this.unreadableState) return state;
-    let transitions = this.#transitions.get(key);
+    let transitions = this.#transitions.get(keyIndex);
     if (transitions === undefined) {
       transitions = new Map();
-      this.#transitions.set(key, transitions);
+      this.#transitions.set(keyIndex, transitions);
     }
     const cacheKey = state * this.#valueCount + suffix;
     const cachedState = transitions.get(cacheKey);
     if (cachedState !== undefined) return cachedState;
-    const nextState = this.#computeAppend(key, state, suffix);
+    const nextState = this.#computeAppend(keyIndex, state, suffix);
     transitions.set(cacheKey, nextState);
     return nextState;
   }
 
-  #computeAppend(key: number, state: number, suffix: number): number {
+  #computeAppend(keyIndex: number, state: number, suffix: number): number {
     const previousText = this.#getText(state);
     const appendedText = this.#getText(suffix);
     if (previousText === undefined || appendedText === undefined) return IMPOSSIBLE;
     const text = previousText + appendedText;
-    return this.#isObservedPrefix(key, text) ? this.#findOrAddState(text) : this.unreadableState;
+    return this.#isObservedPrefix(keyIndex, text) ? this.#findOrAddState(text) : this.unreadableState;
   }
 
   #getText(state: number): string | undefined {
@@ -64,6 +64,7 @@ export class TextStates {
   }
 
   #findOrAddState(text: string): number {
+    // Reuse the value's own number if the history has it, so that a read can compare it with the state.
     const historyValue = this.#history.values.find(text);
     if (historyValue !== ABSENT) return historyValue;
     const knownState = this.#stateByText.get(text);
@@ -77,8 +78,8 @@ export class TextStates {
    * Returns true if `text` is a prefix of some string read from the key. Binary search: if any string has
    * this prefix, then the first string >= `text` does.
    */
-  #isObservedPrefix(key: number, text: string): boolean {
-    const observed = this.#listObservedTexts(key);
+  #isObservedPrefix(keyIndex: number, text: string): boolean {
+    const observed = this.#listObservedTexts(keyIndex);
     let low = 0;
     let high = observed.length;
     while (low < high) {
@@ -89,18 +90,18 @@ export class TextStates {
     return observed[low]?.startsWith(text) ?? false;
   }
 
-  #listObservedTexts(key: number): readonly string[] {
-    const knownTexts = this.#observedTextsByKey.get(key);
+  #listObservedTexts(keyIndex: number): readonly string[] {
+    const knownTexts = this.#observedTextsByKey.get(keyIndex);
     if (knownTexts !== undefined) return knownTexts;
     const { size, verb, observed, values } = this.#history;
     const texts = new Set<string>();
     for (let id = 0; id < size; id++) {
-      if (this.#history.key[id] !== key || verb[id] !== verbCode.get) continue;
+      if (this.#history.key[id] !== keyIndex || verb[id] !== verbCode.get) continue;
       const text = values.at(observed[id] ?? ABSENT);
       if (typeof text === 'string') texts.add(text);
     }
     const sorted = [...texts].sort(compareText);
-    this.#observedTextsByKey.set(key, sorted);
+    this.#observedTextsByKey.set(keyIndex, sorted);
     return sorted;
   }
 }

@@ -29,32 +29,32 @@ import {
  * nodes that are not replicas of the key do not count, since no read would find them.
  */
 export function checkAcknowledgedWrites(trace: TraceIndex): Judgement {
-  const { writes, withoutVersion } = findAcknowledgedWrites(trace);
-  const seen = count(writes.length + withoutVersion, 'acknowledged write');
-  return { verdict: judge(trace, writes, withoutVersion), seen };
+  const { writes, unversionedCount } = findAcknowledgedWrites(trace);
+  const seen = count(writes.length + unversionedCount, 'acknowledged write');
+  return { verdict: judge(trace, writes, unversionedCount), seen };
 }
 
 function judge(
   trace: TraceIndex,
   writes: readonly AcknowledgedWrite[],
-  withoutVersion: number,
+  unversionedCount: number,
 ): Verdict<TraceWitness> {
-  if (writes.length + withoutVersion === 0) return vacuous('no write was acknowledged');
+  if (writes.length + unversionedCount === 0) return vacuous('no write was acknowledged');
   if (trace.surveys.length === 0) return undecided('no live node was surveyed at the end');
   const copies = findCopiesByKey(trace);
   const tombstones = new Tombstones(trace);
   const requestsByVersion = new RequestsByVersion(trace);
   const lastRequestedWrites = lastRequestedByKey(writes);
-  for (const [key, write] of newestWriteByKey(writes)) {
+  for (const [key, newestWrite] of newestWriteByKey(writes)) {
     const finalCopy = findNewestCopy((copies.get(key) ?? []).filter(({ isReplica }) => isReplica));
     const witness =
-      findLoss(write, finalCopy, tombstones.newest(key)) ??
+      findLoss(newestWrite, finalCopy, tombstones.newest(key)) ??
       findOverwrite(lastRequestedWrites.get(key), finalCopy, requestsByVersion);
     if (witness !== undefined) return broken(witness);
   }
-  return withoutVersion === 0
+  return unversionedCount === 0
     ? holds
-    : undecided(`the trace lacks the versions of ${count(withoutVersion, 'acknowledged write')}`);
+    : undecided(`the trace lacks the versions of ${count(unversionedCount, 'acknowledged write')}`);
 }
 
 /** Returns, for each key, the acknowledged write that was requested last. */

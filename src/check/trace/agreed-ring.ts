@@ -26,9 +26,9 @@ export function checkAgreedRing(
   { clusterOf = () => '' }: AgreementOptions = {},
 ): Judgement {
   const adoptionsByCluster = new Map<string, AdoptedEpoch[]>();
-  for (const epoch of trace.adoptedEpochs) {
-    const cluster = clusterOf(epoch.event.node);
-    addToList(adoptionsByCluster, cluster, epoch);
+  for (const adoption of trace.adoptedEpochs) {
+    const cluster = clusterOf(adoption.event.node);
+    addToList(adoptionsByCluster, cluster, adoption);
   }
   let verdict: Verdict<TraceWitness> =
     adoptionsByCluster.size === 0 ? vacuous('no ring was agreed on') : holds;
@@ -36,6 +36,7 @@ export function checkAgreedRing(
   for (const adoptions of adoptionsByCluster.values()) {
     const firstAdoptions = firstByEpoch(adoptions);
     epochCount += firstAdoptions.size;
+    // Keep the first violation, but go on counting epochs for the summary.
     if (verdict.kind !== 'holds') continue;
     const witness =
       findConflict(adoptions, firstAdoptions) ??
@@ -50,8 +51,8 @@ export function checkAgreedRing(
 /** Returns the first adoption of each epoch number by any node. */
 function firstByEpoch(adoptions: readonly AdoptedEpoch[]): ReadonlyMap<number, AdoptedEpoch> {
   const firstAdoptions = new Map<number, AdoptedEpoch>();
-  for (const epoch of adoptions)
-    if (!firstAdoptions.has(epoch.note.epoch)) firstAdoptions.set(epoch.note.epoch, epoch);
+  for (const adoption of adoptions)
+    if (!firstAdoptions.has(adoption.note.epoch)) firstAdoptions.set(adoption.note.epoch, adoption);
   return firstAdoptions;
 }
 
@@ -59,10 +60,10 @@ function findConflict(
   adoptions: readonly AdoptedEpoch[],
   firstAdoptions: ReadonlyMap<number, AdoptedEpoch>,
 ): TraceWitness | undefined {
-  for (const epoch of adoptions) {
-    const firstAdoption = firstAdoptions.get(epoch.note.epoch);
-    if (firstAdoption !== undefined && formatRing(firstAdoption) !== formatRing(epoch))
-      return createWitness('two epochs of one number', firstAdoption, epoch);
+  for (const adoption of adoptions) {
+    const firstAdoption = firstAdoptions.get(adoption.note.epoch);
+    if (firstAdoption !== undefined && formatRing(firstAdoption) !== formatRing(adoption))
+      return createWitness('two epochs of one number', firstAdoption, adoption);
   }
   return undefined;
 }
@@ -71,29 +72,31 @@ function findRegression(
   adoptions: readonly AdoptedEpoch[],
   { corruptDisks }: TraceIndex,
 ): TraceWitness | undefined {
-  const latestEpochs = new Map<NodeId, AdoptedEpoch>();
-  for (const epoch of adoptions) {
-    const { node } = epoch.event;
-    const previousEpoch = latestEpochs.get(node);
-    latestEpochs.set(node, epoch);
-    if (previousEpoch === undefined || previousEpoch.note.epoch < epoch.note.epoch) continue;
-    const isExcused = corruptDisks.some(
+  const latestAdoptions = new Map<NodeId, AdoptedEpoch>();
+  for (const adoption of adoptions) {
+    const { node } = adoption.event;
+    const previousAdoption = latestAdoptions.get(node);
+    latestAdoptions.set(node, adoption);
+    if (previousAdoption === undefined || previousAdoption.note.epoch < adoption.note.epoch) continue;
+    const wasDiskCorrupted = corruptDisks.some(
       ({ position, event }) =>
-        event.node === node && position > previousEpoch.position && position < epoch.position,
+        event.node === node && position > previousAdoption.position && position < adoption.position,
     );
-    if (!isExcused) return createWitness('a node that went back to an earlier epoch', previousEpoch, epoch);
+    if (!wasDiskCorrupted)
+      return createWitness('a node that went back to an earlier epoch', previousAdoption, adoption);
   }
   return undefined;
 }
 
+/** Returns a witness if an epoch's owners are neither the owners nor the target of the epoch before it. */
 function findUnannouncedOwners(firstAdoptions: ReadonlyMap<number, AdoptedEpoch>): TraceWitness | undefined {
-  for (const [epochNumber, epoch] of firstAdoptions) {
-    const previousEpoch = firstAdoptions.get(epochNumber - 1);
-    if (previousEpoch === undefined) continue;
-    const { owners, target = owners } = previousEpoch.note;
+  for (const [epochNumber, adoption] of firstAdoptions) {
+    const previousAdoption = firstAdoptions.get(epochNumber - 1);
+    if (previousAdoption === undefined) continue;
+    const { owners, target = owners } = previousAdoption.note;
     const allowedOwners = [owners.join(), target.join()];
-    if (!allowedOwners.includes(epoch.note.owners.join()))
-      return createWitness('owners that the epoch before did not name', previousEpoch, epoch);
+    if (!allowedOwners.includes(adoption.note.owners.join()))
+      return createWitness('owners that the epoch before did not name', previousAdoption, adoption);
   }
   return undefined;
 }
@@ -103,28 +106,31 @@ function findUnsettledEnd(
   adoptions: readonly AdoptedEpoch[],
   { surveys }: TraceIndex,
 ): TraceWitness | undefined {
-  const latestEpochs = new Map<number, AdoptedEpoch>();
-  for (const epoch of adoptions) latestEpochs.set(epoch.event.node, epoch);
-  const finalEpochs = surveys.flatMap(({ node }) => latestEpochs.get(node) ?? []);
-  const [highestEpoch] = [...finalEpochs].sort((a, b) => b.note.epoch - a.note.epoch);
-  if (highestEpoch === undefined) return undefined;
-  if (highestEpoch.note.target !== undefined)
-    return createWitness('a change that is pending at the end', highestEpoch);
-  const outdatedEpoch = finalEpochs.find(
+  const latestAdoptions = new Map<number, AdoptedEpoch>();
+  for (const adoption of adoptions) latestAdoptions.set(adoption.event.node, adoption);
+  // Only live nodes are surveyed.
+  const finalAdoptions = surveys.flatMap(({ node }) => latestAdoptions.get(node) ?? []);
+  const [newestAdoption] = [...finalAdoptions].sort((a, b) => b.note.epoch - a.note.epoch);
+  if (newestAdoption === undefined) return undefined;
+  if (newestAdoption.note.target !== undefined)
+    return createWitness('a change that is pending at the end', newestAdoption);
+  const outdatedAdoption = finalAdoptions.find(
     ({ event, note }) =>
-      note.epoch !== highestEpoch.note.epoch && highestEpoch.note.owners.includes(event.node),
+      note.epoch !== newestAdoption.note.epoch && newestAdoption.note.owners.includes(event.node),
   );
-  return outdatedEpoch && createWitness('live owners in different epochs', outdatedEpoch, highestEpoch);
+  return (
+    outdatedAdoption && createWitness('live owners in different epochs', outdatedAdoption, newestAdoption)
+  );
 }
 
 function formatRing({ note: { owners, target } }: AdoptedEpoch): string {
   return target === undefined ? owners.join() : `${owners.join()} to ${target.join()}`;
 }
 
-function createWitness(kind: string, ...epochs: readonly AdoptedEpoch[]): TraceWitness {
-  const texts = epochs.map(
-    (epoch) => `node ${epoch.event.node} is in epoch ${epoch.note.epoch} of ${formatRing(epoch)}`,
+function createWitness(kind: string, ...adoptions: readonly AdoptedEpoch[]): TraceWitness {
+  const texts = adoptions.map(
+    (adoption) => `node ${adoption.event.node} is in epoch ${adoption.note.epoch} of ${formatRing(adoption)}`,
   );
-  const events: readonly RareEvent[] = epochs.map(({ event }) => event);
+  const events: readonly RareEvent[] = adoptions.map(({ event }) => event);
   return { kind, why: texts.join(', then '), events };
 }

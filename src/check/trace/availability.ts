@@ -17,12 +17,14 @@ export interface AvailabilityOptions {
  */
 export function checkAvailability(trace: TraceIndex, options: AvailabilityOptions): Judgement {
   const { minShare, hasIntactMajority } = options;
+  // Skip requests that appear only in notes, without a `requested` event.
   const requests = [...trace.requests.values()].filter(({ requested }) => requested.length > 0);
   const completedRequests = requests.filter(isCompleted);
   const firstIncomplete = requests.find((request) => !isCompleted(request));
   const seen = `${completedRequests.length} of ${count(requests.length, 'operation')} answered`;
   if (!hasIntactMajority)
     return { verdict: vacuous('faults touched a majority of some key’s replicas'), seen };
+  // Cross-multiply to compare the fractions exactly.
   const meetsMinShare =
     completedRequests.length * minShare.denominator >= minShare.numerator * requests.length;
   if (firstIncomplete === undefined || meetsMinShare) return { verdict: holds, seen };

@@ -53,8 +53,8 @@ export function checkBoundedStall(trace: TraceIndex, { maxTicks }: StallOptions)
 }
 
 /**
- * Tells whether a node had yet to adopt its first ring configuration at a given tick. Always false if no node
- * ever does.
+ * Tells whether a node had yet to adopt its first ring configuration at a given tick. Always false in runs
+ * where no node adopts one.
  */
 class RingNewcomers {
   readonly #firstEpochTicks = new Map<NodeId, number>();
@@ -82,6 +82,7 @@ function judge(request: RequestEvents, maxTicks: number): Verdict<TraceWitness> 
     return broken({ kind: 'a survivor stalls', why: `${subject}, ${delay}`, events });
   }
   const { outcome } = reply.event;
+  // A refusal, such as `not-found`, is a definite answer too.
   if (outcome.kind === 'ok' || (outcome.kind === 'failed' && outcome.reason !== 'unavailable')) return holds;
   return broken({
     kind: `a survivor answers ${outcome.reason}`,

@@ -31,11 +31,11 @@ export function checkCompleteListings(trace: TraceIndex, { settleTicks }: Listin
   if (pages.length === 0) return { verdict: undecided('no listing of keys was answered'), seen };
   const malformed = findMalformedPage(pages, trace);
   if (malformed !== undefined) return { verdict: broken(malformed), seen };
-  const settledAt = (trace.healed?.event.tick ?? -settleTicks) + settleTicks;
-  const settledPages = pages.filter(({ requested }) => requested.event.tick >= settledAt);
+  const settledTick = trace.healed === undefined ? 0 : trace.healed.event.tick + settleTicks;
+  const settledPages = pages.filter(({ requested }) => requested.event.tick >= settledTick);
   if (settledPages.length === 0)
     return {
-      verdict: vacuous(`no page was requested from tick ${settledAt} on, when pages must be complete`),
+      verdict: vacuous(`no page was requested from tick ${settledTick} on, when pages must be complete`),
       seen,
     };
   const { verdict, keyCount } = checkCompleteness(settledPages, findPermanentWrites(trace));
@@ -127,13 +127,14 @@ function checkPageStructure(page: Page): TraceWitness | undefined {
   return keyOutOfOrder === undefined ? undefined : createWitness(page, 'keys out of order', keyOutOfOrder);
 }
 
+/** Returns true if the key has the requested prefix and lies in the page's range, (`after`, `next`]. */
 function isWithin({ requested, next }: Page, key: Key): boolean {
   const { prefix, after } = requested.event.listing;
   if (!key.startsWith(prefix) || (after !== undefined && compareText(key, after) <= 0)) return false;
   return next === undefined || compareText(key, next) <= 0;
 }
 
-function createWitness({ requested, reply }: Page, kind: string, key: string): TraceWitness {
-  const why = `the page that node ${reply.event.node} answered at tick ${reply.event.tick}: ${kind}, ${key}`;
+function createWitness({ requested, reply }: Page, kind: string, detail: string): TraceWitness {
+  const why = `the page that node ${reply.event.node} answered at tick ${reply.event.tick}: ${kind}, ${detail}`;
   return { kind, why, events: [requested.event, reply.event] };
 }

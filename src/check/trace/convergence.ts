@@ -31,6 +31,7 @@ function judge(
   tombstones: Tombstones,
 ): Verdict<TraceWitness> {
   for (const [key, copies] of copiesByKey) {
+    // Each copy lists the nodes that its holder takes for the key's replicas.
     const listedNodes = copies.flatMap(({ record }) => record.replicas);
     const runningReplicas = listedNodes.filter((node) => runningNodes.has(node));
     const witness =

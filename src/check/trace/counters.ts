@@ -14,9 +14,10 @@ interface Increments {
 }
 
 /**
- * Checks that every acknowledged increment counts exactly once. An increment is a compare-and-set from n to n
- * + 1, where a missing key counts as 0. No two successful increments may store the same number, and a key's
- * final value must lie between the number of successful increments and the number that may have succeeded.
+ * Checks that every acknowledged increment counts exactly once. An increment is a compare-and-set that adds 1
+ * to the value, where a missing key counts as 0. No two successful increments may store the same number, and
+ * a key's final value must lie between the number of successful increments and the number that may have
+ * succeeded.
  */
 export function checkCounters(trace: TraceIndex): Judgement {
   const incrementsByKey = collectIncrements(trace);
@@ -51,6 +52,7 @@ function collectIncrements(trace: TraceIndex): ReadonlyMap<Key, Increments> {
     incrementsByKey.set(operation.key, increments);
     const outcome = request.replied[0]?.event.outcome.kind;
     if (outcome === 'ok') increments.ok.push(request);
+    // No reply at all also counts as unknown.
     else if (outcome !== 'failed') increments.unknown.push(request);
   }
   return incrementsByKey;
@@ -82,6 +84,7 @@ function findMiscount(
     ? 'an increment that was answered with ok is lost'
     : 'more increments than were asked for';
   const why = `${key} was incremented ${ok.length} times for certain and at most ${maxTotal}, and holds ${total}`;
+  // As evidence, show the increment that stored the highest number.
   const highestNumber = ok.reduce((highest, request) => Math.max(highest, Number(getNewValue(request))), 0);
   const lastIncrement = ok.find((request) => Number(getNewValue(request)) === highestNumber);
   const events = lastIncrement === undefined ? [] : eventsOf(lastIncrement);

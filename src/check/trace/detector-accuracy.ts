@@ -40,13 +40,13 @@ export function checkDetectorAccuracy(trace: TraceIndex, options: AccuracyOption
   for (const { event } of trace.faultAndMemberEvents) {
     if (event.kind !== 'noted' || event.note.kind !== 'member-removed') continue;
     removalCount += 1;
-    const { node, tick } = event;
+    const { node: observer, tick } = event;
     const { member } = event.note;
     const fromTick = tick - options.lookBackTicks;
     const isExcused =
       timeline.findFault(member, fromTick, tick) !== undefined ||
-      timeline.findFault(node, fromTick, tick, observerFaults) !== undefined ||
-      timeline.findLinkFaults(fromTick, tick).some((fault) => isExcusedBy(fault, node, member));
+      timeline.findFault(observer, fromTick, tick, observerFaults) !== undefined ||
+      timeline.findLinkFaults(fromTick, tick).some((fault) => isExcusedBy(fault, observer, member));
     if (isExcused) excusedCount += 1;
     else if (verdict.kind === 'holds')
       verdict = broken(createWitness(event, member, findStart(trace, member, tick)));

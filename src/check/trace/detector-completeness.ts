@@ -30,23 +30,26 @@ export function checkDetectorCompleteness(trace: TraceIndex, options: Completene
   const outages = timeline.nodes.flatMap((node) =>
     timeline
       .faultsOf(node)
+      // A fault without a cause is the time before the node's first start, which is not a crash.
       .filter(({ kind, cause }) => kind === 'down' && cause !== undefined)
-      .map((fault) => ({ node, fault, until: Math.min(fault.to, trace.lastTick) }))
-      .filter(({ fault, until }) => until - fault.from >= options.withinTicks),
+      .map((fault) => ({ node, fault, endTick: Math.min(fault.to, trace.lastTick) }))
+      .filter(({ fault, endTick }) => endTick - fault.from >= options.withinTicks),
   );
-  const outageEnds = outages.map(({ until }) => until);
+  const outageEnds = outages.map(({ endTick }) => endTick);
   const memberships = new MembershipHistory(trace, outageEnds);
   const removalDelays: number[] = [];
   let verdict: Verdict<TraceWitness> =
     outages.length === 0 ? vacuous('no node stayed down long enough') : holds;
-  for (const { node, fault, until } of outages) {
+  for (const { node, fault, endTick } of outages) {
     for (const observer of timeline.nodes) {
-      if (observer === node || timeline.findFault(observer, fault.from, until) !== undefined) continue;
-      const membership = memberships.find(observer, node, until);
+      if (observer === node || timeline.findFault(observer, fault.from, endTick) !== undefined) continue;
+      const membership = memberships.find(observer, node, endTick);
+      // The observer never knew the node, so it has nothing to remove.
       if (membership === undefined) continue;
+      // A removal before the crash counts as a delay of 0.
       if (!membership.isMember) removalDelays.push(Math.max(0, membership.event.tick - fault.from));
       else if (verdict.kind !== 'broken')
-        verdict = broken(createWitness(node, observer, fault, membership, until));
+        verdict = broken(createWitness(node, observer, fault, membership, endTick));
     }
   }
   return { verdict, seen: formatRemovalDelays(removalDelays) };
@@ -57,11 +60,11 @@ function createWitness(
   observer: NodeId,
   { from, cause }: FaultInterval,
   membership: MembershipNote,
-  until: number,
+  endTick: number,
 ): TraceWitness {
   return {
     kind: 'a dead node that is still a member',
-    why: `node ${node} was down from tick ${from}, and at tick ${until} node ${observer} still had it as a member`,
+    why: `node ${node} was down from tick ${from}, and at tick ${endTick} node ${observer} still had it as a member`,
     events: [membership.event, ...(cause === undefined ? [] : [cause])].sort((a, b) => a.tick - b.tick),
   };
 }
@@ -93,6 +96,7 @@ class MembershipHistory {
     };
     for (const { event } of trace.faultAndMemberEvents) {
       takeSnapshotsBefore(event.tick);
+      // A node starts with an empty member list, even after a restart.
       if (event.kind === 'host-started') currentMembers.set(event.node, new Map());
       if (event.kind !== 'noted') continue;
       const { note, node } = event;

@@ -27,6 +27,7 @@ export function checkExactReplicas(trace: TraceIndex, { replicas }: ReplicaOptio
   const seen = count(copies.size, 'key');
   if (ringVerdict.kind !== 'holds') return { verdict: ringVerdict, seen };
   if (copies.size === 0) return { verdict: vacuous('no live node holds any key'), seen };
+  // All nodes agree on the members at this point, so any survey will do.
   const expectedCount = Math.min(replicas, trace.surveys[0]?.members.length ?? 0);
   return { verdict: judge(copies, expectedCount, new Tombstones(trace)), seen };
 }
@@ -40,6 +41,7 @@ function judge(
     const witness =
       findSurplusCopy(key, copies) ??
       findWrongPreferenceList(key, copies, expectedCount) ??
+      // The copies agree on the replicas at this point, so the first list stands for all.
       findMissingCopy(key, copies, copies[0]?.record.replicas ?? [], tombstones) ??
       findDifferingCopies(key, copies);
     if (witness !== undefined) return broken(witness);

@@ -23,6 +23,7 @@ export function checkExpectedReads(
     const key = requested[0]?.event.operation.key;
     const subject = key === undefined ? 'a read' : `a read of ${key}`;
     const why = `${subject} should find ${expectedValue ?? 'nothing'}, and found ${formatValue(actualValue)}`;
+    // A value that no client wrote gets its own label, so that it does not count as the same failure.
     const wrongValueKind = isWritten(trace, expectedValue) ? 'another value' : 'not written';
     const kind = actualValue === undefined ? 'no answer' : wrongValueKind;
     const events = [...requested, ...replied].map(({ event }) => event);

@@ -26,6 +26,8 @@ export interface LinkFaultInterval {
 
 /** Pseudo fault ID for packet loss on all links, which is a setting rather than an installed fault. */
 const GLOBAL_LOSS = -1;
+/** The pseudo fault that repairs a clock. */
+const CLOCK_REPAIR = 'sound';
 /** Clock faults that are instantaneous: the clock jumps, then runs at normal speed. */
 const INSTANT_CLOCK_FAULTS = ['offset', 'step'];
 
@@ -41,6 +43,7 @@ export class FaultTimeline {
   readonly #openFaults = new Map<string, FaultInterval>();
   readonly #openLinkFaults = new Map<number, LinkFaultInterval>();
   readonly #closedLinkFaults: LinkFaultInterval[] = [];
+  /** Nodes whose clock has had a fault and has not been repaired. */
   readonly #faultyClocks = new Set<NodeId>();
 
   constructor(trace: TraceIndex) {
@@ -86,22 +89,25 @@ export class FaultTimeline {
     const { tick } = event;
     switch (event.kind) {
       case 'host-started':
+        // A node counts as down until its first start.
         if (!this.#faults.has(event.node))
           this.#findOrAddFaultList(event.node).push({ kind: 'down', from: 0, to: tick });
         return this.#close(event.node, 'down', tick);
       case 'host-crashed':
+        // A crash ends a pause.
         this.#close(event.node, 'paused', tick);
-        return this.#begin(event.node, 'down', event);
+        return this.#open(event.node, 'down', event);
       case 'host-paused':
-        return this.#begin(event.node, 'paused', event);
+        return this.#open(event.node, 'paused', event);
       case 'host-resumed':
         return this.#close(event.node, 'paused', tick);
       case 'host-slowed':
         this.#close(event.node, 'slow', tick);
-        return event.byTicks > 0 ? this.#begin(event.node, 'slow', event) : undefined;
+        return event.byTicks > 0 ? this.#open(event.node, 'slow', event) : undefined;
       case 'clock-changed':
         return this.#changeClock(event.node, event.fault, event);
       case 'fault-installed': {
+        // Copy the event's ID, name and groups.
         const { kind: _, tick: from, ...installed } = event;
         this.#openLinkFaults.set(installed.fault, { ...installed, from, to: Infinity });
         return;
@@ -122,20 +128,18 @@ export class FaultTimeline {
     }
   }
 
-  /**
-   * Records a clock change. The pseudo fault `sound` repairs the clock, and that jump counts as a one-tick
-   * fault.
-   */
-  #changeClock(node: NodeId, fault: string, event: RareEvent): void {
+  /** Records a clock change. Repairing a faulty clock makes it jump, which counts as a one-tick fault. */
+  #changeClock(node: NodeId, clockFault: string, event: RareEvent): void {
     this.#close(node, 'clock', event.tick);
     const wasFaulty = this.#faultyClocks.delete(node);
-    if (fault === 'sound' && !wasFaulty) return;
-    this.#begin(node, 'clock', event);
-    if (fault === 'sound' || INSTANT_CLOCK_FAULTS.includes(fault)) this.#close(node, 'clock', event.tick);
-    if (fault !== 'sound') this.#faultyClocks.add(node);
+    const isRepair = clockFault === CLOCK_REPAIR;
+    if (isRepair && !wasFaulty) return;
+    this.#open(node, 'clock', event);
+    if (isRepair || INSTANT_CLOCK_FAULTS.includes(clockFault)) this.#close(node, 'clock', event.tick);
+    if (!isRepair) this.#faultyClocks.add(node);
   }
 
-  #begin(node: NodeId, kind: FaultInterval['kind'], cause: RareEvent): void {
+  #open(node: NodeId, kind: FaultInterval['kind'], cause: RareEvent): void {
     const nodeAndKind = `${node} ${kind}`;
     if (!this.#openFaults.has(nodeAndKind))
       this.#openFaults.set(nodeAndKind, { kind, from: cause.tick, to: Infinity, cause });

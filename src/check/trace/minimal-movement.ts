@@ -26,24 +26,24 @@ const MAX_PERCENT = 105;
  */
 export function checkMinimalMovement(trace: TraceIndex, options: MovementOptions): Judgement {
   const minimum = new MovementNeeds(trace, options.createPreferenceLists).count();
-  const necessaryRecords = minimum.newReplicas + minimum.missedWrites;
+  const necessaryCount = minimum.newReplicas + minimum.missedWrites;
   const sends = trace.faultAndMemberEvents.filter(({ event }) => countSentRecords(event) > 0);
-  const sentRecords = sends.reduce((total, { event }) => total + countSentRecords(event), 0);
-  const seen = `${count(sentRecords, 'record')} sent, ${minimum.newReplicas} for new replicas and ${minimum.missedWrites} for missed writes`;
-  return { verdict: judge(sentRecords, necessaryRecords, sends), seen };
+  const sentCount = sends.reduce((total, { event }) => total + countSentRecords(event), 0);
+  const seen = `${count(sentCount, 'record')} sent, ${minimum.newReplicas} for new replicas and ${minimum.missedWrites} for missed writes`;
+  return { verdict: judge(sentCount, necessaryCount, sends), seen };
 }
 
 function judge(
-  sentRecords: number,
-  necessaryRecords: number,
+  sentCount: number,
+  necessaryCount: number,
   sends: readonly IndexedEvent[],
 ): Verdict<TraceWitness> {
-  if (sentRecords === 0 && necessaryRecords === 0) return vacuous('no record had to move');
-  if (sentRecords * 100 <= necessaryRecords * MAX_PERCENT) return holds;
+  if (sentCount === 0 && necessaryCount === 0) return vacuous('no record had to move');
+  if (sentCount * 100 <= necessaryCount * MAX_PERCENT) return holds;
   const [largestSend] = [...sends].sort((a, b) => countSentRecords(b.event) - countSentRecords(a.event));
   return broken({
     kind: 'more records sent than needed',
-    why: `stabilization sent ${count(sentRecords, 'record')} where ${necessaryRecords} were needed`,
+    why: `stabilization sent ${count(sentCount, 'record')} where ${necessaryCount} were needed`,
     events: largestSend === undefined ? [] : [largestSend.event],
   });
 }

@@ -32,7 +32,7 @@ export class MovementNeeds {
   readonly #trace: TraceIndex;
   readonly #createPreferenceLists: (members: readonly number[]) => PreferenceLists;
   /** Cache, keyed by the ring's members, as in `1,2,5`. */
-  readonly #rings = new Map<string, PreferenceLists>();
+  readonly #preferenceListsByRing = new Map<string, PreferenceLists>();
   readonly #views = new Map<NodeId, RingView>();
   /** Nodes whose member list changed in the current tick. */
   readonly #changedNodes = new Set<NodeId>();
@@ -50,6 +50,7 @@ export class MovementNeeds {
   count(): NecessaryRecords {
     let tick = 0;
     for (const { event } of this.#eventsInOrder()) {
+      // Update views only between ticks, so that all changes within one tick count as one.
       if (event.tick !== tick) this.#updateChangedViews();
       tick = event.tick;
       if (event.kind === 'host-started')
@@ -76,6 +77,7 @@ export class MovementNeeds {
    */
   #addKey(key: Key): void {
     if (this.#keys.has(key)) return;
+    // Apply pending membership changes first, so that they do not count as moving the new key.
     this.#updateChangedViews();
     this.#keys.add(key);
     for (const view of this.#views.values())
@@ -88,8 +90,8 @@ export class MovementNeeds {
       const view = this.#views.get(node);
       // A node that knows only itself has not joined the cluster yet.
       if (view === undefined || view.members.size < 2) continue;
-      const ring = this.#findPreferenceLists(view);
-      for (const key of this.#keys) this.#updateList(view, key, ring(key), 'replica');
+      const preferenceLists = this.#findPreferenceLists(view);
+      for (const key of this.#keys) this.#updateList(view, key, preferenceLists(key), 'replica');
     }
     this.#changedNodes.clear();
   }
@@ -103,6 +105,7 @@ export class MovementNeeds {
     for (const node of list) {
       if (previousList.includes(node)) continue;
       const viewCount = this.#changeViewCount(key, node, 1);
+      // Only the first view that lists the node calls for a transfer.
       if (viewCount === 1 && source === 'replica') this.#newReplicas += 1;
     }
     for (const node of previousList) if (!list.includes(node)) this.#changeViewCount(key, node, -1);
@@ -126,11 +129,11 @@ export class MovementNeeds {
   #findPreferenceLists({ members }: RingView): PreferenceLists {
     const sorted = [...members].sort((a, b) => a - b);
     const membersText = sorted.join();
-    const knownRing = this.#rings.get(membersText);
-    if (knownRing !== undefined) return knownRing;
-    const ring = this.#createPreferenceLists(sorted);
-    this.#rings.set(membersText, ring);
-    return ring;
+    const knownLists = this.#preferenceListsByRing.get(membersText);
+    if (knownLists !== undefined) return knownLists;
+    const preferenceLists = this.#createPreferenceLists(sorted);
+    this.#preferenceListsByRing.set(membersText, preferenceLists);
+    return preferenceLists;
   }
 
   #countMissedWrites(): number {
@@ -143,6 +146,7 @@ export class MovementNeeds {
       );
       if (appliedResults.length === 0 || note?.verb === 'read') continue;
       const requestedAt = requested[0]?.position ?? 0;
+      // If the trace lacks the replicas, only those that applied the write are known.
       for (const node of note?.replicas ?? appliedResults.map(({ event }) => event.node)) {
         const appliedAt = appliedResults.find(({ event }) => event.node === node)?.position ?? Infinity;
         const wasSentMeanwhile = (sends.get(node) ?? []).some(

@@ -62,25 +62,32 @@ function findDeletedKeys(trace: TraceIndex): ReadonlyMap<Key, Deletion> {
     if (latestWrite === undefined || compareVersions(expiry.version, latestWrite.version) > 0)
       deletions.set(key, expiry);
   }
-  // Drop keys that a replica overwrote with a newer version.
-  for (const { judged } of trace.requests.values()) {
-    for (const { note } of judged) {
+  dropRewrittenKeys(deletions, trace);
+  dropKeysWithNewerCopy(deletions, trace);
+  return deletions;
+}
+
+/** Drops the keys that any replica overwrote with a newer version. */
+function dropRewrittenKeys(deletions: Map<Key, Deletion>, { requests }: TraceIndex): void {
+  for (const { judged: replicaResults } of requests.values()) {
+    for (const { note } of replicaResults) {
       const deletion = deletions.get(note.key);
       if (deletion === undefined || note.verb === 'read' || !note.success || note.version === undefined)
         continue;
       if (compareVersions(note.version, deletion.version) > 0) deletions.delete(note.key);
     }
   }
-  // Drop keys that have a newer final record, unless that record is an old value under a new version.
+}
+
+/** Drops the keys that have a newer final record, unless that record is an old value under a new version. */
+function dropKeysWithNewerCopy(deletions: Map<Key, Deletion>, trace: TraceIndex): void {
   for (const [key, copies] of findCopiesByKey(trace)) {
     const deletion = deletions.get(key);
+    if (deletion === undefined) continue;
     const isNewer = ({ record }: Copy) =>
-      deletion !== undefined &&
-      compareVersions(record.version, deletion.version) > 0 &&
-      !predatesDeletion(trace, record, deletion);
+      compareVersions(record.version, deletion.version) > 0 && !predatesDeletion(trace, record, deletion);
     if (copies.some(isNewer)) deletions.delete(key);
   }
-  return deletions;
 }
 
 /** Returns true if every write of this value finished before the delete was requested. */
@@ -92,9 +99,12 @@ function predatesDeletion(
   if (value === null || requestedPosition === undefined) return false;
   const writers = [...requests.values()].filter(({ requested: [requested] }) => {
     if (requested === undefined) return false;
-    const { operation, expected } = requested.event;
-    return operation.kind !== 'read' && operation.key === key && expected === value;
+    // For a write, the event's `expected` field holds the value to be written.
+    const { operation, expected: writtenValue } = requested.event;
+    return operation.kind !== 'read' && operation.key === key && writtenValue === value;
   });
+  // A sloppy write never counts as finished, because its hint may reach a replica at any later time. A write
+  // with an unknown outcome may also still take effect.
   const hasEnded = ({ requested: [requested], replied: [reply] }: RequestEvents) =>
     reply !== undefined &&
     requested?.event.operation.sloppy !== true &&

@@ -34,6 +34,7 @@ function findViolation(request: RequestEvents): Violation | undefined {
   const { requested, replied, decided, gaveUp } = request;
   const [reply, secondReply] = replied;
   if (requested.length > 1) return { kind: 'asked twice under one number', events: requested };
+  // A reply without any request also counts.
   if (reply !== undefined && (requested[0]?.position ?? reply.position) >= reply.position)
     return { kind: 'answered before it was asked', events: [reply] };
   if (secondReply !== undefined) return { kind: 'answered twice', events: [reply, secondReply] };
@@ -71,6 +72,7 @@ function isSuperseded({ note }: ReplicaResult, judged: readonly ReplicaResult[])
   if (version === undefined) return false;
   return judged.some(
     (otherResult) =>
+      // A replica that was only read reports the version that it holds.
       otherResult.note.verb === 'read' &&
       otherResult.note.success &&
       otherResult.note.version !== undefined &&

@@ -72,7 +72,9 @@ function findViolation(
   rings: RequestRings,
 ): TraceWitness | undefined {
   const { note, position } = decision;
-  const votes = request.judged.filter((judged) => judged.position < position && isVote(judged, decision));
+  const votes = request.judged.filter(
+    (replicaResult) => replicaResult.position < position && isVote(replicaResult, decision),
+  );
   const voters = [...new Set(votes.map(({ event }) => event.node))];
   const createWitness = (kind: string, why: string): TraceWitness => ({
     kind,
@@ -80,6 +82,8 @@ function findViolation(
     events: [...request.requested, ...votes, decision].map(({ event }) => event),
   });
   const contactedReplicas = rings.findContactedReplicas(decision, request.requested[0]?.position ?? 0);
+  // The replicas are undefined if the trace does not record them. Every voter is then accepted, here and
+  // below.
   const outsider = voters.find((node) => contactedReplicas?.includes(node) === false);
   if (outsider !== undefined) {
     const why = `counted node ${outsider}, which is none of the replicas ${contactedReplicas?.join(', ')}`;
@@ -91,19 +95,20 @@ function findViolation(
     const kind = `a ${note.verb === 'read' ? 'read' : 'write'} without a quorum`;
     return createWitness(kind, `succeeded with ${count(voteCount, 'replica')} of ${needed}`);
   }
-  if (note.verb !== 'read' || votes.some((judged) => judged.note.value === note.value)) return undefined;
+  if (note.verb !== 'read' || votes.some((vote) => vote.note.value === note.value)) return undefined;
   return createWitness('a read value that no replica had', `returned '${note.value}', which no replica had`);
 }
 
 /** Returns true if a replica's result counts toward the quorum of the decision. */
-function isVote(judged: IndexedNote<'operation-judged'>, { note }: Decision): boolean {
+function isVote(replicaResult: IndexedNote<'operation-judged'>, { note }: Decision): boolean {
   if (note.verb === 'read') return true;
-  if (!judged.note.success) return false;
-  const { version } = judged.note;
+  if (!replicaResult.note.success) return false;
+  const { version } = replicaResult.note;
   // A replica that only read the key confirms a write only if it has a newer version, which includes that
   // write.
-  if (judged.note.verb === 'read')
+  if (replicaResult.note.verb === 'read')
     return version !== undefined && note.version !== undefined && compareVersions(version, note.version) > 0;
+  // If either note lacks a version, there is nothing to compare, so the vote counts.
   return (
     version === undefined ||
     note.version === undefined ||

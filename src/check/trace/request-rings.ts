@@ -59,12 +59,13 @@ export class RequestRings {
     requestPosition: number,
   ): readonly number[] | undefined {
     const epochsOfNode = this.#adoptedEpochs.filter(
-      (epoch) => epoch.position < position && epoch.event.node === event.node,
+      (adoption) => adoption.position < position && adoption.event.node === event.node,
     );
-    const adoptedMeanwhile = epochsOfNode.filter((epoch) => epoch.position > requestPosition);
+    const adoptedMeanwhile = epochsOfNode.filter((adoption) => adoption.position > requestPosition);
     if (adoptedMeanwhile.length === 0) return note.replicas;
+    // The epoch in effect when the request arrived, and all later ones.
     const epochs = [
-      ...epochsOfNode.filter((epoch) => epoch.position < requestPosition).slice(-1),
+      ...epochsOfNode.filter((adoption) => adoption.position < requestPosition).slice(-1),
       ...adoptedMeanwhile,
     ];
     const rings = epochs.flatMap(({ note: { owners, target } }) =>

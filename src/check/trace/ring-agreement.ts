@@ -37,6 +37,7 @@ export function checkRingAgreement(
 function judge(surveys: readonly Survey[], isInCluster: (node: number) => boolean): Verdict<TraceWitness> {
   const [firstSurvey, ...otherSurveys] = surveys;
   if (firstSurvey === undefined) return holds;
+  // A witness needs only the member lists.
   const withoutRecords = (survey: Survey) => ({ ...survey, records: [] });
   for (const otherSurvey of otherSurveys) {
     if (otherSurvey.members.join() === firstSurvey.members.join()) continue;

@@ -42,15 +42,16 @@ interface StaleRead {
  * Needs the versions in the coordinators' notes.
  */
 export function checkStaleness(trace: TraceIndex, { maxAgeTicks }: StalenessOptions): Judgement {
-  const { reads, stale: staleReads } = measureStaleness(trace);
-  if (reads === 0) return { verdict: undecided('no read was answered'), seen: '' };
+  const { reads: readCount, stale: staleReads } = measureStaleness(trace);
+  if (readCount === 0) return { verdict: undecided('no read was answered'), seen: '' };
   const oldestRead = staleReads.reduce<StaleRead | undefined>(
     (oldest, staleRead) =>
       oldest === undefined || staleRead.ageTicks > oldest.ageTicks ? staleRead : oldest,
     undefined,
   );
   const oldestText = oldestRead === undefined ? '' : `, the oldest by ${count(oldestRead.ageTicks, 'tick')}`;
-  const seen = `${count(reads, 'read')}, ${staleReads.length} stale${oldestText}`;
+  const seen = `${count(readCount, 'read')}, ${staleReads.length} stale${oldestText}`;
+  // A read in the same tick as the write has age 0, so the limit 0 needs a case of its own.
   const isTooOld = oldestRead !== undefined && (maxAgeTicks === 0 || oldestRead.ageTicks > maxAgeTicks);
   return { verdict: isTooOld ? broken(createWitness(oldestRead)) : holds, seen };
 }
@@ -108,6 +109,7 @@ function findStaleRead(
   if (requested === undefined || decision === undefined) return undefined;
   const result = decision.note;
   const keyWrites = writes.get(result.key) ?? [];
+  // If the note has no version, identify the write by its value.
   const version = result.version ?? keyWrites.find(({ value }) => value === result.value)?.version;
   // Without a version, there is no telling which write the read saw.
   if (version === undefined && result.value !== null) return undefined;

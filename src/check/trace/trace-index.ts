@@ -147,6 +147,7 @@ export class TraceIndex {
         return;
       }
       case 'disk-damaged':
+        // `rotten` counts corrupt entries, as opposed to entries that a crash left half-written.
         if (event.rotten > 0) this.corruptDisks.push({ position, event });
         return;
       case 'disk-changed':
@@ -161,6 +162,7 @@ export class TraceIndex {
       default:
         break;
     }
+    // Every case that ends in `break` is a host or network event.
     this.faultAndMemberEvents.push({ position, event });
   }
 

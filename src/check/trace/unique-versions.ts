@@ -22,7 +22,8 @@ import { compareVersions, formatVersion } from './writes.ts';
  */
 export function checkUniqueVersions(trace: TraceIndex): Judgement {
   const firstUses = new Map<string, VersionUse>();
-  return { verdict: judge(trace, firstUses), seen: count(firstUses.size, 'version') };
+  const verdict = judge(trace, firstUses);
+  return { verdict, seen: count(firstUses.size, 'version') };
 }
 
 /** The first appearance in the trace of one version of one key. */
@@ -53,6 +54,7 @@ function judge(trace: TraceIndex, firstUses: Map<string, VersionUse>): Verdict<T
   );
 }
 
+/** Finds a final record whose version first appeared with another value. Adds new versions to `firstUses`. */
 function findReuseInSurveys(
   trace: TraceIndex,
   firstUses: Map<string, VersionUse>,
@@ -94,20 +96,19 @@ function findForeignVersion(trace: TraceIndex): Verdict<TraceWitness> | undefine
 
 type Decision = IndexedNote<'operation-decided'> & {
   readonly note: { readonly version: Version };
-  /** Trace position of the write's request. */
-  readonly requestedAt: number;
+  readonly requestPosition: number;
 };
 
 /** Returns the coordinators' decisions on writes, in trace order. */
 function findDecidedWrites(trace: TraceIndex): readonly Decision[] {
   const decisions: Decision[] = [];
   for (const { requested, decided } of trace.requests.values()) {
-    const requestedAt = requested[0]?.position;
-    if (requestedAt === undefined) continue;
+    const requestPosition = requested[0]?.position;
+    if (requestPosition === undefined) continue;
     for (const { position, event, note } of decided) {
       const { version } = note;
       if (note.verb !== 'read' && version !== undefined)
-        decisions.push({ position, event, note: { ...note, version }, requestedAt });
+        decisions.push({ position, event, note: { ...note, version }, requestPosition });
     }
   }
   return decisions.sort((a, b) => a.position - b.position);
@@ -121,17 +122,17 @@ function findDecreasingVersion(trace: TraceIndex): Verdict<TraceWitness> | undef
   const groups = new Map<string, Decision[]>();
   for (const decision of findDecidedWrites(trace)) {
     const { event, note } = decision;
-    addToList(groups, groupId(event.node, note.version.incarnation, note.key), decision);
+    addToList(groups, formatGroupKey(event.node, note.version.incarnation, note.key), decision);
   }
   for (const decisions of groups.values()) {
-    const byRequest = [...decisions].sort((a, b) => a.requestedAt - b.requestedAt);
+    const byRequest = [...decisions].sort((a, b) => a.requestPosition - b.requestPosition);
     // Sweep the writes in request order, tracking the highest version decided before each request.
     let precedingCount = 0;
     let newestBefore: Decision | undefined;
     for (const decision of byRequest) {
       for (
         let next = decisions[precedingCount];
-        next !== undefined && next.position < decision.requestedAt;
+        next !== undefined && next.position < decision.requestPosition;
         next = decisions[precedingCount]
       ) {
         if (newestBefore === undefined || compareVersions(next.note.version, newestBefore.note.version) > 0)
@@ -146,7 +147,7 @@ function findDecreasingVersion(trace: TraceIndex): Verdict<TraceWitness> | undef
   return undefined;
 }
 
-function groupId(node: NodeId, incarnation: number, key: Key): string {
+function formatGroupKey(node: NodeId, incarnation: number, key: Key): string {
   return `${node}.${incarnation} ${key}`;
 }
 

@@ -75,6 +75,7 @@ function judge(trace: TraceIndex, watchers: readonly Watcher[]): Verdict<TraceWi
         findLostChange(key, received, copies.get(key) ?? []);
       if (violation !== undefined) return broken(violation);
     }
+    // Without healing, a change may never reach the watched node.
     if (trace.healed === undefined) continue;
     for (const [key, keyCopies] of copies) {
       const missedChange = findMissedChange(watcher, key, findNewestCopy(keyCopies));

@@ -24,10 +24,10 @@ export interface AcknowledgedWrite {
  */
 export function findAcknowledgedWrites(trace: TraceIndex): {
   readonly writes: readonly AcknowledgedWrite[];
-  readonly withoutVersion: number;
+  readonly unversionedCount: number;
 } {
   const writes: AcknowledgedWrite[] = [];
-  let withoutVersion = 0;
+  let unversionedCount = 0;
   for (const request of trace.requests.values()) {
     const requested = request.requested[0];
     const replied = request.replied[0];
@@ -36,7 +36,7 @@ export function findAcknowledgedWrites(trace: TraceIndex): {
     if (operation.kind === 'read' || operation.sloppy === true) continue;
     const decided = request.decided.find(({ note }) => note.success && note.version !== undefined);
     if (decided?.note.version === undefined) {
-      withoutVersion += 1;
+      unversionedCount += 1;
       continue;
     }
     const { version, value } = decided.note;
@@ -44,7 +44,7 @@ export function findAcknowledgedWrites(trace: TraceIndex): {
     writes.push({ key: operation.key, version, value, isDeletion, request, requested, decided, replied });
   }
   writes.sort((a, b) => a.replied.position - b.replied.position);
-  return { writes, withoutVersion };
+  return { writes, unversionedCount };
 }
 
 /** Returns, for each key, the write with the highest version. */
@@ -69,18 +69,18 @@ export class RequestsByVersion {
     for (const request of trace.requests.values()) {
       for (const { note } of [...request.judged, ...request.decided]) {
         if (note.verb === 'read' || note.version === undefined) continue;
-        const id = writeId(note.key, note.version);
+        const id = formatWriteKey(note.key, note.version);
         if (!this.#requests.has(id)) this.#requests.set(id, request);
       }
     }
   }
 
   find(key: Key, version: Version): RequestEvents | undefined {
-    return this.#requests.get(writeId(key, version));
+    return this.#requests.get(formatWriteKey(key, version));
   }
 }
 
-function writeId(key: Key, version: Version): string {
+function formatWriteKey(key: Key, version: Version): string {
   return `${formatVersion(version)} ${key}`;
 }
 

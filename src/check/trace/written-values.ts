@@ -28,9 +28,9 @@ export class WrittenValues {
       const event = request.requested[0]?.event;
       if (event === undefined || event.operation.kind === 'read') continue;
       const { operation } = event;
-      const ids = [valueId(operation.key, operation.kind === 'delete' ? null : operation.value)];
-      if ('ttl' in operation && operation.ttl !== undefined) ids.push(expiryId(operation.key));
-      for (const id of ids) addToList(this.#requests, id, request);
+      const mapKeys = [valueId(operation.key, operation.kind === 'delete' ? null : operation.value)];
+      if ('ttl' in operation && operation.ttl !== undefined) mapKeys.push(expiryId(operation.key));
+      for (const id of mapKeys) addToList(this.#requests, id, request);
     }
   }
 

@@ -38,6 +38,7 @@ export class AppendedList {
     return this.#appends.values();
   }
 
+  /** An arrow function, so that callers can destructure it. */
   readonly findAppend = (element: Json | undefined): Append | undefined =>
     element === undefined ? undefined : this.#appends.get(valueId(element));
 
@@ -65,6 +66,7 @@ export type Lists = ReadonlyMap<string | number, AppendedList>;
 export function collectLists(transactions: readonly Transaction[]): Lists {
   const lists = new Map<string | number, AppendedList>();
   for (const [transactionId, transaction] of transactions.entries()) {
+    // This transaction's latest append to each list.
     const latestAppends = new Map<AppendedList, Append>();
     for (const step of transaction.steps) {
       const [, key, value] = step;

@@ -39,7 +39,9 @@ export function findComponents(walk: Walk): { readonly count: number; readonly c
     const parent = path.at(-1);
     if (parent !== undefined)
       earliestReachable[parent] = Math.min(earliestReachable[parent] ?? 0, earliestReachable[state] ?? 0);
+    // Only the first state of a component reaches nothing earlier. The component is the stack from there up.
     if (earliestReachable[state] !== visitOrder[state]) return;
+    // The graph has no self-loops, so a component of one state is not a cycle.
     const isCycle = stack.at(-1) !== state;
     if (isCycle) count++;
     for (let member = stack.pop(); member !== undefined; member = stack.pop()) {
@@ -59,11 +61,11 @@ export function findComponents(walk: Walk): { readonly count: number; readonly c
         continue;
       }
       nextEdge[state] = graph.nextEdge(edge);
-      const to = walk.follow(state, edge);
-      if (to === NO_EDGE) continue;
-      if (visitOrder[to] === UNVISITED) enter(to);
-      else if (isOnStack[to] === 1)
-        earliestReachable[state] = Math.min(earliestReachable[state] ?? 0, visitOrder[to] ?? 0);
+      const nextState = walk.follow(state, edge);
+      if (nextState === NO_EDGE) continue;
+      if (visitOrder[nextState] === UNVISITED) enter(nextState);
+      else if (isOnStack[nextState] === 1)
+        earliestReachable[state] = Math.min(earliestReachable[state] ?? 0, visitOrder[nextState] ?? 0);
     }
   }
   return { count, componentOf };

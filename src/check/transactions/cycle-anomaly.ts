@@ -31,6 +31,7 @@ export function findCycles(
   explainer: DependencyExplainer,
 ): readonly Anomaly[] {
   graph.indexEdges();
+  // Most histories have no cycle at all, which one search shows.
   const anyCycle = findCycle(new Walk(graph, ANY_DEPENDENCY | realTime));
   if (anyCycle === undefined) return [];
   const searchesByLevel: readonly (readonly [IsolationLevel, () => Cycle | undefined])[] = [
@@ -39,6 +40,8 @@ export function findCycles(
     [
       'snapshot-isolation',
       () => {
+        // Snapshot isolation allows cycles with two consecutive `readWrite` edges, so keep those `apart`.
+        // Prefer a cycle with a single such edge, which is easier to understand.
         const cycle = findCycle(new Walk(graph, ANY_DEPENDENCY, 'apart'));
         return cycle && (findSingleReadWriteCycle(graph, writeWrite | writeRead | readUpdate) ?? cycle);
       },
@@ -96,6 +99,7 @@ interface Link {
  * first edge.
  */
 function toLinks(graph: DependencyGraph, cycle: Cycle, transactionCount: number): readonly Link[] {
+  // Start at a transaction. Helper nodes are numbered from `transactionCount` up.
   const start = cycle.findIndex((edge) => graph.from(edge) < transactionCount);
   const links: Link[] = [];
   let currentLink: Link | undefined;
@@ -125,6 +129,7 @@ function skipIntermediateWrites(
   for (let index = 0; index < links.length; index++) {
     let link = links[index];
     if (link === undefined) break;
+    // Only the other kinds of link end at a write.
     if (link.kind !== writeRead && link.kind !== realTime) {
       const { writeIndex } = link;
       const targetIndex = links.findLastIndex(
@@ -133,6 +138,7 @@ function skipIntermediateWrites(
       const to = links[targetIndex]?.from;
       if (to !== undefined) {
         link = { ...link, to, writeIndex: findLaterWrite(writeIndex, to) ?? writeIndex };
+        // Continue with the link that leaves the new target.
         index = targetIndex - 1;
       }
     }

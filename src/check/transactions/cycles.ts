@@ -20,6 +20,7 @@ export function findCycle(walk: Walk): Cycle | undefined {
   const finder = new PathFinder(walk, componentOf);
   let shortest: Cycle | undefined;
   for (let state = 0; state < walk.stateCount; state++) {
+    // Component 0 holds the states that are on no cycle.
     if (componentOf[state] === 0) continue;
     const cycle = finder.find(state, state, shortest?.length);
     if (cycle !== undefined) shortest = cycle;
@@ -41,6 +42,7 @@ export function findSingleReadWriteCycle(graph: DependencyGraph, kinds: number):
         components.componentOf[graph.to(edge)] !== components.componentOf[from]
       )
         continue;
+      // Close the cycle without another `readWrite` edge. Only a path that beats `shortest` is of interest.
       const returnPath = finder.find(graph.to(edge), from, shortest && shortest.length - 1);
       if (returnPath !== undefined) shortest = [edge, ...returnPath];
       if (finder.examinedEdges > MAX_EXAMINED_EDGES) return shortest;
@@ -54,7 +56,7 @@ class PathFinder {
   /** Total over all calls of `find`. */
   examinedEdges = 0;
   readonly #walk: Walk;
-  readonly #components: Int32Array;
+  readonly #componentOf: Int32Array;
   /** By state: the edge through which the search reached it. */
   readonly #edge: Int32Array;
   /** By state: the state that this edge came from. */
@@ -63,23 +65,23 @@ class PathFinder {
   readonly #foundBySearch: Int32Array;
   #currentSearch = 0;
 
-  constructor(walk: Walk, components: Int32Array) {
+  constructor(walk: Walk, componentOf: Int32Array) {
     this.#walk = walk;
-    this.#components = components;
+    this.#componentOf = componentOf;
     this.#edge = new Int32Array(walk.stateCount);
     this.#previous = new Int32Array(walk.stateCount);
     this.#foundBySearch = new Int32Array(walk.stateCount);
   }
 
   /**
-   * Returns the edges of a shortest non-empty path with fewer than `maxLength` edges, or undefined if there
+   * Returns the edges of a shortest non-empty path with fewer than `lengthLimit` edges, or undefined if there
    * is none.
    */
-  find(from: number, to: number, maxLength = Number.POSITIVE_INFINITY): Cycle | undefined {
+  find(from: number, to: number, lengthLimit = Number.POSITIVE_INFINITY): Cycle | undefined {
     const { graph } = this.#walk;
     this.#currentSearch++;
     let frontier = [from];
-    for (let length = 1; length < maxLength && frontier.length > 0; length++) {
+    for (let length = 1; length < lengthLimit && frontier.length > 0; length++) {
       const nextFrontier: number[] = [];
       for (const state of frontier) {
         for (
@@ -89,7 +91,7 @@ class PathFinder {
         ) {
           this.examinedEdges++;
           const nextState = this.#walk.follow(state, edge);
-          if (nextState === NO_EDGE || this.#components[nextState] !== this.#components[from]) continue;
+          if (nextState === NO_EDGE || this.#componentOf[nextState] !== this.#componentOf[from]) continue;
           if (this.#foundBySearch[nextState] === this.#currentSearch) continue;
           this.#foundBySearch[nextState] = this.#currentSearch;
           this.#edge[nextState] = edge;

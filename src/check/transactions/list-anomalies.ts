@@ -48,7 +48,8 @@ function findOrderAnomalies(
 ): void {
   const appendedKeys = new Set<string | number>();
   for (const step of transaction.steps) {
-    const keyId = valueId(step[1]);
+    const [, key] = step;
+    const keyId = valueId(key);
     const list = lists.get(keyId);
     if (!isRead(step)) appendedKeys.add(keyId);
     if (list === undefined || !isRead(step)) continue;
@@ -113,6 +114,7 @@ function findReaderAnomalies(
   anomalies: AnomalyList,
 ): void {
   const lastAppend = findAppend(longest[length - 1]);
+  // A transaction may read its own intermediate append.
   const otherReader = readers.find((reader) => reader !== lastAppend?.transaction);
   if (lastAppend !== undefined && !lastAppend.isFinal && otherReader !== undefined)
     anomalies.add(

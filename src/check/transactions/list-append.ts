@@ -24,7 +24,7 @@ export const listAppend = {
   claim: 'transactions that append to lists are isolated as promised',
   verbs: ['txn'],
   takesIsolation: true,
-  isLikely: (operations) =>
+  isDefaultFor: (operations) =>
     operations.every(({ output, input }) => isStepList(output ?? input, VERBS)) &&
     operations.some(({ input }) => hasAppend(input)),
   judge: (objects, { isolation }) =>

@@ -34,19 +34,21 @@ export function buildListGraph(
 
 /** Adds the edges implied by the element order in the longest read of the list. */
 function linkReadAppends(graph: DependencyGraph, list: AppendedList, writes: Append[]): void {
-  let previousAppend: Append | undefined;
+  let lastAppend: Append | undefined;
+  // At each length, the readers come after the append of the last element and before that of the next.
   for (let length = 0; length <= list.longest.length; length++) {
-    const lastAppend = previousAppend;
     const nextAppend = list.findAppend(list.longest[length]);
     const readers = list.readers.get(length) ?? [];
-    if (lastAppend !== undefined)
-      for (const reader of readers) graph.add(lastAppend.transaction, reader, writeRead, writes.length - 1);
+    if (lastAppend !== undefined) {
+      const lastWriteIndex = writes.length - 1;
+      for (const reader of readers) graph.add(lastAppend.transaction, reader, writeRead, lastWriteIndex);
+    }
     if (nextAppend === undefined) continue;
     const writeIndex = writes.push(nextAppend) - 1;
     if (lastAppend !== undefined)
       graph.add(lastAppend.transaction, nextAppend.transaction, writeWrite, writeIndex);
     for (const reader of readers) graph.add(reader, nextAppend.transaction, readWrite, writeIndex);
-    previousAppend = nextAppend;
+    lastAppend = nextAppend;
   }
 }
 
@@ -68,15 +70,16 @@ function linkUnreadAppends(
   const readers = list.readers.get(list.longest.length) ?? [];
   // Readers of the full list precede every unread append. Going through a helper node avoids an edge per
   // pair.
-  const hub = graph.addNode();
+  const helperNode = graph.addNode();
   for (const reader of readers) {
-    if (!writers.has(reader)) graph.add(reader, hub, readWrite);
+    // A reader that also appended needs direct edges, or the helper node would lead back to itself.
+    if (!writers.has(reader)) graph.add(reader, helperNode, readWrite);
     else
       for (const [index, { transaction }] of unreadAppends.entries())
         graph.add(reader, transaction, readUpdate, firstWriteIndex + index);
   }
   for (const [index, { transaction }] of unreadAppends.entries()) {
-    graph.addContinuation(hub, transaction, firstWriteIndex + index);
+    graph.addContinuation(helperNode, transaction, firstWriteIndex + index);
     if (lastReadAppend !== undefined)
       graph.add(lastReadAppend.transaction, transaction, writeWrite, firstWriteIndex + index);
   }
@@ -100,6 +103,7 @@ export function createExplainer(
     },
     findLaterWrite(writeIndex, transaction) {
       const earlierAppend = appends[writeIndex];
+      // The order of unread appends is unknown.
       if (earlierAppend?.isRead !== true) return undefined;
       const list = lists.get(valueId(earlierAppend.key));
       const transactionAppends = transactions[transaction]?.steps.flatMap((step) => {

@@ -1,9 +1,10 @@
 /**
  * Checks the reads within a single `list-append` transaction against each other and against its own appends.
  */
+import { must } from '../../lib/assert.ts';
 import type { Json } from '../../lib/json.ts';
 import { canonicalJson, isList } from '../../lib/json.ts';
-import { badValue } from '../models/expect-value.ts';
+import { createValueError } from '../models/expect-value.ts';
 import type { Step, Transaction } from './transaction.ts';
 import { hasKnownReads, isRead, valueId } from './transaction.ts';
 
@@ -11,7 +12,7 @@ import { hasKnownReads, isRead, valueId } from './transaction.ts';
 export function getReadList({ operation }: Transaction, [, , value]: Step): readonly Json[] {
   if (value === null) return [];
   if (isList(value)) return value;
-  throw badValue(operation, value, 'a list for each read, such as ["r", "x", [1, 2]]');
+  throw createValueError(operation, value, 'a list for each read, such as ["r", "x", [1, 2]]');
 }
 
 /**
@@ -24,32 +25,37 @@ export function findInternalContradiction(
   if (!hasKnownReads(transaction)) return undefined;
   const { steps } = transaction;
   let contradiction: 'changed' | undefined;
-  for (let index = 1; index < steps.length; index++) {
-    const step = steps[index];
-    if (step === undefined || !isRead(step)) continue;
-    // Walk back to the previous read of this key, collecting the appends in between.
-    const ownAppends: Json[] = [];
-    let earlierIndex = index - 1;
-    for (; earlierIndex >= 0; earlierIndex--) {
-      const earlierStep = steps[earlierIndex];
-      if (earlierStep === undefined) continue;
-      const [, key, value] = earlierStep;
-      if (valueId(key) !== valueId(step[1])) continue;
-      if (isRead(earlierStep)) break;
-      ownAppends.unshift(value);
-    }
+  for (const [index, step] of steps.entries()) {
+    // The first step has nothing to contradict.
+    if (index === 0 || !isRead(step)) continue;
+    const { previousRead, ownAppends } = findEarlierSteps(steps, index, step);
     const list = getReadList(transaction, step);
     if (ownAppends.some((element) => !includes(list, element))) return 'own append missing';
-    const previousRead = steps[earlierIndex];
-    const expectedList =
-      previousRead === undefined ? undefined : [...getReadList(transaction, previousRead), ...ownAppends];
-    if (
-      !endsWith(list, expectedList ?? ownAppends) ||
-      (expectedList !== undefined && expectedList.length !== list.length)
-    )
-      contradiction = 'changed';
+    // Without a previous read, only the end of the list is known.
+    const expectedEnd =
+      previousRead === undefined ? ownAppends : [...getReadList(transaction, previousRead), ...ownAppends];
+    const hasExtraElements = previousRead !== undefined && list.length !== expectedEnd.length;
+    // Keep looking, because a missing append is the more serious anomaly.
+    if (hasExtraElements || !endsWith(list, expectedEnd)) contradiction = 'changed';
   }
   return contradiction;
+}
+
+/** For the read at `readIndex`, returns the previous read of the same key and the appends in between. */
+function findEarlierSteps(
+  steps: readonly Step[],
+  readIndex: number,
+  [, readKey]: Step,
+): { readonly previousRead?: Step; readonly ownAppends: readonly Json[] } {
+  const ownAppends: Json[] = [];
+  for (let index = readIndex - 1; index >= 0; index--) {
+    const step = must(steps[index], 'step');
+    const [, key, element] = step;
+    if (valueId(key) !== valueId(readKey)) continue;
+    if (isRead(step)) return { previousRead: step, ownAppends };
+    ownAppends.unshift(element);
+  }
+  return { ownAppends };
 }
 
 function includes(list: readonly Json[], element: Json): boolean {

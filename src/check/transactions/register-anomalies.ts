@@ -3,7 +3,7 @@ import type { Anomaly } from './anomaly.ts';
 import { AnomalyList } from './anomaly.ts';
 import type { Registers, Version } from './register-history.ts';
 import { findVersion } from './register-history.ts';
-import type { Transaction } from './transaction.ts';
+import type { Step, Transaction } from './transaction.ts';
 import { hasKnownReads, isRead, valueId } from './transaction.ts';
 
 /** The anomaly name for a read of a value that was never written. */
@@ -20,46 +20,47 @@ export function findRegisterAnomalies(
   const anomalies = new AnomalyList(transactions);
   for (const [transactionId, transaction] of transactions.entries()) {
     if (!hasKnownReads(transaction)) continue;
-    // By key, the last value that this transaction read or wrote, and whether it has written the key.
-    const lastAccesses = new Map<string | number, { readonly value: Json; readonly hasWritten: boolean }>();
+    const lastAccessByKey = new Map<string | number, LastAccess>();
     for (const step of transaction.steps) {
       const [, key, value] = step;
-      const previousAccess = lastAccesses.get(valueId(key));
-      lastAccesses.set(valueId(key), {
-        value,
-        hasWritten: !isRead(step) || previousAccess?.hasWritten === true,
-      });
+      const lastAccess = lastAccessByKey.get(valueId(key));
+      const hasWritten = !isRead(step) || lastAccess?.hasWritten === true;
+      lastAccessByKey.set(valueId(key), { value, hasWritten });
       if (!isRead(step)) continue;
-      if (previousAccess !== undefined && valueId(previousAccess.value) !== valueId(value)) {
-        if (previousAccess.hasWritten)
-          anomalies.add(
-            'internal',
-            'read-uncommitted',
-            () => 'T1 does not read what it wrote itself',
-            transactionId,
-          );
-        else
-          anomalies.add(
-            'non-repeatable read',
-            'snapshot-isolation',
-            () => `T1 reads ${JSON.stringify(key)} twice, and others changed it meanwhile`,
-            transactionId,
-          );
-      }
+      if (lastAccess !== undefined) findInternalAnomalies(step, lastAccess, transactionId, anomalies);
       const version = findVersion(registers, key, value);
-      if (version === undefined)
-        anomalies.add(
-          FABRICATED,
-          'read-uncommitted',
-          () => `T1 reads ${JSON.stringify(value)} from ${JSON.stringify(key)}, which nobody wrote`,
-          transactionId,
-        );
-      else findReadAnomalies(version, transactionId, transactions, anomalies);
+      if (version === undefined) {
+        const explain = () =>
+          `T1 reads ${JSON.stringify(value)} from ${JSON.stringify(key)}, which nobody wrote`;
+        anomalies.add(FABRICATED, 'read-uncommitted', explain, transactionId);
+      } else findReadAnomalies(version, transactionId, transactions, anomalies);
     }
   }
   for (const { initial, versions } of registers.values())
     for (const version of [initial, ...versions.values()]) findLostUpdates(version, transactions, anomalies);
   return anomalies.all();
+}
+
+/** A transaction's last read or written value of a key, and whether it has written the key at all. */
+interface LastAccess {
+  readonly value: Json;
+  readonly hasWritten: boolean;
+}
+
+/** Reports a read that differs from what its own transaction last read or wrote. */
+function findInternalAnomalies(
+  [, key, value]: Step,
+  lastAccess: LastAccess,
+  reader: number,
+  anomalies: AnomalyList,
+): void {
+  if (valueId(lastAccess.value) === valueId(value)) return;
+  if (lastAccess.hasWritten) {
+    anomalies.add('internal', 'read-uncommitted', () => 'T1 does not read what it wrote itself', reader);
+    return;
+  }
+  const explain = () => `T1 reads ${JSON.stringify(key)} twice, and others changed it meanwhile`;
+  anomalies.add('non-repeatable read', 'snapshot-isolation', explain, reader);
 }
 
 /** Reports a read of a version that was aborted (G1a) or that its own transaction overwrote (G1b). */

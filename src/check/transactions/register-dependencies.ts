@@ -22,6 +22,7 @@ export function buildRegisterGraph(
   const graph = new DependencyGraph(transactions.length);
   const writes: Version[] = [];
   const addWrite = (version: Version): number => writes.push(version) - 1;
+  // A write with an unknown outcome counts as committed if somebody read it.
   const hasCommitted = ({ writer, readers }: Version): boolean =>
     writer !== undefined && (transactions[writer]?.operation.outcome === 'ok' || readers.length > 0);
   for (const register of registers.values()) {
@@ -53,13 +54,14 @@ function linkInitial(
   if (readers.length === 0) return;
   const writers = new Set(committedVersions.map(({ writer }) => writer));
   // Going through a helper node avoids an edge for every pair of reader and writer.
-  const hub = graph.addNode();
+  const helperNode = graph.addNode();
+  // A reader that also wrote needs direct edges, or the helper node would lead back to itself.
   const updaters = readers.filter((reader) => writers.has(reader)).slice(0, MAX_OVERWRITERS);
-  for (const reader of readers) if (!writers.has(reader)) graph.add(reader, hub, readWrite);
+  for (const reader of readers) if (!writers.has(reader)) graph.add(reader, helperNode, readWrite);
   for (const version of committedVersions) {
     if (version.writer === undefined) continue;
     const writeIndex = addWrite(version);
-    graph.addContinuation(hub, version.writer, writeIndex);
+    graph.addContinuation(helperNode, version.writer, writeIndex);
     for (const reader of updaters) graph.add(reader, version.writer, readWrite, writeIndex);
   }
 }
@@ -74,6 +76,7 @@ export function createExplainer(versions: readonly Version[]): DependencyExplain
       if (kind === writeRead) return `${to} read ${assignment}, which ${from} wrote`;
       return `${from} read ${JSON.stringify(key)} before ${to} wrote ${assignment}`;
     },
+    // The order of a register's writes is mostly unknown, so cycles are not shortened.
     findLaterWrite: () => undefined,
   };
 }

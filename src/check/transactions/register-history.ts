@@ -91,6 +91,7 @@ function orderVersions(registers: Registers, transaction: Transaction, transacti
     const isReading = isRead(step);
     if (isReading && !hasKnownReads(transaction)) continue;
     const version = findVersion(registers, key, value);
+    // A value that nobody wrote. `findRegisterAnomalies` reports it.
     if (version === undefined) continue;
     latestVersions.set(valueId(key), version);
     if (isReading) {

@@ -35,7 +35,7 @@ export const rwRegister = {
   verbs: ['txn'],
   initial: 'any value',
   takesIsolation: true,
-  isLikely: (operations) => operations.every(({ output, input }) => isStepList(output ?? input, VERBS)),
+  isDefaultFor: (operations) => operations.every(({ output, input }) => isStepList(output ?? input, VERBS)),
   judge: (objects, options) => judgeEach(objects, (operations) => judgeTransactions(operations, options)),
 } as const satisfies ObjectModel;
 
@@ -81,6 +81,8 @@ function judgeWithInitial(
     isolation,
   );
   if (verdict.kind === 'broken' || isWeaker(isolation, 'serializable')) return verdict;
+  // The graph has no forbidden cycle. Try the fast search first, and the generic one only if it finds no
+  // order.
   if (findSerialOrder(registers, transactions)) return verdict;
   const initialValues = [...registers.values()].map(({ key, initial }) => [
     formatRegisterName(key),
@@ -107,6 +109,7 @@ function searchSerialOrder(
   const strictVerdict = multiRegister.judge([operations], options);
   if (strictVerdict.kind === 'holds' || isolation === 'strict-serializable') return strictVerdict;
   // Plain serializability ignores real time, so retry with all transactions made concurrent.
+  // All calls come before all returns.
   const firstReturn = operations.length + 1;
   const concurrentOperations = operations.map((operation, call) => ({
     ...operation,

@@ -19,8 +19,8 @@ export function findSerialOrder(registers: Registers, transactions: readonly Tra
   const candidates = transactions.map(({ operation }): Candidate => {
     const { call, outcome } = operation;
     return {
-      call,
-      end: returnPosition(operation),
+      callTime: call,
+      returnTime: returnPosition(operation),
       isNeeded: outcome === 'ok',
       reads: [],
       writes: [],
@@ -30,10 +30,10 @@ export function findSerialOrder(registers: Registers, transactions: readonly Tra
   return new OrderSearch(candidates.filter(({ isNeeded }) => isNeeded)).run();
 }
 
-/** A transaction to be placed in the order. `call` and `end` are the event indexes of its call and return. */
+/** A transaction to be placed in the order. Its times are event indexes. */
 interface Candidate {
-  readonly call: number;
-  readonly end: number;
+  readonly callTime: number;
+  readonly returnTime: number;
   /**
    * False if the transaction can be omitted: it failed, or its outcome is unknown and nobody read its writes.
    */
@@ -45,10 +45,9 @@ interface Candidate {
 /** The lifetime of one version of a register, from its write to the next write. */
 interface Period {
   readonly register: RegisterPeriods;
-  /** The number of readers that have not been placed yet. */
-  readers: number;
+  pendingReaderCount: number;
   /** The earliest return among the version's writer and readers. */
-  readonly firstEnd: number;
+  readonly firstReturn: number;
   /** The latest call among the version's writer and readers. */
   readonly lastCall: number;
   /** True once the writer has been placed. */
@@ -60,10 +59,10 @@ interface Period {
 /** The search state of one register. */
 interface RegisterPeriods {
   current: Period | undefined;
-  /** Sorted by `firstEnd`. */
+  /** Sorted by `firstReturn`. */
   periods: readonly Period[];
-  /** All periods before this index have begun. Lets `findNextPeriodEnd` skip them. */
-  begunBefore: number;
+  /** All periods before this index have begun. Lets `findFirstPendingReturn` skip them. */
+  firstPendingIndex: number;
 }
 
 /** Creates a period for each visible version of the register, and links it to its writer and readers. */
@@ -72,20 +71,22 @@ function addPeriods(
   transactions: readonly Transaction[],
   candidates: readonly Candidate[],
 ): void {
-  const register: RegisterPeriods = { current: undefined, periods: [], begunBefore: 0 };
+  const register: RegisterPeriods = { current: undefined, periods: [], firstPendingIndex: 0 };
   const periods: Period[] = [];
   for (const version of versions.values()) {
+    // Only the initial version has no writer, and it is not among `versions`.
     const { writer = 0, isFinal, readers } = version;
     const outcome = transactions[writer]?.operation.outcome;
     // A write that somebody read did take effect.
     if (outcome === 'unknown' && readers.length > 0) must(candidates[writer], 'transaction').isNeeded = true;
+    // No other transaction can see a version that failed or that its own writer replaced.
     if (!isFinal || outcome === 'failed') continue;
     const period = createPeriod(register, version, candidates);
     candidates[writer]?.writes.push(period);
     periods.push(period);
   }
   register.current = createPeriod(register, initial, candidates);
-  register.periods = periods.sort((a, b) => a.firstEnd - b.firstEnd);
+  register.periods = periods.sort((a, b) => a.firstReturn - b.firstReturn);
   for (const [position, period] of register.periods.entries()) period.position = position;
 }
 
@@ -98,11 +99,14 @@ function createPeriod(
   const accessors = accessorIds.map((id) => must(candidates[id], 'candidate'));
   const period: Period = {
     register,
-    readers: readers.length,
-    firstEnd: accessors.reduce((firstEnd, { end }) => Math.min(firstEnd, end), Number.POSITIVE_INFINITY),
-    lastCall: accessors.reduce((lastCall, { call }) => Math.max(lastCall, call), 0),
+    pendingReaderCount: readers.length,
+    firstReturn: accessors.reduce(
+      (firstReturn, { returnTime }) => Math.min(firstReturn, returnTime),
+      Number.POSITIVE_INFINITY,
+    ),
+    lastCall: accessors.reduce((lastCall, { callTime }) => Math.max(lastCall, callTime), 0),
     hasBegun: false,
-    position: 0,
+    position: 0, // set by `addPeriods` after sorting
   };
   for (const reader of readers) candidates[reader]?.reads.push(period);
   return period;
@@ -141,6 +145,7 @@ class OrderSearch {
 
   run(): boolean {
     const { length } = this.#candidates;
+    // After backtracking: the rank of the undone choice, so that only later ones are tried. Otherwise -1.
     let triedRank = -1;
     for (
       let attemptsLeft = MIN_ATTEMPTS + ATTEMPTS_PER_TRANSACTION * length;
@@ -167,7 +172,7 @@ class OrderSearch {
    */
   #findNext(triedRank: number): number | undefined {
     const sentinel = this.#candidates.length;
-    let firstEnd = Number.POSITIVE_INFINITY;
+    let firstReturn = Number.POSITIVE_INFINITY;
     let bestPosition: number | undefined;
     let bestRank = Number.POSITIVE_INFINITY;
     for (
@@ -176,8 +181,9 @@ class OrderSearch {
       position = this.#next[position] ?? sentinel
     ) {
       const candidate = must(this.#candidates[position], 'candidate');
-      if (candidate.call > firstEnd) break;
-      firstEnd = Math.min(firstEnd, candidate.end);
+      // Real time: a candidate cannot precede one that returned before it was called, nor can any later one.
+      if (candidate.callTime > firstReturn) break;
+      firstReturn = Math.min(firstReturn, candidate.returnTime);
       const rank = this.#rank[position] ?? 0;
       if (rank <= triedRank || rank >= bestRank || !isPossible(candidate)) continue;
       if (!isChoice(candidate)) return position;
@@ -189,12 +195,13 @@ class OrderSearch {
 
   #take(position: number): void {
     const { reads, writes } = must(this.#candidates[position], 'candidate');
-    for (const period of reads) period.readers--;
+    for (const period of reads) period.pendingReaderCount--;
     const replaced = writes.map(({ register }) => register.current);
     for (const period of writes) {
       period.hasBegun = true;
       period.register.current = period;
     }
+    // Unlink the candidate. It keeps its own links, so that `#backtrack` can put it back.
     const [next = 0, previous = 0] = [this.#next[position], this.#previous[position]];
     this.#next[previous] = next;
     this.#previous[next] = previous;
@@ -216,9 +223,9 @@ class OrderSearch {
       for (const [writeIndex, period] of writes.entries()) {
         period.hasBegun = false;
         period.register.current = replaced[writeIndex];
-        period.register.begunBefore = Math.min(period.register.begunBefore, period.position);
+        period.register.firstPendingIndex = Math.min(period.register.firstPendingIndex, period.position);
       }
-      for (const period of reads) period.readers++;
+      for (const period of reads) period.pendingReaderCount++;
       this.#next[this.#previous[position] ?? 0] = position;
       this.#previous[this.#next[position] ?? 0] = position;
       if (isChoice) return position;
@@ -231,8 +238,8 @@ class OrderSearch {
  * Ranks candidates by urgency: the earliest return among the candidate itself and the readers of its writes.
  */
 function rankCandidates(candidates: readonly Candidate[]): Int32Array {
-  const deadlines = Float64Array.from(candidates, ({ end, writes }) =>
-    writes.reduce((deadline, { firstEnd }) => Math.min(deadline, firstEnd), end),
+  const deadlines = Float64Array.from(candidates, ({ returnTime, writes }) =>
+    writes.reduce((deadline, { firstReturn }) => Math.min(deadline, firstReturn), returnTime),
   );
   const order = Int32Array.from(candidates.keys()).sort(
     (a, b) => (deadlines[a] ?? 0) - (deadlines[b] ?? 0) || a - b,
@@ -247,7 +254,7 @@ function rankCandidates(candidates: readonly Candidate[]): Int32Array {
  * Otherwise taking it as soon as it is legal is always safe.
  */
 function isChoice({ writes }: Candidate): boolean {
-  return writes.some(({ readers }) => readers > 0);
+  return writes.some(({ pendingReaderCount }) => pendingReaderCount > 0);
 }
 
 /**
@@ -258,19 +265,19 @@ function isPossible({ reads, writes }: Candidate): boolean {
   if (reads.some((period) => period.register.current !== period)) return false;
   return writes.every((period) => {
     const { register, lastCall } = period;
-    const pendingReaders = register.current?.readers ?? 0;
+    const pendingReaders = register.current?.pendingReaderCount ?? 0;
     const ownReads = reads.some((readPeriod) => readPeriod === register.current) ? 1 : 0;
     if (pendingReaders > ownReads) return false;
-    return findNextPeriodEnd(register, period) >= lastCall;
+    return findFirstPendingReturn(register, period) >= lastCall;
   });
 }
 
-/** Returns the earliest `firstEnd` among the register's periods that have not begun, other than `except`. */
-function findNextPeriodEnd(register: RegisterPeriods, except: Period): number {
-  while (register.periods[register.begunBefore]?.hasBegun === true) register.begunBefore++;
-  for (let position = register.begunBefore; position < register.periods.length; position++) {
+/** Returns the earliest `firstReturn` among the periods that have not begun, other than `except`. */
+function findFirstPendingReturn(register: RegisterPeriods, except: Period): number {
+  while (register.periods[register.firstPendingIndex]?.hasBegun === true) register.firstPendingIndex++;
+  for (let position = register.firstPendingIndex; position < register.periods.length; position++) {
     const period = register.periods[position];
-    if (period !== undefined && !period.hasBegun && period !== except) return period.firstEnd;
+    if (period !== undefined && !period.hasBegun && period !== except) return period.firstReturn;
   }
   return Number.POSITIVE_INFINITY;
 }

@@ -1,7 +1,7 @@
 /** Parses a `txn` operation into a list of read and write steps. Shared by the transaction models. */
 import type { Json } from '../../lib/json.ts';
 import { canonicalJson, isList } from '../../lib/json.ts';
-import { badValue } from '../models/expect-value.ts';
+import { createValueError } from '../models/expect-value.ts';
 import type { ClientOperation } from '../operation.ts';
 
 /** One read or write in a transaction, in the format of Elle and Maelstrom, such as `["append", "x", 1]`. */
@@ -29,7 +29,7 @@ export function toTransaction(
 ): Transaction {
   const { output, input, outcome } = operation;
   const value = (outcome === 'ok' ? output : undefined) ?? input;
-  if (!isStepList(value, verbs)) throw badValue(operation, value, example);
+  if (!isStepList(value, verbs)) throw createValueError(operation, value, example);
   return { operation, steps: value };
 }
 

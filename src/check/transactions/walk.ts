@@ -40,6 +40,7 @@ export class Walk {
     const kind = graph.kind(edge);
     const afterReadWrite = state & 1;
     if (kind === DEPENDENCY.readWrite) return afterReadWrite === 1 ? NO_EDGE : 2 * to + 1;
+    // A helper node is not a transaction, so passing through one keeps the mark.
     return graph.isContinuation(edge) ? 2 * to + afterReadWrite : 2 * to;
   }
 }

@@ -56,16 +56,16 @@ function findDisorderedDrain(elements: readonly QueuedElement[]): ModelVerdict |
     addToList(drains, element.dequeue, element);
   }
   for (const drainedElements of drains.values()) {
-    let earliestEnqueued: QueuedElement | undefined;
-    // Walk the result backward, tracking the earliest enqueue among the elements listed later.
+    let oldestBehind: QueuedElement | undefined;
+    // Walk the result backward. `oldestBehind` is the first to be enqueued among the elements listed later.
     for (const element of drainedElements.sort((a, b) => b.positionInDrain - a.positionInDrain)) {
-      if (earliestEnqueued !== undefined && returnPosition(earliestEnqueued.enqueue) < element.enqueue.call)
-        return createOvertakenVerdict(earliestEnqueued, element);
+      if (oldestBehind !== undefined && returnPosition(oldestBehind.enqueue) < element.enqueue.call)
+        return createOvertakenVerdict(oldestBehind, element);
       if (
-        earliestEnqueued === undefined ||
-        returnPosition(element.enqueue) < returnPosition(earliestEnqueued.enqueue)
+        oldestBehind === undefined ||
+        returnPosition(element.enqueue) < returnPosition(oldestBehind.enqueue)
       )
-        earliestEnqueued = element;
+        oldestBehind = element;
     }
   }
   return undefined;

@@ -21,6 +21,7 @@ export function findNeverEmpty(
   const nonEmptyPeriods = findNonEmptyPeriods(residentElements);
   let periodIndex = 0;
   for (const emptyDequeue of emptyDequeues) {
+    // Skip the periods that ended before this dequeue was called. Only the next one can cover it.
     while ((nonEmptyPeriods[periodIndex]?.until ?? Number.POSITIVE_INFINITY) < emptyDequeue.call)
       periodIndex++;
     const period = nonEmptyPeriods[periodIndex];
@@ -33,6 +34,7 @@ export function findNeverEmpty(
     const coveringElements = findCoveringElements(residentElements, emptyDequeue);
     const why = 'a dequeue found the queue empty, and there was always an element inside';
     const operations = coveringElements.flatMap(({ enqueue, dequeue }) => [enqueue, dequeue]);
+    // A single element that covers the dequeue and never comes out is better described as lost.
     const isLost = coveringElements.length === 1 && coveringElements[0]?.dequeue === undefined;
     return createBrokenVerdict(isLost ? 'lost' : 'wrongly empty', why, [...operations, emptyDequeue]);
   }

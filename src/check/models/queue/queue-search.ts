@@ -18,7 +18,7 @@ type Step =
       readonly kind: 'dequeue';
       readonly value: string;
       /** Index of the drain that this step belongs to, or -1 for a plain dequeue. */
-      readonly drain: number;
+      readonly drainIndex: number;
       readonly positionInDrain: number;
     }
   | { readonly kind: 'find empty' }
@@ -29,7 +29,7 @@ interface QueueState {
   /** The elements, oldest first, as newline-terminated JSON. A string is cheap to compare and cache. */
   readonly elements: string;
   /** For each drain, the index of the next element in its result. Keeps a drain's steps in order. */
-  readonly drained: readonly number[];
+  readonly nextDrainPositions: readonly number[];
 }
 
 /** A step and the operation it came from. */
@@ -49,23 +49,24 @@ export function searchQueue(
 ): ModelVerdict {
   const steps = new Map<ClientOperation, StepWithOrigin>();
   // The search needs one distinct operation per step, so each step gets its own copy.
-  const add = (origin: ClientOperation, step: Step): void => {
+  const addStep = (origin: ClientOperation, step: Step): void => {
     steps.set({ ...origin }, { origin, step });
   };
   for (const operation of operations) {
     if (operation.f !== 'enqueue' || operation.outcome === 'failed') continue;
-    add(operation, { kind: 'enqueue', value: canonicalJson(operation.input ?? null) });
+    addStep(operation, { kind: 'enqueue', value: canonicalJson(operation.input ?? null) });
   }
   const drains = [...new Set(queue.dequeued.map(({ operation }) => operation))].filter(
     ({ f }) => f === 'drain',
   );
   for (const { operation, value, positionInDrain } of queue.dequeued)
-    add(operation, { kind: 'dequeue', value, drain: drains.indexOf(operation), positionInDrain });
-  for (const operation of queue.emptyDequeues) add(operation, { kind: 'find empty' });
+    addStep(operation, { kind: 'dequeue', value, drainIndex: drains.indexOf(operation), positionInDrain });
+  for (const operation of queue.emptyDequeues) addStep(operation, { kind: 'find empty' });
   const enqueueCount = steps.size - queue.dequeued.length - queue.emptyDequeues.length;
   for (const operation of queue.indeterminateDequeues) {
+    // A drain with an unknown outcome may have removed every element that no other dequeue returned.
     const maxRemoved = operation.f === 'drain' ? enqueueCount - queue.dequeued.length : 1;
-    for (let count = 0; count < maxRemoved; count++) add(operation, { kind: 'dequeue something' });
+    for (let count = 0; count < maxRemoved; count++) addStep(operation, { kind: 'dequeue something' });
   }
   const stepOperations = [...steps.keys()].sort((a, b) => a.call - b.call);
   const verdict = searchObjects([stepOperations], createQueue(steps, drains.length), budget);
@@ -87,9 +88,9 @@ function createQueue(
     return step.kind === 'dequeue something' ? ['any'] : [step.value];
   };
   return {
-    initial: { elements: '', drained: Array.from({ length: drainCount }, () => 0) },
+    initial: { elements: '', nextDrainPositions: Array.from({ length: drainCount }, () => 0) },
     step: (state, operation) => applyStep(state, findStep(operation)),
-    formatState: ({ elements, drained }) => `${drained.join()}\n${elements}`,
+    formatState: ({ elements, nextDrainPositions }) => `${nextDrainPositions.join()}\n${elements}`,
     isRead: (operation) => findStep(operation).kind === 'find empty',
     describeEffect: (operation) => {
       const step = findStep(operation);
@@ -101,15 +102,20 @@ function createQueue(
 }
 
 /** Returns the next state, or undefined if the step is impossible in this state. */
-function applyStep({ elements, drained }: QueueState, step: Step): QueueState | undefined {
-  if (step.kind === 'enqueue') return { elements: `${elements}${step.value}\n`, drained };
-  if (step.kind === 'find empty') return elements === '' ? { elements, drained } : undefined;
+function applyStep({ elements, nextDrainPositions }: QueueState, step: Step): QueueState | undefined {
+  if (step.kind === 'enqueue') return { elements: `${elements}${step.value}\n`, nextDrainPositions };
+  if (step.kind === 'find empty') return elements === '' ? { elements, nextDrainPositions } : undefined;
   if (step.kind === 'dequeue something')
-    return elements === '' ? undefined : { elements: elements.slice(elements.indexOf('\n') + 1), drained };
-  const { value, drain, positionInDrain } = step;
-  if (!elements.startsWith(`${value}\n`) || (drained[drain] ?? 0) > positionInDrain) return undefined;
+    return elements === ''
+      ? undefined
+      : { elements: elements.slice(elements.indexOf('\n') + 1), nextDrainPositions };
+  const { value, drainIndex, positionInDrain } = step;
+  // The element must be at the head, and no later element of the same drain may have come out yet.
+  if (!elements.startsWith(`${value}\n`) || (nextDrainPositions[drainIndex] ?? 0) > positionInDrain)
+    return undefined;
   return {
     elements: elements.slice(value.length + 1),
-    drained: drain < 0 ? drained : drained.with(drain, positionInDrain + 1),
+    nextDrainPositions:
+      drainIndex < 0 ? nextDrainPositions : nextDrainPositions.with(drainIndex, positionInDrain + 1),
   };
 }

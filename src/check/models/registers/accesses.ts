@@ -2,7 +2,7 @@
 import type { Json } from '../../../lib/json.ts';
 import { canonicalJson, isList } from '../../../lib/json.ts';
 import type { ClientOperation } from '../../operation.ts';
-import { badValue, expectObject } from '../expect-value.ts';
+import { createValueError, expectObject } from '../expect-value.ts';
 
 /** A read or write of one register. `value` is undefined for a read whose result is unknown. */
 export interface Access {
@@ -31,9 +31,10 @@ export function parseAccesses(operation: ClientOperation): readonly Access[] {
       value: accessValue,
     }));
   }
+  // An operation without a result still has the accesses that it requested.
   const accessList = value ?? input;
   if (!isAccessList(accessList))
-    throw badValue(operation, accessList, '[["read", "x", 1], ["write", "y", 2]]');
+    throw createValueError(operation, accessList, '[["read", "x", 1], ["write", "y", 2]]');
   return accessList.map(([verb, register, accessValue]) => {
     const kind = verb === 'read' || verb === 'r' ? 'read' : 'write';
     const isKnown = kind === 'write' || operation.outcome === 'ok';

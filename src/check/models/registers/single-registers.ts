@@ -17,20 +17,22 @@ export function judgeEachRegister(
   initialValues: Registers,
   { budget }: ModelOptions,
 ): ModelVerdict {
+  // One projected operation per register. Its `origin` is the original, or undefined for an initial write.
   const rows = new Map<ClientOperation, { readonly row: OperationRow; readonly origin?: ClientOperation }>();
   // Model initial values as writes before everything else. Each needs two event indexes, so shift the rest.
   const positionOffset = 2 * initialValues.size;
   for (const [register, initialValue] of initialValues) {
     const call = 2 * rows.size;
+    // These writes are not in the history file, so they have no process and no line.
     const write = { process: '', f: 'write', key: register, call, return: call + 1, line: 0 } as const;
     rows.set({ ...write, outcome: 'ok' }, { row: { verb: 'write', written: initialValue } });
   }
   for (const origin of operations) {
     for (const [key, accesses] of groupByRegister(getAccesses(origin))) {
-      const { return: end } = origin;
+      const { return: returnedAt } = origin;
       const shiftedPositions = {
         call: origin.call + positionOffset,
-        ...(end === undefined ? {} : { return: end + positionOffset }),
+        ...(returnedAt === undefined ? {} : { return: returnedAt + positionOffset }),
       };
       const row = toRow(accesses);
       if (row !== undefined) rows.set({ ...origin, ...shiftedPositions, key }, { row, origin });

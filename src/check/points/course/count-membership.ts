@@ -8,11 +8,11 @@ import type { MemberLines } from './member-lines.ts';
 /** The parameters of a membership testcase. */
 export interface MembershipCounts {
   /** The number of nodes that appear in the log. */
-  readonly loggedNodes: number;
+  readonly loggedNodeCount: number;
   /** The number of nodes that the assignment requires. */
-  readonly requiredNodes: number;
+  readonly requiredNodeCount: number;
   /** Number of nodes that fail in the testcase. */
-  readonly failures: number;
+  readonly failureCount: number;
   readonly points: MembershipPoints;
 }
 
@@ -32,39 +32,39 @@ export function countMembership(lines: MemberLines, counts: MembershipCounts): r
     { claim: 'accuracy: nobody else was removed', points: accuracy, judge: judgeOtherRemovals },
   ].filter(({ points }) => points > 0);
   return claims.map(({ claim, points, judge }) =>
-    counts.loggedNodes === 1
+    counts.loggedNodeCount === 1
       ? createUngradableRow(claim, points, 'needs 2 nodes, the group has 1')
       : createGradedRow(claim, points, judge(lines, counts)),
   );
 }
 
-function judgeJoins(lines: MemberLines, { requiredNodes }: MembershipCounts): Finding {
+function judgeJoins(lines: MemberLines, { requiredNodeCount }: MembershipCounts): Finding {
   // In very large clusters, only the introducer logs joins.
-  const observers = requiredNodes > MAX_DETAILED_GROUP ? 1 : requiredNodes;
+  const observerCount = requiredNodeCount > MAX_DETAILED_GROUP ? 1 : requiredNodeCount;
   const joins = lines.joins();
   const joinCount = joins.reduce((sum, { total }) => sum + total, 0);
-  const completeObservers = joins.filter(({ ofOthers }) => ofOthers === requiredNodes - 1).length;
+  const completeObserverCount = joins.filter(({ ofOthers }) => ofOthers === requiredNodeCount - 1).length;
   // Programs in which each node also logs its own join produce N × N lines.
-  if (completeObservers === observers || joinCount === requiredNodes * requiredNodes)
+  if (completeObserverCount === observerCount || joinCount === requiredNodeCount * requiredNodeCount)
     return { seen: `${joinCount} joins` };
-  const incompleteObserver = joins.find(({ ofOthers }) => ofOthers !== requiredNodes - 1);
+  const incompleteObserver = joins.find(({ ofOthers }) => ofOthers !== requiredNodeCount - 1);
   const example =
     incompleteObserver === undefined
       ? ''
       : `; ${incompleteObserver.observer} saw ${incompleteObserver.ofOthers}`;
   return {
-    violation: `${completeObservers} of ${observers} nodes saw ${requiredNodes - 1} others join${example}`,
+    violation: `${completeObserverCount} of ${observerCount} nodes saw ${requiredNodeCount - 1} others join${example}`,
   };
 }
 
-function judgeRemovals(lines: MemberLines, { requiredNodes, failures }: MembershipCounts): Finding {
-  const survivors = requiredNodes - failures;
-  const seen = `${count(survivors, 'survivor')} removed ${count(failures, 'node')}`;
-  return judgeEachFailure(lines, failures, seen, (node) => {
-    const removals = lines.countRemovalsWith(node);
-    return removals >= survivors
+function judgeRemovals(lines: MemberLines, { requiredNodeCount, failureCount }: MembershipCounts): Finding {
+  const survivorCount = requiredNodeCount - failureCount;
+  const seen = `${count(survivorCount, 'survivor')} removed ${count(failureCount, 'node')}`;
+  return judgeEachFailure(lines, failureCount, seen, (node) => {
+    const removalCount = lines.countRemovalsWith(node);
+    return removalCount >= survivorCount
       ? undefined
-      : `${count(removals, 'removal')} of ${node} instead of ${survivors}`;
+      : `${count(removalCount, 'removal')} of ${node} instead of ${survivorCount}`;
   });
 }
 
@@ -72,16 +72,20 @@ function judgeRemovals(lines: MemberLines, { requiredNodes, failures }: Membersh
  * Checks accuracy: for each failed node, the removals that do not mention it must be just enough for the
  * other failed nodes.
  */
-function judgeOtherRemovals(lines: MemberLines, { requiredNodes, failures }: MembershipCounts): Finding {
-  const expectedCount = (failures - 1) * (requiredNodes - failures);
-  return judgeEachFailure(lines, failures, 'no other removal', (node) => {
+function judgeOtherRemovals(
+  lines: MemberLines,
+  { requiredNodeCount, failureCount }: MembershipCounts,
+): Finding {
+  // Each survivor removes each of the other failed nodes once.
+  const expectedCount = (failureCount - 1) * (requiredNodeCount - failureCount);
+  return judgeEachFailure(lines, failureCount, 'no other removal', (node) => {
     const removalCount = lines.removals.size;
-    const otherRemovals = removalCount - lines.countRemovalsWith(node);
-    if (removalCount > 0 && otherRemovals === expectedCount) return undefined;
+    const otherRemovalCount = removalCount - lines.countRemovalsWith(node);
+    if (removalCount > 0 && otherRemovalCount === expectedCount) return undefined;
     return (
       lines.findOtherRemoval() ??
       lines.findRepeatedRemoval() ??
-      `${removalCount} removals instead of ${expectedCount + requiredNodes - failures}`
+      `${removalCount} removals instead of ${expectedCount + requiredNodeCount - failureCount}`
     );
   });
 }
@@ -89,20 +93,21 @@ function judgeOtherRemovals(lines: MemberLines, { requiredNodes, failures }: Mem
 /**
  * Runs `findViolation` for each failed node and awards partial credit for those that pass. If exactly one
  * node should fail but the log shows a different number, there is no credit.
+ * @param seen the summary to report if all pass
  */
 function judgeEachFailure(
   { failed }: MemberLines,
-  failures: number,
+  failureCount: number,
   seen: string,
   findViolation: (node: string) => string | undefined,
 ): Finding {
-  const wrongFailureCount = { violation: `${failed.length} nodes failed instead of ${failures}` };
-  if (failures === 1 && failed.length !== 1) return wrongFailureCount;
+  const wrongFailureCount = { violation: `${failed.length} nodes failed instead of ${failureCount}` };
+  if (failureCount === 1 && failed.length !== 1) return wrongFailureCount;
   const violations = failed.flatMap((node) => findViolation(node) ?? []);
-  const correctNodes = failed.length - violations.length;
-  if (correctNodes >= failures) return { seen };
+  const correctCount = failed.length - violations.length;
+  if (correctCount >= failureCount) return { seen };
   return {
     violation: violations[0] ?? wrongFailureCount.violation,
-    share: { correct: correctNodes, total: failures },
+    share: { correct: correctCount, total: failureCount },
   };
 }

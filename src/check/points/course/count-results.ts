@@ -19,17 +19,17 @@ import type { LoggedResult, ResultQuery, StoreLines } from './store-lines.ts';
 /** An end tick that means "until the end of the log". */
 const NO_END = Number.POSITIVE_INFINITY;
 
-export function countCreates(lines: StoreLines, nodes: number): readonly PointsRow[] {
+export function countCreates(lines: StoreLines, nodeCount: number): readonly PointsRow[] {
   const keyCount = lines.operations('create').length;
   return [
-    gradeClaim(CREATE_CLAIM, nodes, () =>
-      judgeBatch(lines, 'create', keyCount, countLinesOfOperation(nodes)),
+    gradeClaim(CREATE_CLAIM, nodeCount, () =>
+      judgeBatch(lines, 'create', keyCount, countLinesOfOperation(nodeCount)),
     ),
   ];
 }
 
-export function countDeletes(lines: StoreLines, nodes: number): readonly PointsRow[] {
-  const linesPerKey = countLinesOfOperation(nodes);
+export function countDeletes(lines: StoreLines, nodeCount: number): readonly PointsRow[] {
+  const linesPerKey = countLinesOfOperation(nodeCount);
   // One of the deletes targets a key that was never created.
   const keyCount = lines.operations('delete').length - 1;
   const invalidKeyQuery = {
@@ -40,8 +40,8 @@ export function countDeletes(lines: StoreLines, nodes: number): readonly PointsR
     substrings: [INVALID_KEY],
   } as const;
   return [
-    gradeClaim(DELETE_CLAIM, nodes, () => judgeBatch(lines, 'delete', keyCount, linesPerKey)),
-    gradeClaim(INVALID_DELETE_CLAIM, nodes, () => judgeCount(lines, invalidKeyQuery, [linesPerKey])),
+    gradeClaim(DELETE_CLAIM, nodeCount, () => judgeBatch(lines, 'delete', keyCount, linesPerKey)),
+    gradeClaim(INVALID_DELETE_CLAIM, nodeCount, () => judgeCount(lines, invalidKeyQuery, [linesPerKey])),
   ];
 }
 
@@ -49,8 +49,8 @@ export function countDeletes(lines: StoreLines, nodes: number): readonly PointsR
  * Returns the number of result lines per operation while all nodes are up: one per replica, plus the
  * coordinator's.
  */
-function countLinesOfOperation(nodes: number): number {
-  return Math.min(REPLICAS, nodes) + 1;
+function countLinesOfOperation(nodeCount: number): number {
+  return Math.min(REPLICAS, nodeCount) + 1;
 }
 
 /**
@@ -69,9 +69,9 @@ function judgeBatch(lines: StoreLines, verb: OperationKind, keyCount: number, li
       violation: `key ${example.key}: ${counts.get(example.key) ?? 0} lines say success instead of ${linesPerKey}${moreKeys}`,
     };
   }
-  const successLines = [...counts.values()].reduce((sum, count) => sum + count, 0);
-  if (successLines !== keyCount * linesPerKey)
-    return { violation: `${successLines} lines say success instead of ${keyCount * linesPerKey}` };
+  const successLineCount = [...counts.values()].reduce((sum, count) => sum + count, 0);
+  if (successLineCount !== keyCount * linesPerKey)
+    return { violation: `${successLineCount} lines say success instead of ${keyCount * linesPerKey}` };
   return { seen: `${linesPerKey} lines say success of each of ${keyCount} keys` };
 }
 
@@ -80,12 +80,12 @@ function judgeBatch(lines: StoreLines, verb: OperationKind, keyCount: number, li
  * it.
  */
 const EXPECTED_LINES: readonly { readonly result: LoggedResult; readonly counts: readonly number[] }[] = [
-  { result: 'success', counts: [3, 4] },
-  { result: 'success', counts: [3] },
-  { result: 'fail', counts: [1] },
-  { result: 'success', counts: [3, 4] },
-  { result: 'success', counts: [3, 4] },
-  { result: 'fail', counts: [3, 4] },
+  { result: 'success', counts: [3, 4] }, // all nodes up
+  { result: 'success', counts: [3] }, // one replica failed
+  { result: 'fail', counts: [1] }, // two replicas failed
+  { result: 'success', counts: [3, 4] }, // replicas restored
+  { result: 'success', counts: [3, 4] }, // a node that is not a replica failed
+  { result: 'fail', counts: [3, 4] }, // the key was never created
 ];
 /** The last two parts start at the same tick and both run to the end of the log. */
 const FIRST_OPEN_ENDED_PART = EXPECTED_LINES.length - 2;
@@ -94,20 +94,26 @@ const FIRST_OPEN_ENDED_PART = EXPECTED_LINES.length - 2;
  * Grades READ or UPDATE. The i-th logged operation is part i, and its results are the lines up to the next
  * operation.
  */
-export function countParts(verb: 'read' | 'update', lines: StoreLines, nodes: number): readonly PointsRow[] {
+export function countParts(
+  verb: 'read' | 'update',
+  lines: StoreLines,
+  nodeCount: number,
+): readonly PointsRow[] {
   const operations = lines.operations(verb);
-  return listGradedParts(verb).map((part, i) =>
-    gradeClaim(part, nodes, () => {
-      const { result, counts } = must(EXPECTED_LINES[i], 'how an act ends', i);
+  return listGradedParts(verb).map((part, partIndex) =>
+    gradeClaim(part, nodeCount, () => {
+      const { result, counts } = must(EXPECTED_LINES[partIndex], 'how an act ends', partIndex);
       const [firstOperation] = operations;
-      const from = operations[i]?.tick;
-      const before = i < FIRST_OPEN_ENDED_PART ? operations[i + 1]?.tick : NO_END;
+      const from = operations[partIndex]?.tick;
+      const before = partIndex < FIRST_OPEN_ENDED_PART ? operations[partIndex + 1]?.tick : NO_END;
       if (firstOperation === undefined || from === undefined || before === undefined)
         return {
           violation: `the log has ${operations.length} of ${EXPECTED_LINES.length} ${verb} operations`,
         };
-      const value = result === 'success' ? [firstOperation.value ?? ''] : [];
-      const substrings = part.key === 'invalid' ? [INVALID_KEY] : [firstOperation.key, ...value];
+      // All parts but the last use the key and value of the first operation. Only success lines must show the
+      // value.
+      const valueSubstrings = result === 'success' ? [firstOperation.value ?? ''] : [];
+      const substrings = part.key === 'invalid' ? [INVALID_KEY] : [firstOperation.key, ...valueSubstrings];
       return judgeCount(lines, { verb, result, from, before, substrings }, counts);
     }),
   );

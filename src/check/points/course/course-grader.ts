@@ -57,26 +57,26 @@ export class CourseGrader {
 
   #rows(): readonly PointsRow[] {
     // Starting fewer nodes than assigned does not reduce what must be logged.
-    const requiredNodes = Math.max(this.#assignedNodeCount, this.#startedNodes.size);
-    const loggedNodes = this.nodes;
-    const half = Math.floor(requiredNodes / 2);
-    const sizes = { loggedNodes, requiredNodes };
+    const requiredNodeCount = Math.max(this.#assignedNodeCount, this.#startedNodes.size);
+    const loggedNodeCount = this.nodes;
+    const half = Math.floor(requiredNodeCount / 2);
+    const sizes = { loggedNodeCount, requiredNodeCount };
     switch (this.#subject) {
       case 'create':
-        return countCreates(this.#store, loggedNodes);
+        return countCreates(this.#store, loggedNodeCount);
       case 'delete':
-        return countDeletes(this.#store, loggedNodes);
+        return countDeletes(this.#store, loggedNodeCount);
       case 'read':
       case 'update':
-        return countParts(this.#subject, this.#store, loggedNodes);
+        return countParts(this.#subject, this.#store, loggedNodeCount);
       case 'single-failure':
-        return countMembership(this.#members, { ...sizes, failures: 1, points: LOSSLESS_POINTS });
+        return countMembership(this.#members, { ...sizes, failureCount: 1, points: LOSSLESS_POINTS });
       case 'multi-failure':
-        return countMembership(this.#members, { ...sizes, failures: half, points: LOSSLESS_POINTS });
+        return countMembership(this.#members, { ...sizes, failureCount: half, points: LOSSLESS_POINTS });
       case 'lossy-single-failure': {
         // Lossy testcases fail either one node or half of them. The log does not say which, so accept both.
-        const failures = this.#members.failed.length === half ? half : 1;
-        return countMembership(this.#members, { ...sizes, failures, points: LOSSY_POINTS });
+        const failureCount = this.#members.failed.length === half ? half : 1;
+        return countMembership(this.#members, { ...sizes, failureCount, points: LOSSY_POINTS });
       }
     }
   }

@@ -16,6 +16,7 @@ export class MemberLines {
   addLine(line: string): void {
     if (line.includes('joined')) this.#addJoin(line);
     if (line.includes('removed')) this.#addRemoval(line);
+    // A line starts with the address of the node that logged it.
     if (line.includes('Node failed at time')) this.#failed.add(line.slice(0, line.indexOf(' ')));
   }
 
@@ -70,6 +71,7 @@ export class MemberLines {
    * counts once.
    */
   #addJoin(line: string): void {
+    // Six words reach up to `joined`. The second word is the tick.
     const [observer = '', , ...words] = line.split(' ', 6);
     const joined = this.#joins.get(observer) ?? new Set();
     this.#joins.set(observer, joined.add(words.join(' ')));
