@@ -48,6 +48,11 @@ export function isReadOnly(code: number): boolean {
   return code === verbCode.read || code === verbCode.get || code === MISMATCH;
 }
 
+/** Returns true if the operation of a key-value store compares the key's value with `History.observed`. */
+export function comparesValue(code: number): boolean {
+  return code === verbCode.get || code === verbCode.cas || code === MISMATCH;
+}
+
 /** Returns true if the operation is legal in any state and overwrites that state. */
 export function isBlindWrite(code: number): boolean {
   return code === verbCode.write || code === verbCode.put;

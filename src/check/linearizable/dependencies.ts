@@ -115,7 +115,7 @@ function listProvided(subHistory: SubHistory, id: number): readonly string[] {
 }
 
 /**
- * Adds the dependencies of reads on keys with appends. A string that was read may have been built from a
+ * Adds the dependencies of gets and compare-and-sets on keys with appends. A string that was read may have been built from a
  * write of one of its prefixes, a delete, and appends of its substrings, so all of those provide the read's
  * condition.
  */
@@ -128,11 +128,13 @@ function addAppendDependencies(
   const keysWithAppends = new Set<number | undefined>();
   for (const id of subHistory.ids) if (verb[id] === verbCode.append) keysWithAppends.add(key[id]);
   if (keysWithAppends.size === 0) return;
-  const gets = subHistory.ids.filter((id) => verb[id] === verbCode.get && keysWithAppends.has(key[id]));
+  const readers = subHistory.ids.filter(
+    (id) => (verb[id] === verbCode.get || verb[id] === verbCode.cas) && keysWithAppends.has(key[id]),
+  );
   const knownConditions = new Set<number>();
-  for (const get of gets) {
-    const text = values.at(observed[get] ?? ABSENT);
-    const condition = getConditionNumber(get, `${observed[get]}`);
+  for (const reader of readers) {
+    const text = values.at(observed[reader] ?? ABSENT);
+    const condition = getConditionNumber(reader, `${observed[reader]}`);
     if (typeof text !== 'string' || knownConditions.has(condition)) continue;
     knownConditions.add(condition);
     for (const id of subHistory.ids) {
@@ -142,7 +144,7 @@ function addAppendDependencies(
       const isPrefix = clearsKey || (typeof writtenText === 'string' && text.startsWith(writtenText));
       const isAppended =
         verb[id] === verbCode.append && typeof writtenText === 'string' && text.includes(writtenText);
-      if (key[id] === key[get] && (isPrefix || isAppended)) provides.get(id)?.push(condition);
+      if (key[id] === key[reader] && (isPrefix || isAppended)) provides.get(id)?.push(condition);
     }
   }
 }

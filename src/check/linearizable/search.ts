@@ -1,5 +1,5 @@
 import { NO_RETURN } from '../history/history.ts';
-import { isBlindWrite, isReadOnly, replacesState } from '../history/verb.ts';
+import { isBlindWrite, isReadOnly, MISMATCH, replacesState } from '../history/verb.ts';
 import type { Specification } from '../specification/specification.ts';
 import { IMPOSSIBLE } from '../specification/specification.ts';
 import { EntryList } from './entry-list.ts';
@@ -320,7 +320,8 @@ export class Search {
       const position = entry < operationCount ? entry : entry - operationCount;
       const verb = this.#subHistory.history.verb[this.#subHistory.ids[position] ?? 0] ?? 0;
       if (entry < operationCount && replacesState(verb)) return true;
-      if (entry < operationCount || !isReadOnly(verb)) continue;
+      // A refused compare-and-set is read-only too, but it is legal in the unreadable state.
+      if (entry < operationCount || !isReadOnly(verb) || verb === MISMATCH) continue;
       this.#furthest = Math.max(this.#furthest, this.#subHistory.returns[position] ?? NONE);
       return false;
     }

@@ -1,7 +1,7 @@
 import { unreachable } from '../../lib/assert.ts';
 import type { History } from '../history/history.ts';
 import { ABSENT } from '../history/value-table.ts';
-import { verbNames } from '../history/verb.ts';
+import { MISMATCH, verbNames } from '../history/verb.ts';
 import type { Specification } from './specification.ts';
 import { IMPOSSIBLE } from './specification.ts';
 import { TextStates } from './text-states.ts';
@@ -18,6 +18,7 @@ import { TextStates } from './text-states.ts';
  * | create | absent | the value |
  * | update | any value | the value |
  * | cas | the expected value | the new value |
+ * | refused cas (`MISMATCH`) | not the expected value | unchanged |
  * | delete | any value | absent |
  */
 export function createStoreKey(history: History): Specification {
@@ -29,6 +30,7 @@ export function createStoreKey(history: History): Specification {
     stateIsValue: true,
     unreadableState: textStates.unreadableState,
     step(state, id) {
+      if (verb[id] === MISMATCH) return observed[id] === state ? IMPOSSIBLE : state;
       const name = verbNames[verb[id] ?? 0] ?? 'get';
       const value = written[id] ?? ABSENT;
       switch (name) {

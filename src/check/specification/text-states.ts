@@ -1,13 +1,14 @@
 import { compareText } from '../../lib/order.ts';
 import type { History } from '../history/history.ts';
 import { ABSENT } from '../history/value-table.ts';
-import { verbCode } from '../history/verb.ts';
+import { comparesValue } from '../history/verb.ts';
 import { IMPOSSIBLE } from './specification.ts';
 
 /**
  * Numbers the strings that appends produce, as states for `createStoreKey`. A string that is not a prefix of
- * any string read from its key can never be read, whatever is appended later. All such strings collapse into
- * `unreadableState`, which saves the search from trying append orders that no read can tell apart.
+ * any string that a get or cas observes on its key can never be observed, whatever is appended later. All such
+ * strings collapse into `unreadableState`, which saves the search from trying append orders that no operation
+ * can tell apart.
  */
 export class TextStates {
   readonly #history: History;
@@ -17,7 +18,7 @@ export class TextStates {
   readonly #texts: string[] = [];
   /** Cache for `append`: by key, then by the packed pair of state and suffix. */
   readonly #transitions = new Map<number, Map<number, number>>();
-  /** Cache of the strings read from each key, sorted. */
+  /** Cache of the strings observed on each key, sorted. */
   readonly #observedTextsByKey = new Map<number, readonly string[]>();
   readonly unreadableState: number;
 
@@ -75,7 +76,7 @@ export class TextStates {
   }
 
   /**
-   * Returns true if `text` is a prefix of some string read from the key. Binary search: if any string has
+   * Returns true if `text` is a prefix of some string observed on the key. Binary search: if any string has
    * this prefix, then the first string >= `text` does.
    */
   #isObservedPrefix(keyIndex: number, text: string): boolean {
@@ -96,7 +97,7 @@ export class TextStates {
     const { size, verb, observed, values } = this.#history;
     const texts = new Set<string>();
     for (let id = 0; id < size; id++) {
-      if (this.#history.key[id] !== keyIndex || verb[id] !== verbCode.get) continue;
+      if (this.#history.key[id] !== keyIndex || !comparesValue(verb[id] ?? 0)) continue;
       const text = values.at(observed[id] ?? ABSENT);
       if (typeof text === 'string') texts.add(text);
     }

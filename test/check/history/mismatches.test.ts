@@ -6,6 +6,7 @@ import type { ClientOperation } from '../../../src/check/operation.ts';
 import type { Json } from '../../../src/lib/json.ts';
 import { hasOrder } from '../models/every-order.ts';
 import { smallValue } from '../models/small-objects.ts';
+import type { SmallObject } from '../models/small-operations.ts';
 import { createRandomOperations } from '../models/small-operations.ts';
 
 function judge(log: string, options?: CheckOptions): JudgedEvents {
@@ -84,6 +85,61 @@ test('a failed cas in a log of Jepsen proves another value, which agrees with tr
     counts[isRight ? 'holds' : isPlainlyRight ? 'byFails' : 'broken']++;
   }
   t.true(Math.min(...Object.values(counts)) > 300, JSON.stringify(counts));
+});
+
+const TEXTS = ['a', 'b', 'ab'];
+
+/** One key of a store with gets, puts, appends and compare-and-sets. */
+const storeKey = {
+  initial: null as Json,
+  after(held: Json, operation: ClientOperation): readonly Json[] {
+    const { f, input } = operation;
+    if (f === 'append') return [`${held ?? ''}${input}`];
+    return register.after(held, { ...operation, f: f === 'get' ? 'read' : f === 'put' ? 'write' : f });
+  },
+};
+
+function createSmallKey(): SmallObject {
+  let held: Json = null;
+  return {
+    chooseRequest(draw) {
+      const f = ['get', 'put', 'append', 'cas', 'cas'][draw(5)] ?? 'get';
+      const drawText = () => TEXTS[draw(TEXTS.length)] ?? '';
+      return f === 'get' ? { f } : { f, input: f === 'cas' ? [drawText(), drawText()] : drawText() };
+    },
+    apply(request) {
+      if (request.f === 'get') return { output: held };
+      const [next] = storeKey.after(held, { ...request, process: 0, call: 0, line: 0, outcome: 'ok' });
+      held = next ?? held;
+      return next === undefined ? undefined : {};
+    },
+    chooseWrongResult: (draw, { f }) => (f === 'get' ? TEXTS[draw(TEXTS.length)] : undefined),
+  };
+}
+
+test('compare-and-sets beside the puts and appends of a store are judged as by trying every order', (t) => {
+  const counts = { holds: 0, broken: 0 };
+  for (let seed = 0; seed < 12_000; seed++) {
+    const operations = createRandomOperations(seed, createSmallKey());
+    if (!operations.some(({ f, outcome }) => f === 'get' && outcome === 'ok')) continue;
+    const isRight = hasOrder(replaceFailedCas(operations), storeKey);
+    const log = logOf(operations).replaceAll('null', 'nil');
+    const { verdict } = judge(log, { model: 'kv', initial: null, absent: null });
+    if ((verdict.kind === 'holds') !== isRight) return t.fail(`seed ${seed}: ${verdict.kind} for\n${log}`);
+    if (verdict.kind === 'broken' && hasOrder(replaceFailedCas(verdict.operations), storeKey))
+      return t.fail(`seed ${seed}: ${JSON.stringify(verdict.operations)} have an order, from\n${log}`);
+    counts[isRight ? 'holds' : 'broken']++;
+  }
+  t.true(Math.min(...Object.values(counts)) > 1_000, JSON.stringify(counts));
+});
+
+test('a cas that found an appended value is not blamed for a later wrong get', (t) => {
+  const operations = ['append "a"', 'cas ["a" "b"]'].flatMap((call) => [
+    `0 :invoke :${call}`,
+    `0 :ok :${call}`,
+  ]);
+  const { verdict } = judge([...operations, '0 :invoke :get nil', '0 :ok :get "c"'].join('\n'));
+  t.deepEqual(verdict.kind === 'broken' && verdict.operations.map(({ f }) => f), ['get']);
 });
 
 const FAILED = ['0 :invoke :write 1', '0 :ok :write 1', '1 :invoke :cas [1 2]', '1 :fail :cas [1 2]'];
