@@ -46,6 +46,9 @@ export const switchFlag = (describe: string) =>
 /** The default for `--out`, the output folder of runs. */
 export const DEFAULT_OUT = 'out';
 
+/** The default for `sweep --patience`. Much longer than any healthy run takes. */
+export const DEFAULT_RUN_TIMEOUT = '20m';
+
 /**
  * Formats examples for the end of a help page: a command line that can be copied, and its purpose below it.
  * @param rows command lines without the name of the program, which yargs substitutes for `$0`

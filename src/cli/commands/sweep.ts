@@ -5,6 +5,7 @@ import { badUsage } from '../user-error.ts';
 import type { GlobalFlags } from './flags.ts';
 import {
   DEFAULT_OUT,
+  DEFAULT_RUN_TIMEOUT,
   defineCommand,
   formatExamples,
   switchFlag,
@@ -13,8 +14,6 @@ import {
 } from './flags.ts';
 
 const MAX_WORKERS = 1024;
-/** Much longer than any healthy run takes. */
-const DEFAULT_RUN_TIMEOUT = '20m';
 
 const declareFlags = (parser: Argv<GlobalFlags>) =>
   parser

@@ -3,8 +3,9 @@
  * or resume it.
  */
 import type { SeedRange } from '../../sweep/seed-range.ts';
-import { DEFAULT_OUT } from '../commands/flags.ts';
+import { DEFAULT_OUT, DEFAULT_RUN_TIMEOUT } from '../commands/flags.ts';
 import { applicationCommand } from '../home.ts';
+import { parseDuration } from '../parse-number.ts';
 import { quote, quotePath } from '../quote.ts';
 import { testcaseName } from '../testcase/testcase-name.ts';
 import { formatPasswordNote, maskPassword } from './redis.ts';
@@ -49,20 +50,30 @@ export function formatWorkerCommand({ queue = '' }: SweepFlags): string {
   return `${applicationCommand()} worker --queue ${quote(maskPassword(queue))}${formatPasswordNote(queue)}`;
 }
 
-/** Formats the command that resumes the sweep. */
+/** Formats the command that resumes the sweep with the same settings. */
 export function formatResumeCommand(flags: SweepFlags): string {
-  const { paths, queue, workers, timeMs, out, junit, json, seeds } = flags;
+  const { paths, queue, workers, timeMs, runTimeoutMs, shrink, out, junit, json, seeds, colour } = flags;
+  const hasDefaultTimeout = runTimeoutMs === parseDuration(DEFAULT_RUN_TIMEOUT, '--patience');
+  const shrinksByDefault = queue !== undefined;
   const command = [
     applicationCommand(),
     'sweep',
     ...paths.map(quotePath),
     ...(seeds === undefined ? [] : ['--seeds', `${seeds.from}..${seeds.to}`]),
-    ...(timeMs === undefined ? [] : ['--time', `${Math.ceil(timeMs / 1_000)}s`]),
+    ...(timeMs === undefined ? [] : ['--time', formatExactDuration(timeMs)]),
     ...(queue === undefined ? ['--workers', `${workers}`] : ['--queue', quote(maskPassword(queue))]),
+    ...(hasDefaultTimeout ? [] : ['--patience', formatExactDuration(runTimeoutMs)]),
+    ...(shrink === shrinksByDefault ? [] : [shrink ? '--shrink' : '--no-shrink']),
     ...(out === DEFAULT_OUT ? [] : ['--out', quote(out)]),
     ...(json ? ['--json'] : []),
     ...(junit === undefined ? [] : ['--junit', quote(junit)]),
+    ...(colour === undefined ? [] : [colour ? '--color' : '--no-color']),
     '--resume',
   ].join(' ');
   return queue === undefined ? command : command + formatPasswordNote(queue);
+}
+
+/** The inverse of `parseDuration`. */
+function formatExactDuration(durationMs: number): string {
+  return durationMs % 1_000 === 0 ? `${durationMs / 1_000}s` : `${durationMs}ms`;
 }
