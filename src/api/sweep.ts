@@ -79,7 +79,7 @@ export async function sweepScenario(source: ScenarioSource, options: SweepOption
   const { testcase, inProcessProtocol } = opened;
   if (inProcessProtocol !== undefined) requireDeterministic(opened, seeds.from);
   const { testcases, ended } = await sweep({
-    testcases: 1,
+    testcaseCount: 1,
     seeds,
     workers,
     timeMs,
@@ -88,6 +88,7 @@ export async function sweepScenario(source: ScenarioSource, options: SweepOption
         ? createLocalExecutor([testcase], { workers, runTimeoutMs: timeout, stderr: 'ignore' })
         : createInThreadExecutor((_, seed) => runSeed(testcase, seed)),
     stop: signal ?? new AbortController().signal,
+    // The library's sweeps cannot be resumed, so they keep no journal.
     journal: { add: () => {} },
     previous: undefined,
     onProgress: ({ done, planned, failed }) => onProgress({ done, wanted: planned, failed }),
@@ -95,11 +96,12 @@ export async function sweepScenario(source: ScenarioSource, options: SweepOption
   signal?.throwIfAborted();
   const testcaseSummary = must(testcases[0], 'summary');
   const { title } = testcase.build(seeds.from);
-  const { runs, held: passed, digest } = testcaseSummary;
+  const { runs, held: passedCount, digest } = testcaseSummary;
   const summary = {
     title,
     runs,
-    failed: runs - passed,
+    failed: runs - passedCount,
+    // An aborted sweep has already thrown.
     ended: ended === 'time' ? ended : 'finished',
     digest,
   } as const;

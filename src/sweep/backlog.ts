@@ -27,12 +27,11 @@ interface TestcaseQueue {
   readonly pendingRanges: SeedRange[];
   /** Requeued ranges in which some seed may have crashed a worker. */
   readonly suspects: SeedRange[];
-  /** Total number of seeds in both lists. */
-  left: number;
+  /** Total number of seeds in `pendingRanges` and `suspects`. */
+  remainingRuns: number;
   /** Total duration of the completed runs, across all workers. */
   durationMs: number;
-  /** Number of completed runs. */
-  runs: number;
+  completedRuns: number;
 }
 
 /**
@@ -43,58 +42,59 @@ export class Backlog implements BatchSource {
   readonly mayRefill = false;
   readonly #queues: readonly TestcaseQueue[];
   /** Number of worker processes. With a Redis queue, it is updated as machines come and go. */
-  workers: number;
+  workerCount: number;
 
   /** @param rangesByTestcase for each testcase, the seeds left to run */
-  constructor(rangesByTestcase: readonly (readonly SeedRange[])[], workers: number) {
-    this.workers = workers;
+  constructor(rangesByTestcase: readonly (readonly SeedRange[])[], workerCount: number) {
+    this.workerCount = workerCount;
     this.#queues = rangesByTestcase.map((ranges) => ({
       pendingRanges: [...ranges],
       suspects: [],
-      left: ranges.reduce((sum, range) => sum + countSeeds(range), 0),
+      remainingRuns: ranges.reduce((sum, range) => sum + countSeeds(range), 0),
       durationMs: 0,
-      runs: 0,
+      completedRuns: 0,
     }));
   }
 
   /** Number of runs that have not been handed out yet. */
-  get left(): number {
-    return this.#queues.reduce((sum, { left }) => sum + left, 0);
+  get remainingRuns(): number {
+    return this.#queues.reduce((sum, { remainingRuns }) => sum + remainingRuns, 0);
   }
 
   take(): Assignment | undefined {
-    const testcase = this.#findLeastServedTestcase();
-    const queue = this.#queues[testcase];
+    const testcaseIndex = this.#findLeastServedTestcase();
+    const queue = this.#queues[testcaseIndex];
     if (queue === undefined) return undefined;
     const isolated = queue.suspects.length > 0;
     const range = isolated
       ? takeSeeds(queue.suspects, 1)
       : takeSeeds(queue.pendingRanges, this.#computeBatchSize(queue));
-    queue.left -= countSeeds(range);
-    return { batch: { testcase, ...range }, isolated };
+    queue.remainingRuns -= countSeeds(range);
+    return { batch: { testcase: testcaseIndex, ...range }, isolated };
   }
 
   requeue({ testcase, from, to }: Batch): void {
     const queue = this.#queues[testcase];
+    // The range is empty if the worker had reported all of its seeds.
     if (queue === undefined || from > to) return;
     queue.suspects.push({ from, to });
-    queue.left += countSeeds({ from, to });
+    queue.remainingRuns += countSeeds({ from, to });
   }
 
   /** Records how long some runs took, which determines the size of later batches. */
-  recordDuration(testcase: number, runs: number, millis: number): void {
-    const queue = this.#queues[testcase];
+  recordDuration(testcaseIndex: number, runs: number, durationMs: number): void {
+    const queue = this.#queues[testcaseIndex];
     if (queue === undefined) return;
-    queue.durationMs += millis;
-    queue.runs += runs;
+    queue.durationMs += durationMs;
+    queue.completedRuns += runs;
   }
 
   /** Returns the index of the unfinished testcase that has had the least running time, or -1 if all are finished. */
   #findLeastServedTestcase(): number {
     let bestIndex = -1;
     let shortestMs = Number.POSITIVE_INFINITY;
-    for (const [index, { left, durationMs }] of this.#queues.entries()) {
-      if (left === 0 || durationMs >= shortestMs) continue;
+    for (const [index, { remainingRuns, durationMs }] of this.#queues.entries()) {
+      if (remainingRuns === 0 || durationMs >= shortestMs) continue;
       bestIndex = index;
       shortestMs = durationMs;
     }
@@ -102,10 +102,11 @@ export class Backlog implements BatchSource {
   }
 
   /** Returns the number of seeds for the next batch. This is 1 until the duration of a run is known. */
-  #computeBatchSize({ left, durationMs, runs }: TestcaseQueue): number {
-    const targetSize = runs === 0 ? 1 : Math.floor((TARGET_BATCH_MS * runs) / Math.max(durationMs, 1));
+  #computeBatchSize({ remainingRuns, durationMs, completedRuns }: TestcaseQueue): number {
+    const targetSize =
+      completedRuns === 0 ? 1 : Math.floor((TARGET_BATCH_MS * completedRuns) / Math.max(durationMs, 1));
     // Leave about two more batches per worker, so that none finishes much later than the others.
-    return Math.max(1, Math.min(targetSize, Math.ceil(left / (2 * this.workers))));
+    return Math.max(1, Math.min(targetSize, Math.ceil(remainingRuns / (2 * this.workerCount))));
   }
 }
 
@@ -120,7 +121,7 @@ function takeSeeds(ranges: SeedRange[], maxSeeds: number): SeedRange {
 }
 
 /** Called once per result, with its duration in milliseconds. No seed appears in two results. */
-export type OnBatchResult = (result: BatchResult, millis: number) => void;
+export type OnBatchResult = (result: BatchResult, durationMs: number) => void;
 
 /** A handle on a backlog that is being executed. */
 export interface Execution {

@@ -21,7 +21,7 @@ export type FailureKind = 'broken' | 'undecided' | 'crashed';
 export const FAILURE_KINDS: readonly FailureKind[] = ['crashed', 'broken', 'undecided'];
 
 /** Placeholder digest for a run that did not finish. */
-const NO_DIGEST = '0'.repeat(16);
+export const NO_DIGEST = '0'.repeat(16);
 
 /**
  * Creates the outcome of a crashed run.
@@ -57,7 +57,7 @@ export interface BatchResult extends Batch {
 
 /** Aggregates the outcomes of consecutive seeds. */
 export class BatchTally {
-  readonly #testcase: number;
+  readonly #testcaseIndex: number;
   readonly #firstSeed: number;
   #nextSeed: number;
   readonly #counts = { passed: 0, broken: 0, undecided: 0, crashed: 0 };
@@ -65,10 +65,10 @@ export class BatchTally {
   readonly #failures = new Map<string, [kind: FailureKind, fingerprint: string, seeds: number[]]>();
   readonly #vacuousCounts = new Map<string, number>();
 
-  constructor(testcase: number, from: number) {
-    this.#testcase = testcase;
-    this.#firstSeed = from;
-    this.#nextSeed = from;
+  constructor(testcaseIndex: number, firstSeed: number) {
+    this.#testcaseIndex = testcaseIndex;
+    this.#firstSeed = firstSeed;
+    this.#nextSeed = firstSeed;
   }
 
   /** Adds the outcome of the next seed. */
@@ -93,7 +93,7 @@ export class BatchTally {
   /** Returns the result so far. At least one outcome must have been added. */
   result(): BatchResult {
     return {
-      testcase: this.#testcase,
+      testcase: this.#testcaseIndex,
       from: this.#firstSeed,
       to: this.#nextSeed - 1,
       held: this.#counts.passed,

@@ -26,6 +26,7 @@ export class CrashIsolation {
   recordCrash(unreported: Batch, isolated: boolean, reason: string): BatchResult | undefined {
     const seedKey = `${unreported.testcase}/${unreported.from}`;
     const crashCount = (this.#crashCounts.get(seedKey) ?? 0) + 1;
+    // A crash only counts against a seed that ran alone. In a larger batch, any seed could be the cause.
     if (isolated) this.#crashCounts.set(seedKey, crashCount);
     if (!isolated || crashCount < MAX_CRASHES) {
       this.#source.requeue(unreported);

@@ -14,6 +14,7 @@ export class DigestSum {
   add(seed: number, digest: string): void {
     const [high, low] = parseWords(digest);
     const hash = (initialState: number): number => {
+      // A seed has up to 53 bits, so hash its low and high words separately.
       const seeded = absorb(absorb(initialState, seed | 0), Math.floor(seed / TWO_TO_THE_32));
       return finish(absorb(absorb(seeded, high), low));
     };

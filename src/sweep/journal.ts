@@ -20,7 +20,7 @@ export interface StoredJournal {
   readonly header: JournalHeader;
   readonly results: readonly BatchResult[];
   /** Length in bytes of the complete lines. Anything after that is a torn write. */
-  readonly length: number;
+  readonly validBytes: number;
 }
 
 /** Thrown for a malformed journal. The message gives the file and line. */
@@ -65,7 +65,7 @@ export class Journal {
    */
   static resume(folder: string, stored: StoredJournal, header: JournalHeader): Journal {
     const fd = openSync(journalPath(folder), 'r+');
-    ftruncateSync(fd, stored.length);
+    ftruncateSync(fd, stored.validBytes);
     closeSync(fd);
     const journal = new Journal(openSync(journalPath(folder), 'a'));
     const { seeds, queue } = stored.header;
@@ -97,22 +97,23 @@ export class Journal {
 export function readJournal(folder: string): StoredJournal | undefined {
   const bytes = readIfExists(journalPath(folder));
   if (bytes === undefined) return undefined;
-  const length = bytes.lastIndexOf(NEWLINE) + 1;
+  const validBytes = bytes.lastIndexOf(NEWLINE) + 1;
   // Drop the empty string after the final newline.
-  const lines = bytes.subarray(0, length).toString('utf8').split('\n').slice(0, -1);
+  const lines = bytes.subarray(0, validBytes).toString('utf8').split('\n').slice(0, -1);
   const entries = lines.map((line, index) => parseLine(line, `${journalPath(folder)}:${index + 1}`));
   const header = entries.findLast((line): line is JournalHeader => 'journal' in line);
   if (header === undefined) {
     if (entries.length === 0) return undefined;
     throw new JournalError(`${journalPath(folder)}:1: the head is missing`);
   }
-  return { header, results: entries.filter((line): line is BatchResult => !('journal' in line)), length };
+  return { header, results: entries.filter((line): line is BatchResult => !('journal' in line)), validBytes };
 }
 
 /** @param position `file:line`, for the error message */
 function parseLine(line: string, position: string): JournalHeader | BatchResult {
   try {
     const parsed: unknown = JSON.parse(line);
+    // Every header has a `journal` field, and every result a `sum`.
     if (typeof parsed === 'object' && parsed !== null && ('journal' in parsed || 'sum' in parsed))
       return parsed as JournalHeader | BatchResult;
   } catch {

@@ -9,7 +9,7 @@ import { simulate } from '../hosted/simulate.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { Recorder } from '../trace/recorder.ts';
 import type { SeedOutcome } from './batch.ts';
-import { crashedOutcome } from './batch.ts';
+import { crashedOutcome, NO_DIGEST } from './batch.ts';
 
 /**
  * A testcase as a sweep needs it. A classic one is graded by points; a scenario is judged by its
@@ -27,12 +27,10 @@ export function runSeed({ kind, build }: SweptTestcase, seed: number): SeedOutco
     return kind === 'classic' ? runClassic(scenario) : runScenario(scenario);
   } catch (error) {
     // A bug in the user's protocol is an ordinary failure, not a simulator crash.
-    if (error instanceof CustomProtocolError)
-      return {
-        ...crashedOutcome(''),
-        verdict: 'broken',
-        failures: [`protocol: ${normalizeError(error.message)}`],
-      };
+    if (error instanceof CustomProtocolError) {
+      const failures = [formatFingerprint({ checker: 'protocol', reason: normalizeError(error.message) })];
+      return { verdict: 'broken', failures, vacuous: [], digest: NO_DIGEST };
+    }
     return crashedOutcome(normalizeError(error));
   }
 }
@@ -44,17 +42,18 @@ function runClassic(scenario: Scenario): SeedOutcome {
   const grader = new RunGrader(grading);
   const recorder = new Recorder({ onRareEvent: (event) => grader.add(event) });
   simulate(scenario, recorder);
-  const { rows, gradable } = grader.end();
+  const { rows, gradable: gradablePoints } = grader.end();
   const missedRows = rows.filter(isMissed);
   return {
     verdict: missedRows.length === 0 ? 'passed' : 'broken',
-    failures: missedRows.map(formatMissedPoints),
-    vacuous: gradable === 0 ? rows.map(formatMissedPoints) : [],
+    failures: missedRows.map(fingerprintPoints),
+    // If no points at all could be graded, every criterion was vacuous.
+    vacuous: gradablePoints === 0 ? rows.map(fingerprintPoints) : [],
     digest: `${recorder.digest}`,
   };
 }
 
-function formatMissedPoints({ claim }: PointsRow): string {
+function fingerprintPoints({ claim }: PointsRow): string {
   return formatFingerprint({ checker: 'points', reason: claim });
 }
 
@@ -66,7 +65,7 @@ function runScenario(scenario: Scenario): SeedOutcome {
   const vacuous = [...rows.filter((row) => row.vacuous).map(({ checker }) => checker), ...unreachedGoals];
   const undecidedRows = rows.filter((row) => row.verdict === 'undecided' && !row.vacuous);
   const unmetRows = rows.filter((row) => !row.met && row.verdict !== 'undecided');
-  const failures = [...unmetRows.map(fingerprint), ...missedPoints.map(formatMissedPoints)];
+  const failures = [...unmetRows.map(fingerprint), ...missedPoints.map(fingerprintPoints)];
   if (failures.length > 0) return { verdict: 'broken', failures, vacuous, digest };
   if (undecidedRows.length > 0)
     return { verdict: 'undecided', failures: undecidedRows.map(fingerprint), vacuous, digest };

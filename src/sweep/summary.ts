@@ -105,6 +105,7 @@ function compareGroups(a: MutableFailureGroup, b: MutableFailureGroup): number {
  * Combines the digests of all testcases into one. Unlike the order of seeds, the order of testcases matters.
  */
 export function combineDigests(testcases: readonly TestcaseSummary[]): string {
+  // The testcase's index takes the place of a seed.
   const sum = new DigestSum();
   for (const [index, { digest }] of testcases.entries()) sum.add(index, digest);
   return `${sum}`;

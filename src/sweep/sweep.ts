@@ -1,4 +1,4 @@
-import type { Executor } from './backlog.ts';
+import type { Execution, Executor } from './backlog.ts';
 import { Backlog } from './backlog.ts';
 import type { BatchResult } from './batch.ts';
 import type { Journal, StoredJournal } from './journal.ts';
@@ -8,8 +8,7 @@ import type { TestcaseSummary } from './summary.ts';
 import { TestcaseTally } from './summary.ts';
 
 export interface SweepOptions {
-  /** Number of testcases. */
-  readonly testcases: number;
+  readonly testcaseCount: number;
   /** The seeds to run each testcase with. */
   readonly seeds: SeedRange;
   /** Initial number of worker processes, used to size batches. */
@@ -51,50 +50,59 @@ export interface SweepSummary {
  * runs already in the journal, and aggregates the results.
  */
 export async function sweep(options: SweepOptions): Promise<SweepSummary> {
-  const { testcases, seeds, workers, previous, journal, stop } = options;
-  const storedResults = Array.from({ length: testcases }, (_, index) => selectResults(previous, index));
+  const { testcaseCount, seeds, workers, previous, journal, stop } = options;
+  const storedResults = Array.from({ length: testcaseCount }, (_, index) => selectResults(previous, index));
   const tallies = storedResults.map(() => new TestcaseTally());
-  const planned = countSeeds(seeds) * testcases;
+  const planned = countSeeds(seeds) * testcaseCount;
   const addToTally = (result: BatchResult): void => {
     tallies[result.testcase]?.add(result);
   };
   const reportProgress = (): void => options.onProgress(sumProgress(tallies, planned));
   for (const result of storedResults.flat()) addToTally(result);
   reportProgress();
-  let ended: SweepSummary['ended'] = 'finished';
   const backlog = new Backlog(
     storedResults.map((results) => findGaps(seeds, results)),
     workers,
   );
-  if (backlog.left > 0 && !stop.aborted) {
-    const execution = options.executor(backlog, (result, millis) => {
-      backlog.recordDuration(result.testcase, countSeeds(result), millis);
+  let ended: SweepSummary['ended'] = 'finished';
+  if (backlog.remainingRuns > 0 && !stop.aborted) {
+    const execution = options.executor(backlog, (result, durationMs) => {
+      backlog.recordDuration(result.testcase, countSeeds(result), durationMs);
       journal.add(result);
       addToTally(result);
       reportProgress();
     });
-    const createStopper = (reason: SweepSummary['ended']) => (): void => {
-      ended = reason;
-      execution.stop();
-    };
-    const onStop = createStopper('stopped');
-    stop.addEventListener('abort', onStop);
-    const timer =
-      options.timeMs === undefined ? undefined : setTimeout(createStopper('time'), options.timeMs);
-    try {
-      await execution.ended;
-    } finally {
-      clearTimeout(timer);
-      stop.removeEventListener('abort', onStop);
-    }
+    ended = await waitForEnd(execution, options);
   }
   const { done } = sumProgress(tallies, planned);
   return { ended, seeds, planned, left: planned - done, testcases: tallies.map((tally) => tally.summary()) };
 }
 
+/** Waits for an execution, stopping it at the time limit or on abort, and returns why it ended. */
+async function waitForEnd(
+  execution: Execution,
+  { stop, timeMs }: SweepOptions,
+): Promise<SweepSummary['ended']> {
+  let endReason: SweepSummary['ended'] = 'finished';
+  const stopFor = (reason: SweepSummary['ended']): void => {
+    endReason = reason;
+    execution.stop();
+  };
+  const onAbort = (): void => stopFor('stopped');
+  stop.addEventListener('abort', onAbort);
+  const timer = timeMs === undefined ? undefined : setTimeout(() => stopFor('time'), timeMs);
+  try {
+    await execution.ended;
+    return endReason;
+  } finally {
+    clearTimeout(timer);
+    stop.removeEventListener('abort', onAbort);
+  }
+}
+
 /** Returns the stored results of one testcase, dropping overlaps so that no seed is counted twice. */
-function selectResults(journal: StoredJournal | undefined, testcase: number): readonly BatchResult[] {
-  return withoutOverlaps((journal?.results ?? []).filter((result) => result.testcase === testcase));
+function selectResults(journal: StoredJournal | undefined, testcaseIndex: number): readonly BatchResult[] {
+  return withoutOverlaps((journal?.results ?? []).filter((result) => result.testcase === testcaseIndex));
 }
 
 function sumProgress(tallies: readonly TestcaseTally[], planned: number): SweepProgress {

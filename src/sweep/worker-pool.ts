@@ -111,9 +111,10 @@ export class WorkerPool implements Execution {
       worker.isReady = true;
       this.#failedStarts = 0;
     } else {
-      const { result, millis } = report;
+      const { result, millis: durationMs } = report;
       worker.nextSeed = result.to + 1;
-      this.#options.onResult(result, millis);
+      this.#options.onResult(result, durationMs);
+      // After a partial report, the worker is still busy with its batch.
       if (worker.batch !== undefined && worker.nextSeed <= worker.batch.to) return;
     }
     this.#assignBatch(worker);
@@ -139,6 +140,7 @@ export class WorkerPool implements Execution {
   }
 
   #onExit(worker: PoolWorker, cause: string): void {
+    // A process may emit both `error` and `exit`. Only the first one counts.
     if (this.#isStopped || !this.#workers.delete(worker)) return;
     if (!worker.isReady) {
       this.#failedStarts += 1;
@@ -149,7 +151,7 @@ export class WorkerPool implements Execution {
       const reason = worker.isStuck ? STUCK_WORKER : `the worker died of ${cause}`;
       const unreported = { ...worker.batch, from: worker.nextSeed };
       const crashedResult = this.#crashIsolation.recordCrash(unreported, worker.isolated, reason);
-      if (crashedResult !== undefined) this.#options.onResult(crashedResult, 0);
+      if (crashedResult !== undefined) this.#options.onResult(crashedResult, /* durationMs */ 0);
     }
     this.#spawnWorker();
     // Let idle workers pick up the requeued seeds.
@@ -160,6 +162,7 @@ export class WorkerPool implements Execution {
     const now = performance.now();
     const { runTimeoutMs } = this.#options;
     for (const worker of this.#workers) {
+      // An idle worker has nothing to report.
       if (worker.isReady && worker.batch === undefined) continue;
       const timeoutMs = worker.isReady ? runTimeoutMs : Math.max(runTimeoutMs, START_TIMEOUT_MS);
       if (now - worker.lastReportAt < timeoutMs) continue;
@@ -168,6 +171,7 @@ export class WorkerPool implements Execution {
     }
   }
 
+  /** Runs an event handler. An error fails the pool, instead of becoming an uncaught exception. */
   #stopOnError(action: () => void): void {
     try {
       action();

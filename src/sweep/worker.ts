@@ -15,7 +15,7 @@ export type WorkerRequest =
   | { readonly kind: 'prepare'; readonly testcases: readonly TestcaseText[] }
   | ({ readonly kind: 'run' } & Batch);
 
-/** A batch may be reported in several `ran` messages, in seed order. */
+/** A batch may be reported in several `ran` messages, in seed order. `millis` is how long their runs took. */
 export type WorkerReport =
   | { readonly kind: 'ready' }
   | { readonly kind: 'ran'; readonly result: BatchResult; readonly millis: number };
@@ -26,8 +26,7 @@ export interface WorkerChannel {
   readonly onRequest: (handle: (request: WorkerRequest) => void) => void;
 }
 
-/** Runs the testcase with the given index under one seed. */
-export type RunSeed = (testcase: number, seed: number) => SeedOutcome;
+export type RunSeed = (testcaseIndex: number, seed: number) => SeedOutcome;
 
 /** How often a worker reports partial results, which bounds the work lost if it crashes. */
 const REPORT_INTERVAL_MS = 250;
@@ -67,9 +66,9 @@ export async function runBatch(
     const startedAt = performance.now();
     for (let seed = firstSeed; ; seed += 1) {
       tally.add(runSeed(testcase, seed));
-      const millis = performance.now() - startedAt;
-      if (seed < to && millis < REPORT_INTERVAL_MS) continue;
-      channel.send({ kind: 'ran', result: tally.result(), millis });
+      const durationMs = performance.now() - startedAt;
+      if (seed < to && durationMs < REPORT_INTERVAL_MS) continue;
+      channel.send({ kind: 'ran', result: tally.result(), millis: durationMs });
       return seed + 1;
     }
   };

@@ -42,7 +42,7 @@ export async function sweepScripted(
     return new WorkerPool(backlog, { size: workers, spawn, testcases, runTimeoutMs, onResult });
   };
   const summary = await sweep({
-    testcases: testcases.length,
+    testcaseCount: testcases.length,
     seeds,
     workers,
     timeMs,
@@ -57,7 +57,7 @@ export async function sweepScripted(
 
 function journalOf(results: readonly BatchResult[]): StoredJournal {
   const header = { journal: 1, program: '', testcases: [], seeds: { from: 1, to: 1 } } as const;
-  return { header, results, length: 0 };
+  return { header, results, validBytes: 0 };
 }
 
 /** The seeds of all results, ascending; a seed that is in two results comes twice. */

@@ -72,7 +72,7 @@ test('a backlog hands out every seed once, in small batches at the beginning and
     if (batch.testcase === 0) sizes.push(countSeeds(batch));
     backlog.recordDuration(batch.testcase, countSeeds(batch), countSeeds(batch) * 10);
   }
-  t.is(backlog.left, 0);
+  t.is(backlog.remainingRuns, 0);
   t.deepEqual(seen, [seedsIn([{ from: 1, to: 300 }]), [5, 6, 7, 8, 9]]);
   t.is(sizes[0], 1);
   t.is(Math.max(...sizes), 50, '500 ms at 10 ms a seed');

@@ -38,7 +38,7 @@ export function createLocalExecutor(
 ): Executor {
   return (backlog, onResult) =>
     new WorkerPool(backlog, {
-      size: Math.min(workers, backlog.left),
+      size: Math.min(workers, backlog.remainingRuns),
       spawn: () => spawnWorker({ stderr }),
       testcases: testcases.map(({ source }) => source),
       runTimeoutMs,

@@ -113,7 +113,9 @@ async function runSweep(
   const abortController = new AbortController();
   const abort = (): void => abortController.abort();
   makeFolder(folder);
+  // Read this before the journal gets a new header, which names a new queue.
   const previousQueue = readQueueName(folder);
+  // A summary marks the sweep as ended, so remove the one from an earlier sweep.
   rmSync(summaryPath(folder), { force: true });
   const journal =
     resumedJournal === undefined
@@ -124,7 +126,7 @@ async function runSweep(
   try {
     const hasNoQueuedResults = broker === undefined || previousQueue === undefined;
     return await sweep({
-      testcases: testcases.length,
+      testcaseCount: testcases.length,
       seeds: header.seeds,
       journal,
       timeMs: flags.timeMs,

@@ -43,10 +43,13 @@ export class Broker {
     const redis = new Redis(url, {
       lazyConnect: true,
       connectTimeout: CONNECT_TIMEOUT_MS,
+      // No limit: commands wait for a reconnect instead of failing. BullMQ's workers require this.
       maxRetriesPerRequest: null,
+      // Returning null gives up, so that a wrong address fails at once.
       retryStrategy: (attempt) =>
         wasConnected ? Math.min(RETRY_DELAY_STEP_MS * attempt, MAX_RETRY_DELAY_MS) : null,
     });
+    // A failed `connect` only says that the connection is closed. The reason comes as an `error` event.
     let lastError: string | undefined;
     redis.on('error', (error) => {
       lastError = error.message;
@@ -104,6 +107,7 @@ export class Broker {
   }
 
   close(): void {
+    // Closing on purpose must not be reported as a lost connection.
     this.redis.removeAllListeners('close');
     this.redis.disconnect();
   }

@@ -63,7 +63,7 @@ export class QueueDispatcher implements Execution {
   }
 
   async #run(): Promise<void> {
-    while (!this.#isStopped && (this.#backlog.left > 0 || this.#inFlight.size > 0)) {
+    while (!this.#isStopped && (this.#backlog.remainingRuns > 0 || this.#inFlight.size > 0)) {
       if (performance.now() - this.#refreshedAt >= REFRESH_INTERVAL_MS) await this.#refresh();
       await this.#fillQueue();
       if (!(await this.#collectResults())) await sleep(POLL_INTERVAL_MS);
@@ -72,7 +72,7 @@ export class QueueDispatcher implements Execution {
 
   async #fillQueue(): Promise<void> {
     const newAssignments = new Map<string, Assignment>();
-    const maxQueued = BATCHES_PER_PROCESS * (this.#backlog.workers + 1);
+    const maxQueued = BATCHES_PER_PROCESS * (this.#backlog.workerCount + 1);
     while (this.#inFlight.size + newAssignments.size < maxQueued) {
       const assignment = this.#backlog.take();
       if (assignment === undefined) break;
@@ -100,6 +100,7 @@ export class QueueDispatcher implements Execution {
       this.#queue.getCompleted(0, MAX_JOBS_PER_READ - 1),
       this.#queue.getFailed(0, MAX_JOBS_PER_READ - 1),
     ]);
+    // The sweep may have stopped during the reads. Leave the jobs in Redis for a resumed sweep.
     if (this.#isStopped) return false;
     for (const job of completed) this.#recordJob(job, job.returnvalue);
     for (const job of failed) this.#recordJob(job, []);
@@ -113,16 +114,17 @@ export class QueueDispatcher implements Execution {
     results: readonly PartialResult[],
   ): void {
     const assignment = this.#inFlight.get(id);
+    // Ignore a job that was already recorded, so that no seed is counted twice.
     if (assignment === undefined) return;
     this.#inFlight.delete(id);
     const { batch, isolated } = assignment;
     if (isWholeBatch(results, batch)) {
-      for (const [result, millis] of results) this.#onResult(result, millis);
+      for (const [result, durationMs] of results) this.#onResult(result, durationMs);
       return;
     }
     const reason = failedReason === undefined ? 'the worker left out seeds' : 'its workers were lost';
     const crashedResult = this.#crashIsolation.recordCrash(batch, isolated, reason);
-    if (crashedResult !== undefined) this.#onResult(crashedResult, 0);
+    if (crashedResult !== undefined) this.#onResult(crashedResult, /* durationMs */ 0);
   }
 
   /** Updates the worker count, and restores the registry entry and jobs in case Redis has lost them. */
@@ -131,7 +133,7 @@ export class QueueDispatcher implements Execution {
     await this.#registry.register(this.#sweep);
     const workers = await this.#queue.getWorkers();
     const processCount = workers.reduce((sum, { rawname = '' }) => sum + parseProcessCount(rawname), 0);
-    this.#backlog.workers = Math.max(1, processCount);
+    this.#backlog.workerCount = Math.max(1, processCount);
     this.#onWorkerCount(processCount);
     const jobCount = await this.#queue.getJobCountByTypes('waiting', 'active', 'completed', 'failed');
     if (jobCount < this.#inFlight.size) await this.#enqueue(this.#inFlight);
@@ -139,10 +141,10 @@ export class QueueDispatcher implements Execution {
 
   async #cleanUp(): Promise<void> {
     this.#isStopped = true;
-    const finished = this.#backlog.left === 0 && this.#inFlight.size === 0;
+    const isFinished = this.#backlog.remainingRuns === 0 && this.#inFlight.size === 0;
     const closeQueue = async (): Promise<void> => {
       // If interrupted, keep the running jobs, so that a resumed sweep can fetch their results.
-      await (finished ? this.#queue.obliterate({ force: true }) : this.#queue.drain());
+      await (isFinished ? this.#queue.obliterate({ force: true }) : this.#queue.drain());
       await this.#queue.close();
       // Do this last: workers delete their keys for the queue once the sweep is unregistered.
       await this.#registry.remove(this.#sweep.id);

@@ -68,10 +68,10 @@ export class QueueInbox implements BatchSource {
     if (batch.from <= batch.to) this.#suspects.push(batch);
   }
 
-  recordResult(result: BatchResult, millis: number): void {
+  recordResult(result: BatchResult, durationMs: number): void {
     const pending = this.#findOverlapping(result);
     if (pending === undefined) return;
-    pending.results.push([result, millis]);
+    pending.results.push([result, durationMs]);
     pending.remainingSeeds -= countSeeds(result);
     if (pending.remainingSeeds > 0) return;
     this.#pending.delete(pending);

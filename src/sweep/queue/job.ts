@@ -5,7 +5,7 @@ import type { Batch, BatchResult } from '../batch.ts';
 import { countSeeds } from '../seed-range.ts';
 
 /** The result for part of a batch of seeds, and how long it took. A job returns an array of these. */
-export type PartialResult = readonly [result: BatchResult, millis: number];
+export type PartialResult = readonly [result: BatchResult, durationMs: number];
 
 /**
  * Formats a worker's Redis connection name, such as `host-7/4711/8`. The dispatcher reads the process count

@@ -48,7 +48,7 @@ export async function runQueueWorker(broker: Broker, options: QueueWorkerOptions
     const { build } = options;
     // Also join a sweep with only active jobs: BullMQ only recovers stalled jobs while a worker is attached.
     const sweep = (await findSweep(broker, build, 'waiting')) ?? (await findSweep(broker, build, 'active'));
-    if (sweep === undefined) await pause(POLL_INTERVAL_MS, options.stop);
+    if (sweep === undefined) await sleepUnlessAborted(POLL_INTERVAL_MS, options.stop);
     else {
       options.onSweep(sweep);
       await workForSweep(broker, sweep, options);
@@ -60,7 +60,7 @@ export async function runQueueWorker(broker: Broker, options: QueueWorkerOptions
 async function findSweep(
   broker: Broker,
   build: Build,
-  batchState: 'waiting' | 'active',
+  jobState: 'waiting' | 'active',
   exceptId?: string,
 ): Promise<QueuedSweep | undefined> {
   const sweeps = await new SweepRegistry(broker).list();
@@ -73,9 +73,9 @@ async function findSweep(
   for (const sweep of compatibleSweeps) {
     if (sweep.id === exceptId) continue;
     const queue = broker.openQueue(sweep.id);
-    const batchCount = await queue.getJobCountByTypes(batchState);
+    const jobCount = await queue.getJobCountByTypes(jobState);
     await queue.close();
-    if (batchCount > 0) return sweep;
+    if (jobCount > 0) return sweep;
   }
   return undefined;
 }
@@ -91,7 +91,7 @@ async function workForSweep(broker: Broker, sweep: QueuedSweep, options: QueueWo
     spawn,
     testcases: sweep.testcases,
     runTimeoutMs: sweep.runTimeoutMs,
-    onResult: (result, millis) => inbox.recordResult(result, millis),
+    onResult: (result, durationMs) => inbox.recordResult(result, durationMs),
   });
   const worker = broker.openWorker<Batch, readonly PartialResult[]>(
     sweep.id,
@@ -111,7 +111,7 @@ async function workForSweep(broker: Broker, sweep: QueuedSweep, options: QueueWo
     if (stop.aborted || (await new SweepRegistry(broker).has(sweep.id))) await worker.close();
   } finally {
     pool.stop();
-    await worker.close(true);
+    await worker.close(/* force */ true);
   }
   if (!stop.aborted) await deleteWorkerKeys(broker, sweep.id);
 }
@@ -125,13 +125,12 @@ async function waitUntilDone(
 ): Promise<void> {
   const registry = new SweepRegistry(broker);
   while (!options.stop.aborted) {
-    await pause(POLL_INTERVAL_MS, options.stop);
+    await sleepUnlessAborted(POLL_INTERVAL_MS, options.stop);
     if (!(await registry.has(sweepId))) return;
     if (inbox.isIdle && (await findSweep(broker, options.build, 'waiting', sweepId)) !== undefined) return;
   }
 }
 
-/** Sleeps for `millis`, returning early if `signal` aborts. */
-function pause(millis: number, signal: AbortSignal): Promise<void> {
-  return sleep(millis, undefined, { signal }).catch(() => {});
+function sleepUnlessAborted(durationMs: number, signal: AbortSignal): Promise<void> {
+  return sleep(durationMs, undefined, { signal }).catch(() => {});
 }
