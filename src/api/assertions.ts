@@ -76,5 +76,6 @@ export function findTestGoals(testFunction: unknown): readonly string[] {
   );
   // A name containing `${…}` is only known at run time.
   const literalNames = names.filter((name) => !name.includes('${'));
+  // Remove the backslashes of escapes such as `\'`.
   return literalNames.map((name) => `${SOMETIMES_PREFIX}${name.replace(/\\(.)/g, '$1')}`);
 }

@@ -79,6 +79,7 @@ function readEvents(history: string | Uint8Array | readonly object[]): EventTabl
   if (typeof history !== 'string' && !ArrayBuffer.isView(history))
     throw badUsage(`history is ${String(history)}; allowed: a text, bytes or a list of objects`);
   const reader = new EventReader();
+  // The pattern matches a byte order mark, which `readFileSync` leaves in a string.
   reader.push(typeof history === 'string' ? history.replace(/^\uFEFF/, '') : decodeText(history));
   reader.finish();
   return reader.table;

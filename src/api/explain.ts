@@ -27,11 +27,11 @@ export function explainRun(result: Omit<RunResult, 'explain'>, getRecording: () 
   // Explain only the checks that determined the verdict: undecided checks do not matter if another one
   // failed.
   const checksToExplain = checks.filter((check) => check.verdict === verdict);
-  const omittedChecks = checksToExplain.length - MAX_CHECKS;
+  const omittedCount = checksToExplain.length - MAX_CHECKS;
   const lines = [
     heading,
     ...checksToExplain.slice(0, MAX_CHECKS).flatMap((check) => wrapText(formatCheck(check), '  ', '    ')),
-    ...(omittedChecks > 0 ? [`  … and ${count(omittedChecks, 'check')} more`] : []),
+    ...(omittedCount > 0 ? [`  … and ${count(omittedCount, 'check')} more`] : []),
   ];
   // Test runners append text to the last line. End with an empty line so the command can be copied cleanly.
   const footer = ['', `reproduce: ${command}`, ''];
@@ -43,6 +43,7 @@ export function explainRun(result: Omit<RunResult, 'explain'>, getRecording: () 
 function formatCheck({ name, expected, verdict, why }: Check): string {
   if (verdict === 'undecided') return `${name} is undecided: ${why}`;
   if (expected === 'broken') return `${name} should be broken, and holds`;
+  // The `expected` of a grading criterion is its number of points, which would read oddly below.
   return expected === 'holds' || name.startsWith('points')
     ? `${name} failed: ${why}`
     : `${name} should be ${expected}: ${why}`;

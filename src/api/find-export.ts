@@ -17,7 +17,7 @@ export interface ExportedProtocol {
   readonly bundle: string;
 }
 
-const cache = new WeakMap<object, ExportedProtocol | undefined>();
+const exportsByDefinition = new WeakMap<object, ExportedProtocol | undefined>();
 
 /**
  * Finds the file that exports a protocol function or class, so that each simulated node can load its own copy
@@ -25,11 +25,12 @@ const cache = new WeakMap<object, ExportedProtocol | undefined>();
  * node; the caller then runs the function in the test's process.
  */
 export function findExport(definition: ProtocolFunction | ProtocolClass): ExportedProtocol | undefined {
-  if (!cache.has(definition)) cache.set(definition, findInFile(definition));
-  return cache.get(definition);
+  if (!exportsByDefinition.has(definition)) exportsByDefinition.set(definition, findInFile(definition));
+  return exportsByDefinition.get(definition);
 }
 
 function findInFile(definition: ProtocolFunction | ProtocolClass): ExportedProtocol | undefined {
+  // Exports are matched by the function's name, so an anonymous function cannot be found.
   const file = definition.name === '' ? undefined : findDefiningFile(definition);
   if (file === undefined) return undefined;
   try {
@@ -39,6 +40,7 @@ function findInFile(definition: ProtocolFunction | ProtocolClass): ExportedProto
     if (!mayExport(sourceCode, definition.name))
       return looksAsync(definition) ? findDeclaration(file, sourceCode, definition.name) : undefined;
     const bundle = bundleProtocol(file, basename(file));
+    // Evaluates the module to list its exports. No protocol is started, so the name `default` is unused.
     const exports = Object.entries(openBundle(bundle, 'default').readExports() as object);
     const name = exports.find(
       ([, exported]) => typeof exported === 'function' && exported.name === definition.name,

@@ -27,6 +27,7 @@ export function createInProcessProgram(protocol: unknown): ProtocolProgram {
  * Such a frame is outside this library, and is either the top frame or was called by the library.
  */
 function locateError(error: unknown): string {
+  // The top frame of a new error tells which file this library was loaded from.
   const [libraryFrame] = parseStack(new Error('here'));
   const frames = parseStack(error);
   const isLibraryFrame = ({ file }: Frame): boolean => file === libraryFrame?.file;

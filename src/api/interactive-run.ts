@@ -84,16 +84,16 @@ export class InteractiveRun {
   }
 
   /** Schedules an act for the upcoming tick, after the scenario's own acts for that tick. */
-  addAct(createAction: (number: number) => Action): void {
+  addAct(createAction: (actNumber: number) => Action): void {
     this.#requireOpen();
     const { now } = this;
-    const number = FIRST_ACT_NUMBER + this.#addedActCount * NUMBERS_PER_ACT;
+    const actNumber = FIRST_ACT_NUMBER + this.#addedActCount * NUMBERS_PER_ACT;
     this.#addedActCount += 1;
     const laterIndex = this.#acts.findIndex(({ at }) => at > now);
     this.#acts.splice(laterIndex === -1 ? this.#acts.length : laterIndex, 0, {
       at: now,
-      number,
-      ...createAction(number),
+      number: actNumber,
+      ...createAction(actNumber),
     });
   }
 
@@ -134,7 +134,7 @@ export class InteractiveRun {
       const isDone = await runInMacrotask(() => {
         if (isTestDone()) return true;
         this.#shouldYieldToTest = false;
-        // With no sleepers, the test is waiting for something real, such as a file, so time stands still.
+        // Without sleepers, the test is waiting for something real, such as a file, so no tick is played.
         if (this.#sleepers.size > 0)
           this.#playUntil(() => this.#shouldYieldToTest || this.#simulation.isOver);
         return false;
@@ -151,6 +151,7 @@ export class InteractiveRun {
    * @throws CustomProtocolError, UserError
    */
   end(): void {
+    // A request that the test added for the upcoming tick was never sent: the test forgot an `await`.
     const unsentRequest = this.#acts.find((act) => act.kind === 'request' && act.at === this.now);
     if (unsentRequest?.kind === 'request' && unsentRequest.number >= FIRST_ACT_NUMBER)
       throw badUsage(
@@ -160,7 +161,8 @@ export class InteractiveRun {
     this.#playUntil(() => this.now > 0);
     endSimulation(this.#simulation);
     this.#dropFulfilledConditions();
-    for (const { error } of this.#pendingConditions) throw error;
+    const [unfulfilled] = this.#pendingConditions;
+    if (unfulfilled !== undefined) throw unfulfilled.error;
   }
 
   /** Releases the simulation without running any checks. */
@@ -174,23 +176,26 @@ export class InteractiveRun {
       throw badUsage('this simulated cluster is gone, for its test is over: await all that the test does');
   }
 
+  /**
+   * Plays ticks until `shouldStop` returns true. A custom protocol runs under a watchdog for endless loops.
+   */
   #playUntil(shouldStop: () => boolean): void {
     const program = this.#scenario.protocol?.program;
     if (program === undefined) {
       while (!shouldStop()) this.#playTick();
       return;
     }
-    const play = {
+    const timedRun = {
       simulation: this.#simulation,
       program,
       seed: this.#scenario.seed,
       playTick: () => this.#playTick(),
     };
-    // A tick exceeded its real-time limit. Replay the run so far, which throws with the location if there is
-    // an endless loop. That tick is at most the next one, and `endTick` is exclusive, hence the 2. If the
-    // replay succeeds, the machine was merely busy.
-    if (findEndlessTick(play, shouldStop) === undefined) return;
-    simulate(this.#recordUntil(this.now + 2), new Recorder());
+    if (findEndlessTick(timedRun, shouldStop) === undefined) return;
+    // A tick exceeded its real-time limit. Replay the run through that tick, which throws with the location
+    // if there is an endless loop. If the replay succeeds, the machine was merely busy.
+    const lastSuspectTick = this.now + 1;
+    simulate(this.#recordUntil(lastSuspectTick + 1), new Recorder());
     throw badInput(`tick ${this.now}: ${MACHINE_BUSY_MESSAGE}`);
   }
 

@@ -74,6 +74,7 @@ function openObject(scenario: Scenario, folder: string): OpenedScenario {
     protocol: exported ? formatExportPath(exported, folder) : formatProtocol(protocol, folder),
   });
   try {
+    // An exported protocol is already bundled, so pass the bundle along.
     const testcaseFile = { file: join(folder, DEFAULT_FILE_NAME), text };
     const testcase = prepareTestcase(
       exported === undefined ? testcaseFile : { ...testcaseFile, program: exported.bundle },
@@ -93,6 +94,7 @@ function openObject(scenario: Scenario, folder: string): OpenedScenario {
   }
 }
 
+/** Formats an export as the `protocol` field of a scenario, such as `raft.ts#Replica`. */
 function formatExportPath({ file, name }: ExportedProtocol, folder: string): string {
   return `${relative(folder, file)}${name === 'default' ? '' : `#${name}`}`;
 }
@@ -121,8 +123,8 @@ function stringifyScenario(fields: object): string {
 }
 
 /** Lists all validation errors by field path, since a scenario object has no line numbers. */
-function createValidationError({ diagnostics: mistakes }: ScenarioError): Error {
-  const lines = mistakes.map(
+function createValidationError({ diagnostics }: ScenarioError): Error {
+  const lines = diagnostics.map(
     ({ path, problem, allowed }) => `  ${formatFieldPath(path)}: ${problem}; allowed: ${allowed}`,
   );
   return badInput(['this scenario cannot be run:', ...lines].join('\n'));

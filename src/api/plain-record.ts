@@ -32,6 +32,7 @@ export function toPlainRecord(record: object, line: number): RawRecord {
 
 /** Drops non-scalar properties that are not history fields, such as a client's socket. */
 function dropUnrelatedObjects(record: object): object {
+  // An object with `toJSON` chooses its own members.
   if ('toJSON' in record) return record;
   const members = record instanceof Map ? [...record] : Object.entries(record);
   return Object.fromEntries(
@@ -60,6 +61,7 @@ function toPlainMember(value: unknown, name: string, line: number): unknown {
   return value;
 }
 
+/** Converts any value, by wrapping it in a record as the history field `value`. */
 function toPlainValue(value: unknown, line: number): Json {
   return (toPlainRecord({ value }, line).value ?? null) satisfies Json;
 }

@@ -58,6 +58,7 @@ function runOpened(
 ): RunResult {
   const { testcase } = opened;
   const { seed } = scenario;
+  // Only scenarios have expectations. A classic testcase is graded by points.
   const judge = testcase.kind === 'scenario' ? new Judge(scenario) : undefined;
   const command = opened.commandFor(seed);
   const testcaseResult = withReproduction(scenario, command, () =>

@@ -35,6 +35,7 @@ export type ProtocolFunction = { start(node: NodeContext): Handlers }['start'];
  */
 export type ProtocolClass = typeof AnyProtocol;
 
+// Never instantiated. The base class gives `AnyProtocol` the members of `Handlers` without listing them.
 declare const AnyHandlers: new (node: NodeContext) => Handlers;
 declare class AnyProtocol extends AnyHandlers {
   constructor(node: NodeContext);

@@ -66,29 +66,17 @@ export async function simulateSeeds(
   testFunction: (world: SimulatedWorld) => unknown,
 ): Promise<{ readonly runs: number }> {
   requireArguments(options, testFunction);
-  const { nodes = 3, seeds, faults, folder: _, ...fields } = options;
-  const { from, to } = parseSeeds(seeds) ?? DEFAULT_SEEDS;
   const folder = resolveFolder(options);
-  const { testcase } = openScenario(
-    {
-      title: 'A simulated cluster',
-      end: MAX_TICK,
-      // Assertions made by services are always checked.
-      expect: fields.services === undefined ? {} : { always: 'holds' },
-      ...fields,
-      ...(fields.services === undefined ? { cluster: { nodes, ...fields.cluster } } : {}),
-      ...toFaultFields(faults),
-    },
-    folder,
-  );
+  const { from, to } = parseSeeds(options.seeds) ?? DEFAULT_SEEDS;
+  const { testcase } = openScenario(createBaseScenario(options), folder);
   const { goals = [] } = testcase.build(from).protocol?.program ?? {};
   // Both sets shrink as runs proceed: `sometimes` goals that no run has reached, and expected checkers that
   // have had nothing to judge.
   const unreachedGoals = new Set([...goals, ...findTestGoals(testFunction)]);
-  const vacuousCheckers = new Set(Object.keys(fields.expect ?? {}));
+  const vacuousCheckers = new Set(Object.keys(options.expect ?? {}));
   for (let seed = from; seed <= to; seed += 1) {
     const built = withoutStoreWorkload(testcase.build(seed));
-    const startTick = faults === 'swarm' ? drawStartTick(built) : 0;
+    const startTick = options.faults === 'swarm' ? drawStartTick(built) : 0;
     const run = await runWithTest(built, testFunction, startTick, {
       recordGoal: (goal) => unreachedGoals.delete(goal),
       recordPassed: () => vacuousCheckers.delete('always'),
@@ -112,6 +100,21 @@ export async function simulateSeeds(
   if (to > from && unreachedGoals.size > 0)
     throw new Error(`no run reached ${[...unreachedGoals].join(', ')}`);
   return { runs: to - from + 1 };
+}
+
+/** Converts the options to the scenario that every run starts from, before the test adds its own acts. */
+function createBaseScenario(options: SimulateOptions): Scenario {
+  // `seeds` and `folder` are not scenario fields.
+  const { nodes = 3, faults, seeds: _seeds, folder: _folder, ...fields } = options;
+  return {
+    title: 'A simulated cluster',
+    end: MAX_TICK,
+    // Assertions made by services are always checked.
+    expect: fields.services === undefined ? {} : { always: 'holds' },
+    ...fields,
+    ...(fields.services === undefined ? { cluster: { nodes, ...fields.cluster } } : {}),
+    ...toFaultFields(faults),
+  };
 }
 
 function toFaultFields(faults: SimulateOptions['faults']): Partial<Scenario> {
@@ -163,12 +166,12 @@ function withoutStoreWorkload(scenario: BuiltScenario): BuiltScenario {
 
 /** Reruns a failed seed as a sweep, to get a `SweepError` with the failed checks and a shrunk scenario. */
 async function sweepFailingSeed(
-  built: BuiltScenario,
+  scenario: BuiltScenario,
   options: SimulateOptions,
   folder: string,
 ): Promise<{ readonly error: unknown } | undefined> {
-  const { seed } = built;
-  return sweepScenario(toScenarioObject(built, options), { seeds: [seed, seed], folder }).then(
+  const { seed } = scenario;
+  return sweepScenario(toScenarioObject(scenario, options), { seeds: [seed, seed], folder }).then(
     () => undefined,
     (error: unknown) => ({ error }),
   );
@@ -176,6 +179,7 @@ async function sweepFailingSeed(
 
 /** Converts a recorded run to a scenario object that reproduces it without the test function. */
 function toScenarioObject(built: BuiltScenario, { protocol }: SimulateOptions): Scenario {
-  const fields = JSON.parse(JSON.stringify(formatFields(built, false))) as Scenario;
+  // The round trip through JSON drops the fields that are `undefined`.
+  const fields = JSON.parse(JSON.stringify(formatFields(built, /* mergeEnds */ false))) as Scenario;
   return protocol === undefined ? fields : { ...fields, protocol };
 }

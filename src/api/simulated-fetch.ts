@@ -39,16 +39,17 @@ export function createSimulatedFetch(scenario: Scenario, connector: HostConnecto
     const { method, headers, signal, redirect } = original;
     const body = Buffer.from(await original.arrayBuffer());
     let request: BufferedRequest = { url: new URL(original.url), method, headers, body };
-    for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects += 1) {
+    for (let redirectCount = 0; redirectCount <= MAX_REDIRECTS; redirectCount += 1) {
       signal.throwIfAborted();
       const response = await unlessAborted(send(request), signal);
       const location = REDIRECT_STATUS_CODES.includes(response.status)
         ? response.headers.get('location')
         : null;
       if (location === null || redirect === 'manual')
+        // The constructor of `Response` cannot set these two properties.
         return Object.defineProperties(response, {
           url: { value: request.url.href },
-          redirected: { value: redirects > 0 },
+          redirected: { value: redirectCount > 0 },
         });
       if (redirect === 'error') throw createFetchError('unexpected redirect');
       request = redirectRequest(request, response.status, location);
@@ -67,42 +68,52 @@ function createSender(
   const requestCounts = new Map<string, number>();
   /** @param refusingHosts hosts that already refused this request, and are skipped on retry */
   const send = async (request: BufferedRequest, refusingHosts: readonly number[] = []): Promise<Response> => {
-    const { url, method, headers, body } = request;
-    const { hostname, pathname, search } = url;
+    const { url } = request;
+    const { hostname } = url;
     const matchingHosts = hosts.filter(
       ({ process }, index) => process?.service === hostname || hostNames[index] === hostname,
     );
     const runningHosts = matchingHosts.filter(
       ({ number }) => !connector.isDown(number) && !refusingHosts.includes(number),
     );
+    // If no host is running, send the request anyway, so that it fails as a refused connection.
     const candidates = runningHosts.length > 0 ? runningHosts : matchingHosts;
     const requestCount = requestCounts.get(hostname) ?? 0;
     requestCounts.set(hostname, requestCount + 1);
     const host = candidates[requestCount % candidates.length];
     if (host === undefined)
       throw new TypeError(`there is no service or host ${hostname}; allowed: ${hostNames.join(', ')}`);
-    const servicePort = host.process?.port ?? DEFAULT_PORT;
-    const port = Number(url.port || servicePort);
-    const allHeaders = {
-      ...Object.fromEntries(headers),
-      ...(port === servicePort ? {} : { host: url.host }),
-    };
-    const operation = encodeHttpRequest({ method, path: `${pathname}${search}`, headers: allHeaders, body });
-    const result = await connector.send(operation as Operation, host.number);
+    const port = Number(url.port || getServicePort(host));
+    const operation = encodeRequest(request, { isOtherPort: port !== getServicePort(host) });
+    const result = await connector.send(operation, host.number);
     if (result.kind === 'ok') return toResponse(JSON.parse(result.value ?? '') as ExternalResponse);
-    const name = hostNames[host.number - 1];
+    const hostName = hostNames[host.number - 1];
     // A refused request had no effect, so it is safe to retry on another host.
     if (result.kind === 'failed' && runningHosts.length > 1)
       return send(request, [...refusingHosts, host.number]);
     if (result.kind === 'failed')
-      throw createFetchError(`nothing listens at port ${port} of ${name}`, 'ECONNREFUSED');
-    if (connector.isDown(host.number)) throw createFetchError(`${name} is down`, 'ECONNRESET');
+      throw createFetchError(`nothing listens at port ${port} of ${hostName}`, 'ECONNREFUSED');
+    if (connector.isDown(host.number)) throw createFetchError(`${hostName} is down`, 'ECONNRESET');
     throw createFetchError(
-      `${name} has closed the connection, or sent no whole response in time`,
+      `${hostName} has closed the connection, or sent no whole response in time`,
       'ECONNRESET',
     );
   };
   return send;
+}
+
+function getServicePort({ process }: Scenario['hosts'][number]): number {
+  return process?.port ?? DEFAULT_PORT;
+}
+
+/** An operation has no field for a port, so one other than the service's own travels in the `host` header. */
+function encodeRequest(
+  { url, method, headers, body }: BufferedRequest,
+  { isOtherPort }: { readonly isOtherPort: boolean },
+): Operation {
+  const allHeaders = { ...Object.fromEntries(headers), ...(isOtherPort ? { host: url.host } : {}) };
+  const path = `${url.pathname}${url.search}`;
+  return encodeHttpRequest({ method, path, headers: allHeaders, body }) as Operation;
 }
 
 function toResponse({ status, headers: rawHeaders, body }: ExternalResponse): Response {
@@ -110,6 +121,7 @@ function toResponse({ status, headers: rawHeaders, body }: ExternalResponse): Re
   // `rawHeaders` alternates names and values.
   for (let index = 0; index < rawHeaders.length; index += 2)
     headers.append(rawHeaders[index] ?? '', rawHeaders[index + 1] ?? '');
+  // The body is a string with one character per byte.
   const bytes = Buffer.from(body, 'latin1');
   const decompress = bytes.length === 0 ? undefined : DECOMPRESS[headers.get('content-encoding') ?? ''];
   return new Response(BODILESS_STATUS_CODES.includes(status) ? null : (decompress?.(bytes) ?? bytes), {
@@ -123,6 +135,7 @@ function redirectRequest(request: BufferedRequest, status: number, location: str
   const url = new URL(location, request.url);
   const headers = new Headers(request.headers);
   if (url.origin !== request.url.origin) for (const name of ['authorization', 'cookie']) headers.delete(name);
+  // 303 changes every method but HEAD to GET, 301 and 302 change only POST, and 307 and 308 change none.
   const becomesGet = status === 303 ? request.method !== 'HEAD' : status < 303 && request.method === 'POST';
   if (!becomesGet) return { ...request, url, headers };
   for (const name of request.headers.keys()) if (name.startsWith('content-')) headers.delete(name);

@@ -119,6 +119,7 @@ export async function runWithTest(
   const replyHandlers = new Map<number, (outcome: OperationResult) => void>();
   const run = new InteractiveRun(scenario, (event: RareEvent) => {
     if (isJudged) events.push(event);
+    // A `sometimes` in a node shows up in the trace as a `said` note.
     if (event.kind === 'noted' && event.note.kind === 'said') recorder.recordGoal(event.note.text);
     if (event.kind === 'replied') replyHandlers.get(event.request)?.(event.outcome);
   });
@@ -157,37 +158,18 @@ function createWorld(
   replyHandlers: Map<number, (outcome: OperationResult) => void>,
 ): SimulatedWorld {
   const { hosts, seed } = scenario;
-  const names = formatHostNames(hosts);
   const nodes = hosts.map(({ number }) => number);
-  const isService = hosts[0]?.process !== undefined;
-  const toNodeNumber = (node: NodeName): number => {
-    const number = isService && typeof node === 'string' ? names.indexOf(node) + 1 : (node as number);
-    if (nodes.includes(number)) return number;
-    const allowed = (isService ? names : nodes).join(', ');
-    const hint = Array.isArray(node) ? ', not in a list' : '';
-    throw badUsage(`there is no node ${JSON.stringify(node)}; allowed: ${allowed}${hint}`);
-  };
-  const toNodeNumbers = (hostNames: readonly NodeName[]): readonly number[] => hostNames.map(toNodeNumber);
-  // A group that is not an array is passed through, for `completeGroups` to reject.
-  const toGroupNumbers = (group: readonly NodeName[]): readonly number[] =>
-    Array.isArray(group) ? group.map(toNodeNumber) : (group as readonly number[]);
-  const createHostFault =
-    (kind: 'crash' | 'pause' | 'resume') =>
-    (...hostNames: readonly NodeName[]): void =>
-      run.addAct(() => ({ kind, hosts: { kind: 'numbers', numbers: toNodeNumbers(hostNames) } }));
+  const toNodeNumber = createNodeResolver(scenario);
   const sendOperation = createOperationSender(run, replyHandlers);
+  const sendForAnswer: SendForAnswer = async (operation, host) => ({
+    value: null,
+    ...(await sendOperation(operation, host, createTimeout(run, REQUEST_TIMEOUT_TICKS))),
+  });
   return {
     seed,
     nodes,
-    client: createClient(
-      (operation, host) =>
-        sendOperation(operation, host, createTimeout(run, REQUEST_TIMEOUT_TICKS)).then((outcome) => ({
-          value: null,
-          ...outcome,
-        })),
-      toNodeNumber,
-    ),
-    hosts: names,
+    client: createClient(sendForAnswer, toNodeNumber),
+    hosts: formatHostNames(hosts),
     fetch: createSimulatedFetch(scenario, {
       isDown: (host) => run.getIncarnation(host) === undefined,
       send: (operation, host) => sendOperation(operation, host, watchConnection(run, host)),
@@ -197,33 +179,63 @@ function createWorld(
       requireInteger('sleep', ticks, 0, MAX_SLEEP_TICKS);
       await new Promise<void>((resolve) => void run.wakeAfter(ticks, resolve));
     },
-    crash: createHostFault('crash'),
-    restart: (...hostNames) =>
-      run.addAct(() => ({
-        kind: 'restart',
-        hosts: { kind: 'numbers', numbers: toNodeNumbers(hostNames) },
-        disk: { kind: 'kept' },
-      })),
-    signal: (name, ...hostNames) => {
-      if (!isService || !SIGNAL_NAMES.includes(name))
+    ...createFaultControls(run, scenario),
+  };
+}
+
+function hasServices({ hosts }: Scenario): boolean {
+  return hosts[0]?.process !== undefined;
+}
+
+/** Returns a function that converts a `NodeName` to its number, and throws a `UserError` for an unknown one. */
+function createNodeResolver(scenario: Scenario): (node: NodeName) => number {
+  const names = formatHostNames(scenario.hosts);
+  const numbers = scenario.hosts.map(({ number }) => number);
+  return (node) => {
+    // Hosts are numbered from 1. Anything that is neither a name nor a number fails the check below.
+    const number =
+      hasServices(scenario) && typeof node === 'string' ? names.indexOf(node) + 1 : (node as number);
+    if (numbers.includes(number)) return number;
+    const allowed = (hasServices(scenario) ? names : numbers).join(', ');
+    const hint = Array.isArray(node) ? ', not in a list' : '';
+    throw badUsage(`there is no node ${JSON.stringify(node)}; allowed: ${allowed}${hint}`);
+  };
+}
+
+type FaultControls = Pick<
+  SimulatedWorld,
+  'crash' | 'restart' | 'signal' | 'pause' | 'resume' | 'partition' | 'heal'
+>;
+
+/** Creates the methods that inject faults. Each adds one act to the run. */
+function createFaultControls(run: InteractiveRun, scenario: Scenario): FaultControls {
+  const allNodes = scenario.hosts.map(({ number }) => number);
+  const toNodeNumber = createNodeResolver(scenario);
+  const select = (nodes: readonly NodeName[]) =>
+    ({ kind: 'numbers', numbers: nodes.map(toNodeNumber) }) as const;
+  // A group that is not an array is passed through, for `completeGroups` to reject.
+  const toGroupNumbers = (group: readonly NodeName[]): readonly number[] =>
+    Array.isArray(group) ? group.map(toNodeNumber) : (group as readonly number[]);
+  return {
+    crash: (...nodes) => run.addAct(() => ({ kind: 'crash', hosts: select(nodes) })),
+    restart: (...nodes) =>
+      run.addAct(() => ({ kind: 'restart', hosts: select(nodes), disk: { kind: 'kept' } })),
+    signal: (name, ...nodes) => {
+      if (!hasServices(scenario) || !SIGNAL_NAMES.includes(name))
         throw badUsage(
           `the signal is ${JSON.stringify(name)}; allowed, for services only: ${SIGNAL_NAMES.join(', ')}`,
         );
-      run.addAct(() => ({
-        kind: 'signal',
-        name,
-        hosts: { kind: 'numbers', numbers: toNodeNumbers(hostNames) },
-      }));
+      run.addAct(() => ({ kind: 'signal', name, hosts: select(nodes) }));
     },
-    pause: createHostFault('pause'),
-    resume: createHostFault('resume'),
+    pause: (...nodes) => run.addAct(() => ({ kind: 'pause', hosts: select(nodes) })),
+    resume: (...nodes) => run.addAct(() => ({ kind: 'resume', hosts: select(nodes) })),
     partition: (...groups) =>
-      run.addAct((fault) => ({
+      run.addAct((actNumber) => ({
         kind: 'install-fault',
-        fault,
+        fault: actNumber,
         linkFault: {
           kind: 'partition',
-          groups: completeGroups(groups.map(toGroupNumbers), nodes),
+          groups: completeGroups(groups.map(toGroupNumbers), allNodes),
           oneWay: false,
         },
       })),
@@ -272,6 +284,7 @@ function createOperationSender(
     const request = nextRequest;
     nextRequest += 1;
     const receiver = host === undefined ? {} : { by: host };
+    // For a write, an act's `expected` is the written value. For a read it is null, which checks nothing.
     const expected = writtenValue(operation);
     run.addAct(() => ({ kind: 'request', request, operation, expected, ...receiver }));
     return new Promise((resolve) => {
@@ -310,6 +323,7 @@ function completeGroups(
 
 type SendForAnswer = (operation: Operation, host: number | undefined) => Promise<ClientAnswer>;
 
+/** @param host receives all requests; by default, any running host */
 function createClient(
   sendOperation: SendForAnswer,
   requireNode: (node: number) => number | undefined,
@@ -324,6 +338,7 @@ function createClient(
           `${kind}: ${name} is ${JSON.stringify(text)}; allowed: a text${mayBeNull ? ' or null' : ''}`,
         );
     }
+    // The callers below build well-formed operations, and the loop has checked the values they were given.
     return sendOperation(operation as unknown as Operation, host);
   };
   return {

@@ -99,9 +99,17 @@ function formatLastEvents(built: BuiltScenario): readonly string[] {
 function selectRecentEvents(events: readonly RareEvent[]): readonly RareEvent[] {
   const activity = events.filter(({ kind }) => !FAULT_EVENTS.includes(kind)).slice(-MAX_EVENTS);
   const firstIndex = activity[0] === undefined ? 0 : events.indexOf(activity[0]);
-  /** Faults still active when that activity begins, keyed by link fault ID, or by kind of change and host. */
+  const activeFaults = findActiveFaults(events.slice(0, firstIndex));
+  const laterFaults = events.slice(firstIndex).filter(({ kind }) => FAULT_EVENTS.includes(kind));
+  const selectedEvents = new Set([...activity, ...[...activeFaults, ...laterFaults].slice(-MAX_EVENTS)]);
+  return events.filter((event) => selectedEvents.has(event));
+}
+
+/** Returns the events that started a fault which is still active after the last of `events`. */
+function findActiveFaults(events: readonly RareEvent[]): readonly RareEvent[] {
+  // Keyed by what is affected (a link fault, a process, a clock, a disk), so a later event replaces an earlier one.
   const activeFaults = new Map<string, RareEvent>();
-  for (const event of events.slice(0, firstIndex)) {
+  for (const event of events) {
     if (event.kind === 'healed') activeFaults.clear();
     else if (event.kind === 'fault-removed') activeFaults.delete(`${event.fault}`);
     else if (event.kind === 'fault-installed') activeFaults.set(`${event.fault}`, event);
@@ -114,10 +122,5 @@ function selectRecentEvents(events: readonly RareEvent[]): readonly RareEvent[] 
     else if (FAULT_EVENTS.includes(event.kind))
       activeFaults.set(`${event.kind} ${'node' in event ? event.node : ''}`, event);
   }
-  const laterFaults = events.slice(firstIndex).filter(({ kind }) => FAULT_EVENTS.includes(kind));
-  const selectedEvents = new Set([
-    ...activity,
-    ...[...activeFaults.values(), ...laterFaults].slice(-MAX_EVENTS),
-  ]);
-  return events.filter((event) => selectedEvents.has(event));
+  return [...activeFaults.values()];
 }

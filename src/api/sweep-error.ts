@@ -111,6 +111,7 @@ function selectRelevantLines(text: string): readonly string[] {
     .trimEnd()
     .split('\n')
     .filter((line) => {
+      // An indented line belongs to the top-level field above it.
       if (!line.startsWith(' ')) isDescriptive = DESCRIPTIVE_FIELD.test(line);
       return !isDescriptive;
     });

@@ -132,6 +132,7 @@ function describeReason({ testcase }: OpenedScenario, seed: number, failure: str
 
 /** Converts the text of a scenario file to an object for `run`. */
 function parseScenarioText(text: string, { inProcessProtocol }: OpenedScenario): Scenario {
+  // The round trip through JSON leaves only plain objects and arrays.
   const fields = JSON.parse(JSON.stringify(readYaml(text, DEFAULT_FILE_NAME).value)) as Scenario;
   return inProcessProtocol === undefined ? fields : { ...fields, protocol: inProcessProtocol };
 }
