@@ -11,7 +11,7 @@ import { defineCommand, textFlag } from './flags.ts';
 const declareSnapshotFlags = (parser: Argv<GlobalFlags>) =>
   declareAddress(parser)
     .positional('file', { type: 'string', demandOption: true, describe: 'snapshot file' })
-    .option('data', textFlag('data folder of stopped nodes, in place of a running cluster'));
+    .option('data', textFlag('data folder of stopped nodes, instead of a running cluster'));
 
 const declareRestoreFlags = (parser: Argv<GlobalFlags>) =>
   declareSnapshotFlags(parser)

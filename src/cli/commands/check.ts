@@ -55,7 +55,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     })
     .option('strict-cas', {
       type: 'boolean',
-      describe: 'treat a failed cas as a read of another value; on for logs of Jepsen',
+      describe: 'treat a failed cas as a read of another value; on for Jepsen logs',
     })
     .option('isolation', {
       choices: ISOLATION_LEVELS,
@@ -64,19 +64,19 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     })
     .option('merge', {
       type: 'boolean',
-      describe: 'read all files as one history, by time; detected from their clients',
+      describe: 'merge all files into one history by time; detected if not given',
     })
-    .option('report', textFlag('write an HTML page with a picture to this file'))
+    .option('report', textFlag('write an HTML report with a diagram to this file'))
     .option('json', switchFlag('print JSON'))
-    .example('$0 check history.edn', 'check a history of Jepsen')
-    .example('$0 check store/etcd/latest --report check.html', 'the same, with a picture')
+    .example('$0 check history.edn', 'check a Jepsen history')
+    .example('$0 check store/etcd/latest --report check.html', 'the same, with a diagram')
     .example('$0 check histories --json', 'check every history in a folder')
     .epilogue(
       [
-        'Formats: JSON (an object a line, or a list), EDN, history.txt and logs of Jepsen, CSV. An event:',
+        'Formats: JSON (one object per line, or a list), EDN, Jepsen logs and history.txt, CSV. An event:',
         '  {"type":"invoke","process":0,"f":"write","key":"x","value":1}',
         'type is invoke, ok, fail or info. docs/histories.md has an example of each format and model.',
-        'Exit status: 0 correct, 1 not, 2 undecided, 3 no history, 64 bad usage.',
+        'Exit status: 0 correct, 1 incorrect, 2 undecided, 3 no history, 64 bad usage.',
       ].join('\n'),
     );
 

@@ -21,7 +21,7 @@ export const declareCluster = (parser: Argv<GlobalFlags>, defaultAddress: string
 
 /** Declares the connection flags, defaulting to the nodes of a local cluster. */
 export const declareAddress = (parser: Argv<GlobalFlags>) =>
-  declareCluster(parser, LOCAL_NODES, 'nodes to ask, host:port, separated by commas');
+  declareCluster(parser, LOCAL_NODES, 'node addresses, host:port, separated by commas');
 
 const declareJsonOutput = (parser: Argv<GlobalFlags>) =>
   declareAddress(parser).option('json', { type: 'boolean', describe: 'print the response as JSON' });
@@ -91,10 +91,10 @@ const declareWatch = (parser: Argv<GlobalFlags>) =>
   declareJsonOutput(parser)
     .positional('key', {
       type: 'string',
-      describe: 'key to watch; without it all keys, or those of --prefix',
+      describe: 'key to watch; by default all keys, or those with --prefix',
     })
     .option('prefix', textFlag('prefix of the keys to watch'))
-    .option('after', textFlag('position to go on from, as --json shows it; now: new changes only'))
+    .option('after', textFlag('position to resume from, as --json shows it; now: new changes only'))
     .conflicts('key', 'prefix');
 
 export const watchCommand = defineCommand({

@@ -6,7 +6,7 @@ import { declareNodeFlags } from './serve-flags.ts';
 const declareFlags = (parser: Argv<GlobalFlags>) =>
   declareNodeFlags(parser)
     .option('data', textFlag('folder for the data of all nodes', 'out/cluster'))
-    .option('flight', textFlag('file that records every input, one a node: all.rec as all-n1.rec'))
+    .option('flight', textFlag('record all inputs, one file per node: all.rec becomes all-n1.rec'))
     .option('nodes', textFlag('number of nodes', '5'))
     .option('host', textFlag('address to listen on', '127.0.0.1'))
     .option('port', textFlag('port of the controller; nodes use the next ones', '5000'))

@@ -12,7 +12,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     })
     .option('copy', textFlag('folder to copy them to'))
     .example('$0 examples museum', 'list the examples of a folder')
-    .example('$0 examples protocols --copy .', 'copy them, to be changed');
+    .example('$0 examples protocols --copy .', 'copy them for editing');
 
 /** The `examples` command: lists or copies the bundled testcases. */
 export const examplesCommand = defineCommand({

@@ -9,14 +9,14 @@ const MAX_FUTURES = 100_000;
 const declareFlags = (parser: Argv<GlobalFlags>) =>
   parser
     .positional('run', { type: 'string', describe: 'folder of a run, or a testcase file' })
-    .option('seed', textFlag('random seed', 'of the run or testcase'))
+    .option('seed', textFlag('random seed', 'seed of the run or testcase'))
     .option('checker', textFlag('checker whose verdict to explain', 'the first that fails'))
-    .option('futures', textFlag('number of other futures to simulate from each moment', 'up to 200'))
-    .option('report', textFlag('folder for report.html', 'that of the run'))
+    .option('futures', textFlag('number of alternative futures to simulate per sampled tick', 'up to 200'))
+    .option('report', textFlag('folder for report.html', 'folder of the run'))
     .epilogue(
       formatExamples(
         ['explain testcases/read.conf --seed 7', 'show why this run failed'],
-        ['explain out/read/7 --futures 500', 'show more exactly from when on it had to fail'],
+        ['explain out/read/7 --futures 500', 'estimate more precisely when it became inevitable'],
       ),
     );
 
@@ -26,7 +26,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
  */
 export const explainCommand = defineCommand({
   command: 'explain [run]',
-  describe: 'explain what led to a failure, and from when on it was inevitable',
+  describe: 'explain what led to a failure, and when it became inevitable',
   builder: declareFlags,
   run: async ({ run, seed, checker, futures, report, color }) => {
     if (run === undefined)

@@ -13,15 +13,15 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     .positional('testcase', { type: 'string', describe: 'scenario file' })
     .option(
       'deviations',
-      textFlagWithDefault('limit of packets in a run that are lost, late or out of order', '2'),
+      textFlagWithDefault('maximum number of lost, late or reordered packets per run', '2'),
     )
     .option('late', textFlagWithDefault('longest additional delay of a packet, in ticks', '100'))
     .option('from', textFlagWithDefault('first tick whose packets may deviate', '0'))
-    .option('runs', textFlagWithDefault('limit of runs', '100000'))
-    .option('seed', textFlag('random seed of everything else', 'of the testcase'))
+    .option('runs', textFlagWithDefault('maximum number of runs', '100000'))
+    .option('seed', textFlag('random seed for all other choices', 'seed of the testcase'))
     .option(
       'out',
-      textFlagWithDefault('folder for a run that fails, and its testcase in explore/', DEFAULT_OUT),
+      textFlagWithDefault('folder for a failing run; its testcase goes in explore/', DEFAULT_OUT),
     )
     .epilogue(
       formatExamples(

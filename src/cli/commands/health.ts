@@ -4,10 +4,10 @@ import { defineCommand, formatExamples, textFlag } from './flags.ts';
 
 const declareFlags = (parser: Argv<GlobalFlags>) =>
   parser
-    .option('listen', textFlag('address that the node was given; or ORRERY_LISTEN', '127.0.0.1:5001'))
+    .option('listen', textFlag('listen address of the node; or ORRERY_LISTEN', '127.0.0.1:5001'))
     .option('config', textFlag('YAML or JSON file with settings of the node; or ORRERY_CONFIG'))
-    .option('ready', { type: 'boolean', describe: 'ask whether it can serve requests, too' })
-    .epilogue(formatExamples(['health --listen 0.0.0.0:5001', 'end with status 0 if it works, else 1']));
+    .option('ready', { type: 'boolean', describe: 'also check that it can serve requests' })
+    .epilogue(formatExamples(['health --listen 0.0.0.0:5001', 'exit with 0 if the node is healthy, else 1']));
 
 /**
  * The `health` command. It reads the same settings as `serve`, so inside a container it finds the node

@@ -18,7 +18,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     .option('json', switchFlag('print a JSON Schema, for editors'))
     .epilogue(
       formatExamples(
-        ['help scenario', 'list everything that a scenario file may hold'],
+        ['help scenario', 'list all fields of a scenario file'],
         ['schema > scenario.schema.json', 'let an editor check scenario files while you write'],
       ),
     );

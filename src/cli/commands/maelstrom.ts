@@ -13,34 +13,34 @@ import {
 
 const declareFlags = (parser: Argv<GlobalFlags>) =>
   parser
-    .positional('action', { type: 'string', describe: 'test' })
+    .positional('action', { type: 'string', describe: 'action to take; must be test' })
     .positional('args', { type: 'string', array: true, describe: 'arguments of the program, after --' })
     .option('workload', {
       alias: 'w',
-      ...textFlagWithDefault('requests of clients', 'lin-kv'),
+      ...textFlagWithDefault('kind of requests that clients send', 'lin-kv'),
       choices: WORKLOAD_NAMES,
     })
     .option('bin', textFlag('program that runs a node'))
     .option('node-count', textFlagWithDefault('number of nodes, n0 to nN', '5'))
     .option('time-limit', textFlagWithDefault('seconds in which clients send requests', '60'))
-    .option('rate', textFlagWithDefault('requests a second, of all clients', '5'))
+    .option('rate', textFlagWithDefault('requests per second, across all clients', '5'))
     .option('concurrency', textFlagWithDefault('number of clients; 3n: three for each node', '1n'))
     .option('latency', textFlagWithDefault('mean delay of a message, in ms', '0'))
     .option('latency-dist', {
       ...textFlagWithDefault('distribution of delays', 'constant'),
       choices: ['constant', 'uniform', 'exponential'] as const,
     })
-    .option('nemesis', { ...textFlag('faults'), choices: ['partition'] as const })
+    .option('nemesis', { ...textFlag('kind of faults to inject'), choices: ['partition'] as const })
     .option('nemesis-interval', textFlagWithDefault('mean seconds from one fault to the next', '10'))
     .option('topology', { ...textFlagWithDefault('neighbours, for broadcast', 'grid'), choices: TOPOLOGIES })
-    .option('availability', textFlag('least share that succeeds, or total'))
+    .option('availability', textFlag('minimum share of requests that succeed, or total'))
     .option(
       'consistency-models',
       textFlagWithDefault('isolation level of transactions', 'strict-serializable'),
     )
     .option('key-count', textFlagWithDefault('keys that transactions use at a time', '10'))
-    .option('max-txn-length', textFlagWithDefault('most steps of a transaction', '4'))
-    .option('max-writes-per-key', textFlagWithDefault('writes to a key before a new one', '16'))
+    .option('max-txn-length', textFlagWithDefault('maximum number of steps in a transaction', '4'))
+    .option('max-writes-per-key', textFlagWithDefault('writes to a key before it is replaced', '16'))
     .option('test-count', textFlagWithDefault('number of runs, each with the next seed', '1'))
     .option('seed', textFlagWithDefault('random seed of the first run', '1'))
     .option('out', textFlagWithDefault('folder for the files of each run', DEFAULT_OUT))
@@ -50,7 +50,10 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     .epilogue(
       formatExamples(
         ['maelstrom test -w echo --bin ./node.py --node-count 1', 'run a program as one node'],
-        ['maelstrom test -w broadcast --bin ./node --nemesis partition', 'cut the network now and then'],
+        [
+          'maelstrom test -w broadcast --bin ./node --nemesis partition',
+          'partition the network periodically',
+        ],
       ),
     );
 

@@ -23,8 +23,7 @@ const declareRemoveFlags = (parser: Argv<GlobalFlags>) =>
     .option('force', {
       type: 'boolean',
       implies: 'dead',
-      describe:
-        'give up the vote of a lost node, and data that only lost nodes held; repeat for each lost node',
+      describe: 'drop the vote of a lost node, and data held only by lost nodes; repeat for each lost node',
     });
 
 export const addNodeCommand = defineCommand({

@@ -10,7 +10,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     .positional('names', {
       type: 'string',
       array: true,
-      describe: 'mutants to test; without names, all',
+      describe: 'mutants to test; all by default',
     })
     .option('seeds', textFlagWithDefault('number of seeds to try before a mutant counts as escaped', '1000'))
     .option('sound', switchFlag('test the unchanged core only, under that many seeds'))

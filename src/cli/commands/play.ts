@@ -9,14 +9,14 @@ const MAX_PORT = 65_535;
 const declareFlags = (parser: Argv<GlobalFlags>) =>
   parser
     .positional('run', { type: 'string', describe: 'testcase file, or folder of a run' })
-    .option('seed', textFlag('random seed', 'of the run or testcase'))
-    .option('change', textFlag('change to the run: an entry of faults as JSON, or a list'))
+    .option('seed', textFlag('random seed', 'seed of the run or testcase'))
+    .option('change', textFlag('fault to add to the run, as JSON, or a list of them'))
     .option('port', textFlagWithDefault('port of the page on 127.0.0.1; 0: any free port', '0'))
     .epilogue(
       formatExamples(
         ['play testcases/read.conf', 'watch a run step by step, forwards and backwards'],
         [`play testcases/read.conf --change '{"at":40,"crash":"n3"}'`, 'see what one more crash changes'],
-        ['play out/read/1', 'watch a run that was kept, and check that it is the same'],
+        ['play out/read/1', 'watch a saved run, and check that it reproduces'],
       ),
     );
 

@@ -10,12 +10,12 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       type: 'string',
       describe: 'folder of a run, testcase file, or flight record (.rec)',
     })
-    .option('seed', textFlag('random seed', 'of the run or testcase'))
+    .option('seed', textFlag('random seed', 'seed of the run or testcase'))
     .option('from', textFlagWithDefault('first tick to show', '0'))
     .option('until', textFlag('last tick to show', 'end of the run'))
-    .option('node', textFlag('node or host to show alone, such as n3 or shop1, with its state at the end'))
+    .option('node', textFlag('show only this node or host, such as n3 or shop1, and its final state'))
     .option('kind', textFlag('kinds of events or messages to show, such as sent,dropped,gossip'))
-    .option('key', textFlag('key to show alone'))
+    .option('key', textFlag('show only the events of this key'))
     .epilogue(
       formatExamples(
         ['replay testcases/read.conf --from 150 --until 152 --key 0FsU9', 'show one operation'],

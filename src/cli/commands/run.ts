@@ -20,14 +20,14 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       array: true,
       describe: 'testcase files, or folders of them',
     })
-    .option('seed', textFlag('random seed, 0 to 2^53 - 1', `of the testcase, or ${DEFAULT_SEED}`))
+    .option('seed', textFlag('random seed, 0 to 2^53 - 1', `seed of the testcase, or ${DEFAULT_SEED}`))
     .option(
       'out',
       textFlagWithDefault('folder for the files of each run, in <testcase>/<seed>/', DEFAULT_OUT),
     )
     .option('quiet', switchFlag('print failures only'))
     .option('trace', switchFlag('write each event to trace.ndjson'))
-    .option('report', switchFlag('write a page about each run, report.html'))
+    .option('report', switchFlag('write report.html for each run'))
     .option('live', switchFlag('run on real processes and in the simulator, and compare both'))
     .epilogue(
       formatExamples(

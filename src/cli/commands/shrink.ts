@@ -10,7 +10,7 @@ const MAX_RUNS = 1_000_000;
 const declareFlags = (parser: Argv<GlobalFlags>) =>
   parser
     .positional('run', { type: 'string', describe: 'folder of a run that failed, or a testcase file' })
-    .option('seed', textFlag('random seed of the failing run', 'of the run or testcase'))
+    .option('seed', textFlag('random seed of the failing run', 'seed of the run or testcase'))
     .option('out', textFlag('file to write', 'in testcases/regression/'))
     .option('checker', textFlag('checker that must keep failing', 'the first that fails'))
     .option('runs', textFlagWithDefault('maximum number of runs', '5000'))

@@ -20,14 +20,14 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     .positional('testcases', { type: 'string', array: true, describe: 'testcase files, or folders of them' })
     .option(
       'seeds',
-      textFlag('range of seeds like 1..1000, or their number', '1..1000, or no end with --time'),
+      textFlag('range of seeds like 1..1000, or their number', '1..1000, or unlimited with --time'),
     )
     .option('workers', textFlag('number of worker processes', 'one per core'))
     .option('queue', textFlag('URL of Redis, redis://host:6379, to share the work with other machines'))
     .option('time', textFlag('time limit, such as 90s, 10m or 8h'))
     .option('patience', textFlagWithDefault('timeout of a single run', DEFAULT_RUN_TIMEOUT))
     .option('out', textFlagWithDefault('folder for the journal, in sweep/<name>/', DEFAULT_OUT))
-    .option('resume', switchFlag('go on where the journal ends'))
+    .option('resume', switchFlag('continue an interrupted sweep from its journal'))
     .option('shrink', {
       type: 'boolean',
       defaultDescription: 'with --queue only',
@@ -38,8 +38,8 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     .epilogue(
       formatExamples(
         ['sweep testcases --seeds 1..10000', 'run all testcases under many seeds'],
-        ['sweep testcases/quorum --time 8h', 'run as many seeds as a night allows'],
-        ['sweep testcases/quorum --time 8h --resume', 'go on the next night'],
+        ['sweep testcases/quorum --time 8h', 'run as many seeds as fit in eight hours'],
+        ['sweep testcases/quorum --time 8h --resume', 'continue the next night'],
         ['sweep testcases --seeds 1000000 --queue redis://10.0.0.5', 'run on all machines that run worker'],
       ),
     );

@@ -20,7 +20,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     .positional('scenario', { type: 'string', describe: 'scenario file of profile lan or drill' })
     .option('nodes', textFlag(`number of processes, 1 to ${MAX_NODES}`, 'hosts of the scenario'))
     .option('time', textFlag('duration, such as 60s or 10m; faults are repeated or stretched'))
-    .option('seed', textFlag('random seed', 'of the scenario'))
+    .option('seed', textFlag('random seed', 'seed of the scenario'))
     .option(
       'storage',
       textFlagWithDefault(`storage engine of the nodes: ${STORAGES.join(', ')}`, STORAGES[0]),
@@ -30,7 +30,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
       textFlagWithDefault('folder for the files of the run, in torture/<scenario>/<seed>/', DEFAULT_OUT),
     )
     .option('compare', switchFlag('simulate the same run afterwards, and compare both'))
-    .option('keep', switchFlag('keep data, logs and flight records of the nodes after a success too'))
+    .option('keep', switchFlag('keep data, logs and flight records of the nodes even if the run passes'))
     .epilogue(
       formatExamples(
         ['torture testcases/torture/kills-one-after-the-other.yaml', 'kill one node after the other'],

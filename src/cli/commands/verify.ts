@@ -9,7 +9,7 @@ import { defineCommand, formatExamples, textFlag } from './flags.ts';
 const declareFlags = (parser: Argv<GlobalFlags>) =>
   parser
     .positional('testcase', { type: 'string', describe: 'testcase file' })
-    .option('seed', textFlag('random seed', `of the testcase, or ${DEFAULT_SEED}`))
+    .option('seed', textFlag('random seed', `seed of the testcase, or ${DEFAULT_SEED}`))
     .epilogue(
       formatExamples(['verify testcases/read.conf --seed 7', 'show that a run can be reproduced exactly']),
     );

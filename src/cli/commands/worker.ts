@@ -15,11 +15,11 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
     .option('workers', textFlag('number of worker processes', 'one per core'))
     .option(
       'lease',
-      textFlagWithDefault('time without a sign of life after which others take over', DEFAULT_LEASE),
+      textFlagWithDefault('reassign the batches of this machine if it is silent this long', DEFAULT_LEASE),
     )
     .epilogue(
       formatExamples(
-        ['worker --queue redis://10.0.0.5', 'work for sweeps on all cores, until Ctrl-C'],
+        ['worker --queue redis://10.0.0.5', 'run batches on all cores, until Ctrl-C'],
         ['sweep testcases --seeds 1000000 --queue redis://10.0.0.5', 'start such a sweep'],
       ),
     );
@@ -29,7 +29,7 @@ const declareFlags = (parser: Argv<GlobalFlags>) =>
  */
 export const workerCommand = defineCommand({
   command: 'worker',
-  describe: 'work for sweeps that were started with --queue, on any machine',
+  describe: 'run batches of sweeps started with --queue, on any machine',
   builder: declareFlags,
   run: async ({ queue, workers, lease }) => {
     if (queue === undefined) throw badUsage('--queue is missing; allowed: redis://host:6379');

@@ -25,7 +25,7 @@ export interface GradeOptions {
   readonly paths: readonly string[];
   readonly firstSeed: number;
   /** Number of consecutive seeds, starting at `firstSeed`. */
-  readonly runs: number;
+  readonly seedCount: number;
   readonly out: string;
   readonly json: boolean;
   readonly colour: boolean | undefined;
@@ -40,14 +40,14 @@ export async function grade(options: GradeOptions): Promise<ExitStatus> {
   requireClassicTestcases(paths);
   const testcases = loadTestcases(paths, CLASSIC_EXTENSIONS);
   const paint = await choosePaint(options.colour);
-  const progress = new ProgressLine(testcases.length * options.runs);
+  const progress = new ProgressLine(testcases.length * options.seedCount);
   const grades = testcases.map((testcase) => gradeTestcase(testcase, options, progress));
   progress.clear();
   if (options.json)
-    out.line(JSON.stringify({ from: options.firstSeed, seeds: options.runs, grades }, undefined, 2));
+    out.line(JSON.stringify({ from: options.firstSeed, seeds: options.seedCount, grades }, undefined, 2));
   else {
     out.line(
-      `seeds ${options.firstSeed} to ${options.firstSeed + options.runs - 1}, points under the worst of them`,
+      `seeds ${options.firstSeed} to ${options.firstSeed + options.seedCount - 1}, points under the worst of them`,
     );
     for (const line of formatGrades(grades, paint)) out.line(line);
   }
@@ -57,7 +57,7 @@ export async function grade(options: GradeOptions): Promise<ExitStatus> {
 /** A seed that did not pass, although it missed no points, had nothing to grade and counts as undecided. */
 function chooseExitStatus(grades: readonly Grade[]): ExitStatus {
   if (grades.some(({ missed }) => missed.length > 0)) return EXIT.broken;
-  return grades.every(({ held, runs }) => held === runs) ? EXIT.holds : EXIT.undecided;
+  return grades.every(({ held: passedCount, runs }) => passedCount === runs) ? EXIT.holds : EXIT.undecided;
 }
 
 const NO_POINTS_HINT = 'scenarios have no points; run them without grade, or sweep them over many seeds';
@@ -66,7 +66,7 @@ const NO_POINTS_HINT = 'scenarios have no points; run them without grade, or swe
 function requireClassicTestcases(paths: readonly string[]): void {
   for (const path of paths) {
     const files = findTestcases([path], FOLDER_SCAN_EXTENSIONS);
-    if (!files.some((file) => !isScenarioFile(file)))
+    if (files.every(isScenarioFile))
       throw badInput(`${path}: ${NO_POINTS_HINT}; allowed: classic testcases, *.conf`);
   }
 }
@@ -76,11 +76,12 @@ function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: Prog
   const missCounts = new Map<string, number>();
   let passedCount = 0;
   let worst: Grade['worst'] | undefined;
-  for (let seed = options.firstSeed; seed < options.firstSeed + options.runs; seed += 1) {
+  for (let seed = options.firstSeed; seed < options.firstSeed + options.seedCount; seed += 1) {
     const command = formatRunCommand(testcase.file, seed);
     const points = InternalError.guard(command, () =>
       must(gradeRun(testcase.build(seed)), 'points of a classic testcase'),
     );
+    // Criteria that were met are counted too, as zero, so that the map keeps the order of the points table.
     for (const row of points.rows) {
       missCounts.set(row.claim, (missCounts.get(row.claim) ?? 0) + (isMissed(row) ? 1 : 0));
     }
@@ -93,7 +94,7 @@ function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: Prog
   if (worst === undefined) throw new RangeError('at least one seed is graded');
   return {
     testcase: testcase.name,
-    runs: options.runs,
+    runs: options.seedCount,
     held: passedCount,
     worst,
     missed: [...missCounts].filter(([, seeds]) => seeds > 0).map(([claim, seeds]) => ({ claim, seeds })),
