@@ -66,11 +66,11 @@ export function listFlags(options: unknown): {
   readonly names: readonly string[];
   readonly switches: readonly string[];
 } {
-  const { key, boolean } = options as {
+  const { key: flagsByName, boolean: switches } = options as {
     readonly key: Readonly<Record<string, unknown>>;
     readonly boolean: readonly string[];
   };
-  return { names: Object.keys(key), switches: boolean };
+  return { names: Object.keys(flagsByName), switches };
 }
 
 /**
@@ -79,6 +79,7 @@ export function listFlags(options: unknown): {
  */
 export function checkSwitches(args: readonly string[], switchNames: readonly string[]): void {
   for (const arg of args) {
+    // Matches `--name=value` and `--no-name=value`. `flag` is everything before the `=`.
     const [, flag = '', name = '', value] = /^(--(?:no-)?([^=]+))=(.*)$/s.exec(arg) ?? [];
     if (value !== undefined && switchNames.includes(name) && !['true', 'false'].includes(value))
       throw badUsage(`${flag} is '${value}'; allowed: ${flag} alone, or with true or false`);

@@ -126,6 +126,7 @@ export async function runCommandLine(
     parser.command(module);
   }
   parser
+    // yargs passes its option table as the second argument, although its types declare aliases there.
     .check((flags, options: unknown) => {
       checkSwitches(markedArgs, listFlags(options).switches);
       return checkRepeatedFlags(flags);
@@ -161,6 +162,7 @@ export async function runCommandLine(
 /** Returns a command's name without its parameters, such as `run` for `run [testcases..]`. */
 function getCommandName({ command }: Pick<Command, 'command'>): string {
   const forms = typeof command === 'string' ? [command] : command;
+  // `$0` is the alias by which yargs marks the default command.
   return forms.map((form) => form.split(' ')[0] ?? '').find((name) => name !== '$0') ?? '';
 }
 
@@ -184,6 +186,7 @@ function expandHelpCommand(args: readonly string[], commandNames: readonly strin
 function checkCommandName(args: readonly string[], commandNames: readonly string[]): void {
   const [firstArg = ''] = args;
   if (firstArg.startsWith('-') || commandNames.includes(firstArg)) return;
+  // A word is not a command if it is the value of a flag, or the name of an existing file.
   const misplacedCommand = args.find(
     (arg, index) => commandNames.includes(arg) && !args[index - 1]?.startsWith('-') && !existsSync(arg),
   );

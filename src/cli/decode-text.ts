@@ -45,10 +45,11 @@ export class TextFileDecoder implements FileDecoder {
     const isFirst = this.#encoding === undefined;
     this.#encoding ??= detectEncoding(chunk);
     const bytes = this.#pendingBytes.length === 0 ? chunk : Buffer.concat([this.#pendingBytes, chunk]);
-    const end = this.#encoding === 'utf8' ? findCompleteUtf8Length(bytes) : roundDownToEven(bytes.length);
+    const completeLength =
+      this.#encoding === 'utf8' ? findCompleteUtf8Length(bytes) : roundDownToEven(bytes.length);
     // Copied, since the caller may reuse the buffer.
-    this.#pendingBytes = Buffer.from(bytes.subarray(end));
-    const text = this.#decode(bytes.subarray(0, end), this.#encoding);
+    this.#pendingBytes = Buffer.from(bytes.subarray(completeLength));
+    const text = this.#decode(bytes.subarray(0, completeLength), this.#encoding);
     return isFirst && text.startsWith(BYTE_ORDER_MARK) ? text.slice(1) : text;
   }
 
@@ -88,6 +89,7 @@ function roundDownToEven(length: number): number {
  * other byte.
  */
 function detectEncoding(head: Buffer): Encoding {
+  // The byte order mark U+FEFF, in either byte order.
   if (head[0] === 0xff && head[1] === 0xfe) return 'utf16le';
   if (head[0] === 0xfe && head[1] === 0xff) return 'utf16be';
   const sample = head.subarray(0, roundDownToEven(Math.min(head.length, SAMPLE_BYTES)));
@@ -101,6 +103,7 @@ function detectEncoding(head: Buffer): Encoding {
 function findCompleteUtf8Length(bytes: Buffer): number {
   for (let tailLength = 1; tailLength <= 3 && tailLength <= bytes.length; tailLength += 1) {
     const byte = bytes[bytes.length - tailLength] ?? 0;
+    // In UTF-8, every byte of a character but the first has the form 10xxxxxx.
     const isContinuationByte = byte >= 0x80 && byte < 0xc0;
     if (isContinuationByte) continue;
     return tailLength < getSequenceLength(byte) ? bytes.length - tailLength : bytes.length;

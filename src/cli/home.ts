@@ -23,6 +23,7 @@ export function programFile(): string {
  * Returns the command a user would type to start this program from the working directory, for help and hints.
  */
 export function applicationCommand(): string {
+  // A checkout is started by its `Application` script.
   if (!home.includes(`${sep}node_modules${sep}`)) {
     const path = relative(process.cwd(), join(home, 'Application'));
     return path.includes('/') ? quotePath(path) : `./${path}`;
@@ -32,6 +33,7 @@ export function applicationCommand(): string {
   if (home.includes(`${sep}_npx${sep}`)) return 'npx orrery-sim';
   const project = home.slice(0, home.indexOf(`${sep}node_modules${sep}`));
   const isInProject = relative(project, process.cwd()).split(sep)[0] !== '..';
+  // Outside the project that installed it, assume a global installation.
   return isInProject ? 'npx orrery' : 'orrery';
 }
 

@@ -36,7 +36,7 @@ export async function testMutants(request: MutantsRequest): Promise<ExitStatus> 
   const home = homeFolder();
   const entry = join(home, 'test/mutants/command.ts');
   if (!existsSync(entry)) throw badInput(`${home}: no sources here; mutants are made of them, in a checkout`);
-  const { buildSync } = loadEsbuild(home, 'mutants need');
+  const { buildSync } = loadEsbuild(home, 'mutants');
   const { outputFiles } = buildSync({
     entryPoints: [entry],
     bundle: true,
@@ -44,11 +44,13 @@ export async function testMutants(request: MutantsRequest): Promise<ExitStatus> 
     platform: 'node',
     target: 'node20',
     format: 'cjs',
+    // A CommonJS bundle has no `import.meta`.
     define: { 'import.meta.url': JSON.stringify(pathToFileURL(entry).href) },
     write: false,
     logLevel: 'silent',
   });
   const { text } = must(outputFiles[0], 'a bundle');
+  // Evaluate the bundle in memory, as Node would evaluate a CommonJS file.
   const module = { exports: {} };
   compileFunction(text, ['module', 'require'], { filename: entry })(module, createRequire(entry));
   return convertUserErrors(() => (module.exports as MutationTesting).testMutants(request));

@@ -63,6 +63,7 @@ class Output {
         return 0;
       }
       this.#isOpen = false;
+      // EPIPE and EBADF mean that the stream was closed, which is not an error.
       if (this.#fd === STDOUT_FD && error.code !== 'EPIPE' && error.code !== 'EBADF')
         throw badInput(`the standard output cannot be written: ${describeSystemError(error)}`);
       return bytes.length;
@@ -77,5 +78,5 @@ export const err = new Output(STDERR_FD);
 export function waitForPipe(): void {
   // A synchronous sleep: nothing ever notifies this cell, so the wait always times out.
   const cell = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-  Atomics.wait(cell, 0, 0, PIPE_RETRY_DELAY_MS);
+  Atomics.wait(cell, /* index */ 0, /* expected value */ 0, PIPE_RETRY_DELAY_MS);
 }

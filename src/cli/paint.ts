@@ -9,6 +9,7 @@ import { out } from './output.ts';
 export async function choosePaint(colorFlag: boolean | undefined): Promise<Paint> {
   if (!(colorFlag ?? wantsColour(process.env))) return PLAIN;
   const { Chalk } = await import('chalk');
+  // Level 1: the 16 basic colors.
   const chalk = new Chalk({ level: 1 });
   return { good: chalk.green, bad: chalk.red, faint: chalk.dim, strong: chalk.bold };
 }

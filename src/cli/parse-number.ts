@@ -40,7 +40,7 @@ export function parseSeeds(text: string): SeedRange {
 /** Parses a duration such as `90s`, `10m` or `8h` into milliseconds. */
 export function parseDuration(text: string, flag: string): number {
   const [, digits = '', unit = ''] = /^(\d{1,9})(ms|s|m|h)$/.exec(text) ?? [];
-  const millis = Number(digits) * (MS_PER_UNIT[unit] ?? Number.NaN);
-  if (millis > 0 && millis <= MAX_DURATION_MS) return millis;
+  const durationMs = Number(digits) * (MS_PER_UNIT[unit] ?? Number.NaN);
+  if (durationMs > 0 && durationMs <= MAX_DURATION_MS) return durationMs;
   throw badUsage(`${flag} is '${text}'; allowed is a time like 90s, 10m or 8h, up to 24 days`);
 }

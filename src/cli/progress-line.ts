@@ -6,7 +6,7 @@ const UPDATE_INTERVAL_MS = 100;
 export class ProgressLine {
   readonly #total: number;
   readonly #isTerminal = err.isTerminal;
-  #done = 0;
+  #doneCount = 0;
   #lastPrintedAt = 0;
 
   constructor(total: number) {
@@ -19,13 +19,13 @@ export class ProgressLine {
    * @param total overrides the total, for callers that only have an estimate
    */
   step(label: string, total = this.#total): void {
-    this.#done += 1;
+    this.#doneCount += 1;
     if (!this.#isTerminal) return;
     const now = performance.now();
     if (now - this.#lastPrintedAt < UPDATE_INTERVAL_MS) return;
     this.#lastPrintedAt = now;
 
-    err.write(`${ERASE_LINE}${this.#done} of ${total}  ${label}`);
+    err.write(`${ERASE_LINE}${this.#doneCount} of ${total}  ${label}`);
   }
 
   clear(): void {

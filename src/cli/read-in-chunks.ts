@@ -56,7 +56,7 @@ function fillBuffer(fd: number, buffer: Buffer): Buffer {
 function readSome(fd: number, buffer: Buffer, offset: number): number {
   for (;;) {
     try {
-      return readSync(fd, buffer, offset, buffer.length - offset, null);
+      return readSync(fd, buffer, offset, buffer.length - offset, /* current position */ null);
     } catch (error) {
       if (!isSystemError(error) || error.code !== 'EAGAIN') throw error;
       // The pipe is empty, and another process sharing it has made it non-blocking.

@@ -25,7 +25,7 @@ export async function snapshotRunning(client: Client, file: string): Promise<Exi
   try {
     for await (const page of readPages(client)) {
       for (const savedKey of page) writer.add(savedKey);
-      if (err.isTerminal) err.write(`${ERASE_LINE}  ${count(writer.keys, 'key')}`);
+      if (err.isTerminal) err.write(`${ERASE_LINE}  ${count(writer.keyCount, 'key')}`);
     }
     writer.finish();
   } catch (error) {
@@ -34,7 +34,7 @@ export async function snapshotRunning(client: Client, file: string): Promise<Exi
   } finally {
     if (err.isTerminal) err.write(ERASE_LINE);
   }
-  out.line(`${file}: ${count(writer.keys, 'key')}`);
+  out.line(`${file}: ${count(writer.keyCount, 'key')}`);
   return EXIT.holds;
 }
 
@@ -58,6 +58,7 @@ export async function restoreRunning(
     const write = () => (onlyAbsent ? client.create(key, value, options) : client.put(key, value, options));
     const { status, body } = await sendWithRetries(write);
     if (status === 200 || status === 201) writtenCount += 1;
+    // 409 Conflict: `create` found an existing key.
     else if (status === 409) existingCount += 1;
     else throw badInput(`${key} could not be written: ${describeFailure(body)}`);
   };
@@ -95,6 +96,7 @@ const SLOW_PAGE_MS = 1_000;
 /** Page size for nodes that list keys without values, since each key then needs its own request. */
 const MAX_SINGLE_READS = 64;
 
+/** One key of a page: its value, its absence, or a failed read. */
 type KeyResult =
   | { readonly found: true; readonly value: unknown; readonly expires?: number }
   | { readonly found: false }
@@ -114,19 +116,20 @@ interface ListedPage {
  * @throws UserError
  */
 async function* readPages(client: Client): AsyncGenerator<readonly SavedKey[]> {
-  let limit = MAX_KEYS_PER_PAGE;
+  let pageSize = MAX_KEYS_PER_PAGE;
 
   async function readPage(
     cursorQuery: string,
   ): Promise<{ savedKeys: readonly SavedKey[]; nextCursorQuery: string | undefined }> {
     const startedAt = performance.now();
-    const page = await listKeys(client, limit, cursorQuery);
+    const page = await listKeys(client, pageSize, cursorQuery);
     const isSlow = performance.now() - startedAt > SLOW_PAGE_MS;
-    limit = isSlow ? Math.max(1, limit >> 1) : Math.min(MAX_KEYS_PER_PAGE, 2 * limit);
+    pageSize = isSlow ? Math.max(1, Math.floor(pageSize / 2)) : Math.min(MAX_KEYS_PER_PAGE, 2 * pageSize);
     const results: Readonly<Record<string, KeyResult>> = page.results ?? {};
     const savedKeys = await Promise.all(
       (page.keys ?? Object.keys(results).sort(compareText)).map((key) => {
         const result = results[key];
+        // A value is missing if the node sent only keys, or if its read failed.
         return result === undefined || 'outcome' in result ? readKey(client, key) : toSavedKey(key, result);
       }),
     );

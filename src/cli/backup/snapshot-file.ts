@@ -35,17 +35,16 @@ const FOOTER = v.strictObject({ end: v.literal(true), keys: v.number(), sha256: 
 /** Writes a snapshot to `<path>.partial`, and renames it to `path` once it is complete and synced to disk. */
 export class SnapshotWriter {
   readonly #path: string;
-  readonly #file: number;
+  readonly #fd: number;
   readonly #hash = createHash('sha256');
   #buffer = '';
-  /** Number of keys written. */
-  keys = 0;
+  keyCount = 0;
 
   /** @throws UserError if the file exists or cannot be created */
   constructor(path: string) {
     if (existsSync(path)) throw badInput(`${path} exists already: move it away, or choose another file`);
     this.#path = path;
-    this.#file = explainSystemError(
+    this.#fd = explainSystemError(
       () => openSync(this.#partialPath, 'w'),
       (reason) => `${path}: ${reason}`,
     );
@@ -57,23 +56,24 @@ export class SnapshotWriter {
   }
 
   add(key: SavedKey): void {
-    this.keys += 1;
+    this.keyCount += 1;
     this.#write(key);
   }
 
   /** Writes the footer and moves the file into place. */
   finish(): void {
+    // Flush first, so that the hash covers every key. It is copied because `digest` would finalize it.
     this.#flush();
-    this.#write({ end: true, keys: this.keys, sha256: this.#hash.copy().digest('hex') });
+    this.#write({ end: true, keys: this.keyCount, sha256: this.#hash.copy().digest('hex') });
     this.#flush();
-    fsyncSync(this.#file);
-    closeSync(this.#file);
+    fsyncSync(this.#fd);
+    closeSync(this.#fd);
     renameSync(this.#partialPath, this.#path);
   }
 
   /** Deletes the incomplete file. */
   abort(): void {
-    closeSync(this.#file);
+    closeSync(this.#fd);
     rmSync(this.#partialPath, { force: true });
   }
 
@@ -86,7 +86,7 @@ export class SnapshotWriter {
     this.#hash.update(this.#buffer);
     // Unlike `writeSync`, `writeFileSync` retries short writes.
     explainSystemError(
-      () => writeFileSync(this.#file, this.#buffer),
+      () => writeFileSync(this.#fd, this.#buffer),
       (reason) => `${this.#path}: ${reason}`,
     );
     this.#buffer = '';

@@ -43,6 +43,7 @@ export async function check(options: CheckCommandOptions): Promise<ExitStatus> {
   const paths = inputs.map(({ path }) => path);
   if (inputs.length === 1 || options.merge === true) return checkAsOneHistory(paths, options);
   const { checked, unread, others, isOneRun } = judgeSeparately(inputs, options);
+  // Whether the files belong to one run is only known after reading each of them.
   if (isOneRun && options.merge === undefined) return checkAsOneHistory(paths, options);
   if (options.report !== undefined)
     throw badUsage(

@@ -34,6 +34,7 @@ export class HistoryFiles {
    */
   read(path: string): void {
     const previousPart = this.#parts.at(-1);
+    // Continue after the line of the last event. The maximum covers a previous file without events.
     const linesBefore =
       previousPart === undefined
         ? 0
@@ -47,6 +48,7 @@ export class HistoryFiles {
     readInChunks(path, 'a history that can be read', (chunk) => {
       if (isFirstChunk) this.#head = chunk.slice(0, HEAD_LENGTH);
       reader.push(chunk);
+      // Size the table once, from the first chunk, so that it need not grow repeatedly.
       if (isFirstChunk) {
         const eventsPerCharacter = (this.table.size - sizeBefore) / chunk.length;
         this.table.reserve(sizeBefore + estimateEventCount(path, eventsPerCharacter));

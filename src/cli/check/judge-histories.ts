@@ -59,14 +59,14 @@ export function judgeSeparately(inputs: readonly InputFile[], options: CheckOpti
 
 /** The clients that appear in a history, and the times of its first and last events. */
 export interface ClientActivity {
-  readonly processes: ReadonlySet<number | string>;
+  readonly clients: ReadonlySet<number | string>;
   /** NaN if events have no timestamps. */
-  readonly from: number;
-  readonly to: number;
+  readonly firstTime: number;
+  readonly lastTime: number;
 }
 
-function measureActivity({ timeSpan: [from, to], processes }: EventTable): ClientActivity {
-  return { processes: new Set(processes), from, to };
+function measureActivity({ timeSpan: [firstTime, lastTime], processes }: EventTable): ClientActivity {
+  return { clients: new Set(processes), firstTime, lastTime };
 }
 
 /**
@@ -74,9 +74,9 @@ function measureActivity({ timeSpan: [from, to], processes }: EventTable): Clien
  * client names.
  */
 function areOneRun(activities: readonly ClientActivity[]): boolean {
-  const distinctClients = new Set(activities.flatMap(({ processes }) => [...processes]));
-  const clientCount = activities.reduce((sum, { processes }) => sum + processes.size, 0);
-  const latestStart = Math.max(...activities.map(({ from }) => from));
-  const earliestEnd = Math.min(...activities.map(({ to }) => to));
+  const distinctClients = new Set(activities.flatMap(({ clients }) => [...clients]));
+  const clientCount = activities.reduce((sum, { clients }) => sum + clients.size, 0);
+  const latestStart = Math.max(...activities.map(({ firstTime }) => firstTime));
+  const earliestEnd = Math.min(...activities.map(({ lastTime }) => lastTime));
   return activities.length > 1 && distinctClients.size === clientCount && latestStart <= earliestEnd;
 }

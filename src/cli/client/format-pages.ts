@@ -67,10 +67,10 @@ function formatStatus(body: unknown): readonly string[] {
 }
 
 function formatNodeStatus(node: NodeStatus): readonly string[] {
-  const { keys, copies, hints, storage, epoch, members } = node;
+  const { keys: keyCount, copies: cachedCount, hints: hintCount, storage, epoch, members } = node;
   return [
     `node ${node.node_id} of ${node.cluster}: ${withSpaces(node.status)}, storage ${storage}`,
-    `${count(keys, 'key')}, ${count(copies, 'cached copy', 'cached copies')}, ${count(hints, 'hint')}`,
+    `${count(keyCount, 'key')}, ${count(cachedCount, 'cached copy', 'cached copies')}, ${count(hintCount, 'hint')}`,
     ...formatNodes({ epoch, nodes: members }),
   ];
 }

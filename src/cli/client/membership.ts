@@ -41,14 +41,14 @@ export async function addNode(flags: ClientFlags): Promise<ExitStatus> {
  * @param query '' or a query string, such as `?dead=true` for a node that is permanently lost
  * @throws UserError
  */
-export async function removeNode(flags: ClientFlags, node: number, query: string): Promise<ExitStatus> {
+export async function removeNode(flags: ClientFlags, nodeId: number, query: string): Promise<ExitStatus> {
   const client = createClient(flags);
   // Ask first: once the node has left, it may no longer answer.
-  const warning = await findTooFewNodesWarning(client, node);
-  const answer = await sendRequest(() => client.ask('DELETE', `/cluster/nodes/${node}${query}`));
+  const warning = await findTooFewNodesWarning(client, nodeId);
+  const answer = await sendRequest(() => client.ask('DELETE', `/cluster/nodes/${nodeId}${query}`));
   if (answer.status !== 202) return printAnswer(answer);
   if (warning !== undefined) err.line(warning);
-  return waitForChange(client, (ring) => !ring.members.some((member) => member.node_id === node));
+  return waitForChange(client, (ring) => !ring.members.some((member) => member.node_id === nodeId));
 }
 
 /** Returns a warning if removing a node would leave fewer nodes than the replication factor. */
@@ -61,6 +61,7 @@ async function findTooFewNodesWarning(client: Client, leavingNode: number): Prom
     ({ node_id: id, state }) => id !== leavingNode && state !== 'leaving',
   ).length;
   const replicationFactor = status.body.replica_count;
+  // No warning if the node is not a member, or if enough nodes remain.
   if (remainingCount === members.length || remainingCount >= replicationFactor) return undefined;
   // Only a node reports an ID of its own. `add-node` needs a controller.
   const command =

@@ -88,8 +88,10 @@ const FLAG_ADVICE = [
 ] as const;
 
 function withFlagAdvice(message: string): string {
-  const match = FLAG_ADVICE.find(([advice]) => message.endsWith(advice));
-  return match === undefined ? message : message.replace(match[0], match[1]);
+  const [libraryAdvice, flagAdvice] = FLAG_ADVICE.find(([advice]) => message.endsWith(advice)) ?? [];
+  return libraryAdvice === undefined || flagAdvice === undefined
+    ? message
+    : message.replace(libraryAdvice, flagAdvice);
 }
 
 /**

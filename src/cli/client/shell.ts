@@ -62,6 +62,7 @@ async function runLine(
     const timedKind = TIMED_REQUESTS.get(command);
     if (timedKind !== undefined) times.add(timedKind, durationMs);
     const text = findProblem(body) ?? formatResponse(body, RESPONSE_FORMATTERS.get(command));
+    // The duration follows a one-line response on the same line, and a table on its own line.
     out.line(`${text}${text.includes('\n') ? '\n' : '  '}(${durationMs.toFixed(1)} ms)`);
   } catch (error) {
     out.line(error instanceof Error ? error.message : String(error));
@@ -99,10 +100,10 @@ function createRequest(
 class RequestTimes {
   readonly #durations = new Map<string, number[]>();
 
-  add(kind: string, milliseconds: number): void {
+  add(kind: string, durationMs: number): void {
     const durations = this.#durations.get(kind);
-    if (durations === undefined) this.#durations.set(kind, [milliseconds]);
-    else durations.push(milliseconds);
+    if (durations === undefined) this.#durations.set(kind, [durationMs]);
+    else durations.push(durationMs);
   }
 
   /** Formats a table with one row per kind of request. Empty if there were no requests. */
@@ -112,9 +113,9 @@ class RequestTimes {
     const rows = [...this.#durations].map(([kind, durations]) => {
       const sorted = durations.toSorted((a, b) => a - b);
       const mean = durations.reduce((sum, duration) => sum + duration, 0) / durations.length;
-      const median = sorted[sorted.length >> 1] ?? 0;
+      const median = sorted[Math.floor(sorted.length / 2)] ?? 0;
       const slowest = sorted.at(-1) ?? 0;
-      const cells = [mean, median, slowest].map((milliseconds) => `${milliseconds.toFixed(1)} ms`);
+      const cells = [mean, median, slowest].map((durationMs) => `${durationMs.toFixed(1)} ms`);
       return formatRow(kind, String(durations.length), ...cells);
     });
     return [header, ...rows];

@@ -23,6 +23,7 @@ export interface ExamplesOptions {
 /** Implements the `examples` command: lists the bundled testcases, or copies them to a folder. */
 export async function examples({ names, copy }: ExamplesOptions): Promise<ExitStatus> {
   const selected = names.length === 0 ? listExamples() : names.flatMap(findExamples);
+  // Without names, copy the whole examples folder.
   if (copy !== undefined) copyExamples(names.length === 0 ? ['.'] : names, copy);
   else if (names.length === 0) await printOverview(selected);
   else await printTitles(selected);

@@ -122,11 +122,8 @@ function printExplanation(
   const story = explainFailure(recording, row, witness);
   const renameHosts = createRenamer(recording.scenario);
   for (const line of formatStory(story, paint)) out.line(renameHosts(line));
-  const { futures, remark } = planFutures(
-    requestedFutures,
-    recording.events.length,
-    recording.scenario.protocol?.speaks !== undefined,
-  );
+  const runsPrograms = recording.scenario.protocol?.speaks !== undefined;
+  const { futures, remark } = planFutures(requestedFutures, recording.events.length, runsPrograms);
   if (futures === 0) {
     if (remark !== undefined) out.line(paint.faint(`  ${remark}`));
     return { story, odds: undefined };

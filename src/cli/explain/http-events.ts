@@ -11,9 +11,10 @@ import { nodeName } from '../../trace/format/name.ts';
 
 /** Formats an HTTP request or response event. Returns `undefined` for any other event. */
 export function formatHttpEvent(event: TraceEvent, { acts, hosts }: Scenario): string | undefined {
-  if ((event.kind !== 'requested' && event.kind !== 'replied') || hosts[0]?.process === undefined)
-    return undefined;
+  const hasServices = hosts[0]?.process !== undefined;
+  if (!hasServices || (event.kind !== 'requested' && event.kind !== 'replied')) return undefined;
   const act = acts.find((candidate) => candidate.kind === 'request' && candidate.request === event.request);
+  // An HTTP operation encodes its method and path in its key.
   const [, method, path = ''] = HTTP_KEY.exec(act?.kind === 'request' ? act.operation.key : '') ?? [];
   if (method === undefined) return undefined;
   const exchange = `${nodeName(event.node)}: ${formatRequestLine(method, path)}`;

@@ -65,13 +65,13 @@ export async function explore(options: ExploreOptions): Promise<ExitStatus> {
   if (result.kind === 'too-many') throw badInput(explainTooManyRuns(result, options));
   for (const line of formatExploration(result, paint)) out.line(line);
   if (result.kind === 'explored') return result.met === 'undecided' ? EXIT.undecided : EXIT.holds;
-  const testcase = writeTestcase(opened, result.scenario, options.out);
+  const testcasePath = writeTestcase(opened, result.scenario, options.out);
   // Print the path first, because the run below throws if the failure is a protocol error.
-  out.line(`  ${paint.faint('testcase')}  ${testcase}`);
+  out.line(`  ${paint.faint('testcase')}  ${testcasePath}`);
   out.line();
   const { seed } = scenario;
   const outputOptions = { quiet: false, trace: false, report: false, colour: options.colour };
-  return run({ paths: [testcase], seed, out: options.out, ...outputOptions });
+  return run({ paths: [testcasePath], seed, out: options.out, ...outputOptions });
 }
 
 function explainTooManyRuns(

@@ -60,7 +60,11 @@ export function createCell(
 ): CourseCell {
   const [result] = logs;
   if (result === undefined) {
-    const { total } = new CourseGrader(must(findSubject(testcase), testcase), 1).table();
+    // An empty grader yields the testcase's total points, which do not depend on the number of nodes.
+    const { total } = new CourseGrader(
+      must(findSubject(testcase), testcase),
+      /* assignedNodeCount */ 1,
+    ).table();
     const points = { earned: 0, gradable: total, total };
     const text = otherLog === undefined ? 'no log' : `no log; ${otherLog}`;
     return { testcase, verdict: 'missing', points, remarks: [{ text }] };

@@ -27,6 +27,7 @@ export function formatCourse(courseRows: readonly CourseRow[], paint: Paint): re
     unreadable: { text: '✗', paint: paint.bad },
   };
   const testcases = listTestcases(courseRows);
+  // The three untitled columns hold the indentation, the verdict mark and the name.
   const header = ['', '', '', 'points', ...testcases].map((text) => ({
     text,
     paint: paint.faint,
@@ -80,6 +81,7 @@ function listTestcases([firstRow]: readonly CourseRow[]): readonly string[] {
 
 /**
  * Deduplicates the remarks of a row. Each is prefixed with its testcases, unless it applies to all of them.
+ * @param getParts returns the parts of a remark to show, which are joined with colons
  */
 function groupRemarks(
   cells: readonly CourseCell[],

@@ -24,17 +24,15 @@ export type GradingRules = Omit<LogGrading, 'subject'>;
 
 /** Grades every log in the folder as `testcase`. A subfolder without a log gets a row marked as missing. */
 export function gradeOneTestcase(folder: LogFolder, testcase: string, rules: GradingRules): GradedCourse {
-  const logs = folder.files.flatMap((log) => judgeCourseLog(log, testcase, rules) ?? []);
+  const logs = folder.files.flatMap((path) => judgeCourseLog(path, testcase, rules) ?? []);
   if (logs.length === 0)
     throw badInput(`${folder.path}: no log in this folder; allowed: *.log files, or logs in *.txt files`);
-  const rows = logs.map((log) => ({
-    student:
-      findStudentFolder(folder, log.log) ??
-      parseDownloadedName(basename(log.log))?.student ??
-      parse(log.log).name,
-    path: log.log,
-    cells: [createCell(testcase, [log])],
-  }));
+  const rows = logs.map((result) => {
+    const { log: path } = result;
+    const student =
+      findStudentFolder(folder, path) ?? parseDownloadedName(basename(path))?.student ?? parse(path).name;
+    return { student, path, cells: [createCell(testcase, [result])] };
+  });
   const studentsWithLog = new Set(rows.map(({ student }) => student));
   const studentsWithoutLog = folder.folders.filter((student) => !studentsWithLog.has(student));
   return {
@@ -51,11 +49,11 @@ export function gradeOneTestcase(folder: LogFolder, testcase: string, rules: Gra
 }
 
 /**
- * Returns the top-level subfolder that contains `log`, or `undefined` if the log is directly in the course
+ * Returns the top-level subfolder that contains the log, or `undefined` if it is directly in the course
  * folder.
  */
-export function findStudentFolder({ path }: LogFolder, log: string): string | undefined {
-  const [name, ...rest] = relative(path, log).split(sep);
+export function findStudentFolder({ path }: LogFolder, logPath: string): string | undefined {
+  const [name, ...rest] = relative(path, logPath).split(sep);
   return rest.length > 0 ? name : undefined;
 }
 

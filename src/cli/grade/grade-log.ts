@@ -45,54 +45,47 @@ const TESTCASE_NAMES = Object.keys(SUBJECTS).join(', ');
  * Implements `grade --log`: grades a `dbg.log` written by another program, or a whole folder of student logs.
  */
 export async function gradeSubmissions(options: GradeLogOptions): Promise<ExitStatus> {
-  const { log, as, strict, format } = options;
-  if (as !== undefined && findSubject(as) === undefined)
-    throw badUsage(`--as is '${as}'; allowed is one of ${TESTCASE_NAMES}`);
+  const { log, as: testcase, strict, format } = options;
+  if (testcase !== undefined && findSubject(testcase) === undefined)
+    throw badUsage(`--as is '${testcase}'; allowed is one of ${TESTCASE_NAMES}`);
   const assignedNodes = parseInteger(options.nodes ?? DEFAULT_NODE_COUNT, '--nodes', 1, MAX_GROUP_SIZE);
   const rules = { assignedNodes, strict };
   const folder = openLogFolder(log);
   if (folder === undefined) return gradeSingleLog(options, rules);
   const { logs, rows } =
-    as === undefined ? gradeStudents(folder, rules) : gradeOneTestcase(folder, as, rules);
+    testcase === undefined ? gradeStudents(folder, rules) : gradeOneTestcase(folder, testcase, rules);
   if (format === 'json') {
     const rowsWithoutLog = rows.filter(({ cells }) => cells.every(({ verdict }) => verdict === 'missing'));
-    out.line(
-      JSON.stringify(
-        { as, logs, missing: rowsWithoutLog.map(({ student, path }) => path ?? student) },
-        undefined,
-        2,
-      ),
-    );
+    const missing = rowsWithoutLog.map(({ student, path }) => path ?? student);
+    out.line(JSON.stringify({ as: testcase, logs, missing }, undefined, 2));
   } else if (format === 'csv') out.write(formatCourseCsv(rows));
   else for (const line of formatCourse(rows, await choosePaint(options.colour))) out.line(line);
   const cells = rows.flatMap((row) => row.cells);
   // With --as, a subfolder without a log may not belong to a student, so missing logs do not affect the exit
   // status.
-  const countedCells = as === undefined ? cells : cells.filter(({ verdict }) => verdict !== 'missing');
+  const countedCells = testcase === undefined ? cells : cells.filter(({ verdict }) => verdict !== 'missing');
   return EXIT_STATUS_BY_VERDICT[worstVerdict(countedCells)];
 }
 
 async function gradeSingleLog(
-  { log, as = findTestcaseInPath(log), format, colour }: GradeLogOptions,
+  { log, as: testcase = findTestcaseInPath(log), format, colour }: GradeLogOptions,
   rules: Omit<LogGrading, 'subject'>,
 ): Promise<ExitStatus> {
-  const subject = as === undefined ? undefined : findSubject(as);
-  if (as === undefined || subject === undefined)
+  const subject = testcase === undefined ? undefined : findSubject(testcase);
+  if (testcase === undefined || subject === undefined)
     throw badUsage(`${log}: no testcase in its name; choose one with --as: ${TESTCASE_NAMES}`);
   const judged = judgeLog(log, { ...rules, subject });
-  const { verdict, records, unknown, remarks, points } = judged;
-  if (format === 'json')
-    out.line(JSON.stringify({ log, as, verdict, unknown, remarks, points }, undefined, 2));
-  else if (format === 'csv')
-    out.write(
-      formatCourseCsv([
-        { student: parse(log).name, path: log, cells: [createCell(as, [{ log, as, ...judged }])] },
-      ]),
-    );
-  else {
+  const { verdict, records: recordCount, unknown: unknownCount, remarks, points } = judged;
+  if (format === 'json') {
+    const json = { log, as: testcase, verdict, unknown: unknownCount, remarks, points };
+    out.line(JSON.stringify(json, undefined, 2));
+  } else if (format === 'csv') {
+    const cell = createCell(testcase, [{ log, as: testcase, ...judged }]);
+    out.write(formatCourseCsv([{ student: parse(log).name, path: log, cells: [cell] }]));
+  } else {
     const paint = await choosePaint(colour);
-    const unknownLines = unknown === 0 ? '' : `, ${count(unknown, 'line')} not understood`;
-    out.line(`${paint.strong(log)}  graded as ${as}: ${count(records, 'record')}${unknownLines}`);
+    const unknownLines = unknownCount === 0 ? '' : `, ${count(unknownCount, 'line')} not understood`;
+    out.line(`${paint.strong(log)}  graded as ${testcase}: ${count(recordCount, 'record')}${unknownLines}`);
     for (const line of formatPoints(points, paint)) out.line(line);
     out.line(`  ${verdict}: ${formatTotal(points)}`);
     for (const remark of remarks) out.line(`  ${remark}`);

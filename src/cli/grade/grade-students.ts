@@ -3,7 +3,7 @@ import { SUBJECTS } from '../../check/points/subject.ts';
 import { compareText } from '../../lib/order.ts';
 import { list } from '../../lib/words.ts';
 import { badUsage } from '../user-error.ts';
-import type { CourseLog } from './course-table.ts';
+import type { CourseCell, CourseLog } from './course-table.ts';
 import { createCell } from './course-table.ts';
 import type { LogFolder } from './find-logs.ts';
 import type { GradedCourse, GradingRules } from './grade-course.ts';
@@ -30,6 +30,8 @@ export function gradeStudents(folder: LogFolder, rules: GradingRules): GradedCou
   const unnamedRuns = files.flatMap(({ path, name, testcase, student }) =>
     testcase === undefined ? findRuns(path, name).map((run) => ({ run, student })) : [],
   );
+  // The assigned testcases are those that anyone named a log after or, failing that, those that runs look
+  // like.
   const testcases =
     namedLogs.length > 0
       ? Object.keys(SUBJECTS).filter((testcase) => namedLogs.some(({ log }) => log.as === testcase))
@@ -39,29 +41,46 @@ export function gradeStudents(folder: LogFolder, rules: GradingRules): GradedCou
       `no log in ${folder.path} is named after its testcase, as read.log or read/dbg.log is; --as chooses one testcase for all`,
     );
   const gradedStudents = listStudents(folder, namedLogs, unnamedRuns).map((student) => {
-    const studentLogs = namedLogs.filter((named) => named.student === student).map(({ log }) => log);
-    const runs = unnamedRuns.filter((unnamed) => unnamed.student === student).map(({ run }) => run);
-    const studentFiles = files.filter((file) => file.student === student);
-    const gradedTestcases = testcases.map((testcase) => {
-      const matchingLogs = studentLogs.filter((log) => log.as === testcase);
-      if (matchingLogs.length > 0) return { testcase, logs: matchingLogs };
-      const guessedLogs = judgeUnnamed(testcase, runs, testcases, rules);
-      return {
-        testcase,
-        logs: guessedLogs.length > 0 ? guessedLogs : reportInvalidLog(testcase, studentFiles),
-      };
-    });
-    const cells = gradedTestcases.map(({ testcase, logs }) =>
-      createCell(testcase, logs, { folder: folder.path, otherLog: describeOtherLog(runs) }),
-    );
-    return {
-      logs: gradedTestcases.flatMap(({ logs }) => logs),
-      row: { student: student === '' ? basename(resolve(folder.path)) : student, cells },
+    const submission = {
+      files: files.filter((file) => file.student === student),
+      namedLogs: namedLogs.filter((named) => named.student === student).map(({ log }) => log),
+      runs: unnamedRuns.filter((unnamed) => unnamed.student === student).map(({ run }) => run),
     };
+    const { logs, cells } = gradeSubmission(submission, testcases, folder, rules);
+    // A single submission names no student, and is listed under the name of its folder.
+    return { logs, row: { student: student === '' ? basename(resolve(folder.path)) : student, cells } };
   });
   return {
     logs: [...new Set([...namedLogs.map(({ log }) => log), ...gradedStudents.flatMap(({ logs }) => logs)])],
     rows: gradedStudents.map(({ row }) => row),
+  };
+}
+
+/** Everything that one student handed in. */
+interface Submission {
+  readonly files: readonly CandidateFile[];
+  readonly namedLogs: readonly CourseLog[];
+  readonly runs: readonly UnnamedRun[];
+}
+
+/** Grades each testcase for one student, from a log named after it or else from a run that looks like it. */
+function gradeSubmission(
+  { files, namedLogs, runs }: Submission,
+  testcases: readonly string[],
+  folder: LogFolder,
+  rules: GradingRules,
+): { readonly logs: readonly CourseLog[]; readonly cells: readonly CourseCell[] } {
+  const findLogs = (testcase: string): readonly CourseLog[] => {
+    const matchingLogs = namedLogs.filter((log) => log.as === testcase);
+    if (matchingLogs.length > 0) return matchingLogs;
+    const guessedLogs = judgeUnnamed(testcase, runs, testcases, rules);
+    return guessedLogs.length > 0 ? guessedLogs : reportInvalidLog(testcase, files);
+  };
+  const graded = testcases.map((testcase) => ({ testcase, logs: findLogs(testcase) }));
+  const context = { folder: folder.path, otherLog: describeOtherLog(runs) };
+  return {
+    logs: graded.flatMap(({ logs }) => logs),
+    cells: graded.map(({ testcase, logs }) => createCell(testcase, logs, context)),
   };
 }
 
@@ -111,11 +130,12 @@ function reportInvalidLog(testcase: string, studentFiles: readonly CandidateFile
  * Whether an unnamed run is a student's submission. Files outside student folders may be unrelated text or
  * the teacher's logs.
  */
-function belongsToStudent(folder: LogFolder, { log, run }: UnnamedRun): boolean {
-  if (findStudentFolder(folder, log) !== undefined) return true;
-  return (
-    findStudentInPath(relative(folder.path, log)) !== '' && (run !== undefined || folder.folders.length === 0)
-  );
+function belongsToStudent(folder: LogFolder, { log: path, run }: UnnamedRun): boolean {
+  if (findStudentFolder(folder, path) !== undefined) return true;
+  const namesStudent = findStudentInPath(relative(folder.path, path)) !== '';
+  const isReadable = run !== undefined;
+  const isFlatFolder = folder.folders.length === 0;
+  return namesStudent && (isReadable || isFlatFolder);
 }
 
 /** Says which testcase a student's first unnamed log appears to be for, to help explain a missing log. */

@@ -54,21 +54,19 @@ const ALL_LINES: RunLines = { from: 1, before: Number.POSITIVE_INFINITY };
 export function judgeLog(file: string, grading: LogGrading, lines = ALL_LINES): JudgedLog {
   return readLogFile(file, (feedLog) => {
     const range = new LineRange(lines);
-    return judgeRecords(
-      file,
-      grading,
-      (feed) => feedLog((chunk) => feed(range.take(chunk))),
-      lines.gluedLine,
-    );
+    const feedRange: ReadChunks = (feed) => feedLog((chunk) => feed(range.take(chunk)));
+    return judgeRecords(file, grading, feedRange, lines.gluedLine);
   });
 }
 
+/** @param gluedLine the number of a line that has the next run's header stuck to its end */
 function judgeRecords(
   file: string,
   { subject, assignedNodes, strict }: LogGrading,
   feedLog: ReadChunks,
   gluedLine?: number,
 ): JudgedLog {
+  // The course grader takes records as they stream by. The strict one gets them all at the end.
   const courseGrader = new CourseGrader(subject, assignedNodes);
   const records: LogRecord[] = [];
   let lastTick = 0;
@@ -122,9 +120,14 @@ function createTruncationRemarks(
  * Returns a remark if the log has fewer nodes than assigned and did not earn all points. This keeps a small
  * cluster from passing by skipping the criteria that need more nodes.
  */
-function createSizeRemarks({ rows }: PointsTable, nodes: number, assignedNodes: number): readonly string[] {
-  if (nodes === 0 || nodes >= assignedNodes || rows.every((row) => row.gradable && !isMissed(row))) return [];
+function createSizeRemarks(
+  { rows }: PointsTable,
+  nodeCount: number,
+  assignedNodes: number,
+): readonly string[] {
+  if (nodeCount === 0 || nodeCount >= assignedNodes || rows.every((row) => row.gradable && !isMissed(row)))
+    return [];
   return [
-    `${count(nodes, 'node')} instead of ${assignedNodes}: too few for all claims; --nodes ${nodes} if that was the assignment`,
+    `${count(nodeCount, 'node')} instead of ${assignedNodes}: too few for all claims; --nodes ${nodeCount} if that was the assignment`,
   ];
 }

@@ -25,6 +25,7 @@ export function findTestcaseInPath(path: string): string | undefined {
  */
 export function findStudentInPath(path: string, testcase = 'dbg'): string {
   const { dir, name } = parse(path);
+  // The testcase's name as a whole word, with the separators around it.
   const testcasePattern = new RegExp(`[-_. ]*(?<![a-z])${testcase}(?![a-z])[-_. ]*`, 'i');
   const names = [...dir.split(sep), name].map(
     (part) => parseDownloadedName(part)?.student ?? part.replace(testcasePattern, ''),

@@ -49,12 +49,13 @@ export function findRuns(log: string, name: string): readonly UnnamedRun[] {
  * Guesses a run's testcase from its operations and failed nodes. Every store testcase starts with creates, so
  * the other verb identifies it. Packet loss is invisible in a log, so one failed node fits two testcases.
  */
-function guessTestcases({ verbs, failed }: LoggedRun): readonly string[] {
+function guessTestcases({ verbs, failed: failedNodes }: LoggedRun): readonly string[] {
+  // The store testcases are named after their verbs.
   const otherVerbs = [...verbs].filter((verb) => verb !== 'create');
   if (otherVerbs.length > 0) return otherVerbs.length === 1 ? otherVerbs : [];
   if (verbs.size > 0) return ['create'];
-  if (failed.size === 0) return [];
-  return failed.size === 1 ? ['singlefailure', 'msgdropsinglefailure'] : ['multifailure'];
+  if (failedNodes.size === 0) return [];
+  return failedNodes.size === 1 ? ['singlefailure', 'msgdropsinglefailure'] : ['multifailure'];
 }
 
 /** Returns the union of the runs' possible testcases, in their standard order. */
@@ -93,22 +94,12 @@ export function judgeUnnamed(
   // With one run per candidate testcase and equal scores, it does not matter which run is which.
   if (matchingRuns.length === testcases.length && new Set(results.map(earnedPoints)).size === 1)
     return results.slice(0, 1);
-  if (testcases.length > 1)
-    return [
-      {
-        log,
-        as: gradedTestcase,
-        mistake: `a run in ${name} may be of ${testcases.join(' or ')}; name each log after its testcase`,
-      },
-    ];
-  const names = [...new Set(matchingRuns.map((candidate) => candidate.name))];
-  return [
-    {
-      log,
-      as: gradedTestcase,
-      mistake: `${matchingRuns.length} runs of ${gradedTestcase} in ${list(names)}; keep one`,
-    },
-  ];
+  const logNames = [...new Set(matchingRuns.map((candidate) => candidate.name))];
+  const errorMessage =
+    testcases.length > 1
+      ? `a run in ${name} may be of ${testcases.join(' or ')}; name each log after its testcase`
+      : `${matchingRuns.length} runs of ${gradedTestcase} in ${list(logNames)}; keep one`;
+  return [{ log, as: gradedTestcase, mistake: errorMessage }];
 }
 
 function earnedPoints(log: CourseLog): number | undefined {

@@ -55,7 +55,7 @@ export function describeIncident({ title, from, flights, faults, remarks }: Reco
     points: undefined,
     digest: '',
   };
-  const run = describeRecording(recording, '');
+  const run = describeRecording(recording, /* scenario text */ '');
   // Restore each node's seat (zone and weight), so that the player draws the ring correctly.
   const founders = flights.flatMap((flight) => flight.founders);
   const seats = scenario.hosts.map(

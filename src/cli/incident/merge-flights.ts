@@ -1,4 +1,4 @@
-import type { NodeId, RequestId } from '../../core/ids.ts';
+import type { RequestId } from '../../core/ids.ts';
 import { requestId } from '../../core/ids.ts';
 import { tick } from '../../core/time.ts';
 import { must } from '../../lib/assert.ts';
@@ -15,25 +15,29 @@ const MAX_CLOCK_SKEW_MICROS = 5_000;
  * Merges the flight records (recorded events) of a real cluster's nodes into one trace, in the simulator's
  * format. One tick is one millisecond, and every message is received after it was sent, despite clock skew.
  * @param faults crashes and pauses, as seen by the controller, since a node cannot record its own
- * @param from the time of tick 0, in Unix microseconds
+ * @param originMicros the time of tick 0, in Unix microseconds
  */
 export function mergeFlights(
   flights: readonly FlightEvents[],
   faults: readonly NodeFault[],
-  from: number,
+  originMicros: number,
 ): readonly TraceEvent[] {
-  const hostEvents = createHostEvents(flights, faults, from);
+  const hostEvents = createHostEvents(flights, faults, originMicros);
   const initialEvents = flights
-    .filter(({ startedAt }) => startedAt <= from)
+    .filter(({ startedAt }) => startedAt <= originMicros)
     .flatMap((flight) => flight.initialState);
-  const initialHostEvents = hostEvents.filter(({ at }) => at <= from);
-  const laterHostEvents = hostEvents.filter(({ at }) => at > from);
+  const initialHostEvents = hostEvents.filter(({ at }) => at <= originMicros);
+  const laterHostEvents = hostEvents.filter(({ at }) => at > originMicros);
   const events = mergeInCausalOrder([laterHostEvents, ...flights.map((flight) => flight.events)]);
-  const merged = [...initialHostEvents, ...initialEvents.map((event) => ({ at: from, event })), ...events];
+  const merged = [
+    ...initialHostEvents,
+    ...initialEvents.map((event) => ({ at: originMicros, event })),
+    ...events,
+  ];
   return renumberRequests(
     merged.map(({ at, event }) => ({
       ...event,
-      tick: tick(Math.max(0, Math.floor((at - from) / MICROS_PER_MS))),
+      tick: tick(Math.max(0, Math.floor((at - originMicros) / MICROS_PER_MS))),
     })),
   );
 }
@@ -44,42 +48,55 @@ export function mergeFlights(
 function createHostEvents(
   flights: readonly FlightEvents[],
   faults: readonly NodeFault[],
-  from: number,
+  originMicros: number,
 ): readonly FlightEvent[] {
   const nodes = [...new Set(flights.map(({ node }) => node))].sort((a, b) => a - b);
   const events = nodes.flatMap((node) => {
     const nodeFaults = faults.filter((fault) => fault.node_id === node).sort((a, b) => a.since - b.since);
-    const starts = flights.filter((flight) => flight.node === node).map(({ startedAt }) => startedAt);
-    const firstStart = Math.min(...starts, ...nodeFaults.map(({ since }) => since * MICROS_PER_MS));
-    const createEvent = (kind: HostChange, at: number) => createHostEvent(kind, node, Math.max(from, at));
-    return [
-      createEvent('host-created', from),
-      createEvent('host-started', firstStart),
-      ...nodeFaults.flatMap(({ kind, since, until }) => {
-        const endOfFault = until === null ? undefined : until * MICROS_PER_MS;
-        if (endOfFault !== undefined && endOfFault < from) return [];
-        const [stopKind, startKind] =
-          kind === 'paused'
-            ? (['host-paused', 'host-resumed'] as const)
-            : (['host-crashed', 'host-started'] as const);
-        // Prefer the restart time in the node's own record: the controller only notices a restart once the
-        // node is ready.
-        const restartedAt = starts.find((at) => kind === 'ended' && at > since * MICROS_PER_MS) ?? endOfFault;
-        return [
-          createEvent(stopKind, since * MICROS_PER_MS),
-          // One microsecond earlier, so that it sorts before the first event of the restarted node.
-          ...(restartedAt === undefined ? [] : [createEvent(startKind, restartedAt - 1)]),
-        ];
-      }),
+    const startTimes = flights.filter((flight) => flight.node === node).map(({ startedAt }) => startedAt);
+    const firstStart = Math.min(...startTimes, ...nodeFaults.map(({ since }) => since * MICROS_PER_MS));
+    const changes: readonly HostChange[] = [
+      { kind: 'host-created', at: originMicros },
+      { kind: 'host-started', at: firstStart },
+      ...nodeFaults.flatMap((fault) => listFaultChanges(fault, startTimes, originMicros)),
     ];
+    // Changes from before the trace are moved to its start. The ticks are filled in after merging.
+    return changes.map(
+      ({ kind, at }): FlightEvent => ({
+        at: Math.max(originMicros, at),
+        event: { kind, tick: tick(0), node },
+      }),
+    );
   });
   return events.sort((a, b) => a.at - b.at);
 }
 
-type HostChange = 'host-created' | 'host-started' | 'host-crashed' | 'host-paused' | 'host-resumed';
+interface HostChange {
+  readonly kind: 'host-created' | 'host-started' | 'host-crashed' | 'host-paused' | 'host-resumed';
+  /** In Unix microseconds. */
+  readonly at: number;
+}
 
-function createHostEvent(kind: HostChange, node: NodeId, at: number): FlightEvent {
-  return { at, event: { kind, tick: tick(0), node } };
+/**
+ * Returns the start of a fault, and its end if it has one. Empty if it ended before the trace begins.
+ * @param startTimes when each of the node's flight records begins
+ */
+function listFaultChanges(
+  fault: NodeFault,
+  startTimes: readonly number[],
+  originMicros: number,
+): readonly HostChange[] {
+  const beganAt = fault.since * MICROS_PER_MS;
+  const endedAt = fault.until === null ? undefined : fault.until * MICROS_PER_MS;
+  if (endedAt !== undefined && endedAt < originMicros) return [];
+  const isPause = fault.kind === 'paused';
+  const stop: HostChange = { kind: isPause ? 'host-paused' : 'host-crashed', at: beganAt };
+  // Prefer the restart time in the node's own record: the controller only notices a restart once the node is
+  // ready.
+  const recoveredAt = isPause ? endedAt : (startTimes.find((at) => at > beganAt) ?? endedAt);
+  if (recoveredAt === undefined) return [stop];
+  // One microsecond earlier, so that it sorts before the first event of the restarted node.
+  return [stop, { kind: isPause ? 'host-resumed' : 'host-started', at: recoveredAt - 1 }];
 }
 
 /**
@@ -91,25 +108,15 @@ function mergeInCausalOrder(streams: readonly (readonly FlightEvent[])[]): reado
   const sendByReceive = matchSendsToReceives(streams.flat());
   const emittedEvents = new Set<TraceEvent>();
   const merged: FlightEvent[] = [];
-  const positions = streams.map(() => 0);
+  const cursors = streams.map((events) => ({ events, position: 0 }));
+  const isReady = ({ event }: FlightEvent): boolean => {
+    const sendEvent = sendByReceive.get(event);
+    return sendEvent === undefined || emittedEvents.has(sendEvent);
+  };
   for (;;) {
-    // Stream indexes. A stream is ready unless its next event receives a message that has not been sent yet.
-    let earliest: number | undefined;
-    let earliestReady: number | undefined;
-    for (let index = 0; index < streams.length; index += 1) {
-      const nextEvent = streams[index]?.[positions[index] ?? 0];
-      if (nextEvent === undefined) continue;
-      const isEarlierThan = (otherIndex: number | undefined): boolean =>
-        otherIndex === undefined ||
-        nextEvent.at < must(streams[otherIndex]?.[positions[otherIndex] ?? 0], 'an event').at;
-      if (isEarlierThan(earliest)) earliest = index;
-      const sendEvent = sendByReceive.get(nextEvent.event);
-      if ((sendEvent === undefined || emittedEvents.has(sendEvent)) && isEarlierThan(earliestReady))
-        earliestReady = index;
-    }
-    const streamIndex = earliestReady ?? earliest;
-    if (streamIndex === undefined) return merged;
-    const { at, event } = must(streams[streamIndex]?.[positions[streamIndex] ?? 0], 'an event');
+    const cursor = findEarliest(cursors, isReady) ?? findEarliest(cursors, () => true);
+    if (cursor === undefined) return merged;
+    const { at, event } = must(cursor.events[cursor.position], 'an event');
     const sendEvent = sendByReceive.get(event);
     emittedEvents.add(event);
     merged.push({
@@ -120,8 +127,30 @@ function mergeInCausalOrder(streams: readonly (readonly FlightEvent[])[]): reado
           ? { ...event, message: sendEvent.message }
           : event,
     });
-    positions[streamIndex] = (positions[streamIndex] ?? 0) + 1;
+    cursor.position += 1;
   }
+}
+
+/** A stream of events, and the index of the next one to merge. */
+interface Cursor {
+  readonly events: readonly FlightEvent[];
+  position: number;
+}
+
+/** Returns the cursor with the earliest next event that is eligible. On a tie, the first one wins. */
+function findEarliest(
+  cursors: readonly Cursor[],
+  isEligible: (event: FlightEvent) => boolean,
+): Cursor | undefined {
+  let earliest: Cursor | undefined;
+  let earliestTime = Number.POSITIVE_INFINITY;
+  for (const cursor of cursors) {
+    const nextEvent = cursor.events[cursor.position];
+    if (nextEvent === undefined || nextEvent.at >= earliestTime || !isEligible(nextEvent)) continue;
+    earliest = cursor;
+    earliestTime = nextEvent.at;
+  }
+  return earliest;
 }
 
 /** Maps each `received` event to the latest `sent` event that could have caused it. */

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { isLoopback, splitAddress } from '../../live/address.ts';
 import { DEFAULT_REPLICAS } from '../../live/cluster-joiner.ts';
+import type { Configuration } from '../../live/configuration.ts';
 import { checkAccess } from '../../live/configuration.ts';
 import { Controller } from '../../live/controller/controller.ts';
 import type { Worker } from '../../live/controller/worker.ts';
@@ -14,7 +15,7 @@ import { homeFolder } from '../home.ts';
 import { replayIncident } from '../incident/replay-incident.ts';
 import { err, out } from '../output.ts';
 import { badInput } from '../user-error.ts';
-import type { Flags } from './configure.ts';
+import type { ClusterSettings, Flags } from './configure.ts';
 import { readClusterSettings, readNodeSettings } from './configure.ts';
 import { formatFirstRequests } from './first-requests.ts';
 import { createNodeLauncher } from './launch-node.ts';
@@ -29,67 +30,86 @@ import { makeDataFolder, waitForStop } from './serve.ts';
  * @throws UserError
  */
 export async function cluster(flags: Flags): Promise<ExitStatus> {
-  const { nodes, host, port } = readClusterSettings(flags, process.env);
+  const clusterSettings = readClusterSettings(flags, process.env);
+  const { nodes: nodeCount, host, port } = clusterSettings;
   const configuration = readNodeSettings({ ...flags, listen: `${host}:${port}` }, process.env);
-  const { storage, token, readToken, replicas = Math.min(DEFAULT_REPLICAS, nodes) } = configuration;
-  const data = storage === 'memory' ? undefined : (configuration.data ?? join('out', 'cluster'));
-  const site = join(homeFolder(), 'dist', 'site');
+  const { storage, replicas = Math.min(DEFAULT_REPLICAS, nodeCount) } = configuration;
+  const dataFolder = storage === 'memory' ? undefined : (configuration.data ?? join('out', 'cluster'));
   try {
-    checkAccess(configuration, isLoopback(splitAddress(configuration.listen).host));
-    const tls = TlsFiles.open(configuration);
-    if (data !== undefined) makeDataFolder(data);
-    const controller = await Controller.open({
-      host,
-      port,
-      nodes,
-      replicas,
-      data,
-      token,
-      readToken,
-      report: printWorkerEvent,
-      reportError: (error) => err.line(`internal error while handling a request: ${inspect(error)}`),
-      compat: configuration.compat,
-      tls,
-      site,
-      maxValueBytes: configuration.maxValueBytes,
-      launch: createNodeLauncher(configuration, data),
-      replayIncident:
-        configuration.flight === undefined ? undefined : replayIncident.bind(undefined, configuration.flight),
-    });
-    const stopped = waitForStop();
-    const { length: workerCount } = controller.pool.workers;
-    await waitForPorts(splitAddress(configuration.listen).host, [
-      port,
-      ...controller.pool.workers.map(({ number }) => port + number),
-    ]).catch(async (error: unknown) => {
-      await controller.stop();
-      throw error;
-    });
-    const hint = workerCount === nodes ? '' : ' (as many as before; add-node starts another)';
-    out.line(
-      `starting ${workerCount} nodes${hint}, ${replicas} copies of each key, ${data ?? 'in memory'} …`,
-    );
-    const started = controller.start().then(() => true);
-    if (await Promise.race([started, stopped.then(() => false)])) {
-      const origin = `${tls === undefined ? 'http' : 'https'}://${host}:${port}`;
-      const { workers } = controller.pool;
-      const exampleRequests = formatFirstRequests(configuration, [
-        workers[0]?.address ?? '',
-        workers.at(-1)?.address ?? '',
-      ]);
-      const hasDashboard = existsSync(join(site, 'live.html'));
-      const table = await printReady(controller, origin, hasDashboard, exampleRequests);
-      const stopPrinting = printTableChanges(controller.pool, table);
-      await stopped;
-      stopPrinting();
-    }
-    out.line('stopping …');
-    await controller.stop();
-    out.line(data === undefined ? 'stopped' : `stopped; everything is kept in ${data}`);
+    const plan = { ...clusterSettings, replicas, dataFolder };
+    await runUntilStopped(await openController(plan, configuration), plan, configuration);
+    out.line(dataFolder === undefined ? 'stopped' : `stopped; everything is kept in ${dataFolder}`);
     return EXIT.holds;
   } catch (error) {
     throw error instanceof ServeError ? badInput(error.message) : error;
   }
+}
+
+interface ClusterPlan extends ClusterSettings {
+  readonly replicas: number;
+  /** `undefined` if the nodes keep their data in memory. */
+  readonly dataFolder: string | undefined;
+}
+
+/** The static files of the dashboard. */
+const SITE_FOLDER = join(homeFolder(), 'dist', 'site');
+
+function openController(
+  { host, port, nodes, replicas, dataFolder }: ClusterPlan,
+  configuration: Configuration,
+): Promise<Controller> {
+  const { token, readToken, compat, maxValueBytes, flight: flightPath } = configuration;
+  checkAccess(configuration, isLoopback(splitAddress(configuration.listen).host));
+  const tls = TlsFiles.open(configuration);
+  if (dataFolder !== undefined) makeDataFolder(dataFolder);
+  return Controller.open({
+    host,
+    port,
+    nodes,
+    replicas,
+    data: dataFolder,
+    token,
+    readToken,
+    report: printWorkerEvent,
+    reportError: (error) => err.line(`internal error while handling a request: ${inspect(error)}`),
+    compat,
+    tls,
+    site: SITE_FOLDER,
+    maxValueBytes,
+    launch: createNodeLauncher(configuration, dataFolder),
+    replayIncident: flightPath === undefined ? undefined : (incident) => replayIncident(flightPath, incident),
+  });
+}
+
+/** Starts the nodes, prints their state until a signal arrives, and stops them. */
+async function runUntilStopped(
+  controller: Controller,
+  plan: ClusterPlan,
+  configuration: Configuration,
+): Promise<void> {
+  const { port, replicas, dataFolder } = plan;
+  const stopped = waitForStop();
+  const { workers } = controller.pool;
+  const ports = [port, ...workers.map(({ number }) => port + number)];
+  await waitForPorts(splitAddress(configuration.listen).host, ports).catch(async (error: unknown) => {
+    await controller.stop();
+    throw error;
+  });
+  // An existing data folder decides the number of nodes, whatever --nodes says.
+  const hint = workers.length === plan.nodes ? '' : ' (as many as before; add-node starts another)';
+  out.line(
+    `starting ${workers.length} nodes${hint}, ${replicas} copies of each key, ${dataFolder ?? 'in memory'} …`,
+  );
+  // A signal may arrive while the nodes are still starting.
+  const hasStarted = await Promise.race([controller.start().then(() => true), stopped.then(() => false)]);
+  if (hasStarted) {
+    const table = await printReady(controller, plan, configuration);
+    const stopPrinting = printTableChanges(controller.pool, table);
+    await stopped;
+    stopPrinting();
+  }
+  out.line('stopping …');
+  await controller.stop();
 }
 
 /** Set once all nodes have come up for the first time. */
@@ -105,11 +125,17 @@ function printWorkerEvent(worker: Worker, event: string): void {
 /** Prints the node table, the URLs and some example requests, and returns the table's lines. */
 async function printReady(
   controller: Controller,
-  origin: string,
-  hasDashboard: boolean,
-  exampleRequests: readonly string[],
+  plan: ClusterPlan,
+  configuration: Configuration,
 ): Promise<readonly string[]> {
   isStartupComplete = true;
+  const origin = `${configuration.tlsCert === undefined ? 'http' : 'https'}://${plan.host}:${plan.port}`;
+  const hasDashboard = existsSync(join(SITE_FOLDER, 'live.html'));
+  const { workers } = controller.pool;
+  const exampleRequests = formatFirstRequests(configuration, [
+    workers[0]?.address ?? '',
+    workers.at(-1)?.address ?? '',
+  ]);
   const table = await formatNodeTable(controller.pool);
   for (const line of table) out.line(`  ${line}`);
   if (hasDashboard) out.line(`  see it  ${origin}/`);

@@ -29,6 +29,8 @@ const SETTING_NAMES: readonly string[] = [...Object.keys(SETTINGS), ...CLUSTER_S
 /** Maximum number of nodes that `cluster` starts on one machine. */
 export const MAX_NODES = 64;
 const MAX_PORT = 65_535;
+const DEFAULT_NODE_COUNT = 5;
+const DEFAULT_PORT = 5_000;
 
 /** A host name, an IPv4 address, or an IPv6 address in brackets, such as `[::1]`. */
 const HOST_PATTERN = /^(\[[0-9a-f:]+\]|[^\s:/@[\]]+)$/i;
@@ -54,7 +56,7 @@ export function readClusterSettings(flags: Flags, environment: NodeJS.ProcessEnv
       ? defaultValue
       : parseInteger(String(source.values[name]), source.formatName(name), 1, max);
   };
-  const nodes = readInteger('nodes', 5, MAX_NODES);
+  const nodes = readInteger('nodes', DEFAULT_NODE_COUNT, MAX_NODES);
   const hostSource = findSource('host');
   const address = String(hostSource?.values['host'] ?? '127.0.0.1');
   const host = isIPv6(address) ? `[${address}]` : address;
@@ -62,7 +64,8 @@ export function readClusterSettings(flags: Flags, environment: NodeJS.ProcessEnv
     throw badUsage(
       `${hostSource?.formatName('host')} is '${address}'; allowed: an address or a name of this machine`,
     );
-  return { nodes, host, port: readInteger('port', 5_000, MAX_PORT - nodes) };
+  // The nodes need the ports after the controller's.
+  return { nodes, host, port: readInteger('port', DEFAULT_PORT, MAX_PORT - nodes) };
 }
 
 /**
@@ -71,6 +74,7 @@ export function readClusterSettings(flags: Flags, environment: NodeJS.ProcessEnv
  */
 export function readNodeSettings(flags: Flags, environment: NodeJS.ProcessEnv): Configuration {
   const sources = listSources(flags, environment).map(({ formatName, values }) => {
+    // Drop the `CLUSTER_SETTINGS`, which a node would reject as unknown.
     const { nodes, host, port, ...nodeValues } = values;
     return { formatName, values: nodeValues };
   });

@@ -41,6 +41,7 @@ export function createNodeLauncher(
       env: { ...process.env, ...Object.fromEntries(secrets) },
       stdio: ['ignore', 'ignore', logFd ?? 'ignore', 'ipc'],
     });
+    // The child has its own copy of the descriptor.
     if (logFd !== undefined) closeSync(logFd);
     return child;
   };

@@ -85,10 +85,10 @@ function rethrow(error: Error): never {
 }
 
 /**
- * Forces an exit after `ms` unless the process has ended by then. `status` defaults to `process.exitCode`.
+ * Forces an exit after `timeoutMs` unless the process has ended by then. `status` defaults to `process.exitCode`.
  */
-function exitWithin(ms: number, status?: number): void {
-  setTimeout(() => process.exit(status ?? process.exitCode), ms).unref();
+function exitWithin(timeoutMs: number, status?: number): void {
+  setTimeout(() => process.exit(status ?? process.exitCode), timeoutMs).unref();
 }
 
 /**
@@ -101,6 +101,7 @@ async function openOrNotifyParent(configuration: Configuration, log: Log): Promi
     return await openServer(configuration, log);
   } catch (error) {
     if (error instanceof ServeError || error instanceof UserError)
+      // `mayPass` tells the parent that the problem may be temporary.
       process.send?.({ kind: 'refused', why: error.message, mayPass: isInUse(error) });
     throw error;
   }

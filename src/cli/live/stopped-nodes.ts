@@ -18,16 +18,22 @@ import { badInput } from '../user-error.ts';
  * @throws UserError
  */
 export async function snapshotStopped(dataFolder: string, file: string): Promise<ExitStatus> {
-  const { records, nodes, corrupt } = await withUserErrors(dataFolder, () => readStoppedNodes(dataFolder));
+  const {
+    records,
+    nodes: nodeCount,
+    corrupt: corruptCount,
+  } = await withUserErrors(dataFolder, () => readStoppedNodes(dataFolder));
   const writer = new SnapshotWriter(file);
   const sortedRecords = records.toSorted((a, b) => (a.key < b.key ? -1 : 1));
   // A null value is a tombstone.
   for (const { key, value, expires } of sortedRecords)
     if (value !== null) writer.add({ key, value: JSON.parse(value), expires });
   writer.finish();
-  out.line(`${file}: ${count(writer.keys, 'key')} of ${count(nodes, 'stopped node')}`);
-  if (corrupt > 0)
-    out.line(`${corrupt} entries are damaged; those that no other node holds are missing in the snapshot`);
+  out.line(`${file}: ${count(writer.keyCount, 'key')} of ${count(nodeCount, 'stopped node')}`);
+  if (corruptCount > 0)
+    out.line(
+      `${corruptCount} entries are damaged; those that no other node holds are missing in the snapshot`,
+    );
   return EXIT.holds;
 }
 

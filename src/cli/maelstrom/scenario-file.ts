@@ -33,6 +33,11 @@ export interface MaelstromOptions {
 
 const TICKS_PER_SECOND = 1000;
 const MAX_SECONDS = 10_000;
+/** Limit on the number of nodes, of keys, and of steps in a transaction. */
+const MAX_COUNT = 1000;
+const MAX_RATE = 1_000_000;
+const MAX_WRITES_PER_KEY = 100_000;
+const MAX_LATENCY_MS = 100_000;
 
 /**
  * Validates Maelstrom flags and converts them to the fields of an equivalent scenario file.
@@ -40,39 +45,40 @@ const MAX_SECONDS = 10_000;
  */
 export function createScenarioFile(options: MaelstromOptions): object {
   const { workload, bin, args, program, topology, nemesis, availability } = options;
-  const nodes = parseInteger(options.nodeCount, '--node-count', 1, 1000);
-  const rate = parseInteger(options.rate, '--rate', 0, 1_000_000);
+  const nodes = parseInteger(options.nodeCount, '--node-count', 1, MAX_COUNT);
+  const rate = parseInteger(options.rate, '--rate', 0, MAX_RATE);
   const clients = parseConcurrency(options.concurrency, nodes);
   const isolation = parseConsistencyModel(options.consistencyModels);
-  const nemesisIntervalSeconds = parseDecimal(
-    options.nemesisInterval,
-    '--nemesis-interval',
-    0.001,
-    MAX_SECONDS,
-  );
+  const nemesisIntervalTicks = parseSecondsToTicks(options.nemesisInterval, '--nemesis-interval');
   const isTransactional = workload.startsWith('txn-');
   return {
     title: `${workload} by ${[bin, ...args].join(' ')}`,
     protocol: { command: [program, ...args].map(quote).join(' '), speaks: 'maelstrom' },
+    // All nodes start at tick 0.
     cluster: { nodes, starts: 0 },
     network: { latency: parseLatency(options) },
     maelstrom: {
       workload,
-      ticks: Math.ceil(
-        TICKS_PER_SECOND * parseDecimal(options.timeLimit, '--time-limit', 0.001, MAX_SECONDS),
-      ),
+      ticks: parseSecondsToTicks(options.timeLimit, '--time-limit'),
       rate,
       clients,
       ...(workload === 'broadcast' ? { topology } : {}),
-      ...(nemesis === undefined ? {} : { partitions: Math.ceil(TICKS_PER_SECOND * nemesisIntervalSeconds) }),
+      ...(nemesis === undefined ? {} : { partitions: nemesisIntervalTicks }),
       ...(isTransactional
         ? {
-            keyCount: parseInteger(options.keyCount, '--key-count', 1, 1000),
-            maxTxnLength: parseInteger(options.maxTxnLength, '--max-txn-length', 1, 1000),
+            keyCount: parseInteger(options.keyCount, '--key-count', 1, MAX_COUNT),
+            maxTxnLength: parseInteger(options.maxTxnLength, '--max-txn-length', 1, MAX_COUNT),
           }
         : {}),
       ...(isTransactional || workload === 'kafka'
-        ? { maxWritesPerKey: parseInteger(options.maxWritesPerKey, '--max-writes-per-key', 1, 100_000) }
+        ? {
+            maxWritesPerKey: parseInteger(
+              options.maxWritesPerKey,
+              '--max-writes-per-key',
+              1,
+              MAX_WRITES_PER_KEY,
+            ),
+          }
         : {}),
     },
     expect: {
@@ -82,9 +88,13 @@ export function createScenarioFile(options: MaelstromOptions): object {
   };
 }
 
+function parseSecondsToTicks(text: string, flag: string): number {
+  return Math.ceil(TICKS_PER_SECOND * parseDecimal(text, flag, 1 / TICKS_PER_SECOND, MAX_SECONDS));
+}
+
 /** Converts the latency flags to a scenario's `latency` field. A message takes at least one tick. */
 function parseLatency({ latency, latencyDist }: MaelstromOptions): unknown {
-  const mean = Math.max(1, parseInteger(latency, '--latency', 0, 100_000));
+  const mean = Math.max(1, parseInteger(latency, '--latency', 0, MAX_LATENCY_MS));
   if (latencyDist === 'exponential') return { mean };
   return latencyDist === 'uniform' ? { min: 1, max: 2 * mean } : mean;
 }
@@ -114,7 +124,7 @@ function parseDecimal(text: string, flag: string, min: number, max: number): num
 
 /** Parses the number of clients: `8`, or `2n` for twice the number of nodes. */
 function parseConcurrency(text: string, nodes: number): number {
-  const [, number, unit] = /^([1-9]\d{0,3})(n?)$/.exec(text) ?? [];
-  if (number !== undefined) return Number(number) * (unit === 'n' ? nodes : 1);
+  const [, digits, unit] = /^([1-9]\d{0,3})(n?)$/.exec(text) ?? [];
+  if (digits !== undefined) return Number(digits) * (unit === 'n' ? nodes : 1);
   throw badUsage(`--concurrency is '${text}'; allowed is an integer from 1, or one for each node: 2n`);
 }

@@ -24,13 +24,15 @@ export interface MaelstromCommandOptions extends Omit<MaelstromOptions, 'program
   readonly colour: boolean | undefined;
 }
 
+const MAX_TEST_COUNT = 1_000_000;
+
 /**
  * Implements `maelstrom test`. Saves the test as a scenario file, so that `explain` and `shrink` can use it,
  * then runs it with consecutive seeds and stops at the first that does not pass.
  */
 export async function runMaelstromTests(options: MaelstromCommandOptions): Promise<ExitStatus> {
   const firstSeed = parseSeed(options.seed);
-  const testCount = parseInteger(options.testCount, '--test-count', 1, 1_000_000);
+  const testCount = parseInteger(options.testCount, '--test-count', 1, MAX_TEST_COUNT);
   const file = join(options.out, 'maelstrom', `${options.workload}.yaml`);
   const program = formatProgramPath(dirname(file), options.bin);
   const text = printDocument(new Document(createScenarioFile({ ...options, program })));

@@ -16,6 +16,7 @@ export interface LinkedRun {
 /** Encodes a run as a URL fragment for the player. The parser is in src/dashboard/link. */
 export function formatFragment({ file, text, seed, digest, changes = [] }: LinkedRun): string {
   const fields = new URLSearchParams({
+    // The version of the link format.
     v: '1',
     file,
     seed: `${seed}`,

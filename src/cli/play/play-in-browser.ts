@@ -1,3 +1,4 @@
+import type { RequestListener } from 'node:http';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Change } from '../../explore/recorded/change.ts';
@@ -37,23 +38,8 @@ const PROTOCOL_PATH = '/protocol.js';
  */
 export async function playInBrowser({ target, seed, changes, port }: PlayOptions): Promise<ExitStatus> {
   const run = target === undefined ? undefined : openRun(target, seed);
-  const routes = run !== undefined && needsNode(run) ? new RunRoutes(run, changes) : undefined;
   const pagePath = choosePagePath(run, changes);
-  const folder = findOrBuildSite();
-  const server = createServer((request, response) => {
-    if (routes?.handle(request, response)) return;
-    // Rebundle on every request, so that reloading the page picks up edits to the protocol.
-    const protocol = request.url === PROTOCOL_PATH && run !== undefined ? tryBundleForPage(run) : undefined;
-    if (protocol !== undefined) {
-      response
-        .writeHead(200, { 'content-type': 'text/javascript', 'cache-control': 'no-store' })
-        .end(protocol);
-      return;
-    }
-    void serveFile(folder, request, response).then((isServed) => {
-      if (!isServed) response.writeHead(404, { 'content-type': 'text/plain' }).end('not found\n');
-    });
-  });
+  const server = createServer(createRequestHandler(run, changes, findOrBuildSite()));
   const stopped = new Promise<void>((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
   });
@@ -72,15 +58,38 @@ export async function playInBrowser({ target, seed, changes, port }: PlayOptions
   return EXIT.holds;
 }
 
+/** Serves the routes that simulate the run, its custom protocol, and the player's static files. */
+function createRequestHandler(
+  run: OpenedRun | undefined,
+  changes: readonly Change[],
+  siteFolder: string,
+): RequestListener {
+  const routes = run !== undefined && needsNodeJs(run) ? new RunRoutes(run, changes) : undefined;
+  return (request, response) => {
+    if (routes?.handle(request, response)) return;
+    // Rebundle on every request, so that reloading the page picks up edits to the protocol.
+    const protocol = request.url === PROTOCOL_PATH && run !== undefined ? tryBundleForPage(run) : undefined;
+    if (protocol !== undefined) {
+      response
+        .writeHead(200, { 'content-type': 'text/javascript', 'cache-control': 'no-store' })
+        .end(protocol);
+      return;
+    }
+    void serveFile(siteFolder, request, response).then((isServed) => {
+      if (!isServed) response.writeHead(404, { 'content-type': 'text/plain' }).end('not found\n');
+    });
+  };
+}
+
 function choosePagePath(run: OpenedRun | undefined, changes: readonly Change[]): string {
   if (run === undefined) return '';
-  return needsNode(run) ? 'recorded.html' : formatRunFragment(run, changes);
+  return needsNodeJs(run) ? 'recorded.html' : formatRunFragment(run, changes);
 }
 
 /**
  * Whether the run cannot be simulated in a browser. Services and external programs need files and processes.
  */
-function needsNode({ scenario: { protocol } }: OpenedRun): boolean {
+function needsNodeJs({ scenario: { protocol } }: OpenedRun): boolean {
   return protocol?.file === SERVICES || protocol?.speaks !== undefined;
 }
 

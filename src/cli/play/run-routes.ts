@@ -66,6 +66,7 @@ const LOOPBACK_HOST = /^(127\.0\.0\.1|localhost|\[::1\])(:\d+)?$/;
  */
 function isFromThisPage({ headers }: IncomingMessage): boolean {
   const { host = '', origin } = headers;
+  // Browsers do not let another site send JSON without a CORS preflight, which this server never approves.
   const isJson = headers['content-type'] === 'application/json';
   return isJson && LOOPBACK_HOST.test(host) && origin === `http://${host}`;
 }

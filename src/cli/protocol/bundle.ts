@@ -9,11 +9,11 @@ import type * as Esbuild from 'esbuild';
 import { createGlobals } from '../../hosted/globals/create-globals.ts';
 import { EventLoop } from '../../hosted/globals/event-loop.ts';
 import { createScope, parseProtocolName } from '../../hosted/protocol/create-program.ts';
-import { must } from '../../lib/assert.ts';
-import { loadEsbuild } from '../esbuild.ts';
+import { formatErrorPosition, getOutputText, listBuildErrors, loadEsbuild } from '../esbuild.ts';
 import { homeFolder } from '../home.ts';
 import { suggestFile } from '../testcase/find.ts';
 import { badInput } from '../user-error.ts';
+import type { ProtocolEntry } from './entry.ts';
 import { findEntry } from './entry.ts';
 import { SHARED_PARTS, suggestAlternative } from './node-modules.ts';
 
@@ -56,56 +56,54 @@ export function bundleProtocol(scenarioFile: string, protocol: string): string {
       `${relativePath}: no such file${suggestFile(relativePath)}; allowed: the file of a protocol`,
     );
   }
-  const entry = findEntry(path, name);
-  const { buildSync } = loadEsbuild(homeFolder(), "a protocol of one's own needs");
-  const { globals, modules } = listSimulatedNames();
+  const options = createBuildOptions(findEntry(path, name));
+  const { buildSync } = loadEsbuild(homeFolder(), 'protocol');
   try {
-    const { outputFiles } = buildSync({
-      ...entry.input,
-      absWorkingDir: process.cwd(),
-      bundle: true,
-      write: false,
-      logLevel: 'silent',
-      format: 'cjs',
-      // Prefer the browser builds of packages, which do not depend on files or sockets.
-      platform: 'browser',
-      external: [...modules, ...entry.external],
-      target: 'node20',
-      // Compile async functions to generators, so that they use the simulated `Promise`.
-      supported: {
-        'async-await': false,
-        'async-generator': false,
-        'for-await': false,
-        'dynamic-import': false,
-      },
-      // Wrap the code in a function that shadows the real globals, and evaluates the modules afresh on each
-      // call.
-      banner: { js: `((scope) => { 'use strict'; ${entry.prelude} ((${globals.join(', ')}) => {` },
-      footer: {
-        js: `})(${globals.map((name) => (name === 'require' ? entry.require : `scope.${name}`)).join(', ')}); })`,
-      },
-      sourcemap: 'external',
-      outfile: 'protocol.js',
-    });
-    const findOutput = (ending: string): string =>
-      must(
-        outputFiles?.find((output) => output.path.endsWith(ending)),
-        `a bundle that ends with ${ending}`,
-      ).text;
-    return appendSourceMap(replaceHelpers(findOutput('.js')), findOutput('.map'));
+    const result = buildSync(options);
+    return appendSourceMap(replaceHelpers(getOutputText(result, '.js')), getOutputText(result, '.map'));
   } catch (error) {
-    const [firstError] = (error as Partial<Esbuild.BuildFailure>).errors ?? [];
+    const [firstError] = listBuildErrors(error);
     if (firstError === undefined) throw error;
-    const { location, text } = firstError;
-    const position = location === null ? path : `${location.file}:${location.line}:${location.column + 1}`;
-    throw badInput(`${position}: ${addAlternative(text)}`);
+    throw badInput(`${formatErrorPosition(firstError, path)}: ${addAlternative(firstError.text)}`);
   }
+}
+
+function createBuildOptions(entry: ProtocolEntry): Esbuild.BuildOptions {
+  const { globals, modules } = listSimulatedNames();
+  const simulatedGlobals = globals.map((name) => (name === 'require' ? entry.require : `scope.${name}`));
+  return {
+    ...entry.input,
+    absWorkingDir: process.cwd(),
+    bundle: true,
+    write: false,
+    logLevel: 'silent',
+    format: 'cjs',
+    // Prefer the browser builds of packages, which do not depend on files or sockets.
+    platform: 'browser',
+    external: [...modules, ...entry.external],
+    target: 'node20',
+    // Compile async functions to generators, so that they use the simulated `Promise`.
+    supported: {
+      'async-await': false,
+      'async-generator': false,
+      'for-await': false,
+      'dynamic-import': false,
+    },
+    // Wrap the code in a function that shadows the real globals, and evaluates the modules afresh on each
+    // call.
+    banner: { js: `((scope) => { 'use strict'; ${entry.prelude} ((${globals.join(', ')}) => {` },
+    footer: { js: `})(${simulatedGlobals.join(', ')}); })` },
+    sourcemap: 'external',
+    // Never written, but an external source map requires an output name.
+    outfile: 'protocol.js',
+  };
 }
 
 /** Redirects esbuild's helpers to the simulator's. Adds no lines, so the source map stays valid. */
 function replaceHelpers(script: string): string {
   return script.replace(
     ASYNC_GENERATOR_HELPERS,
+    // The original definition follows the match, and is assigned to an unused variable.
     'var $1 = (...words) => scope.helpers.$2(__await, ...words), $1Replaced = ',
   );
 }

@@ -58,6 +58,7 @@ export interface ProtocolEntry {
  * @param name the protocol's export name
  */
 export function findEntry(path: string, name: string): ProtocolEntry {
+  // A default export cannot be appended, so that file is always used as is.
   const source = name === 'default' ? undefined : readFileSync(path, 'utf8');
   if (source === undefined || mayExport(source, name))
     return { input: { entryPoints: [path] }, external: [], prelude: '', require: 'scope.require' };

@@ -21,10 +21,12 @@ const SOMETIMES_CALL = /\bsometimes\)?\((["'`])((?:\\.|(?!\1)[^\\\n])*)\1\)/g;
 export function findAssertions(script: string): FoundAssertions {
   // Without this import, functions with these names belong to some other module.
   if (!script.includes('require("orrery-sim")')) return { goals: [], hasAlways: false };
+  // A name containing `${…}` is only known at run time.
   const names = [...script.matchAll(SOMETIMES_CALL)].flatMap(([, , name = '']) =>
     name.includes('${') ? [] : [name],
   );
   return {
+    // The replacement removes the backslashes of escapes such as `\"`.
     goals: [...new Set(names.map((name) => `${SOMETIMES_PREFIX}${name.replace(/\\(.)/g, '$1')}`))],
     hasAlways: /\balways\b/.test(script),
   };

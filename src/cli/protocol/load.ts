@@ -79,12 +79,14 @@ export function openBundle(
 ): ProtocolProgram & Pick<BundledProgram, 'readExports'> {
   const context = createContext(
     { ...SHARED_PARTS.globals },
+    // Code from `eval` or `new Function` could bypass the simulated globals, which the bundle only shadows.
     { codeGeneration: { strings: false, wasm: false } },
   );
   const seal = new Script(SEAL_SOURCE, { filename: 'seal' }).runInContext(context) as Seal;
   const realm = seal(Symbol, INSTANCEOF_CLASSES);
   const [, encodedMap = ''] = bundle.split(SOURCE_MAP_PREFIX);
   const map = JSON.parse(Buffer.from(encodedMap, 'base64').toString()) as SourceMap['payload'];
+  // esbuild lists the entry file last.
   const filename = `${map.sources.at(-1)}${BUNDLE_SUFFIX}`;
   const evaluate = new Script(bundle, { filename }).runInContext(context) as Bundle;
   const sourceMap = new SourceMap(map);

@@ -75,6 +75,7 @@ function withoutPromises(module: typeof assert | typeof assert.strict): object {
     throw new CustomProtocolError(`assert.${name} is not for nodes: catch what the promise rejects with`);
   };
   const stubs = Object.fromEntries(ASYNC_ASSERTIONS.map((name) => [name, createThrowingStub(name)]));
+  // The module is itself a function, `assert(value)`, so its copy has to be one too.
   const assertTruthy = (value: unknown, message?: string | Error) => module.ok(value, message);
   return Object.assign(assertTruthy, module, stubs, { strict: assertTruthy });
 }

@@ -30,7 +30,7 @@ const scriptGlobals: { work: () => void } = { work: () => {} };
 const WORK_SCRIPT = new Script('work()');
 let isWatchActive = false;
 /** Cached, because a test may need it thousands of times per second. */
-let cachedEstimate = { until: 0, slowdown: 1 };
+let cachedEstimate = { expiresAt: 0, slowdown: 1 };
 
 /**
  * Runs `work` synchronously, and terminates it if it exceeds a time limit. Nested calls run under the outer
@@ -45,6 +45,7 @@ export function endsInTime(work: (isLate: () => boolean) => void, limitMs: numbe
     return true;
   }
   const lateAt = performance.now() + SOFT_LIMIT_MS;
+  // Only the first call creates a context. Later ones reuse it.
   createContext(scriptGlobals);
   isWatchActive = true;
   scriptGlobals.work = () => work(() => performance.now() > lateAt);
@@ -78,14 +79,14 @@ function loadInspector(): typeof Inspector {
 /** Estimates the factor by which other threads and processes are slowing this thread down. */
 function estimateSlowdown(): number {
   const now = performance.now();
-  if (now < cachedEstimate.until) return cachedEstimate.slowdown;
+  if (now < cachedEstimate.expiresAt) return cachedEstimate.slowdown;
   const factor = Math.max(1, measureThreadSlowdown(), measureProcessSlowdown(now));
-  cachedEstimate = { until: now + ESTIMATE_TTL_MS, slowdown: Math.min(MAX_SLOWDOWN, factor) };
+  cachedEstimate = { expiresAt: now + ESTIMATE_TTL_MS, slowdown: Math.min(MAX_SLOWDOWN, factor) };
   return cachedEstimate.slowdown;
 }
 
 /** This thread's total CPU time and run queue wait time, as of the previous reading. */
-let lastSchedulerTimes = { ran: 0, waited: 0 };
+let lastSchedulerTimes = { runNanos: 0, waitNanos: 0 };
 
 /**
  * Measures this thread's slowdown since the previous call, or returns 1 if the OS does not report it.
@@ -94,10 +95,12 @@ let lastSchedulerTimes = { ran: 0, waited: 0 };
  */
 function measureThreadSlowdown(): number {
   try {
-    const [ran = 0, waited = 0] = readFileSync('/proc/thread-self/schedstat', 'utf8').split(' ').map(Number);
-    const previous = lastSchedulerTimes;
-    lastSchedulerTimes = { ran, waited };
-    return ran > previous.ran ? 1 + (waited - previous.waited) / (ran - previous.ran) : 1;
+    const schedstat = readFileSync('/proc/thread-self/schedstat', 'utf8');
+    const [runNanos = 0, waitNanos = 0] = schedstat.split(' ').map(Number);
+    const runDelta = runNanos - lastSchedulerTimes.runNanos;
+    const waitDelta = waitNanos - lastSchedulerTimes.waitNanos;
+    lastSchedulerTimes = { runNanos, waitNanos };
+    return runDelta > 0 ? 1 + waitDelta / runDelta : 1;
   } catch (error) {
     if (isSystemError(error)) return 1;
     throw error;
@@ -108,10 +111,10 @@ function measureThreadSlowdown(): number {
  * Estimates this process's slowdown as the lower of two upper bounds: wall time over CPU time, which also
  * counts waiting for I/O, and the one-minute load average per core, which is 0 on Windows.
  */
-function measureProcessSlowdown(now: number): number {
+function measureProcessSlowdown(uptimeMs: number): number {
   const { user, system } = process.cpuUsage();
   const [load = 0] = loadavg();
-  return Math.min(now / ((user + system) / MICROS_PER_MS), load / availableParallelism());
+  return Math.min(uptimeMs / ((user + system) / MICROS_PER_MS), load / availableParallelism());
 }
 
 /**
@@ -132,6 +135,7 @@ export function findBusyPlace(script: string, work: () => void): string | undefi
   session.post('Profiler.start');
   const hasEnded = endsInTime(work, PROFILE_MS);
   let position = '';
+  // An in-process session calls back synchronously.
   session.post('Profiler.stop', (error, { profile }) => {
     if (error === null) position = findHottestLine(profile, script);
   });

@@ -26,6 +26,7 @@ export async function stepThrough(
     if (key === 's') for (const line of formatNode(lastPrinted.tick)) out.line(line);
     if (key === '\r' || key === '\n' || key === ' ') printNext();
     if (key === 't') {
+      // Print all events of the next event's tick.
       const { tick } = events[nextIndex] ?? lastPrinted;
       while (events[nextIndex]?.tick === tick) printNext();
     }

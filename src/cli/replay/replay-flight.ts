@@ -28,6 +28,7 @@ export type FlightOptions = Omit<EventFilter, 'until'> & {
 export async function replayFlight(options: FlightOptions, paint: Paint): Promise<ExitStatus> {
   const { target, node, until = Number.POSITIVE_INFINITY } = options;
   const events: TraceEvent[] = [];
+  // A record holds the events of one node only, so `--node` is checked below and not used as a filter.
   const selection = new EventSelection({ ...options, until, node: undefined });
   const replayed = await useLiveBundle(async (live) =>
     live.replayRecord(target, (event) => {
@@ -42,10 +43,10 @@ export async function replayFlight(options: FlightOptions, paint: Paint): Promis
     const lastTick = replayed.endedAt - replayed.startedAt;
     for (const line of formatNodeState(createHostState(replayed), lastTick, paint)) out.line(line);
   }
-  const { inputs, digest, checkedDigests, firstDifferenceAt, sent } = replayed;
+  const { inputs: inputCount, sent: sentCount, digest, checkedDigests, firstDifferenceAt } = replayed;
   const title = `node ${replayed.node}, incarnation ${replayed.incarnation}`;
   out.line(
-    `${paint.strong(title)}  ${count(inputs, 'input')}, ${count(sent, 'message')} sent, digest ${digest}`,
+    `${paint.strong(title)}  ${count(inputCount, 'input')}, ${count(sentCount, 'message')} sent, digest ${digest}`,
   );
   if (firstDifferenceAt === undefined) {
     out.line(`  the replay matches the record in ${count(checkedDigests, 'digest')}`);

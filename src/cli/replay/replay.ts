@@ -115,9 +115,9 @@ function selectEvents(opened: OpenedRun, filter: EventFilter): SelectedEvents {
   const { scenario, saved } = opened;
   const events: TraceEvent[] = [];
   const selection = new EventSelection(filter);
-  let tick = 0;
+  let currentTick = 0;
   const onEvent = (event: TraceEvent): void => {
-    tick = event.tick;
+    currentTick = event.tick;
     if (selection.matches(event)) events.push(event);
   };
   // Stop at --until, unless the full digest is needed for comparison with a saved run.
@@ -128,9 +128,10 @@ function selectEvents(opened: OpenedRun, filter: EventFilter): SelectedEvents {
   const recorder = new Recorder({ onEvent });
   const error = catchProtocolError(() => simulate(scenarioToRun, recorder));
   warnIfRunDiffers(opened, `${recorder.digest}`);
-  return error === undefined || tick > filter.until
+  // An error after --until is outside the requested range, and is ignored.
+  return error === undefined || currentTick > filter.until
     ? { events, error: undefined, lastTick: filter.until }
-    : { events, error, lastTick: tick - 1 };
+    : { events, error, lastTick: currentTick - 1 };
 }
 
 /**

@@ -116,7 +116,8 @@ function createContent(
  */
 function describeWithRecords(recording: Recording, isReal: boolean): RecordedRun {
   const { scenario } = recording;
-  const run = describeRecording(recording, isReal ? '' : formatScenario(scenario));
+  const scenarioText = isReal ? '' : formatScenario(scenario);
+  const run = describeRecording(recording, scenarioText);
   if (isReal || scenario.protocol !== undefined) return run;
   const { keys } = run.playback;
   const isAffordable = keys.length * scenario.hosts.length * scenario.endTick <= MAX_LOOKUPS;

@@ -34,6 +34,7 @@ function describeCrashTarget(
     if (act.kind !== 'crash' || act.at !== tick) continue;
     if (act.hosts.kind === 'bystander') return `the first idle one that is no replica of ${act.hosts.key}`;
     if (act.hosts.kind !== 'numbers') return formatSelector(act.hosts);
+    // In a graded (classic) testcase, the numbers were not written by the user but drawn from the seed.
     if (act.hosts.numbers.includes(hostNumber(node, hosts.length)))
       return grading === undefined ? undefined : 'drawn by the seed';
   }

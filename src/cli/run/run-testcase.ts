@@ -36,43 +36,10 @@ export interface RunPlan {
 
 /** Runs a scenario once and judges it. Shared by the CLI and the library. */
 export function runTestcase(plan: RunPlan): ScenarioResult {
-  const { testcase, scenario, judge, execute = simulateRun } = plan;
+  const { testcase, scenario, judge } = plan;
   const folder = plan.folder === undefined ? undefined : new RunFolder(plan.folder);
   const grader = scenario.grading === undefined ? undefined : new LogGrader(scenario.grading);
-  // Converts trace events to client history events. A judge already does this, so reuse it if there is one.
-  const historyBuilder = judge ?? new ClientHistory(chooseHistoryFamily(scenario));
-  const requestCounter = new RequestCounter();
-  const skippedActs: Extract<RareEvent, { kind: 'act-skipped' }>[] = [];
-  const files = folder === undefined ? undefined : openFiles(folder, plan);
-  if (folder !== undefined) scenario.protocol?.runner?.saveLogs(join(folder.path, 'node-logs'));
-  let simulatedRun: SimulatedRun;
-  try {
-    simulatedRun = execute(scenario, {
-      ...files?.logs,
-      ...(grader === undefined
-        ? {}
-        : {
-            dbgLog: (chunk) => {
-              grader.feed(chunk);
-              files?.logs.dbgLog?.(chunk);
-            },
-          }),
-      onRareEvent: (event) => {
-        const clientEvent = historyBuilder.add(event);
-        if (clientEvent !== undefined) {
-          requestCounter.add(clientEvent);
-          files?.history?.add(formatHistoryEvent(clientEvent));
-        }
-        if (event.kind === 'act-skipped') skippedActs.push(event);
-        plan.onRareEvent?.(event);
-      },
-    });
-  } finally {
-    // Flush even if the run threw, since the preceding events show the cause.
-    files?.history?.flush();
-    files?.trace?.flush();
-    folder?.close();
-  }
+  const { simulatedRun, requestCounts, skippedActs } = executeAndRecord(plan, folder, grader);
   const judgement = judge?.end();
   const points = grader?.end();
   const callDurations = judge?.measureCalls();
@@ -94,12 +61,61 @@ export function runTestcase(plan: RunPlan): ScenarioResult {
     rows: judgement?.rows ?? [],
     points,
     // `answers` and `calls` are the released names of these fields.
-    answers: requestCounter.counts(),
+    answers: requestCounts,
     ...(callDurations === undefined ? {} : { calls: callDurations }),
     ...simulatedRun,
   };
   folder?.finish(judgement === undefined ? serializeClassicResult(result) : serializeScenarioResult(result));
   return result;
+}
+
+interface ExecutedRun {
+  readonly simulatedRun: SimulatedRun;
+  readonly requestCounts: RequestCounts;
+  readonly skippedActs: readonly SkippedAct[];
+}
+
+type SkippedAct = Extract<RareEvent, { kind: 'act-skipped' }>;
+
+/** Executes the scenario, passing its events and logs to the judge, the grader and the output files. */
+function executeAndRecord(
+  plan: RunPlan,
+  folder: RunFolder | undefined,
+  grader: LogGrader | undefined,
+): ExecutedRun {
+  const { scenario, judge, execute = simulateRun } = plan;
+  // Converts trace events to client history events. A judge already does this, so reuse it if there is one.
+  const historyBuilder = judge ?? new ClientHistory(chooseHistoryFamily(scenario));
+  const requestCounter = new RequestCounter();
+  const skippedActs: SkippedAct[] = [];
+  const files = folder === undefined ? undefined : openFiles(folder, plan);
+  if (folder !== undefined) scenario.protocol?.runner?.saveLogs(join(folder.path, 'node-logs'));
+  const dbgLog = (chunk: string): void => {
+    grader?.feed(chunk);
+    files?.logs.dbgLog?.(chunk);
+  };
+  const onRareEvent = (event: RareEvent): void => {
+    const clientEvent = historyBuilder.add(event);
+    if (clientEvent !== undefined) {
+      requestCounter.add(clientEvent);
+      files?.history?.add(formatHistoryEvent(clientEvent));
+    }
+    if (event.kind === 'act-skipped') skippedActs.push(event);
+    plan.onRareEvent?.(event);
+  };
+  try {
+    const simulatedRun = execute(scenario, {
+      ...files?.logs,
+      ...(grader === undefined ? {} : { dbgLog }),
+      onRareEvent,
+    });
+    return { simulatedRun, requestCounts: requestCounter.counts(), skippedActs };
+  } finally {
+    // Flush even if the run threw, since the preceding events show the cause.
+    files?.history?.flush();
+    files?.trace?.flush();
+    folder?.close();
+  }
 }
 
 function serializeClassicResult(result: ScenarioResult): string {

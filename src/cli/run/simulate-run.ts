@@ -54,6 +54,7 @@ export function simulateRun(scenario: Scenario, listeners: RunListeners): Simula
     stats?.flush();
   }
   if (messageCountLog !== undefined && messageCounts !== undefined) {
+    // Events reach `messageCounts` in batches. This delivers the last one.
     recorder.digest.flush();
     const lines = new LineBuffer(messageCountLog);
     // Strip each chunk's trailing newline, since `LineBuffer` adds its own.

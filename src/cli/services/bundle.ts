@@ -3,8 +3,7 @@ import { builtinModules } from 'node:module';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Esbuild from 'esbuild';
-import { must } from '../../lib/assert.ts';
-import { loadEsbuild } from '../esbuild.ts';
+import { formatErrorPosition, getOutputText, listBuildErrors, loadEsbuild } from '../esbuild.ts';
 import { homeFolder } from '../home.ts';
 import { badInput } from '../user-error.ts';
 import { wrapInAsyncFunction } from './async-script.ts';
@@ -34,8 +33,8 @@ const IMPORT_META_PLACEHOLDER = /\bimportMeta(Url|Dirname|Filename)\b/g;
 const DECORATOR_HELPER = 'var __decorateClass =';
 const NODE_MODULES_SEGMENT = `${sep}node_modules${sep}`;
 /**
- * Matches the line that opens each CommonJS module in a bundle, such as `
- * "node_modules/ms/index.js"(exports, module) {`. Group 2 is the module's path.
+ * Matches the line that opens each CommonJS module in a bundle. Group 2 is the module's path. For example:
+ * `"node_modules/ms/index.js"(exports, module) {`
  */
 const COMMONJS_MODULE_HEAD = /^( {2}"([^"\n]+)"\((?:exports\d*|\.\.\.args)?(?:, module\d*)?\) \{)$/gm;
 
@@ -48,63 +47,80 @@ const COMMONJS_MODULE_HEAD = /^( {2}"([^"\n]+)"\((?:exports\d*|\.\.\.args)?(?:, 
 export function bundleService(scenarioFile: string, file: string): BundledService {
   const path = resolve(dirname(scenarioFile), file);
   const folder = findProjectFolder(dirname(path));
-  const { buildSync } = loadEsbuild(homeFolder(), 'services need');
-  const build = (format: 'cjs' | 'esm', missingPackages: readonly string[]): BundledService => {
-    try {
-      const { outputFiles } = buildSync({
-        entryPoints: [path],
-        absWorkingDir: process.cwd(),
-        bundle: true,
-        write: false,
-        logLevel: 'silent',
-        format,
-        platform: 'node',
-        target: 'node20',
-        external: ['orrery-sim', ...missingPackages],
-        supported: { 'dynamic-import': false },
-        define: {
-          'import.meta.url': 'importMetaUrl',
-          'import.meta.dirname': 'importMetaDirname',
-          'import.meta.filename': 'importMetaFilename',
-        },
-        loader: { '.node': 'empty' },
-        sourcemap: 'external',
-        sourcesContent: false,
-        outfile: 'service.js',
-      });
-      const findOutput = (ending: string) =>
-        must(
-          outputFiles?.find((output) => output.path.endsWith(ending)),
-          'a bundle',
-        ).text;
-      const sources = listSourceFiles(findOutput('.map'));
-      const [helpers = ''] = findOutput('.js').split(/^\/\/ /m, 1);
-      if (helpers.includes(DECORATOR_HELPER)) refuseDecoratorMetadata(path);
-      const code = insertModulePaths(findOutput('.js').replace(HASHBANG, ''), new Set(sources));
-      return {
-        script: insertFileNames(format === 'esm' ? wrapInAsyncFunction(code) : code, path),
-        map: createSourceMap(dirname(resolve(scenarioFile)), findOutput('.map')),
-        path,
-        folder,
-        packages: findPackageFolders(folder, sources),
-      };
-    } catch (error) {
-      const { errors = [] } = error as Partial<Esbuild.BuildFailure>;
-      const unresolvedPackages = errors.flatMap(({ text }) => findMissingPackage(text) ?? []);
-      // A missing package may be optional, so retry with it external. It only fails if the service requires
-      // it.
-      if (
-        unresolvedPackages.length > 0 &&
-        unresolvedPackages.length === errors.length &&
-        missingPackages.length === 0
-      )
-        return build(format, unresolvedPackages);
-      if (format === 'cjs' && errors.some(({ text }) => text.startsWith('Top-level await')))
-        return build('esm', missingPackages);
-      throw toUserError(error, errors, path);
-    }
+  const { code, map, format } = buildWithFallbacks(path, { format: 'cjs', missingPackages: [] });
+  const sources = listSourceFiles(map);
+  // esbuild's helpers come before the comment that names the first module.
+  const [helpers = ''] = code.split(/^\/\/ /m, 1);
+  if (helpers.includes(DECORATOR_HELPER)) refuseDecoratorMetadata(path);
+  const body = insertModulePaths(code.replace(HASHBANG, ''), new Set(sources));
+  return {
+    script: insertFileNames(format === 'esm' ? wrapInAsyncFunction(body) : body, path),
+    map: createSourceMap(dirname(resolve(scenarioFile)), map),
+    path,
+    folder,
+    packages: findPackageFolders(folder, sources),
   };
-  return build('cjs', []);
+}
+
+/** The settings that change when a failed build is retried. */
+interface BuildAttempt {
+  /** `esm` is only used for top-level `await`, which CommonJS lacks. */
+  readonly format: 'cjs' | 'esm';
+  /** Left out of the bundle. They may be optional, so they only fail if the service requires them. */
+  readonly missingPackages: readonly string[];
+}
+
+/** Runs esbuild, and retries with other settings if packages are missing or there is a top-level `await`. */
+function buildWithFallbacks(
+  path: string,
+  attempt: BuildAttempt,
+): { readonly code: string; readonly map: string; readonly format: BuildAttempt['format'] } {
+  const { format, missingPackages } = attempt;
+  const { buildSync } = loadEsbuild(homeFolder(), 'services');
+  try {
+    const result = buildSync(createBuildOptions(path, attempt));
+    return { code: getOutputText(result, '.js'), map: getOutputText(result, '.map'), format };
+  } catch (error) {
+    const errors = listBuildErrors(error);
+    const [firstError] = errors;
+    if (firstError === undefined) throw error;
+    const unresolvedPackages = errors.flatMap(({ text }) => findMissingPackage(text) ?? []);
+    if (missingPackages.length === 0 && unresolvedPackages.length === errors.length)
+      return buildWithFallbacks(path, { format, missingPackages: unresolvedPackages });
+    if (format === 'cjs' && errors.some(({ text }) => text.startsWith('Top-level await')))
+      return buildWithFallbacks(path, { format: 'esm', missingPackages });
+    throw badInput(`${formatErrorPosition(firstError, path)}: ${firstError.text}`);
+  }
+}
+
+function createBuildOptions(path: string, { format, missingPackages }: BuildAttempt): Esbuild.BuildOptions {
+  return {
+    entryPoints: [path],
+    absWorkingDir: process.cwd(),
+    bundle: true,
+    write: false,
+    logLevel: 'silent',
+    format,
+    platform: 'node',
+    target: 'node20',
+    // The simulator provides its own `orrery-sim`, with assertions that report to the run.
+    external: ['orrery-sim', ...missingPackages],
+    // Compile `import()` to `require`, so that it gets the simulated modules.
+    supported: { 'dynamic-import': false },
+    // A script has no `import.meta`. `insertModulePaths` fills in these placeholders.
+    define: {
+      'import.meta.url': 'importMetaUrl',
+      'import.meta.dirname': 'importMetaDirname',
+      'import.meta.filename': 'importMetaFilename',
+    },
+    // Native addons cannot be bundled. Make them empty modules, instead of failing the build.
+    loader: { '.node': 'empty' },
+    sourcemap: 'external',
+    // The map is only used to translate positions.
+    sourcesContent: false,
+    // Never written, but an external source map requires an output name.
+    outfile: 'service.js',
+  };
 }
 
 /**
@@ -154,16 +170,9 @@ function findPackageFolders(projectFolder: string, sources: readonly string[]): 
  * errors, including a missing local file.
  */
 function findMissingPackage(text: string): string | undefined {
-  const [, name = '.'] = /^Could not resolve "([^"]+)"/.exec(text) ?? [];
-  return /^[./]/.test(name) || builtinModules.includes(name) ? undefined : name;
-}
-
-function toUserError(error: unknown, [firstMessage]: readonly Esbuild.Message[], path: string): unknown {
-  if (firstMessage === undefined) return error;
-  const { location, text } = firstMessage;
-  // esbuild's columns are 0-based.
-  const position = location === null ? path : `${location.file}:${location.line}:${location.column + 1}`;
-  return badInput(`${position}: ${text}`);
+  const [, name] = /^Could not resolve "([^"]+)"/.exec(text) ?? [];
+  const isPackage = name !== undefined && !/^[./]/.test(name) && !builtinModules.includes(name);
+  return isPackage ? name : undefined;
 }
 
 /**
@@ -171,15 +180,15 @@ function toUserError(error: unknown, [firstMessage]: readonly Esbuild.Message[],
  * writes at the start of each module.
  */
 function insertModulePaths(script: string, sources: ReadonlySet<string>): string {
-  let file = '';
+  let currentModule = '';
   const pathsByProperty: Readonly<Record<string, () => string>> = {
-    Url: () => pathToFileURL(file).href,
-    Dirname: () => dirname(file),
-    Filename: () => file,
+    Url: () => pathToFileURL(currentModule).href,
+    Dirname: () => dirname(currentModule),
+    Filename: () => currentModule,
   };
   const lines = script.split('\n').map((line) => {
     const path = line.startsWith('// ') ? resolve(line.slice('// '.length)) : '';
-    if (sources.has(path)) file = path;
+    if (sources.has(path)) currentModule = path;
     return line.replace(IMPORT_META_PLACEHOLDER, (_, property: string) =>
       JSON.stringify(pathsByProperty[property]?.()),
     );

@@ -26,9 +26,10 @@ export function refuseDecoratorMetadata(path: string): void {
       throw badInput(
         `${path}: its decorators need emitDecoratorMetadata, which only tsc has; compile the service, and name the compiled file`,
       );
-    const [, base] = EXTENDS_PATTERN.exec(text) ?? [];
-    if (setting !== undefined || base === undefined) return;
-    config = resolve(dirname(config), `${base}.json`);
+    const [, baseConfig] = EXTENDS_PATTERN.exec(text) ?? [];
+    // An explicit `false` overrides any base file.
+    if (setting !== undefined || baseConfig === undefined) return;
+    config = resolve(dirname(config), `${baseConfig}.json`);
   }
 }
 

@@ -70,20 +70,20 @@ export function loadServices(bundlesJson: string): ProtocolProgram {
   const programs = Object.entries(
     JSON.parse(bundlesJson) as Readonly<Record<string, BundledService | BundledCommand>>,
   );
-  const nodeServices = programs.flatMap(([file, program]) =>
-    'command' in program ? [] : [[file, program] as const],
+  const nodeServices = programs.flatMap(([programKey, program]) =>
+    'command' in program ? [] : [[programKey, program] as const],
   );
-  const commands = programs.flatMap(([name, program]) =>
-    'command' in program ? [[name, prepareCommand(program)] as const] : [],
+  const commands = programs.flatMap(([programKey, program]) =>
+    'command' in program ? [[programKey, prepareCommand(program)] as const] : [],
   );
-  const places = new SourcePlaces(new Map(nodeServices.map(([file, { map }]) => [file, map])));
+  const places = new SourcePlaces(new Map(nodeServices.map(([programKey, { map }]) => [programKey, map])));
   const servicesProgram = createServicesProgram(
     new Map<string, ServiceBundle | StartServer>([
       ...commands,
-      ...nodeServices.map(([file, { script, path, folder, packages }]) => {
+      ...nodeServices.map(([programKey, { script, path, folder, packages }]) => {
         const serviceFolder =
           folder === undefined ? undefined : new ServiceFolder(folder, { program: path, packages });
-        return [file, { evaluate: compile(file, script), serviceFolder }] as const;
+        return [programKey, { evaluate: compile(programKey, script), serviceFolder }] as const;
       }),
     ]),
     (error) => places.locateCaller(error),
@@ -96,13 +96,14 @@ export function loadServices(bundlesJson: string): ProtocolProgram {
     locateError,
     goals: [...new Set(assertions.flatMap(({ goals }) => goals))],
     hasAlways: assertions.some(({ hasAlways }) => hasAlways),
-    locateEndlessLoop: (play) => {
-      const position = ServiceProcess.play(() => findBusyPlace(BUNDLE_SUFFIX, play), translate);
+    locateEndlessLoop: (work) => {
+      const position = ServiceProcess.play(() => findBusyPlace(BUNDLE_SUFFIX, work), translate);
+      // `locateError` expects a stack trace, so format the position as a frame.
       return position === undefined ? undefined : locateError({ stack: ` at ${position}` });
     },
-    runWithTimeLimit: (play, limitMs) =>
+    runWithTimeLimit: (work, limitMs) =>
       ServiceProcess.play(
-        () => endsInTime(play, limitMs + (commands.length > 0 ? COMMAND_TIMEOUT_MS : 0)),
+        () => endsInTime(work, limitMs + (commands.length > 0 ? COMMAND_TIMEOUT_MS : 0)),
         translate,
       ),
   };
@@ -122,6 +123,7 @@ function compile(file: string, code: string): ServiceBundle['evaluate'] {
   const globalsBinding = GLOBAL_ASSIGNMENT.test(script)
     ? 'with (globals)'
     : `const { ${findGlobals(script).join(', ')} } = globals;`;
+  // The wrapper mimics Node's CommonJS loader, with the service as the main module.
   const text = `((globals, require) => { const module = { exports: {} }; require.main = module; ${globalsBinding}
 (function (module, exports) { ${script}
 }).call(module.exports, module, module.exports); })`;

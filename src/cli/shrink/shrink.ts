@@ -64,18 +64,7 @@ function shrinkOpened(opened: OpenedRun, options: ShrinkRunOptions): ExitStatus 
     options.out ?? join('testcases', 'regression', `${formatRegressionName(failure, origin)}.yaml`);
   if (existsSync(file)) throw badInput(`${file}: exists already; choose another file with --out FILE`);
   out.line(`${testcase}  seed ${scenario.seed}: ${failure.fingerprint}`);
-  const startedAt = performance.now();
-  const isOver = (): boolean => performance.now() - startedAt > options.timeMs;
-  const progress = new ProgressLine(options.runs);
-  const { text, ...shrunk } = shrinkFailure(opened, failure, file, {
-    runs: options.runs,
-    isOver,
-    onProgress: (_, size) => {
-      const remainingMs = Math.max(0, options.timeMs - (performance.now() - startedAt));
-      progress.step(`runs at most, ${formatDuration(remainingMs)} left at most; now ${formatSize(size)}`);
-    },
-  });
-  progress.clear();
+  const { text, ...shrunk } = shrinkWithProgress(opened, failure, file, options);
   for (const line of formatShrunk(shrunk)) out.line(line);
   out.line();
   out.write(text);
@@ -90,6 +79,27 @@ function shrinkOpened(opened: OpenedRun, options: ShrinkRunOptions): ExitStatus 
         : `not minimal: stopped after ${options.runs} runs; --runs allows more`,
     );
   return EXIT.holds;
+}
+
+/** Shrinks within the limits of `options`, showing progress on a terminal. */
+function shrinkWithProgress(
+  opened: OpenedRun,
+  failure: Failure,
+  outputPath: string,
+  { runs, timeMs }: ShrinkRunOptions,
+): ShrunkTestcase {
+  const deadline = performance.now() + timeMs;
+  const progress = new ProgressLine(runs);
+  const shrunk = shrinkFailure(opened, failure, outputPath, {
+    runs,
+    isOver: () => performance.now() > deadline,
+    onProgress: (_, size) => {
+      const remainingMs = Math.max(0, deadline - performance.now());
+      progress.step(`runs at most, ${formatDuration(remainingMs)} left at most; now ${formatSize(size)}`);
+    },
+  });
+  progress.clear();
+  return shrunk;
 }
 
 /** Explains why there is nothing to shrink, and what to do instead. */

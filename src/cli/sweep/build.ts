@@ -23,10 +23,11 @@ faults:
 end: 1000
 expect: { register: linearizable }
 `;
+const PROBE_SEED = 1;
 
 /** Returns the version, bundle hash and probe digest that queue workers compare before joining a sweep. */
 export function identifyBuild(): Build {
-  const { digest } = runSeed(prepareTestcase({ file: 'probe.yaml', text: PROBE_TESTCASE }), 1);
+  const { digest } = runSeed(prepareTestcase({ file: 'probe.yaml', text: PROBE_TESTCASE }), PROBE_SEED);
   return { version, program: hashProgram(), digest, node: process.versions.node };
 }
 

@@ -49,5 +49,7 @@ export function createQueueExecutor(
 ): Executor {
   const sweep = { id: queue, name, build: identifyBuild(), testcases, runTimeoutMs, since: Date.now() };
   return (backlog, onResult) =>
-    new QueueDispatcher(broker, sweep, backlog, onResult, (processes) => progress.updateWorkers(processes));
+    new QueueDispatcher(broker, sweep, backlog, onResult, (processCount) =>
+      progress.updateWorkers(processCount),
+    );
 }

@@ -12,18 +12,17 @@ import { isUnlimited } from './resume.ts';
  * to its counts.
  */
 export function createSweepReport(summary: SweepSummary, loadedTestcases: readonly Testcase[]): SweepReport {
-  const { seeds, ended, left } = summary;
+  const { seeds, ended, left: remainingRuns } = summary;
   const testcases = summary.testcases.map((counts, index) => {
     const { file, name } = must(loadedTestcases[index], `testcase ${index}`);
-    const again = (seed: number): string => formatRunCommand(file, seed);
-    return { testcase: name, file, ...counts, again };
+    return { testcase: name, file, ...counts, again: (seed: number) => formatRunCommand(file, seed) };
   });
   return {
     version,
     seeds,
     ended,
     testcases,
-    left: isUnlimited(seeds) ? undefined : left,
+    left: isUnlimited(seeds) ? undefined : remainingRuns,
     verdict: summarizeVerdict(summary),
     digest: combineDigests(summary.testcases),
   };

@@ -44,6 +44,7 @@ export async function shrinkFailures(
       writeFileSync(job.path, shrunk.text);
     }
   };
+  // Each of these loops runs one worker process at a time, and they share the list of jobs.
   await Promise.all(Array.from({ length: workers }, drainPendingJobs));
   return jobs.map(({ path }) => path).filter((path) => existsSync(path));
 }
@@ -91,5 +92,6 @@ function planShrinking(
  * cannot.
  */
 export function canShrink({ kind, failure }: Pick<FailureGroup, 'kind' | 'failure'>): boolean {
+  // Without a violation, the fingerprint's reason is the verdict that the checker reached.
   return kind === 'broken' && !['holds', 'linearizable'].includes(parseFingerprint(failure).reason);
 }

@@ -47,6 +47,7 @@ export async function shrinkInWorker(
     worker.once('message', (result) => resolve(result as ShrinkResult | null));
     worker.once('exit', () => resolve(null));
     worker.once('error', () => resolve(null));
+    // Send errors are ignored, because a dead worker resolves through `exit` or `error`.
     worker.send(request, () => {});
   });
   clearTimeout(timer);

@@ -15,9 +15,8 @@ import { locateTestcase } from './examples.ts';
 export function findTestcases(paths: readonly string[], extensions: readonly string[]): readonly string[] {
   const filesByAbsolutePath = new Map<string, string>();
   for (const path of paths.map(locateTestcase)) {
-    for (const file of statKind(path, extensions) === 'folder'
-      ? requireFilesBelow(path, extensions)
-      : [path]) {
+    const files = statKind(path, extensions) === 'folder' ? requireFilesBelow(path, extensions) : [path];
+    for (const file of files) {
       if (!filesByAbsolutePath.has(resolve(file))) filesByAbsolutePath.set(resolve(file), file);
     }
   }

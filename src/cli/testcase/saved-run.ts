@@ -1,6 +1,7 @@
 /** Reads an earlier run's output folder, to find the testcase and seed that reproduce the run. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
+import { tryParseJson } from '../../lib/json.ts';
 import { TESTCASE_EXTENSIONS } from '../../scenario/read.ts';
 import { explainSystemError } from '../system-error.ts';
 import { badInput } from '../user-error.ts';
@@ -44,12 +45,7 @@ function readReport(path: string): string {
 }
 
 function parseSavedRun(text: string, path: string): SavedRun {
-  let content: unknown;
-  try {
-    content = JSON.parse(text);
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-  }
+  const content = tryParseJson(text);
   if (isSavedRun(content)) return content;
   throw badInput(`${path}: not the result of a run; allowed: ${EXPECTED_INPUT}`);
 }

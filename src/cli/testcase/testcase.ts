@@ -97,22 +97,28 @@ export function prepareTestcase(source: TestcaseText, inProcessProtocol?: Protoc
     command,
   } = readTestcase(text, file, readScenarioFile);
   const testcase = { file, name: testcaseName(file), kind, seed, build, source } as const;
+  // The nodes are external programs, services, the built-in store or a custom protocol, checked in that
+  // order.
   if (command !== undefined) return { ...testcase, build: addProgramRunner(build, command, file) };
   const buildWithProgram = (program: ProtocolProgram) => (runSeed: number) => {
     const scenario = build(runSeed);
     return { ...scenario, protocol: { file: protocol ?? SERVICES, ...scenario.protocol, program } };
   };
   if (services !== undefined) {
-    const program = source.program ?? bundleServices(file, services);
-    return { ...testcase, build: buildWithProgram(loadServices(program)), source: { file, text, program } };
+    const bundle = source.program ?? bundleServices(file, services);
+    return {
+      ...testcase,
+      build: buildWithProgram(loadServices(bundle)),
+      source: { file, text, program: bundle },
+    };
   }
   if (protocol === undefined) return testcase;
   if (inProcessProtocol !== undefined) return { ...testcase, build: buildWithProgram(inProcessProtocol) };
-  const program = source.program ?? bundleProtocol(file, protocol);
+  const bundle = source.program ?? bundleProtocol(file, protocol);
   return {
     ...testcase,
-    build: buildWithProgram(loadProgram(program, protocol)),
-    source: { file, text, program },
+    build: buildWithProgram(loadProgram(bundle, protocol)),
+    source: { file, text, program: bundle },
   };
 }
 

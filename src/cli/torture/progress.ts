@@ -18,7 +18,7 @@ export class TortureProgress {
   readonly #isTerminal = err.isTerminal;
   readonly #startedAt = performance.now();
   readonly #timer: NodeJS.Timeout;
-  readonly #counts = { asked: 0, ok: 0, failed: 0, unknown: 0 };
+  readonly #counts = { requested: 0, ok: 0, failed: 0, unknown: 0 };
   #currentTick = 0;
 
   constructor(scenario: Scenario, paint: Paint) {
@@ -32,7 +32,7 @@ export class TortureProgress {
 
   record(event: RareEvent): void {
     this.#currentTick = event.tick;
-    if (event.kind === 'requested') this.#counts.asked += 1;
+    if (event.kind === 'requested') this.#counts.requested += 1;
     else if (event.kind === 'replied') this.#counts[event.outcome.kind] += 1;
     else if (event.kind === 'gave-up') this.#counts.unknown += 1;
     this.#printLines(this.#actFormatter.add(event));
@@ -50,12 +50,13 @@ export class TortureProgress {
   }
 
   #printProgress(): void {
-    const { asked, ok, failed, unknown } = this.#counts;
+    const { requested, ok, failed, unknown } = this.#counts;
+    // On real processes, a tick is one millisecond.
     const timeText =
       this.#currentTick === 0
         ? `starting, ${formatSeconds(performance.now() - this.#startedAt)}`
         : `${formatSeconds(this.#currentTick)} of ${formatSeconds(this.#endTick)}`;
-    const text = `  ${timeText}: ${asked} asked, ${ok} ok, ${failed} failed, ${unknown} unknown`;
+    const text = `  ${timeText}: ${requested} asked, ${ok} ok, ${failed} failed, ${unknown} unknown`;
     if (this.#isTerminal) err.write(`${ERASE_LINE}${text}`);
     else err.line(text);
   }

@@ -4,6 +4,7 @@
  */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Recording } from '../../explore/explain/recording.ts';
 import { Judge } from '../../explore/judge.ts';
 import type { RunMeasurements } from '../../explore/run-measurer.ts';
 import { RunMeasurer } from '../../explore/run-measurer.ts';
@@ -179,53 +180,71 @@ interface FinishedTorture {
 /** Merges the nodes' traces, runs the checkers on them, writes the output files and prints the result. */
 function reportRun(finished: FinishedTorture, paint: Paint): ReportedRun {
   const { testcase, run, flights, outputFolder, command } = finished;
+  // A scenario's `endTick` is exclusive, while the run's is its last tick.
   const scenario = { ...finished.scenario, endTick: run.endTick + 1 };
   const events = mergeTraces(run, flights);
   const execute = (_: Scenario, listeners: RunListeners): SimulatedRun =>
     replayEvents(events, flights, listeners);
   const folder = join(outputFolder, testcase.name, String(scenario.seed));
-  const judge = new Judge(scenario);
-  const result = runTestcase({ testcase, scenario, judge, folder, trace: true, execute });
-  const problems = [
-    ...run.unexpectedExits,
-    ...flights.flatMap(({ incarnation, replayed: { firstDifferenceAt } }) =>
-      firstDifferenceAt === undefined
-        ? []
-        : `the replay of ${incarnation.flight} differs from the record from input ${firstDifferenceAt} on`,
-    ),
-  ];
-  const recording = {
+  const result = runTestcase({
+    testcase,
     scenario,
-    events: events as readonly TraceEvent[],
-    judged: { rows: result.rows, met: MET_BY_VERDICT[result.verdict] },
-    points: result.points,
-    digest: result.digest.toString(),
-  };
+    judge: new Judge(scenario),
+    folder,
+    trace: true,
+    execute,
+  });
   const testcasePath = join(folder, INJECTED_FAULTS_FILE);
   writeReport(folder, {
     testcase,
     command,
     play: formatRunCommand(testcasePath, scenario.seed, 'play'),
-    recording,
+    recording: createRecording(scenario, events, result),
     isReal: true,
     story: undefined,
     odds: undefined,
   });
   writeFileSync(testcasePath, formatScenario(createSimulatedCopy(scenario, run, result)));
-  const inputCount = flights.reduce((sum, { replayed }) => sum + replayed.inputs, 0);
-  out.line(
-    `  replayed ${inputCount} inputs of ${flights.length} node incarnations${problems.length === 0 ? ', with the same digests' : ''}`,
-  );
-  if (!run.isComplete) out.line(paint.bad('  stopped early: the verdicts cover the run until then'));
-  for (const problem of problems) out.line(paint.bad(`  ${problem}`));
-  const simulateCommand = `${applicationCommand()} ${quotePath(testcasePath)}`;
-  out.line(paint.faint(`  to simulate the same faults: ${simulateCommand}`));
+  const problems = listProblems(finished);
+  printReplaySummary(finished, problems, paint);
+  out.line(paint.faint(`  to simulate the same faults: ${applicationCommand()} ${quotePath(testcasePath)}`));
   const locations = { files: `all of it in ${folder}`, command };
   const clientLoad = { clients: scenario.workload?.clients ?? 0 };
   for (const line of formatScenarioResult(result, clientLoad, locations, paint)) out.line(line);
   const measurer = new RunMeasurer();
   for (const event of events) measurer.add(event);
   return { result, problems, measured: measurer.end() };
+}
+
+function createRecording(
+  scenario: Scenario,
+  events: readonly TraceEvent[],
+  result: ScenarioResult,
+): Recording {
+  const { rows, verdict, points, digest } = result;
+  return { scenario, events, judged: { rows, met: MET_BY_VERDICT[verdict] }, points, digest: `${digest}` };
+}
+
+function listProblems({ run, flights }: FinishedTorture): readonly string[] {
+  const divergedReplays = flights.flatMap(({ incarnation, replayed: { firstDifferenceAt } }) =>
+    firstDifferenceAt === undefined
+      ? []
+      : `the replay of ${incarnation.flight} differs from the record from input ${firstDifferenceAt} on`,
+  );
+  return [...run.unexpectedExits, ...divergedReplays];
+}
+
+function printReplaySummary(
+  { run, flights }: FinishedTorture,
+  problems: readonly string[],
+  paint: Paint,
+): void {
+  const inputCount = flights.reduce((sum, { replayed }) => sum + replayed.inputs, 0);
+  out.line(
+    `  replayed ${inputCount} inputs of ${flights.length} node incarnations${problems.length === 0 ? ', with the same digests' : ''}`,
+  );
+  if (!run.isComplete) out.line(paint.bad('  stopped early: the verdicts cover the run until then'));
+  for (const problem of problems) out.line(paint.bad(`  ${problem}`));
 }
 
 /**

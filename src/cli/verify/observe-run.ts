@@ -41,6 +41,7 @@ export function observeRun(scenario: Scenario, window: EventRange | undefined): 
       : new Recorder({
           onEvent: (event) => {
             const { digest } = recorder;
+            // `digest.events` counts the events so far, and so is the 1-based number of this one.
             if (digest.events <= window.from || digest.events > window.to) return;
             lines.push({ event: digest.events, digest: `${digest}`, text: formatTraceLine(event) });
           },
