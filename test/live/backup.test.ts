@@ -1,10 +1,10 @@
 import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import test from 'ava';
-import { SnapshotWriter } from '../../src/cli/backup/snapshot-file.ts';
+import { writeSnapshot } from '../../src/cli/backup/snapshot-file.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { follow } from '../cli/follow.ts';
 import { send } from './clients.ts';
@@ -87,14 +87,22 @@ test.serial('a snapshot of a running or stopped node can be restored to another 
 
 test.serial('a restore that fails on one key reports the reason, and how many keys it wrote', async (t) => {
   const folder = temporaryFolder(t);
-  const writer = new SnapshotWriter(join(folder, 'saved'));
-  writer.add({ key: 'large', value: 'x'.repeat(2_000) });
-  for (let index = 0; index < 99; index += 1) writer.add({ key: `k${index}`, value: index });
-  writer.finish();
+  const smallKeys = Array.from({ length: 99 }, (_, index) => ({ key: `k${index}`, value: index }));
+  await writeSnapshot(join(folder, 'saved'), [[{ key: 'large', value: 'x'.repeat(2_000) }], smallKeys]);
   const { address } = await openLoneServer(t, { maxValueBytes: 100, data: join(folder, 'n1') });
   const { status, stderr } = await follow(['restore', 'saved', '--at', address], folder);
   t.is(status, 3);
   t.regex(stderr, /^large could not be written: the [^{]* 100 bytes; --max-value-bytes allows more\n/);
   t.regex(stderr, /\nsaved: stopped with 63 of 100 keys written; fix the cause/);
   t.is((JSON.parse(await get(address, '/kv?limit=100')) as { keys: string[] }).keys.length, 63);
+});
+
+test('a snapshot that cannot be moved into place reports why, and leaves no partial file', async (t) => {
+  const folder = temporaryFolder(t);
+  const path = join(folder, 'saved');
+  const blockPath = () => mkdirSync(path);
+  await t.throwsAsync(writeSnapshot(path, [[{ key: 'k', value: 1 }]], blockPath), {
+    message: /saved: .*folder/,
+  });
+  t.deepEqual(readdirSync(folder), ['saved']);
 });

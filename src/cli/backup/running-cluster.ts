@@ -11,7 +11,7 @@ import { EXIT } from '../exit-status.ts';
 import { ERASE_LINE, err, out } from '../output.ts';
 import { badInput, UserError } from '../user-error.ts';
 import type { SavedKey } from './snapshot-file.ts';
-import { readSnapshot, SnapshotWriter, verifySnapshot } from './snapshot-file.ts';
+import { readSnapshot, verifySnapshot, writeSnapshot } from './snapshot-file.ts';
 
 const CONCURRENT_REQUESTS = 64;
 
@@ -21,20 +21,13 @@ const CONCURRENT_REQUESTS = 64;
  * @throws UserError
  */
 export async function snapshotRunning(client: Client, file: string): Promise<ExitStatus> {
-  const writer = new SnapshotWriter(file);
-  try {
-    for await (const page of readPages(client)) {
-      for (const savedKey of page) writer.add(savedKey);
-      if (err.isTerminal) err.write(`${ERASE_LINE}  ${count(writer.keyCount, 'key')}`);
-    }
-    writer.finish();
-  } catch (error) {
-    writer.abort();
-    throw error;
-  } finally {
-    if (err.isTerminal) err.write(ERASE_LINE);
-  }
-  out.line(`${file}: ${count(writer.keyCount, 'key')}`);
+  const showProgress = (text: string): void => {
+    if (err.isTerminal) err.write(`${ERASE_LINE}${text}`);
+  };
+  const keyCount = await writeSnapshot(file, readPages(client), (keysSoFar) =>
+    showProgress(`  ${count(keysSoFar, 'key')}`),
+  ).finally(() => showProgress(''));
+  out.line(`${file}: ${count(keyCount, 'key')}`);
   return EXIT.holds;
 }
 

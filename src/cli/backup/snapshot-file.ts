@@ -32,8 +32,33 @@ const SAVED_KEY = v.strictObject({
 });
 const FOOTER = v.strictObject({ end: v.literal(true), keys: v.number(), sha256: v.string() });
 
-/** Writes a snapshot to `<path>.partial`, and renames it to `path` once it is complete and synced to disk. */
-export class SnapshotWriter {
+/**
+ * Writes a snapshot file, and returns its key count. The file appears at `path` only once it is complete and
+ * synced to disk; a failure leaves nothing behind.
+ * @param pages the keys, in batches of any size
+ * @param onProgress called after each batch with the number of keys so far
+ * @throws UserError if the file exists or cannot be written
+ */
+export async function writeSnapshot(
+  path: string,
+  pages: AsyncIterable<Iterable<SavedKey>> | Iterable<Iterable<SavedKey>>,
+  onProgress: (keyCount: number) => void = () => {},
+): Promise<number> {
+  const writer = new SnapshotWriter(path);
+  try {
+    for await (const page of pages) {
+      for (const savedKey of page) writer.add(savedKey);
+      onProgress(writer.keyCount);
+    }
+    writer.finish();
+    return writer.keyCount;
+  } finally {
+    writer.close();
+  }
+}
+
+/** Writes a snapshot to `<path>.partial`, and renames it to `path` at the end. */
+class SnapshotWriter {
   readonly #path: string;
   readonly #fd: number;
   readonly #hash = createHash('sha256');
@@ -66,13 +91,17 @@ export class SnapshotWriter {
     this.#flush();
     this.#write({ end: true, keys: this.keyCount, sha256: this.#hash.copy().digest('hex') });
     this.#flush();
-    fsyncSync(this.#fd);
-    closeSync(this.#fd);
-    renameSync(this.#partialPath, this.#path);
+    explainSystemError(
+      () => {
+        fsyncSync(this.#fd);
+        renameSync(this.#partialPath, this.#path);
+      },
+      (reason) => `${this.#path}: ${reason}`,
+    );
   }
 
-  /** Deletes the incomplete file. */
-  abort(): void {
+  /** Closes the file, and deletes it unless `finish` has moved it into place. */
+  close(): void {
     closeSync(this.#fd);
     rmSync(this.#partialPath, { force: true });
   }

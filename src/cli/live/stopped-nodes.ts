@@ -3,7 +3,8 @@ import { readConfiguration } from '../../live/configuration.ts';
 import { ServeError } from '../../live/serve-error.ts';
 import type { InitialValue } from '../../live/storage/offline.ts';
 import { readStoppedNodes, restoreFolder } from '../../live/storage/offline.ts';
-import { readSnapshot, SnapshotWriter, verifySnapshot } from '../backup/snapshot-file.ts';
+import type { SavedKey } from '../backup/snapshot-file.ts';
+import { readSnapshot, verifySnapshot, writeSnapshot } from '../backup/snapshot-file.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { EXIT } from '../exit-status.ts';
 import { applicationCommand } from '../home.ts';
@@ -23,13 +24,16 @@ export async function snapshotStopped(dataFolder: string, file: string): Promise
     nodes: nodeCount,
     corrupt: corruptCount,
   } = await withUserErrors(dataFolder, () => readStoppedNodes(dataFolder));
-  const writer = new SnapshotWriter(file);
   const sortedRecords = records.toSorted((a, b) => (a.key < b.key ? -1 : 1));
-  // A null value is a tombstone.
-  for (const { key, value, expires } of sortedRecords)
-    if (value !== null) writer.add({ key, value: JSON.parse(value), expires });
-  writer.finish();
-  out.line(`${file}: ${count(writer.keyCount, 'key')} of ${count(nodeCount, 'stopped node')}`);
+  // A generator, so that only one parsed value is in memory at a time.
+  function* parseRecords(): Iterable<SavedKey> {
+    for (const { key, value, expires } of sortedRecords) {
+      const isTombstone = value === null;
+      if (!isTombstone) yield { key, value: JSON.parse(value), expires };
+    }
+  }
+  const keyCount = await writeSnapshot(file, [parseRecords()]);
+  out.line(`${file}: ${count(keyCount, 'key')} of ${count(nodeCount, 'stopped node')}`);
   if (corruptCount > 0)
     out.line(
       `${corruptCount} entries are damaged; those that no other node holds are missing in the snapshot`,
