@@ -70,6 +70,8 @@ export class Cache {
     const { coherence, entries = DEFAULT_MAX_ENTRIES, bytes = DEFAULT_MAX_BYTES } = options;
     this.#options = options;
     this.#entries = new Lru({ entries, bytes });
+    // `ttl` has no watch to wait for. `validate` never trusts an entry, and the others do once their watch is
+    // open.
     this.#trustedSince = coherence === 'ttl' ? 0 : undefined;
   }
 
@@ -86,12 +88,13 @@ export class Cache {
     if (level === 'one' || !key.startsWith(this.#options.prefix ?? '')) return send();
     const requestedAt = performance.now();
     const entry = this.#entries.use(key);
+    // Stronger levels promise the newest value, so they always revalidate.
     if (entry !== undefined && level === 'quorum' && this.#isFresh(entry, requestedAt)) {
       this.#counts.hits += 1;
       return restoreAnswer(entry);
     }
-    const readId = this.#inFlightReads.get(key) ?? Symbol(key);
-    this.#inFlightReads.set(key, readId);
+    const readToken = this.#inFlightReads.get(key) ?? Symbol(key);
+    this.#inFlightReads.set(key, readToken);
     let newEntry: CacheEntry | undefined;
     try {
       const answer = await send(entry?.answer.etag);
@@ -109,7 +112,7 @@ export class Cache {
       };
       return answer;
     } finally {
-      this.#finishRead(key, readId, newEntry);
+      this.#finishRead(key, readToken, newEntry);
     }
   }
 
@@ -151,6 +154,7 @@ export class Cache {
     if (!isUpdate) return void this.#entries.delete(key);
     const { body } = restoreAnswer(entry);
     const bodyJson = JSON.stringify({ ...(body as object), value });
+    // A watch event does not report the expiry.
     this.#store(key, { ...entry, answer: { ...entry.answer, etag, version, expires: undefined }, bodyJson });
   }
 
@@ -159,12 +163,13 @@ export class Cache {
     return this.#trustedSince !== undefined && requestedAt >= this.#trustedSince && now < requestedAt + ttlMs;
   }
 
-  #finishRead(key: string, readId: symbol, newEntry: CacheEntry | undefined): void {
-    const isUncontested = this.#inFlightReads.get(key) === readId;
+  #finishRead(key: string, readToken: symbol, newEntry: CacheEntry | undefined): void {
+    const isUncontested = this.#inFlightReads.get(key) === readToken;
     this.#inFlightReads.delete(key);
-    // A failed request leaves the cached entry as it is.
+    // Only a value (200) or its absence (404) is cached. A failed request leaves the entry as it is.
     if (newEntry === undefined || (newEntry.answer.status !== 200 && newEntry.answer.status !== 404)) return;
     if (isUncontested) this.#store(key, newEntry);
+    // A contested response may be newer than the entry, so the entry survives only if the two agree.
     else if (this.#entries.peek(key)?.answer.etag !== newEntry.answer.etag) this.#entries.delete(key);
   }
 

@@ -179,8 +179,9 @@ export class Client {
       watched,
       after,
       timeoutMs: this.#timeoutMs,
-      firstNode: this.#watchCount++,
+      firstNodeIndex: this.#watchCount++,
       addresses: () => {
+        // Not awaited: this attempt uses the known nodes, and later ones benefit from the new map.
         void this.#ring.refresh();
         return this.#ring.addresses();
       },
@@ -216,13 +217,13 @@ export class Client {
     return cache;
   }
 
-  #write(key: string, options: KeyRequest): Promise<Answer> {
-    const write = () => this.#sendKeyRequest(key, options);
+  #write(key: string, request: KeyRequest): Promise<Answer> {
+    const write = () => this.#sendKeyRequest(key, request);
     return this.#cache?.write(key, write) ?? write();
   }
 
-  async #sendKeyRequest(key: string, options: KeyRequest): Promise<Answer> {
-    const { method, query, etag, cachedEtag, body, kind } = options;
+  async #sendKeyRequest(key: string, request: KeyRequest): Promise<Answer> {
+    const { method, query, etag, cachedEtag, body, kind } = request;
     const parameters = new URLSearchParams();
     for (const [name, value] of Object.entries(query))
       if (value !== undefined) parameters.set(name, String(value));
@@ -253,6 +254,7 @@ export class Client {
     startedAt = performance.now(),
   ): Promise<Answer> {
     const rules = RETRY_RULES[kind];
+    // Hedging abandons an unanswered attempt, so it is only allowed if the request may be sent twice.
     const mayHedge = rules.unanswered.mayRepeat && addresses.length > 1;
     const deadline = startedAt + this.#timeoutMs;
     const halfway = (performance.now() + deadline) / 2;
@@ -274,13 +276,16 @@ export class Client {
       if (failure === undefined) return this.#getAnswerOrThrow(result, addresses, kind);
       const { mayRepeat, rank } = rules[failure];
       if (bestResult === undefined || outranks(rank, bestResult)) bestResult = { result, rank };
+      // A 503 suggests that the ring has changed; no response, that the node is down.
       if (result.kind === 'answered') this.#ring.markOutdated();
       else this.#ring.markUnresponsive(address);
+      // From now on, the node must check whether an earlier attempt has already taken effect.
       if (result.kind !== 'not-sent' && 'idempotency-key' in headers)
         headers = { ...headers, 'idempotency-repeated': 'true' };
       const isRoundOver = (attempt + 1) % addresses.length === 0;
       const areAllUnreachable = isRoundOver && bestResult.result.kind === 'not-sent';
       if (!mayRepeat || areAllUnreachable || isTooLateToRetry(deadline, attempt)) break;
+      // After a connection failure, the next node is tried at once, unless all have just been tried.
       if (result.kind === 'answered' || isRoundOver) await backOff(attempt);
     }
     return this.#getAnswerOrThrow(bestResult.result, addresses, kind);

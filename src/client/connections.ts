@@ -170,6 +170,7 @@ function markSentRequests(dispatch: Dispatcher.Dispatch): Dispatcher.Dispatch {
     const { opaque } = options as { readonly opaque?: PendingRequest };
     const originalOnStart = handler.onRequestStart?.bind(handler);
     handler.onRequestStart = (...args) => {
+      // A request that was aborted while it waited for a connection gets here too, but is not written.
       if (opaque !== undefined) opaque.isSent = !opaque.signal.aborted;
       originalOnStart?.(...args);
     };

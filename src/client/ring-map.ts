@@ -4,7 +4,9 @@ import type { AttemptResult } from './connections.ts';
 
 /** The body of `GET /ring/arcs`, which describes the consistent-hashing ring. */
 interface RingLayout {
+  /** The seed with which keys are hashed to ring positions. */
   readonly hash_seed: number;
+  /** The `host:port` of each owner; null if the responding node does not know it. */
   readonly addresses: readonly (string | null)[];
   /** The nodes that are down or suspected, as indexes into `addresses`. */
   readonly away: readonly number[];
@@ -28,7 +30,7 @@ const FAILURE_DETECTION_MS = 5_000;
  * stale map only costs latency, because any node can serve any key.
  */
 export class RingMap {
-  readonly #seeds: readonly string[];
+  readonly #configuredAddresses: readonly string[];
   readonly #fetch: (address: string) => Promise<AttemptResult>;
   /** The nodes to try last, each with the `performance.now()` time at which it was marked. */
   readonly #unresponsiveSince = new Map<string, number>();
@@ -37,8 +39,8 @@ export class RingMap {
   #freshUntil = 0;
   #fetchCount = 0;
 
-  constructor(seeds: readonly string[], fetch: (address: string) => Promise<AttemptResult>) {
-    this.#seeds = seeds;
+  constructor(configuredAddresses: readonly string[], fetch: (address: string) => Promise<AttemptResult>) {
+    this.#configuredAddresses = configuredAddresses;
     this.#fetch = fetch;
   }
 
@@ -63,7 +65,7 @@ export class RingMap {
   addresses(): readonly string[] {
     const { addresses = [] } = this.#layout ?? {};
     const ringAddresses = addresses.filter((address) => address !== null);
-    const allAddresses = [...new Set([...this.#seeds, ...ringAddresses])];
+    const allAddresses = [...new Set([...this.#configuredAddresses, ...ringAddresses])];
     const isUnresponsive = (address: string) => this.#unresponsiveSince.has(address);
     return [
       ...allAddresses.filter((address) => !isUnresponsive(address)),
@@ -96,9 +98,10 @@ export class RingMap {
     const { hash_seed: seed, tokens, owners, addresses } = this.#layout;
     // Tokens are unsigned, so convert the signed hash.
     const position = hashText(key, seed) >>> 0;
-    const firstToken = lowerBound(tokens, position);
+    const firstTokenIndex = lowerBound(tokens, position);
+    // Walk clockwise from the key's position to the first owner that is not known to be unresponsive.
     for (let offset = 0; offset < tokens.length; offset += 1) {
-      const address = addresses[owners[(firstToken + offset) % tokens.length] ?? 0];
+      const address = addresses[owners[(firstTokenIndex + offset) % tokens.length] ?? 0];
       if (typeof address === 'string' && !this.#unresponsiveSince.has(address)) return address;
     }
     return undefined;
@@ -121,8 +124,8 @@ export class RingMap {
   #setLayout(layout: RingLayout): void {
     this.#layout = layout;
     const detectedBefore = performance.now() - FAILURE_DETECTION_MS;
-    for (const [address, since] of this.#unresponsiveSince)
-      if (since < detectedBefore) this.#unresponsiveSince.delete(address);
+    for (const [address, markedAt] of this.#unresponsiveSince)
+      if (markedAt < detectedBefore) this.#unresponsiveSince.delete(address);
     for (const addressIndex of layout.away) {
       const address = layout.addresses[addressIndex];
       // -Infinity makes the next map clear the mark, unless it still lists the node as away.

@@ -37,7 +37,7 @@ export async function* watchKeys<Value>(options: {
   /** The position to resume from, if any. */
   readonly after: string | undefined;
   /** The index of the address to start with. */
-  readonly firstNode: number;
+  readonly firstNodeIndex: number;
   /** The watch fails once all nodes have been unreachable for this long. */
   readonly timeoutMs: number;
   readonly addresses: () => readonly string[];
@@ -49,7 +49,7 @@ export async function* watchKeys<Value>(options: {
   let failureCount = 0;
   let failingSince = 0;
   let connectionError: unknown;
-  for (let nodeIndex = options.firstNode; ; nodeIndex += 1) {
+  for (let nodeIndex = options.firstNodeIndex; ; nodeIndex += 1) {
     const addresses = options.addresses();
     const query = new URLSearchParams({
       ...options.watched,
@@ -72,8 +72,12 @@ export async function* watchKeys<Value>(options: {
     } else if (stream.kind === 'opened') {
       refusal = await readRefusal(stream.status, stream.body);
       if (!TEMPORARY_STATUSES.includes(refusal.status)) throw refusal;
-    } else if (!pointsToTls(connectionError)) connectionError = stream.error;
+    } else if (!pointsToTls(connectionError)) {
+      // An earlier error that points to TLS is kept, because it explains the most.
+      connectionError = stream.error;
+    }
     if (options.isClosed()) return;
+    // A stream that has ended counts as a failure too, so that reconnecting always backs off.
     if (failureCount === 0) failingSince = performance.now();
     failureCount += 1;
     const wereAllTried = failureCount >= addresses.length;
