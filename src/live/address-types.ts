@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { splitAddress } from './address.ts';
 
 const MAX_PORT = 65_535;
+/** Matches `host:port`, with an IPv6 host in brackets. */
 const addressSchema = v.pipe(
   v.string(),
   v.regex(/^(\[[0-9a-f:]+\]|[^\s:/]+):\d{1,5}$/i),
@@ -32,16 +33,22 @@ export const PORT_RANGE_TYPE = {
   schema: v.pipe(
     v.string(),
     v.regex(/^(\[[0-9a-f:]+\]|[^\s:/]+):\d{1,5}-\d{1,5}$/i),
-    v.transform((range) => {
-      const { host, ports } = /^(?<host>.*):(?<ports>.*)$/.exec(range)?.groups ?? {};
-      const [firstPort = 0, lastPort = 0] = (ports ?? '').split('-').map(Number);
-      // Cap the length at one over the limit: enough for `maxLength` below to reject it, without a huge
-      // array.
-      const count = Math.min(lastPort - firstPort + 1, MAX_SCANNED_PORTS + 1);
-      return Array.from({ length: Math.max(0, count) }, (_, index) => `${host}:${firstPort + index}`);
-    }),
+    v.transform(expandPortRange),
     v.array(addressSchema),
     v.minLength(1),
     v.maxLength(MAX_SCANNED_PORTS),
   ),
 };
+
+/** Expands `host:first-last` to one `host:port` per port. The result is empty if `last` is below `first`. */
+function expandPortRange(range: string): string[] {
+  const colonIndex = range.lastIndexOf(':');
+  const host = range.slice(0, colonIndex);
+  const [firstPort = 0, lastPort = 0] = range
+    .slice(colonIndex + 1)
+    .split('-')
+    .map(Number);
+  // One port over the limit is enough for the schema to reject the range, without a huge array.
+  const portCount = Math.min(lastPort - firstPort + 1, MAX_SCANNED_PORTS + 1);
+  return Array.from({ length: Math.max(0, portCount) }, (_, index) => `${host}:${firstPort + index}`);
+}

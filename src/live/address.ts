@@ -2,8 +2,11 @@ import type { NetworkInterfaceInfo } from 'node:os';
 
 /** Parses `host:port`. An IPv6 host is written in brackets, as in `[::1]:5001`. */
 export function splitAddress(text: string): { readonly host: string; readonly port: number } {
-  const colon = text.lastIndexOf(':');
-  return { host: text.slice(0, colon).replace(/^\[|\]$/g, ''), port: Number(text.slice(colon + 1)) };
+  const colonIndex = text.lastIndexOf(':');
+  return {
+    host: text.slice(0, colonIndex).replace(/^\[|\]$/g, ''),
+    port: Number(text.slice(colonIndex + 1)),
+  };
 }
 
 /** Whether a host can only be reached from this machine. */

@@ -79,8 +79,9 @@ export class ClusterJoiner {
     const scanAddresses = scan.filter((seed) => seed !== address);
     if (scanAddresses.length > 0)
       this.#stopScan = scanForNodes(scanAddresses, httpClient, (seed) => this.#node.mesh.dial(seed));
-    // The folder was restored from a backup, and its new cluster has not been founded yet.
+    // A founder without a replication factor was restored from a backup, and has not founded its cluster yet.
     if (folder.isFounder && folder.replicas === undefined) return this.#foundCluster();
+    // A restarted founder introduces itself; any other restarted node finds the members in its log.
     if (folder.isFounder) return this.#node.boot([folder.node]);
     if (remembersMembers) return this.#node.boot([]);
     const [firstSeed] = this.#seeds;
@@ -101,24 +102,27 @@ export class ClusterJoiner {
    * @returns the reason to refuse the peer, or undefined to accept it
    */
   checkPeer(peer: Hello): string | undefined {
-    const { self, replicas } = peer;
+    const { replicas } = peer;
+    const { node: peerId, address } = peer.self;
     const { folder, log } = this.#options;
     const { runtime, isClosing } = this.#node;
-    if (isOtherCluster(getRingIdentity(runtime?.process.epoch), peer)) return this.#refuseOtherCluster(peer);
+    if (isOtherCluster(getRingIdentity(runtime?.gatedNode.epoch), peer))
+      return this.#refuseOtherCluster(peer);
     const ownReplicas = folder.replicas;
     if (replicas > 0 && ownReplicas !== undefined && ownReplicas !== replicas)
       return `its cluster has replication factor ${replicas}, and this one ${ownReplicas}: leave --replicas out`;
+    // The first accepted peer ends the search for a cluster, so failures at the other seeds no longer matter.
     if (runtime === undefined) this.refusals.clear();
-    else this.refusals.delete(self.address);
+    else this.refusals.delete(address);
     // A replication factor of 0 means that the peer cannot admit other nodes yet.
     if (replicas === 0 || isClosing || runtime !== undefined) return undefined;
     clearTimeout(this.#foundingTimer);
     // If saving fails, refuse the peer. The connection is retried later.
     const saveError = this.#saveIdentity({ replicas, founder: false });
     if (saveError !== undefined) return saveError;
-    log.info({ through: self.node, address: self.address, replicas }, 'joining');
+    log.info({ through: peerId, address, replicas }, 'joining');
     // Deferred, because the stream to the peer is only usable after this method has accepted it.
-    setImmediate(() => this.#node.boot([self.node]));
+    setImmediate(() => this.#node.boot([peerId]));
     return undefined;
   }
 
@@ -140,16 +144,16 @@ export class ClusterJoiner {
    * merged. If this node's cluster is still in its first epoch, the node switches to the other cluster, or
    * stops serving if switching would lose keys.
    */
-  #refuseOtherCluster({ self: { address }, epoch = 0 }: Hello): string {
+  #refuseOtherCluster({ self: { address }, epoch: peerEpoch = 0 }: Hello): string {
     const { configuration, log, address: ownAddress } = this.#options;
     const { runtime } = this.#node;
     const reason = `it belongs to another cluster named '${configuration.cluster}': the two were founded separately`;
     this.addRefusal(address, reason);
-    const isInFirstEpoch = runtime?.process.epoch?.number === 1;
+    const isInFirstEpoch = runtime?.gatedNode.epoch?.number === 1;
     const [firstSeed = ownAddress] = this.#seeds;
-    const shouldJoin = firstSeed !== ownAddress;
+    const wasToldToJoin = firstSeed !== ownAddress;
     // If both clusters are new, the node that is its own first seed (or has no seeds) keeps its cluster.
-    const keepsOwnCluster = !isInFirstEpoch || (epoch === 1 && !shouldJoin);
+    const keepsOwnCluster = !isInFirstEpoch || (peerEpoch === 1 && !wasToldToJoin);
     if (this.conflict !== undefined || keepsOwnCluster) return reason;
     this.#node.stopServing();
     const keyCount = runtime.node?.storageSize.keyCount;
@@ -173,7 +177,8 @@ export class ClusterJoiner {
   #foundCluster(): void {
     const { folder, log } = this.#options;
     const replicas = folder.replicas ?? DEFAULT_REPLICAS;
-    if (this.#saveIdentity({ replicas, founder: true }) !== undefined) {
+    const saveError = this.#saveIdentity({ replicas, founder: true });
+    if (saveError !== undefined) {
       this.#foundingTimer = setTimeout(() => this.#foundCluster(), FOUNDING_RETRY_MS);
       return;
     }

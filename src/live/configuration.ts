@@ -40,6 +40,7 @@ export interface ConfigurationSource {
 export function readConfiguration(sources: readonly ConfigurationSource[]): Configuration {
   const merged = Object.assign({}, ...sources.toReversed().map(({ values }) => values)) as RawValues;
   const result = v.safeParse(configurationSchema, merged);
+  // The schema is built at runtime from `SETTINGS`, so the compiler cannot infer its output.
   if (result.success) return result.output as Configuration;
   const invalidNames = result.issues.map(({ path }) => String(path?.[0]?.key));
   // The schema reports only the first unknown name.

@@ -12,6 +12,14 @@ export interface HttpClientOptions {
   readonly tls: TlsFiles | undefined;
 }
 
+/** The optional parts of a request. */
+export interface RequestExtras {
+  readonly body?: string | undefined;
+  readonly headers?: Readonly<Record<string, string>>;
+  /** Default: `HTTP_TIMEOUT_MS`. */
+  readonly timeoutMs?: number | undefined;
+}
+
 /** A response from another node, in a form that can be forwarded to a client. */
 export interface HttpResponse extends HttpReply {
   readonly status: number;
@@ -42,12 +50,11 @@ export class HttpClient {
     method: string,
     address: string,
     path: string,
-    body?: string,
-    timeoutMs = HTTP_TIMEOUT_MS,
-    extraHeaders: Readonly<Record<string, string>> = {},
+    { body, headers: extraHeaders, timeoutMs = HTTP_TIMEOUT_MS }: RequestExtras = {},
   ): Promise<HttpResponse | undefined> {
     const { token, tls } = this.#options;
     const headers = { ...extraHeaders, ...(token === undefined ? {} : { authorization: `Bearer ${token}` }) };
+    // Without an agent, each request gets a new connection, which uses the current certificates.
     const options = { method, headers, timeout: timeoutMs, agent: false as const };
     return new Promise((resolve) => {
       const onResponse = (response: IncomingMessage): void => {
@@ -57,6 +64,7 @@ export class HttpClient {
         response.on('error', () => resolve(undefined));
       };
       const request = openRequest(`${address}${path}`, options, tls?.current, onResponse);
+      // node:http only reports a timeout. Destroying the request makes it emit `error`.
       request.on('timeout', () => request.destroy());
       request.on('error', () => resolve(undefined));
       request.end(body);

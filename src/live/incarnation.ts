@@ -74,6 +74,7 @@ export class Incarnation {
     };
     const getTimeMicros = faultInjection === undefined ? nowMicros : () => faultInjection.nowMicros();
     const handleNote = (note: Note): void => {
+      // Deferred: notes are emitted inside a step of the node, which must finish first.
       if (note.kind === 'epoch-adopted') setImmediate(() => void this.#finishLeaving());
       environment.note(note);
     };

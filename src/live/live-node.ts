@@ -68,7 +68,7 @@ export class LiveNode {
   isClosing = false;
   readonly #options: LiveNodeOptions;
   readonly #joiner: ClusterJoiner;
-  readonly #commit: GroupCommit;
+  readonly #groupCommit: GroupCommit;
   readonly #clock: Clock;
   readonly #processNonce = randomInt(1, MAX_RANDOM);
   #incarnation: Incarnation | undefined;
@@ -84,6 +84,7 @@ export class LiveNode {
     const { configuration, folder, recovery, address, tracing, faultInjection } = options;
     // Hold the entries only in `#recoveredLog`, so that they can be garbage collected after boot.
     this.#options = { ...options, recovery: { ...recovery, entries: [] } };
+    // A node that has abandoned the cluster it founded still has that cluster's first epoch in its log.
     this.#recoveredLog = { ...(folder.isFounder ? recovery : withoutFoundingEpoch(recovery, folder.node)) };
     this.#joiner = new ClusterJoiner(this.#options, this);
     this.#clock = faultInjection?.wrapClock(createClock()) ?? createClock();
@@ -96,17 +97,19 @@ export class LiveNode {
     this.memberHealth = new MemberHealth(folder.node);
     this.addressBook = new AddressBook(folder.peers.filter((peer) => peer.node !== folder.node));
     this.mesh = this.#createMesh();
-    this.#commit = this.#createCommit();
+    this.#groupCommit = this.#createGroupCommit();
   }
 
   start(): void {
     const { folder, recovery, log } = this.#options;
-    const { torn, corrupt } = recovery;
+    const { tornCount, corruptCount } = recovery;
     folder.watch((error) => this.fail(error));
-    if (torn + corrupt > 0) log.warn({ torn, corrupt }, 'part of the log is unreadable');
+    if (tornCount + corruptCount > 0)
+      log.warn({ torn: tornCount, corrupt: corruptCount }, 'part of the log is unreadable');
     this.mesh.start();
     this.#stopOwnerChecks = warnOfAbsentOwners(this, log);
-    this.#joiner.start(this.#recoveredLog.entries.some(({ kind }) => kind === 'member'));
+    const remembersMembers = this.#recoveredLog.entries.some(({ kind }) => kind === 'member');
+    this.#joiner.start(remembersMembers);
   }
 
   get id(): NodeId {
@@ -147,13 +150,13 @@ export class LiveNode {
   /** The ring owners that this node has no connection to. */
   get unreachableOwners(): readonly NodeId[] {
     const reachableNodes = new Set([this.id, ...this.mesh.connected()]);
-    const owners = this.runtime?.process.epoch?.owners ?? [];
+    const owners = this.runtime?.gatedNode.epoch?.owners ?? [];
     return owners.flatMap(({ id }) => (reachableNodes.has(id) ? [] : [id]));
   }
 
   /** The current epoch (version of the ring). Throws a 503 `Problem` if the node does not know it yet. */
   get epoch(): Epoch {
-    const epoch = this.runtime?.process.epoch;
+    const epoch = this.runtime?.gatedNode.epoch;
     if (epoch === undefined)
       throw new Problem(503, 'Not ready', this.unreadyReason ?? 'it does not know the ring yet');
     return epoch;
@@ -189,8 +192,8 @@ export class LiveNode {
       {
         clock: this.#clock,
         send: (to, message) => this.mesh.send(to, message),
-        append: (index, entry) => this.#commit.append(index, entry),
-        snapshot: (upTo, snapshot) => this.#commit.snapshot(upTo, snapshot),
+        append: (index, entry) => this.#groupCommit.append(index, entry),
+        snapshot: (upTo, snapshot) => this.#groupCommit.snapshot(upTo, snapshot),
         note: (note) => this.#handleNote(note),
         onFailure: (error) => this.fail(error),
       },
@@ -212,7 +215,7 @@ export class LiveNode {
   reset(): void {
     this.#incarnation?.close();
     this.#incarnation = undefined;
-    this.#recoveredLog = { entries: [], nextIndex: this.#commit.nextIndex };
+    this.#recoveredLog = { entries: [], nextIndex: this.#groupCommit.nextIndex };
   }
 
   /** Stops the node after a fatal error. From then on it only reports the failure. */
@@ -230,10 +233,11 @@ export class LiveNode {
     this.#joiner.stop();
     this.#stopOwnerChecks();
     this.watchers.close();
+    // Pending requests still need the core, its peers and the log, so those stop afterward.
     await this.requestQueue.close(DRAIN_TIMEOUT_MS);
     this.#incarnation?.close();
     this.mesh.stop();
-    await this.#commit.close();
+    await this.#groupCommit.close();
     this.#options.folder.release();
   }
 
@@ -241,9 +245,9 @@ export class LiveNode {
     const { configuration, folder, address, log, tls, tracing, faultInjection } = this.#options;
     return new Mesh({
       self: { node: folder.node, address },
-      incarnation: () => this.runtime?.process.incarnation ?? folder.incarnation,
+      incarnation: () => this.runtime?.gatedNode.incarnation ?? folder.incarnation,
       nonce: this.#processNonce,
-      isKnownProcess: (node, nonce) => this.runtime?.process.knowsProcess(node, nonce) === true,
+      isKnownProcess: (node, nonce) => this.runtime?.gatedNode.knowsProcess(node, nonce) === true,
       cluster: configuration.cluster,
       token: configuration.token,
       method: loadTalkMethod(),
@@ -252,17 +256,17 @@ export class LiveNode {
       addressBook: this.addressBook,
       // A node that has not entered a cluster cannot admit others, even if its replication factor is known.
       replicas: () => (this.#servingRuntime === undefined ? 0 : (folder.replicas ?? 0)),
-      ringIdentity: () => getRingIdentity(this.runtime?.process.epoch),
+      ringIdentity: () => getRingIdentity(this.runtime?.gatedNode.epoch),
       receive: (from, message) => this.runtime?.receive(from, message),
       checkPeer: (peer) => this.#joiner.checkPeer(peer),
-      onRefused: (peer, reason) => this.#joiner.addRefusal(peer, reason),
+      onRefused: (peerAddress, reason) => this.#joiner.addRefusal(peerAddress, reason),
       onAddressesChanged: () => this.#saveAddresses(),
       log,
       tracing,
     });
   }
 
-  #createCommit(): GroupCommit {
+  #createGroupCommit(): GroupCommit {
     const { configuration, folder, recovery, log, faultInjection } = this.#options;
     return new GroupCommit(
       faultInjection?.wrapEngine(folder.engine) ?? folder.engine,

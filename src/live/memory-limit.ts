@@ -58,26 +58,26 @@ export function getMemoryLimit(requestedBytes: number | undefined): number {
  */
 export class MemoryLimit {
   readonly #node: LiveNode;
-  /** The limit in bytes. */
-  readonly limit: number;
+  readonly limitBytes: number;
   readonly #log: Log;
   readonly #timer: NodeJS.Timeout;
   #wasFull = false;
 
-  constructor(node: LiveNode, limit: number, log: Log) {
+  constructor(node: LiveNode, limitBytes: number, log: Log) {
     this.#node = node;
-    this.limit = limit;
+    this.limitBytes = limitBytes;
     this.#log = log;
     node.requestQueue.checkOperation = (operation) => this.#checkOperation(operation);
+    // Peer messages are filtered only at the full limit, above the share at which client writes are refused.
     node.mesh.filterMessage = (message) =>
-      this.#usedBytes < limit && !this.#isBacklogFull ? message : this.#dropWrites(message);
+      this.#usedBytes < limitBytes && !this.#isBacklogFull ? message : this.#dropWrites(message);
     this.#timer = setInterval(() => this.#update(), CHECK_INTERVAL_MS).unref();
   }
 
   /** A warning for the operator while writes are being refused; otherwise undefined. */
   get warning(): string | undefined {
     if (this.#isFull)
-      return `the data takes ${formatMegabytes(this.#usedBytes)} of the ${formatMegabytes(this.limit)} allowed by --max-memory, so writes that add data are refused: delete keys, add nodes, or restart it with a higher limit`;
+      return `the data takes ${formatMegabytes(this.#usedBytes)} of the ${formatMegabytes(this.limitBytes)} allowed by --max-memory, so writes that add data are refused: delete keys, add nodes, or restart it with a higher limit`;
     if (this.#isBacklogFull)
       return 'too many writes wait for the disk, so further ones are refused: check that disk';
     return undefined;
@@ -92,11 +92,11 @@ export class MemoryLimit {
   }
 
   get #isFull(): boolean {
-    return this.#usedBytes >= REFUSAL_SHARE * this.limit;
+    return this.#usedBytes >= REFUSAL_SHARE * this.limitBytes;
   }
 
   get #isBacklogFull(): boolean {
-    return (this.#node.runtime?.node?.storageSize.unsyncedBytes ?? 0) >= BACKLOG_SHARE * this.limit;
+    return (this.#node.runtime?.node?.storageSize.unsyncedBytes ?? 0) >= BACKLOG_SHARE * this.limitBytes;
   }
 
   #update(): void {
@@ -122,6 +122,7 @@ export class MemoryLimit {
         'Disk too slow',
         `too many writes wait for the disk of node ${this.#node.id}; nothing was changed: retry at another node, and check that disk`,
       );
+    // Reads, deletes and writes that do not grow a value need no memory.
     if (value === null || core === undefined || !this.#growsValue(operation.key, value)) return;
     const isFull = (replica: NodeId) =>
       replica === this.#node.id ? this.#isFull : this.#node.mesh.isFull(replica);
@@ -172,7 +173,8 @@ export class MemoryLimit {
 
   /** Whether storing `value` would take more memory: the key is new, or its current value is shorter. */
   #growsValue(key: StoredRecord['key'], value: string): boolean {
-    return value.length > (this.#node.runtime?.node?.getRecord(key)?.value?.length ?? -1);
+    const currentValue = this.#node.runtime?.node?.getRecord(key)?.value ?? null;
+    return currentValue === null || value.length > currentValue.length;
   }
 }
 

@@ -36,7 +36,7 @@ export interface NodeSetting {
 export const SETTINGS = {
   data: {
     type: textType('a folder'),
-    help: 'folder for the data; without it, nothing is kept',
+    help: 'data folder; without it, data is kept in memory only',
     scope: 'own',
   },
   storage: {
@@ -47,7 +47,7 @@ export const SETTINGS = {
   cluster: {
     type: textType('letters, digits, dots, _ and -, up to 64', /^[\w.-]{1,64}$/),
     defaultValue: 'orrery',
-    help: 'name of the cluster; nodes of others are refused',
+    help: 'cluster name; nodes with another name are refused',
   },
   /** Only the founding node uses this. Nodes that join adopt the cluster's value. */
   replicas: {
@@ -65,12 +65,12 @@ export const SETTINGS = {
   /** Authenticates both client requests and connections between nodes. */
   token: {
     type: textType('a text'),
-    help: 'secret of clients and nodes; required beyond loopback',
+    help: 'access token of clients and nodes; required beyond loopback',
     isSecret: true,
   },
   readToken: {
     type: textType('a text'),
-    help: 'secret of clients that may only read',
+    help: 'access token of read-only clients',
     isSecret: true,
   },
   tlsCert: {
@@ -95,17 +95,17 @@ export const SETTINGS = {
   operationTimeoutMs: {
     type: integerType(50, 10_000),
     defaultValue: 1_000,
-    help: 'timeout of replicas that do not reply',
+    help: 'how long to wait for replicas to reply',
   },
   cache: {
     type: enumType(['off', 'ttl', 'validate', 'invalidate', 'update', 'lease']),
     defaultValue: 'off',
-    help: 'caching',
+    help: 'cache coherence mode',
   },
   prefetch: {
     type: enumType(['none', 'sequential', 'refresh-ahead', 'successors', 'warm-start']),
     defaultValue: 'none',
-    help: 'prefetching',
+    help: 'cache prefetch strategy',
   },
   cacheTtlMs: {
     type: integerType(1, 600_000),
@@ -119,7 +119,7 @@ export const SETTINGS = {
   compat: {
     type: BOOLEAN_TYPE,
     defaultValue: false,
-    help: 'serve older clients too: /setkey, /getkey, /api/… and the like',
+    help: 'serve the legacy routes too, such as /setkey, /getkey and /api/…',
   },
   requestTimeoutMs: {
     type: integerType(100, 3_600_000),
@@ -134,7 +134,7 @@ export const SETTINGS = {
   maxMemory: {
     type: SIZE_TYPE,
     defaultText: 'by the heap limit of Node',
-    help: 'memory for data; beyond it, writes that add are refused',
+    help: 'memory limit for data; writes that exceed it are refused',
   },
   otlpEndpoint: {
     type: textType('a URL, such as http://127.0.0.1:4318', /^https?:\/\/[^\s/]+(\/\S*)?$/),
@@ -151,7 +151,7 @@ export const SETTINGS = {
   flightMegabytes: {
     type: integerType(1, 1_000_000),
     defaultValue: 64,
-    help: 'size limit of that file',
+    help: 'size limit of the --flight file',
   },
   logLevel: {
     type: enumType(['debug', 'info', 'warn', 'error', 'silent']),
@@ -185,11 +185,12 @@ export const SETTINGS = {
   node: {
     type: integerType(1, 0x7fff_ffff),
     defaultText: 'random',
-    help: 'number of a new node, never used before',
+    help: 'ID of a new node; must never have been used before',
     scope: 'serve',
   },
   /** Fault injection options for torture tests. `FaultInjection.parse` validates the JSON. */
   drill: {
+    // The pattern accepts any text, even an empty one.
     type: textType('JSON', /^/),
     help: '',
     scope: 'test',

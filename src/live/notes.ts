@@ -39,9 +39,13 @@ export function handleClaimNote(note: Note, node: ClaimingNode, announcedIncarna
   }, Math.random() * MAX_RECONNECT_DELAY_MS).unref();
 }
 
-/** Logs a note from the core. Notes about the node's claim and the ring get a full sentence; others are logged by kind. */
+/**
+ * Logs a note from the core. Notes about the node's claim and the ring get a full sentence; others are logged
+ * by kind.
+ */
 export function logNote(note: Note, log: Log, node: NodeId, duplicateAddress: string | undefined): void {
   switch (note.kind) {
+    // These occur for every request, which is too often even for the debug level.
     case 'operation-judged':
     case 'operation-decided':
       return;
@@ -63,6 +67,7 @@ export function logNote(note: Note, log: Log, node: NodeId, duplicateAddress: st
 
 /** Logs a new epoch (version of the ring): the start of a change of the owners, or its result. */
 function logOwners(note: Extract<Note, { kind: 'epoch-adopted' }>, log: Log): void {
+  // `target` is the next set of owners, and is only set while a change is pending.
   const { owners, target } = note;
   if (target === undefined) return log.info(note, 'the ring has these owners');
   const joining = target.filter((node) => !owners.includes(node));

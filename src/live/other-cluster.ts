@@ -12,6 +12,7 @@ export function getRingIdentity(epoch: Epoch | undefined): RingIdentity {
  * cluster.
  */
 export function isOtherCluster({ ring: ownRing }: RingIdentity, { ring: peerRing }: RingIdentity): boolean {
+  // `Boolean` covers both a missing and an empty ID.
   return Boolean(ownRing) && Boolean(peerRing) && ownRing !== peerRing;
 }
 

@@ -9,6 +9,8 @@ import type { Tls, TlsFiles } from './tls.ts';
 const HTTP2_PREFACE = 'PRI';
 /** Idle time before the OS starts sending TCP keep-alive probes. */
 const KEEP_ALIVE_MS = 30_000;
+/** How many connections may wait to be accepted. Node's default is 511. */
+const ACCEPT_BACKLOG = 4_096;
 
 /** One connection handler per protocol. */
 export interface ConnectionHandlers {
@@ -36,21 +38,24 @@ export class Port {
    */
   constructor(handlers: ConnectionHandlers, tls: TlsFiles | undefined, firstByteTimeoutMs: number) {
     const socketOptions = { noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS };
-    const accept = (socket: Socket, isTrusted: boolean): void =>
+    const accept = (socket: Socket, { isTrusted }: { readonly isTrusted: boolean }): void =>
       detectProtocol(socket, firstByteTimeoutMs, (prefix) => {
         if (prefix === HTTP2_PREFACE)
           return isTrusted ? handlers.grpcPeers(socket) : handlers.grpcClients(socket);
+        // A pipe starts with the length of its secret, a byte that no HTTP request starts with.
         if (prefix.charCodeAt(0) === SECRET_BYTES) handlers.pipes(socket);
         else handlers.http(socket);
       });
     this.#tls = tls;
-    if (tls === undefined) this.#server = createServer(socketOptions, (socket) => accept(socket, true));
+    // Without TLS there are no certificates, so any connection may act as a peer.
+    if (tls === undefined)
+      this.#server = createServer(socketOptions, (socket) => accept(socket, { isTrusted: true }));
     else {
       const server = createSecureServer(
         { ...socketOptions, ...createTlsOptions(tls.current, firstByteTimeoutMs) },
         (socket) => {
           socket.on('error', () => socket.destroy());
-          accept(socket, tls.current.ca === undefined || socket.authorized);
+          accept(socket, { isTrusted: tls.current.ca === undefined || socket.authorized });
         },
       );
       tls.onRenewed((renewed) => server.setSecureContext(renewed));
@@ -69,7 +74,7 @@ export class Port {
   listen(host: string, port: number): Promise<number> {
     return new Promise((resolve, reject) => {
       this.#server.once('error', (error) => reject(toListenError(error, host, port)));
-      this.#server.listen({ host, port, backlog: 4_096 }, () => {
+      this.#server.listen({ host, port, backlog: ACCEPT_BACKLOG }, () => {
         const address = this.#server.address();
         resolve(typeof address === 'object' && address !== null ? address.port : port);
       });
@@ -111,7 +116,7 @@ function detectProtocol(
     const prefix = firstBytes.toString('latin1', 0, HTTP2_PREFACE.length);
     socket.pause();
     if (firstBytes.length < HTTP2_PREFACE.length && HTTP2_PREFACE.startsWith(prefix)) {
-      // Too short to decide: put the bytes back, and wait for more.
+      // Too short to decide: put the bytes back. Read again after a timer, so that more can arrive meanwhile.
       socket.unshift(firstBytes);
       setTimeout(() => socket.once('data', readPrefix).resume(), 1);
       return;

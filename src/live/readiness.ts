@@ -32,10 +32,11 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
   const refusalSuffix = refusals.length === 0 ? '' : ` (${refusals.join('; ')})`;
   if (runtime === undefined) return `it is waiting to join${refusalSuffix}`;
   if (runtime.isReplaced) return formatDuplicateNode(node, duplicateAddress);
+  // The core node only exists once the other owners have granted this process its node ID.
   if (runtime.node === undefined)
     return `it is waiting for replies of most other owners of the ring${refusalSuffix}`;
-  if (runtime.process.isRelearning) return formatOutdatedDisk(node);
-  if (runtime.process.hasLosses) return formatDataLoss(runtime.node.epoch?.owners.length === 1);
+  if (runtime.gatedNode.isRelearning) return formatOutdatedDisk(node);
+  if (runtime.gatedNode.hasLosses) return formatDataLoss(runtime.node.epoch?.owners.length === 1);
   if (!runtime.node.isOwner) return 'it is waiting for a part of the ring, on which the owners must agree';
   const { epoch } = runtime.node;
   const ownerCount = epoch?.owners.length ?? 0;
@@ -44,6 +45,7 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
   const reachableCount = ownerCount - unreachableOwners.length;
   const hasMajority = reachableCount > ownerCount / 2;
   if (hasMajority || performance.now() - lastDisconnectAt < RECONNECT_GRACE_MS) return undefined;
+  // The message counts only the other owners, so subtract this node.
   return `it can reach only ${reachableCount - 1} of the ${ownerCount - 1} other owners of the ring${refusalSuffix}`;
 }
 

@@ -16,13 +16,13 @@ export interface RequestTotals {
 class DurationHistogram {
   /** One count per bucket, plus an overflow bucket. */
   readonly #counts = new Float64Array(BUCKET_BOUNDS.length + 1);
-  #sum = 0;
+  #totalSeconds = 0;
 
   add(seconds: number): void {
-    let bucket = 0;
-    while (seconds > (BUCKET_BOUNDS[bucket] ?? Number.POSITIVE_INFINITY)) bucket += 1;
-    this.#counts[bucket] = (this.#counts[bucket] ?? 0) + 1;
-    this.#sum += seconds;
+    let bucketIndex = 0;
+    while (seconds > (BUCKET_BOUNDS[bucketIndex] ?? Number.POSITIVE_INFINITY)) bucketIndex += 1;
+    this.#counts[bucketIndex] = (this.#counts[bucketIndex] ?? 0) + 1;
+    this.#totalSeconds += seconds;
   }
 
   /** Returns the running totals of the buckets. The last element is the total request count. */
@@ -37,10 +37,10 @@ class DurationHistogram {
   format(name: string, method: string): string {
     const counts = this.cumulativeCounts();
     const lines = counts.map(
-      (count, bucket) =>
-        `${name}_bucket{le="${BUCKET_BOUNDS[bucket] ?? '+Inf'}",method="${method}"} ${count}\n`,
+      (count, bucketIndex) =>
+        `${name}_bucket{le="${BUCKET_BOUNDS[bucketIndex] ?? '+Inf'}",method="${method}"} ${count}\n`,
     );
-    return `${lines.join('')}${name}_sum{method="${method}"} ${this.#sum}\n${name}_count{method="${method}"} ${counts.at(-1)}\n`;
+    return `${lines.join('')}${name}_sum{method="${method}"} ${this.#totalSeconds}\n${name}_count{method="${method}"} ${counts.at(-1)}\n`;
   }
 }
 
@@ -50,37 +50,37 @@ class DurationHistogram {
  */
 export class RequestCounts {
   /** Request counts by method, then by status code. */
-  readonly #requests = new Map<string, Map<number, number>>();
-  readonly #durations = new Map<string, DurationHistogram>();
+  readonly #countsByMethod = new Map<string, Map<number, number>>();
+  readonly #histograms = new Map<string, DurationHistogram>();
 
   add(method: string, status: number, seconds: number): void {
-    let countsByStatus = this.#requests.get(method);
-    let durations = this.#durations.get(method);
-    if (countsByStatus === undefined || durations === undefined) {
+    let countsByStatus = this.#countsByMethod.get(method);
+    let histogram = this.#histograms.get(method);
+    if (countsByStatus === undefined || histogram === undefined) {
       countsByStatus = new Map();
-      durations = new DurationHistogram();
-      this.#requests.set(method, countsByStatus);
-      this.#durations.set(method, durations);
+      histogram = new DurationHistogram();
+      this.#countsByMethod.set(method, countsByStatus);
+      this.#histograms.set(method, histogram);
     }
     countsByStatus.set(status, (countsByStatus.get(status) ?? 0) + 1);
-    durations.add(seconds);
+    histogram.add(seconds);
   }
 
   totals(): RequestTotals {
-    const within = new Array<number>(BUCKET_BOUNDS.length + 1).fill(0);
-    let reads = 0;
-    for (const [method, histogram] of this.#durations) {
+    const cumulativeCounts = new Array<number>(BUCKET_BOUNDS.length + 1).fill(0);
+    let readCount = 0;
+    for (const [method, histogram] of this.#histograms) {
       const counts = histogram.cumulativeCounts();
-      counts.forEach((count, bucket) => {
-        within[bucket] = (within[bucket] ?? 0) + count;
+      counts.forEach((count, bucketIndex) => {
+        cumulativeCounts[bucketIndex] = (cumulativeCounts[bucketIndex] ?? 0) + count;
       });
-      if (method === 'GET' || method === 'HEAD') reads += counts.at(-1) ?? 0;
+      if (method === 'GET' || method === 'HEAD') readCount += counts.at(-1) ?? 0;
     }
-    const bounds = [...BUCKET_BOUNDS.map((seconds) => seconds * 1_000), null];
+    const boundsMs = [...BUCKET_BOUNDS.map((seconds) => seconds * 1_000), null];
     return {
-      reads,
-      writes: (within.at(-1) ?? 0) - reads,
-      within: bounds.map((ms, bucket) => [ms, within[bucket] ?? 0]),
+      reads: readCount,
+      writes: (cumulativeCounts.at(-1) ?? 0) - readCount,
+      within: boundsMs.map((boundMs, bucketIndex) => [boundMs, cumulativeCounts[bucketIndex] ?? 0]),
     };
   }
 
@@ -88,13 +88,13 @@ export class RequestCounts {
   text(): string {
     const counterName = 'orrery_http_requests_total';
     const histogramName = 'orrery_http_request_seconds';
-    const counts = [...this.#requests].flatMap(([method, countsByStatus]) =>
+    const counts = [...this.#countsByMethod].flatMap(([method, countsByStatus]) =>
       Array.from(
         countsByStatus,
         ([status, count]) => `${counterName}{method="${method}",status="${status}"} ${count}\n`,
       ),
     );
-    const durations = Array.from(this.#durations, ([method, histogram]) =>
+    const durations = Array.from(this.#histograms, ([method, histogram]) =>
       histogram.format(histogramName, method),
     );
     return `# HELP ${counterName} Requests for keys, by method and status.

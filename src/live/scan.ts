@@ -18,6 +18,7 @@ export function scanForNodes(
     await Promise.all(
       addresses.map(async (address) => {
         const health = await httpClient.get(address, '/health');
+        // Any HTTP server may answer `/health`, but only a node reports its ID.
         if (!isStopped && health?.includes('"node_id"') === true) onFound(address);
       }),
     );

@@ -70,6 +70,7 @@ export async function openServer(configuration: Configuration, log: Log): Promis
     'grpc.max_receive_message_length': configuration.maxValueBytes + GRPC_ENVELOPE_BYTES,
   });
   const { port, handlers } = createPort({ http, peerServer, clientServer }, tls, requestTimeoutMs);
+  // Set as soon as the node exists, because from then on it owns the folder.
   let nodeToClose: LiveNode | undefined;
   try {
     const recovery = await folder.engine.recover();
@@ -96,6 +97,7 @@ export async function openServer(configuration: Configuration, log: Log): Promis
     );
     const clientHandlers = createClientHandlers(node, { ...dependencies, memory });
     const storeHandlers = createStoreHandlers(clientHandlers);
+    // Both serve the client API, because without a CA, `Port` hands clients to `peerServer` too.
     for (const server of [peerServer, clientServer]) server.addService(loadStoreService(), storeHandlers);
     handlers.http = createHttpHandler(http, clientHandlers);
     handlers.pipes = (socket) => node.mesh.acceptPipe(socket);
@@ -104,6 +106,8 @@ export async function openServer(configuration: Configuration, log: Log): Promis
       port.close();
       http.close();
       memory.close();
+      // The node drains its requests first, so the servers and connections that carry the replies close after
+      // it.
       await node.close();
       peerServer.forceShutdown();
       clientServer.forceShutdown();

@@ -22,7 +22,7 @@ export function createCoreSettings(replicas: number, configuration: Configuratio
   const quorum = Math.floor(replicas / 2) + 1;
   // On a LAN replicas answer quickly, so a read asks only a quorum at first, and a spare replica after this
   // delay.
-  const nextReplicaMs = Math.min(MAX_HEDGE_DELAY_MS, Math.floor(operationTimeoutMs / 2));
+  const hedgeDelayMs = Math.min(MAX_HEDGE_DELAY_MS, Math.floor(operationTimeoutMs / 2));
   // A write may have to wait out a cache lease and still finish in time, so cap leases at 2/5 of the timeout.
   const leaseTicks = ticks(Math.min(LAN.leaseTicks, Math.floor((operationTimeoutMs * 2) / 5)));
   return resolveSettings({
@@ -32,7 +32,7 @@ export function createCoreSettings(replicas: number, configuration: Configuratio
       quorum,
       operationTimeoutTicks,
       readAsksAll: false,
-      nextReplicaTicks: ticks(nextReplicaMs),
+      nextReplicaTicks: ticks(hedgeDelayMs),
       expectedOwners: expectNodes,
       cacheCoherence: cache,
       cachePrefetch: prefetch,

@@ -53,6 +53,7 @@ export async function serveFile(
 /** Maps a URL to a file path. Returns undefined if the URL is malformed or points outside the folder. */
 function resolvePath(folder: string, url: string): string | undefined {
   try {
+    // The base is a dummy: `URL` needs one to parse a path.
     const { pathname } = new URL(url, 'http://localhost');
     const decoded = decodeURIComponent(pathname.endsWith('/') ? `${pathname}index.html` : pathname);
     const path = normalize(join(folder, decoded));

@@ -1,7 +1,7 @@
 import { readFileSync, unwatchFile, watchFile } from 'node:fs';
 import { checkServerIdentity, createSecureContext } from 'node:tls';
 import type { Certificate } from './certificate-chain.ts';
-import { findChain, findFirstToEnd, parseCertificates } from './certificate-chain.ts';
+import { findChain, findFirstToExpire, parseCertificates } from './certificate-chain.ts';
 import type { Configuration } from './configuration.ts';
 import type { Log } from './log.ts';
 import { ServeError } from './serve-error.ts';
@@ -23,7 +23,7 @@ interface TlsPaths {
 /** The files are polled rather than watched, because a renewal may replace them or swap a symlink. */
 const CHECK_INTERVAL_MS = 2_000;
 /** Warn when less than this fraction of the certificate's lifetime remains. */
-const RENEWAL_SHARE = 0.1;
+const RENEWAL_WARNING_SHARE = 0.1;
 
 /**
  * Loads a server's TLS files and reloads them when they change on disk. New connections use the renewed
@@ -33,6 +33,7 @@ export class TlsFiles {
   readonly #paths: TlsPaths;
   readonly #log: Pick<Log, 'info' | 'warn'> | undefined;
   readonly #listeners: ((tls: Tls) => void)[] = [];
+  /** One function object, because `unwatchFile` must be given the listener that `watchFile` got. */
   readonly #reload = (): void => this.#update();
   #current: Tls;
   #chain: Chain;
@@ -71,7 +72,7 @@ export class TlsFiles {
 
   /** When the certificate, its chain or the CA that signs it expires, whichever is first, in Unix milliseconds. */
   get expiresAt(): number {
-    return this.#chain.firstToEnd.end;
+    return this.#chain.firstToExpire.expiresAt;
   }
 
   /** Tells the operator why others refuse the certificate, or soon will. Undefined if nothing is wrong. */
@@ -101,17 +102,17 @@ export class TlsFiles {
   }
 
   get #validityWarning(): string | undefined {
-    const { leaf, firstToEnd, isCaFirstToEnd } = this.#chain;
-    if (leaf.begin > Date.now())
-      return `the certificate in ${this.#paths.cert} is not valid before ${formatTime(leaf.begin)}: check the clock`;
-    const { begin, end } = firstToEnd;
-    const remainingMs = end - Date.now();
-    if (remainingMs > RENEWAL_SHARE * (end - begin)) return undefined;
-    const subject = firstToEnd === leaf ? 'the certificate' : 'the certificate of the CA';
-    const advice = `renew ${isCaFirstToEnd ? this.#paths.ca : this.#paths.cert}`;
+    const { leaf, firstToExpire, isCaFirstToExpire } = this.#chain;
+    if (leaf.validFrom > Date.now())
+      return `the certificate in ${this.#paths.cert} is not valid before ${formatTime(leaf.validFrom)}: check the clock`;
+    const { validFrom, expiresAt } = firstToExpire;
+    const remainingMs = expiresAt - Date.now();
+    if (remainingMs > RENEWAL_WARNING_SHARE * (expiresAt - validFrom)) return undefined;
+    const subject = firstToExpire === leaf ? 'the certificate' : 'the certificate of the CA';
+    const advice = `renew ${isCaFirstToExpire ? this.#paths.ca : this.#paths.cert}`;
     return remainingMs > 0
-      ? `${subject} ends at ${formatTime(end)}: ${advice}`
-      : `${subject} ended at ${formatTime(end)}, so clients and other nodes refuse new connections: ${advice}`;
+      ? `${subject} ends at ${formatTime(expiresAt)}: ${advice}`
+      : `${subject} ended at ${formatTime(expiresAt)}, so clients and other nodes refuse new connections: ${advice}`;
   }
 
   get #signerWarning(): string | undefined {
@@ -123,6 +124,7 @@ export class TlsFiles {
   get #hostWarning(): string | undefined {
     const host = this.#host;
     if (host === undefined) return undefined;
+    // `checkServerIdentity` returns an error on a mismatch, and undefined on success.
     if (checkServerIdentity(host, this.#chain.leaf.x509.toLegacyObject()) === undefined) return undefined;
     return `the certificate in ${this.#paths.cert} does not name ${host}, so other nodes refuse it: reissue it for that host, or change --advertise`;
   }
@@ -154,10 +156,10 @@ export class TlsFiles {
 
   /** Keeps the current certificate and key if they are still valid and the renewed ones are not. */
   #withoutExpiredRenewal(renewed: Tls): Tls {
-    const { end } = readChain(renewed).leaf;
-    const isRejected = end <= Date.now() && this.#chain.leaf.end > Date.now();
+    const { expiresAt } = readChain(renewed).leaf;
+    const isRejected = expiresAt <= Date.now() && this.#chain.leaf.expiresAt > Date.now();
     this.#rejectedRenewal = isRejected
-      ? `the certificate in ${this.#paths.cert} ended at ${formatTime(end)}, so the previous one stays in use until a restart: renew the file`
+      ? `the certificate in ${this.#paths.cert} ended at ${formatTime(expiresAt)}, so the previous one stays in use until a restart: renew the file`
       : undefined;
     return isRejected ? { ...renewed, cert: this.#current.cert, key: this.#current.key } : renewed;
   }
@@ -168,9 +170,9 @@ interface Chain {
   readonly leaf: Certificate;
   readonly isSignedByCa: boolean;
   /** The leaf, or a certificate that signs it directly or indirectly. */
-  readonly firstToEnd: Certificate;
-  /** Whether `firstToEnd` is in the CA file rather than in the certificate file. */
-  readonly isCaFirstToEnd: boolean;
+  readonly firstToExpire: Certificate;
+  /** Whether `firstToExpire` is in the CA file rather than in the certificate file. */
+  readonly isCaFirstToExpire: boolean;
 }
 
 function readChain({ cert, ca }: Tls): Chain {
@@ -179,12 +181,12 @@ function readChain({ cert, ca }: Tls): Chain {
   const [leaf, ...intermediates] = presented;
   if (leaf === undefined) throw new ServeError('--tls-cert holds no PEM certificate');
   const chain = findChain(leaf, intermediates, trusted);
-  const firstToEnd = findFirstToEnd(chain ?? presented);
+  const firstToExpire = findFirstToExpire(chain ?? presented);
   return {
     leaf,
     isSignedByCa: chain !== undefined,
-    firstToEnd,
-    isCaFirstToEnd: trusted.includes(firstToEnd),
+    firstToExpire,
+    isCaFirstToExpire: trusted.includes(firstToExpire),
   };
 }
 
@@ -206,6 +208,7 @@ function readTls(paths: TlsPaths): Tls {
   const ca = paths.ca === undefined ? {} : { ca: readPem('--tls-ca', paths.ca) };
   const tls = { cert: readPem('--tls-cert', paths.cert), key: readPem('--tls-key', paths.key), ...ca };
   try {
+    // Called only to validate the files.
     createSecureContext(tls);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);

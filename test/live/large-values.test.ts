@@ -98,7 +98,7 @@ for (const features of ['TLS', 'TLS and tracing'])
         'two owners',
         async () =>
           [first, second].every(({ node }) => {
-            const epoch = node.runtime?.process.epoch;
+            const epoch = node.runtime?.gatedNode.epoch;
             return (
               node.unreadyReason === undefined && epoch?.owners.length === 2 && epoch.target === undefined
             );

@@ -39,9 +39,11 @@ export class Reader implements ByteReader {
    * first).
    */
   uint(): number {
+    // The high bit of a byte means that another byte follows.
     const firstByte = this.byte();
     if (firstByte < 0x80) return firstByte;
     let value = firstByte & 0x7f;
+    // Multiply instead of shifting, because bitwise operators truncate to 32 bits.
     let scale = 0x80;
     for (let byte = this.byte(); ; byte = this.byte()) {
       value += (byte & 0x7f) * scale;

@@ -51,6 +51,7 @@ export class Writer implements ByteWriter {
   /** Writes a varint below 2^28. The caller must have reserved the space. */
   #writeSmallInteger(value: number): void {
     let rest = value;
+    // The high bit of a byte means that another byte follows.
     while (rest >= 0x80) {
       this.#bytes[this.#end] = (rest & 0x7f) | 0x80;
       this.#end += 1;
@@ -82,6 +83,8 @@ export class Writer implements ByteWriter {
   /** Writes a length-prefixed UTF-8 string. */
   text(value: string): void {
     if (value.length <= MAX_SHORT_TEXT_LENGTH) {
+      // Write the text first, which saves measuring it, and fill in the length afterward. A UTF-16 code unit
+      // takes at most 3 bytes.
       this.#reserve(1 + 3 * value.length);
       const length = this.#bytes.write(value, this.#end + 1, 'utf8');
       this.#bytes[this.#end] = length;

@@ -85,8 +85,8 @@ async function requestFromAny(pool: WorkerPool, path: string): Promise<HttpReply
 }
 
 function findWorker(pool: WorkerPool, query: URLSearchParams): WorkerPool['workers'][number] {
-  const text = requireParameter(query, 'slaveId');
-  const worker = pool.workers.find(({ number }) => String(number) === text);
-  if (worker === undefined) throw badRequest(`there is no slave ${text}; GET /api/slaves lists them`);
+  const slaveId = requireParameter(query, 'slaveId');
+  const worker = pool.workers.find(({ number }) => String(number) === slaveId);
+  if (worker === undefined) throw badRequest(`there is no slave ${slaveId}; GET /api/slaves lists them`);
   return worker;
 }

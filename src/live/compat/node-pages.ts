@@ -45,20 +45,16 @@ function handleKeyPage(
     path === '/getKey'
       ? { kind: 'read', key }
       : { kind: 'put', key, value: JSON.stringify(requireParameter(query, 'value')) };
-  return new Promise((resolve, reject) => {
-    requestQueue.submit(operation, undefined, (result) => {
-      try {
-        resolve(createKeyReply(operation, result));
-      } catch (error) {
-        reject(error);
-      }
-    });
-  });
+  const pendingResult = new Promise<OperationResult>((resolve) =>
+    requestQueue.submit(operation, /* clientTimeoutMs */ undefined, resolve),
+  );
+  return pendingResult.then((result) => createKeyReply(operation, result));
 }
 
 function createKeyReply({ kind, key }: Operation, result: OperationResult): HttpReply {
   const isRead = kind === 'read';
   if (result.kind === 'ok' && isRead)
+    // The stored value is already JSON text.
     return { body: `{"key":${JSON.stringify(key)},"value":${result.value ?? 'null'}}` };
   if (result.kind === 'ok') return { body: JSON.stringify({ status: 'success', key }) };
   if (result.kind === 'failed' && result.reason === 'not-found')

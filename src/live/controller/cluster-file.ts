@@ -77,8 +77,8 @@ export class ClusterFile {
     return nextWorker;
   }
 
-  removeWorker(number: number): void {
-    this.#update({ workers: this.#state.workers.filter((worker) => worker !== number) });
+  removeWorker(workerNumber: number): void {
+    this.#update({ workers: this.#state.workers.filter((worker) => worker !== workerNumber) });
   }
 
   #update(change: Partial<ClusterState>): void {

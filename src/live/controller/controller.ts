@@ -52,9 +52,9 @@ export class Controller {
     this.#http.on('request', createControllerHandler(this.pool, options, this.#eventFeed));
     // The controller speaks only HTTP/1.
     const refuse = (socket: Socket) => void socket.destroy();
-    const http = (socket: Socket) => void this.#http.emit('connection', socket);
+    const acceptHttp = (socket: Socket) => void this.#http.emit('connection', socket);
     this.#port = new Port(
-      { http, grpcPeers: refuse, grpcClients: refuse, pipes: refuse },
+      { http: acceptHttp, grpcPeers: refuse, grpcClients: refuse, pipes: refuse },
       tls,
       REQUEST_TIMEOUT_MS,
     );
@@ -68,11 +68,13 @@ export class Controller {
   async start(): Promise<void> {
     const { host, port } = this.#options;
     try {
+      // `splitAddress` strips the brackets from an IPv6 host.
       await this.#port.listen(splitAddress(`${host}:${port}`).host, port);
     } catch (error) {
       this.#releaseLock();
       throw error;
     }
+    // Socket.IO is loaded on demand, since no other command needs it.
     const { serveSocketEvents } = await import('./socket-events.ts');
     this.#disconnectClients = serveSocketEvents(
       this.#http,
@@ -87,12 +89,15 @@ export class Controller {
     }
   }
 
+  /** Stops all nodes, then closes the remaining connections and unlocks the data folder. */
   async stop(): Promise<void> {
     this.#disconnectClients();
+    // Only refuse new connections for now: requests in flight may still be answered while the nodes stop.
     this.#port.close();
     await this.pool.stop();
     this.#port.destroyConnections();
     this.#http.close();
+    // Last, so that the next controller cannot start while these nodes still run.
     this.#releaseLock();
   }
 }

@@ -31,6 +31,7 @@ export class EventFeed {
     if (!this.#isPolling) void this.#poll();
     return () => {
       this.#listeners.delete(listener);
+      // Wake the polling loop, so that it ends at once.
       if (this.#listeners.size === 0) this.#wake();
     };
   }
@@ -43,10 +44,12 @@ export class EventFeed {
   async #poll(): Promise<void> {
     this.#isPolling = true;
     while (this.#listeners.size > 0) {
+      // Started before reading, so that a `refresh` during the read triggers another poll.
       const nextPoll = this.#waitForNextPoll();
       for await (const [event, value] of this.#readEvents()) this.#publish(event, JSON.stringify(value));
       await nextPoll;
     }
+    // The values go stale while nobody polls, so the next subscriber must not get them.
     this.#latestValues.clear();
     this.#isPolling = false;
   }
@@ -75,6 +78,7 @@ const MAX_UNREAD_BYTES = 4_000_000;
 /** Handles `GET /cluster/events`: streams the feed as server-sent events. */
 export function streamEvents(eventFeed: EventFeed, response: ServerResponse): void {
   startEventStream(response, () => unsubscribe());
+  // A HEAD request has been answered already.
   if (response.writableEnded) return;
   const unsubscribe = eventFeed.subscribe((event, json) => {
     response.write(`event: ${event}\ndata: ${json}\n\n`);

@@ -16,9 +16,9 @@ export async function sendHedged(
   attempts: readonly Attempt[],
   hedgeDelayMs: number,
 ): Promise<HttpResponse | undefined> {
+  let firstSuccess: HttpResponse | undefined;
   let firstError: HttpResponse | undefined;
   const pending = new Set<Promise<void>>();
-  let firstSuccess: HttpResponse | undefined;
   for (const attempt of attempts) {
     const request = attempt().then((response) => {
       pending.delete(request);
@@ -27,6 +27,7 @@ export async function sendHedged(
       else firstError ??= response;
     });
     pending.add(request);
+    // The timer is not canceled if a response comes first, so it must not keep the process alive.
     await Promise.race([...pending, sleep(hedgeDelayMs, undefined, { ref: false })]);
     if (firstSuccess !== undefined) return firstSuccess;
   }

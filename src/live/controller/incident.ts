@@ -11,8 +11,8 @@ export interface Incident {
 }
 
 /** How much time before and after the fault is included. */
-const LEAD_MS = 10_000;
-const TRAIL_MS = 5_000;
+const BEFORE_FAULT_MS = 10_000;
+const AFTER_FAULT_MS = 5_000;
 /** A longer fault is cut off after this long. */
 const MAX_FAULT_MS = 20_000;
 
@@ -23,16 +23,16 @@ const MAX_FAULT_MS = 20_000;
 export function findIncident(faults: readonly NodeFault[], query: string, now: number): Incident {
   const parameters = new URLSearchParams(query);
   const node = Number(parameters.get('node'));
-  const since = Number(parameters.get('since'));
-  const fault = faults.find((candidate) => candidate.node_id === node && candidate.since === since);
+  const faultStart = Number(parameters.get('since'));
+  const fault = faults.find((candidate) => candidate.node_id === node && candidate.since === faultStart);
   if (fault === undefined)
     throw new Problem(
       404,
       'No such fault',
       'the controller remembers faults for an hour, and only while it runs; /cluster/events lists them',
     );
-  const from = since - LEAD_MS;
-  const until = Math.min(fault.until ?? now, since + MAX_FAULT_MS) + TRAIL_MS;
+  const from = faultStart - BEFORE_FAULT_MS;
+  const until = Math.min(fault.until ?? now, faultStart + MAX_FAULT_MS) + AFTER_FAULT_MS;
   return {
     node,
     from,

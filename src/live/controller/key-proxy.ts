@@ -13,7 +13,7 @@ import { READ_TIMEOUT_MS } from './worker-pool.ts';
 const MAX_VALUE_CHARACTERS = 2_000;
 
 /** The part of the body of `GET /partition/{key}` that is used here. */
-interface Partition {
+interface PartitionPage {
   readonly replica_node_ids: readonly number[];
 }
 
@@ -41,7 +41,7 @@ export async function forwardWrite(
   if (worker === undefined) return throwNoNode();
   const body = method === 'DELETE' ? undefined : await readValueBody(request, maxValueBytes);
   const headers = pickHeaders(request.headers, WRITE_HEADERS);
-  const response = await pool.writeTo(worker.address, `${path}?${query}`, method, body, headers);
+  const response = await pool.writeTo(worker.address, method, `${path}?${query}`, { body, headers });
   const detail = `node ${worker.node} did not reply: read the key to see whether the write happened`;
   return response ?? json({ status: 'partial_failure', replicas: 0, outcome: 'unknown', detail }, 503);
 }
@@ -54,6 +54,7 @@ export async function forwardRead(pool: WorkerPool, { request, path, query }: Ex
   const reply = await pool.readFromAny(
     `${path}?${parameters}`,
     pickHeaders(request.headers, [OBSERVER_HEADER, 'if-none-match']),
+    // The node rejects an invalid `timeout_ms` itself, so any deadline will do for that case.
     Number.isFinite(timeoutMs) ? timeoutMs : READ_TIMEOUT_MS,
   );
   return reply ?? throwNoReply(pool);
@@ -79,6 +80,7 @@ export async function collectRecords(pool: WorkerPool, encodedKey: string): Prom
       state === 'up' ? await pool.requestFrom(address, `/debug/dump?key=${encodedKey}`) : undefined;
     if (response?.status !== 200) unansweredNodes.push(node);
     const { data, versions } = response?.status === 200 ? (JSON.parse(response.body) as Dump) : EMPTY_DUMP;
+    // The node has no record of the key, not even a tombstone.
     if (!Object.hasOwn(versions, key)) return [];
     const valueJson = Object.hasOwn(data, key) ? JSON.stringify(data[key]) : null;
     return {
@@ -90,7 +92,7 @@ export async function collectRecords(pool: WorkerPool, encodedKey: string): Prom
   });
   const records = (await Promise.all(recordLookups)).flat();
   const replicaIds =
-    partition?.status === 200 ? (JSON.parse(partition.body) as Partition).replica_node_ids : [];
+    partition?.status === 200 ? (JSON.parse(partition.body) as PartitionPage).replica_node_ids : [];
   return json({
     replica_node_ids: replicaIds,
     records,

@@ -28,6 +28,9 @@ import { collectRecords, forwardRead, forwardToAnyNode, forwardWrite } from './k
 import { serveSite } from './site.ts';
 import type { ControllerOptions, WorkerPool } from './worker-pool.ts';
 
+/** The same limit as that of `--replicas`. */
+const MAX_REPLICAS = 7;
+
 interface ControllerContext {
   readonly pool: WorkerPool;
   readonly options: ControllerOptions;
@@ -48,11 +51,11 @@ function mirrorNodeRoute(name: string, handle: Handler): ControllerRoute {
   return { ...must(NODE_ROUTES[name], 'the route of a node', name), handle };
 }
 
-/** Creates a route that signals a node's process. `status` is the word that the response reports. */
+/** Creates a route that signals a node's process. `reportedStatus` is the `status` field of its response. */
 function createProcessRoute(
   summary: string,
   action: 'kill' | 'pause' | 'continue',
-  status: string,
+  reportedStatus: string,
 ): ControllerRoute {
   return {
     summary,
@@ -63,7 +66,7 @@ function createProcessRoute(
     },
     handle: ({ pool }, { parameter }) => {
       pool[action](Number(parameter));
-      return json({ status, node_id: Number(parameter) }, 202);
+      return json({ status: reportedStatus, node_id: Number(parameter) }, 202);
     },
   };
 }
@@ -71,7 +74,7 @@ function createProcessRoute(
 /** The HTTP API of the cluster controller. `/openapi.json` and the docs are generated from this table. */
 export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
   'GET /': {
-    summary: 'In a browser, the page of the cluster; else the same as `/health`',
+    summary: 'The dashboard for browsers; for other clients, the same as `/health`',
     handle: replyHealth,
   },
   'GET /health': {
@@ -80,7 +83,7 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
     handle: replyHealth,
   },
   'GET /status': {
-    summary: 'Each node: its address, process, state, and how often it was started',
+    summary: 'Address, process ID, state and start count of each node',
     handle: replyStatus,
   },
   'GET /ready': { summary: 'The same as `/status`', isPublic: true, handle: replyStatus },
@@ -98,7 +101,7 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
     handle: ({ eventFeed }, { response }) => streamEvents(eventFeed, response),
   },
   'GET /cluster/records/{key}': {
-    summary: 'The record of a key at each node, with its version',
+    summary: 'The record of a key on each node, with its version',
     handle: ({ pool }, { parameter }) => collectRecords(pool, parameter),
   },
   'GET /cluster/nodes/{id}/dump': mirrorNodeRoute('GET /debug/dump', ({ pool }, { parameter, query }) =>
@@ -110,13 +113,13 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
   },
   'GET /cluster/incident': {
     summary:
-      'What happened around a fault, from the flight records, for the page: `?node=` and `?since=` as in `cluster_update`',
+      'Replay the events around a fault for the dashboard; `?node=` and `?since=` come from `cluster_update`',
     parameters: [
       queryParameter('node', { type: 'integer' }, 'the node that had the fault'),
-      queryParameter('since', { type: 'integer' }, 'start of the fault, in milliseconds since 1970'),
+      queryParameter('since', { type: 'integer' }, 'start of the fault, in Unix milliseconds'),
     ],
     responses: {
-      200: jsonResponse('A run for the player'),
+      200: jsonResponse('A run that the player of the dashboard can show'),
       404: problemResponse('No such fault'),
       409: problemResponse('The nodes write no flight records'),
     },
@@ -129,12 +132,12 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
     },
   },
   'POST /config': {
-    summary: '`{"replica_count": n}`: refused if the cluster has another replication factor',
-    requestBody: jsonBody({ replica_count: { type: 'integer', minimum: 1, maximum: 7 } }),
+    summary: 'Confirm that the replication factor is `{"replica_count": n}`; it cannot be changed',
+    requestBody: jsonBody({ replica_count: { type: 'integer', minimum: 1, maximum: MAX_REPLICAS } }),
     responses: {
       200: jsonResponse('The cluster has this replication factor'),
       400: problemResponse('Bad request'),
-      409: problemResponse('It has another one'),
+      409: problemResponse('The cluster has a different replication factor'),
     },
     handle: async ({ options }, { request }) =>
       json(confirmReplicationFactor(await readBodyField(request, 'replica_count'), options)),
@@ -152,11 +155,11 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
     ({ pool }, { parameter, query }) => removeNode(pool, Number(parameter), query),
   ),
   'POST /cluster/nodes/{id}/kill': createProcessRoute(
-    'Kill its process, as a power failure would; it is restarted',
+    "Kill a node's process to simulate a crash; it is then restarted",
     'kill',
     'killed',
   ),
-  'POST /cluster/nodes/{id}/pause': createProcessRoute('Pause its process', 'pause', 'paused'),
+  'POST /cluster/nodes/{id}/pause': createProcessRoute("Pause a node's process", 'pause', 'paused'),
   'POST /cluster/nodes/{id}/continue': createProcessRoute(
     'Continue a paused process',
     'continue',
@@ -228,8 +231,8 @@ function checkSameOrigin(method: string, headers: IncomingHttpHeaders): void {
  * matches.
  */
 function confirmReplicationFactor(requested: unknown, { replicas }: ControllerOptions): unknown {
-  if (!Number.isInteger(requested) || Number(requested) < 1 || Number(requested) > 7)
-    throw badRequest('the body must be {"replica_count": n}, with n from 1 to 7');
+  if (!Number.isInteger(requested) || Number(requested) < 1 || Number(requested) > MAX_REPLICAS)
+    throw badRequest(`the body must be {"replica_count": n}, with n from 1 to ${MAX_REPLICAS}`);
   if (requested !== replicas)
     throw new Problem(
       409,

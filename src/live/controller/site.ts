@@ -21,6 +21,7 @@ export async function serveSite(
   if (!isHome && !SITE_PATH.test(path)) return false;
   if (await serveFile(folder, { method, url: isHome ? '/live.html' : path }, response)) return true;
   if (!isHome) return false;
+  // The home page is missing, so the dashboard was not built.
   response.writeHead(503, {
     'content-type': 'text/html; charset=utf-8',
     'content-security-policy': "default-src 'none'",

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { majorityOfReplicas } from '../../core/ownership/owner-count.ts';
-import type { HttpResponse } from '../http-client.ts';
+import type { HttpResponse, RequestExtras } from '../http-client.ts';
 import { HTTP_TIMEOUT_MS, HttpClient } from '../http-client.ts';
 import { Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
@@ -81,12 +81,12 @@ export class WorkerPool {
 
   /** @param onChange called when the state of a worker changes */
   constructor(options: ControllerOptions, onChange: () => void) {
-    const { data, nodes, token, tls } = options;
+    const { data, nodes: initialNodeCount, token, tls } = options;
     this.#options = options;
     this.#onChange = onChange;
     this.#httpClient = new HttpClient({ token, tls });
     this.#file = new ClusterFile(data);
-    while (!this.#file.hasFounded && this.#file.workers.length < nodes) this.#file.addWorker();
+    while (!this.#file.hasFounded && this.#file.workers.length < initialNodeCount) this.#file.addWorker();
     this.#workers = this.#file.workers.map((number) => this.#createWorker(number));
   }
 
@@ -123,12 +123,12 @@ export class WorkerPool {
 
   /** Starts another node, which joins the ring. Throws `Problem` if no port is left for it. */
   add(): Worker {
-    const number = this.#file.addWorker();
-    if (this.#options.port + number > MAX_PORT) {
-      this.#file.removeWorker(number);
+    const workerNumber = this.#file.addWorker();
+    if (this.#options.port + workerNumber > MAX_PORT) {
+      this.#file.removeWorker(workerNumber);
       throw new Problem(409, 'No port', `no port is left after ${this.#options.port}`);
     }
-    const worker = this.#createWorker(number);
+    const worker = this.#createWorker(workerNumber);
     this.#workers = [...this.#workers, worker];
     worker.start();
     return worker;
@@ -166,6 +166,8 @@ export class WorkerPool {
     );
     if (response === undefined)
       throw new Problem(503, 'No node available', 'no node is up; all are being started');
+    // The others have accepted the removal. The node may belong to no worker, if one lost its data and got a
+    // new ID.
     if (response.status === 202 && worker !== undefined) {
       this.#removeWorker(worker);
       await worker.stop();
@@ -177,7 +179,7 @@ export class WorkerPool {
   async requestFromAny(path: string, method = 'GET', timeoutMs?: number): Promise<HttpResponse | undefined> {
     for (const { state, address } of this.#workers) {
       if (state !== 'up') continue;
-      const response = await this.#httpClient.request(method, address, path, undefined, timeoutMs);
+      const response = await this.#httpClient.request(method, address, path, { timeoutMs });
       if (response !== undefined) return response;
     }
     return undefined;
@@ -193,10 +195,11 @@ export class WorkerPool {
     deadlineMs = READ_TIMEOUT_MS,
   ): Promise<HttpResponse | undefined> {
     const runningWorkers = this.#workers.filter(({ state }) => state === 'up');
+    const extras = { headers, timeoutMs: deadlineMs + REPLY_GRACE_MS };
     const attempts = runningWorkers.map(
       ({ address }) =>
         () =>
-          this.#httpClient.request('GET', address, path, undefined, deadlineMs + REPLY_GRACE_MS, headers),
+          this.#httpClient.request('GET', address, path, extras),
     );
     return sendHedged(attempts, HEDGE_DELAY_MS);
   }
@@ -207,25 +210,16 @@ export class WorkerPool {
    */
   writeTo(
     address: string,
-    path: string,
     method: string,
-    body: string | undefined,
-    headers: Readonly<Record<string, string>>,
+    path: string,
+    extras: Pick<RequestExtras, 'body' | 'headers'>,
   ): Promise<HttpResponse | undefined> {
-    return this.#httpClient.request(method, address, path, body, WRITE_TIMEOUT_MS, headers);
+    return this.#httpClient.request(method, address, path, { ...extras, timeoutMs: WRITE_TIMEOUT_MS });
   }
 
-  /**
-   * Sends a request to one node. Resolves with undefined if there is no response; it may still have been
-   * handled.
-   */
-  requestFrom(
-    address: string,
-    path: string,
-    method = 'GET',
-    body?: string,
-  ): Promise<HttpResponse | undefined> {
-    return this.#httpClient.request(method, address, path, body);
+  /** Sends a GET request to one node. Resolves with undefined if there is no response. */
+  requestFrom(address: string, path: string): Promise<HttpResponse | undefined> {
+    return this.#httpClient.request('GET', address, path);
   }
 
   /** Kills a node's process, which is then restarted. Throws `Problem` if it is not running. */
@@ -278,7 +272,9 @@ export class WorkerPool {
       address: `${host}:${port + number}`,
       launch: () => this.#options.launch(this.#createFlags(number), number),
       onChange: (worker, event) => {
+        // The first node to come up is the founder.
         if (worker.state === 'up') this.#file.markFounded();
+        // A first start, a departure and a shutdown are not faults.
         if (worker.node !== undefined && !worker.isLeaving && !this.#isStopped)
           this.faults.record(worker.node, worker.state, Date.now());
         this.#onChange();
@@ -321,23 +317,24 @@ export class WorkerPool {
    * there are that many.
    */
   get #minNodesForWrites(): number {
-    return Math.min(majorityOfReplicas(this.#options.replicas, this.#options.replicas), this.#workers.length);
+    const { replicas } = this.#options;
+    return Math.min(majorityOfReplicas(replicas, replicas), this.#workers.length);
   }
 
   /**
    * Builds the `serve` flags for a worker. Worker 1 founds a new cluster; all others join through any node.
    */
-  #createFlags(number: number): readonly string[] {
+  #createFlags(workerNumber: number): readonly string[] {
     const { data, replicas, host, port } = this.#options;
-    const folder = data === undefined ? undefined : join(data, `n${number}`);
+    const folder = data === undefined ? undefined : join(data, `n${workerNumber}`);
     const hasIdentity = folder !== undefined && existsSync(join(folder, 'node.json'));
     const otherAddresses = this.#workers
-      .filter((other) => other.number !== number)
+      .filter((other) => other.number !== workerNumber)
       .map(({ address }) => address);
-    const isFounder = !this.#file.hasFounded && number === 1;
+    const isFounder = !this.#file.hasFounded && workerNumber === 1;
     return [
       '--listen',
-      `${host}:${port + number}`,
+      `${host}:${port + workerNumber}`,
       ...(folder === undefined ? [] : ['--data', folder]),
       ...(hasIdentity ? [] : ['--node', String(this.#file.allocateNodeId())]),
       ...(isFounder

@@ -19,8 +19,9 @@ export interface WorkerOptions {
   readonly number: number;
   readonly address: string;
   /**
-   * Spawns the node process with an IPC channel. The child sends `{ node }` when it is ready, or `{ why,
-   * mayPass }` if it cannot start, where `mayPass` means that the cause may be temporary.
+   * Spawns the node process with an IPC channel. The child sends one of two messages:
+   * - `{ node }` when it is ready
+   * - `{ why, mayPass }` if it cannot start; `mayPass` means that the cause may be temporary
    */
   readonly launch: () => ChildProcess;
   /** Called on each state change, with a human-readable description such as `is up`. */
@@ -75,11 +76,11 @@ export class Worker {
     child.on('message', (message) => this.#handleMessage(message));
     child.once('error', (error) => this.#handleExit(child, error.message));
     child.once('exit', (code, signal) => {
-      const listener = code === 0 && !this.#isStopping ? this.#leaveListener : undefined;
-      if (listener === undefined) return this.#handleExit(child, signal ?? `status ${code}`);
+      const hasLeft = code === 0 && !this.#isStopping && this.isLeaving;
+      if (!hasLeft) return this.#handleExit(child, signal ?? `status ${code}`);
       this.#child = undefined;
       this.state = 'down';
-      listener();
+      this.#leaveListener?.();
     });
   }
 
@@ -128,6 +129,7 @@ export class Worker {
     this.#options.onChange(this, 'continues');
   }
 
+  /** Handles an IPC message from the child; see `WorkerOptions.launch`. */
   #handleMessage(message: unknown): void {
     if (typeof message !== 'object' || message === null) return;
     if ('why' in message) {
@@ -145,6 +147,7 @@ export class Worker {
   }
 
   #handleExit(child: ChildProcess, cause: string): void {
+    // A child can emit both `error` and `exit`; only the first counts.
     if (this.#child !== child) return;
     this.#child = undefined;
     if (this.state === 'starting') this.#startError ??= `its process exited with ${cause}`;

@@ -9,6 +9,15 @@ export type ClockFault =
   | { readonly kind: 'step'; readonly ticks: number }
   | { readonly kind: 'freeze' };
 
+/** How fast a clock runs, as a fraction of real time. */
+interface Rate {
+  readonly numerator: number;
+  readonly denominator: number;
+}
+
+const NORMAL_RATE: Rate = { numerator: 1, denominator: 1 };
+const FROZEN_RATE: Rate = { numerator: 0, denominator: 1 };
+
 /**
  * Wraps a node's clock to inject skew, drift, jumps and freezes in torture tests. Timers are not affected.
  *
@@ -17,11 +26,10 @@ export type ClockFault =
  */
 export class FaultyClock implements Clock {
   readonly #realClock: Clock;
-  /** The faulty time is `#baseTime + (realTime - #baseRealTime) * #numerator / #denominator`. */
+  /** The faulty time is `#baseTime + (realTime - #baseRealTime) * #rate`. */
   #baseTime: number;
   #baseRealTime: number;
-  #numerator = 1;
-  #denominator = 1;
+  #rate = NORMAL_RATE;
   /** The highest time returned so far. */
   #lastTime = 0;
   /** The time that this clock showed when the fault ended. */
@@ -35,6 +43,7 @@ export class FaultyClock implements Clock {
 
   now(): Tick {
     const realTime = this.#realClock.now();
+    // After a fault ends, this keeps a clock that is ahead moving until real time overtakes it.
     const halfSpeedTime =
       this.#healedAt === undefined ? 0 : this.#healedAt + Math.floor((realTime - this.#baseRealTime) / 2);
     this.#lastTime = Math.max(this.#lastTime, halfSpeedTime, this.#computeTime(realTime));
@@ -50,28 +59,25 @@ export class FaultyClock implements Clock {
     this.#healedAt = fault.kind === 'sound' ? this.#lastTime : undefined;
     switch (fault.kind) {
       case 'sound':
-        return this.#setRate(realTime, 1, 1);
+        return this.#rebase(realTime, NORMAL_RATE);
       case 'offset':
-        return this.#setRate(realTime + fault.ticks, 1, 1);
+        return this.#rebase(realTime + fault.ticks, NORMAL_RATE);
       case 'drift':
-        return this.#setRate(this.#baseTime, fault.numerator, fault.denominator);
+        return this.#rebase(this.#baseTime, fault);
       case 'step':
-        this.#baseTime += fault.ticks;
-        return;
+        return this.#rebase(this.#baseTime + fault.ticks, this.#rate);
       case 'freeze':
-        return this.#setRate(this.#baseTime, 0, 1);
+        return this.#rebase(this.#baseTime, FROZEN_RATE);
     }
   }
 
   #computeTime(realTime: number): number {
-    return (
-      this.#baseTime + Math.floor(((realTime - this.#baseRealTime) * this.#numerator) / this.#denominator)
-    );
+    const { numerator, denominator } = this.#rate;
+    return this.#baseTime + Math.floor(((realTime - this.#baseRealTime) * numerator) / denominator);
   }
 
-  #setRate(baseTime: number, numerator: number, denominator: number): void {
+  #rebase(baseTime: number, rate: Rate): void {
     this.#baseTime = baseTime;
-    this.#numerator = numerator;
-    this.#denominator = denominator;
+    this.#rate = rate;
   }
 }

@@ -45,6 +45,7 @@ export class FaultyEngine implements Engine {
   }
 
   close(): Promise<void> {
+    // End the fault, so that no write keeps waiting.
     this.#fault = { kind: 'sound' };
     return this.#engine.close();
   }
@@ -52,6 +53,7 @@ export class FaultyEngine implements Engine {
   /** Waits as long as the current fault demands. Throws `StorageError` if the disk is "full". */
   async #delay(): Promise<void> {
     const startedAt = performance.now();
+    // Poll, because the fault may change while the write waits.
     for (;;) {
       const fault = this.#fault;
       if (fault.kind === 'full') throw new StorageError('full', 'the disk is full, as the drill wants it');

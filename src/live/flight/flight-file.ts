@@ -81,11 +81,12 @@ export class FlightFile {
     return this.#bytesWritten;
   }
 
-  /** Appends an input. `at` is its wall-clock time, in Unix microseconds. */
-  writeInput(input: Input, at: number): void {
+  /** Appends an input. `atMicros` is its wall-clock time, in Unix microseconds. */
+  writeInput(input: Input, atMicros: number): void {
     const writer = this.#writer;
     writer.byte(input.kind === 'received' ? MESSAGE_FRAME : JSON_INPUT_FRAME);
-    writer.uint(at);
+    writer.uint(atMicros);
+    // Messages, by far the most frequent inputs, use their binary encoding. All other inputs use JSON.
     if (input.kind !== 'received') {
       writer.text(JSON.stringify(input));
       return this.#flush();
@@ -117,6 +118,7 @@ export class FlightFile {
     const encoded = Buffer.concat([length, frame]);
     // A full disk can cause a short write.
     if (writeSync(this.#fd, encoded) < encoded.length)
+      // Shaped like a system error, which `FlightRecorder` handles by ending the recording.
       throw Object.assign(new Error('no space left'), { code: 'ENOSPC', syscall: 'write' });
     this.#bytesWritten += encoded.length;
   }

@@ -83,6 +83,7 @@ export class FlightRecorder {
     try {
       this.#writeInput(input);
     } catch (error) {
+      // Only I/O errors have `syscall`. Anything else is a bug.
       if (!(error instanceof Error && 'syscall' in error)) throw error;
       this.close();
       this.#options.onFailure(error);

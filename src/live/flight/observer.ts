@@ -34,6 +34,7 @@ export class EffectObserver {
     return this.#recorder.receivedCount;
   }
 
+  /** Only messages, timers and disk completions are trace events. Other inputs just advance the time. */
   onInput(input: Input): void {
     this.#now = input.now;
     if (input.kind === 'received') this.#recorder.received(input.now, this.#node, input.from, input.message);

@@ -42,10 +42,12 @@ export function readFlightEvents(path: string, { from, until, maxEvents }: Fligh
   const initialState = new Map<string, RareEvent>();
   const events: FlightEvent[] = [];
   let startedAt = Number.POSITIVE_INFINITY;
+  // The time of the input that is being replayed, and in the end that of the last one.
   let inputAt = 0;
   const addEvent = (event: TraceEvent): void => {
     if (inputAt >= from && inputAt <= until && events.length < maxEvents) events.push({ at: inputAt, event });
     const stateKey = inputAt < from ? getStateKey(event) : undefined;
+    // Only notes have a state key, and they are rare events.
     if (stateKey !== undefined) initialState.set(stateKey, event as RareEvent);
   };
   const { head } = replayFlight(path, {
@@ -78,6 +80,7 @@ function createRequestEvents(input: Input, node: NodeId): readonly RareEvent[] {
     node,
     request,
     operation,
+    // The trace's name for the value that a request writes.
     expected: writtenValue(operation),
   }));
 }

@@ -72,17 +72,17 @@ export function replayFlight(path: string, listeners: FlightListeners = {}): Rep
     head.begun,
   );
   const effects = createObservedEffects(observer);
-  let inputs = 0;
+  let inputCount = 0;
   let checkedDigests = 0;
   let firstDifferenceAt: number | undefined;
   let endedAt: number = head.begun;
   for (const frame of frames) {
     if (frame.kind === 'digest') {
       checkedDigests += 1;
-      if (frame.digest !== observer.digest) firstDifferenceAt ??= inputs;
+      if (frame.digest !== observer.digest) firstDifferenceAt ??= inputCount;
       continue;
     }
-    inputs += 1;
+    inputCount += 1;
     endedAt = frame.input.now;
     listeners.onInput?.(frame.input, frame.at, head);
     observer.onInput(frame.input);
@@ -91,7 +91,7 @@ export function replayFlight(path: string, listeners: FlightListeners = {}): Rep
   const { digest, sentCount: sent, receivedCount: received } = observer;
   return {
     head,
-    inputs,
+    inputs: inputCount,
     digest,
     checkedDigests,
     sent,

@@ -4,7 +4,7 @@ import type { MethodDefinition } from '@grpc/grpc-js';
 import { Client, credentials, Metadata } from '@grpc/grpc-js';
 import { splitAddress } from '../address.ts';
 import type { Tls } from '../tls.ts';
-import type { Frame } from './frame.ts';
+import type { Frame, Hello } from './frame.ts';
 import { Pipe } from './pipe.ts';
 import type { StreamListener } from './stream.ts';
 import { PeerStream } from './stream.ts';
@@ -22,15 +22,18 @@ const NO_PEER_API = /^The server does not implement the method /;
 const CERTIFICATE_REFUSED =
   'it refuses the certificate of this node: check that --tls-cert has not ended, allows client authentication, and is signed by a valid CA in the --tls-ca of that node';
 
+/** The grpc-js options for streams between nodes, on both the dialing and the accepting side. */
 export const CHANNEL_OPTIONS = {
   'grpc.max_receive_message_length': 512 * 1024 * 1024,
-  'grpc.max_send_message_length': -1,
+  'grpc.max_send_message_length': -1, // No limit.
   // The default 64 KiB window caps a stream at 64 KiB per round trip. grpc-js honors this option only on
   // clients.
   'grpc-node.flow_control_window': 16 * 1024 * 1024,
   'grpc.keepalive_time_ms': 5_000,
   'grpc.keepalive_timeout_ms': 5_000,
+  // Each client gets its own connection, so a new attempt does not inherit the backoff of an earlier one.
   'grpc.use_local_subchannel_pool': 1,
+  // `Dialer` does its own retrying.
   'grpc.enable_retries': 0,
 };
 
@@ -74,30 +77,16 @@ export class Dialer {
   }
 
   #connect(): void {
-    const { method, tls, token, listener, onOpened, onRefused } = this.#options;
+    const { method, tls, token, listener, onOpened } = this.#options;
     const client = createClient(this.address, tls());
     const { path, requestSerialize, responseDeserialize } = method;
     const metadata = new Metadata();
     if (token !== undefined) metadata.set('authorization', `Bearer ${token}`);
     const call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, metadata);
-    const onHello: StreamListener['onHello'] = (stream, hello) => {
-      const refusalReason = listener.onHello(stream, hello);
-      if (refusalReason !== undefined) return refusalReason;
-      this.#failureCount = 0;
-      if (hello.pass)
-        stream.attachPipe(
-          Pipe.open(this.address, hello.pass, tls(), (frame) => stream.receiveMessages(frame)),
-        );
-      return undefined;
-    };
+    const onHello: StreamListener['onHello'] = (stream, hello) => this.#handleHello(stream, hello);
     const onClosed: StreamListener['onClosed'] = (stream, reason) => {
       client.close();
-      listener.onClosed(stream, reason);
-      if (!this.#isStopped && stream.peer === undefined) {
-        const isCertificateRefused = tls() !== undefined && NO_PEER_API.test(reason ?? '');
-        onRefused(isCertificateRefused ? CERTIFICATE_REFUSED : (reason ?? 'it hung up'));
-      }
-      this.#scheduleRetry();
+      this.#handleClosed(stream, reason);
     };
     this.#client = client;
     this.#stream = new PeerStream(call, {
@@ -106,6 +95,29 @@ export class Dialer {
       listener: { ...listener, onHello, onClosed },
     });
     onOpened(this.#stream);
+  }
+
+  /** Lets the listener judge the peer and, if it is accepted, opens the pipe that it offers. */
+  #handleHello(stream: PeerStream, hello: Hello): string | undefined {
+    const { listener, tls } = this.#options;
+    const refusalReason = listener.onHello(stream, hello);
+    if (refusalReason !== undefined) return refusalReason;
+    this.#failureCount = 0;
+    const { pass: pipeSecret } = hello;
+    if (pipeSecret)
+      stream.attachPipe(Pipe.open(this.address, pipeSecret, tls(), (frame) => stream.receiveMessages(frame)));
+    return undefined;
+  }
+
+  #handleClosed(stream: PeerStream, reason: string | undefined): void {
+    const { listener, tls, onRefused } = this.#options;
+    listener.onClosed(stream, reason);
+    const hadHandshake = stream.peer !== undefined;
+    if (!this.#isStopped && !hadHandshake) {
+      const isCertificateRefused = tls() !== undefined && NO_PEER_API.test(reason ?? '');
+      onRefused(isCertificateRefused ? CERTIFICATE_REFUSED : (reason ?? 'it hung up'));
+    }
+    this.#scheduleRetry();
   }
 
   #scheduleRetry(): void {
@@ -132,6 +144,7 @@ function createClient(address: string, tls: Tls | undefined): Client {
   const sslCredentials = credentials.createSsl(tls.ca ?? null, tls.key, tls.cert, {
     checkServerIdentity: (_, certificate) => checkServerIdentity(host, certificate),
   });
-  const serverName = isIP(host) === 0 ? {} : { 'grpc.ssl_target_name_override': 'peer.invalid' };
+  const isHostName = isIP(host) === 0;
+  const serverName = isHostName ? {} : { 'grpc.ssl_target_name_override': 'peer.invalid' };
   return new Client(address, sslCredentials, { ...CHANNEL_OPTIONS, ...serverName });
 }

@@ -14,8 +14,11 @@ export const MESSAGE_FORMAT = 3;
 
 /** The handshake: the first frame that each side sends on a peer stream. Mirrors `Hello` in `peers.proto`. */
 export interface Hello extends RingIdentity {
+  /** The sender's `MESSAGE_FORMAT`. */
   readonly format: number;
+  /** The name of the sender's cluster (`--cluster`). */
   readonly cluster: string;
+  /** The sender's own node ID, incarnation and address. */
   readonly self: Address;
   /** Replication factor; 0 if unknown. */
   readonly replicas: number;
@@ -38,6 +41,7 @@ export interface RingIdentity {
 export interface Frame {
   readonly hello?: Hello | null;
   readonly addresses?: { readonly known: readonly Address[] } | null;
+  /** A batch of encoded messages of the core, back to back. */
   readonly messages?: Buffer | null;
   readonly mark?: TraceMark | null;
   /** Whether the sender has run out of memory for new data. */
@@ -50,6 +54,7 @@ export interface Frame {
  */
 export function loadTalkMethod(): MethodDefinition<Frame, Frame> {
   const definitions = loadSync(fileURLToPath(new URL('./peers.proto', import.meta.url)), { longs: Number });
+  // The loader's types do not describe the methods of a particular service.
   const { Talk } = definitions['orrery.v1.Peers'] as unknown as {
     readonly Talk: MethodDefinition<Frame, Frame>;
   };

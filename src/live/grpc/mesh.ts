@@ -108,7 +108,9 @@ export class Mesh {
     const { tracing } = this.#options;
     if (tracing !== undefined) for (const mark of tracing.onSend(to, message)) stream.sendTraceMark(mark);
     if (message !== this.#lastMessage) {
-      if (message.kind === 'claim' && stream.peer?.name === undefined) return this.#grantClaim(to, message);
+      // The claim is not sent, so it must not become `#lastMessage`.
+      const isClaimToOlderPeer = message.kind === 'claim' && stream.peer?.name === undefined;
+      if (isClaimToOlderPeer) return this.#grantClaim(to, message);
       this.#lastMessage = message;
       messageField.write(this.#writer, message);
       this.#lastBytes = this.#writer.take();
@@ -200,6 +202,7 @@ export class Mesh {
    * peers send no nonce and do not understand claims, so an accepted connection counts as a grant.
    */
   #grantClaim(node: NodeId, { claimant }: Extract<Message, { kind: 'claim' }>): void {
+    // Deferred: `send` runs inside a step of the node, which is not reentrant.
     setImmediate(() =>
       this.#options.receive(node, {
         kind: 'claimed',
@@ -222,11 +225,11 @@ export class Mesh {
     };
   }
 
-  /** @param address the dialed address; undefined for a stream that a peer has opened */
-  #createListener(address: string | undefined): StreamListener {
+  /** @param dialedAddress undefined for a stream that a peer has opened */
+  #createListener(dialedAddress: string | undefined): StreamListener {
     const { tracing, receive } = this.#options;
     return {
-      onHello: (stream, hello) => this.#handleHello(stream, hello, address),
+      onHello: (stream, hello) => this.#handleHello(stream, hello, dialedAddress),
       onAddresses: (stream, addresses) => {
         this.#learnAddresses(addresses);
         this.#endRedundantStream(stream);
@@ -243,7 +246,7 @@ export class Mesh {
         const filteredMessage = this.filterMessage(message);
         if (filteredMessage !== undefined) receive(peer.self.node, filteredMessage);
       },
-      onClosed: (stream, reason) => this.#handleClosed(stream, reason, address),
+      onClosed: (stream, reason) => this.#handleClosed(stream, reason, dialedAddress),
     };
   }
 
@@ -251,11 +254,11 @@ export class Mesh {
    * Validates the Hello of a peer, and registers the peer if it is accepted.
    * @returns the reason for a refusal, if any
    */
-  #handleHello(stream: PeerStream, hello: Hello, address: string | undefined): string | undefined {
+  #handleHello(stream: PeerStream, hello: Hello, dialedAddress: string | undefined): string | undefined {
     const { cluster, self, addressBook, checkPeer, isKnownProcess } = this.#options;
     if (hello.cluster !== cluster)
       return `it belongs to the cluster '${hello.cluster}', and this node to '${cluster}': give the same --cluster`;
-    if (hello.self.node === self.node) return this.#handleOwnNodeId(hello, address);
+    if (hello.self.node === self.node) return this.#handleOwnNodeId(hello, dialedAddress);
     const knownIncarnation = addressBook.get(hello.self.node)?.incarnation;
     // Older peers send no nonce, so only the incarnation number can reveal a stale process.
     const isStale =
@@ -263,8 +266,10 @@ export class Mesh {
     if (isStale) return `node ${hello.self.node} has restarted since: this is an earlier incarnation of it`;
     const reason = checkPeer(hello);
     if (reason !== undefined) return reason;
+    // If two processes use one node ID, the connected one stays, unless the cluster knows the new one.
     const duplicate = this.#findDuplicate(hello);
     if (duplicate !== undefined && !isKnownProcess(hello.self.node, hello.name ?? 0)) {
+      // Its stream stays open, so that its claim can be refused, or it can take over later.
       this.#duplicates.add(stream);
       // The address book tells the rejected process where the other process with its node ID is running.
       stream.sendAddresses(addressBook.all());
@@ -279,6 +284,7 @@ export class Mesh {
   #addPeer(stream: PeerStream, hello: Hello): void {
     const { addressBook, replicas } = this.#options;
     this.#chooseStream(stream, hello);
+    // The peer has taken over its address from any other node that is listed there.
     for (const { node, address: peerAddress } of addressBook.all())
       if (peerAddress === hello.self.address && node !== hello.self.node) addressBook.forget(node);
     this.#learnAddresses([hello.self]);
@@ -321,12 +327,15 @@ export class Mesh {
   }
 
   /** Handles a Hello with the ID of this node: either this node has dialed itself, or the peer is a duplicate. */
-  #handleOwnNodeId({ self: peer, name: nonce }: Hello, address: string | undefined): string | undefined {
+  #handleOwnNodeId(
+    { self: peer, name: nonce }: Hello,
+    dialedAddress: string | undefined,
+  ): string | undefined {
     const isThisProcess =
       nonce === undefined ? peer.incarnation === this.#self.incarnation : nonce === this.#options.nonce;
-    if (isThisProcess && address !== undefined) {
-      this.#ownAddresses.add(address);
-      this.#stopDialing(address);
+    if (isThisProcess && dialedAddress !== undefined) {
+      this.#ownAddresses.add(dialedAddress);
+      this.#stopDialing(dialedAddress);
       return undefined;
     }
     return `two nodes have the number ${peer.node}: one of them uses a copy of the other's data folder`;
@@ -339,6 +348,7 @@ export class Mesh {
       current?.peer?.self.incarnation === peer.incarnation && current.peer.name === nonce;
     const shouldBeOutbound = this.#options.self.node < peer.node;
     const isPreferred = stream.isOutbound === shouldBeOutbound;
+    // A stream also replaces one of another process, and an earlier one in the same direction.
     if (!isSameIncarnation || isPreferred || current?.isOutbound === stream.isOutbound)
       this.#streams.set(peer.node, stream);
   }
@@ -362,8 +372,9 @@ export class Mesh {
     const { addressBook, self, onAddressesChanged } = this.#options;
     const newAddresses = addresses.filter(({ node, incarnation, address }) => {
       if (node === self.node && address !== self.address) this.duplicateAddress = address;
-      if (node === self.node || !isAddress(address) || !(node >= 1)) return false;
-      return addressBook.add({ node, incarnation, address });
+      // Addresses come from peers, so validate them.
+      const isValid = node >= 1 && isAddress(address);
+      return node !== self.node && isValid && addressBook.add({ node, incarnation, address });
     });
     if (newAddresses.length === 0) return;
     for (const { address } of newAddresses) this.dial(address);
@@ -371,7 +382,7 @@ export class Mesh {
     onAddressesChanged();
   }
 
-  #handleClosed(stream: PeerStream, reason: string | undefined, address: string | undefined): void {
+  #handleClosed(stream: PeerStream, reason: string | undefined, dialedAddress: string | undefined): void {
     const peer = stream.peer?.self.node;
     this.#duplicates.delete(stream);
     if (peer !== undefined && this.#streams.get(peer) === stream) {
@@ -381,7 +392,8 @@ export class Mesh {
     if (this.#isStopped) return;
     if (peer !== undefined && !this.#streams.has(peer)) this.#admitDuplicate(peer);
     const { log, addressBook } = this.#options;
-    log.debug({ peer, address, why: reason }, 'stream to a peer has ended');
+    log.debug({ peer, address: dialedAddress, why: reason }, 'stream to a peer has ended');
+    // This node may have stopped dialing the peer in favor of the stream that has just ended.
     const peerAddress = peer === undefined ? undefined : addressBook.get(peer)?.address;
     if (peerAddress !== undefined && peer !== undefined && !this.#streams.has(peer)) this.dial(peerAddress);
   }

@@ -77,6 +77,7 @@ export class Pipe {
     this.#socket.destroy();
   }
 
+  /** Buffers a chunk, and delivers every frame that is now complete. */
   #handleData(chunk: Buffer): void {
     this.#chunks.push(chunk);
     this.#bufferedBytes += chunk.length;
@@ -103,6 +104,7 @@ function openSocket(
 ): Socket {
   if (tls === undefined) return connect({ host, port, noDelay: true });
   // SNI allows only host names (RFC 6066, §3). The certificate is verified against the host either way.
-  const serverName = isIP(host) === 0 ? { servername: host } : {};
+  const isHostName = isIP(host) === 0;
+  const serverName = isHostName ? { servername: host } : {};
   return connectTls({ host, port, ...tls, ...serverName }).setNoDelay();
 }

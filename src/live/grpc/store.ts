@@ -72,90 +72,89 @@ export function loadStoreService(): ServiceDefinition {
  * Implements the gRPC `Store` service for clients. Each unary call is translated into an HTTP-style request
  * and passed to the REST handler, so that both APIs behave the same.
  */
-export function createStoreHandlers({
-  kv,
-  accessControl,
-  watchers,
-  tracing,
-  reportError,
-}: StoreOptions): UntypedServiceImplementation {
-  // Builds a unary handler. `createReply` returns undefined if the HTTP result is an error.
-  const unary =
-    (method: 'GET' | 'PUT' | 'DELETE', createReply: (result: HttpResult) => object | undefined) =>
-    (call: UnaryCall, send: sendUnaryData<object>): void => {
-      let endSpan = (_: SpanResult): void => {};
-      const reply: sendUnaryData<object> = (error, message) => {
-        endSpan(createSpanResult(call.cancelled ? grpcStatus.CANCELLED : (error?.code ?? grpcStatus.OK)));
-        send(error, message);
-      };
-      const fail = (error: unknown): void => reply(toStatusError(error, reportError));
-      const response = new ResponseCollector(call, (result) => {
-        const message = createReply(result);
-        reply(message === undefined ? httpResultToStatusError(result) : null, message);
-      });
-      const handleCall = (): void => {
-        try {
-          accessControl.check(method, getHeader(call, 'authorization'));
-          const { request } = call;
-          const kvRequest = {
-            method,
-            headers: createHeaders(request),
-            readText: () => `{"value":${request.value}}`,
-          };
-          const pending = kv.handle(
-            kvRequest,
-            response,
-            encodeURIComponent(request.key),
-            createQuery(request),
-          );
-          if (pending !== undefined) pending.catch(fail);
-        } catch (error) {
-          fail(error);
-        }
-      };
-      if (tracing === undefined) return handleCall();
-      // Defer the handler, so that `endSpan` is assigned before a synchronous reply needs it.
-      endSpan = tracing.serve(createSpan(call), () => queueMicrotask(handleCall));
-    };
+export function createStoreHandlers(options: StoreOptions): UntypedServiceImplementation {
   return {
-    Get: unary('GET', ({ status, etag, expires, body }) => {
-      if (status === 404) return { found: false };
-      return status === 200
-        ? { found: true, value: JSON.stringify(body['value']), etag, nodeId: body['node_id'], expires }
-        : undefined;
-    }),
-    Put: unary('PUT', createWriteReply),
-    Delete: unary('DELETE', createWriteReply),
-    Watch: (call: WatchCall) => {
-      const endSpan = tracing?.serve(createSpan(call), () => {});
-      let code = grpcStatus.OK;
-      call.once('close', () => endSpan?.(createSpanResult(code)));
-      try {
-        accessControl.check('GET', getHeader(call, 'authorization'));
-        watch(watchers, call);
-      } catch (error) {
-        const statusError = toStatusError(error, reportError);
-        code = statusError.code;
-        call.emit('error', statusError);
-      }
-    },
+    Get: createUnaryHandler(options, 'GET', createReadReply),
+    Put: createUnaryHandler(options, 'PUT', createWriteReply),
+    Delete: createUnaryHandler(options, 'DELETE', createWriteReply),
+    Watch: (call: WatchCall) => handleWatch(options, call),
   };
+}
+
+/** @param createReply builds the reply message, or returns undefined if the HTTP result is an error */
+function createUnaryHandler(
+  { kv, accessControl, tracing, reportError }: StoreOptions,
+  method: 'GET' | 'PUT' | 'DELETE',
+  createReply: (result: HttpResult) => object | undefined,
+) {
+  return (call: UnaryCall, send: sendUnaryData<object>): void => {
+    let endSpan = (_: SpanResult): void => {};
+    const reply: sendUnaryData<object> = (error, message) => {
+      endSpan(createSpanResult(call.cancelled ? grpcStatus.CANCELLED : (error?.code ?? grpcStatus.OK)));
+      send(error, message);
+    };
+    const fail = (error: unknown): void => reply(toStatusError(error, reportError));
+    const response = new ResponseCollector(call, (result) => {
+      const message = createReply(result);
+      reply(message === undefined ? httpResultToStatusError(result) : null, message);
+    });
+    const handleCall = (): void => {
+      try {
+        accessControl.check(method, getHeader(call, 'authorization'));
+        const { request } = call;
+        // `value` is JSON text. The REST handler validates it along with the rest of the body.
+        const readText = () => `{"value":${request.value}}`;
+        const kvRequest = { method, headers: createHeaders(request), readText };
+        const pending = kv.handle(kvRequest, response, encodeURIComponent(request.key), createQuery(request));
+        if (pending !== undefined) pending.catch(fail);
+      } catch (error) {
+        fail(error);
+      }
+    };
+    if (tracing === undefined) return handleCall();
+    // Defer the handler, so that `endSpan` is assigned before a synchronous reply needs it.
+    endSpan = tracing.serve(createSpan(call), () => queueMicrotask(handleCall));
+  };
+}
+
+function handleWatch({ accessControl, watchers, tracing, reportError }: StoreOptions, call: WatchCall): void {
+  // The span only covers the lifetime of the call, so nothing runs inside it.
+  const endSpan = tracing?.serve(createSpan(call), () => {});
+  let finalStatus = grpcStatus.OK;
+  call.once('close', () => endSpan?.(createSpanResult(finalStatus)));
+  try {
+    accessControl.check('GET', getHeader(call, 'authorization'));
+    streamChanges(watchers, call);
+  } catch (error) {
+    const statusError = toStatusError(error, reportError);
+    finalStatus = statusError.code;
+    // grpc-js ends the call with the status of an emitted error.
+    call.emit('error', statusError);
+  }
+}
+
+function createReadReply({ status, etag, expires, body }: HttpResult): object | undefined {
+  if (status === 404) return { found: false };
+  if (status !== 200) return undefined;
+  return { found: true, value: JSON.stringify(body['value']), etag, nodeId: body['node_id'], expires };
 }
 
 function createWriteReply({ status, etag, body }: HttpResult): object | undefined {
   if (status !== 200 && status !== 201) return undefined;
+  // The REST body has a `note` while some replicas have not stored the write yet.
   return { replicas: body['replicas'], inBackground: 'note' in body, etag };
 }
 
 /**
  * Streams changes of the requested key or prefix to the client. Throws `Problem` if the request is refused.
  */
-function watch(watchers: Watchers, call: WatchCall): void {
+function streamChanges(watchers: Watchers, call: WatchCall): void {
   const { key, prefix = '', after } = call.request;
   const selection: Selection = key === undefined ? { prefix } : { prefix: parseKey(key), isSingleKey: true };
   const ring = requireRing(watchers);
   const watchRequest = { selection, ...parseWatchStart(after === '' ? undefined : after, ring, Date.now()) };
   const watcher = watchers.open(watchRequest, {
+    // `map` writes all events, even after one of them has signaled backpressure.
     send: (events) => events.map((event) => call.write(toWatchMessage(event, ring.cluster))).every(Boolean),
     end: () => call.end(),
   });
@@ -241,6 +240,7 @@ function createStatusError(status: number, details: string, isOutcomeUnknown = f
 }
 
 function httpResultToStatusError({ status, body }: HttpResult) {
+  // Only the body of a 404 has no `detail`.
   const details = String(body['detail'] ?? 'there is no such key');
   return createStatusError(status, details, body['outcome'] === 'unknown');
 }
@@ -259,6 +259,7 @@ class ResponseCollector implements ResponseWriter {
   readonly #call: UnaryCall;
   readonly #onReply: (result: HttpResult) => void;
   #status = 0;
+  /** Alternating names and values. */
   #headers: readonly string[] = [];
   writableEnded = false;
 

@@ -116,6 +116,7 @@ export class PeerStream {
   send(message: Uint8Array): void {
     const backlogBytes = this.#callBacklogBytes + (this.#pipe?.backlogBytes ?? 0);
     if (backlogBytes + this.#sendBuffer.length > MAX_BACKLOG_BYTES) return;
+    // Leave room for the pipe's length prefix. If the frame goes over the gRPC call, `#flush` cuts it off.
     if (this.#sendBuffer.length === 0) this.#sendBuffer.skip(LENGTH_PREFIX_BYTES);
     this.#sendBuffer.raw(message);
     if (this.#isFlushScheduled) return;
@@ -161,12 +162,12 @@ export class PeerStream {
     if (!this.#isClosed && this.#call.writable) this.#call.write(frame, onWritten);
   }
 
-  #receiveFrame({ hello, addresses, messages, mark, room }: Frame): void {
+  #receiveFrame({ hello, addresses, messages, mark, room: memoryState }: Frame): void {
     if (this.#isClosed) return;
     if (this.peer === undefined) return this.#receiveHello(hello ?? undefined);
     if (addresses?.known !== undefined) this.#listener.onAddresses(this, addresses.known);
     if (mark !== undefined && mark !== null) this.#listener.onTraceMark(this, mark);
-    if (room !== undefined && room !== null) this.isFull = room.isFull === true;
+    if (memoryState !== undefined && memoryState !== null) this.isFull = memoryState.isFull === true;
     if (messages !== undefined && messages !== null) this.receiveMessages(messages);
   }
 
@@ -174,6 +175,7 @@ export class PeerStream {
     if (hello?.self === undefined) return this.refuse('the first frame is not a Hello');
     if (hello.format !== MESSAGE_FORMAT)
       return this.refuse(`it uses message format ${hello.format}, and this node format ${MESSAGE_FORMAT}`);
+    // Set before the listener runs, which may read it, and undone if the listener refuses the peer.
     this.peer = hello;
     const reason = this.#listener.onHello(this, hello);
     if (reason === undefined) return;
@@ -214,6 +216,7 @@ const NO_CONNECTION = /^No connection established\. Last error: (?:Error: )?(.*?
 function formatCloseReason(error: Error): string {
   const details = 'details' in error && typeof error.details === 'string' ? error.details : '';
   const reason = NO_CONNECTION.exec(details)?.[1] ?? (details === '' ? error.message : details);
+  // OpenSSL's error when a server answers the handshake in plain text.
   if (/wrong version number/.test(reason))
     return 'it does not use TLS: give all nodes --tls-cert, --tls-key and --tls-ca, or none';
   if (/^Failed to connect \(/.test(reason))

@@ -52,5 +52,6 @@ export class AccessControl {
 function hasToken(authorization: string | undefined, token: Buffer | undefined): boolean {
   if (token === undefined || authorization === undefined || !BEARER_PREFIX.test(authorization)) return false;
   const receivedToken = Buffer.from(authorization.replace(BEARER_PREFIX, ''));
+  // The constant-time comparison throws if the lengths differ.
   return receivedToken.length === token.length && timingSafeEqual(receivedToken, token);
 }

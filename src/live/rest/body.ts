@@ -5,7 +5,7 @@ import { badRequest, Problem } from './problem.ts';
 
 /** Allowance for the JSON around the value in a write's body. */
 const ENVELOPE_BYTES = 1_024;
-const MAX_COMMAND_BYTES = 4_096;
+const MAX_ADMIN_BODY_BYTES = 4_096;
 
 /** The size limit of a body, and the detail of the 413 response beyond it. */
 interface BodyLimit {
@@ -13,10 +13,9 @@ interface BodyLimit {
   readonly detail: string;
 }
 
-/** The limit for admin requests. */
-const COMMAND_LIMIT: BodyLimit = {
-  maxBytes: MAX_COMMAND_BYTES,
-  detail: `the body is larger than ${MAX_COMMAND_BYTES} bytes`,
+const ADMIN_BODY_LIMIT: BodyLimit = {
+  maxBytes: MAX_ADMIN_BODY_BYTES,
+  detail: `the body is larger than ${MAX_ADMIN_BODY_BYTES} bytes`,
 };
 
 /**
@@ -24,7 +23,7 @@ const COMMAND_LIMIT: BodyLimit = {
  * JSON.
  */
 export async function readBodyField(request: IncomingMessage, name: string): Promise<unknown> {
-  const body = parseJson(await readBody(request, COMMAND_LIMIT));
+  const body = parseJson(await readBody(request, ADMIN_BODY_LIMIT));
   return typeof body === 'object' && body !== null ? Reflect.get(body, name) : undefined;
 }
 
@@ -85,6 +84,8 @@ function readBytes(request: IncomingMessage, limit: BodyLimit): Promise<Buffer> 
     let totalBytes = 0;
     request.on('data', (chunk: Buffer) => {
       totalBytes += chunk.length;
+      // Keep reading, but discard the rest: destroying the request would keep the 413 from reaching the
+      // client.
       if (totalBytes > limit.maxBytes) reject(createTooLargeProblem(limit));
       else chunks.push(chunk);
     });

@@ -13,7 +13,7 @@ import { replyJson, replyProblem } from './reply.ts';
 
 const PARAMETERS = ['key', 'expires', 'prefix', 'limit', 'cursor', 'values', 'level', 'timeout_ms'];
 /** Limit on the total JSON length of a page's values. A single larger value gets a page to itself. */
-const MAX_CHARACTERS_ON_PAGE = 4 << 20;
+const MAX_CHARACTERS_ON_PAGE = 4 * 1024 * 1024;
 /** Limit on the number of values per page that are read from other nodes, whose sizes are not known yet. */
 const MAX_REMOTE_VALUES = 256;
 
@@ -31,15 +31,24 @@ export function handleCollection(requestQueue: RequestQueue, response: ServerRes
 
 /** Replies with one page of keys, and with their values if requested. `timeout_ms` covers both steps together. */
 function listKeys(requestQueue: RequestQueue, response: ServerResponse, parameters: QueryParameters): void {
-  const { prefix, after, limit, values, level = 'quorum', timeoutMs = requestQueue.timeoutMs } = parameters;
+  const {
+    prefix,
+    after,
+    limit,
+    includesValues,
+    level = 'quorum',
+    timeoutMs = requestQueue.timeoutMs,
+  } = parameters;
   const deadline = performance.now() + timeoutMs;
-  const timer = setTimeout(() => replyProblem(response, keysMayBeMissing()), timeoutMs);
+  const timer = setTimeout(() => replyProblem(response, createIncompleteListingProblem()), timeoutMs);
   requestQueue.list({ prefix, after, limit }, (page, getLocalNewest) => {
     clearTimeout(timer);
+    // The timeout has already answered the request.
     if (response.headersSent) return;
-    if (page.kind === 'failed') return replyProblem(response, keysMayBeMissing());
-    const { keys, next } = page;
-    if (!values) return replyJson(response, 200, `{"keys":${JSON.stringify(keys)}${formatCursor(next)}}`);
+    if (page.kind === 'failed') return replyProblem(response, createIncompleteListingProblem());
+    const { keys, next: continueAfter } = page;
+    if (!includesValues)
+      return replyJson(response, 200, `{"keys":${JSON.stringify(keys)}${formatCursor(continueAfter)}}`);
     // The listing has already consulted a quorum; stronger levels need a read of each key.
     const canUseLocalValues = level === 'quorum' || level === 'one';
     const { localResults, remoteKeys, lastKey } = fillPage(
@@ -48,7 +57,7 @@ function listKeys(requestQueue: RequestQueue, response: ServerResponse, paramete
     );
     const replyWith = (remoteResults: readonly KeyResult[]): void => {
       const results = [...localResults, ...remoteResults].sort(([a], [b]) => compareText(a, b));
-      const cursor = formatCursor(lastKey ?? next);
+      const cursor = formatCursor(lastKey ?? continueAfter);
       replyJson(response, 200, `{"results":${formatResults(results, parameters)}${cursor}}`);
     };
     if (remoteKeys.length === 0) return replyWith([]);
@@ -60,7 +69,7 @@ function listKeys(requestQueue: RequestQueue, response: ServerResponse, paramete
   });
 }
 
-function keysMayBeMissing(): Problem {
+function createIncompleteListingProblem(): Problem {
   return new Problem(503, 'Keys may be missing', 'too few replicas of a range replied: retry');
 }
 
@@ -111,19 +120,23 @@ function readKeys(
   );
 }
 
-function formatResults(results: readonly KeyResult[], { expires: showsExpiry }: QueryParameters): string {
-  const parts = results.map(([key, result]) => `${JSON.stringify(key)}:${formatResult(result, showsExpiry)}`);
+function formatResults(results: readonly KeyResult[], { includesExpiry }: QueryParameters): string {
+  const parts = results.map(
+    ([key, result]) => `${JSON.stringify(key)}:${formatResult(result, includesExpiry)}`,
+  );
   return `{${parts.join(',')}}`;
 }
 
-function formatResult(result: OperationResult, showsExpiry: boolean): string {
+/** Builds the JSON by hand, because stored values are already JSON text. */
+function formatResult(result: OperationResult, includesExpiry: boolean): string {
   if (result.kind === 'failed' && result.reason === 'not-found') return '{"found":false}';
   if (result.kind !== 'ok') return '{"outcome":"failed"}';
-  const expires = showsExpiry && result.expires !== undefined ? `,"expires":${String(result.expires)}` : '';
+  const expires =
+    includesExpiry && result.expires !== undefined ? `,"expires":${String(result.expires)}` : '';
   return `{"found":true,"value":${result.value ?? 'null'}${expires}}`;
 }
 
-/** Formats the `cursor` field of a reply; empty on the last page. The next page begins after the key `next`. */
-function formatCursor(next: Key | undefined): string {
-  return next === undefined ? '' : `,"cursor":"${Buffer.from(next).toString('base64url')}"`;
+/** Formats the `cursor` field of a reply; empty on the last page. */
+function formatCursor(continueAfter: Key | undefined): string {
+  return continueAfter === undefined ? '' : `,"cursor":"${Buffer.from(continueAfter).toString('base64url')}"`;
 }

@@ -3,7 +3,10 @@ import { hash } from 'node:crypto';
 /** 22 Base64 characters hold 132 bits, enough to make collisions negligible. */
 const ETAG_CHARACTERS = 22;
 
-/** Computes the ETag of a value. It is a hash, so equal values have equal ETags, and read repair does not change it. */
+/**
+ * Computes the ETag of a value. It is a hash, so equal values have equal ETags, and read repair does not
+ * change it.
+ */
 export function computeEtag(value: string): string {
   return `"${hash('sha1', value, 'base64').slice(0, ETAG_CHARACTERS)}"`;
 }

@@ -69,6 +69,7 @@ class Connection implements ResponseWriter {
   #method = '';
   /** When the current request started or the socket last drained, as `performance.now()`. */
   #lastActiveAt = 0;
+  /** The status and the formatted head of the current response, kept from `writeHead` for `end`. */
   #status = 0;
   #head = '';
   /** True while no request is in progress. */
@@ -100,6 +101,7 @@ class Connection implements ResponseWriter {
 
   #receive(chunk: Buffer): void {
     this.#input = this.#input.length === 0 ? chunk : Buffer.concat([this.#input, chunk]);
+    // While a request or an unread response is pending, stop reading. `#resume` continues afterward.
     if (this.writableEnded && !this.#socket.writableNeedDrain) this.#handleNext();
     else this.#socket.pause();
   }
@@ -109,6 +111,7 @@ class Connection implements ResponseWriter {
     if (request === undefined) return this.#handOff();
     this.#input =
       request.byteLength === this.#input.length ? EMPTY_BUFFER : this.#input.subarray(request.byteLength);
+    // The client has pipelined another request, which must wait for this response.
     if (this.#input.length > 0) this.#socket.pause();
     this.#handleRequest(request);
   }
@@ -144,6 +147,7 @@ class Connection implements ResponseWriter {
     this.writableEnded = true;
     this.#options.recordRequest(this.#method, this.#status, (performance.now() - this.#lastActiveAt) / 1_000);
     if (socket.writableNeedDrain) this.#awaitDrain();
+    // Deferred, because `end` may run inside a step of the node, which is not reentrant.
     else if (socket.isPaused()) setImmediate(() => this.#resume());
   }
 
@@ -169,6 +173,7 @@ class Connection implements ResponseWriter {
     else this.#handleNext();
   }
 
+  /** Passes the socket to node:http, with the unparsed input put back. */
   #handOff(): void {
     const socket = this.#socket;
     socket.off('data', this.#onData);
@@ -178,6 +183,7 @@ class Connection implements ResponseWriter {
     socket.unshift(this.#input);
     this.#input = EMPTY_BUFFER;
     this.#options.handOff(socket);
+    // Resume only after node:http has attached its listeners, so that it misses no bytes.
     process.nextTick(() => socket.resume());
   }
 }

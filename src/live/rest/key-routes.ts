@@ -20,34 +20,36 @@ const LEVEL_PARAMETER = queryParameter('level', { enum: LEVELS }, 'consistency l
 const TIMEOUT_PARAMETER = queryParameter(
   'timeout_ms',
   { type: 'integer', minimum: 1, maximum: LIMITS.timeoutMs },
-  'deadline of the answer, in milliseconds; two attempts of the coordinator by default',
+  'request deadline in milliseconds; by default, twice --operation-timeout-ms',
 );
 const TTL_PARAMETER = queryParameter(
   'ttl_ms',
   { type: 'integer', minimum: 1, maximum: LIMITS.ttlMs },
-  'time to live of the value, in milliseconds; for good by default, whatever the value before had',
+  'time to live in milliseconds; without it the value never expires, even if the previous one did',
 );
 const SLOPPY_PARAMETER = queryParameter(
   'sloppy',
   { type: 'boolean' },
-  'hints for absent replicas count in the quorum; voids all promises',
+  'count hints for unavailable replicas toward the quorum; voids all consistency guarantees',
 );
 const IF_MATCH_HEADER = headerParameter('If-Match', 'ETag of the value to replace, or * for any value');
 const IDEMPOTENCY_HEADERS = [
   headerParameter(
     'Idempotency-Key',
-    'unique name of this write, 8 to 64 characters: repeated under it, the write happens once, and another one gets 422. For POST, conditions and level=cas; refused elsewhere',
+    'unique ID of this write, 8 to 64 characters. A retry with the same ID is applied at most once; a different write with it gets 422. Only for POST, conditional writes and level=cas',
   ),
   headerParameter('Idempotency-Repeated', 'true if this write may have been sent before'),
 ];
 const VALUE_BODY = jsonBody({ value: {} });
-const ETAG_HEADER = { ETag: { description: 'names the value, for conditions', schema: { type: 'string' } } };
+const ETAG_HEADER = {
+  ETag: { description: 'identifies the value in conditional requests', schema: { type: 'string' } },
+};
 const writtenResponse = (description: string) => ({
   ...jsonResponse(description, { $ref: '#/components/schemas/Written' }),
   headers: ETAG_HEADER,
 });
 const TIMED_OUT = {
-  description: 'Not done in time: too few replicas answered, or other clients wrote the same key',
+  description: 'Timed out: too few replicas replied, or other clients wrote the same key',
   content: {
     ...jsonResponse('', { $ref: '#/components/schemas/Partial' }).content,
     // An overloaded node rejects the request up front, with a Problem body.
@@ -61,7 +63,7 @@ const IDEMPOTENCY_KEY_REUSED = problemResponse(
   'Another write of this key had the same Idempotency-Key; this one did not happen',
 );
 const NO_MEMORY = problemResponse(
-  'A replica has no memory left for more; nothing was changed, reads and deletions go on',
+  'A replica is out of memory; nothing was changed. Reads and deletes still work',
 );
 const NOT_FOUND = jsonResponse('No such key', { const: { found: false } });
 const KEY_PAGE_SCHEMA = {
@@ -106,17 +108,17 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
     parameters: [
       LEVEL_PARAMETER,
       TIMEOUT_PARAMETER,
-      headerParameter('If-None-Match', 'ETags of values that need not be sent again'),
+      headerParameter('If-None-Match', 'ETags of cached values; a match returns 304 without a body'),
     ],
     responses: {
       200: {
         ...jsonResponse(
-          'Found. Record-Version is the `version` that a watch reports, Record-Expires the time at which the value expires, if it does (milliseconds since 1970)',
+          'Found. Record-Version is the `version` that watches report. Record-Expires is the expiry time, if any, in Unix milliseconds',
           { $ref: '#/components/schemas/Found' },
         ),
         headers: ETAG_HEADER,
       },
-      304: { description: 'The value is one that If-None-Match names' },
+      304: { description: 'The value matches If-None-Match' },
       400: BAD_REQUEST,
       404: NOT_FOUND,
       503: TIMED_OUT,
@@ -124,7 +126,7 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
     handle: handleKey,
   },
   'PUT /kv/{key}': {
-    summary: 'Create or update a key; with If-Match update exactly the value that was read',
+    summary: 'Create or update a key; with If-Match, only if its value is unchanged',
     parameters: [
       LEVEL_PARAMETER,
       TIMEOUT_PARAMETER,
@@ -177,17 +179,17 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
     handle: handleKey,
   },
   'GET /kv': {
-    summary: 'With `key`, once or more: read those keys. Without: list keys by prefix, page by page',
+    summary: 'Read the keys given as `key`; without any, list keys by prefix, page by page',
     parameters: [
       queryParameter('key', { type: 'array', items: { type: 'string' } }, 'keys to read'),
-      queryParameter('expires', { type: 'boolean' }, 'with values: tell when each expires, if it does'),
+      queryParameter('expires', { type: 'boolean' }, 'include the expiry time of each value that has one'),
       queryParameter('prefix', { type: 'string' }, 'prefix of the keys to list'),
       queryParameter(
         'limit',
         { type: 'integer', minimum: 1, maximum: LIMITS.keysPerPage },
-        'most keys of a page; 100 by default',
+        'maximum number of keys per page; 100 by default',
       ),
-      queryParameter('cursor', { type: 'string' }, '`cursor` of the page before'),
+      queryParameter('cursor', { type: 'string' }, '`cursor` of the previous page'),
       queryParameter('values', { type: 'boolean' }, 'list keys with their values, as many as fit in a page'),
       LEVEL_PARAMETER,
       TIMEOUT_PARAMETER,
@@ -211,19 +213,19 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
       ),
       headerParameter(
         'Last-Event-ID',
-        'the same, as browsers send it when they reconnect; counts before `after`',
+        'like `after`, which it overrides; browsers send it when they reconnect',
       ),
     ],
     responses: {
       200: textResponse(
-        'Continues until the client hangs up. Versions in between may be skipped, and one may be reported twice',
+        'Streams until the client disconnects. Intermediate versions may be skipped, and a version may be sent twice',
         'text/event-stream',
       ),
       400: BAD_REQUEST,
       410: problemResponse(
-        'The position is too old, as deletions since may be forgotten, or is of another cluster',
+        'The position belongs to another cluster, or is so old that later deletions may be forgotten',
       ),
-      503: problemResponse('The node is in no ring yet, or has as many watches as it allows'),
+      503: problemResponse('The node has not joined a ring yet, or has reached its limit of watches'),
     },
     handle: ({ watchers }, { request, response, query }) =>
       handleWatch(watchers, response, query, request.headers),

@@ -24,6 +24,8 @@ const READ_PARAMETERS = ['level', 'timeout_ms'];
 const WRITE_PARAMETERS = [...READ_PARAMETERS, 'ttl_ms', 'sloppy'];
 /** An expected value that never matches: stored values are JSON, and this text is not. */
 const NEVER_EQUAL = '';
+/** The `replicas` count of a reply to a request that has written nothing. */
+const NO_REPLICAS = 0;
 
 /** A key request, independent of whether it arrived over HTTP or gRPC. */
 export interface KvRequest {
@@ -73,7 +75,7 @@ export class KvRoutes {
       case 'HEAD':
         return this.#get(exchange);
       case 'PUT':
-        return this.#put(exchange);
+        return this.#withValue(exchange, (value) => this.#put(exchange, value));
       case 'POST':
         return this.#create(exchange);
       case 'DELETE':
@@ -100,24 +102,20 @@ export class KvRoutes {
         return replyJson(response, 200, body, headers);
       }
       if (result.kind === 'failed' && result.reason === 'not-found') return replyAbsent(response);
-      replyPartial(response, result, 0);
+      replyPartial(response, result, NO_REPLICAS);
     });
   }
 
-  #put(exchange: KeyExchange): void | Promise<void> {
-    return this.#withValue(exchange, (value) => this.#putValue(exchange, value));
-  }
-
-  #putValue(exchange: KeyExchange, value: string): void | Promise<void> {
+  #put(exchange: KeyExchange, value: string): void | Promise<void> {
     const { key, parameters, request, response } = exchange;
     const { 'if-match': ifMatch, 'if-none-match': ifNoneMatch } = request.headers;
     if (ifMatch !== undefined) {
-      rejectCondition('If-None-Match', request, ' beside If-Match');
+      rejectCondition('If-None-Match', request, 'If-Match');
       return this.#replace(exchange, ifMatch, value);
     }
     if (ifNoneMatch !== undefined) {
       if (ifNoneMatch.trim() !== '*') throw badRequest(`If-None-Match is ${ifNoneMatch}; allowed: *`);
-      return this.#write(exchange, { kind: 'create', key, value, ...pickTtl(parameters), level: 'cas' }, 412);
+      return this.#submitConditional(exchange, createCasWrite('create', exchange, value), 412);
     }
     const { sloppy, ttl } = parameters;
     const put = { kind: 'put', key, value, sloppy } as const;
@@ -125,17 +123,17 @@ export class KvRoutes {
     this.#submit(withLevel(operation, parameters), exchange, (result, decision) => {
       if (result.kind === 'ok') replySuccess(response, 200, decision, computeEtag(value));
       else if (result.kind === 'failed' && result.reason === 'token-reused')
-        replyProblem(response, tokenReused(key));
+        replyProblem(response, createTokenReusedProblem(key));
       else replyPartial(response, result, decision?.copies ?? 0);
     });
   }
 
   #create(exchange: KeyExchange): void | Promise<void> {
-    const { key, parameters, request } = exchange;
+    const { request } = exchange;
     rejectCondition('If-Match', request);
     rejectCondition('If-None-Match', request);
     return this.#withValue(exchange, (value) =>
-      this.#write(exchange, { kind: 'create', key, value, ...pickTtl(parameters), level: 'cas' }, 409),
+      this.#submitConditional(exchange, createCasWrite('create', exchange, value), 409),
     );
   }
 
@@ -144,42 +142,44 @@ export class KvRoutes {
     rejectCondition('If-None-Match', request);
     const ifMatch = request.headers['if-match'];
     if (ifMatch !== undefined) return this.#replace(exchange, ifMatch, null);
-    this.#write(exchange, withLevel({ kind: 'delete', key }, parameters), 409);
+    this.#submitConditional(exchange, withLevel({ kind: 'delete', key }, parameters), 409);
   }
 
   /** Reads the value, compares it with the header, and replaces exactly that value (compare-and-swap). */
   async #replace(exchange: KeyExchange, ifMatch: string, value: string | null): Promise<void> {
     const { key, parameters, request, response, timeoutMs } = exchange;
+    // `*` only requires that the key exists, which `update` checks without a prior read.
     if (ifMatch.trim() === '*' && value !== null)
-      return this.#write(exchange, { kind: 'update', key, value, ...pickTtl(parameters), level: 'cas' }, 412);
+      return this.#submitConditional(exchange, createCasWrite('update', exchange, value), 412);
     const startedAt = performance.now();
     const readResult = await new Promise<OperationResult>((resolve) =>
       this.#submit({ kind: 'read', key, level: 'cas' }, exchange, resolve),
     );
+    // The read has failed, so the write was never sent and definitely did not happen.
     if (readResult.kind === 'unknown' || (readResult.kind === 'failed' && readResult.reason !== 'not-found'))
-      return replyPartial(response, { kind: 'failed', reason: 'unavailable' }, 0);
-    const current = readResult.kind === 'ok' ? readResult.value : null;
-    const isMatch = current !== null && matchesEtag(ifMatch, current);
+      return replyPartial(response, { kind: 'failed', reason: 'unavailable' }, NO_REPLICAS);
+    const currentValue = readResult.kind === 'ok' ? readResult.value : null;
+    const isMatch = currentValue !== null && matchesEtag(ifMatch, currentValue);
     if (!isMatch && (parameters.token === undefined || isFirstAttempt(request))) {
-      if (current === null) return replyAbsent(response);
-      throw valueChanged(key);
+      if (currentValue === null) return replyAbsent(response);
+      throw createValueChangedProblem(key);
     }
     // With an Idempotency-Key, an earlier attempt may have changed the value already. Only the consensus on
     // the key knows its result, so the compare-and-swap is sent even if the value does not match.
-    const expected = isMatch ? current : NEVER_EQUAL;
+    const expected = isMatch ? currentValue : NEVER_EQUAL;
     const exchangeWithTimeLeft = {
       ...exchange,
       timeoutMs: Math.max(0, startedAt + timeoutMs - performance.now()),
     };
     const swap = { kind: 'cas', key, expected, value, ...pickTtl(parameters) } as const;
-    this.#write(exchangeWithTimeLeft, swap, current === null ? 404 : 412);
+    this.#submitConditional(exchangeWithTimeLeft, swap, currentValue === null ? 404 : 412);
   }
 
   /**
    * Submits a conditional write and sends its response.
    * @param refusalStatus HTTP status to send if the condition does not hold
    */
-  #write(exchange: KeyExchange, operation: Operation, refusalStatus: 404 | 409 | 412): void {
+  #submitConditional(exchange: KeyExchange, operation: Operation, refusalStatus: 404 | 409 | 412): void {
     const { response, key } = exchange;
     this.#submit(operation, exchange, (result, decision) => {
       if (result.kind === 'ok') {
@@ -188,9 +188,14 @@ export class KvRoutes {
       }
       if (result.kind === 'unknown' || result.reason === 'unavailable')
         return replyPartial(response, result, decision?.copies ?? 0);
-      if (result.reason === 'token-reused') return replyProblem(response, tokenReused(key));
+      if (result.reason === 'token-reused') return replyProblem(response, createTokenReusedProblem(key));
       if (result.reason === 'not-found' || refusalStatus === 404) return replyAbsent(response);
-      replyProblem(response, result.reason === 'exists' ? keyExists(key, refusalStatus) : valueChanged(key));
+      replyProblem(
+        response,
+        result.reason === 'exists'
+          ? createKeyExistsProblem(key, refusalStatus)
+          : createValueChangedProblem(key),
+      );
     });
   }
 
@@ -204,12 +209,17 @@ export class KvRoutes {
     const { token } = parameters;
     this.#options.requestQueue.submit(
       token === undefined ? operation : withToken(operation, token, request),
+      // Only a timeout that the client chose is passed on. The queue's default allows extra time for large
+      // values.
       parameters.timeoutMs === undefined ? undefined : timeoutMs,
       reply,
       response,
     );
   }
 
+  /**
+   * Reads the value from the body and passes it to `handle`, synchronously if the body has already arrived.
+   */
   #withValue(
     { request }: KeyExchange,
     handle: (value: string) => void | Promise<void>,
@@ -268,8 +278,8 @@ function normalize(value: unknown): string {
 
 const MAX_PRINTED_DIGITS = 40;
 
-function shortenNumber(number: string): string {
-  return number.length > MAX_PRINTED_DIGITS ? `${number.slice(0, MAX_PRINTED_DIGITS)}…` : number;
+function shortenNumber(numberText: string): string {
+  return numberText.length > MAX_PRINTED_DIGITS ? `${numberText.slice(0, MAX_PRINTED_DIGITS)}…` : numberText;
 }
 
 /**
@@ -279,10 +289,11 @@ function shortenNumber(number: string): string {
 function rejectCondition(
   condition: 'If-Match' | 'If-None-Match',
   { method, headers }: KvRequest,
-  context = '',
+  conflictingHeader?: 'If-Match',
 ): void {
-  if (headers[condition === 'If-Match' ? 'if-match' : 'if-none-match'] !== undefined)
-    throw badRequest(`${method} takes no ${condition}${context}: leave it out`);
+  if (headers[condition === 'If-Match' ? 'if-match' : 'if-none-match'] === undefined) return;
+  const suffix = conflictingHeader === undefined ? '' : ` beside ${conflictingHeader}`;
+  throw badRequest(`${method} takes no ${condition}${suffix}: leave it out`);
 }
 
 /**
@@ -290,6 +301,7 @@ function rejectCondition(
  * @throws Problem if the operation's level cannot deduplicate retries
  */
 function withToken(operation: Operation, token: Token, request: KvRequest): Operation {
+  // Only the consensus path, `register`, remembers the tokens of earlier writes.
   const isIdempotent = operation.kind === 'read' || choosePath(operation, LAN) === 'register';
   if (!isIdempotent && !isFirstAttempt(request))
     throw badRequest(
@@ -308,14 +320,23 @@ function withLevel(operation: Operation, { level }: QueryParameters): Operation 
   return level === undefined ? operation : { level, ...operation };
 }
 
+/** Returns a write that requires the key to be absent (`create`) or present (`update`). */
+function createCasWrite(
+  kind: 'create' | 'update',
+  { key, parameters }: KeyExchange,
+  value: string,
+): Operation {
+  return { kind, key, value, ...pickTtl(parameters), level: 'cas' };
+}
+
 const pickTtl = ({ ttl }: QueryParameters) => (ttl === undefined ? {} : { ttl });
 
-function keyExists(key: Key, status: 409 | 412): Problem {
+function createKeyExistsProblem(key: Key, status: 409 | 412): Problem {
   return new Problem(status, 'It exists', `${key} holds a value; a plain PUT replaces it`);
 }
 
 /** Source: draft-ietf-httpapi-idempotency-key-header, "Error Scenarios". */
-function tokenReused(key: Key): Problem {
+function createTokenReusedProblem(key: Key): Problem {
   return new Problem(
     422,
     'Idempotency-Key reused',
@@ -323,7 +344,7 @@ function tokenReused(key: Key): Problem {
   );
 }
 
-function valueChanged(key: Key): Problem {
+function createValueChangedProblem(key: Key): Problem {
   return new Problem(
     412,
     'It is another value',
@@ -345,10 +366,10 @@ function replySuccess(
   decision: DecisionNote | undefined,
   etag: string | undefined,
 ): void {
-  const copies = decision?.copies ?? 0;
-  const isOnAllReplicas = copies >= (decision?.replicas?.length ?? 0);
+  const storedReplicaCount = decision?.copies ?? 0;
+  const isOnAllReplicas = storedReplicaCount >= (decision?.replicas?.length ?? 0);
   const note = isOnAllReplicas ? '' : ',"note":"background_write_active"';
-  const body = `{"status":"success","replicas":${copies}${note}}`;
+  const body = `{"status":"success","replicas":${storedReplicaCount}${note}}`;
   replyJson(response, status, body, etag === undefined ? [] : ['etag', etag]);
 }
 

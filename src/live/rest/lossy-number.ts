@@ -8,7 +8,7 @@ const TOKEN = /"|-?\d[\d.eE+-]*/g;
 /** Captures a number's integer part, fraction and exponent. */
 const NUMBER = /^-?(\d+)\.?(\d*)(?:e([+-]?\d+))?$/i;
 /** Longer numbers count as lossy without being examined. */
-const MAX_DIGITS = 400;
+const MAX_NUMBER_LENGTH = 400;
 /** 17 significant digits are enough to identify any 64-bit float. */
 const MAX_SIGNIFICANT_DIGITS = 17;
 
@@ -18,6 +18,7 @@ const MAX_SIGNIFICANT_DIGITS = 17;
  */
 export function findLossyNumber(json: string): string | undefined {
   if (!POSSIBLY_LOSSY.test(json)) return undefined;
+  // `TOKEN` is global, so it keeps its position between calls. Moving that position skips over strings.
   TOKEN.lastIndex = 0;
   for (let token = TOKEN.exec(json); token !== null; token = TOKEN.exec(json))
     if (token[0] === '"') TOKEN.lastIndex = findEndOfString(json, token.index);
@@ -38,10 +39,11 @@ function findEndOfString(json: string, start: number): number {
  * floats.
  */
 function isLossy(text: string): boolean {
-  if (text.length > MAX_DIGITS) return true;
+  if (text.length > MAX_NUMBER_LENGTH) return true;
   const parsed = Number(text);
   const decimal = normalizeDecimal(text);
   if (decimal === normalizeDecimal(String(parsed))) return false;
+  // The position of `e` in the normalized form is the number of significant digits.
   const digitCount = Math.min(MAX_SIGNIFICANT_DIGITS, decimal.indexOf('e'));
   return decimal !== normalizeDecimal(parsed.toPrecision(digitCount));
 }

@@ -47,7 +47,7 @@ export interface NodeContext extends KeyContext {
 const RING_RESPONSES = { 200: jsonResponse('The ring'), 503: problemResponse('The ring is not known yet') };
 const CHANGE_RESPONSES = {
   202: jsonResponse('Accepted; /ring shows when it is done'),
-  409: problemResponse('Not now'),
+  409: problemResponse('The state of the ring does not allow it'),
 };
 
 /**
@@ -59,8 +59,8 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
   'GET /health': {
     summary: 'Liveness: whether the node works',
     responses: {
-      200: jsonResponse('It works'),
-      503: jsonResponse('It cannot go on, and exits within a second; `detail` says why'),
+      200: jsonResponse('Alive'),
+      503: jsonResponse('Failed; the node exits within a second, and `detail` gives the reason'),
     },
     isPublic: true,
     handle: ({ node }) => createHealthPage(node),
@@ -68,8 +68,8 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
   'GET /ready': {
     summary: 'Readiness: whether the node can serve',
     responses: {
-      200: jsonResponse('It can; a `warning` says what needs attention'),
-      503: jsonResponse('It cannot; `detail` says why'),
+      200: jsonResponse('Ready; a `warning` reports anything that needs attention'),
+      503: jsonResponse('Not ready; `detail` gives the reason'),
     },
     isPublic: true,
     handle: ({ node, warningSources }) => createReadyPage(node, warningSources),
@@ -90,7 +90,7 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
     handle: ({ node, httpClient }) => createRingPage(node, httpClient),
   },
   'GET /ring/arcs': {
-    summary: 'Tokens and their owners, for clients that find the PRIMARY of a key',
+    summary: 'Ring tokens and their owners, which let clients find the primary replica of a key',
     responses: RING_RESPONSES,
     handle: ({ node }) => json(describeArcs(node)),
   },
@@ -100,13 +100,13 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
     handle: ({ node }, { parameter }) => createPartitionPage(node, parameter),
   },
   'GET /debug/dump': {
-    summary: 'Records that the node holds; with `?key=` or `?limit=` a part of them',
+    summary: 'Records stored on this node; `?key=` or `?limit=` selects a subset',
     parameters: [
       queryParameter('key', { type: 'array', items: { type: 'string' } }, 'keys to read'),
       queryParameter(
         'limit',
         { type: 'integer', minimum: 1, maximum: LIMITS.keysPerPage },
-        'most keys of a page; 100 by default',
+        'maximum number of keys; 100 by default if `key` is given',
       ),
     ],
     handle: ({ node }, { query }) =>
@@ -122,35 +122,35 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
     handle: () => json(createOpenApi('Orrery', NODE_ROUTES)),
   },
   'POST /cluster/leave': {
-    summary: 'This node hands over its keys, leaves the ring and exits',
+    summary: 'Make this node hand over its keys, leave the ring and exit',
     responses: CHANGE_RESPONSES,
     handle: ({ ringChanges }) => ringChanges.leave(),
   },
   'DELETE /cluster/nodes/{id}': {
     summary:
-      'That node hands over its keys, leaves the ring and exits; with `?dead=true` it is removed without that',
+      'Make a node hand over its keys, leave the ring and exit; `?dead=true` removes it without a handover',
     parameters: [
-      queryParameter('dead', { const: true }, 'the node is lost for good: the others do without it'),
-      queryParameter('force', { const: true }, 'with `dead`: also give up what only lost nodes knew'),
+      queryParameter('dead', { const: true }, 'the node is permanently lost, so skip its handover'),
+      queryParameter('force', { const: true }, 'with `dead`: accept losing records that only lost nodes had'),
     ],
     responses: {
       ...CHANGE_RESPONSES,
       400: problemResponse('Bad request'),
       404: problemResponse('No such node'),
-      503: problemResponse('It cannot be reached'),
+      503: problemResponse('The node is unreachable'),
     },
     handle: ({ ringChanges }, { parameter, query }) =>
       ringChanges.remove(Number(parameter), parseRemovalMode(query)),
   },
   'POST /cluster/change': {
-    summary: 'Steer the pending change of the ring: cancel, halt or go-on',
+    summary: 'Cancel, halt or resume (`go-on`) the pending change of the ring',
     requestBody: jsonBody({ action: { enum: ['cancel', 'halt', 'go-on'] } }),
     responses: { ...CHANGE_RESPONSES, 400: problemResponse('Bad request') },
     handle: ({ ringChanges }, { request }) => ringChanges.change(request),
   },
   'POST /cluster/nodes': {
-    summary: 'Explains how to start a node, which only a controller can do',
-    responses: { 409: problemResponse('This is a node') },
+    summary: 'Always refused, because only a controller can start nodes',
+    responses: { 409: problemResponse('This is a node, not a controller') },
     handle: ({ node }) => {
       throw new Problem(
         409,

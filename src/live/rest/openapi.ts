@@ -87,8 +87,11 @@ const SCHEMAS = {
     type: 'object',
     properties: {
       status: { const: 'success' },
-      replicas: { ...INTEGER, description: 'replicas that have it durably' },
-      note: { const: 'background_write_active', description: 'while the other replicas still get it' },
+      replicas: { ...INTEGER, description: 'number of replicas that have stored the write durably' },
+      note: {
+        const: 'background_write_active',
+        description: 'present while other replicas are still being written',
+      },
     },
   },
   Partial: {

@@ -17,6 +17,7 @@ import { describeRing } from './ring-page.ts';
 export async function createRingPage(node: LiveNode, httpClient: HttpClient): Promise<HttpReply> {
   const ring = describeRing(node);
   const { pending } = ring;
+  // `chair` is the ring leader, and `waiting_for` is null on every other node.
   const leader = pending?.waiting_for === null && pending.chair !== node.id ? pending.chair : null;
   const leaderAddress = leader === null ? null : node.addressOf(leader);
   const leaderReply = leaderAddress === null ? undefined : await httpClient.get(leaderAddress, '/ring');
@@ -94,6 +95,7 @@ export function dumpRecords(
   let characterCount = 0;
   const values = selectedKeys.flatMap((key) => {
     const value = runtime?.node?.getRecord(key)?.value ?? null;
+    // Skip deleted keys. Only a filtered dump is limited in size.
     if (value === null || (filter !== undefined && characterCount > MAX_DUMP_CHARACTERS)) return [];
     characterCount += value.length;
     return [[key, JSON.parse(value)] as const];

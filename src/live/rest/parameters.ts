@@ -9,9 +9,11 @@ import { badRequest, Problem } from './problem.ts';
 
 export const LEVELS = ['one', 'quorum', 'linearizable', 'cas'] as const satisfies readonly Level[];
 
+const DEFAULT_KEYS_PER_PAGE = 100;
+
 /**
  * Typed access to a request's query parameters. The constructor throws a 400 `Problem` for a parameter that
- * is not in `allowed`, and each getter throws one for an invalid value.
+ * is not in `allowedNames`, and each getter throws one for an invalid value.
  */
 export class QueryParameters {
   /** Undefined if the query string is empty. */
@@ -42,26 +44,28 @@ export class QueryParameters {
 
   get ttl(): Ticks | undefined {
     const milliseconds = this.#integer('ttl_ms', 1, LIMITS.ttlMs);
+    // A tick of a live node is one millisecond.
     return milliseconds === undefined ? undefined : ticks(milliseconds);
   }
 
   get limit(): number {
-    return this.#integer('limit', 1, LIMITS.keysPerPage) ?? 100;
+    return this.#integer('limit', 1, LIMITS.keysPerPage) ?? DEFAULT_KEYS_PER_PAGE;
   }
 
   get prefix(): string {
     return this.#get('prefix') ?? '';
   }
 
+  /** Whether hints for unavailable replicas count toward the quorum of a write. */
   get sloppy(): boolean {
     return this.#boolean('sloppy');
   }
 
-  get expires(): boolean {
+  get includesExpiry(): boolean {
     return this.#boolean('expires');
   }
 
-  get values(): boolean {
+  get includesValues(): boolean {
     return this.#boolean('values');
   }
 
@@ -70,6 +74,7 @@ export class QueryParameters {
     const cursor = this.#get('cursor');
     if (cursor === undefined) return undefined;
     const bytes = Buffer.from(cursor, 'base64url');
+    // Node skips invalid characters when decoding, so validate by encoding again.
     if (bytes.length === 0 || bytes.toString('base64url') !== cursor)
       throw badRequest('cursor is not that of an earlier page; leave it out for the first page');
     return key(bytes.toString());

@@ -65,14 +65,15 @@ export class PlainRequestReader {
    * Parses the first request in `bytes`. Returns undefined if it is incomplete or must be left to node:http.
    */
   read(bytes: Buffer): PlainRequest | undefined {
-    const prefix = bytes.toString('latin1', 0, Math.min(bytes.length, MAX_HEAD_BYTES));
-    const isPut = prefix.startsWith('PUT ');
-    if ((!isPut && !prefix.startsWith('GET ')) || !prefix.startsWith(KEY_PATH_PREFIX, METHOD_LENGTH))
+    const text = bytes.toString('latin1', 0, Math.min(bytes.length, MAX_HEAD_BYTES));
+    const isPut = text.startsWith('PUT ');
+    if ((!isPut && !text.startsWith('GET ')) || !text.startsWith(KEY_PATH_PREFIX, METHOD_LENGTH))
       return undefined;
-    const lineEnd = prefix.indexOf(LINE_END);
-    const headEnd = prefix.indexOf(HEAD_END, lineEnd);
-    if (headEnd <= lineEnd || !prefix.endsWith(HTTP_VERSION_SUFFIX, lineEnd)) return undefined;
-    // Decode again instead of slicing `prefix`: a V8 slice would keep all of `prefix` alive while the key is
+    const lineEnd = text.indexOf(LINE_END);
+    const headEnd = text.indexOf(HEAD_END, lineEnd);
+    // The first condition covers both an incomplete head and a request without headers.
+    if (headEnd <= lineEnd || !text.endsWith(HTTP_VERSION_SUFFIX, lineEnd)) return undefined;
+    // Decode again instead of slicing `text`: a V8 slice would keep all of `text` alive while the key is
     // stored.
     const target = bytes.toString(
       'latin1',
@@ -80,7 +81,7 @@ export class PlainRequestReader {
       lineEnd - HTTP_VERSION_SUFFIX.length,
     );
     if (!SIMPLE_TARGET.test(target)) return undefined;
-    const head = this.#parseHead(prefix.slice(lineEnd + LINE_END.length, headEnd));
+    const head = this.#parseHead(text.slice(lineEnd + LINE_END.length, headEnd));
     if (head === undefined) return undefined;
     const { contentLength } = head;
     // A PUT must have a body, and a GET must not.
@@ -120,12 +121,12 @@ function parseHead(headText: string): RequestHead | undefined {
     if (!PLAIN_HEADERS.has(name) || headers.has(name)) return undefined;
     headers.set(name, value);
   }
-  const length = headers.get('content-length');
+  const lengthText = headers.get('content-length');
   const isKeepAlive = (headers.get('connection') ?? 'keep-alive').toLowerCase() === 'keep-alive';
-  const isLengthValid = length === undefined || /^\d{1,8}$/.test(length);
+  const isLengthValid = lengthText === undefined || /^\d{1,8}$/.test(lengthText);
   if (!isKeepAlive || !headers.has('host') || !isLengthValid) return undefined;
   return {
-    contentLength: length === undefined ? undefined : Number(length),
+    contentLength: lengthText === undefined ? undefined : Number(lengthText),
     authorization: headers.get('authorization'),
     ifNoneMatch: headers.get('if-none-match'),
   };

@@ -41,6 +41,7 @@ export class RingChanges {
    */
   async remove(requestedId: number, mode: RemovalMode): Promise<HttpReply> {
     const { epoch, address } = this.#node;
+    // Nodes that are still joining (`target`) can be removed too.
     const id = [...epoch.owners, ...(epoch.target ?? [])].find((owner) => owner.id === requestedId)?.id;
     if (id === undefined)
       throw new Problem(
@@ -67,6 +68,7 @@ export class RingChanges {
   async #removeDead(id: NodeId, nodeAddress: string | null, mode: RemovalMode): Promise<HttpReply> {
     const healthBody = nodeAddress === null ? undefined : await this.#httpClient.get(nodeAddress, '/health');
     const isAlive = healthBody !== undefined && isResponseFrom(healthBody, id);
+    // This node is evidently alive, even if it cannot reach its own address.
     if (id === this.#node.id || isAlive)
       throw new Problem(
         409,
@@ -88,15 +90,15 @@ export class RingChanges {
     const action = ACTIONS.find((candidate) => candidate === requested);
     if (action === undefined)
       throw badRequest(`the body must be {"action": …}; allowed: ${ACTIONS.join(', ')}`);
-    const { number, target } = this.#node.epoch;
+    const { number: epochNumber, target } = this.#node.epoch;
     if (target === undefined)
       throw new Problem(
         409,
         'Nothing is pending',
         'the ring is not changing now; GET /ring shows pending changes',
       );
-    this.#node.requestRingChange(createRingChange(action, number));
-    return json({ status: action, epoch: number }, 202);
+    this.#node.requestRingChange(createRingChange(action, epochNumber));
+    return json({ status: action, epoch: epochNumber }, 202);
   }
 }
 
@@ -104,6 +106,7 @@ function createRingChange(action: (typeof ACTIONS)[number], epoch: number): Ring
   return action === 'cancel' ? { kind: 'cancel', epoch } : { kind: 'halt', epoch, halt: action === 'halt' };
 }
 
+/** Throws a 409 `Problem` if no other node would own the ring once any pending change is done. */
 function checkNotLastOwner({ owners, target = owners }: Epoch, id: NodeId): void {
   if (target.some((owner) => owner.id !== id)) return;
   throw new Problem(
@@ -123,6 +126,7 @@ type RemovalMode = 'graceful' | 'dead' | 'forced';
 
 /** Parses the query of `DELETE /cluster/nodes/{id}`. Throws `Problem` for unknown parameters. */
 export function parseRemovalMode(query: string): RemovalMode {
+  // Sorted, so that their order in the URL does not matter.
   const parameters = [...new URLSearchParams(query)].map((pair) => pair.join('=')).sort();
   if (parameters.length === 0) return 'graceful';
   if (parameters.join('&') === 'dead=true') return 'dead';

@@ -59,24 +59,27 @@ function roundToFourDigits(share: number): number {
   return Math.round(share * 10_000) / 10_000;
 }
 
-/**
- * Returns the ring's tokens in ascending order, as parallel arrays: each one's owner, and its position
- * (`high`).
- */
-function computeTokens(node: LiveNode): Pick<Tokens, 'owners' | 'high'> {
-  const owners = node.runtime?.node?.epoch?.owners ?? [];
-  const ids = Int32Array.from(owners, ({ id }) => id);
-  return placeTokens({ ids, seats: Int32Array.from(owners, ({ seat }) => seat) }, TOKENS_PER_NODE);
+/** Returns the ring's tokens in ascending order, as parallel arrays of their owners and positions. */
+function computeTokens(node: LiveNode): {
+  readonly owners: Tokens['owners'];
+  readonly positions: Tokens['high'];
+} {
+  const ringOwners = node.runtime?.node?.epoch?.owners ?? [];
+  const ids = Int32Array.from(ringOwners, ({ id }) => id);
+  const seats = Int32Array.from(ringOwners, ({ seat }) => seat);
+  // Only the high 32 bits of each position are needed here.
+  const { owners, high: positions } = placeTokens({ ids, seats }, TOKENS_PER_NODE);
+  return { owners, positions };
 }
 
 /** Returns how many of the `RING_SIZE` positions each owner is the primary for. */
 function computeShares(node: LiveNode): ReadonlyMap<number, number> {
   const shares = new Map<number, number>();
-  const { owners, high } = computeTokens(node);
+  const { owners, positions } = computeTokens(node);
   // The ring wraps around, so the first token's range starts at the last token.
-  let previousPosition = (high.at(-1) ?? 0) - RING_SIZE;
+  let previousPosition = (positions.at(-1) ?? 0) - RING_SIZE;
   owners.forEach((owner, index) => {
-    const position = high[index] ?? previousPosition;
+    const position = positions[index] ?? previousPosition;
     shares.set(owner, (shares.get(owner) ?? 0) + position - previousPosition);
     previousPosition = position;
   });
@@ -89,7 +92,7 @@ function computeShares(node: LiveNode): ReadonlyMap<number, number> {
  * are down or suspected) hold indexes into `addresses`.
  */
 export function describeArcs(node: LiveNode): unknown {
-  const { owners, high } = computeTokens(node);
+  const { owners, positions } = computeTokens(node);
   const ids = [...new Set(owners)].sort((a, b) => a - b).map(nodeId);
   const aliveIds = new Set(
     node.memberHealth.all().flatMap(({ node: id, health }) => (health === 'alive' ? [id] : [])),
@@ -99,7 +102,7 @@ export function describeArcs(node: LiveNode): unknown {
     hash_seed: KEY_HIGH_SEED,
     addresses: ids.map((id) => node.addressOf(id)),
     away: ids.flatMap((id, index) => (aliveIds.has(id) ? [] : [index])),
-    tokens: [...high],
+    tokens: [...positions],
     owners: Array.from(owners, (owner) => ids.indexOf(owner as NodeId)),
   };
 }

@@ -40,6 +40,7 @@ const METHODS = ['GET', 'HEAD', 'PUT', 'POST', 'DELETE'];
  */
 export function createExchange(request: IncomingMessage, response: ServerResponse): Exchange {
   const { method = 'GET', url = '/' } = request;
+  // Replaces the scheme and host with `/`. Any other target, such as `*`, just gets that prefix.
   const target = url.startsWith('/') ? url : url.replace(/^(https?:\/\/[^/?#]*\/?)?/i, '/');
   const queryIndex = target.indexOf('?');
   const path = queryIndex === -1 ? target : target.slice(0, queryIndex);

@@ -14,12 +14,14 @@ const MAX_AGE_MS = LAN.hintLifeTicks;
 
 const unsignedInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 /**
- * A decoded position: `[timestampMs, [[member, incarnation, upTo], ...]]`. One entry is the cluster marker.
+ * A decoded position, in which one of the entries is the cluster marker:
+ * `[timestampMs, [[member, incarnation, upTo], ...]]`
  */
 const positionSchema = v.strictTuple([
   unsignedInteger,
   v.array(
     v.strictTuple([
+      // Node IDs are positive 32-bit integers.
       v.pipe(unsignedInteger, v.minValue(1), v.maxValue(0x7fff_ffff)),
       unsignedInteger,
       unsignedInteger,
@@ -37,11 +39,17 @@ export function formatPosition(position: WatchPosition, cluster: string, nowMs: 
   return Buffer.from(JSON.stringify([nowMs, entries])).toString('base64url');
 }
 
-/**
- * Encodes a hash of the cluster ID as a fake member entry. It has incarnation 0, which no real member has, so
- * nodes of version 0.1.0 ignore it.
- */
-const createClusterMarker = (cluster: string) => [1, 0, hashText(cluster, 0) >>> 0] as const;
+/** No real member has this incarnation. */
+const MARKER_INCARNATION = 0;
+/** Any valid node ID will do. */
+const MARKER_MEMBER = 1;
+
+/** Encodes a hash of the cluster ID as a fake member entry, which nodes of version 0.1.0 ignore. */
+const createClusterMarker = (cluster: string) =>
+  [MARKER_MEMBER, MARKER_INCARNATION, hashCluster(cluster)] as const;
+
+/** Returns an unsigned hash, as `positionSchema` requires. */
+const hashCluster = (cluster: string): number => hashText(cluster, 0) >>> 0;
 
 /**
  * Returns the ring for a new watch. Throws a 503 `Problem` if the node has no ring yet or too many watches.
@@ -83,14 +91,14 @@ function parsePosition(text: string, ring: WatchedRing, nowMs: number): WatchPos
       'Too old',
       'deletions after this position may be forgotten: watch without it, and drop all keys that are not reported',
     );
-  const memberPositions = entries.filter(([, incarnation]) => incarnation > 0);
-  const clusterMarker = entries.find(([, incarnation]) => incarnation === 0);
+  const memberPositions = entries.filter(([, incarnation]) => incarnation !== MARKER_INCARNATION);
+  const [, , clusterHash] = entries.find(([, incarnation]) => incarnation === MARKER_INCARNATION) ?? [];
   // Tokens from version 0.1.0 have no cluster marker. Accept such a token if any of its members is in the
   // ring.
   const isSameCluster =
-    clusterMarker === undefined
+    clusterHash === undefined
       ? memberPositions.some(([member]) => ring.members.includes(member))
-      : clusterMarker[2] === createClusterMarker(ring.cluster)[2];
+      : clusterHash === hashCluster(ring.cluster);
   if (!isSameCluster)
     throw new Problem(
       410,

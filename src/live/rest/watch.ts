@@ -31,6 +31,7 @@ export function handleWatch(
   const ring = requireRing(watchers);
   const watchRequest = { selection, ...parseWatchStart(after, ring, Date.now()) };
   startEventStream(response, () => watcher.close());
+  // A HEAD request has been answered already.
   if (response.writableEnded) return;
   const watcher = watchers.open(watchRequest, {
     send: (events) => response.write(events.map((event) => formatCached(event, ring.cluster)).join('')),

@@ -27,6 +27,7 @@ export class ConcurrencyLimit {
   readonly #now: () => number;
   readonly #schedule: (callback: () => void) => void;
   readonly #queue = new Queue<WaitingOperation>();
+  /** Fractional, because each fast reply adds `1 / #limit`. */
   #limit = MIN_LIMIT;
   #runningCount = 0;
   /** How many more replies must arrive before the limit may shrink again. */
@@ -83,6 +84,7 @@ export class ConcurrencyLimit {
   }
 
   #start(tryStart: () => boolean): void {
+    // Counted first, because the operation may finish, and call `finish`, before `tryStart` returns.
     this.#runningCount += 1;
     if (!tryStart()) this.#runningCount -= 1;
   }

@@ -10,6 +10,7 @@ import { Timers } from './timers.ts';
 const RETRY_DELAY_MS = 20;
 /** The default request timeout allows for this many attempts. Large values get extra time. */
 const ATTEMPTS_PER_TIMEOUT = 2;
+/** How often `PauseDetector` is run, so that it can tell an idle process from a paused one. */
 const PAUSE_CHECK_MS = 100;
 /**
  * After a process pause, writes are held this long, so that pending connection close events are seen first.
@@ -36,6 +37,7 @@ interface QueuedRequest {
   readonly hasClientTimeout: boolean;
   /** True while the core is processing an attempt, which means that the outcome is unknown. */
   isInFlight: boolean;
+  /** When the latest attempt started, as a `performance.now()` time. */
   startedAt: number;
 }
 
@@ -50,11 +52,11 @@ export class RequestQueue {
   readonly #getRuntime: () => Runtime | undefined;
   /** The default request timeout. */
   readonly timeoutMs: number;
-  readonly #limit: ConcurrencyLimit;
-  readonly #bind: (tryStart: () => boolean) => () => boolean;
+  readonly #concurrencyLimit: ConcurrencyLimit;
+  readonly #bindToTrace: (tryStart: () => boolean) => () => boolean;
   /** Unanswered requests by ticket, a sequence number that is local to this queue. */
   readonly #pending = new ChurnMap<number, QueuedRequest>();
-  readonly #timers = new Timers<number>((ticket) => this.#expire(ticket));
+  readonly #timers = new Timers<number>((ticket) => this.#onDeadline(ticket));
   readonly #pauseDetector = new PauseDetector(performance.now());
   readonly #pauseTimer = setInterval(
     () => this.#pauseDetector.check(performance.now()),
@@ -68,19 +70,23 @@ export class RequestQueue {
   /**
    * @param getRuntime returns undefined while the node is not serving
    * @param attemptTimeoutMs the timeout of a single attempt
-   * @param bind binds a callback to the current tracing context
+   * @param bindToTrace binds a callback to the current tracing context
    */
   constructor(
     getRuntime: () => Runtime | undefined,
     attemptTimeoutMs: number,
-    bind: (tryStart: () => boolean) => () => boolean = (tryStart) => tryStart,
+    bindToTrace: (tryStart: () => boolean) => () => boolean = (tryStart) => tryStart,
   ) {
-    this.#bind = bind;
+    this.#bindToTrace = bindToTrace;
     this.#getRuntime = getRuntime;
     this.timeoutMs = ATTEMPTS_PER_TIMEOUT * attemptTimeoutMs;
     // A reply is slow after a third of the attempt timeout. Queued operations start in a microtask, because
     // the core must finish its current step first.
-    this.#limit = new ConcurrencyLimit(attemptTimeoutMs / 3, () => performance.now(), queueMicrotask);
+    this.#concurrencyLimit = new ConcurrencyLimit(
+      attemptTimeoutMs / 3,
+      () => performance.now(),
+      queueMicrotask,
+    );
   }
 
   /**
@@ -88,7 +94,7 @@ export class RequestQueue {
    * than letting it time out in the queue.
    */
   isFull(timeoutMs: number): boolean {
-    return this.#limit.waitMs > timeoutMs / 2;
+    return this.#concurrencyLimit.waitMs > timeoutMs / 2;
   }
 
   /**
@@ -106,8 +112,7 @@ export class RequestQueue {
     if (this.#isClosed) return reply(UNAVAILABLE, undefined);
     this.checkOperation(operation);
     const now = performance.now();
-    const deadline =
-      now + (clientTimeoutMs ?? this.timeoutMs + ATTEMPTS_PER_TIMEOUT * this.#transferMs(operation));
+    const deadline = now + (clientTimeoutMs ?? this.#getDefaultTimeoutMs(operation));
     this.#lastTicket += 1;
     const ticket = this.#lastTicket;
     this.#pending.set(ticket, {
@@ -120,13 +125,16 @@ export class RequestQueue {
       startedAt: 0,
     });
     this.#timers.set(ticket, deadline);
+    // The client of a write that arrives right after a pause may be long gone, so wait for its connection to
+    // close.
     if (this.#pauseDetector.check(now) && operation.kind !== 'read')
       setTimeout(() => this.#attempt(ticket), CLOSE_EVENTS_DELAY_MS);
     else this.#attempt(ticket);
   }
 
   #attempt(ticket: number): void {
-    if (this.#pending.get(ticket) !== undefined) this.#limit.run(this.#bind(() => this.#tryStart(ticket)));
+    if (this.#pending.get(ticket) !== undefined)
+      this.#concurrencyLimit.run(this.#bindToTrace(() => this.#tryStart(ticket)));
   }
 
   /** Starts one attempt. Returns false if the request was answered or rescheduled instead. */
@@ -151,9 +159,14 @@ export class RequestQueue {
       const isSafeToRetry = result.kind === 'failed' && result.reason === 'unavailable';
       if (isSafeToRetry) this.#retry(ticket, queued, result, decision);
       else this.#reply(ticket, result, decision);
-      this.#limit.finish(repliedAt - queued.startedAt - this.#transferMs(operation));
+      // A large value is slow by nature, which must not look like overload.
+      this.#concurrencyLimit.finish(repliedAt - queued.startedAt - this.#transferMs(operation));
     });
     return true;
+  }
+
+  #getDefaultTimeoutMs(operation: Operation): number {
+    return this.timeoutMs + ATTEMPTS_PER_TIMEOUT * this.#transferMs(operation);
   }
 
   /** Returns the extra time allowed for transferring a large value. */
@@ -175,7 +188,7 @@ export class RequestQueue {
     else setTimeout(() => this.#attempt(ticket), RETRY_DELAY_MS);
   }
 
-  #expire(ticket: number): void {
+  #onDeadline(ticket: number): void {
     const queued = this.#pending.get(ticket);
     // The outcome is unknown only for a write in flight.
     const hadNoEffect = queued?.isInFlight !== true || queued.operation.kind === 'read';
@@ -204,6 +217,7 @@ export class RequestQueue {
     let pendingCount = operations.length;
     if (runtime === undefined || pendingCount === 0 || this.#isClosed) return onReply(results);
     const timer = setTimeout(() => {
+      // Makes the callback below ignore late results.
       pendingCount = 0;
       onReply(results);
     }, timeoutMs ?? this.timeoutMs);
@@ -222,7 +236,7 @@ export class RequestQueue {
     this.#isClosed = true;
     clearInterval(this.#pauseTimer);
     const deadline = performance.now() + timeoutMs;
-    const isBusy = () => this.#pending.size + (this.#getRuntime()?.openRequests ?? 0) > 0;
+    const isBusy = () => this.#pending.size + (this.#getRuntime()?.openRequestCount ?? 0) > 0;
     while (isBusy() && performance.now() < deadline)
       await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
     this.#pending.clear();

@@ -56,8 +56,9 @@ export interface RuntimeEnvironment {
   readonly flight?: FlightRecorder | undefined;
 }
 
-interface OpenRequest {
+interface OpenOperation {
   readonly reply: ReplyHandler;
+  /** Arrives as a note, just before the reply. */
   decision: DecisionNote | undefined;
 }
 
@@ -68,10 +69,10 @@ interface OpenRequest {
  */
 export class Runtime implements Effects {
   /** The core node, wrapped in the protocol that claims its node ID at startup. */
-  readonly process: GatedNode;
+  readonly gatedNode: GatedNode;
   readonly #environment: RuntimeEnvironment;
   readonly #timers = new Timers<Timer>((timer) => this.#step({ kind: 'elapsed', now: this.#now, timer }));
-  readonly #openOperations = new ChurnMap<RequestId, OpenRequest>();
+  readonly #openOperations = new ChurnMap<RequestId, OpenOperation>();
   readonly #listings = new Map<RequestId, ListingHandler>();
   #lastRequestId: number;
   readonly #watches = new Map<RequestId, (event: WatchEvent) => void>();
@@ -90,17 +91,17 @@ export class Runtime implements Effects {
     const { now = environment.clock.now(), firstRequest = 0 } = start;
     this.#environment = environment;
     this.#lastRequestId = firstRequest;
-    this.process = new GatedNode(options, now);
+    this.gatedNode = new GatedNode(options, now);
   }
 
   /** The core node. Undefined until the other nodes have granted this process its node ID. */
   get node(): Node | undefined {
-    return this.process.node;
+    return this.gatedNode.node;
   }
 
   /** Whether another process is using this node's ID. */
   get isReplaced(): boolean {
-    return this.process.isTaken(this.#now);
+    return this.gatedNode.isTaken(this.#now);
   }
 
   get #now() {
@@ -108,7 +109,7 @@ export class Runtime implements Effects {
   }
 
   /** The number of operations and listings in flight. */
-  get openRequests(): number {
+  get openRequestCount(): number {
     return this.#openOperations.size + this.#listings.size;
   }
 
@@ -144,7 +145,7 @@ export class Runtime implements Effects {
   }
 
   request(operation: Operation, onReply: ReplyHandler): void {
-    const request = this.#openRequest(onReply);
+    const request = this.#openOperation(onReply);
     this.#step({ kind: 'requested', now: this.#now, request, operation });
   }
 
@@ -154,7 +155,7 @@ export class Runtime implements Effects {
     onReply: (index: number, result: OperationResult, decision: DecisionNote | undefined) => void,
   ): void {
     const requests = operations.map((operation, index) => ({
-      request: this.#openRequest((result, decision) => onReply(index, result, decision)),
+      request: this.#openOperation((result, decision) => onReply(index, result, decision)),
       operation,
     }));
     this.#step({ kind: 'requested-many', now: this.#now, requests });
@@ -202,8 +203,9 @@ export class Runtime implements Effects {
     for (const receiver of to) this.send(receiver, message);
   }
 
-  setTimer(timer: Timer, after: Ticks): void {
-    this.#timers.set(timer, performance.now() + after);
+  /** A tick of a live node is one millisecond. */
+  setTimer(timer: Timer, delay: Ticks): void {
+    this.#timers.set(timer, performance.now() + delay);
   }
 
   cancelTimer(timer: Timer): void {
@@ -220,11 +222,12 @@ export class Runtime implements Effects {
 
   reply(request: RequestId, result: OperationResult): void {
     this.#environment.flight?.observer.onReply(request, result);
-    const openRequest = this.#openOperations.get(request);
+    const openOperation = this.#openOperations.get(request);
     this.#openOperations.delete(request);
-    openRequest?.reply(result, openRequest.decision);
+    openOperation?.reply(result, openOperation.decision);
   }
 
+  /** Passes on a page of keys, with a lookup for the records that this node holds in their newest version. */
   replyKeys(request: RequestId, page: KeyPage, getVersion?: GetVersion): void {
     const onReply = this.#listings.get(request);
     this.#listings.delete(request);
@@ -243,13 +246,13 @@ export class Runtime implements Effects {
   note(note: Note): void {
     this.#environment.flight?.observer.onNote(note);
     if (note.kind === 'operation-decided') {
-      const openRequest = this.#openOperations.get(note.request);
-      if (openRequest !== undefined) openRequest.decision = note;
+      const openOperation = this.#openOperations.get(note.request);
+      if (openOperation !== undefined) openOperation.decision = note;
     }
     this.#environment.note(note);
   }
 
-  #openRequest(reply: ReplyHandler): RequestId {
+  #openOperation(reply: ReplyHandler): RequestId {
     const request = this.#nextRequestId();
     this.#openOperations.set(request, { reply, decision: undefined });
     return request;
@@ -270,7 +273,7 @@ export class Runtime implements Effects {
     this.#isStepping = true;
     try {
       this.#environment.flight?.record(input);
-      this.process.step(input, this);
+      this.gatedNode.step(input, this);
     } catch (error) {
       this.stop();
       this.#environment.onFailure(error instanceof Error ? error : new Error(String(error)));

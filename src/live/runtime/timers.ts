@@ -15,16 +15,16 @@ export class Timers<Timer extends number> {
   readonly #onElapsed: (timer: Timer) => void;
   #handle: NodeJS.Timeout | undefined;
   /** When the underlying `setTimeout` is due; infinite if it is not armed. */
-  #armedFor = Number.POSITIVE_INFINITY;
+  #armedForTime = Number.POSITIVE_INFINITY;
 
   constructor(onElapsed: (timer: Timer) => void) {
     this.#onElapsed = onElapsed;
   }
 
-  /** Sets or reschedules a timer. `due` is a `performance.now()` time. */
-  set(timer: Timer, due: number): void {
-    this.#dueTimes.set(timer, due);
-    if (due < this.#armedFor) this.#arm(due);
+  /** Sets or reschedules a timer. `dueAt` is a `performance.now()` time. */
+  set(timer: Timer, dueAt: number): void {
+    this.#dueTimes.set(timer, dueAt);
+    if (dueAt < this.#armedForTime) this.#arm(dueAt);
   }
 
   cancel(timer: Timer): void {
@@ -34,29 +34,29 @@ export class Timers<Timer extends number> {
   cancelAll(): void {
     clearTimeout(this.#handle);
     this.#dueTimes.clear();
-    this.#armedFor = Number.POSITIVE_INFINITY;
+    this.#armedForTime = Number.POSITIVE_INFINITY;
   }
 
-  #arm(due: number): void {
+  #arm(dueAt: number): void {
     clearTimeout(this.#handle);
-    this.#armedFor = due;
-    const waitMs = Math.max(1, Math.ceil(due - performance.now()));
+    this.#armedForTime = dueAt;
+    const waitMs = Math.max(1, Math.ceil(dueAt - performance.now()));
     // setImmediate lets pending I/O run first. After a process pause, replies that have arrived must not time
     // out.
     this.#handle = setTimeout(() => setImmediate(() => this.#fireDueTimers()), waitMs);
   }
 
   #fireDueTimers(): void {
-    this.#armedFor = Number.POSITIVE_INFINITY;
+    this.#armedForTime = Number.POSITIVE_INFINITY;
     const now = performance.now();
     const dueTimers = [...this.#dueTimes.entries()]
-      .filter(([, due]) => due <= now)
+      .filter(([, dueAt]) => dueAt <= now)
       .sort(([, a], [, b]) => a - b);
     // An earlier callback may have canceled or rescheduled a later timer.
-    for (const [timer, due] of dueTimers) if (this.#dueTimes.get(timer) === due) this.#fire(timer);
-    let nextDue = Number.POSITIVE_INFINITY;
-    for (const due of this.#dueTimes.values()) nextDue = Math.min(nextDue, due);
-    if (nextDue < this.#armedFor) this.#arm(Math.ceil(nextDue / RESOLUTION_MS) * RESOLUTION_MS);
+    for (const [timer, dueAt] of dueTimers) if (this.#dueTimes.get(timer) === dueAt) this.#fire(timer);
+    let nextDueAt = Number.POSITIVE_INFINITY;
+    for (const dueAt of this.#dueTimes.values()) nextDueAt = Math.min(nextDueAt, dueAt);
+    if (nextDueAt < this.#armedForTime) this.#arm(Math.ceil(nextDueAt / RESOLUTION_MS) * RESOLUTION_MS);
   }
 
   #fire(timer: Timer): void {

@@ -45,23 +45,25 @@ export class WatchFeed {
   readonly #runtime: WatchingRuntime;
   readonly #request: WatchRequest;
   readonly #settledFeeds: Map<string, WatchFeed>;
-  readonly #watch: RequestId;
+  readonly #watchId: RequestId;
   readonly #subscribers = new Set<Subscriber>();
   /** Events that at least one subscriber has not received yet. */
   readonly #events: WatchEvent[] = [];
+  /** How many events the feed has received in total, including those no longer buffered. */
   #eventCount = 0;
-  /** Changes received since the node was last granted credit for more. */
-  #changeCount = 0;
+  /** Changes received since the node was last granted credit (permission to send more of them). */
+  #usedCredit = 0;
   /**
    * Versions already sent. A subscriber merged in from another feed may have seen newer versions than the
    * next replies contain.
    */
-  readonly #reported = new ReportedVersions(REMEMBERED_KEYS, []);
+  readonly #reportedVersions = new ReportedVersions(REMEMBERED_KEYS, []);
   /** The position of the last event, if that was a `reached` event. */
   #latestPosition: WatchPosition | undefined;
+  /** This feed's key in `#settledFeeds`; undefined while it is not settled. */
   #settledKey: string | undefined;
   #isSending = false;
-  #delay: NodeJS.Timeout | undefined;
+  #positionTimer: NodeJS.Timeout | undefined;
 
   /**
    * @param settledFeeds registry of settled feeds, shared by all feeds and keyed by selection and position
@@ -70,7 +72,7 @@ export class WatchFeed {
     this.#runtime = runtime;
     this.#request = request;
     this.#settledFeeds = settledFeeds;
-    this.#watch = runtime.watch({ ...request, credit: MAX_UNREAD_EVENTS }, (event) => this.#receive(event));
+    this.#watchId = runtime.watch({ ...request, credit: MAX_UNREAD_EVENTS }, (event) => this.#receive(event));
   }
 
   /** Adds a subscriber, which receives the buffered events and all later ones. */
@@ -91,29 +93,32 @@ export class WatchFeed {
 
   #end(): void {
     this.#unsettle();
-    clearTimeout(this.#delay);
-    this.#runtime.unwatch(this.#watch);
+    clearTimeout(this.#positionTimer);
+    this.#runtime.unwatch(this.#watchId);
   }
 
   #receive(event: WatchEvent): void {
-    if (event.kind === 'changed') this.#changeCount += 1;
+    if (event.kind === 'changed') this.#usedCredit += 1;
     if (this.#isNewEvent(event)) {
       this.#unsettle();
       this.#latestPosition = event.kind === 'reached' ? event.position : undefined;
       this.#events.push(event);
       this.#eventCount += 1;
     }
+    // The first event is never delayed, because it tells the client that the watch is established.
     const canWait = event.kind === 'reached' && this.#eventCount > 1;
     if (!canWait) this.#startSending();
-    else this.#delay ??= setTimeout(() => this.#startSending(), POSITION_DELAY_MS);
+    else this.#positionTimer ??= setTimeout(() => this.#startSending(), POSITION_DELAY_MS);
   }
 
+  /** Whether the event must be passed on. Remembers its version, in order to recognize a repetition. */
   #isNewEvent(event: WatchEvent): boolean {
     if (event.kind === 'reached') return true;
     const { key, value, version } = event;
-    if (version === undefined) this.#reported.delete(key);
-    else if (this.#reported.has(key, version)) return false;
-    else this.#reported.add(key, version, value === null);
+    // No node remembers the version of this change, so nothing is known about the key any more.
+    if (version === undefined) this.#reportedVersions.delete(key);
+    else if (this.#reportedVersions.has(key, version)) return false;
+    else this.#reportedVersions.add(key, version, /* isDeletion */ value === null);
     return true;
   }
 
@@ -122,8 +127,8 @@ export class WatchFeed {
    * reentrant.
    */
   #startSending(): void {
-    clearTimeout(this.#delay);
-    this.#delay = undefined;
+    clearTimeout(this.#positionTimer);
+    this.#positionTimer = undefined;
     if (this.#isSending) return;
     this.#isSending = true;
     setImmediate(() => this.#sendToNext(this.#subscribers.values()));
@@ -147,19 +152,24 @@ export class WatchFeed {
     subscriber.send(events);
   }
 
+  /**
+   * Runs after each pass over the subscribers: frees buffered events, grants credit, and decides what comes
+   * next.
+   */
   #endSending(): void {
     this.#isSending = false;
     if (this.#subscribers.size === 0) return;
-    const readers = [...this.#subscribers].filter(({ isBlocked }) => !isBlocked);
-    const hasReader = readers.length > 0;
-    if (hasReader && this.#events.length > MAX_UNREAD_EVENTS) this.#separateBlocked();
+    const unblocked = [...this.#subscribers].filter(({ isBlocked }) => !isBlocked);
+    const hasUnblocked = unblocked.length > 0;
+    if (hasUnblocked && this.#events.length > MAX_UNREAD_EVENTS) this.#splitOffBlocked();
     this.#dropSentEvents();
-    if (hasReader && this.#changeCount > 0) {
-      this.#runtime.requestMoreEvents(this.#watch, this.#changeCount);
-      this.#changeCount = 0;
+    // If all subscribers are blocked, credit is withheld, which stops the node from sending more.
+    if (hasUnblocked && this.#usedCredit > 0) {
+      this.#runtime.requestMoreEvents(this.#watchId, this.#usedCredit);
+      this.#usedCredit = 0;
     }
     // New events have arrived meanwhile, or a skipped subscriber has become unblocked.
-    if (readers.some((reader) => reader.eventCount < this.#eventCount)) this.#startSending();
+    if (unblocked.some((reader) => reader.eventCount < this.#eventCount)) this.#startSending();
     else if (this.#events.length === 0) this.#settle();
   }
 
@@ -174,7 +184,7 @@ export class WatchFeed {
    * Moves each blocked subscriber to a new feed that resumes from its position, so it does not hold up the
    * others.
    */
-  #separateBlocked(): void {
+  #splitOffBlocked(): void {
     for (const subscriber of [...this.#subscribers]) {
       if (!subscriber.isBlocked || subscriber.eventCount === this.#eventCount) continue;
       const { selection } = this.#request;
@@ -198,7 +208,7 @@ export class WatchFeed {
       this.#settledKey = settledKey;
       return;
     }
-    settledFeed.#reported.addAll(this.#reported);
+    settledFeed.#reportedVersions.addAll(this.#reportedVersions);
     for (const subscriber of this.#subscribers) settledFeed.add(subscriber);
     this.#subscribers.clear();
     this.#end();

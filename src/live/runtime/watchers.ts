@@ -31,14 +31,14 @@ export interface WatchedRing {
  * The registry of all open watches on this node. A watch streams the changes of a key or prefix to a client.
  */
 export class Watchers {
-  readonly #runtime: () => Runtime | undefined;
+  readonly #getRuntime: () => Runtime | undefined;
   readonly #watchers = new Set<Watcher>();
   /** Feeds that have caught up, which watches of the same keys can share. */
   readonly #settledFeeds = new Map<string, WatchFeed>();
 
-  /** @param runtime returns undefined while the node is not serving */
-  constructor(runtime: () => Runtime | undefined) {
-    this.#runtime = runtime;
+  /** @param getRuntime returns undefined while the node is not serving */
+  constructor(getRuntime: () => Runtime | undefined) {
+    this.#getRuntime = getRuntime;
   }
 
   get count(): number {
@@ -47,7 +47,7 @@ export class Watchers {
 
   /** Undefined if the node does not know its ring yet. */
   get ring(): WatchedRing | undefined {
-    const node = this.#runtime()?.node;
+    const node = this.#getRuntime()?.node;
     const cluster = node?.epoch?.cluster;
     if (node === undefined || cluster === undefined) return undefined;
     return { cluster, members: [...node.members()] };
@@ -55,11 +55,12 @@ export class Watchers {
 
   /** Opens a watch. The caller must first check that `ring` is defined. */
   open(request: WatchRequest, client: WatchClient): Watcher {
-    const runtime = must(this.#runtime(), 'a node that was let in');
+    const runtime = must(this.#getRuntime(), 'a node that was let in');
     const feed = new WatchFeed(runtime, request, this.#settledFeeds);
     const watcher = new Watcher(feed, {
       send: client.send,
       end: () => {
+        // `close` may be called more than once, but the response must end only once.
         if (this.#watchers.delete(watcher)) client.end();
       },
     });

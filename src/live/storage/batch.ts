@@ -6,9 +6,9 @@ import { CorruptDataError, Reader } from '../codec/reader.ts';
 import { Writer } from '../codec/writer.ts';
 import { FileWindow } from './file-window.ts';
 
-/** Log entries that are written to disk together. `first` is the log index of the first entry. */
+/** Log entries that are written to disk together. `firstIndex` is the log index of the first entry. */
 export interface Batch {
-  readonly first: number;
+  readonly firstIndex: number;
   readonly entries: readonly LogEntry[];
 }
 
@@ -18,19 +18,19 @@ export interface Batch {
  */
 const HEADER_BYTES = 8;
 const LENGTH_OFFSET = 4;
-/** Enough bytes for the header and the longest possible varint of `first`. */
+/** Enough bytes for the header and the longest possible varint of `firstIndex`. */
 const PEEK_BYTES = HEADER_BYTES + 8;
 /** The default read buffer: 2 MiB, enough for two snapshot chunks with small values. */
-const WINDOW_BYTES = 1 << 21;
+const WINDOW_BYTES = 2 * 1024 * 1024;
 
 const writer = new Writer();
 
-/** Encodes a batch for a log or snapshot file: `crc32, length, first (varint), entries...`. */
-export function encodeBatch({ first, entries }: Batch): Buffer {
+/** Encodes a batch for a log or snapshot file: `crc32, length, firstIndex (varint), entries...`. */
+export function encodeBatch({ firstIndex, entries }: Batch): Buffer {
   // Placeholders for the checksum and the length.
   writer.int32(0);
   writer.int32(0);
-  writer.uint(first);
+  writer.uint(firstIndex);
   for (const entry of entries) logEntryField.write(writer, entry);
   const encoded = writer.take();
   encoded.writeUInt32LE(encoded.length - HEADER_BYTES, LENGTH_OFFSET);
@@ -60,10 +60,13 @@ export async function* readBatches(
     const header = window.peek(position, PEEK_BYTES) ?? (await window.load(position, PEEK_BYTES));
     const length = header.length > HEADER_BYTES ? header.readUInt32LE(LENGTH_OFFSET) : 0;
     const batchEnd = position + HEADER_BYTES + length;
+    // Right after a valid batch, the next one is expected. Anywhere else, a cheap check precedes the
+    // checksum.
     const isCandidate =
       length > 0 &&
       batchEnd <= size &&
       (position === lastBatchEnd || hasPlausibleIndex(header, nextIndex, position - lastBatchEnd));
+    // Read now, because loading the batch may overwrite the buffer behind `header`.
     const isNonZero = header[0] !== 0;
     const batch = isCandidate ? await loadBatch(window, position, batchEnd - position) : undefined;
     if (batch === undefined) {
@@ -74,7 +77,7 @@ export async function* readBatches(
     yield batch;
     position = batchEnd;
     lastBatchEnd = batchEnd;
-    nextIndex = batch.first + batch.entries.length;
+    nextIndex = batch.firstIndex + batch.entries.length;
     isTorn = false;
   }
   return isTorn;
@@ -87,8 +90,8 @@ export async function* readBatches(
  */
 function hasPlausibleIndex(header: Buffer, nextIndex: number, skippedBytes: number): boolean {
   try {
-    const first = new Reader(header.subarray(HEADER_BYTES)).uint();
-    return first >= nextIndex && first <= nextIndex + skippedBytes;
+    const firstIndex = new Reader(header.subarray(HEADER_BYTES)).uint();
+    return firstIndex >= nextIndex && firstIndex <= nextIndex + skippedBytes;
   } catch (error) {
     if (error instanceof CorruptDataError) return false;
     throw error;
@@ -115,10 +118,10 @@ function parseBatch(encoded: Buffer): Batch | undefined {
   if (crc32(encoded.subarray(LENGTH_OFFSET)) !== encoded.readUInt32LE(0)) return undefined;
   const reader = new Reader(encoded.subarray(HEADER_BYTES));
   try {
-    const first = reader.uint();
+    const firstIndex = reader.uint();
     const entries: LogEntry[] = [];
     while (!reader.atEnd) entries.push(logEntryField.read(reader));
-    return { first, entries };
+    return { firstIndex, entries };
   } catch (error) {
     if (error instanceof CorruptDataError) return undefined;
     throw error;

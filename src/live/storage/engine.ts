@@ -6,9 +6,9 @@ export interface Recovery extends RecoveredLog {
    * The number of incomplete writes that were discarded from the end of the log. They were never
    * acknowledged.
    */
-  readonly torn: number;
+  readonly tornCount: number;
   /** The number of acknowledged entries that are unreadable. Each is replaced by a `lost` entry. */
-  readonly corrupt: number;
+  readonly corruptCount: number;
 }
 
 /**

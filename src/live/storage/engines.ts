@@ -26,7 +26,7 @@ export function openEngine(storage: StorageName, folder: string): Promise<Engine
  */
 export class MemoryEngine implements Engine {
   async recover(): Promise<Recovery> {
-    return { entries: [], nextIndex: 0, torn: 0, corrupt: 0 };
+    return { entries: [], nextIndex: 0, tornCount: 0, corruptCount: 0 };
   }
 
   async write(): Promise<void> {}

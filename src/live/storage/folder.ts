@@ -39,7 +39,7 @@ export class DataFolder {
   readonly #path: string | undefined;
   readonly #lock: FolderLock | undefined;
   #identity: Omit<Identity, 'format'>;
-  #timer: NodeJS.Timeout | undefined;
+  #ownershipTimer: NodeJS.Timeout | undefined;
 
   private constructor(
     path: string | undefined,
@@ -59,19 +59,11 @@ export class DataFolder {
    * @throws StorageError
    */
   static async open(options: FolderOptions): Promise<DataFolder> {
-    const { path, cluster, node = randomInt(1, MAX_NODE_ID), replicas } = options;
-    const replicasOverride = replicas === undefined ? {} : { replicas };
-    const newIdentity = { cluster, node, incarnation: 1, founder: false, peers: [], ...replicasOverride };
+    const { path } = options;
     if (path === undefined || options.storage === 'memory') {
-      const storedIdentity = path === undefined ? undefined : readIdentity(path);
-      if (path !== undefined && storedIdentity !== undefined)
-        checkIdentity(path, storedIdentity, options, 'memory');
-      return new DataFolder(
-        undefined,
-        { ...newIdentity, storage: STORAGES[0] },
-        new MemoryEngine(),
-        undefined,
-      );
+      if (path !== undefined) checkUnusedFolder(path, options);
+      const identity = createIdentity(options, STORAGES[0]);
+      return new DataFolder(undefined, identity, new MemoryEngine(), undefined);
     }
     try {
       if (!existsSync(path)) mkdirSync(path);
@@ -85,12 +77,8 @@ export class DataFolder {
       const storage = options.storage ?? storedIdentity?.storage ?? STORAGES[0];
       const identity =
         storedIdentity === undefined
-          ? { ...newIdentity, storage }
-          : {
-              ...replicasOverride,
-              ...checkIdentity(path, storedIdentity, options, storage),
-              incarnation: storedIdentity.incarnation + 1,
-            };
+          ? createIdentity(options, storage)
+          : advanceIdentity(checkIdentity(path, storedIdentity, options, storage), options);
       const engine = new LockedEngine(await openEngine(storage, path), lock);
       writeIdentity(path, identity);
       return new DataFolder(path, identity, engine, lock);
@@ -101,6 +89,7 @@ export class DataFolder {
   }
 
   get storage(): StorageName | 'memory' {
+    // In memory, the identity's `storage` is only a placeholder.
     return this.#path === undefined ? 'memory' : this.#identity.storage;
   }
 
@@ -159,19 +148,39 @@ export class DataFolder {
         await lock.check();
       } catch (error) {
         // Other errors may be transient. If they persist, the next write reports them.
-        if (this.#timer !== undefined && isFolderLost(error)) return onLost(toStorageError(error, path));
+        if (this.#ownershipTimer !== undefined && isFolderLost(error))
+          return onLost(toStorageError(error, path));
       }
       // `release` clears `#timer`, which ends the polling.
-      this.#timer &&= setTimeout(checkOwnership, OWNERSHIP_CHECK_MS).unref();
+      this.#ownershipTimer &&= setTimeout(checkOwnership, OWNERSHIP_CHECK_MS).unref();
     };
-    this.#timer = setTimeout(checkOwnership, OWNERSHIP_CHECK_MS).unref();
+    this.#ownershipTimer = setTimeout(checkOwnership, OWNERSHIP_CHECK_MS).unref();
   }
 
   release(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    clearTimeout(this.#ownershipTimer);
+    this.#ownershipTimer = undefined;
     this.#lock?.release();
   }
+}
+
+/** Returns the identity of a node that starts for the first time. */
+function createIdentity(options: FolderOptions, storage: StorageName): Omit<Identity, 'format'> {
+  const { cluster, node = randomInt(1, MAX_NODE_ID) } = options;
+  return { cluster, node, incarnation: 1, founder: false, peers: [], ...pickReplicas(options), storage };
+}
+
+/** Returns the identity for the next boot. `--replicas` applies only if no replication factor is stored. */
+function advanceIdentity(storedIdentity: Identity, options: FolderOptions): Identity {
+  return { ...pickReplicas(options), ...storedIdentity, incarnation: storedIdentity.incarnation + 1 };
+}
+
+const pickReplicas = ({ replicas }: FolderOptions) => (replicas === undefined ? {} : { replicas });
+
+/** Throws `StorageError` if `--storage memory` would silently ignore the data of a node in the folder. */
+function checkUnusedFolder(path: string, options: FolderOptions): void {
+  const storedIdentity = readIdentity(path);
+  if (storedIdentity !== undefined) checkIdentity(path, storedIdentity, options, 'memory');
 }
 
 /** Whether the error means that the folder was deleted or taken over by another process. */

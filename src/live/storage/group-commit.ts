@@ -120,6 +120,7 @@ export class GroupCommit {
       this.#pendingEntries = [];
       this.#firstPendingIndex += entries.length;
       const write = () => this.#engine.write(firstIndex, entries);
+      // After a failure, `#isWriting` stays true, so that no later entry is ever written.
       if (!(await this.#writeWithRetries(write, this.#writeNotifier, FULL_DISK_RETRY_MS))) return;
       if (!this.#isClosed) this.#listener.onAppended(firstIndex + entries.length - 1);
     }
@@ -148,6 +149,7 @@ export class GroupCommit {
         }
         notifier.update(error);
         if (this.#isClosed) return false;
+        // The sleep rejects when `close` cuts it short, and the write then gets one last attempt.
         await sleep(delayMs, undefined, { signal: this.#abortOnClose.signal }).catch(() => {});
       }
     }

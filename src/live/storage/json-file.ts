@@ -48,7 +48,7 @@ export class JsonFileEngine implements Engine {
       for (const entry of entries) this.#state.apply(entry);
       this.#nextIndex = nextIndex;
     }
-    return { entries: this.#state.toEntries(), nextIndex: this.#nextIndex, torn: 0, corrupt: 0 };
+    return { entries: this.#state.toEntries(), nextIndex: this.#nextIndex, tornCount: 0, corruptCount: 0 };
   }
 
   async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
@@ -76,6 +76,7 @@ export class JsonFileEngine implements Engine {
       keys: Object.fromEntries(keys),
       rest,
     };
+    // An indent of one space keeps the file readable and small.
     return `${JSON.stringify(file, undefined, 1)}\n`;
   }
 
@@ -99,7 +100,9 @@ export class JsonFileEngine implements Engine {
       );
     if (!Number.isSafeInteger(file.nextIndex) || !Array.isArray(file.rest) || typeof file.keys !== 'object')
       throw createCorruptError('nextIndex, keys or rest is missing');
-    const records = Object.entries(file.keys).map(([name, jsonRecord]) => fromJsonRecord(name, jsonRecord));
+    const records = Object.entries(file.keys).map(([keyText, jsonRecord]) =>
+      fromJsonRecord(keyText, jsonRecord),
+    );
     return {
       nextIndex: file.nextIndex,
       entries: [...file.rest, ...records.map((record): LogEntry => ({ kind: 'put', record }))],
@@ -113,9 +116,9 @@ function toJsonRecord({ key: _key, value, ...metadata }: StoredRecord): JsonReco
   return json === undefined ? { text: value, ...metadata } : { value: json.value, ...metadata };
 }
 
-function fromJsonRecord(name: string, { value, text, ...metadata }: JsonRecord): StoredRecord {
+function fromJsonRecord(keyText: string, { value, text, ...metadata }: JsonRecord): StoredRecord {
   const storedValue = text ?? (value === undefined ? null : JSON.stringify(value));
-  return { key: key(name), value: storedValue, ...metadata };
+  return { key: key(keyText), value: storedValue, ...metadata };
 }
 
 /** Parses `text` if it is JSON that serializes back to exactly the same text. Otherwise returns undefined. */

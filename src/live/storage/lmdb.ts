@@ -29,8 +29,8 @@ const CHECKSUM_BYTES = 4;
 /** An EIO error is treated as a full disk if less than this much space is free. */
 const MIN_FREE_BYTES = 16 * 1024 * 1024;
 
-/** The engine's metadata, stored under the key `state` in the `meta` table. */
-interface State {
+/** The engine's metadata, stored under the key `metadata` in the `meta` table. */
+interface Metadata {
   readonly format: number;
   /** The current snapshot replaces all log entries before this index. */
   readonly upTo: number;
@@ -38,7 +38,7 @@ interface State {
   readonly rows: number;
 }
 
-const EMPTY_STATE: State = { format: LOW_TABLE_FORMAT, upTo: 0, rows: 0 };
+const EMPTY_METADATA: Metadata = { format: LOW_TABLE_FORMAT, upTo: 0, rows: 0 };
 
 /**
  * A storage engine (`--storage lmdb`) that keeps log entries in LMDB, keyed by index, along with the latest
@@ -47,15 +47,15 @@ const EMPTY_STATE: State = { format: LOW_TABLE_FORMAT, upTo: 0, rows: 0 };
  */
 export class LmdbEngine implements Engine {
   readonly #root: RootDatabase;
-  readonly #meta: Database<State, string>;
+  readonly #meta: Database<Metadata, string>;
   /** Log entries with an index below `LOW_TABLE_KEY_COUNT`. */
   readonly #lowLog: Database<Buffer, number>;
   /** All later log entries. */
   readonly #highLog: Database<Buffer, number>;
   /** Snapshot entries, keyed by the snapshot's `upTo` and the entry's position in the snapshot. */
-  readonly #snapshotRows: Database<Buffer, [upTo: number, row: number]>;
+  readonly #snapshotRows: Database<Buffer, [upTo: number, rowIndex: number]>;
   readonly #folder: string;
-  #state = EMPTY_STATE;
+  #metadata = EMPTY_METADATA;
 
   /** @throws StorageError if the folder cannot be used */
   constructor(folder: string) {
@@ -82,41 +82,43 @@ export class LmdbEngine implements Engine {
   }
 
   async recover(): Promise<Recovery> {
-    const storedState = this.#meta.get('state');
-    if (storedState === undefined) await this.#commitState(EMPTY_STATE);
-    else if (!FORMATS.includes(storedState.format))
+    const storedMetadata = this.#meta.get('state');
+    if (storedMetadata === undefined) await this.#commitMetadata(EMPTY_METADATA);
+    else if (!FORMATS.includes(storedMetadata.format))
       throw new StorageError(
         'version',
-        `${this.#folder} was written in format ${storedState.format}; this version of Orrery reads formats ${FORMATS.join(' and ')}`,
+        `${this.#folder} was written in format ${storedMetadata.format}; this version of Orrery reads formats ${FORMATS.join(' and ')}`,
       );
-    else this.#state = storedState;
-    if (this.#state.format === LOW_TABLE_FORMAT) await this.#migrateWrappedEntries();
-    const { upTo, rows } = this.#state;
+    else this.#metadata = storedMetadata;
+    if (this.#metadata.format === LOW_TABLE_FORMAT) await this.#migrateWrappedEntries();
+    const { upTo, rows: snapshotRowCount } = this.#metadata;
     const entries = new RecoveredEntries();
-    let corrupt = 0;
+    let corruptCount = 0;
     const addEntry = (bytes: Buffer | undefined): void => {
       const entry = bytes === undefined ? undefined : decode(bytes);
-      if (entry === undefined) corrupt += 1;
+      if (entry === undefined) corruptCount += 1;
       entries.add(entry ?? { kind: 'lost', key: undefined });
     };
-    for (let row = 0; row < rows; row += 1) addEntry(this.#snapshotRows.get([upTo, row]));
+    for (let rowIndex = 0; rowIndex < snapshotRowCount; rowIndex += 1)
+      addEntry(this.#snapshotRows.get([upTo, rowIndex]));
     let nextIndex = upTo;
-    for (const { key, value } of this.#entriesFrom(upTo)) {
+    for (const { key: logIndex, value } of this.#entriesFrom(upTo)) {
       // A gap in the indexes means that entries were lost.
-      for (; nextIndex < key; nextIndex += 1) addEntry(undefined);
+      for (; nextIndex < logIndex; nextIndex += 1) addEntry(undefined);
       addEntry(value);
-      nextIndex = key + 1;
+      nextIndex = logIndex + 1;
     }
     await this.#removeObsolete();
     // The node sees only the compacted entries and cannot tell how long the log is, so snapshot here. This is
     // best effort: the disk may be full.
     if (entries.isLong) await this.writeSnapshot(nextIndex, entries.all()).catch(() => {});
-    return { entries: entries.all(), nextIndex, torn: 0, corrupt };
+    return { entries: entries.all(), nextIndex, tornCount: 0, corruptCount };
   }
 
   async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
-    if (firstIndex + entries.length > LOW_TABLE_KEY_COUNT && this.#state.format === LOW_TABLE_FORMAT)
-      await this.#commitState({ ...this.#state, format: TWO_TABLE_FORMAT });
+    // Upgrade the format before the first entry goes to the second table, which version 0.1.0 would miss.
+    if (firstIndex + entries.length > LOW_TABLE_KEY_COUNT && this.#metadata.format === LOW_TABLE_FORMAT)
+      await this.#commitMetadata({ ...this.#metadata, format: TWO_TABLE_FORMAT });
     await this.#commit(() => {
       entries.forEach((entry, offset) => {
         const index = firstIndex + offset;
@@ -127,9 +129,11 @@ export class LmdbEngine implements Engine {
   }
 
   async writeSnapshot(upTo: number, entries: readonly LogEntry[]): Promise<void> {
-    await this.#commitInChunks(entries, (entry, row) => this.#snapshotRows.put([upTo, row], encode(entry)));
-    const format = upTo > LOW_TABLE_KEY_COUNT ? TWO_TABLE_FORMAT : this.#state.format;
-    await this.#commitState({ format, upTo, rows: entries.length });
+    await this.#commitInChunks(entries, (entry, rowIndex) =>
+      this.#snapshotRows.put([upTo, rowIndex], encode(entry)),
+    );
+    const format = upTo > LOW_TABLE_KEY_COUNT ? TWO_TABLE_FORMAT : this.#metadata.format;
+    await this.#commitMetadata({ format, upTo, rows: entries.length });
     await this.#removeObsolete();
   }
 
@@ -147,26 +151,27 @@ export class LmdbEngine implements Engine {
    * repeat, because the format only changes in the last commit.
    */
   async #migrateWrappedEntries(): Promise<void> {
-    const { upTo } = this.#state;
+    const { upTo } = this.#metadata;
     const wrappedEntries = readWrappedEntries(this.#lowLog, upTo);
     if (wrappedEntries.length === 0 && upTo <= LOW_TABLE_KEY_COUNT) return;
     await this.#commitInChunks(wrappedEntries, ([index, entry]) => this.#highLog.put(index, entry));
-    await this.#commitState({ ...this.#state, format: TWO_TABLE_FORMAT });
+    await this.#commitMetadata({ ...this.#metadata, format: TWO_TABLE_FORMAT });
   }
 
   /**
    * Commits the metadata, which is what makes a new snapshot current. `#state` is updated first, so that a
    * concurrent update builds on this one.
    */
-  async #commitState(state: State): Promise<void> {
-    const previousState = this.#state;
-    this.#state = state;
+  async #commitMetadata(metadata: Metadata): Promise<void> {
+    const previousMetadata = this.#metadata;
+    this.#metadata = metadata;
     try {
       await this.#commit(() => {
-        this.#meta.put('state', state).catch(ignoreWriteError);
+        this.#meta.put('state', metadata).catch(ignoreWriteError);
       });
     } catch (error) {
-      if (this.#state === state) this.#state = previousState;
+      // Roll back, unless a later update has replaced this one.
+      if (this.#metadata === metadata) this.#metadata = previousMetadata;
       throw error;
     }
   }
@@ -187,7 +192,8 @@ export class LmdbEngine implements Engine {
 
   /** Deletes older snapshots, and the log entries that the current snapshot replaces. */
   async #removeObsolete(): Promise<void> {
-    const { upTo } = this.#state;
+    const { upTo } = this.#metadata;
+    // An `upTo` beyond 32 bits is no valid key of this table, and makes all of its entries obsolete.
     const lowKeys = [...this.#lowLog.getKeys(upTo < LOW_TABLE_KEY_COUNT ? { end: upTo } : {})];
     await this.#commitInChunks(lowKeys, (key) => this.#lowLog.remove(key));
     const highKeys = [...this.#highLog.getKeys({ end: upTo })];
@@ -242,7 +248,7 @@ const writer = new Writer();
 
 /** Encodes an entry as a CRC-32 followed by its bytes. */
 function encode(entry: LogEntry): Buffer {
-  writer.int32(0);
+  writer.int32(0); // Placeholder for the checksum.
   logEntryField.write(writer, entry);
   const encoded = writer.take();
   encoded.writeUInt32LE(crc32(encoded.subarray(CHECKSUM_BYTES)), 0);
@@ -272,6 +278,7 @@ function readWrappedEntries(
   firstIndex: number,
 ): readonly (readonly [index: number, entry: Buffer])[] {
   const wrapped: [number, Buffer][] = [];
+  // The keys have not wrapped if the last 32-bit key was never written.
   if (firstIndex < LOW_TABLE_KEY_COUNT && log.get(LOW_TABLE_KEY_COUNT - 1) === undefined) return wrapped;
   for (let index = Math.max(firstIndex, LOW_TABLE_KEY_COUNT); ; index += 1) {
     const entry = log.get(index % LOW_TABLE_KEY_COUNT);

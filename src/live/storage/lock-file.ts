@@ -15,10 +15,10 @@ const MISSING_FIELD = '-';
 
 export interface LockOwner {
   /**
-   * The owner's `Machine.kernel`. Processes on the same kernel can check its socket to see whether it is
+   * The owner's `Machine.kernelId`. Processes on the same kernel can check its socket to see whether it is
    * alive. Undefined if the owner has no socket.
    */
-  readonly kernel: string | undefined;
+  readonly kernelId: string | undefined;
   /** A random ID for this lock. */
   readonly id: string;
   /**
@@ -55,6 +55,7 @@ export class LockFile {
   static async create(folder: string, machine: Machine, owner: LockOwner): Promise<LockFile> {
     for (;;) {
       try {
+        // `wx` fails with EEXIST if a lock file exists.
         const lock = new LockFile(folder, owner, await open(join(folder, 'lock'), 'wx'));
         await lock.#write().catch((error: unknown) => {
           lock.remove();
@@ -69,19 +70,20 @@ export class LockFile {
       } catch (error) {
         if (!(error instanceof Error && 'code' in error && error.code === 'EEXIST')) throw error;
       }
-      const text = readLock(folder);
-      if (await isHeldByOther(folder, text, machine)) throw createInUseError(folder, text);
+      const lockText = readLock(folder);
+      if (await isHeldByOther(folder, lockText, machine)) throw createInUseError(folder, lockText);
       rmSync(join(folder, 'lock'), { force: true });
     }
   }
 
   /** Whether this process still holds the lock. */
   async isStillHeld(): Promise<boolean> {
+    // No links means that another process has deleted the file.
     if (!this.#owner.isRenewed) return fstatSync(this.#file.fd).nlink > 0;
     // Opening the file forces a network file system to ask the server, whereas a stat may be served from a
     // cache.
-    const text = await readFile(join(this.#folder, 'lock'), 'latin1').catch(() => '');
-    return text.includes(this.#owner.id);
+    const lockText = await readFile(join(this.#folder, 'lock'), 'latin1').catch(() => '');
+    return lockText.includes(this.#owner.id);
   }
 
   remove(): void {
@@ -91,12 +93,11 @@ export class LockFile {
   }
 
   async #write(): Promise<void> {
-    const { kernel = MISSING_FIELD, id, isRenewed } = this.#owner;
+    const { kernelId = MISSING_FIELD, id, isRenewed } = this.#owner;
     const renewalCount = isRenewed ? this.#renewalCount : MISSING_FIELD;
-    await this.#file.write(
-      `${process.pid} ${readStartTime(process.pid)} ${kernel} ${id} ${renewalCount}\n`,
-      0,
-    );
+    const line = `${process.pid} ${readStartTime(process.pid)} ${kernelId} ${id} ${renewalCount}\n`;
+    // Overwrite from the start. The line never gets shorter, so nothing of the old one remains.
+    await this.#file.write(line, 0);
   }
 
   /**
@@ -110,24 +111,25 @@ export class LockFile {
 }
 
 /**
- * Whether the lock with content `text` belongs to a live process. For a renewed lock, this waits up to one
+ * Whether the lock in `lockText` belongs to a live process. For a renewed lock, this waits up to one
  * lease for the file to change. Throws `StorageError` if only the owner's machine can tell.
  */
-async function isHeldByOther(folder: string, text: string, machine: Machine): Promise<boolean> {
-  const [pid, startTime, kernel, , renewalCount] = text.trim().split(' ');
+async function isHeldByOther(folder: string, lockText: string, machine: Machine): Promise<boolean> {
+  const [pid, startTime, kernelId, , renewalCount] = lockText.trim().split(' ');
   // Version 0.1.0 wrote this lock. Only the PID can be checked, which does not work across containers.
-  if (kernel === undefined) return Number(pid) !== process.pid && isRunning(Number(pid), startTime);
+  if (kernelId === undefined) return Number(pid) !== process.pid && isRunning(Number(pid), startTime);
   // The owner ran on this kernel, and the caller found no live socket, so it has exited.
-  if (kernel === machine.kernel) return false;
+  if (kernelId === machine.kernelId) return false;
   if (renewalCount === MISSING_FIELD) {
     // On a local disk, a lock from another kernel is left over from before a reboot.
-    if (machine.isShared(folder)) throw createRemoteLockError(folder, text);
+    if (machine.isShared(folder)) throw createRemoteLockError(folder, lockText);
     return false;
   }
   for (let waitedMs = 0; waitedMs < machine.leaseMs; waitedMs += POLL_INTERVAL_MS) {
     await sleep(POLL_INTERVAL_MS);
     const currentText = readLock(folder);
-    if (currentText !== text) return currentText !== '';
+    // A renewal or a new owner has changed the file, or else the owner has released it.
+    if (currentText !== lockText) return currentText !== '';
   }
   return false;
 }

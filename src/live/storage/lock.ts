@@ -36,28 +36,28 @@ export interface FolderLock {
  * @throws StorageError if the folder is locked by another process or is not writable
  */
 export async function lockFolder(folder: string, machine: Machine = THIS_MACHINE): Promise<FolderLock> {
-  const { kernel } = machine;
-  const id = randomBytes(8).toString('hex');
+  const { kernelId } = machine;
+  const lockId = randomBytes(8).toString('hex');
   let closeSocket: (() => void) | undefined;
   try {
-    closeSocket = await claimOwnerSocket(folder, kernel, id);
+    closeSocket = await claimOwnerSocket(folder, kernelId, lockId);
     const hasSocket = closeSocket !== undefined;
     const file = await LockFile.create(folder, machine, {
-      kernel: hasSocket ? kernel : undefined,
-      id,
+      kernelId: hasSocket ? kernelId : undefined,
+      id: lockId,
       isRenewed: !hasSocket || machine.isShared(folder),
     });
     return {
       check: async () => {
         if (await file.isStillHeld()) return;
         // If the folder was deleted, this read throws ENOENT, which the caller recognizes.
-        const text = await readFile(join(folder, 'lock'), 'latin1');
+        const lockText = await readFile(join(folder, 'lock'), 'latin1');
         // `isStillHeld` can fail transiently, for example when too many files are open.
-        if (!text.includes(id)) throw createInUseError(folder, text);
+        if (!lockText.includes(lockId)) throw createInUseError(folder, lockText);
       },
       checkSync: () => {
-        const text = readLock(folder);
-        if (text !== '' && !text.includes(id)) throw createInUseError(folder, text);
+        const lockText = readLock(folder);
+        if (lockText !== '' && !lockText.includes(lockId)) throw createInUseError(folder, lockText);
       },
       release: () => {
         file.remove();
@@ -77,12 +77,12 @@ export async function lockFolder(folder: string, machine: Machine = THIS_MACHINE
  */
 async function claimOwnerSocket(
   folder: string,
-  kernel: string,
-  id: string,
+  kernelId: string,
+  lockId: string,
 ): Promise<(() => void) | undefined> {
   for (let attempt = 1; ; attempt += 1) {
-    const close = await openOwnerSocket(folder, kernel, id);
-    if (!(await hasOtherOwner(folder, kernel, id))) return close;
+    const close = await openOwnerSocket(folder, kernelId, lockId);
+    if (!(await hasOtherOwner(folder, kernelId, lockId))) return close;
     close?.();
     if (attempt === MAX_ATTEMPTS) throw createInUseError(folder, readLock(folder));
     await sleep(randomInt(MAX_RETRY_DELAY_MS));

@@ -25,10 +25,10 @@ const MAX_FILE_BYTES = 16 * 1024 * 1024;
  * Limits on one batch of a snapshot, in entries and in value characters. Appends can run between two batches.
  */
 const CHUNK_ENTRIES = 500;
-const CHUNK_CHARACTERS = 1 << 20;
+const CHUNK_CHARACTERS = 1024 * 1024;
 /** Recovery writes a snapshot if there are more log files than this. Every restart adds one. */
 const MAX_FILES = 16;
-const REWRITE_BUFFER_BYTES = 1 << 20;
+const REWRITE_BUFFER_BYTES = 1024 * 1024;
 /** With O_DSYNC, a write returns only once it is on disk. */
 const DURABLE_WRITE_FLAGS = constants.O_CREAT | constants.O_TRUNC | constants.O_WRONLY | constants.O_DSYNC;
 
@@ -49,7 +49,7 @@ interface LogFile {
   readonly firstIndex: number;
 }
 
-const EMPTY_SUMMARY: ReadSummary = { nextIndex: 0, torn: 0, corrupt: 0, hasEndMarker: true };
+/** Stands in for an unreadable entry, so that the node knows that it has lost data. */
 const LOST_ENTRY: LogEntry = { kind: 'lost', key: undefined };
 
 /**
@@ -86,11 +86,7 @@ export class LogFileEngine implements Engine {
       if (/^\d+\.snapshot\d+\.partial$/.test(name)) await rm(join(this.#folder, name));
     const upTo = (await this.#findIndexes('snapshot')).at(-1) ?? 0;
     const entries = new RecoveredEntries();
-    const snapshotFile = { path: this.#path('snapshot', upTo), firstIndex: 0 };
-    const snapshot = upTo === 0 ? EMPTY_SUMMARY : await this.#readFiles([snapshotFile], 0, entries);
-    // A snapshot only gets its final name once it is complete, so a missing end marker means corruption.
-    const isIncomplete = upTo > 0 && !snapshot.hasEndMarker;
-    if (isIncomplete) entries.add(LOST_ENTRY);
+    const corruptInSnapshot = upTo === 0 ? 0 : await this.#readSnapshot(upTo, entries);
     const logIndexes = await this.#findIndexes('log');
     const logFiles = logIndexes.map((firstIndex) => ({ path: this.#path('log', firstIndex), firstIndex }));
     const log = await this.#readFiles(logFiles, upTo, entries);
@@ -104,15 +100,15 @@ export class LogFileEngine implements Engine {
     return {
       entries: entries.all(),
       nextIndex: log.nextIndex,
-      torn: log.torn,
-      corrupt: snapshot.corrupt + Number(isIncomplete) + log.corrupt,
+      tornCount: log.tornCount,
+      corruptCount: corruptInSnapshot + log.corruptCount,
     };
   }
 
   async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
     if (this.#needsNewFile) await this.#closeFile();
     this.#file ??= await this.#openFile(firstIndex);
-    const batch = encodeBatch({ first: firstIndex, entries });
+    const batch = encodeBatch({ firstIndex, entries });
     const fits = this.#position + batch.length <= this.#allocatedBytes;
     // `Buffer.concat` pads the result with zeros.
     const bytes = fits ? batch : Buffer.concat([batch], batch.length + PREALLOCATED_BYTES);
@@ -177,6 +173,17 @@ export class LogFileEngine implements Engine {
     return indexes.sort((a, b) => a - b);
   }
 
+  /** Adds the entries of a snapshot to `recovered`, and returns how many were unreadable. */
+  async #readSnapshot(upTo: number, recovered: RecoveredEntries): Promise<number> {
+    // The entries of a snapshot are numbered from 0.
+    const file = { path: this.#path('snapshot', upTo), firstIndex: 0 };
+    const { corruptCount, hasEndMarker } = await this.#readFiles([file], file.firstIndex, recovered);
+    if (hasEndMarker) return corruptCount;
+    // A snapshot only gets its final name once it is complete, so a missing end marker means corruption.
+    recovered.add(LOST_ENTRY);
+    return corruptCount + 1;
+  }
+
   /** Adds the entries from `startIndex` on to `recovered`, with a `lost` entry in place of each unreadable one. */
   async #readFiles(
     files: readonly LogFile[],
@@ -184,8 +191,8 @@ export class LogFileEngine implements Engine {
     recovered: RecoveredEntries,
   ): Promise<ReadSummary> {
     let nextIndex = startIndex;
-    let torn = 0;
-    let corrupt = 0;
+    let tornCount = 0;
+    let corruptCount = 0;
     let hasEndMarker = false;
     for (const [fileIndex, { path, firstIndex }] of files.entries()) {
       // Ignore entries that overlap the next file. A process that had already lost the folder's lock wrote them.
@@ -198,35 +205,37 @@ export class LogFileEngine implements Engine {
         for (; result.done !== true; result = await batches.next()) {
           const { value: batch } = result;
           // A gap before this batch means that entries were lost.
-          for (; nextIndex < Math.min(batch.first, endIndex); nextIndex += 1) {
+          for (; nextIndex < Math.min(batch.firstIndex, endIndex); nextIndex += 1) {
             recovered.add(LOST_ENTRY);
-            corrupt += 1;
+            corruptCount += 1;
           }
           // Skip entries that the snapshot or an earlier batch has already supplied.
-          const startOffset = nextIndex - batch.first;
-          const endOffset = Math.max(0, endIndex - batch.first);
+          const startOffset = nextIndex - batch.firstIndex;
+          const endOffset = Math.max(0, endIndex - batch.firstIndex);
           const newEntries = batch.entries.slice(startOffset, endOffset);
           for (const entry of newEntries) recovered.add(entry);
           nextIndex += newEntries.length;
           hasEndMarker = batch.entries.length === 0;
         }
         // Only the last file counts. A torn batch in an earlier file was reported at an earlier startup.
-        torn = Number(result.value);
+        const isTorn = result.value;
+        tornCount = isTorn ? 1 : 0;
       } finally {
         await file.close();
       }
     }
-    return { nextIndex, torn, corrupt, hasEndMarker };
+    return { nextIndex, tornCount, corruptCount, hasEndMarker };
   }
 
   /** Deletes the files that the snapshot at `upTo` replaces. */
   async #removeObsolete(upTo: number): Promise<void> {
-    const snapshots = (await this.#findIndexes('snapshot')).filter((index) => index < upTo);
+    const oldSnapshots = (await this.#findIndexes('snapshot')).filter((index) => index < upTo);
     const logIndexes = await this.#findIndexes('log');
+    // A log file is fully covered if the next one starts at or before `upTo`.
     const replacedLogs = logIndexes.filter(
-      (_, index) => (logIndexes[index + 1] ?? Number.POSITIVE_INFINITY) <= upTo,
+      (_, fileIndex) => (logIndexes[fileIndex + 1] ?? Number.POSITIVE_INFINITY) <= upTo,
     );
-    for (const index of snapshots) await rm(this.#path('snapshot', index), { force: true });
+    for (const index of oldSnapshots) await rm(this.#path('snapshot', index), { force: true });
     for (const firstIndex of replacedLogs) await rm(this.#path('log', firstIndex), { force: true });
   }
 }
@@ -257,16 +266,16 @@ async function rewriteFile(path: string): Promise<void> {
  */
 function* encodeSnapshot(entries: readonly LogEntry[]): Iterable<Buffer> {
   // The start index and the size of the current chunk.
-  let first = 0;
+  let firstIndex = 0;
   let characterCount = 0;
   for (const [index, entry] of entries.entries()) {
-    if (index > first && (index - first >= CHUNK_ENTRIES || characterCount >= CHUNK_CHARACTERS)) {
-      yield encodeBatch({ first, entries: entries.slice(first, index) });
-      first = index;
+    if (index > firstIndex && (index - firstIndex >= CHUNK_ENTRIES || characterCount >= CHUNK_CHARACTERS)) {
+      yield encodeBatch({ firstIndex, entries: entries.slice(firstIndex, index) });
+      firstIndex = index;
       characterCount = 0;
     }
     characterCount += 'record' in entry ? (entry.record.value?.length ?? 0) : 0;
   }
-  if (first < entries.length) yield encodeBatch({ first, entries: entries.slice(first) });
-  yield encodeBatch({ first: entries.length, entries: [] });
+  if (firstIndex < entries.length) yield encodeBatch({ firstIndex, entries: entries.slice(firstIndex) });
+  yield encodeBatch({ firstIndex: entries.length, entries: [] });
 }

@@ -5,7 +5,7 @@ import { hostname } from 'node:os';
 /** The facts about the host that folder locking depends on. Tests substitute their own. */
 export interface Machine {
   /** Identifies the running kernel. It is the same in all containers on a machine, and changes on reboot. */
-  readonly kernel: string;
+  readonly kernelId: string;
   /** Whether processes on other machines may use the folder. */
   readonly isShared: (folder: string) => boolean;
   /** A lock that has not been renewed for this long is stale. */
@@ -27,7 +27,7 @@ const LOCAL_FILE_SYSTEMS = [
 export const THIS_MACHINE: Machine = {
   // This must be unique, or two machines would ignore each other's locks. It need not be stable: after a
   // change, an old lock just takes one lease to expire.
-  kernel: readIfExists('/proc/sys/kernel/random/boot_id')?.slice(0, 8) ?? hashHostName(hostname()),
+  kernelId: readIfExists('/proc/sys/kernel/random/boot_id')?.slice(0, 8) ?? hashHostName(hostname()),
   // Other systems number their file system types differently, so treat every folder as shared there.
   isShared: (folder) => process.platform !== 'linux' || !LOCAL_FILE_SYSTEMS.includes(statfsSync(folder).type),
   leaseMs: 10_000,
@@ -44,6 +44,7 @@ function hashHostName(host: string): string {
 /** Whether the process with this PID and start time is running. The start time guards against PID reuse. */
 export function isRunning(pid: number, startTime: string | undefined): boolean {
   try {
+    // Signal 0 only checks that the process exists. EPERM means that it does, but belongs to another user.
     process.kill(pid, 0);
   } catch (error) {
     if (!(error instanceof Error && 'code' in error && error.code === 'EPERM')) return false;

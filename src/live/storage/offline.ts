@@ -40,14 +40,14 @@ export async function readStoppedNodes(path: string): Promise<OfflineData> {
       `${path} holds no data of a node: name the data folder of a node or cluster`,
     );
   const newestRecords = new Map<string, StoredRecord>();
-  let corrupt = 0;
+  let corruptCount = 0;
   for (const folder of folders) {
     const state = await readNode(folder);
-    corrupt += state.lostEntryCount;
+    corruptCount += state.lostEntryCount;
     for (const record of state.records.values())
       if (isNewer(record, newestRecords.get(record.key))) newestRecords.set(record.key, record);
   }
-  return { records: [...newestRecords.values()], nodes: folders.length, corrupt };
+  return { records: [...newestRecords.values()], nodes: folders.length, corrupt: corruptCount };
 }
 
 async function readNode(folder: string): Promise<DurableState> {
@@ -94,6 +94,7 @@ export async function restoreFolder(
   const { engine } = folder;
   try {
     let { nextIndex } = await engine.recover();
+    // Version counters of live nodes follow the clock, so start from the current time.
     let versionCounter = Date.now();
     let batch: LogEntry[] = [];
     const flushBatch = async (): Promise<void> => {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 /** The limit on a Unix socket path is 107 bytes on Linux and 103 on macOS. */
 const MAX_PATH_BYTES = 103;
 
-const formatSocketName = (kernel: string, id: string): string => `lock-${kernel}-${id}`;
+const formatSocketName = (kernelId: string, lockId: string): string => `lock-${kernelId}-${lockId}`;
 
 /**
  * Marks this process as the owner of a data folder by listening on a Unix socket in it. When the process
@@ -15,16 +15,17 @@ const formatSocketName = (kernel: string, id: string): string => `lock-${kernel}
  */
 export async function openOwnerSocket(
   folder: string,
-  kernel: string,
-  id: string,
+  kernelId: string,
+  lockId: string,
 ): Promise<(() => void) | undefined> {
   const server = createServer((socket) => void socket.destroy());
-  const path = join(folder, formatSocketName(kernel, id));
-  const temporaryName = `${formatSocketName(kernel, id)}.partial`;
+  const path = join(folder, formatSocketName(kernelId, lockId));
+  const temporaryName = `${formatSocketName(kernelId, lockId)}.partial`;
   try {
     await withShortPath(folder, temporaryName, (shortPath) => {
       return new Promise((resolve, reject) => {
         server.once('error', reject);
+        // Connecting needs write permission, and the next owner may run as another user.
         server.listen({ path: shortPath, writableAll: true }, () => resolve(undefined));
       });
     });
@@ -43,13 +44,13 @@ export async function openOwnerSocket(
 }
 
 /**
- * Whether a live process other than the one with lock `id` has an owner socket in the folder. Deletes the
+ * Whether a live process other than the one with lock `lockId` has an owner socket in the folder. Deletes the
  * stale sockets that it comes across.
  */
-export async function hasOtherOwner(folder: string, kernel: string, id: string): Promise<boolean> {
-  const names = readdirSync(folder).filter((name) => name.startsWith(formatSocketName(kernel, '')));
+export async function hasOtherOwner(folder: string, kernelId: string, lockId: string): Promise<boolean> {
+  const names = readdirSync(folder).filter((name) => name.startsWith(formatSocketName(kernelId, '')));
   const otherNames = names.filter(
-    (name) => !name.endsWith('.partial') && name !== formatSocketName(kernel, id),
+    (name) => !name.endsWith('.partial') && name !== formatSocketName(kernelId, lockId),
   );
   for (const name of otherNames) {
     if (await withShortPath(folder, name, hasListener)) return true;
@@ -69,6 +70,7 @@ function hasListener(path: string): Promise<boolean> {
       socket.destroy();
       resolve(true);
     });
+    // Any other error proves nothing, so assume that the owner is alive.
     socket.once('error', (error: NodeJS.ErrnoException) =>
       resolve(error.code !== 'ECONNREFUSED' && error.code !== 'ENOENT'),
     );

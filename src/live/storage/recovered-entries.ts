@@ -2,7 +2,7 @@ import { DurableState } from '../../core/durability/durable-state.ts';
 import type { LogEntry } from '../../core/log-entry.ts';
 
 /** Compaction starts once the keys and values read so far exceed this many characters. */
-const MAX_CHARACTERS = 16 * 1024 * 1024;
+const COMPACT_AFTER_CHARACTERS = 16 * 1024 * 1024;
 /**
  * A log is long if it has more than `MIN_ENTRIES` plus this many entries per entry of its compacted state.
  */
@@ -25,7 +25,7 @@ export class RecoveredEntries {
     this.#entries.push(entry);
     if ('record' in entry)
       this.#characterCount += entry.record.key.length + (entry.record.value?.length ?? 0);
-    if (this.#characterCount > MAX_CHARACTERS) this.#compact();
+    if (this.#characterCount > COMPACT_AFTER_CHARACTERS) this.#compact();
   }
 
   /** Returns the entries as they were added, or their compacted equivalent if the limit was reached. */

@@ -31,10 +31,9 @@ export class StorageError extends ServeError {
  * with a PID.
  */
 export function createInUseError(folder: string, lockText: string): StorageError {
-  const pid = /^\d+/.exec(lockText)?.[0] ?? 'unknown';
   return new StorageError(
     'in-use',
-    `${folder} is in use by process ${pid}, here or in another container or machine: stop it, or choose another folder with --data`,
+    `${folder} is in use by process ${parsePid(lockText)}, here or in another container or machine: stop it, or choose another folder with --data`,
   );
 }
 
@@ -43,12 +42,13 @@ export function createInUseError(folder: string, lockText: string): StorageError
  * Such a lock is never renewed, so it could also be left over from a killed process.
  */
 export function createRemoteLockError(folder: string, lockText: string): StorageError {
-  const pid = /^\d+/.exec(lockText)?.[0] ?? 'unknown';
   return new StorageError(
     'in-use',
-    `${folder} is on the disk of another machine, and in use by process ${pid} there: stop it, or choose another folder with --data. If no node runs there, delete ${join(folder, 'lock')}`,
+    `${folder} is on the disk of another machine, and in use by process ${parsePid(lockText)} there: stop it, or choose another folder with --data. If no node runs there, delete ${join(folder, 'lock')}`,
   );
 }
+
+const parsePid = (lockText: string): string => /^\d+/.exec(lockText)?.[0] ?? 'unknown';
 
 const FULL_DISK_CODES = ['ENOSPC', 'EDQUOT', 'EFBIG'];
 /** The per-process and system-wide limits. Sockets count toward them too. */

@@ -57,6 +57,7 @@ export function openTelemetry(endpoint: string, node: NodeId): Tracing {
         replicaSpans.delete(key);
         return [];
       }
+      // Later phases of a request are triggered by peer messages, outside of the client's async context.
       const span = currentSpan.getStore() ?? coordinatorSpans.get(request);
       if (span === undefined) return [];
       coordinatorSpans.set(request, span);
@@ -82,6 +83,7 @@ export function openTelemetry(endpoint: string, node: NodeId): Tracing {
     onReceive,
     bind: (callback) => AsyncResource.bind(callback),
     onMark: (from, { request, traceparent }) => remoteParents.set(`${from}/${request}`, traceparent),
+    // An unreachable collector must not make the shutdown of the node fail.
     close: () => provider.shutdown().catch(() => {}),
   };
 }
@@ -123,13 +125,12 @@ class RecentMap<Key, Value> {
   }
 
   set(key: Key, value: Value): void {
+    // A `Map` iterates in insertion order, so deleting first moves the key to the end.
     this.#entries.delete(key);
     this.#entries.set(key, value);
     if (this.#entries.size <= this.#maxSize) return;
-    for (const oldest of this.#entries.keys()) {
-      this.#entries.delete(oldest);
-      return;
-    }
+    const [oldestKey] = this.#entries.keys();
+    if (oldestKey !== undefined) this.#entries.delete(oldestKey);
   }
 
   delete(key: Key): void {

@@ -17,11 +17,11 @@ async function read(t: ExecutionContext, bytes: Buffer, windowBytes?: number) {
   let next = await reading.next();
   for (; next.done !== true; next = await reading.next()) batches.push(next.value);
   await file.close();
-  return { firsts: batches.map(({ first }) => first), isTorn: next.value, batches };
+  return { firsts: batches.map(({ firstIndex }) => firstIndex), isTorn: next.value, batches };
 }
 
 const BATCHES = Array.from({ length: 30 }, (_, index) => ({
-  first: index * 2,
+  firstIndex: index * 2,
   entries: [createPut(index * 2), createPut(index * 2 + 1, JSON.stringify('x'.repeat(index * 20)))],
 }));
 const whole = Buffer.concat([...BATCHES.map(encodeBatch), Buffer.alloc(500)]);
@@ -36,18 +36,21 @@ test('batches are read alike through windows of any size, even smaller than a ba
 
 test('a corrupt batch is skipped, and later ones are read, through windows of any size', async (t) => {
   const rotten = Buffer.from(whole);
-  const place = encodeBatch({ first: 0, entries: BATCHES[0]?.entries ?? [] }).length;
+  const place = encodeBatch({ firstIndex: 0, entries: BATCHES[0]?.entries ?? [] }).length;
   // A corrupt length of the second batch, far beyond its end.
   rotten.writeUInt32LE(whole.length - place - 8, place + 4);
   for (const windowBytes of [17, 333, undefined]) {
     const { firsts, isTorn } = await read(t, rotten, windowBytes);
-    t.deepEqual(firsts, [0, ...BATCHES.slice(2).map(({ first }) => first)]);
+    t.deepEqual(firsts, [0, ...BATCHES.slice(2).map(({ firstIndex }) => firstIndex)]);
     t.false(isTorn);
   }
 });
 
 test('an incomplete batch at the end is told apart from the zeros of an extended file', async (t) => {
-  const cut = Buffer.concat([whole, encodeBatch({ first: 60, entries: [createPut(60)] }).subarray(0, 20)]);
+  const cut = Buffer.concat([
+    whole,
+    encodeBatch({ firstIndex: 60, entries: [createPut(60)] }).subarray(0, 20),
+  ]);
   for (const windowBytes of [17, undefined])
     t.like(await read(t, cut, windowBytes), { isTorn: true, batches: { length: BATCHES.length } });
 });

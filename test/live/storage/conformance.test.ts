@@ -24,7 +24,7 @@ const anyDeed = fc.oneof(
 for (const [name, open] of ENGINES) {
   test(`${name}: an empty folder holds nothing, and the first entry has index 0`, async (t) => {
     const engine = await open(temporaryFolder(t));
-    t.deepEqual(await engine.recover(), { entries: [], nextIndex: 0, torn: 0, corrupt: 0 });
+    t.deepEqual(await engine.recover(), { entries: [], nextIndex: 0, tornCount: 0, corruptCount: 0 });
     await engine.close();
   });
 
@@ -51,10 +51,10 @@ for (const [name, open] of ENGINES) {
         }
         await engine.close();
         const again = await open(folder);
-        const { entries, nextIndex, torn, corrupt } = await again.recover();
+        const { entries, nextIndex, tornCount, corruptCount } = await again.recover();
         await again.close();
         rmSync(folder, { recursive: true });
-        t.deepEqual([nextIndex, torn, corrupt], [written.length, 0, 0]);
+        t.deepEqual([nextIndex, tornCount, corruptCount], [written.length, 0, 0]);
         t.deepEqual(foldEntries(entries), foldEntries(written));
       }),
       { seed: 1, numRuns: 25 },
@@ -91,9 +91,9 @@ for (const name of STORAGES) {
     const engine = await openEngine(name, folder);
     const recovered = await engine.recover();
     await engine.close();
-    const { entries, nextIndex, corrupt } = recovered;
+    const { entries, nextIndex, corruptCount } = recovered;
     t.true(nextIndex > durable, `${nextIndex} entries of more than ${durable}`);
-    t.is(corrupt, 0);
+    t.is(corruptCount, 0);
     t.deepEqual(
       foldEntries(entries),
       foldEntries(Array.from({ length: nextIndex }, (_, index) => createPut(index))),

@@ -27,9 +27,9 @@ test('a corrupt entry in LMDB is reported as lost, and the others are recovered'
   await log.put(1, spoilt);
   await root.close();
   const again = new LmdbEngine(folder);
-  const { entries, nextIndex, corrupt } = await again.recover();
+  const { entries, nextIndex, corruptCount } = await again.recover();
   await again.close();
-  t.deepEqual([nextIndex, corrupt], [3, 1]);
+  t.deepEqual([nextIndex, corruptCount], [3, 1]);
   t.deepEqual(entries, [createPut(0), { kind: 'lost', key: undefined }, createPut(2)]);
 });
 
@@ -49,8 +49,8 @@ test('in log files, corrupt entries are reported as lost, and an incomplete batc
   t.deepEqual(await again.recover(), {
     entries: [createPut(0), { kind: 'lost', key: undefined }, createPut(2)],
     nextIndex: 3,
-    torn: 1,
-    corrupt: 1,
+    tornCount: 1,
+    corruptCount: 1,
   });
   await again.write(3, [createPut(4)]);
   await again.close();
@@ -120,7 +120,7 @@ test('missing entries of a snapshot file are always reported, even at its end', 
     const again = new LogFileEngine(folder);
     const found = await again.recover();
     await again.close();
-    t.deepEqual([found.nextIndex, found.corrupt], [1_200, 1]);
+    t.deepEqual([found.nextIndex, found.corruptCount], [1_200, 1]);
     t.deepEqual(found.entries.at(-1), { kind: 'lost', key: undefined });
   }
 });

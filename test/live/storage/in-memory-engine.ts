@@ -8,7 +8,7 @@ export class InMemoryEngine implements Engine {
   #nextIndex = 0;
 
   async recover(): Promise<Recovery> {
-    return { entries: this.#state.toEntries(), nextIndex: this.#nextIndex, torn: 0, corrupt: 0 };
+    return { entries: this.#state.toEntries(), nextIndex: this.#nextIndex, tornCount: 0, corruptCount: 0 };
   }
 
   async write(first: number, entries: readonly LogEntry[]): Promise<void> {

@@ -39,8 +39,8 @@ for (const upTo of [KEYS - 3, KEYS, 3 * KEYS - 6])
   test(`a log in LMDB continues after entry ${upTo}`, async (t) => {
     const folder = temporaryFolder(t);
     await fill(folder, upTo, ENTRIES);
-    const { entries, nextIndex, corrupt } = await recover(folder);
-    t.deepEqual([entries, nextIndex, corrupt], [[createPut(6), ...ENTRIES], upTo + ENTRIES.length, 0]);
+    const { entries, nextIndex, corruptCount } = await recover(folder);
+    t.deepEqual([entries, nextIndex, corruptCount], [[createPut(6), ...ENTRIES], upTo + ENTRIES.length, 0]);
     t.is((await recover(folder)).nextIndex, upTo + ENTRIES.length);
   });
 
@@ -70,8 +70,8 @@ for (const upTo of [0, 70, KEYS - 3, KEYS, KEYS + 2])
     await meta.put('state', { format: 2, upTo, rows: 1 });
     await root.close();
     for (const _ of ['the first time', 'again']) {
-      const { entries, nextIndex, corrupt } = await recover(folder);
-      t.deepEqual([entries, nextIndex, corrupt], [[createPut(6), ...ENTRIES], upTo + ENTRIES.length, 0]);
+      const { entries, nextIndex, corruptCount } = await recover(folder);
+      t.deepEqual([entries, nextIndex, corruptCount], [[createPut(6), ...ENTRIES], upTo + ENTRIES.length, 0]);
     }
   });
 
@@ -86,7 +86,7 @@ test('a snapshot is kept if entries above the largest index of 0.1.0 are written
     const later = Array.from({ length: 11 }, (_, index) => createPut(10 + index));
     await Promise.all([snapshot, engine.write(KEYS - 10, later)]);
     await engine.close();
-    const { entries, corrupt } = await recover(folder);
-    t.deepEqual([entries.length, corrupt], [ENTRIES.length + later.length, 0], `after ${turns} turns`);
+    const { entries, corruptCount } = await recover(folder);
+    t.deepEqual([entries.length, corruptCount], [ENTRIES.length + later.length, 0], `after ${turns} turns`);
   }
 });

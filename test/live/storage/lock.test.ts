@@ -64,8 +64,8 @@ test('of several processes that lock a folder at once, at most one succeeds', as
 });
 
 test('of several machines that lock a shared folder at once, at most one succeeds', async (t) => {
-  const machines = ['first', 'second', 'third'].map((kernel) => ({
-    kernel,
+  const machines = ['first', 'second', 'third'].map((kernelId) => ({
+    kernelId,
     isShared: () => true,
     leaseMs: 2_500,
   }));
@@ -107,19 +107,19 @@ test('version 0.1.0 keeps its lock while its process runs, and no longer', async
 });
 
 // An invalid file name simulates a file system without sockets.
-for (const [where, kernel] of [
+for (const [where, kernelId] of [
   ['on a network file system', 'first'],
   ['where there are no sockets', 'no/socket'],
 ] as const)
   test(`${where} a lock lasts while it is renewed, and expires some time later`, async (t) => {
     const folder = temporaryFolder(t);
     const shared = { isShared: () => true, leaseMs: 2_500 };
-    const first = await lockFolder(folder, { ...shared, kernel });
-    await t.throwsAsync(lockFolder(folder, { ...shared, kernel: 'second' }), { message: /is in use/ });
+    const first = await lockFolder(folder, { ...shared, kernelId });
+    await t.throwsAsync(lockFolder(folder, { ...shared, kernelId: 'second' }), { message: /is in use/ });
     await first.check();
     first.release();
-    writeFileSync(join(folder, 'lock'), `1 1 ${kernel} some-id 7\n`);
-    const second = await lockFolder(folder, { ...shared, kernel: 'second' });
+    writeFileSync(join(folder, 'lock'), `1 1 ${kernelId} some-id 7\n`);
+    const second = await lockFolder(folder, { ...shared, kernelId: 'second' });
     await second.check();
     await t.throwsAsync(first.check(), { message: /is in use/ });
     second.release();
@@ -127,8 +127,8 @@ for (const [where, kernel] of [
 
 test('a folder on a local disk is locked against machines that mount it, until its lock is deleted', async (t) => {
   const folder = temporaryFolder(t);
-  const owner = { kernel: 'owner', isShared: () => false, leaseMs: 500 };
-  const other = { kernel: 'other', isShared: () => true, leaseMs: 500 };
+  const owner = { kernelId: 'owner', isShared: () => false, leaseMs: 500 };
+  const other = { kernelId: 'other', isShared: () => true, leaseMs: 500 };
   const lock = await lockFolder(folder, owner);
   await t.throwsAsync(lockFolder(folder, other), {
     instanceOf: StorageError,
@@ -139,7 +139,7 @@ test('a folder on a local disk is locked against machines that mount it, until i
   // As after a power cut.
   writeFileSync(join(folder, 'lock'), '1 1 owner some-id -\n');
   await t.throwsAsync(lockFolder(folder, other), { message: /on the disk of another machine/ });
-  const restarted = await lockFolder(folder, { ...owner, kernel: 'owner-restarted' });
+  const restarted = await lockFolder(folder, { ...owner, kernelId: 'owner-restarted' });
   restarted.release();
   (await lockFolder(folder, other)).release();
 });

@@ -8,14 +8,14 @@ test('a node that starts again and again keeps few files, and all that it stored
   const folder = temporaryFolder(t);
   for (let index = 0; index < 20; index += 1) {
     const engine = new LogFileEngine(folder);
-    const { entries, nextIndex, corrupt } = await engine.recover();
+    const { entries, nextIndex, corruptCount } = await engine.recover();
     const held = new Map(
       entries.flatMap((entry) => ('record' in entry ? [[entry.record.key, entry.record.value]] : [])),
     );
     const last = Array.from({ length: Math.min(7, index) }, (_, back) => createPut(index - 1 - back));
     for (const put of last) if ('record' in put) t.is(held.get(put.record.key), put.record.value);
     t.is(nextIndex, index);
-    t.is(corrupt, 0);
+    t.is(corruptCount, 0);
     await engine.write(nextIndex, [createPut(index)]);
     await engine.close();
   }

@@ -25,7 +25,7 @@ for (const storage of ['log', 'lmdb'] as const)
       const found = await again.recover();
       await again.close();
       t.true(found.entries.length < 20);
-      t.deepEqual([found.nextIndex, found.corrupt], [SMALL + 8, 0]);
+      t.deepEqual([found.nextIndex, found.corruptCount], [SMALL + 8, 0]);
       t.deepEqual(foldEntries(found.entries), foldEntries(entries));
     }
     if (storage === 'log')
