@@ -8,6 +8,9 @@ import { assert } from '../lib/assert.ts';
 import type { Host, RealCluster } from './real-cluster.ts';
 import { sendAttempt } from './send-attempt.ts';
 
+/** The client number in the timeout event of a request that no workload client sent. */
+const SCRIPTED_CLIENT = 0;
+
 /** The sender of a request, and the callbacks for its outcome. */
 interface PendingRequest {
   /** The workload client's number; undefined for a request that the scenario scripts directly. */
@@ -63,7 +66,7 @@ export class LiveClientsWorld implements ClientsWorld {
 
   /** Sends a request that the scenario scripts directly, outside of the workload. */
   request(host: Host, request: number, operation: Operation): void {
-    const onTimeout = () => this.recordTimeout(0, request);
+    const onTimeout = () => this.recordTimeout(SCRIPTED_CLIENT, request);
     void this.#sendRequest(host, request, operation, { onReply: () => {}, onTimeout, client: undefined });
   }
 
@@ -83,15 +86,14 @@ export class LiveClientsWorld implements ClientsWorld {
     this.#cluster.record({ kind: 'gave-up', tick: tick(this.now), request: requestId(request), client });
   }
 
-  isOpen(): boolean {
-    return false;
-  }
-
   openWatch(): void {
     assert(false, 'watches are not part of torture');
   }
 
-  // Never called, because torture runs have no watches.
+  // The remaining methods for watches are never called, because none is ever opened.
+  isOpen(): boolean {
+    return false;
+  }
   addCredit(): void {}
   closeWatch(): void {}
   scheduleWatcher(): void {}
@@ -113,9 +115,9 @@ export class LiveClientsWorld implements ClientsWorld {
     const request = requestId(requestNumber);
     const node = host.node;
     const event = { kind: 'requested', tick: tick(this.now), node, request, operation } as const;
+    // The trace's name for the value that a request writes.
     const expected = writtenValue(operation);
     cluster.record(client === undefined ? { ...event, expected } : { ...event, expected, client });
-    host.openRequests += 1;
     const { outcome, etag } = await sendAttempt(this.#connections, {
       operation,
       address: host.address,
@@ -123,7 +125,6 @@ export class LiveClientsWorld implements ClientsWorld {
       timeoutMs: this.#timeoutMs,
       findEtag: (value) => this.#etagsByValue.get(value),
     });
-    host.openRequests -= 1;
     if (this.#isClosed) return;
     if (outcome === undefined) return onTimeout();
     if (outcome.kind === 'ok' && outcome.value !== null && etag !== undefined)
@@ -165,6 +166,7 @@ export function parseIdempotencyKey(key: string | undefined): number | undefined
  */
 function withJsonValues(operation: Operation): Operation {
   const toJson = (value: string | null) =>
+    // Integers of up to 15 digits survive parsing as floats unchanged.
     value === null || /^\d{1,15}$/.test(value) ? value : JSON.stringify(value);
   switch (operation.kind) {
     case 'cas':

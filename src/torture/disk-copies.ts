@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import type { Act } from '../scenario/act.ts';
 
 interface DiskCopy {
-  /** The tick at which the copy was taken. */
-  readonly at: number;
+  readonly takenAtTick: number;
   readonly folder: string;
 }
 
@@ -19,6 +18,7 @@ export function planCopyTicks(acts: readonly Act[]): readonly number[] {
   const ticks = acts.flatMap((act) => {
     if (act.kind !== 'restart') return [];
     const { disk, at } = act;
+    // `disk.ticks` is the age of the disk: at the restart for a copy, and at the crash for an older one.
     if (disk.kind === 'copied') return at - disk.ticks;
     return disk.kind === 'older' ? findStopTick(act, acts) - disk.ticks : [];
   });
@@ -52,31 +52,31 @@ export class DiskCopies {
     this.#runFolder = runFolder;
   }
 
-  /** Copies the named data folders, and labels the copy with the tick `at`. */
-  take(at: number, folderNames: readonly string[]): void {
-    const folder = join(this.#runFolder, `copies.${at}`);
+  /** Copies the named data folders, and labels the copy with the current tick. */
+  take(takenAtTick: number, folderNames: readonly string[]): void {
+    const folder = join(this.#runFolder, `copies.${takenAtTick}`);
     for (const name of folderNames)
       if (existsSync(join(this.#runFolder, name)))
         copyFolder(join(this.#runFolder, name), join(folder, name));
-    const copies = [...this.#copies, { at, folder }];
+    const copies = [...this.#copies, { takenAtTick, folder }];
     for (const oldCopy of copies.slice(0, -MAX_COPIES))
       rmSync(oldCopy.folder, { recursive: true, force: true });
     this.#copies = copies.slice(-MAX_COPIES);
   }
 
   /**
-   * Replaces the folder `target` with the copy of folder `name` that was taken closest to tick `at`.
+   * Replaces the folder `targetName` with the copy of `sourceName` that was taken closest to `wantedTick`.
    * @returns false if there is no copy of that folder
    */
-  restore(name: string, at: number, target: string): boolean {
+  restore(sourceName: string, wantedTick: number, targetName: string): boolean {
     const copies = this.#copies
-      .filter(({ folder }) => existsSync(join(folder, name)))
-      .sort((a, b) => Math.abs(a.at - at) - Math.abs(b.at - at));
+      .filter(({ folder }) => existsSync(join(folder, sourceName)))
+      .sort((a, b) => Math.abs(a.takenAtTick - wantedTick) - Math.abs(b.takenAtTick - wantedTick));
     const [nearest] = copies;
     if (nearest === undefined) return false;
-    const path = join(this.#runFolder, target);
+    const path = join(this.#runFolder, targetName);
     rmSync(path, { recursive: true, force: true });
-    copyFolder(join(nearest.folder, name), path);
+    copyFolder(join(nearest.folder, sourceName), path);
     return true;
   }
 }

@@ -14,6 +14,12 @@ import { selectHosts } from '../sim/select-hosts.ts';
 import type { Host, RealCluster } from './real-cluster.ts';
 
 type InstallAct = Extract<Act, { readonly kind: 'install-fault' | 'isolate' }>;
+type HostAct = Exclude<Extract<Act, { readonly hosts: HostSelector }>, { readonly kind: 'isolate' }>;
+
+// The purposes of random draws, which keep them independent of each other.
+const RESET_DRAW = 0;
+const HOST_DRAW = 1;
+
 const REPLY_TIMEOUT_MS = 1_000;
 /** How long to wait for a process to start before injecting a fault into it anyway. */
 const START_TIMEOUT_MS = 20_000;
@@ -33,7 +39,7 @@ export class RealFaultInjector {
   /** The acts as they really happened, with actual times and hosts. The simulator can replay them. */
   readonly injected: Act[] = [];
 
-  /** Implements each host fault. `inject` filters out the unsupported ones first, by their `findObstacle`. */
+  /** Implements each host fault. Those that call `missing` are skipped before they get here. */
   readonly #controls: HostControls<Host, Promise<void> | void> = {
     crash: (host) => this.#cluster.crash(host),
     restart: async (host, disk) => {
@@ -86,14 +92,8 @@ export class RealFaultInjector {
         this.#cluster.links.remove(act.fault);
         this.#cluster.updateConnections();
         return this.#cluster.record({ kind: 'fault-removed', tick: this.#now, fault: act.fault });
-      case 'isolate': {
-        const selection = await this.#selectHosts(act.hosts, act.number);
-        if ('skipReason' in selection) return this.#skip(act, selection.skipReason);
-        this.#selectedHosts.set(act.number, selection.hosts);
-        const otherHosts = this.#cluster.hosts.filter((host) => !selection.hosts.includes(host));
-        const groups = [selection.hosts, otherHosts].map((group) => group.map(({ number }) => number));
-        return this.#installLinkFault(act, { kind: 'partition', groups, oneWay: act.oneWay });
-      }
+      case 'isolate':
+        return this.#isolate(act);
       case 'request':
         this.#recordInjected(act);
         return this.#sendRequest(act);
@@ -106,26 +106,45 @@ export class RealFaultInjector {
         return this.#skip(act, 'operators of real clusters are not played yet');
       case 'set-loss':
         return this.#skip(act, 'the lossy window of the classic testcases has no counterpart');
-      default: {
-        const fault = getHostFault(act);
-        const reason = fault.getUnsupportedReason?.(act);
-        if (reason !== undefined) return this.#skip(act, reason);
-        const selection = await this.#selectHosts(act.hosts, act.number);
-        if ('skipReason' in selection) return this.#skip(act, selection.skipReason);
-        this.#selectedHosts.set(act.number, selection.hosts);
-        this.#recordInjected({
-          ...act,
-          hosts: { kind: 'numbers', numbers: selection.hosts.map(({ number }) => number) },
-        });
-        await Promise.all(
-          selection.hosts.map(async (host) => {
-            // A simulated host starts instantly, but a real process must be up before it gets the fault.
-            await Promise.race([host.process?.listening, sleep(START_TIMEOUT_MS, undefined, { ref: false })]);
-            await fault.apply(this.#controls, host, act);
-          }),
-        );
-      }
+      default:
+        return this.#injectHostFault(act);
     }
+  }
+
+  /** Partitions the selected hosts from all others. */
+  async #isolate(act: Extract<Act, { readonly kind: 'isolate' }>): Promise<void> {
+    const selection = await this.#selectHosts(act.hosts, act.number);
+    if ('skipReason' in selection) return this.#skip(act, selection.skipReason);
+    this.#selectedHosts.set(act.number, selection.hosts);
+    const otherHosts = this.#cluster.hosts.filter((host) => !selection.hosts.includes(host));
+    const groups = [selection.hosts, otherHosts].map((group) => group.map(({ number }) => number));
+    this.#installLinkFault(act, { kind: 'partition', groups, oneWay: act.oneWay });
+  }
+
+  async #injectHostFault(act: HostAct): Promise<void> {
+    const fault = getHostFault(act);
+    const reason = fault.getUnsupportedReason?.(act);
+    if (reason !== undefined) return this.#skip(act, reason);
+    const selection = await this.#selectHosts(act.hosts, act.number);
+    if ('skipReason' in selection) return this.#skip(act, selection.skipReason);
+    this.#selectedHosts.set(act.number, selection.hosts);
+    this.#recordInjected({
+      ...act,
+      hosts: { kind: 'numbers', numbers: selection.hosts.map(({ number }) => number) },
+    });
+    await Promise.all(
+      selection.hosts.map(async (host) => {
+        // A simulated host starts instantly, but a real process must be up before it gets the fault.
+        await Promise.race([host.process?.listening, sleep(START_TIMEOUT_MS, undefined, { ref: false })]);
+        await fault.apply(this.#controls, host, act);
+      }),
+    );
+  }
+
+  /** Returns a random integer below `bound`, determined by the seed, `subjectNumber` and `purpose`. */
+  #drawBelow(bound: number, subjectNumber: number, purpose: number): number {
+    // The last two coordinates of the draw are unused.
+    return scale(draw(this.#randomStream, subjectNumber, purpose, 0, 0), bound);
   }
 
   get #now() {
@@ -147,7 +166,7 @@ export class RealFaultInjector {
       });
     this.#recordInjected({
       kind: 'install-fault',
-      at: 0,
+      at: this.#now,
       number: actNumber,
       fault: faultNumber,
       linkFault: fault,
@@ -155,7 +174,7 @@ export class RealFaultInjector {
     const event = { kind: 'fault-installed', tick: this.#now, fault: faultNumber, name: fault.kind } as const;
     this.#cluster.record(fault.kind === 'partition' ? { ...event, groups: fault.groups } : event);
     // Real partitions either reset connections or silently drop packets, so pick one of the two at random.
-    const resetsConnections = scale(draw(this.#randomStream, faultNumber, 0, 0, 0), 2) === 1;
+    const resetsConnections = this.#drawBelow(2, faultNumber, RESET_DRAW) === 1;
     if (fault.kind === 'partition' && resetsConnections) this.#cluster.updateConnections();
   }
 
@@ -171,6 +190,7 @@ export class RealFaultInjector {
       if (this.#hostsWithFaultyClock.delete(host))
         cluster.record({ kind: 'clock-changed', tick: this.#now, node: host.node, fault: 'sound' });
       cluster.resume(host);
+      // A host that runs on a copy of another host's disk goes back to its own.
       if (host.copyOf !== undefined) {
         await cluster.crash(host);
         cluster.changeDisk(host, { kind: 'kept' });
@@ -196,7 +216,7 @@ export class RealFaultInjector {
   /** Asks a random running node for the replicas of a key. Returns none if it does not answer. */
   async #fetchReplicas(key: Key, actNumber: number): Promise<readonly Host[]> {
     const runningHosts = this.#cluster.hosts.filter(({ state }) => state === 'up');
-    const host = runningHosts[scale(draw(this.#randomStream, actNumber, 1, 0, 0), runningHosts.length)];
+    const host = runningHosts[this.#drawBelow(runningHosts.length, actNumber, HOST_DRAW)];
     const body =
       host === undefined
         ? undefined

@@ -85,8 +85,7 @@ interface DelayedData {
 }
 
 /**
- * Copies data from `source` to `sink`, applying the delay, bandwidth limit and cuts of the link `from` →
- * `to`.
+ * Copies data from `source` to `sink`, applying the delay, bandwidth limit and cuts of the link between them.
  */
 function forward(
   source: Socket,

@@ -14,6 +14,11 @@ const MAX_LATENCY_FACTOR = 8;
 /** The assumed packet size, for converting a scenario's packet rate to bandwidth. */
 const PACKET_BYTES = 1_400;
 
+// The purposes of a packet's random draws. To decide on packet loss, each fault adds its number to the last.
+const LATENCY_DRAW = 0;
+const LATENCY_TAIL_DRAW = 1;
+const FIRST_LOSS_DRAW = 2;
+
 /**
  * The current network faults of a torture run. Each `LinkProxy` asks this class whether the link from one
  * host to another is cut, and what latency and bandwidth it has.
@@ -57,17 +62,16 @@ export class Links {
    * draws.
    */
   delayMs(from: number, to: number, packetNumber: number): number {
-    // Purposes 0 and 1 are for the latency. Each fault uses its number plus 2 to decide on packet loss.
     const random = (purpose: number) => draw(this.#randomStream, from, to, packetNumber, purpose);
     let latency = this.#baseLatency;
     let retransmissionMs = 0;
     for (const [faultNumber, { fault, effect }] of this.#faults) {
       if (!affects(fault, from, to)) continue;
       if (effect.latency !== undefined) latency = effect.latency;
-      if (effect.lost !== undefined && random(faultNumber + 2) < threshold(effect.lost))
+      if (effect.lost !== undefined && random(FIRST_LOSS_DRAW + faultNumber) < threshold(effect.lost))
         retransmissionMs += RETRANSMISSION_MS;
     }
-    return drawLatency(latency, random(0), random(1)) + retransmissionMs;
+    return drawLatency(latency, random(LATENCY_DRAW), random(LATENCY_TAIL_DRAW)) + retransmissionMs;
   }
 
   /** Returns the link's bandwidth; infinite if it is not throttled. */
@@ -83,6 +87,7 @@ export class Links {
 function affects(fault: LinkFault, sender: number, receiver: number): boolean {
   if (fault.kind === 'partition') return separates(fault, sender, receiver);
   const { from, to } = getLinks(fault);
+  // A fault that names no senders or no receivers applies to all of them.
   return (from?.includes(sender) ?? true) && (to?.includes(receiver) ?? true);
 }
 

@@ -56,14 +56,7 @@ export function mergeTraces(
   const { events, startedAt, endTick } = result;
   const requestTimes = collectRequestTimes(events);
   const requestNumbers = mapRequestNumbers(events, flights);
-  const notes = flights.flatMap(({ replayed: { node, notes: nodeNotes } }) =>
-    nodeNotes.flatMap(({ at, note }): TimedNote[] => {
-      if (!isOperationNote(note)) return [{ at, node, note }];
-      const clientRequest = requestNumbers.get(note.request);
-      if (clientRequest === undefined) return [];
-      return [{ at, node, note: { ...note, request: requestId(clientRequest) } }];
-    }),
-  );
+  const notes = collectNotes(flights, requestNumbers);
   alignOperationNotes(notes, requestTimes);
   const toTick = (at: number) => tick(Math.min(endTick, Math.max(0, Math.floor((at - startedAt) / 1_000))));
   const positionedEvents = [
@@ -73,12 +66,30 @@ export function mergeTraces(
       event: { kind: 'noted', tick: toTick(at), node, note } as const,
     })),
   ].sort((a, b) => a.position - b.position);
-  const surveys = flights.flatMap(({ incarnation, replayed: { node, survey } }): RareEvent[] =>
+  const finalRecords = flights.flatMap(({ incarnation, replayed: { node, survey } }): RareEvent[] =>
     result.isComplete && incarnation.isRunningAtEnd && survey !== undefined
       ? [{ kind: 'surveyed', tick: tick(endTick), node, ...survey }]
       : [],
   );
-  return [...positionedEvents.map(({ event }) => event), ...surveys];
+  return [...positionedEvents.map(({ event }) => event), ...finalRecords];
+}
+
+/**
+ * Returns the notes of all nodes, with the clients' request numbers in place of internal request IDs. Notes
+ * about an internal request that has no such number are dropped.
+ */
+function collectNotes(
+  flights: readonly FlightOfIncarnation[],
+  requestNumbers: ReadonlyMap<RequestId, number>,
+): readonly TimedNote[] {
+  return flights.flatMap(({ replayed: { node, notes } }) =>
+    notes.flatMap(({ at, note }): TimedNote[] => {
+      if (!isOperationNote(note)) return [{ at, node, note }];
+      const clientRequest = requestNumbers.get(note.request);
+      if (clientRequest === undefined) return [];
+      return [{ at, node, note: { ...note, request: requestId(clientRequest) } }];
+    }),
+  );
 }
 
 function isOperationNote(note: Note): note is OperationNote {
@@ -114,7 +125,8 @@ function mapRequestNumbers(
     for (const { at, request, operation } of replayed.requests) {
       const clientRequest = parseIdempotencyKey(operation.token?.id);
       if (clientRequest === undefined) continue;
-      if ((operation.kind === 'read') !== readRequests.has(clientRequest)) continue;
+      const isReadBeforeWrite = (operation.kind === 'read') !== readRequests.has(clientRequest);
+      if (isReadBeforeWrite) continue;
       if (at >= (lastAttempts.get(clientRequest)?.at ?? 0)) lastAttempts.set(clientRequest, { at, request });
     }
   return new Map([...lastAttempts].map(([clientRequest, { request }]) => [request, clientRequest]));

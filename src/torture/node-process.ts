@@ -8,7 +8,7 @@ export interface NodeProcessOptions {
   readonly flags: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
   /** The file that the process's stderr is appended to. */
-  readonly log: string;
+  readonly logPath: string;
 }
 
 /**
@@ -24,16 +24,17 @@ export class NodeProcess {
   #hasExited = false;
   #isExitExpected = false;
 
-  constructor({ program, flags, environment, log }: NodeProcessOptions) {
-    const fd = openSync(log, 'a');
+  constructor({ program, flags, environment, logPath }: NodeProcessOptions) {
+    const logFd = openSync(logPath, 'a');
     const { PATH = '' } = process.env;
     this.#child = spawn(process.execPath, [program, 'serve', ...flags], {
-      stdio: ['ignore', 'ignore', fd, 'ipc'],
+      stdio: ['ignore', 'ignore', logFd, 'ipc'],
       // Use a separate process group, so that Ctrl-C reaches only the parent, which then stops the nodes.
       detached: true,
       env: { PATH, ...environment },
     });
-    closeSync(fd);
+    // The child has its own copy of the descriptor.
+    closeSync(logFd);
     this.exited = new Promise((resolve) => {
       const finish = (cause: string): void => {
         this.#hasExited = true;
@@ -77,6 +78,7 @@ export class NodeProcess {
 
   /** Sends a `FaultCommand` (see `live/fault-injection`) over IPC, for clock and disk faults. */
   sendCommand(command: object): void {
+    // With a callback, a failed send is not emitted as an error.
     if (this.#child.connected) this.#child.send(command, () => {});
   }
 

@@ -42,35 +42,43 @@ export function planTorture(scenario: Scenario, { nodes, timeMs }: TorturePlanOp
       `its nodes run ${scenario.protocol.file}, and real processes the store; the command run simulates it`,
     );
   const { remarks, settings } = adaptSettings(scenario);
-  const faultTicks = scenario.heal?.at ?? scenario.endTick;
-  const msPerTick = scenario.profile === 'drill' ? MS_PER_DRILL_TICK : 1;
-  const faultMs = timeMs ?? faultTicks * msPerTick;
-  const rounds = Math.max(1, Math.round(faultMs / (faultTicks * msPerTick)));
-  // Milliseconds per scenario tick. A scenario that is already in real time is only compressed, never
-  // stretched.
-  const stretch = msPerTick === 1 && faultMs >= faultTicks ? 1 : faultMs / (rounds * faultTicks);
-  const acts = repeatActs(scenario.acts, { rounds, period: faultTicks, stretch, end: faultMs });
-  const convergeMs = msPerTick === 1 ? (scenario.heal?.convergeTicks ?? CONVERGE_MS) : CONVERGE_MS;
+  const { faultMs, convergeMs, repetition } = planTiming(scenario, timeMs);
+  const acts = repeatActs(scenario.acts, repetition);
   const healAct = {
     kind: 'heal',
     at: faultMs,
     number: acts.reduce((max, act) => Math.max(max, act.number), 0) + 1,
   } as const;
+  // Clients keep running for the first quarter of the time to converge.
+  const workloadMs = faultMs + convergeMs / 4;
   return {
     ...scenario,
     profile: 'lan',
     settings,
-    hosts: planHosts(scenario, nodes, stretch),
-    workload: scenario.workload && adaptWorkload(scenario.workload, scenario, faultMs + convergeMs / 4),
+    hosts: planHosts(scenario, nodes, repetition.msPerTick),
+    workload: scenario.workload && adaptWorkload(scenario.workload, scenario, workloadMs),
     acts: [...acts, healAct],
     heal: { at: faultMs, convergeTicks: convergeMs },
     endTick: faultMs + convergeMs,
     remarks: [
       ...scenario.remarks,
-      `real processes: a tick is a millisecond; ${rounds} × the acts of the scenario in ${faultMs} ms, then ${convergeMs} ms to converge`,
+      `real processes: a tick is a millisecond; ${repetition.roundCount} × the acts of the scenario in ${faultMs} ms, then ${convergeMs} ms to converge`,
       ...remarks,
     ],
   };
+}
+
+/** Decides how long the faults and the convergence after them last, and how the acts fill that time. */
+function planTiming({ profile, heal, endTick }: Scenario, timeMs: number | undefined) {
+  const isRealTime = profile !== 'drill';
+  const roundTicks = heal?.at ?? endTick;
+  const naturalRoundMs = isRealTime ? roundTicks : roundTicks * MS_PER_DRILL_TICK;
+  const faultMs = timeMs ?? naturalRoundMs;
+  const roundCount = Math.max(1, Math.round(faultMs / naturalRoundMs));
+  // A scenario that is already in real time is only compressed, never stretched.
+  const msPerTick = isRealTime && faultMs >= roundTicks ? 1 : faultMs / (roundCount * roundTicks);
+  const convergeMs = isRealTime ? (heal?.convergeTicks ?? CONVERGE_MS) : CONVERGE_MS;
+  return { faultMs, convergeMs, repetition: { roundCount, roundTicks, msPerTick, endMs: faultMs } };
 }
 
 /**
@@ -92,10 +100,10 @@ function adaptSettings({ profile, settings }: Scenario): {
 
 function planHosts(
   { hosts, acts }: Scenario,
-  nodes: number | undefined,
-  stretch: number,
+  requestedHostCount: number | undefined,
+  msPerTick: number,
 ): readonly HostPlan[] {
-  const hostCount = nodes ?? hosts.length;
+  const hostCount = requestedHostCount ?? hosts.length;
   const mentionedHosts = acts.flatMap((act) => {
     if ('hosts' in act && act.hosts.kind === 'numbers') return act.hosts.numbers;
     return 'by' in act && act.by !== undefined ? [act.by] : [];
@@ -112,7 +120,7 @@ function planHosts(
   return Array.from({ length: hostCount }, (_, index): HostPlan => {
     const number = index + 1;
     const plan = hosts[index];
-    const startTick = plan?.joins === true ? Math.round(plan.startTick * stretch) : 0;
+    const startTick = plan?.joins === true ? Math.round(plan.startTick * msPerTick) : 0;
     const joins = plan?.joins === true ? ({ joins: true } as const) : {};
     return { number, startTick, introducer: number === 1, ...joins };
   });
@@ -125,6 +133,7 @@ function adaptWorkload(plan: WorkloadPlan, { settings }: Scenario, timeMs: numbe
   return {
     ...rest,
     clients,
+    // Over HTTP, conditional writes always run at level `cas`.
     conditions: 'cas',
     startTick: Math.min(plan.startTick, MAX_WORKLOAD_START_MS),
     operations: MAX_OPERATIONS,

@@ -48,10 +48,8 @@ export interface Host {
   nodeCount: number;
   /** Set while this host impersonates another host's node, by running on a copy of that host's disk. */
   copyOf: Host | undefined;
-  /** The tick of the last injected crash. */
-  stoppedAt: number;
+  crashedAtTick: number;
   process: NodeProcess | undefined;
-  openRequests: number;
 }
 
 export interface RealClusterOptions {
@@ -70,6 +68,9 @@ export interface RealClusterOptions {
  */
 const MAX_STARTS_PER_HOST = 1_024;
 const MAX_REQUESTS_PER_PROCESS = 2 ** 24;
+const DEFAULT_REPLICAS = 3;
+/** In effect no limit: the checkers need every input of a run. */
+const FLIGHT_MEGABYTES = 1_000_000;
 const READY_TIMEOUT_MS = 60_000;
 const READY_POLL_MS = 50;
 const REPLY_TIMEOUT_MS = 2_000;
@@ -109,9 +110,8 @@ export class RealCluster {
         startCount: 0,
         nodeCount: 1,
         copyOf: undefined,
-        stoppedAt: 0,
+        crashedAtTick: 0,
         process: undefined,
-        openRequests: 0,
       };
     });
     // The first ports belong to the hosts, and the rest to the proxies.
@@ -174,38 +174,16 @@ export class RealCluster {
 
   /** Spawns a node process on the host. It founds the cluster or joins the hosts that have started before. */
   start(host: Host): void {
-    const { folder, scenario, program, storage } = this.#options;
+    const { folder, program } = this.#options;
     host.startCount += 1;
     host.state = 'up';
     const name = formatFolderName(host);
     const flight = join(folder, `${name}.${host.startCount}.rec`);
-    const otherHosts = this.hosts.filter((other) => other !== host);
-    const isFounder = host.number === 1 && host.nodeCount === 1;
-    const seedHosts = isFounder ? [] : otherHosts.filter(({ startCount }) => startCount > 0);
-    const faultInjection = {
-      routes: Object.fromEntries(
-        otherHosts.map((to) => [to.address, `127.0.0.1:${this.#proxy(host, to).port}`]),
-      ),
-      settings: scenario.settings,
-      clockZero: CLOCK_ZERO,
-      firstRequest: (host.number * MAX_STARTS_PER_HOST + host.startCount) * MAX_REQUESTS_PER_PROCESS,
-    };
-    const { replicas = Math.min(3, this.hosts.length) } = scenario.settings;
     host.process = new NodeProcess({
       program,
-      flags: [
-        `--listen=${host.address}`,
-        `--data=${join(folder, name)}`,
-        `--storage=${storage}`,
-        `--node=${(host.copyOf ?? host).node}`,
-        `--flight=${flight}`,
-        '--flight-megabytes=1000000',
-        ...(seedHosts.length === 0
-          ? [`--replicas=${replicas}`]
-          : [`--join=${seedHosts.map(({ address }) => address).join(',')}`]),
-      ],
-      environment: { ORRERY_DRILL: JSON.stringify(faultInjection) },
-      log: join(folder, `${name}.log`),
+      flags: this.#createFlags(host, flight),
+      environment: { ORRERY_DRILL: JSON.stringify(this.#createFaultOptions(host)) },
+      logPath: join(folder, `${name}.log`),
     });
     this.incarnations.push({ host: host.number, node: host.node, flight, isRunningAtEnd: false });
     this.record({ kind: 'host-started', tick: tick(this.now), node: host.node });
@@ -219,10 +197,42 @@ export class RealCluster {
     void this.#recordExit(host, host.process);
   }
 
+  #createFlags(host: Host, flightPath: string): readonly string[] {
+    const { folder, scenario, storage } = this.#options;
+    const { replicas = Math.min(DEFAULT_REPLICAS, this.hosts.length) } = scenario.settings;
+    // After losing its disk, the first host runs a new node, which must join like any other.
+    const isFounder = host.number === 1 && host.nodeCount === 1;
+    const seedHosts = isFounder ? [] : this.hosts.filter((other) => other !== host && other.startCount > 0);
+    return [
+      `--listen=${host.address}`,
+      `--data=${join(folder, formatFolderName(host))}`,
+      `--storage=${storage}`,
+      `--node=${(host.copyOf ?? host).node}`,
+      `--flight=${flightPath}`,
+      `--flight-megabytes=${FLIGHT_MEGABYTES}`,
+      seedHosts.length === 0
+        ? `--replicas=${replicas}`
+        : `--join=${seedHosts.map(({ address }) => address).join(',')}`,
+    ];
+  }
+
+  /** Returns the `FaultInjectionOptions` (see `live/fault-injection`) for the host's next process. */
+  #createFaultOptions(host: Host): object {
+    const otherHosts = this.hosts.filter((other) => other !== host);
+    return {
+      routes: Object.fromEntries(
+        otherHosts.map((to) => [to.address, `127.0.0.1:${this.#proxy(host, to).port}`]),
+      ),
+      settings: this.#options.scenario.settings,
+      clockZero: CLOCK_ZERO,
+      firstRequest: (host.number * MAX_STARTS_PER_HOST + host.startCount) * MAX_REQUESTS_PER_PROCESS,
+    };
+  }
+
   async crash(host: Host): Promise<void> {
     if (host.state !== 'up' && host.state !== 'paused') return;
     host.state = 'crashed';
-    host.stoppedAt = this.now;
+    host.crashedAtTick = this.now;
     this.record({ kind: 'host-crashed', tick: tick(this.now), node: host.node });
     await host.process?.kill();
   }
@@ -247,7 +257,7 @@ export class RealCluster {
   changeDisk(host: Host, disk: DiskAtRestart): void {
     host.copyOf = undefined;
     const folderName = formatFolderName(host);
-    if (disk.kind === 'older') this.#copies.restore(folderName, host.stoppedAt - disk.ticks, folderName);
+    if (disk.kind === 'older') this.#copies.restore(folderName, host.crashedAtTick - disk.ticks, folderName);
     if (disk.kind === 'lost') {
       // Without its data, the host comes back as a new node.
       rmSync(join(this.#options.folder, folderName), { recursive: true, force: true });
@@ -256,6 +266,7 @@ export class RealCluster {
     }
     if (disk.kind !== 'copied') return;
     const original = this.host(disk.of);
+    // A host cannot impersonate itself, nor a host that is itself running on a copy.
     if (original === host || original.copyOf !== undefined) return;
     const copyName = formatFolderName({ ...host, copyOf: original });
     const hasCopy = this.#copies.restore(formatFolderName(original), this.now - disk.ticks, copyName);

@@ -4,13 +4,13 @@ import { getHostFault } from '../scenario/faults/host-faults.ts';
 import type { HostSelector } from '../scenario/host-selector.ts';
 
 export interface Repetition {
-  readonly rounds: number;
+  readonly roundCount: number;
   /** The length of one round, in scenario ticks. */
-  readonly period: number;
-  /** Milliseconds per scenario tick. */
-  readonly stretch: number;
+  readonly roundTicks: number;
+  /** How many milliseconds one scenario tick takes. */
+  readonly msPerTick: number;
   /** Acts at or after this time, in milliseconds, are dropped. */
-  readonly end: number;
+  readonly endMs: number;
 }
 
 /**
@@ -20,26 +20,26 @@ export interface Repetition {
  */
 export function repeatActs(
   acts: readonly Act[],
-  { rounds, period, stretch, end }: Repetition,
+  { roundCount, roundTicks, msPerTick, endMs }: Repetition,
 ): readonly Act[] {
   const scriptedActs = acts.filter(({ kind }) => kind !== 'heal');
-  const roundActs = [...scriptedActs, ...planFaultEnds(scriptedActs, period - 1)];
+  const roundActs = [...scriptedActs, ...planFaultEnds(scriptedActs, roundTicks - 1)];
   const actNumbersPerRound = 1 + roundActs.reduce((max, { number }) => Math.max(max, number), 0);
   const faultNumbersPerRound =
     1 + scriptedActs.reduce((max, act) => ('fault' in act ? Math.max(max, act.fault) : max), 0);
-  return Array.from({ length: rounds }, (_, roundIndex) =>
+  return Array.from({ length: roundCount }, (_, roundIndex) =>
     roundActs
       .filter((act) => roundIndex === 0 || act.kind !== 'request')
       .map((act) =>
         shiftAct(act, {
-          at: Math.round((roundIndex * period + act.at) * stretch),
+          at: Math.round((roundIndex * roundTicks + act.at) * msPerTick),
           actOffset: roundIndex * actNumbersPerRound,
           faultOffset: roundIndex * faultNumbersPerRound,
         }),
       ),
   )
     .flat()
-    .filter(({ at }) => at < end);
+    .filter(({ at }) => at < endMs);
 }
 
 /** Returns a copy of an act at a new time, with its act and fault numbers offset. */
@@ -50,6 +50,7 @@ function shiftAct(
   const number = act.number + shift.actOffset;
   const hosts = 'hosts' in act ? { hosts: shiftSelector(act.hosts, shift.actOffset) } : {};
   const fault = 'fault' in act ? { fault: act.fault + shift.faultOffset } : {};
+  // Each field is only replaced in acts that have it, which the compiler cannot follow.
   return { ...act, at: shift.at, number, ...hosts, ...fault } as Act;
 }
 

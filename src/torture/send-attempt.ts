@@ -39,12 +39,15 @@ export async function sendAttempt(connections: Connections, attempt: Attempt): P
   const { method, headers, value } = toHttpRequest(attempt);
   const query = new URLSearchParams({ timeout_ms: String(timeoutMs) });
   const isConditional = 'if-match' in headers || 'if-none-match' in headers || method === 'POST';
+  // Conditional writes always run at level `cas`.
   if (operation.level !== undefined && !isConditional) query.set('level', operation.level);
   if ('ttl' in operation && operation.ttl !== undefined) query.set('ttl_ms', String(operation.ttl));
   const result = await connections.send({
     method,
     address,
     path: `/kv/${encodeURIComponent(operation.key)}?${query}`,
+    // Each operation is sent only once. A node accepts the key at every level if the write is declared to be
+    // new.
     headers: { ...headers, 'idempotency-key': idempotencyKey, 'idempotency-repeated': 'false' },
     body: typeof value === 'string' ? { value: JSON.parse(value) as unknown } : undefined,
     deadline: performance.now() + timeoutMs,
@@ -93,6 +96,7 @@ function parseOutcome(
     case 409:
       return { kind: 'failed', reason: 'exists' };
     case 412:
+      // The condition of an update is `If-Match: *`, so it fails if the key is absent.
       return { kind: 'failed', reason: operation.kind === 'update' ? 'not-found' : 'mismatch' };
     case 503:
       return 'outcome' in fields && fields.outcome === 'unknown'

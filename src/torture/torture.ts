@@ -74,16 +74,7 @@ export async function torture(options: TortureOptions): Promise<TortureResult> {
   const world = new LiveClientsWorld(cluster, connections, requestTimeoutMs);
   let injected: readonly Act[] = [];
   try {
-    for (const { number } of scenario.hosts)
-      cluster.record({ kind: 'host-created', tick: tick(0), node: nodeId(number) });
-    // Hosts marked `joins` start later, during the scenario.
-    const [founder, ...otherHosts] = cluster.hosts.filter(
-      ({ number }) => scenario.hosts[number - 1]?.joins !== true,
-    );
-    if (founder !== undefined) cluster.start(founder);
-    await requireReady(cluster, connections, options);
-    for (const host of otherHosts) cluster.start(host);
-    await requireReady(cluster, connections, options);
+    await startInitialHosts(cluster, connections, options);
     cluster.startClock();
     injected = await playScenario(cluster, world, connections, scenario, signal);
     const problem = signal.aborted ? undefined : await cluster.waitUntilReady(connections);
@@ -96,6 +87,22 @@ export async function torture(options: TortureOptions): Promise<TortureResult> {
   }
   const { incarnations, startedAt, unexpectedExits, now: endTick } = cluster;
   return { events, incarnations, injected, startedAt, endTick, unexpectedExits, isComplete: !signal.aborted };
+}
+
+/** Starts the founder and then the other hosts. Those marked `joins` start later, during the scenario. */
+async function startInitialHosts(
+  cluster: RealCluster,
+  connections: Connections,
+  options: TortureOptions,
+): Promise<void> {
+  const { hosts } = options.scenario;
+  for (const { number } of hosts)
+    cluster.record({ kind: 'host-created', tick: tick(0), node: nodeId(number) });
+  const [founder, ...otherHosts] = cluster.hosts.filter(({ number }) => hosts[number - 1]?.joins !== true);
+  if (founder !== undefined) cluster.start(founder);
+  await requireReady(cluster, connections, options);
+  for (const host of otherHosts) cluster.start(host);
+  await requireReady(cluster, connections, options);
 }
 
 /**
@@ -122,15 +129,17 @@ async function playScenario(
   signal: AbortSignal,
 ): Promise<readonly Act[]> {
   const { seed, workload, acts, endTick } = scenario;
+  // The workload numbers its requests after the scripted ones.
   const firstWorkloadRequest = acts.reduce(
     (max, act) => (act.kind === 'request' ? Math.max(max, act.request + 1) : max),
     0,
   );
   const faultInjector = new RealFaultInjector(cluster, connections, {
     seed,
-    request: ({ request, operation, by }) => {
+    request: ({ request, operation, by: namedHost }) => {
+      // Without a named host, spread the requests over the reachable ones. If there are none, use the first.
       const reachable = world.reachable();
-      const host = cluster.host(by ?? reachable[request % Math.max(1, reachable.length)] ?? 1);
+      const host = cluster.host(namedHost ?? reachable[request % Math.max(1, reachable.length)] ?? 1);
       world.request(host, request, operation);
     },
   });
