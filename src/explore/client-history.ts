@@ -26,6 +26,7 @@ export function chooseHistoryFamily({ workload, acts }: Scenario): HistoryFamily
     (act) => act.kind !== 'request' || REGISTER_VERBS.includes(act.operation.kind),
   );
   const hasRequests = acts.some(({ kind }) => kind === 'request');
+  // A scenario without any store operation has an empty history, for which the model does not matter.
   if (!usesRegisterVerbs || (workload === undefined && !hasRequests)) return 'kv';
   switch (workload?.kind) {
     case undefined:
@@ -165,11 +166,14 @@ export class ClientHistory {
     const { process, operation, client } = call;
     const readValue = operation.kind === 'read' ? getReadValue(outcome) : undefined;
     const isSloppy = outcome.kind === 'ok' && operation.kind !== 'read' && operation.sloppy === true;
+    // In Jepsen's terms, `info` means that the operation may still take effect, so its process can start no
+    // other.
     if (outcome.kind === 'unknown' || isSloppy) {
       if (client !== undefined) this.#processCounts.set(client, (this.#processCounts.get(client) ?? 1) + 1);
       const end = this.#createEvent('info', process, operation, tick);
       return isSloppy ? { sloppy: true, ...end } : end;
     }
+    // A read of a missing key fails in the store, but is a successful observation for the checkers.
     if (outcome.kind === 'failed' && readValue === undefined)
       return this.#createEvent('fail', process, operation, tick);
     const end = this.#createEvent('ok', process, operation, tick);

@@ -36,7 +36,7 @@ export function getRemovalDeadlineTicks(scenario: Scenario): number {
     return maxRemovalTicks(settings, clusterSize, canAllConfirmFailure(scenario));
   let rounds = BASE_GOSSIP_ROUNDS;
   if (clusterSize > MAX_SMALL_CLUSTER_SIZE)
-    for (let reached = 1; reached < clusterSize; reached *= 2) rounds += 1;
+    for (let reachedCount = 1; reachedCount < clusterSize; reachedCount *= 2) rounds += 1;
   return removeAfterTicks + rounds * gossipIntervalTicks;
 }
 
@@ -64,10 +64,10 @@ function canAllConfirmFailure(scenario: Scenario): boolean {
 export function createLinkExcuse(
   scenario: Scenario,
 ): (fault: LinkFaultInterval, observer: number, member: number) => boolean {
-  const faults = new Map<string, LinkFault>();
-  const faultId = (fault: number, tick: number) => `${fault} ${tick}`;
+  const faultByKey = new Map<string, LinkFault>();
+  const createKey = (faultId: number, installTick: number) => `${faultId} ${installTick}`;
   for (const act of scenario.acts)
-    if (act.kind === 'install-fault') faults.set(faultId(act.fault, act.at), act.linkFault);
+    if (act.kind === 'install-fault') faultByKey.set(createKey(act.fault, act.at), act.linkFault);
   const { detector, suspectAfterTicks, probeTimeoutTicks } = resolveSettings(scenario);
   const minSilenceTicks = detector === 'swim' ? probeTimeoutTicks : suspectAfterTicks;
   const hostCount = scenario.hosts.length;
@@ -75,7 +75,7 @@ export function createLinkExcuse(
     const sender = hostNumber(member, hostCount);
     const receiver = hostNumber(observer, hostCount);
     if (groups !== undefined) return separates({ groups, oneWay: false }, sender, receiver);
-    const linkFault = faults.get(faultId(fault, from));
+    const linkFault = faultByKey.get(createKey(fault, from));
     // The only traced fault that is missing from the scenario is packet loss on all links.
     return linkFault === undefined || mayDelayHeartbeats(linkFault, sender, receiver, minSilenceTicks);
   };

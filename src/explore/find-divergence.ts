@@ -7,6 +7,7 @@ import type { Checkpoint } from '../trace/digest.ts';
 /** The final digest (a hash over all events) of a run, its event count, and its intermediate digests. */
 export interface RunDigests {
   readonly digest: string;
+  /** The number of events. */
   readonly events: number;
   readonly checkpoints: readonly Checkpoint[];
 }
@@ -26,6 +27,7 @@ export interface DigestedEvent {
 
 /** The first event at which two runs differ. */
 export interface Divergence {
+  /** The number of the event. */
   readonly event: number;
   /** The event's text in the first run, or undefined if that run has already ended. */
   readonly here: string | undefined;
@@ -39,15 +41,17 @@ export interface Divergence {
  */
 export function findDivergingRange(firstRun: RunDigests, secondRun: RunDigests): EventRange | undefined {
   if (firstRun.digest === secondRun.digest && firstRun.events === secondRun.events) return undefined;
-  let from = 0;
-  const sharedCheckpoints = Math.min(firstRun.checkpoints.length, secondRun.checkpoints.length);
-  for (let i = 0; i < sharedCheckpoints; i += 1) {
+  let lastMatchingEvent = 0;
+  const sharedCheckpointCount = Math.min(firstRun.checkpoints.length, secondRun.checkpoints.length);
+  for (let i = 0; i < sharedCheckpointCount; i += 1) {
     const [firstCheckpoint, secondCheckpoint] = [firstRun.checkpoints[i], secondRun.checkpoints[i]];
     if (firstCheckpoint === undefined || secondCheckpoint === undefined) break;
-    if (firstCheckpoint.digest !== secondCheckpoint.digest) return { from, to: firstCheckpoint.events };
-    from = firstCheckpoint.events;
+    if (firstCheckpoint.digest !== secondCheckpoint.digest)
+      return { from: lastMatchingEvent, to: firstCheckpoint.events };
+    lastMatchingEvent = firstCheckpoint.events;
   }
-  return { from, to: Math.max(firstRun.events, secondRun.events) };
+  // All shared checkpoints match, so the difference comes after the last of them.
+  return { from: lastMatchingEvent, to: Math.max(firstRun.events, secondRun.events) };
 }
 
 /**

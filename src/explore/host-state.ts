@@ -35,6 +35,7 @@ export interface HostState {
  * @param node a current node ID or a host number
  */
 export function findHostState(scenario: Scenario, tick: Tick, node: number): HostState | undefined {
+  // `endTick` is exclusive. Stopping there leaves the hosts as they were at the end of `tick`.
   const world = simulate({ ...scenario, endTick: tick + 1, expectations: [] }, new Recorder());
   const host = world.hosts.find(({ nodeId, number }) => nodeId === node || number === node);
   if (host === undefined) return undefined;
@@ -52,6 +53,8 @@ export function findHostState(scenario: Scenario, tick: Tick, node: number): Hos
     timers: timers
       .inOrder()
       .flatMap(([timer, due]) => {
+        // Custom protocols and programs name their timers. A store timer packs a purpose and an instance into
+        // its number.
         const name = hostedNode?.timerName?.(timer);
         if (name !== undefined) return [{ purpose: name, instance: 0, due }];
         const purpose = timerPurpose(timer);

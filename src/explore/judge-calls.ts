@@ -25,10 +25,12 @@ export function createWorkloadCheckers(): Readonly<
   const entries = WORKLOAD_NAMES.map((workload) => [
     workload,
     ({ trace, scenario, wanted }: CheckerInput): Judgement => {
+      // An expectation that names no isolation level, such as `holds`, asks for the strictest.
       const isolation = ISOLATION_LEVELS.find((level) => level === wanted) ?? 'strict-serializable';
       return judgeWorkload(workload, collectCalls(trace, scenario), isolation);
     },
   ]);
+  // `Object.fromEntries` loses the key type; every workload name has an entry.
   return Object.fromEntries(entries) as ReturnType<typeof createWorkloadCheckers>;
 }
 
@@ -48,7 +50,9 @@ export function checkSuccessfulCalls({ calls }: TraceIndex, { numerator, denomin
   const okCount = allCalls.length - failedCalls.length;
   const seen = `${okCount} of ${count(allCalls.length, 'request')} ok`;
   if (allCalls.length === 0) return { verdict: vacuous('no client sent a request'), seen };
+  // Cross-multiplied, so that the comparison of the fractions is exact.
   if (okCount * denominator >= numerator * allCalls.length) return { verdict: holds, seen };
+  // The first failed call serves as the witness.
   const events = failedCalls
     .slice(0, 1)
     .flatMap(({ called, returned }) => [called.event, ...(returned === undefined ? [] : [returned.event])]);

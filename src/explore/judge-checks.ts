@@ -102,6 +102,7 @@ export function expectedReads({ acts, grading }: Scenario): ReadonlyMap<RequestI
   if (grading !== undefined) return reads;
   for (const act of acts) {
     if (act.kind !== 'request' || act.operation.kind !== 'read') continue;
+    // An `expected` of null states nothing, unless the act also says that the key is absent.
     if (act.expected !== null || act.absent === true) reads.set(requestId(act.request), act.expected);
   }
   return reads;
@@ -127,6 +128,7 @@ function getRequiredReplies(settings: Settings, operation: Operation | undefined
 }
 
 function usesSingleReplica({ level }: Settings, operation: Operation | undefined): boolean {
+  // Compare-and-set needs a quorum at every level.
   return operation?.kind !== 'cas' && (operation?.level ?? level) === 'one';
 }
 
@@ -213,6 +215,7 @@ function findAffectedHosts(act: Act, hostCount: number): readonly number[] | und
   return act.hosts.kind === 'numbers' ? act.hosts.numbers : undefined;
 }
 
+/** Blames a link fault on its senders, or else on its receivers. A fault on all links blames no host. */
 function listEndpointHosts({ from, to }: LinkSet): readonly number[] {
   return from ?? to ?? [];
 }

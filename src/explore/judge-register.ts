@@ -64,19 +64,20 @@ function judgeByLevels(run: CheckerInput): Judgement {
       : [judgeAllowingExpiry(run, historyOfLevel, GUARANTEES[level])];
   });
   const keys = new Set(clients.operations().map(({ key }) => key));
-  const keysWithoutGuarantee = [...keys].filter((key) => (levelByKey.get(key) ?? 'one') === 'one').length;
+  const unguaranteedKeyCount = [...keys].filter((key) => (levelByKey.get(key) ?? 'one') === 'one').length;
   if (judgements.length === 0) {
-    const why = keysWithoutGuarantee === 0 ? 'no client sent a request' : 'level one guarantees nothing';
+    const why = unguaranteedKeyCount === 0 ? 'no client sent a request' : 'level one guarantees nothing';
     return { verdict: vacuous(why), seen: '' };
   }
   const verdicts = judgements.map(({ verdict }) => verdict);
+  // A level with nothing to check must not make the whole verdict undecided.
   const nonVacuousVerdicts = verdicts.filter(
     (verdict) => verdict.kind !== 'undecided' || verdict.vacuous !== true,
   );
   const seen = judgements.map((part) =>
     part.verdict.kind === 'undecided' ? part.verdict.reason : part.seen,
   );
-  if (keysWithoutGuarantee > 0) seen.push(`${count(keysWithoutGuarantee, 'key')} without a guarantee`);
+  if (unguaranteedKeyCount > 0) seen.push(`${count(unguaranteedKeyCount, 'key')} without a guarantee`);
   return {
     verdict: mergeVerdicts(nonVacuousVerdicts.length === 0 ? verdicts : nonVacuousVerdicts),
     seen: seen.join('; '),
@@ -118,6 +119,7 @@ function judgeModels(
   );
   const operations = count(history.size, 'operation');
   if (verdict.kind !== 'broken') return { verdict, seen: `${operations}, ${models.join(' and ')}` };
+  // Removing a member changes the replicas of keys, which is outside what `GUARANTEES` assumes.
   if (wanted === 'promised' && trace.faultAndMemberEvents.some(({ event }) => isRemoval(event)))
     return {
       verdict: undecided('levels guarantee nothing once members are removed, and some were'),

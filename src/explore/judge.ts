@@ -91,6 +91,8 @@ export class Judge {
   #runChecker({ checker, wanted }: Expectation): JudgedRow {
     const run = { trace: this.#trace, clients: this.#clients, scenario: this.#scenario, wanted };
     const { verdict, seen } = CHECKER_FUNCTIONS[checker](run);
+    // Any expectation other than `broken`, such as a model's name, is a parameter with which the checker must
+    // hold.
     const met = verdict.kind === (wanted === 'broken' ? 'broken' : 'holds');
     const row = { checker, wanted, verdict: verdict.kind, met };
     if (verdict.kind === 'broken') return { ...row, seen, witness: verdict.witness };
@@ -129,6 +131,7 @@ function listExpectations(scenario: Scenario): readonly Expectation[] {
     protocol?.file === SERVICES && checksAssertions
       ? [...REQUIRED_SERVICE_CHECKERS, ...requiredCheckers]
       : requiredCheckers;
+  // Some of the store's checkers do not apply to a custom protocol.
   const addedCheckers = requiredByProtocol.filter(
     (checker) =>
       !namedCheckers.has(checker) && (protocol === undefined || PROTOCOL_CHECKERS.includes(checker)),

@@ -51,28 +51,29 @@ export class PacketTracker {
     } else if (event.kind === 'dropped') {
       const packet = this.#findPacket(event.message, event.node, event.to);
       if (packet === undefined) return;
+      // A packet that finds its receiver down did cross the network, so it counts as an arrival.
       if (event.reason === 'receiver-down') packet.arrivalTicks.push(event.tick);
       else packet.loss = event.reason === 'loss' || event.reason === 'corrupt' ? 'lost' : 'cut';
     }
   }
 
-  #addSentPacket(tick: number, node: number, peer: number, message: AnyMessage): void {
+  #addSentPacket(tick: number, sender: number, receiver: number, message: AnyMessage): void {
     if (tick !== this.#currentTick) this.#packetCountByLink.clear();
     this.#currentTick = tick;
-    const link = `${node}>${peer}`;
+    const link = `${sender}>${receiver}`;
     const ordinal = (this.#packetCountByLink.get(link) ?? 0) + 1;
     this.#packetCountByLink.set(link, ordinal);
-    const from = hostNumber(node, this.#hostCount);
-    const to = hostNumber(peer, this.#hostCount);
+    const from = hostNumber(sender, this.#hostCount);
+    const to = hostNumber(receiver, this.#hostCount);
     const packet = { kind: 'packet', from, to, sentAt: tick, nth: ordinal } as const;
     const tracked: TrackedPacket = { packet, message, arrivalTicks: [], wasReceived: false, loss: undefined };
     this.packets.push(tracked);
     addToList(this.#packetsByMessage, message, tracked);
   }
 
-  #findPacket(message: AnyMessage, node: number, peer: number): TrackedPacket | undefined {
-    const from = hostNumber(node, this.#hostCount);
-    const to = hostNumber(peer, this.#hostCount);
+  #findPacket(message: AnyMessage, sender: number, receiver: number): TrackedPacket | undefined {
+    const from = hostNumber(sender, this.#hostCount);
+    const to = hostNumber(receiver, this.#hostCount);
     const candidates = this.#packetsByMessage.get(message) ?? [];
     return candidates.find(({ packet }) => packet.from === from && packet.to === to);
   }

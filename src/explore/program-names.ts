@@ -5,7 +5,10 @@ import { hostNumber } from '../sim/node-ids.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { isService } from './explain/format-services.ts';
 
-/** Matches `n5` and `node 5` in human-readable text, and ranges such as `nodes 1–3 and 5`. */
+/**
+ * Matches `n5` and `node 5` in human-readable text, and ranges such as `nodes 1–3 and 5`. It skips the `n5`
+ * in an escaped newline that precedes a digit. The groups are the number after `n`, the noun, and the ranges.
+ */
 const NODE_REFERENCE = /(?<!\\)\bn(\d+)\b|\b(nodes?) (\d+(?:\u2013\d+)?(?:(?:, | and )\d+(?:\u2013\d+)?)*)/g;
 
 /**
@@ -28,8 +31,9 @@ function createNodeRenamer(scenario: Scenario): (text: string) => string {
   const names = listHostNames(scenario);
   const getName = (node: number): string => names[hostNumber(node, names.length) - 1] ?? '';
   return (text) =>
-    text.replaceAll(NODE_REFERENCE, (match, node?: string, _noun?: string, ranges?: string) => {
-      if (node !== undefined) return Number(node) === 0 ? match : getName(Number(node));
+    text.replaceAll(NODE_REFERENCE, (match, digits?: string, _noun?: string, ranges?: string) => {
+      // Node IDs start at 1, so `n0` is already one of Maelstrom's names.
+      if (digits !== undefined) return Number(digits) === 0 ? match : getName(Number(digits));
       return sortNames(parseRanges(ranges ?? '').map(getName)).join(', ');
     });
 }

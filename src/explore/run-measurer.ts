@@ -44,14 +44,15 @@ export class RunMeasurer {
         this.#pendingRequests.delete(event.request);
         return;
       case 'replied': {
-        const call = this.#pendingRequests.get(event.request);
+        const request = this.#pendingRequests.get(event.request);
         this.#pendingRequests.delete(event.request);
-        if (call === undefined) return;
+        // The client had already given up, so the operation counts as unknown.
+        if (request === undefined) return;
         if (event.outcome.kind === 'failed') this.#failedCount += 1;
         if (event.outcome.kind !== 'ok') return;
         this.#okCount += 1;
-        const latencies = call.verb === 'read' ? this.#readLatencies : this.#writeLatencies;
-        latencies.push(event.tick - call.tick);
+        const latencies = request.verb === 'read' ? this.#readLatencies : this.#writeLatencies;
+        latencies.push(event.tick - request.tick);
         return;
       }
       case 'host-crashed':
@@ -64,6 +65,7 @@ export class RunMeasurer {
         const { note, tick } = event;
         if (note.kind !== 'member-suspected' && note.kind !== 'member-removed') return;
         const crashTick = this.#crashTicks.get(note.member);
+        // The member is not down, so this is a false alarm rather than a detection.
         if (crashTick === undefined) return;
         const delays = note.kind === 'member-suspected' ? this.#suspicionDelays : this.#removalDelays;
         delays.push(tick - crashTick);
@@ -75,16 +77,16 @@ export class RunMeasurer {
   }
 
   end(): RunMeasurements {
-    const sortDelays = (delays: readonly number[]) => [...delays].sort((a, b) => a - b);
+    const sortAscending = (delays: readonly number[]) => [...delays].sort((a, b) => a - b);
     return {
       requested: this.#requestCount,
       ok: this.#okCount,
       failed: this.#failedCount,
       unknown: this.#requestCount - this.#okCount - this.#failedCount,
-      reads: sortDelays(this.#readLatencies),
-      writes: sortDelays(this.#writeLatencies),
-      suspected: sortDelays(this.#suspicionDelays),
-      removed: sortDelays(this.#removalDelays),
+      reads: sortAscending(this.#readLatencies),
+      writes: sortAscending(this.#writeLatencies),
+      suspected: sortAscending(this.#suspicionDelays),
+      removed: sortAscending(this.#removalDelays),
     };
   }
 }

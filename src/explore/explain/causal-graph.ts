@@ -19,62 +19,25 @@ const NONE = -1;
 export class CausalGraph {
   readonly events: readonly TraceEvent[];
   /** For each event, the previous event on the same node. */
-  readonly #previous: Int32Array;
+  readonly #previousIndexes: Int32Array;
   /** For each event, its origin as defined above. */
-  readonly #origin: Int32Array;
+  readonly #originIndexes: Int32Array;
   /** For each send event, its delivery and drop events. */
-  readonly #ends = new Map<number, number[]>();
+  readonly #endIndexesBySend = new Map<number, number[]>();
 
   constructor(events: readonly TraceEvent[]) {
     this.events = events;
-    this.#previous = new Int32Array(events.length).fill(NONE);
-    this.#origin = new Int32Array(events.length).fill(NONE);
-    // A chain is the sequence of events of one node or one client.
-    const lastEventByChain = new Map<string, number>();
-    const packets = new SentPackets();
-    const requestIndexById = new Map<number, number>();
-    for (const [eventIndex, event] of events.entries()) {
-      const chain = findChain(event);
-      if (chain !== undefined) {
-        this.#previous[eventIndex] = lastEventByChain.get(chain) ?? NONE;
-        lastEventByChain.set(chain, eventIndex);
-      }
-      switch (event.kind) {
-        case 'sent':
-          packets.add(event.message, event.node, event.to, eventIndex);
-          break;
-        case 'received':
-          this.#addEnd(eventIndex, packets.find(event.message, event.from, event.node));
-          break;
-        case 'dropped':
-          this.#addEnd(eventIndex, packets.find(event.message, event.node, event.to));
-          break;
-        case 'requested': {
-          requestIndexById.set(event.request, eventIndex);
-          if (event.client === undefined) break;
-          this.#origin[eventIndex] = lastEventByChain.get(`client ${event.client}`) ?? NONE;
-          lastEventByChain.set(`client ${event.client}`, eventIndex);
-          break;
-        }
-        case 'replied':
-        case 'gave-up': {
-          const requestIndex = requestIndexById.get(event.request);
-          const requested = requestIndex === undefined ? undefined : events[requestIndex];
-          this.#origin[eventIndex] = requestIndex ?? NONE;
-          if (requested?.kind === 'requested' && requested.client !== undefined)
-            lastEventByChain.set(`client ${requested.client}`, eventIndex);
-          break;
-        }
-        default:
-          break;
-      }
-    }
+    this.#previousIndexes = new Int32Array(events.length).fill(NONE);
+    this.#originIndexes = new Int32Array(events.length).fill(NONE);
+    this.#linkNodeEvents();
+    this.#linkPackets();
+    this.#linkRequests();
   }
 
   /** Returns the direct causes of an event, of which there are at most two. */
   findCauses(eventIndex: number): readonly number[] {
     assert(eventIndex >= 0 && eventIndex < this.events.length, `no event ${eventIndex}`);
-    return [this.#previous[eventIndex] ?? NONE, this.#origin[eventIndex] ?? NONE].filter(
+    return [this.#previousIndexes[eventIndex] ?? NONE, this.#originIndexes[eventIndex] ?? NONE].filter(
       (cause) => cause !== NONE,
     );
   }
@@ -84,13 +47,13 @@ export class CausalGraph {
    * in flight.
    */
   findEnds(sendIndex: number): readonly number[] {
-    return this.#ends.get(sendIndex) ?? [];
+    return this.#endIndexesBySend.get(sendIndex) ?? [];
   }
 
   /** Returns the send event that belongs to a delivery or drop event. */
   findSendEvent(endIndex: number): number | undefined {
     const kind = this.events[endIndex]?.kind;
-    const sendIndex = this.#origin[endIndex] ?? NONE;
+    const sendIndex = this.#originIndexes[endIndex] ?? NONE;
     return (kind === 'received' || kind === 'dropped') && sendIndex !== NONE ? sendIndex : undefined;
   }
 
@@ -106,19 +69,57 @@ export class CausalGraph {
     return past;
   }
 
+  /** Links each event to the previous one on its node. Some events, such as link faults, have no node. */
+  #linkNodeEvents(): void {
+    const lastIndexByNode = new Map<number, number>();
+    for (const [eventIndex, event] of this.events.entries()) {
+      if (!('node' in event) || event.kind === 'dropped') continue;
+      this.#previousIndexes[eventIndex] = lastIndexByNode.get(event.node) ?? NONE;
+      lastIndexByNode.set(event.node, eventIndex);
+    }
+  }
+
+  /** Links each delivery and drop to its send. A delivery is recorded at the receiver, and a drop at the sender. */
+  #linkPackets(): void {
+    const packets = new SentPackets();
+    for (const [eventIndex, event] of this.events.entries()) {
+      if (event.kind === 'sent') packets.add(event.message, event.node, event.to, eventIndex);
+      else if (event.kind === 'received')
+        this.#addEnd(eventIndex, packets.find(event.message, event.from, event.node));
+      else if (event.kind === 'dropped')
+        this.#addEnd(eventIndex, packets.find(event.message, event.node, event.to));
+    }
+  }
+
+  /** Links each reply or timeout to its request, and each request to the previous event of its client. */
+  #linkRequests(): void {
+    const requestsById = new Map<
+      number,
+      { readonly eventIndex: number; readonly client: number | undefined }
+    >();
+    const lastIndexByClient = new Map<number, number>();
+    for (const [eventIndex, event] of this.events.entries()) {
+      if (event.kind === 'requested') {
+        const { client } = event;
+        requestsById.set(event.request, { eventIndex, client });
+        // A request that the scenario scripts has no client, and so no origin.
+        if (client === undefined) continue;
+        this.#originIndexes[eventIndex] = lastIndexByClient.get(client) ?? NONE;
+        lastIndexByClient.set(client, eventIndex);
+      } else if (event.kind === 'replied' || event.kind === 'gave-up') {
+        const request = requestsById.get(event.request);
+        if (request === undefined) continue;
+        this.#originIndexes[eventIndex] = request.eventIndex;
+        if (request.client !== undefined) lastIndexByClient.set(request.client, eventIndex);
+      }
+    }
+  }
+
   #addEnd(eventIndex: number, sendIndex: number | undefined): void {
     if (sendIndex === undefined) return;
-    this.#origin[eventIndex] = sendIndex;
-    addToList(this.#ends, sendIndex, eventIndex);
+    this.#originIndexes[eventIndex] = sendIndex;
+    addToList(this.#endIndexesBySend, sendIndex, eventIndex);
   }
-}
-
-/**
- * Returns the key of the node's chain, or undefined for drops and for events without a node, such as link
- * faults.
- */
-function findChain(event: TraceEvent): string | undefined {
-  return 'node' in event && event.kind !== 'dropped' ? `node ${event.node}` : undefined;
 }
 
 /**

@@ -14,15 +14,22 @@ import type { TraceEvent } from '../../trace/event.ts';
  * scheduled scenario step) that injected the fault.
  * @returns undefined if the event restores normal operation, or if no description is available
  */
-export function describeFault(event: TraceEvent, scenario: Scenario, names: HostNames): string | undefined {
+export function describeFault(
+  event: TraceEvent,
+  scenario: Scenario,
+  formatHostNames: HostNames,
+): string | undefined {
   if (event.kind === 'fault-installed' || event.kind === 'fault-removed')
-    return describeLinkFault(event.fault, scenario, names);
+    return describeLinkFault(event.fault, scenario, formatHostNames);
   if (!('node' in event)) return undefined;
   const faultName = 'fault' in event ? event.fault : undefined;
   // `sound` means that the component works normally again.
   if (faultName === 'sound') return undefined;
   const host = hostNumber(event.node, scenario.hosts.length);
+  // A host fault's event does not name its act, so find an act of the same tick that would record such an
+  // event.
   for (const act of indexActs(scenario.acts).byTick.get(event.tick) ?? []) {
+    // `isolate` names hosts too, but is a link fault.
     if (!('hosts' in act) || act.kind === 'isolate') continue;
     const fault = getHostFault(act);
     if (mayAffect(act.hosts, host) && hasFields(event, fault.eventFields?.(act)))
@@ -44,11 +51,17 @@ function mayAffect(selector: HostSelector, host: number): boolean {
   return selector.kind !== 'numbers' || selector.numbers.includes(host);
 }
 
-function describeLinkFault(fault: number, { acts }: Scenario, names: HostNames): string | undefined {
-  const act = indexActs(acts).byFault.get(fault);
+function describeLinkFault(
+  faultId: number,
+  { acts }: Scenario,
+  formatHostNames: HostNames,
+): string | undefined {
+  const act = indexActs(acts).byFault.get(faultId);
   if (act === undefined) return undefined;
-  if (act.kind === 'install-fault') return getLinkFault(act.linkFault).describe(act.linkFault, names);
-  const hostText = act.hosts.kind === 'numbers' ? names(act.hosts.numbers) : formatSelector(act.hosts);
+  if (act.kind === 'install-fault')
+    return getLinkFault(act.linkFault).describe(act.linkFault, formatHostNames);
+  const hostText =
+    act.hosts.kind === 'numbers' ? formatHostNames(act.hosts.numbers) : formatSelector(act.hosts);
   return act.oneWay
     ? `links cut one way, from ${hostText} to all others`
     : `${hostText} cut off from all others`;

@@ -41,7 +41,7 @@ export function createFocus({ events, kind }: Pick<TraceWitness, 'events' | 'kin
   const keys = new Set<Key>();
   const nodes = new Set<NodeId>();
   const requests = new Set<RequestId>();
-  let includesMembership = events.length > 0;
+  const includesMembership = events.length > 0 && events.every(isMembershipEvent);
   for (const event of events) {
     if ('node' in event) nodes.add(event.node);
     if ('request' in event) requests.add(event.request);
@@ -53,7 +53,6 @@ export function createFocus({ events, kind }: Pick<TraceWitness, 'events' | 'kin
       if ('request' in note) requests.add(note.request);
       if ('member' in note) nodes.add(note.member);
     }
-    if (!isMembershipEvent(event)) includesMembership = false;
   }
   const includesCopies =
     keys.size > 0 && (kind === 'lost' || events.some((event) => event.kind === 'surveyed'));
@@ -64,6 +63,7 @@ export function createFocus({ events, kind }: Pick<TraceWitness, 'events' | 'kin
   return {
     keys,
     nodes,
+    // The witness alone does not tell which protocol nodes are involved. `story.ts` adds them.
     hosts: nodes,
     requests,
     includesMembership,
@@ -79,6 +79,7 @@ function isMembershipEvent(event: TraceEvent): boolean {
     case 'host-crashed':
       return true;
     case 'surveyed':
+      // A survey (a dump of a node's final state) that is cited without records is cited for its member list.
       return event.records.length === 0;
     case 'noted':
       return isMemberNote(event.note);
@@ -127,6 +128,7 @@ export function isAbout(event: TraceEvent, focus: Focus): boolean {
     case 'host-started':
       // A host that lost its disk restarts under a new node ID, which is not in `focus.hosts`.
       return focus.includesCopies || focus.includesAllHosts || focus.hosts.has(event.node);
+    // The remaining kinds, such as crashes and disk faults, concern a single host.
     default:
       return focus.includesAllHosts || focus.hosts.has(event.node);
   }
@@ -147,6 +149,7 @@ type PacketEvent = Extract<TraceEvent, { readonly kind: 'sent' | 'received' | 'd
 
 function isMessageAbout(event: PacketEvent, focus: Focus): boolean {
   const { message } = event;
+  // A `guest` message belongs to a custom protocol, so only its text can be searched.
   if (message.kind === 'guest') return mentionsKey(focus.keys, message.text);
   return splitMessage(message).some((part) => isSingleMessageAbout(part, event.node, focus));
 }

@@ -54,12 +54,12 @@ export function formatCalls(
     if (text !== undefined)
       drafts.push({ tick: event.tick, eventIndex, weight: 'plain', format: () => text });
     if (event.tick < firstCall.tick) continue;
-    const step = subjects.size === 0 ? undefined : formatMessage(event, subjects, scenario);
-    // Describe each step only once, since nodes may retry it many times.
-    if (step === undefined || describedTexts.has(step.text)) continue;
-    describedTexts.add(step.text);
+    const message = subjects.size === 0 ? undefined : formatMessage(event, subjects, scenario);
+    // Describe each message only once, since nodes may retry it many times.
+    if (message === undefined || describedTexts.has(message.text)) continue;
+    describedTexts.add(message.text);
     lastTick = event.tick;
-    drafts.push({ tick: event.tick, eventIndex, weight: step.weight, format: () => step.text });
+    drafts.push({ tick: event.tick, eventIndex, weight: message.weight, format: () => message.text });
   }
   const span = { from: firstCall.tick, to: Math.max(...witness.events.map(({ tick }) => tick)) };
   // Counter requests have no subject, so every message is relevant.
@@ -87,6 +87,7 @@ function formatMessage(
 ): { readonly text: string; readonly weight: LineDraft['weight'] } | undefined {
   if (event.kind !== 'received' && event.kind !== 'dropped') return undefined;
   if (event.message.kind !== 'guest') return undefined;
+  // `formatServices` describes these messages, each request together with its reply.
   if (event.kind === 'received' && [event.node, event.from].some((node) => isService(node, scenario)))
     return undefined;
   const { body } = JSON.parse(event.message.text) as { readonly body: MessageBody };

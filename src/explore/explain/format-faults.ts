@@ -30,6 +30,7 @@ export function formatFaults(
     if (event === undefined || event.tick < span.from || event.tick > span.to) return [];
     const text = formatNewIdentity(event, scenario.hosts.length) ?? formatFault(event, scenario);
     if (text === undefined) return [];
+    // Starts can merge into one line, except for a host that comes back as a new node, with a higher ID.
     if (event.kind === 'host-started' && event.node <= scenario.hosts.length)
       return [{ ...formatStart(event), eventIndex }];
     const weight = event.kind === 'host-crashed' || event.kind === 'disk-damaged' ? 'strong' : 'plain';
@@ -60,6 +61,7 @@ export function formatEarlierCrashes(
     if (event.tick >= endTick || (event.kind !== 'host-crashed' && event.kind !== 'host-started')) return [];
     const host = hostNumber(event.node, hosts.length);
     if (event.kind === 'host-crashed') crashedHosts.add(host);
+    // The first start of a host is no restart.
     else if (!crashedHosts.has(host)) return [];
     return [{ tick: event.tick, eventIndex, weight: 'strong', format: () => formatRareEvent(event) }];
   });

@@ -21,14 +21,14 @@ export interface ObservedMember {
  * The pairs come from notes such as `member-removed`. If there are none, they come from the surveys (dumps of
  * each node's final state): each node is paired with the members that are missing from its list.
  */
-export function findObservedMembers(witness: readonly TraceEvent[]): readonly ObservedMember[] {
-  const pairs = witness.flatMap((event): ObservedMember[] =>
+export function findObservedMembers(witnessEvents: readonly TraceEvent[]): readonly ObservedMember[] {
+  const observedMembers = witnessEvents.flatMap((event): ObservedMember[] =>
     event.kind === 'noted' && isMemberNote(event.note)
       ? [{ observer: event.node, member: event.note.member }]
       : [],
   );
-  if (pairs.length > 0) return pairs;
-  const surveys = witness.filter((event) => event.kind === 'surveyed');
+  if (observedMembers.length > 0) return observedMembers;
+  const surveys = witnessEvents.filter((event) => event.kind === 'surveyed');
   const allMembers = new Set(surveys.flatMap(({ members }) => members));
   return surveys.flatMap(({ node, members }) =>
     [...allMembers]
@@ -78,6 +78,7 @@ const NOTE_VERBS = {
 class HeartbeatTracker {
   readonly #observer: NodeId;
   readonly #member: NodeId;
+  /** -1 until a heartbeat arrives. */
   #newestHeartbeat = -1;
   #lastReceipt: { readonly eventIndex: number; readonly tick: number; readonly from: NodeId } | undefined;
   #sentCount = 0;
@@ -122,7 +123,8 @@ class HeartbeatTracker {
     this.#lastFormattedIndex = lastReceipt.eventIndex;
     const observer = nodeName(this.#observer);
     const member = nodeName(this.#member);
-    const route = lastReceipt.from === this.#member ? 'directly' : `by way of ${nodeName(lastReceipt.from)}`;
+    const routeText =
+      lastReceipt.from === this.#member ? 'directly' : `by way of ${nodeName(lastReceipt.from)}`;
     const losses = [...this.#dropCountByReason].map(
       ([reason, dropCount]) => `${dropCount} not delivered (${formatDrop(reason)})`,
     );
@@ -130,13 +132,14 @@ class HeartbeatTracker {
       this.#sentCount === 0
         ? `${member} sends no heartbeat any more`
         : `of the ${this.#sentCount} messages of gossip that ${member} sends to anyone after that, ${losses.length === 0 ? 'none is lost' : list(losses)}`;
-    const text = `the last heartbeat of ${member} that reaches ${observer}, ${route}; ${lossText}`;
+    const text = `the last heartbeat of ${member} that reaches ${observer}, ${routeText}; ${lossText}`;
     return [
       { tick: lastReceipt.tick, eventIndex: lastReceipt.eventIndex, weight: 'strong', format: () => text },
     ];
   }
 }
 
+/** Returns a member's heartbeat counter from the packed list, or undefined if the member is not listed. */
 function findHeartbeat({ memberRows, words, start }: HeartbeatList, member: NodeId): number | undefined {
   const row = memberRows.ids.indexOf(member);
   return row === -1 ? undefined : words[start + row];

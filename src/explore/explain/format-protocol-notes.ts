@@ -27,7 +27,7 @@ export function formatNotes(
     if (startNotes !== undefined && event.tick === startNotes.tick && event.note.kind === 'said') {
       // Collapse a noisy startup into a single line.
       if (startNotes.eventIndex !== eventIndex) return [];
-      const summary = `prints ${startNotes.count} lines when it starts; replay shows them`;
+      const summary = `prints ${startNotes.noteCount} lines when it starts; replay shows them`;
       return [
         {
           tick: event.tick,
@@ -38,6 +38,7 @@ export function formatNotes(
         },
       ];
     }
+    // Log lines (`said`) are background. Decisions and failed assertions are what the failure is about.
     const logWeight = WAIT_NOTE.test(text) ? 'slight' : 'plain';
     const weight = event.note.kind === 'said' ? logWeight : 'strong';
     return [
@@ -58,7 +59,7 @@ interface StartNotes {
   readonly tick: number;
   /** The trace index of the first note. */
   readonly eventIndex: number;
-  count: number;
+  noteCount: number;
   /** Whether the program exited in the same tick, after logging something. */
   hasExited: boolean;
 }
@@ -84,14 +85,14 @@ function findVerboseStarts(events: readonly TraceEvent[]): ReadonlyMap<number, S
       continue;
     const startNotes = startNotesByNode.get(event.node);
     if (startNotes?.tick === event.tick) {
-      startNotes.count += 1;
+      startNotes.noteCount += 1;
       startNotes.hasExited ||= EXIT_NOTE.test(event.note.text);
     } else {
-      startNotesByNode.set(event.node, { tick: event.tick, eventIndex, count: 1, hasExited: false });
+      startNotesByNode.set(event.node, { tick: event.tick, eventIndex, noteCount: 1, hasExited: false });
     }
   }
   return new Map(
-    [...startNotesByNode].filter(([, { count, hasExited }]) => count > MAX_START_NOTES && !hasExited),
+    [...startNotesByNode].filter(([, { noteCount, hasExited }]) => noteCount > MAX_START_NOTES && !hasExited),
   );
 }
 

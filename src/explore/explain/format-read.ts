@@ -115,6 +115,8 @@ function explainMissingWrite({ result, record }: ReplicaAnswer, write: Operation
     return undefined;
   const valueText = formatWrittenValue(write);
   const coordinator = nodeName(requested.event.node);
+  // The write's coordinator sent this replica nothing: either it is the coordinator, or it did not count as a
+  // replica.
   if (delivery === undefined) {
     if (node === requested.event.node) return explainLateWrite(write, result, valueText);
     return findReplicas(write).includes(node) || writtenRecord === undefined
@@ -122,12 +124,11 @@ function explainMissingWrite({ result, record }: ReplicaAnswer, write: Operation
       : `${coordinator} counted the replicas ${formatNodes(findReplicas(write))} and never sent it ${valueText}`;
   }
   const { sent, fate } = delivery;
-  if (fate.kind === 'dropped')
-    return `the copy of ${valueText} that ${coordinator} sent it at tick ${sent.tick} did not arrive (${formatDrop(fate.reason)})`;
-  if (fate.kind === 'under-way')
-    return `the copy of ${valueText} that ${coordinator} sent it at tick ${sent.tick} has not arrived and never will in this run`;
-  if (fate.eventIndex > result.eventIndex)
-    return `the copy of ${valueText} that ${coordinator} sent it at tick ${sent.tick} arrives only at tick ${fate.tick}`;
+  const copyText = `the copy of ${valueText} that ${coordinator} sent it at tick ${sent.tick}`;
+  if (fate.kind === 'dropped') return `${copyText} did not arrive (${formatDrop(fate.reason)})`;
+  if (fate.kind === 'under-way') return `${copyText} has not arrived and never will in this run`;
+  if (fate.eventIndex > result.eventIndex) return `${copyText} arrives only at tick ${fate.tick}`;
+  // The write arrived before the replica answered, but may not have been stored yet.
   return explainLateWrite(write, result, valueText);
 }
 
@@ -171,7 +172,7 @@ function formatRepairs(operation: OperationTrace): readonly LineDraft[] {
       weight: 'plain',
       group: `${id} repair`,
       node: sent.event.to,
-      format: (who) => `${coordinator} writes ${valueName(value)} back to ${who}`,
+      format: (subject) => `${coordinator} writes ${valueName(value)} back to ${subject}`,
     };
     return [repair, ...formatLoss({ sent, fate }, `what ${coordinator} writes back`)];
   });

@@ -51,6 +51,7 @@ function findAffectedKey(
     if (earlier === undefined) continue;
     const replicasBefore = findReplicas(earlier);
     const replicasAfter = findReplicas(later);
+    // An empty list means that the trace does not show the operation's replicas.
     if (replicasBefore.length === 0 || replicasAfter.length === 0) continue;
     const wasReplica = replicasBefore.includes(member);
     const isReplica = replicasAfter.includes(member);

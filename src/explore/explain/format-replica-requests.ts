@@ -16,6 +16,7 @@ export function formatFirstRequest(operation: OperationTrace): string {
   if (firstPhase === undefined) return '';
   const replicas = `the replicas ${formatNodes(findReplicas(operation), coordinator)}`;
   const { request } = firstPhase;
+  // A plain write goes out at once. Otherwise the first round is a read or a phase of Paxos.
   if (request.kind === 'store' && !request.underBallot)
     return `; ${nodeName(coordinator)} sends it to ${replicas}`;
   return `; ${nodeName(coordinator)} asks ${replicas} ${formatReplicaRequest(request)}`;
@@ -29,6 +30,7 @@ export function formatLaterRequests(operation: OperationTrace): readonly LineDra
   const phases = listPhases(operation);
   return phases.flatMap(({ request, eventIndex, tick }, index): LineDraft[] => {
     const previousPhase = phases[index - 1];
+    // `formatFirstRequest` describes the first phase.
     if (previousPhase === undefined) return [];
     const text = `${coordinator} ${formatLaterRequest(request, previousPhase.request)}`;
     return [{ tick, eventIndex, weight: 'plain', format: () => text }];
@@ -72,6 +74,7 @@ function listPhases({ replicaRequests }: OperationTrace): readonly Phase[] {
   return replicaRequests.flatMap(({ sent }): Phase[] => {
     const request = parseReplicaRequest(sent.event.message);
     if (request === undefined) return [];
+    // Requests belong to the same phase if they have the same kind and the same version or ballot.
     const phaseKey = request.kind === 'read' ? request.kind : request.kind + versionName(getVersion(request));
     if (seenPhaseKeys.has(phaseKey)) return [];
     seenPhaseKeys.add(phaseKey);

@@ -32,8 +32,8 @@ export function formatReplica(
 }
 
 /**
- * A sentence without its subject, with singular and plural verb forms: `promises`, `promise`, `ballot
- * 3@n1.1`.
+ * A sentence without its subject, with both verb forms:
+ * `['promises', 'promise', 'ballot 3@n1.1']`.
  */
 type Predicate = readonly [singularVerb: string, pluralVerb: string, complement: string];
 
@@ -43,6 +43,7 @@ function describeReply(operation: OperationTrace, result: ReplicaResult, durabil
   const heldValue = note.value === null ? 'no value' : valueName(note.value);
   if (replicaRequest?.kind === 'prepare')
     return ['promises', 'promise', `ballot ${versionName(replicaRequest.ballot)}, holding ${heldValue}`];
+  // Without a matching request, as when the coordinator is the only replica, the note tells what was asked.
   if (replicaRequest?.kind === 'read' || (replicaRequest === undefined && note.verb === 'read'))
     return ['tells', 'tell', `that it holds ${heldValue}`];
   const writtenValue = note.value === null ? 'the deletion' : heldValue;
@@ -57,8 +58,8 @@ function formatNewerClause(replicaRequest: ReplicaRequest | undefined): string {
   return replicaRequest?.kind === 'store' && replicaRequest.acceptsNewer ? ', or something newer,' : '';
 }
 
+/** The reason for each `judgement` with which a replica can reject a write. */
 const REFUSAL_REASONS = {
-  applied: '',
   absent: 'it holds no such key',
   exists: 'the key exists',
   superseded: 'it holds a newer version',
@@ -75,6 +76,7 @@ function explainRefusal({ replicaReplies }: OperationTrace, { node, eventIndex }
     if (message.kind === 'accepted' && message.higher !== undefined)
       return formatHigherBallot(message.higher);
   }
+  // No reply gives a reason, for example because the replica is the coordinator itself.
   return 'what it holds or has promised does not allow it';
 }
 

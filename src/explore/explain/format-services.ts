@@ -23,13 +23,15 @@ export function isService(node: number, { hosts }: Scenario): boolean {
 export function formatServices(
   events: readonly TraceEvent[],
   scenario: Scenario,
-  { from, to }: { readonly from: number; readonly to: number },
+  { from: fromTick, to: toTick }: { readonly from: number; readonly to: number },
   isRelevant: (body: MessageBody) => boolean,
 ): readonly LineDraft[] {
+  // Keyed by service, client and message ID, since each client numbers its own messages.
   const requestsById = new Map<string, MessageBody>();
   const drafts: LineDraft[] = [];
   for (const [eventIndex, event] of events.entries()) {
-    if (event.tick > to) break;
+    if (event.tick > toTick) break;
+    // Maelstrom's messages appear in the trace as `guest` messages, with their JSON as text.
     if ((event.kind !== 'received' && event.kind !== 'sent') || event.message.kind !== 'guest') continue;
     if (!isService(event.node, scenario)) continue;
     const { body } = JSON.parse(event.message.text) as { readonly body: MessageBody };
@@ -38,7 +40,8 @@ export function formatServices(
       continue;
     }
     const request = requestsById.get(`${event.node} ${event.to} ${String(body['in_reply_to'])}`);
-    if (event.tick < from || request === undefined || !(isRelevant(request) || isRelevant(body))) continue;
+    if (event.tick < fromTick || request === undefined || !(isRelevant(request) || isRelevant(body)))
+      continue;
     const text = `${nodeName(event.node)} replies to ${nodeName(event.to)}: ${formatBody(request)} → ${formatBody(body)}`;
     drafts.push({ tick: event.tick, eventIndex, weight: 'plain', format: () => text });
   }

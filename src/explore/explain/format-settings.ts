@@ -62,6 +62,7 @@ export function formatSettings(scenario: Scenario, levels: ReadonlySet<Level>): 
   if (scenario.protocol !== undefined) return [`the nodes run ${scenario.protocol.file}; ${latencyText}`];
   const settings = resolveSettings(scenario);
   const usesLevelOne = levels.has('one');
+  // Quorum sizes are irrelevant if every operation was decided by a single replica.
   const quorums = usesLevelOne && levels.size === 1 ? '' : `, ${formatQuorums(settings)}`;
   const lines = [`N = ${settings.replicas} replicas${quorums}; ${latencyText}`];
   if (usesLevelOne) lines.push('level one: a single replica decides, so a read may miss a completed write');

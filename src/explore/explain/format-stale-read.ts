@@ -29,16 +29,16 @@ export function formatStaleRead(graph: CausalGraph, slice: readonly number[]): r
   for (const read of completedOperations) {
     const { kind, key } = read.operation.requested.event.operation;
     if (kind !== 'read') continue;
-    const newer = completedOperations.find(
+    const newerOperation = completedOperations.find(
       ({ operation, replyIndex, version }) =>
         replyIndex < read.requestIndex &&
         operation.requested.event.operation.key === key &&
         version !== undefined &&
         (read.version === undefined || compareVersion(read.version, version) < 0),
     );
-    if (newer === undefined || read.operation.replied === undefined) continue;
+    if (newerOperation === undefined || read.operation.replied === undefined) continue;
     const { eventIndex, tick } = read.operation.replied;
-    const text = `so operation ${read.operation.id}, sent after operation ${newer.operation.id} had ${formatEarlierResult(newer.operation)}, returns an older value`;
+    const text = `so operation ${read.operation.id}, sent after operation ${newerOperation.operation.id} had ${formatEarlierResult(newerOperation.operation)}, returns an older value`;
     // A fractional index sorts the line between the reply and the next event.
     return [{ tick, eventIndex: eventIndex + 0.5, weight: 'strong', format: () => text }];
   }
@@ -66,6 +66,7 @@ function toCompletedOperation(
   const version = isRead
     ? (decided?.event.version ?? findReadVersion(operation, operations))
     : findWrittenRecord(operation)?.version;
+  // Only a read that found nothing legitimately has no version.
   if (outcome.kind === 'ok' && version === undefined) return undefined;
   return { operation, requestIndex: requested.eventIndex, replyIndex: replied.eventIndex, version };
 }

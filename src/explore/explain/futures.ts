@@ -10,6 +10,7 @@ import { judgeRun } from '../judge-run.ts';
  */
 export interface FailureOdds {
   readonly tick: number;
+  /** How many of the `futures` that were run from this tick on failed. */
   readonly failed: number;
   readonly futures: number;
 }
@@ -55,11 +56,12 @@ export function findOdds(scenario: Scenario, row: JudgedRow, plan: FuturesPlan):
   const odds: FailureOdds[] = [];
   const sampleTick = (tick: number): void => {
     if (odds.some((sample) => sample.tick === tick)) return;
-    const failed =
+    // After the failure, every future contains it, so there is nothing to run.
+    const failureCount =
       tick > plan.until
         ? plan.futures
         : countFailures(singleCheckerScenario, tick, plan.futures, failureFingerprint);
-    odds.push({ tick, failed, futures: plan.futures });
+    odds.push({ tick, failed: failureCount, futures: plan.futures });
     odds.sort((a, b) => a.tick - b.tick);
     plan.onProgress?.(odds.length, MAX_SAMPLED_TICKS);
   };
@@ -81,27 +83,29 @@ export function findOdds(scenario: Scenario, row: JudgedRow, plan: FuturesPlan):
 export function findSteepestRise(odds: readonly FailureOdds[]): Rise | undefined {
   let steepest: Rise | undefined;
   for (const [index, after] of odds.entries()) {
-    const previousOdds = odds[index - 1];
-    if (previousOdds === undefined || after.failed <= previousOdds.failed) continue;
-    const rise = { from: previousOdds.tick, to: after.tick, before: previousOdds, after };
-    if (steepest === undefined || getHeight(rise) > getHeight(steepest)) steepest = rise;
+    const before = odds[index - 1];
+    if (before === undefined || after.failed <= before.failed) continue;
+    const rise = { from: before.tick, to: after.tick, before, after };
+    if (steepest === undefined || getIncrease(rise) > getIncrease(steepest)) steepest = rise;
   }
   return steepest;
 }
 
-function getHeight({ before, after }: Rise): number {
+function getIncrease({ before, after }: Rise): number {
   return after.failed - before.failed;
 }
 
 function countFailures(
   scenario: Scenario,
-  from: number,
+  fromTick: number,
   futureCount: number,
   failureFingerprint: string,
 ): number {
   let failureCount = 0;
-  for (let number = 1; number <= futureCount; number += 1) {
-    if (failsLike({ ...scenario, future: { from, number } }, failureFingerprint)) failureCount += 1;
+  for (let futureNumber = 1; futureNumber <= futureCount; futureNumber += 1) {
+    // Each future number selects different random choices from that tick on.
+    const future = { from: fromTick, number: futureNumber };
+    if (failsLike({ ...scenario, future }, failureFingerprint)) failureCount += 1;
   }
   return failureCount;
 }

@@ -37,6 +37,7 @@ export function formatActiveHostFaults(
     const fault = findHostFault(event, scenario);
     if (fault === undefined) continue;
     const faultKey = `${fault.component} ${hostNumber(fault.node, scenario.hosts.length)}`;
+    // Delete even before a `set`, so that the map stays in the order in which the active faults began.
     faultsByComponent.delete(faultKey);
     if (fault.description !== undefined) faultsByComponent.set(faultKey, fault);
   }
@@ -48,6 +49,7 @@ export function formatActiveHostFaults(
     const affectedNodes = sameFaults.map(({ node }) => node);
     return `since tick ${fault.tick}: ${formatHostFault(fault, affectedNodes)}`;
   });
+  // Nodes that share a fault have produced the same line.
   return [...new Set(lines)];
 }
 

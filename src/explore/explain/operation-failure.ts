@@ -4,6 +4,7 @@ import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { RequestEvents, TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Key, NodeId, RequestId } from '../../core/ids.ts';
 import { list } from '../../lib/words.ts';
+import { separates } from '../../scenario/faults/links/partition.ts';
 import { hostNumber } from '../../sim/node-ids.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import { keyName, nodeName } from '../../trace/format/name.ts';
@@ -13,22 +14,17 @@ import { formatNodes } from './line.ts';
 export interface OperationFailure {
   readonly request: RequestId;
   readonly key: Key;
-  /** The symptom, such as `A read of k failed at tick 225`. */
-  readonly what: string;
-  /**
-   * The cause, such as `two of its three replicas, n2 and n3, had just crashed`. Empty if no fault explains
-   * it.
-   */
-  readonly why: string;
-  /** The crashes and pauses that caused the failure. */
-  readonly faults: readonly RareEvent[];
-  /** The IDs of the link faults that caused the failure. */
-  readonly linkFaults: readonly number[];
-  /** The nodes that could not reply. */
-  readonly nodes: readonly NodeId[];
-  /** The index of the request among the rare events of the run. */
-  readonly eventIndex: number;
+  /** The tick of the request. */
   readonly tick: number;
+  /** For example `A read of k failed at tick 225`. */
+  readonly symptom: string;
+  /** For example `two of its three replicas, n2 and n3, had just crashed`. Empty if no fault explains it. */
+  readonly cause: string;
+  readonly unavailableNodes: readonly NodeId[];
+  /** The crashes and pauses that made those nodes unavailable. */
+  readonly hostFaults: readonly RareEvent[];
+  /** The partitions that cut those nodes off from the coordinator. */
+  readonly linkFaultIds: readonly number[];
 }
 
 /** A fault that began at most this many ticks ago is described as having "just" happened. */
@@ -52,28 +48,33 @@ function explainFailure(
   hostCount: number,
 ): OperationFailure | undefined {
   const [request] = requestEvents.requested;
-  const end = describeEnd(requestEvents);
-  if (request === undefined || end === undefined) return undefined;
+  const endText = describeEnd(requestEvents);
+  if (request === undefined || endText === undefined) return undefined;
   const { id, replied, gaveUp, decided } = requestEvents;
-  const { tick, node, operation } = request.event;
-  const until = (replied[0] ?? gaveUp[0])?.event.tick ?? Number.POSITIVE_INFINITY;
+  const { tick, node: coordinator, operation } = request.event;
+  const endEvent = (replied[0] ?? gaveUp[0])?.event;
+  const attempt = { coordinator, startTick: tick, endTick: endEvent?.tick ?? Number.POSITIVE_INFINITY };
+  // The replicas are known only if the coordinator got as far as deciding on a result.
   const replicas = decided[0]?.note.replicas ?? [];
-  const isOver = replied.length + gaveUp.length > 0;
-  const unavailable = findUnavailable([node, ...replicas], { node, from: tick, until }, timeline, hostCount);
-  // The run may simply have ended before the reply.
-  if (!isOver && unavailable.size === 0) return undefined;
+  const unavailable = findUnavailable([coordinator, ...replicas], attempt, timeline, hostCount);
+  // An operation that is still pending is no failure unless a fault hit it: the run may simply have ended first.
+  if (endEvent === undefined && unavailable.size === 0) return undefined;
+  const article = operation.kind === 'update' ? 'An' : 'A';
+  const coordinatorReason = unavailable.get(coordinator)?.reason;
+  const unavailabilities = [...unavailable.values()];
   return {
     request: id,
     key: operation.key,
-    what: `${operation.kind === 'update' ? 'An' : 'A'} ${operation.kind} of ${keyName(operation.key)} ${end} at tick ${tick}`,
-    why: unavailable.has(node)
-      ? `${nodeName(node)}, which was asked, ${unavailable.get(node)?.reason}`
-      : describeReplicas(replicas, unavailable),
-    faults: [...unavailable.values()].flatMap(({ cause }) => cause ?? []),
-    linkFaults: [...new Set([...unavailable.values()].flatMap(({ linkFault }) => linkFault ?? []))],
-    nodes: [...unavailable.keys()],
-    eventIndex: request.position,
     tick,
+    symptom: `${article} ${operation.kind} of ${keyName(operation.key)} ${endText} at tick ${tick}`,
+    // An unavailable coordinator explains the failure by itself, whatever the state of the replicas.
+    cause:
+      coordinatorReason === undefined
+        ? describeReplicas(replicas, unavailable)
+        : `${nodeName(coordinator)}, which was asked, ${coordinatorReason}`,
+    unavailableNodes: [...unavailable.keys()],
+    hostFaults: unavailabilities.flatMap(({ hostFault }) => hostFault ?? []),
+    linkFaultIds: [...new Set(unavailabilities.flatMap(({ linkFaultId }) => linkFaultId ?? []))],
   };
 }
 
@@ -82,9 +83,12 @@ function explainFailure(
  * compare-and-set.
  */
 function describeEnd({ replied, gaveUp }: RequestEvents): string | undefined {
-  const outcome = replied[0]?.event.outcome;
-  const gaveUpFirst = (gaveUp[0]?.position ?? Number.POSITIVE_INFINITY) < (replied[0]?.position ?? 0);
-  if (outcome === undefined || gaveUpFirst) return 'got no reply';
+  const [reply] = replied;
+  const [timeout] = gaveUp;
+  // A reply after the client's timeout does not count.
+  if (reply === undefined || (timeout !== undefined && timeout.position < reply.position))
+    return 'got no reply';
+  const { outcome } = reply.event;
   if (outcome.kind === 'unknown') return 'ended without a known result';
   return outcome.kind === 'failed' && outcome.reason === 'unavailable' ? 'failed' : undefined;
 }
@@ -93,52 +97,51 @@ function describeEnd({ replied, gaveUp }: RequestEvents): string | undefined {
 interface Unavailability {
   /** The rest of a sentence whose subject is the node, such as `had just crashed`. */
   readonly reason: string;
-  readonly cause?: RareEvent | undefined;
-  readonly linkFault?: number;
+  /** The crash or pause. Undefined if the node had not started yet, or was cut off. */
+  readonly hostFault?: RareEvent | undefined;
+  readonly linkFaultId?: number;
 }
 
 /** An operation's coordinator, and the ticks during which the operation was pending. */
 interface Attempt {
-  readonly node: NodeId;
-  readonly from: number;
-  readonly until: number;
+  readonly coordinator: NodeId;
+  readonly startTick: number;
+  /** Infinity if the operation was still pending when the run ended. */
+  readonly endTick: number;
 }
 
 /** Returns those of `nodes` that were down, paused or partitioned from the coordinator during the attempt. */
 function findUnavailable(
   nodes: readonly NodeId[],
-  attempt: Attempt,
+  { coordinator, startTick, endTick }: Attempt,
   timeline: FaultTimeline,
   hostCount: number,
 ): ReadonlyMap<NodeId, Unavailability> {
   const unavailable = new Map<NodeId, Unavailability>();
-  const partitions = timeline
-    .findLinkFaults(attempt.from, attempt.until)
-    .filter(({ groups = [] }) => groups.length > 1);
-  const groupOf = (groups: readonly (readonly number[])[], node: NodeId) =>
-    groups.findIndex((group) => group.includes(hostNumber(node, hostCount)));
+  const linkFaults = timeline.findLinkFaults(startTick, endTick);
+  const coordinatorHost = hostNumber(coordinator, hostCount);
   for (const node of nodes) {
-    const fault = timeline.findFault(node, attempt.from, attempt.until, ['down', 'paused']);
-    const partition = partitions.find(({ groups = [] }) => {
-      const [coordinatorGroup, nodeGroup] = [groupOf(groups, attempt.node), groupOf(groups, node)];
-      return coordinatorGroup >= 0 && nodeGroup >= 0 && coordinatorGroup !== nodeGroup;
-    });
+    const fault = timeline.findFault(node, startTick, endTick, ['down', 'paused']);
+    const partition = linkFaults.find(({ groups = [] }) =>
+      separates({ groups, oneWay: false }, coordinatorHost, hostNumber(node, hostCount)),
+    );
     if (fault !== undefined)
-      unavailable.set(node, { reason: describeNodeFault(fault, attempt), cause: fault.cause });
+      unavailable.set(node, { reason: describeNodeFault(fault, startTick), hostFault: fault.cause });
     else if (partition !== undefined)
       unavailable.set(node, {
-        reason: `could not be reached from ${nodeName(attempt.node)}`,
-        linkFault: partition.fault,
+        reason: `could not be reached from ${nodeName(coordinator)}`,
+        linkFaultId: partition.fault,
       });
   }
   return unavailable;
 }
 
-function describeNodeFault({ kind, from, cause }: FaultInterval, attempt: Attempt): string {
+function describeNodeFault({ kind, from: faultTick, cause }: FaultInterval, requestTick: number): string {
+  // The downtime before a node's first start is the only fault that no event causes.
   if (cause === undefined) return 'had not started';
   const verb = kind === 'paused' ? 'paused' : 'crashed';
-  if (from > attempt.from) return `${verb} at tick ${from}`;
-  return attempt.from - from <= RECENT_TICKS ? `had just ${verb}` : `had ${verb} at tick ${from}`;
+  if (faultTick > requestTick) return `${verb} at tick ${faultTick}`;
+  return requestTick - faultTick <= RECENT_TICKS ? `had just ${verb}` : `had ${verb} at tick ${faultTick}`;
 }
 
 /** Describes the unavailable replicas, with one clause for each distinct reason. */
@@ -151,13 +154,18 @@ function describeReplicas(
     const reason = unavailable.get(replica)?.reason;
     if (reason !== undefined) addToList(nodesByReason, reason, replica);
   }
-  const [firstReason, ...otherReasons] = nodesByReason;
-  if (firstReason === undefined) return '';
-  const total = NUMBER_WORDS[replicas.length] ?? `${replicas.length}`;
-  if (otherReasons.length > 0)
-    return `of its ${total} replicas, ${list([...nodesByReason].map(([reason, nodes]) => `${formatNodes(nodes)} ${reason}`))}`;
-  const [reason, nodes] = firstReason;
-  const affectedCount = NUMBER_WORDS[nodes.length] ?? `${nodes.length}`;
-  const quantifier = nodes.length === replicas.length ? 'all' : `${affectedCount} of its`;
-  return `${quantifier} ${total} replicas, ${formatNodes(nodes)}, ${reason}`;
+  const [firstEntry] = nodesByReason;
+  if (firstEntry === undefined) return '';
+  const replicasText = `${spellNumber(replicas.length)} replicas`;
+  if (nodesByReason.size > 1) {
+    const clauses = [...nodesByReason].map(([reason, nodes]) => `${formatNodes(nodes)} ${reason}`);
+    return `of its ${replicasText}, ${list(clauses)}`;
+  }
+  const [reason, nodes] = firstEntry;
+  const quantifier = nodes.length === replicas.length ? 'all' : `${spellNumber(nodes.length)} of its`;
+  return `${quantifier} ${replicasText}, ${formatNodes(nodes)}, ${reason}`;
+}
+
+function spellNumber(amount: number): string {
+  return NUMBER_WORDS[amount] ?? `${amount}`;
 }

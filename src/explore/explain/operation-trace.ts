@@ -83,6 +83,7 @@ export function collectOperations(graph: CausalGraph, slice: readonly number[]):
     const event = graph.events[eventIndex];
     if (event !== undefined) addEvent(drafts, graph, eventIndex, event);
   }
+  // The `requested` event of an operation may lie outside the slice.
   return [...drafts.values()].flatMap(({ requested, ...rest }) =>
     requested === undefined ? [] : [{ ...rest, requested }],
   );
@@ -127,11 +128,14 @@ function addEvent(
       return;
     }
     case 'sent': {
+      // A packet can bundle the messages of several operations. Each of them shares the packet's fate.
       for (const message of splitMessage(event.message)) {
-        const target = classifyMessage(message);
+        const destination = classifyMessage(message);
         const sent = { ...event, message };
-        if (target !== undefined)
-          findOrAddDraft(drafts, target.request)[target.list].push(findDelivery(graph, eventIndex, sent));
+        if (destination !== undefined)
+          findOrAddDraft(drafts, destination.request)[destination.list].push(
+            findDelivery(graph, eventIndex, sent),
+          );
       }
       return;
     }

@@ -63,6 +63,7 @@ export function findReplicaRequest(
     ?.sent.event.message;
   if (reply?.kind === 'promised') return { kind: 'prepare', ballot: reply.ballot };
   const isStoreReply = reply?.kind === 'accepted' || reply?.kind === 'replicated';
+  // A store matches by version. A read and a prepare are both traced with the verb `read`.
   const matchesResult = (replicaRequest: ReplicaRequest): boolean =>
     replicaRequest.kind === 'store'
       ? note.version !== undefined && compareVersion(replicaRequest.record.version, note.version) === 0

@@ -34,6 +34,7 @@ export interface HttpSegment {
  * Parses the JSON text of a message. Returns undefined unless it starts an HTTP request or a final response.
  */
 export function parseHttpSegment(text: string): HttpSegment | undefined {
+  // `id` identifies the connection, and `seq` is the sequence number.
   const { id, seq, data } = parseSegment(text);
   const start = typeof data === 'string' ? parseHttpStart(data) : undefined;
   if (start === undefined || INTERIM_STATUS.test(start.line)) return undefined;

@@ -27,23 +27,24 @@ const MAX_DESCRIBED = 4;
 /**
  * Finds the HTTP requests that a service was handling when its assertion failed, plus those that overlapped
  * with the oldest of them. Such failures are usually races, where one request runs while another is waiting.
- * @param witness the events that prove the failure
+ * @param witnessEvents the events that prove the failure
  * @returns the requests in arrival order; empty if the failure is not an assertion
  */
 export function findServedRequests(
   events: readonly TraceEvent[],
-  witness: readonly RareEvent[],
+  witnessEvents: readonly RareEvent[],
 ): readonly ServedRequest[] {
-  const failure = witness.find((event) => event.kind === 'noted' && event.note.kind === 'claim-failed');
+  const failure = witnessEvents.find((event) => event.kind === 'noted' && event.note.kind === 'claim-failed');
   if (failure?.kind !== 'noted') return [];
   const failureIndex = events.indexOf(failure);
   const requests = listRequests(events, failure.node, failureIndex);
-  const isPendingAt =
-    (eventIndex: number) =>
-    ({ response }: ServedRequest) =>
-      response === undefined || response.eventIndex > eventIndex;
-  const oldestPending = requests.find(isPendingAt(failureIndex));
-  return oldestPending === undefined ? [] : requests.filter(isPendingAt(oldestPending.request.eventIndex));
+  const oldestPending = requests.find((served) => isUnansweredAt(served, failureIndex));
+  if (oldestPending === undefined) return [];
+  return requests.filter((served) => isUnansweredAt(served, oldestPending.request.eventIndex));
+}
+
+function isUnansweredAt({ response }: ServedRequest, eventIndex: number): boolean {
+  return response === undefined || response.eventIndex > eventIndex;
 }
 
 /**
@@ -60,11 +61,12 @@ function listRequests(
   const pendingByConnection = new Map<string, ServedRequest[]>();
   // Used to skip retransmissions.
   const seenSegments = new Set<string>();
-  const firstIndex = events.findLastIndex(
+  const startIndex = events.findLastIndex(
     (event, index) => index < lastIndex && event.kind === 'host-started' && event.node === server,
   );
   for (const [eventIndex, event] of events.entries()) {
-    if (eventIndex < firstIndex || !('node' in event) || event.node !== server) continue;
+    if (eventIndex < startIndex || !('node' in event) || event.node !== server) continue;
+    // A crash closes all connections, so no pending request is answered after it.
     if (event.kind === 'host-crashed') break;
     if ((event.kind !== 'received' && event.kind !== 'sent') || event.message.kind !== 'guest') continue;
     const segment = parseHttpSegment(event.message.text);
@@ -91,9 +93,7 @@ export function formatServedRequests(requests: readonly ServedRequest[]): readon
   return requests.slice(-MAX_DESCRIBED).flatMap((served) => {
     const { server, client, request, response } = served;
     const pendingRequests = requests.filter(
-      (other) =>
-        other.request.eventIndex < request.eventIndex &&
-        (other.response === undefined || other.response.eventIndex > request.eventIndex),
+      (other) => other.request.eventIndex < request.eventIndex && isUnansweredAt(other, request.eventIndex),
     );
     const pendingText =
       pendingRequests.length > MAX_DESCRIBED

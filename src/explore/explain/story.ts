@@ -63,6 +63,8 @@ export function explainFailure(recording: Recording, row: JudgedRow, witness: Tr
   const graph = new CausalGraph(events);
   const witnessIndexes = findEventIndexes(graph, witness.events);
   const ticks = witnessIndexes.map((eventIndex) => events[eventIndex]?.tick ?? 0);
+  // The causes of a decision or a failed assertion can lie anywhere earlier, so such a story starts at tick
+  // 0.
   const from = witness.events.some(isDecision) ? 0 : Math.min(...ticks);
   const focus = createFocus(witness);
   // A story about stored copies runs to the end, where the nodes' final state is recorded.
@@ -71,6 +73,7 @@ export function explainFailure(recording: Recording, row: JudgedRow, witness: Tr
     ? formatMembership(graph, witness, witnessIndexes, focus)
     : formatOperations(graph, witnessIndexes, focus, resolveSettings(scenario));
   const calls = formatCalls(events, witness, scenario);
+  // The ticks whose faults get lines of their own. Faults from before then are listed as conditions.
   const span = { from: focus.includesMembership ? 0 : from, to: calls?.lastTick ?? to };
   const drafts = [
     ...storyPart.drafts,
@@ -121,6 +124,10 @@ function formatMembership(
   };
 }
 
+/**
+ * Describes the operations of the witness (the "main" ones) in full, and each write that explains one of
+ * their values in a single line.
+ */
 function formatOperations(
   graph: CausalGraph,
   witnessIndexes: readonly number[],
@@ -130,10 +137,7 @@ function formatOperations(
   const { events } = graph;
   const mainRequests = focus.requests;
   const surveyIndexes = focus.includesCopies ? findSurveyIndexes(events) : [];
-  const backgroundWrites = findBackgroundWrites(events, focus, {
-    first: Math.min(...witnessIndexes),
-    last: Math.max(...witnessIndexes),
-  });
+  const backgroundWrites = findBackgroundWrites(events, focus, witnessIndexes);
   const requests = new Set([...mainRequests, ...backgroundWrites]);
   const nodes = new Set([...focus.nodes, ...findInvolvedNodes(events, mainRequests)]);
   const hosts = new Set([...nodes, ...findProtocolNodes(events, focus.keys)]);
@@ -162,20 +166,22 @@ function formatOperations(
 
 /**
  * Finds the writes that provide context: those whose values the focused reads saw, and those whose records
- * the nodes still hold at the end. `first` and `last` are the indexes of the witness's first and last event.
+ * the nodes still hold at the end.
  */
 function findBackgroundWrites(
   events: readonly TraceEvent[],
   { requests, keys }: Focus,
-  { first, last }: { readonly first: number; readonly last: number },
+  witnessIndexes: readonly number[],
 ): ReadonlySet<RequestId> {
+  const firstIndex = Math.min(...witnessIndexes);
+  const lastIndex = Math.max(...witnessIndexes);
   const writers = new WriterIndex(events);
   const backgroundWrites = new Set<RequestId>();
   for (const [eventIndex, event] of events.entries()) {
     if (event.kind === 'noted' && event.note.kind === 'operation-judged') {
       const { request, verb, key, value } = event.note;
-      if (eventIndex > last || !requests.has(request) || verb !== 'read' || value === null) continue;
-      const writer = writers.findByValue(key, value, first);
+      if (eventIndex > lastIndex || !requests.has(request) || verb !== 'read' || value === null) continue;
+      const writer = writers.findByValue(key, value, firstIndex);
       if (writer !== undefined) backgroundWrites.add(writer);
     }
     if (event.kind !== 'surveyed') continue;

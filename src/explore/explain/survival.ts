@@ -14,21 +14,24 @@ export function describeSurvival(
   hostEvents: readonly { readonly event: RareEvent }[],
 ): string {
   const timeline = new FaultTimeline(trace);
+  // A fault without a cause is only the downtime before a node's first start.
   const nodeFaults = timeline.nodes.flatMap((node) =>
     timeline.faultsOf(node).filter(({ cause }) => cause !== undefined),
   );
   const countFaults = (kind: (typeof nodeFaults)[number]['kind']) =>
     nodeFaults.filter((fault) => fault.kind === kind).length;
+  const signalCount = hostEvents.filter(({ event }) => findSignal(event) !== undefined).length;
   const partitionCount = timeline.linkFaults.filter(({ groups }) => groups !== undefined).length;
   const faults = [
     ...formatNonzeroCount(countFaults('down'), 'crash', 'crashes'),
-    ...formatNonzeroCount(hostEvents.filter(({ event }) => findSignal(event) !== undefined).length, 'signal'),
+    ...formatNonzeroCount(signalCount, 'signal'),
     ...formatNonzeroCount(countFaults('paused'), 'pause'),
     ...formatNonzeroCount(countFaults('slow'), 'slow node'),
     ...formatNonzeroCount(countFaults('clock'), 'wrong clock'),
     ...formatNonzeroCount(partitionCount, 'partition'),
     ...formatNonzeroCount(timeline.linkFaults.length - partitionCount, 'network fault'),
   ];
+  // Store operations, plus calls to Maelstrom programs.
   const answeredCount =
     [...trace.requests.values()].filter(({ replied }) => replied.length > 0).length +
     [...trace.calls.values()].filter(({ returned }) => returned !== undefined).length;

@@ -27,7 +27,8 @@ const NUMBER_STRIDE = 1000;
 export function changeScenario(scenario: Scenario, changes: readonly Change[]): Scenario {
   if (changes.length === 0) return scenario;
   const reducedScenario = withoutActs(scenario, changes.filter(isRemoval));
-  const fields: { readonly faults?: readonly unknown[] } = formatFields(reducedScenario, false);
+  const mergeEnds = false;
+  const fields: { readonly faults?: readonly unknown[] } = formatFields(reducedScenario, mergeEnds);
   const names = listHostNames(scenario);
   const addedFaults = changes
     .filter((change) => !isRemoval(change))

@@ -27,27 +27,27 @@ interface RunDescription extends DescribedFindings {
 
 /** Describes only the failures of a run, for a summary. Nodes have their user-facing names. */
 export function describeFindings(recording: Recording): DescribedFindings {
-  const { findings, stories } = describe(recording);
+  const { findings, stories } = describeRun(recording);
   return { findings, stories };
 }
 
 /**
  * Precomputes everything that the player displays for a run, including the text of each event.
- * @param scenario the text of the scenario file; '' for a run of a real cluster
+ * @param scenarioText the text of the scenario file; '' for a run of a real cluster
  */
-export function describeRecording(recording: Recording, scenario: string): RecordedRun {
-  const { run, renameNodes, findings, stories } = describe(recording);
+export function describeRecording(recording: Recording, scenarioText: string): RecordedRun {
+  const { run, renameNodes, findings, stories } = describeRun(recording);
   const operations = run.playback.operations.map((bar) => ({ ...bar, text: renameNodes(bar.text) }));
   return {
     playback: { ...run.playback, operations },
     findings,
     stories,
-    scenario,
+    scenario: scenarioText,
     ...internEventTexts(recording, renameNodes),
   };
 }
 
-function describe(recording: Recording): RunDescription {
+function describeRun(recording: Recording): RunDescription {
   // `convertRecording` drops the events of long runs. Put them back, so that explaining does not need a
   // rerun.
   const run = { ...convertRecording(recording), events: recording.events };
@@ -59,6 +59,7 @@ function describe(recording: Recording): RunDescription {
     run,
     renameNodes,
     findings: {
+      // The witness events are left out, since a recorded run already has its stories.
       findings: failures.map(({ events: _, ...finding }) => ({
         ...finding,
         what: renameNodes(finding.what),
@@ -100,5 +101,6 @@ function formatEventText(event: TraceEvent): string {
   const text = formatEvent(event, TIMER_NAMES);
   if (!('message' in event) || event.message.kind !== 'guest') return text;
   const segment = formatSegment(event.message.text);
+  // The replacement is a function, so that `$` in the segment is not read as a pattern.
   return segment === undefined ? text : text.replace(event.message.text, () => segment);
 }

@@ -33,11 +33,12 @@ export interface EventLog {
 }
 
 /**
- * Returns the first row of each tick from 0 to `lastTick + 1`. Tick t has the rows `starts[t]` ≤ n <
- * `starts[t + 1]`.
+ * Returns the first row of each tick from 0 to `lastTick + 1`.
+ * Tick t has the rows from `starts[t]` up to, but excluding, `starts[t + 1]`.
  */
 export function findTickStarts({ tick, length }: EventLog, lastTick: number): Int32Array {
   const starts = new Int32Array(lastTick + 2).fill(length);
+  // Go backward, so that the first row of each tick is written last.
   for (let row = length - 1; row >= 0; row -= 1) starts[tick[row] as number] = row;
   // A tick without events starts where the next one does.
   for (let t = lastTick; t >= 0; t -= 1) starts[t] = Math.min(starts[t] as number, starts[t + 1] as number);

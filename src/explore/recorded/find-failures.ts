@@ -23,9 +23,11 @@ import type { PlayedRun } from './played-run.ts';
 export function findFailures(run: PlayedRun): readonly Finding[] {
   const violations = run.judged.rows.flatMap((row, rowIndex) => describeViolation(run, row, rowIndex) ?? []);
   const failures = explainOperationFailures(run.trace, run.scenario.hosts.length);
+  const isExpected = ({ row: rowIndex }: Finding) =>
+    rowIndex !== undefined && run.judged.rows[rowIndex]?.met === true;
   return [
-    ...violations.filter(({ row }) => row !== undefined && run.judged.rows[row]?.met === false),
-    ...violations.filter(({ row }) => row !== undefined && run.judged.rows[row]?.met === true),
+    ...violations.filter((violation) => !isExpected(violation)),
+    ...violations.filter(isExpected),
     ...failures.map((failure) => describeOperationFailure(run, failure)),
   ];
 }
@@ -37,16 +39,17 @@ export function findFailures(run: PlayedRun): readonly Finding[] {
 function describeViolation(run: PlayedRun, row: JudgedRow, rowIndex: number): Finding | undefined {
   const { witness } = row;
   if (witness === undefined) return undefined;
-  const eventNumbers = witness.events
-    .map((event) => run.getEventNumber(event))
-    .filter((eventNumber) => eventNumber >= 0);
+  const eventIndexes = witness.events
+    .map((event) => run.getEventIndex(event))
+    .filter((eventIndex) => eventIndex >= 0);
   const ticks = witness.events.map(({ tick }) => tick);
   const lastTick = ticks.reduce((a, b) => Math.max(a, b), 0);
   const requested = witness.events.find((event) => event.kind === 'requested');
   const finding: Finding = {
     what: capitalize(witness.why),
     why: '',
-    moment: eventNumbers.reduce((a, b) => Math.max(a, b), 0) + 1,
+    // The player shows the run up to and including the last event of the witness.
+    moment: eventIndexes.reduce((a, b) => Math.max(a, b), 0) + 1,
     from: ticks.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY),
     to: lastTick,
     key: requested?.operation.key,
@@ -56,6 +59,8 @@ function describeViolation(run: PlayedRun, row: JudgedRow, rowIndex: number): Fi
     row: rowIndex,
     events: witness.events,
   };
+  // The specific headlines need all events, which a long run does not keep. If several apply, the last one
+  // wins.
   if (run.events === undefined) return finding;
   const recording = { ...toRecording(run), events: run.events };
   const staleRead = describeStaleRead(recording, run.trace, explainFailure(recording, row, witness));
@@ -81,15 +86,20 @@ function describeAssertion(events: readonly TraceEvent[], witness: readonly Rare
   };
 }
 
-/** Describes a read that returned a value which a completed write had already overwritten. */
-function describeOverwrittenRead(events: readonly RareEvent[]): Partial<Finding> {
-  const completedOperations = events.flatMap((requested) => {
+/** Pairs each request among the events with its reply, and keeps those that succeeded. */
+function listSuccessfulOperations(events: readonly RareEvent[]) {
+  return events.flatMap((requested) => {
     if (requested.kind !== 'requested') return [];
     const replied = events.find((event) => event.kind === 'replied' && event.request === requested.request);
     return replied?.kind === 'replied' && replied.outcome.kind === 'ok'
       ? [{ requested, replied, outcome: replied.outcome }]
       : [];
   });
+}
+
+/** Describes a read that returned a value which a completed write had already overwritten. */
+function describeOverwrittenRead(events: readonly RareEvent[]): Partial<Finding> {
+  const completedOperations = listSuccessfulOperations(events);
   for (const { requested, replied, outcome } of completedOperations) {
     const { kind, key } = requested.operation;
     const newerWrite = completedOperations.findLast(
@@ -121,18 +131,20 @@ function describeStaleRead({ events }: Recording, trace: TraceIndex, { lines }: 
   if (staleReadLine === undefined || replied?.kind !== 'replied') return {};
   const requested = events.find((event) => event.kind === 'requested' && event.request === replied.request);
   if (requested?.kind !== 'requested') return {};
+  // Of the lines about the replicas' answers to this read, only those about an outdated answer are `strong`.
   const outdatedAnswerLines = lines.filter(({ eventIndex, weight }) => {
     const event = events[eventIndex];
     if (weight !== 'strong' || event?.kind !== 'noted' || event.note.kind !== 'operation-judged')
       return false;
     return event.note.request === replied.request;
   });
+  const [firstLine] = outdatedAnswerLines;
   return {
     what: `A read of ${keyName(requested.operation.key)} returned an outdated value at tick ${staleReadLine.tick}`,
     why:
-      describePause(trace, requested, events[outdatedAnswerLines[0]?.eventIndex ?? -1]) ??
-      outdatedAnswerLines[0]?.text ??
-      '',
+      firstLine === undefined
+        ? ''
+        : (describePause(trace, requested, events[firstLine.eventIndex]) ?? firstLine.text),
     moment: Math.floor(staleReadLine.eventIndex) + 1,
     key: requested.operation.key,
     nodes: outdatedAnswerLines.flatMap(({ eventIndex }) => {
@@ -162,24 +174,25 @@ function describePause(
   const write = writes.at(-1);
   if (write === undefined) return undefined;
   const pause = new FaultTimeline(trace).findFault(answer.node, write.from, write.from, ['paused']);
+  // The pause must cover the whole write, and be over by the time the replica answers.
   if (pause === undefined || pause.to < write.to || pause.to > answer.tick) return undefined;
   return `${nodeName(answer.node)} was paused from tick ${pause.from} to ${pause.to}, missed the write at tick ${write.from}, and still answers ${valueName(answer.note.value)}`;
 }
 
 function describeOperationFailure(run: PlayedRun, failure: OperationFailure): Finding {
-  const { what, why, key, nodes, tick, request } = failure;
+  const { symptom, cause, key, unavailableNodes, hostFaults, tick, request } = failure;
   const operation = run.trace.requests.get(request);
   const end = operation?.replied[0]?.event ?? operation?.gaveUp[0]?.event;
   const requested = operation?.requested[0]?.event;
   return {
-    what,
-    why,
+    what: symptom,
+    why: cause,
     key,
-    nodes,
-    moment: requested === undefined ? 0 : run.getEventNumber(requested) + 1,
-    from: failure.faults.reduce((earliest, fault) => Math.min(earliest, fault.tick), tick),
+    nodes: unavailableNodes,
+    moment: requested === undefined ? 0 : run.getEventIndex(requested) + 1,
+    from: hostFaults.reduce((earliest, fault) => Math.min(earliest, fault.tick), tick),
     to: end?.tick ?? tick,
-    blame: failure.faults.length > 0 ? 'nodes' : 'links',
+    blame: hostFaults.length > 0 ? 'nodes' : 'links',
     acts: findResponsibleActs(run, failure),
     row: undefined,
     events: [requested, end].filter((event) => event !== undefined),
@@ -197,11 +210,11 @@ const ACT_KIND_BY_EVENT_KIND: Readonly<Partial<Record<RareEvent['kind'], Act['ki
  */
 function findResponsibleActs(
   { scenario }: PlayedRun,
-  { faults, linkFaults }: OperationFailure,
+  { hostFaults, linkFaultIds }: OperationFailure,
 ): readonly number[] {
   const responsibleActs = scenario.acts.filter((act) => {
-    if (act.kind === 'install-fault' || act.kind === 'isolate') return linkFaults.includes(act.fault);
-    return faults.some((event) => {
+    if (act.kind === 'install-fault' || act.kind === 'isolate') return linkFaultIds.includes(act.fault);
+    return hostFaults.some((event) => {
       if (act.at !== event.tick || act.kind !== ACT_KIND_BY_EVENT_KIND[event.kind] || !('hosts' in act))
         return false;
       const host = 'node' in event ? hostNumber(event.node, scenario.hosts.length) : 0;

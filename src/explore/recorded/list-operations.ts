@@ -11,34 +11,35 @@ import type { OperationBar } from './playback.ts';
  */
 export function listOperations(
   { requests, calls }: TraceIndex,
-  getEventNumber: (event: RareEvent) => number,
+  getEventIndex: (event: RareEvent) => number,
 ): readonly OperationBar[] {
   const bars = [
-    ...[...requests.values()].flatMap((request) => toOperationBar(request, getEventNumber) ?? []),
-    ...[...calls.values()].map((call) => toCallBar(call, getEventNumber)),
+    ...[...requests.values()].flatMap((request) => toOperationBar(request, getEventIndex) ?? []),
+    ...[...calls.values()].map((call) => toCallBar(call, getEventIndex)),
   ];
   return bars.sort((a, b) => a.requestEvent - b.requestEvent);
 }
 
 function toOperationBar(
   { id, requested, replied, gaveUp }: RequestEvents,
-  getEventNumber: (event: RareEvent) => number,
+  getEventIndex: (event: RareEvent) => number,
 ): OperationBar | undefined {
   const request = requested[0]?.event;
   if (request === undefined) return undefined;
   const reply = replied[0]?.event;
-  const end = gaveUp[0]?.event ?? reply;
+  // Once the client has given up, a late reply does not count.
+  const endEvent = gaveUp[0]?.event ?? reply;
   const outcome = gaveUp.length > 0 ? undefined : reply?.outcome;
   return {
-    requestEvent: getEventNumber(request),
-    endEvent: end === undefined ? NONE : getEventNumber(end),
+    requestEvent: getEventIndex(request),
+    endEvent: endEvent === undefined ? NONE : getEventIndex(endEvent),
     from: request.tick,
-    to: end?.tick ?? Number.POSITIVE_INFINITY,
+    to: endEvent?.tick ?? Number.POSITIVE_INFINITY,
     request: id,
     key: request.operation.key,
     text: formatOperation(request.operation),
     result: outcome === undefined ? 'no reply' : formatOutcome(outcome),
-    end: end === undefined ? 'open' : classifyOutcome(outcome),
+    end: endEvent === undefined ? 'open' : classifyOutcome(outcome),
   };
 }
 
@@ -48,18 +49,20 @@ function classifyOutcome(outcome: OperationResult | undefined): OperationBar['en
   return outcome?.kind === 'failed' && outcome.reason !== 'unavailable' ? 'refused' : 'failed';
 }
 
-function toCallBar({ called, returned }: Call, getEventNumber: (event: RareEvent) => number): OperationBar {
-  const end = returned?.event;
-  const status = end?.text === undefined ? 'failed' : 'ok';
+function toCallBar({ called, returned }: Call, getEventIndex: (event: RareEvent) => number): OperationBar {
+  const endEvent = returned?.event;
+  // A call that timed out returns without a text.
+  const replyText = endEvent?.text;
+  const status = replyText === undefined ? 'failed' : 'ok';
   return {
-    requestEvent: getEventNumber(called.event),
-    endEvent: end === undefined ? NONE : getEventNumber(end),
+    requestEvent: getEventIndex(called.event),
+    endEvent: endEvent === undefined ? NONE : getEventIndex(endEvent),
     from: called.event.tick,
-    to: end?.tick ?? Number.POSITIVE_INFINITY,
+    to: endEvent?.tick ?? Number.POSITIVE_INFINITY,
     request: called.event.call,
     key: undefined,
     text: bodyName(called.event.text),
-    result: end?.text === undefined ? 'no reply' : bodyName(end.text),
-    end: end === undefined ? 'open' : status,
+    result: replyText === undefined ? 'no reply' : bodyName(replyText),
+    end: endEvent === undefined ? 'open' : status,
   };
 }

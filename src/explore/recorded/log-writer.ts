@@ -3,31 +3,41 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventLog } from './event-log.ts';
 import { getKindCode, NO_MESSAGE, NONE, OUTCOMES } from './event-log.ts';
 
-const INITIAL_ROWS = 1 << 14;
+/** The number of rows that the columns start with. It doubles whenever they are full. */
+const INITIAL_CAPACITY = 1 << 14;
+/** The value of the `node` and `peer` columns where they do not apply. Node IDs start at 1. */
+const NO_NODE = 0;
+
+type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
+/** A reply to a client, or the client's timeout. */
+type RequestEnd = EventOf<'replied' | 'keys-replied' | 'gave-up'>;
 
 const SENT = getKindCode('sent');
 const RECEIVED = getKindCode('received');
 const DROPPED = getKindCode('dropped');
 
 /**
- * Builds an `EventLog` one event at a time, pairing sends with their deliveries and requests with their
- * replies.
+ * Builds an `EventLog`, a trace in columnar form with one row per event. Events that belong together (a send
+ * and its delivery, a request and its reply) get each other's row as their `partner`.
  */
 export class EventLogWriter {
-  #length = 0;
-  #kind = new Uint8Array(INITIAL_ROWS);
-  #tick = new Int32Array(INITIAL_ROWS);
-  #node = new Int32Array(INITIAL_ROWS);
-  #peer = new Int32Array(INITIAL_ROWS);
-  #message = new Uint8Array(INITIAL_ROWS);
-  #partner = new Int32Array(INITIAL_ROWS);
-  /** For each message, the rows of its send events, one per receiver. */
+  #rowCount = 0;
+  // The columns, which `EventLog` describes.
+  #kinds = new Uint8Array(INITIAL_CAPACITY);
+  #ticks = new Int32Array(INITIAL_CAPACITY);
+  #nodes = new Int32Array(INITIAL_CAPACITY);
+  #peers = new Int32Array(INITIAL_CAPACITY);
+  #messageKinds = new Uint8Array(INITIAL_CAPACITY);
+  #partnerRows = new Int32Array(INITIAL_CAPACITY);
+  /**
+   * The rows of each message's send events, one per receiver. The simulator delivers the very object that was
+   * sent, so its identity links a delivery to its send.
+   */
   readonly #sendRowsByMessage = new WeakMap<AnyMessage, number[]>();
-  /** The row of each request, by request number. */
-  readonly #requestRows = new Map<number, number>();
+  readonly #rowByRequestId = new Map<number, number>();
 
   get length(): number {
-    return this.#length;
+    return this.#rowCount;
   }
 
   add(event: TraceEvent): void {
@@ -41,116 +51,108 @@ export class EventLogWriter {
         return this.#addRow(getKindCode(event.note.kind), event.tick, event.node, findPeer(event.note));
       case 'requested':
       case 'keys-requested':
-        this.#requestRows.set(event.request, this.#length);
-        return this.#addRow(getKindCode(event.kind), event.tick, event.node, 0);
+        this.#rowByRequestId.set(event.request, this.#rowCount);
+        return this.#addRow(getKindCode(event.kind), event.tick, event.node);
       case 'replied':
       case 'keys-replied':
       case 'gave-up':
-        return this.#addReply(event);
+        return this.#addRequestEnd(event);
       default:
-        return this.#addRow(getKindCode(event.kind), event.tick, 'node' in event ? event.node : 0, 0);
+        return this.#addRow(getKindCode(event.kind), event.tick, 'node' in event ? event.node : NO_NODE);
     }
   }
 
   /** Returns the log, with its columns trimmed to the number of events. */
   finish(): EventLog {
-    const end = this.#length;
+    const length = this.#rowCount;
     return {
-      length: end,
-      kind: this.#kind.slice(0, end),
-      tick: this.#tick.slice(0, end),
-      node: this.#node.slice(0, end),
-      peer: this.#peer.slice(0, end),
-      message: this.#message.slice(0, end),
-      partner: this.#partner.slice(0, end),
+      length,
+      kind: this.#kinds.slice(0, length),
+      tick: this.#ticks.slice(0, length),
+      node: this.#nodes.slice(0, length),
+      peer: this.#peers.slice(0, length),
+      message: this.#messageKinds.slice(0, length),
+      partner: this.#partnerRows.slice(0, length),
     };
   }
 
-  #addSend({ tick, node, to, message }: Extract<TraceEvent, { kind: 'sent' }>): void {
+  #addSend({ tick, node, to, message }: EventOf<'sent'>): void {
     const rows = this.#sendRowsByMessage.get(message);
-    if (rows === undefined) this.#sendRowsByMessage.set(message, [this.#length]);
-    else rows.push(this.#length);
+    if (rows === undefined) this.#sendRowsByMessage.set(message, [this.#rowCount]);
+    else rows.push(this.#rowCount);
     this.#addRow(SENT, tick, node, to, getKindCode(message.kind));
   }
 
-  /** Pairs a delivery or drop with its send event. For a duplicated packet, the send keeps its first partner. */
-  #addPacketEnd(event: Extract<TraceEvent, { kind: 'received' | 'dropped' }>): void {
+  #addPacketEnd(event: EventOf<'received' | 'dropped'>): void {
     const { tick, node, message } = event;
     // A delivery is recorded at the receiver, and a drop at the sender.
     const isDelivery = event.kind === 'received';
-    const from = isDelivery ? event.from : node;
-    const to = isDelivery ? node : event.to;
+    const sender = isDelivery ? event.from : node;
+    const receiver = isDelivery ? node : event.to;
     const sendRow = this.#sendRowsByMessage
       .get(message)
-      ?.findLast((row) => this.#node[row] === from && this.#peer[row] === to);
-    if (sendRow !== undefined && this.#partner[sendRow] === NONE) this.#partner[sendRow] = this.#length;
-    const peer = isDelivery ? from : to;
-    this.#addRow(isDelivery ? RECEIVED : DROPPED, tick, node, peer, getKindCode(message.kind), sendRow);
+      ?.findLast((row) => this.#nodes[row] === sender && this.#peers[row] === receiver);
+    const peer = isDelivery ? sender : receiver;
+    this.#addRow(isDelivery ? RECEIVED : DROPPED, tick, node, peer, getKindCode(message.kind));
+    if (sendRow !== undefined) this.#pairLastRowWith(sendRow);
   }
 
-  #addReply(event: Extract<TraceEvent, { kind: 'replied' | 'keys-replied' | 'gave-up' }>): void {
-    const requestRow = this.#requestRows.get(event.request);
-    if (requestRow !== undefined && this.#partner[requestRow] === NONE)
-      this.#partner[requestRow] = this.#length;
-    const coordinator = requestRow === undefined ? 0 : (this.#node[requestRow] as number);
+  #addRequestEnd(event: RequestEnd): void {
+    const requestRow = this.#rowByRequestId.get(event.request);
+    // A timeout happens at the client and names no node, so it is shown at the node that got the request.
+    const coordinator = requestRow === undefined ? NO_NODE : (this.#nodes[requestRow] as number);
     const node = 'node' in event ? event.node : coordinator;
-    this.#addRow(
-      getKindCode(event.kind),
-      event.tick,
-      node,
-      OUTCOMES.indexOf(getOutcome(event)),
-      NO_MESSAGE,
-      requestRow,
-    );
+    // These events have no peer, so that column holds the outcome instead.
+    const outcomeCode = OUTCOMES.indexOf(getOutcome(event));
+    this.#addRow(getKindCode(event.kind), event.tick, node, outcomeCode);
+    if (requestRow !== undefined) this.#pairLastRowWith(requestRow);
   }
 
-  #addRow(
-    kind: number,
-    tick: number,
-    node: number,
-    peer: number,
-    message = NO_MESSAGE,
-    partner = NONE,
-  ): void {
-    const row = this.#length;
-    if (row === this.#kind.length) this.#grow();
-    this.#kind[row] = kind;
-    this.#tick[row] = tick;
-    this.#node[row] = node;
-    this.#peer[row] = peer;
-    this.#message[row] = message;
-    this.#partner[row] = partner;
-    this.#length += 1;
+  #addRow(kindCode: number, tick: number, node: number, peer = NO_NODE, messageCode = NO_MESSAGE): void {
+    const row = this.#rowCount;
+    if (row === this.#kinds.length) this.#grow();
+    this.#kinds[row] = kindCode;
+    this.#ticks[row] = tick;
+    this.#nodes[row] = node;
+    this.#peers[row] = peer;
+    this.#messageKinds[row] = messageCode;
+    this.#partnerRows[row] = NONE;
+    this.#rowCount += 1;
+  }
+
+  /** Pairs the event that was just added with the send or request that it ends. */
+  #pairLastRowWith(startRow: number): void {
+    const endRow = this.#rowCount - 1;
+    this.#partnerRows[endRow] = startRow;
+    // A duplicated packet, or a request that is answered after its timeout, ends twice. The first end counts.
+    if (this.#partnerRows[startRow] === NONE) this.#partnerRows[startRow] = endRow;
   }
 
   #grow(): void {
-    const capacity = this.#kind.length * 2;
-    this.#kind = copyInto(this.#kind, new Uint8Array(capacity));
-    this.#tick = copyInto(this.#tick, new Int32Array(capacity));
-    this.#node = copyInto(this.#node, new Int32Array(capacity));
-    this.#peer = copyInto(this.#peer, new Int32Array(capacity));
-    this.#message = copyInto(this.#message, new Uint8Array(capacity));
-    this.#partner = copyInto(this.#partner, new Int32Array(capacity));
+    const capacity = this.#kinds.length * 2;
+    this.#kinds = copyInto(this.#kinds, new Uint8Array(capacity));
+    this.#ticks = copyInto(this.#ticks, new Int32Array(capacity));
+    this.#nodes = copyInto(this.#nodes, new Int32Array(capacity));
+    this.#peers = copyInto(this.#peers, new Int32Array(capacity));
+    this.#messageKinds = copyInto(this.#messageKinds, new Uint8Array(capacity));
+    this.#partnerRows = copyInto(this.#partnerRows, new Int32Array(capacity));
   }
 }
 
-/** Returns the outcome of an operation, which is `unknown` if the client timed out. */
-function getOutcome(
-  event: Extract<TraceEvent, { kind: 'replied' | 'keys-replied' | 'gave-up' }>,
-): (typeof OUTCOMES)[number] {
+function getOutcome(event: RequestEnd): (typeof OUTCOMES)[number] {
   if (event.kind === 'gave-up') return 'unknown';
   return event.kind === 'replied' ? event.outcome.kind : event.page.kind;
 }
 
-/** Returns the other node that a note is about, or 0 if there is none. */
-function findPeer(note: Extract<TraceEvent, { kind: 'noted' }>['note']): number {
+/** Returns the other node that a note (a node's report for the trace) is about. The field depends on its kind. */
+function findPeer(note: EventOf<'noted'>['note']): number {
   if ('member' in note) return note.member;
   if ('target' in note && typeof note.target === 'number') return note.target;
   if ('owner' in note) return note.owner;
-  return 'introducer' in note ? note.introducer : 0;
+  return 'introducer' in note ? note.introducer : NO_NODE;
 }
 
-function copyInto<Column extends Uint8Array | Int32Array>(column: Column, target: Column): Column {
-  target.set(column);
+function copyInto<Column extends Uint8Array | Int32Array>(source: Column, target: Column): Column {
+  target.set(source);
   return target;
 }

@@ -10,6 +10,7 @@ export interface RunOutcome {
   readonly title: string;
   /** The scenario's own description of its purpose. */
   readonly why: string;
+  /** Where the scenario comes from, such as a paper. May be empty. */
   readonly source: string;
   readonly seed: number;
   readonly digest: string;
@@ -17,6 +18,7 @@ export interface RunOutcome {
   readonly events: number;
   readonly messages: number;
   readonly endTick: number;
+  /** The number of hosts. */
   readonly hosts: number;
   readonly verdict: Verdict;
   readonly remarks: readonly string[];
@@ -93,5 +95,6 @@ export interface Playback {
 export function getNodeName({ names }: Pick<Playback, 'names'>, id: number): string {
   const host = names.length === 0 ? id : hostNumber(id, names.length);
   const name = names[host - 1] ?? `n${host}`;
+  // A host that lost its disk runs a node with a new ID. A default name shows that ID.
   return name === `n${host}` ? `n${id}` : name;
 }

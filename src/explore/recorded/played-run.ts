@@ -22,7 +22,7 @@ import type { Playback, RingPlan, RunOutcome, WorldEvent } from './playback.ts';
 /** Longer runs do not keep their event objects, to save memory. Explaining their failures takes a rerun. */
 const MAX_KEPT_EVENTS = 1_500_000;
 /** Number of events between calls to `onProgress`. */
-const PROGRESS_EVENTS = 65_536;
+const EVENTS_PER_PROGRESS_REPORT = 65_536;
 
 /** A finished run, with the data that the player displays and the data needed to explain its failures. */
 export interface PlayedRun {
@@ -33,7 +33,7 @@ export interface PlayedRun {
   readonly events: readonly TraceEvent[] | undefined;
   readonly trace: TraceIndex;
   /** Returns a rare event's index in the trace, or -1 if the event is not from this run. */
-  getEventNumber(event: RareEvent): number;
+  getEventIndex(event: RareEvent): number;
 }
 
 /**
@@ -61,7 +61,7 @@ export function playScenario(
     onEvent: (event) => {
       collector.add(event);
       eventCount += 1;
-      if (eventCount % PROGRESS_EVENTS === 0) onProgress(event.tick / scenario.endTick);
+      if (eventCount % EVENTS_PER_PROGRESS_REPORT === 0) onProgress(event.tick / scenario.endTick);
     },
   });
   simulate(scenario, recorder);
@@ -86,7 +86,7 @@ export function convertRecording({ events, ...result }: Recording): PlayedRun {
 /** Builds a `PlayedRun` from a stream of events. */
 class RunCollector {
   readonly #trace = new TraceIndex();
-  readonly #eventNumbers = new Map<RareEvent, number>();
+  readonly #indexByRareEvent = new Map<RareEvent, number>();
   readonly #log = new EventLogWriter();
   readonly #worldEvents: WorldEvent[] = [];
   readonly #keys = new Set<string>();
@@ -96,7 +96,7 @@ class RunCollector {
   /** Must be called for each rare event before `add`. */
   addRare(event: RareEvent): void {
     this.#trace.add(event);
-    this.#eventNumbers.set(event, this.#log.length);
+    this.#indexByRareEvent.set(event, this.#log.length);
     if (isWorldEvent(event)) this.#worldEvents.push({ at: this.#log.length, event });
     if (event.kind === 'requested') this.#keys.add(event.operation.key);
   }
@@ -104,13 +104,15 @@ class RunCollector {
   add(event: TraceEvent): void {
     this.#log.add(event);
     if (event.kind === 'sent') this.#messageCount += 1;
+    // Keep one event more than the limit, so that `finish` can tell that it was exceeded.
     if (this.#events.length <= MAX_KEPT_EVENTS) this.#events.push(event);
   }
 
   finish({ scenario, judged, points, digest }: Omit<Recording, 'events'>): PlayedRun {
+    // A classic testcase is judged by its points alone, so it shows no checker rows.
     const isClassic = points !== undefined && scenario.expectations.length === 0;
     const { title, why, source, seed, endTick, remarks, hosts } = scenario;
-    const getEventNumber = (event: RareEvent): number => this.#eventNumbers.get(event) ?? -1;
+    const getEventIndex = (event: RareEvent): number => this.#indexByRareEvent.get(event) ?? -1;
     const outcome: RunOutcome = {
       title,
       why,
@@ -135,11 +137,11 @@ class RunCollector {
       names: listHostNames(scenario),
       operations:
         scenario.protocol?.file === SERVICES
-          ? listHttpRequests([...this.#eventNumbers.keys()], getEventNumber)
-          : listOperations(this.#trace, getEventNumber),
+          ? listHttpRequests([...this.#indexByRareEvent.keys()], getEventIndex)
+          : listOperations(this.#trace, getEventIndex),
     };
     const events = this.#events.length > MAX_KEPT_EVENTS ? undefined : this.#events;
-    return { scenario, playback, judged, events, trace: this.#trace, getEventNumber };
+    return { scenario, playback, judged, events, trace: this.#trace, getEventIndex };
   }
 }
 

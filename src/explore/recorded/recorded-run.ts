@@ -29,6 +29,7 @@ type Column = Exclude<keyof EventLog, 'length'> | 'text';
 /** An `OperationBar` for JSON, with null in place of `Infinity`. */
 type SerializedBar = Omit<OperationBar, 'to'> & { readonly to: number | null };
 
+/** `StoredRecords` for JSON, with plain arrays in place of typed arrays and maps. */
 interface SerializedRecords {
   readonly hosts: number;
   readonly ticks: readonly number[];
@@ -85,9 +86,9 @@ function encodeTextIndexes(textOf: Int32Array): readonly number[] {
 export function parseRecordedRun(json: string): RecordedRun {
   const { film, operations, columns, stored, ...rest } = JSON.parse(json) as SerializedRun;
   const tick = Int32Array.from(columns.tick);
+  // Sum up the deltas.
   for (let row = 1; row < tick.length; row += 1)
     tick[row] = must(tick[row], 'a tick') + must(tick[row - 1], 'a tick');
-  let newTextCount = 0;
   return {
     ...rest,
     ...(stored === undefined ? {} : { stored: deserializeRecords(stored) }),
@@ -101,17 +102,20 @@ export function parseRecordedRun(json: string): RecordedRun {
         node: Int32Array.from(columns.node),
         peer: Int32Array.from(columns.peer),
         message: Uint8Array.from(columns.message),
-        partner: Int32Array.from(columns.partner, (distance, row) =>
-          distance === 0 ? NONE : row + distance,
-        ),
+        partner: Int32Array.from(columns.partner, (offset, row) => (offset === 0 ? NONE : row + offset)),
       },
     },
-    textOf: Int32Array.from(columns.text, (code) => {
-      if (code > 0) return code - 1;
-      newTextCount += 1;
-      return newTextCount - 1;
-    }),
+    textOf: decodeTextIndexes(columns.text),
   };
+}
+
+function decodeTextIndexes(codes: readonly number[]): Int32Array<ArrayBuffer> {
+  let nextNewIndex = 0;
+  return Int32Array.from(codes, (code) => {
+    if (code > 0) return code - 1;
+    nextNewIndex += 1;
+    return nextNewIndex - 1;
+  });
 }
 
 function serializeRecords({ counts, holdings }: StoredRecords): SerializedRecords {

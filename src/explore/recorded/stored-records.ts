@@ -21,6 +21,7 @@ export interface RecordCounts {
   readonly ticks: Int32Array<ArrayBuffer>;
   /** The count for sample `s` and host index `h` is at `s * hosts + h`. */
   readonly records: Int32Array<ArrayBuffer>;
+  /** The number of hosts. */
   readonly hosts: number;
 }
 
@@ -70,6 +71,7 @@ export function followRecords(scenario: Scenario, keys: readonly string[]): Stor
       if (isSampled) recordCounts.push(state === 'crashed' ? 0 : (store?.heldKeys().length ?? 0));
       for (const { key, lastRecordByNode, holdings } of trackedKeys) {
         const record = store?.getRecord(key);
+        // Records are immutable, so the same object means that nothing has changed.
         if (lastRecordByNode.get(nodeId) === record) continue;
         lastRecordByNode.set(nodeId, record);
         const version = record === undefined ? '' : versionName(record.version);

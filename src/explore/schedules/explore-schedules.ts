@@ -1,6 +1,6 @@
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { JudgedRun } from '../judge.ts';
-import { moveEarlier } from '../shrink/times.ts';
+import { delayScenario } from '../shrink/times.ts';
 import { addDeviation, delayLastLoss } from './next-schedules.ts';
 import type { Schedule } from './run-schedule.ts';
 import { runSchedule, runSchedules } from './run-schedule.ts';
@@ -42,9 +42,11 @@ export type Exploration = { readonly counts: readonly number[] } & (
 export function exploreSchedules(scenario: Scenario, options: ExploreOptions): Exploration {
   const { deviations: maxDeviations, maxDelayTicks, firstTick, maxSchedules, onRun } = options;
   const baseScenario = avoidSendsAtTickZero(scenario);
+  // If the scenario was shifted, the first tick moves with it.
   const firstDeviationTick = firstTick + baseScenario.endTick - scenario.endTick;
   const levels: ScheduleLevel[] = [];
   let met: JudgedRun['met'] = 'yes';
+  // The first level has a single schedule, in which nothing deviates.
   let schedules: Schedule[] = [[]];
   while (schedules.length > 0 && levels.length <= maxDeviations) {
     const lossCount = schedules.length;
@@ -68,7 +70,7 @@ export function exploreSchedules(scenario: Scenario, options: ExploreOptions): E
           nextSchedules.push(...addDeviation(run, firstDeviationTick, maxDelayTicks));
       }
     }
-    levels.push({ losses: lossCount, runCount });
+    levels.push({ lossCount, runCount });
     schedules = nextSchedules;
   }
   return { kind: 'explored', met, counts: levels.map(({ runCount }) => runCount) };
@@ -80,7 +82,7 @@ export function exploreSchedules(scenario: Scenario, options: ExploreOptions): E
  */
 function avoidSendsAtTickZero(scenario: Scenario): Scenario {
   const sendsAtTickZero = runSchedule(scenario, []).packets.some(({ packet }) => packet.sentAt === 0);
-  return sendsAtTickZero ? moveEarlier(scenario, -1, -1) : scenario;
+  return sendsAtTickZero ? delayScenario(scenario, 1) : scenario;
 }
 
 /** Statistics for all schedules with the same number of deviations. */
@@ -89,7 +91,7 @@ export interface ScheduleLevel {
    * Number of schedules that the level started with, mostly losses. The delayed variants are derived from
    * these.
    */
-  readonly losses: number;
+  readonly lossCount: number;
   /** Total number of schedules that were run. */
   readonly runCount: number;
 }
@@ -97,14 +99,19 @@ export interface ScheduleLevel {
 /**
  * Estimates the total number of schedules, assuming that every run has as many packets as the first.
  * @param levels the completed levels, starting with the level without deviations
- * @param losses the number of schedules that the next level starts with
+ * @param lossCount the number of schedules that the next level starts with
  */
-function estimateSchedules(levels: readonly ScheduleLevel[], losses: number, maxDeviations: number): number {
-  const lastLevel = levels.at(-1) ?? { losses: 1, runCount: 1 };
-  const deviationsPerPacket = lastLevel.runCount / lastLevel.losses;
-  const packetCount = levels[1]?.losses ?? losses;
+function estimateSchedules(
+  levels: readonly ScheduleLevel[],
+  lossCount: number,
+  maxDeviations: number,
+): number {
+  const lastLevel = levels.at(-1) ?? { lossCount: 1, runCount: 1 };
+  const deviationsPerPacket = lastLevel.runCount / lastLevel.lossCount;
+  // Level 1 starts with one loss for each packet.
+  const packetCount = levels[1]?.lossCount ?? lossCount;
   let total = levels.reduce((sum, { runCount }) => sum + runCount, 0);
-  let levelEstimate = losses * deviationsPerPacket;
+  let levelEstimate = lossCount * deviationsPerPacket;
   for (let depth = levels.length; depth <= maxDeviations && levelEstimate >= 1; depth += 1) {
     total += levelEstimate;
     // From (n choose k) to (n choose k + 1), times the ways in which the additional packet can deviate.

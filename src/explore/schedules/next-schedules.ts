@@ -27,6 +27,7 @@ export function addDeviation(
 ): readonly Schedule[] {
   const { deviations, packets } = run;
   const lastPacket = deviations.at(-1)?.packet;
+  // Without a deviation this is -1, so that all packets are considered.
   const lastPacketIndex = packets.findIndex(
     ({ packet }) => lastPacket !== undefined && isSamePacket(packet, lastPacket),
   );

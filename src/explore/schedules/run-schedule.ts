@@ -55,26 +55,32 @@ const BATCH_TIMEOUT_MS = 2_000;
  * reruns the first schedule on its own, so that an infinite loop in the protocol is reported as that
  * schedule's failure.
  */
-export function runSchedules(base: Scenario, schedules: readonly Schedule[]): readonly ScheduleResult[] {
+export function runSchedules(
+  baseScenario: Scenario,
+  schedules: readonly Schedule[],
+): readonly ScheduleResult[] {
   const results: ScheduleResult[] = [];
   const runAll = (): void => {
-    for (const schedule of schedules) results.push(runSchedule(base, schedule));
+    for (const schedule of schedules) results.push(runSchedule(baseScenario, schedule));
   };
-  const { runWithTimeLimit } = base.protocol?.program ?? {};
+  const { runWithTimeLimit } = baseScenario.protocol?.program ?? {};
   if (runWithTimeLimit === undefined) runAll();
   else runWithTimeLimit(runAll, BATCH_TIMEOUT_MS);
-  return results.length > 0 ? results : schedules.slice(0, 1).map((schedule) => runSchedule(base, schedule));
+  return results.length > 0
+    ? results
+    : schedules.slice(0, 1).map((schedule) => runSchedule(baseScenario, schedule));
 }
 
 /** Runs and checks the scenario once, with the given packets lost or delayed. */
-export function runSchedule(base: Scenario, deviations: Schedule): ScheduleResult {
+export function runSchedule(baseScenario: Scenario, deviations: Schedule): ScheduleResult {
   const scenario = addPacketFaults(
-    base,
+    baseScenario,
     deviations.map(({ packet }) => packet),
   );
   const hostCount = scenario.hosts.length;
   const tracker = new PacketTracker(hostCount);
   const busyTicks = new Map<number, number[]>();
+  // Stays `no` if an error aborts the run.
   let met: JudgedRun['met'] = 'no';
   runUntilFailure(() => {
     const { judged } = runAndJudge(scenario, (event) => {

@@ -19,6 +19,7 @@ export function groupActs({ acts }: Pick<Scenario, 'acts'>): readonly ActGroup[]
   const groups: ActGroup[] = [];
   acts.forEach((act, index) => {
     if (pairedEnds.has(act)) return;
+    // A call has no end. Skip the search for one, which scans all later acts.
     if (act.kind === 'call') {
       groups.push([act]);
       return;
@@ -75,6 +76,7 @@ export function removeActGroups(search: ShrinkSearch): void {
 export function removeHostsFromFaults(search: ShrinkSearch): void {
   for (const group of groupActs(search.best)) {
     let currentGroup = group;
+    // The first act of a group is the fault, and names the hosts.
     for (const host of group.slice(0, 1).flatMap(listHosts)) {
       const reducedGroup = currentGroup.flatMap(
         (act) => changeHosts(act, (hosts) => hosts.filter((other) => other !== host)) ?? [],

@@ -8,6 +8,7 @@ type ChangeHosts = (hosts: readonly number[]) => readonly number[];
 /** Returns the distinct hosts that an act's fault names. */
 export function listHosts(act: Act): readonly number[] {
   const hostNumbers = new Set<number>();
+  // `changeHosts` visits every host list, so use it as a traversal and discard its result.
   changeHosts(act, (hosts) => {
     for (const host of hosts) hostNumbers.add(host);
     return hosts;
@@ -38,6 +39,7 @@ function changeHostsOfFault(fault: LinkFault, change: ChangeHosts): LinkFault | 
     const [to] = change([fault.to]);
     return from === undefined || to === undefined ? undefined : { ...fault, from, to };
   }
+  // A missing `from` or `to` stands for all hosts, and stays missing.
   const links = {
     ...(fault.links.from === undefined ? {} : { from: change(fault.links.from) }),
     ...(fault.links.to === undefined ? {} : { to: change(fault.links.to) }),

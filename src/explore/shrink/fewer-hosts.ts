@@ -53,6 +53,7 @@ function removeHost(scenario: Scenario, host: number): Scenario | undefined {
   const nodeCount = countNodes(scenario);
   const acts = scenario.acts
     .filter((act) => act.kind !== 'call' || act.by !== host)
+    // `by` is the host that a call or request is sent to. Calls to the removed host are dropped.
     .map((act) =>
       act.kind === 'call'
         ? { ...act, by: renumber(act.by, host), body: withoutNode(act.body, host, nodeCount) }
@@ -63,8 +64,9 @@ function removeHost(scenario: Scenario, host: number): Scenario | undefined {
     : { ...scenario, hosts, acts: acts.filter((act) => act !== undefined) };
 }
 
-function renumber(number: number, removedHost: number): number {
-  return number > removedHost ? number - 1 : number;
+/** Returns a host's number after `removedHost` is gone. */
+function renumber(host: number, removedHost: number): number {
+  return host > removedHost ? host - 1 : host;
 }
 
 /**
@@ -79,6 +81,7 @@ function removeHostFromAct(act: Act, removedHost: number): Act | undefined {
   const changedAct = changeHosts(act, (hosts) =>
     hosts.filter((host) => host !== removedHost).map((host) => renumber(host, removedHost)),
   );
+  // A restart with swapped disks names a second host.
   if (changedAct?.kind !== 'restart' || changedAct.disk.kind !== 'swapped') return changedAct;
   if (changedAct.disk.with === removedHost) return undefined;
   return { ...changedAct, disk: { kind: 'swapped', with: renumber(changedAct.disk.with, removedHost) } };

@@ -14,11 +14,14 @@ import { minimizeNumber } from './ddmin.ts';
 import { toPacketFaults } from './packets.ts';
 import type { ShrinkSearch } from './search.ts';
 
+/** For an exponential latency, this multiple of the mean is taken as its maximum. */
+const TAIL_FACTOR = 2;
+
 /** Makes the latency constant, or at least reduces its range. */
 export function simplifyLatency(search: ShrinkSearch): void {
   const tryLatency = (latency: LatencyShape) => search.keepIfFails({ ...search.best, network: { latency } });
   const { latency } = search.best.network;
-  const maxLatency = estimateMaxLatency(latency, 2);
+  const maxLatency = estimateMaxLatency(latency, TAIL_FACTOR);
   if (maxLatency === 1) return;
   if (
     tryLatency({ kind: 'uniform', min: 1, max: 1 }) ||
@@ -26,6 +29,7 @@ export function simplifyLatency(search: ShrinkSearch): void {
   )
     return;
   if (latency.kind !== 'uniform' && !tryLatency({ kind: 'uniform', min: 1, max: maxLatency })) return;
+  // A maximum of 1 was tried first, so the search starts at 2.
   minimizeNumber(maxLatency, 2, (max) => tryLatency({ kind: 'uniform', min: 1, max }));
 }
 
@@ -38,6 +42,7 @@ const MAX_PACKET_FAULTS = 10;
  */
 export function replaceRandomFaults(search: ShrinkSearch): void {
   const scenarioBefore = search.best;
+  // Prefer the candidate that does not delay heartbeats, since it has far fewer faults.
   const candidates = [false, true].map((includeHeartbeats) =>
     toPacketFaults(scenarioBefore, includeHeartbeats),
   );
@@ -53,10 +58,11 @@ function countPacketFaults({ acts }: Scenario): number {
 /** Lowers the severity of each fault, such as its loss rate or delay, as far as the scenario still fails. */
 export function weakenFaults(search: ShrinkSearch): void {
   for (const act of search.best.acts) {
+    const severity = getSeverity(act);
+    if (severity === undefined) continue;
     let currentAct = act;
-    const { current, reduceTo } = getSeverity(act) ?? { current: 0, reduceTo: () => act };
-    minimizeNumber(current, 1, (severity) => {
-      const weakerAct = reduceTo(severity);
+    minimizeNumber(severity.current, 1, (lowerSeverity) => {
+      const weakerAct = severity.reduceTo(lowerSeverity);
       if (!search.keepIfFails(changeActs(search.best, (other) => (other === currentAct ? weakerAct : other))))
         return false;
       currentAct = weakerAct;

@@ -13,6 +13,7 @@ const HOSTS_STARTED_PER_TICK = 4;
 /** Resets the hosts' start ticks to the default, and drops the scenario's remarks. */
 export function startHostsTogether(search: ShrinkSearch): void {
   const { best } = search;
+  // Hosts that run the user's services keep their start ticks, as do Maelstrom's built-in services below.
   if (best.hosts[0]?.process !== undefined) return;
   const hosts = best.hosts.map((host, index) =>
     host.service === undefined ? { ...host, startTick: Math.floor(index / HOSTS_STARTED_PER_TICK) } : host,
@@ -28,18 +29,25 @@ export function simplifyNumbers(search: ShrinkSearch): void {
   if (search.best.acts.length > 0) search.keepIfFails(renumberActs(search.best));
 }
 
-function renumberActs(scenario: Scenario): Scenario {
+/** Returns the numbers that the acts would get from their position in a file, and the matching link fault IDs. */
+function assignNumbers(scenario: Scenario) {
   const numberByAct = new Map<Act, number>();
   const newFaultIds = new Map<number, number>();
-  groupActs(scenario)
-    .filter((group) => !isHealing(group) && !group.some(isPermanent))
-    .forEach((group, groupIndex) => {
-      group.forEach((act, actIndex) => {
-        const number = (groupIndex + 1) * NUMBERS_PER_ENTRY + actIndex;
-        numberByAct.set(act, number);
-        if (actIndex === 0 && 'fault' in act) newFaultIds.set(act.fault, number);
-      });
-    });
+  const entries = groupActs(scenario).filter((group) => !isHealing(group) && !group.some(isPermanent));
+  for (const [entryIndex, group] of entries.entries())
+    for (const [actIndex, act] of group.entries()) {
+      // Each entry of the file owns a block of numbers. Block 0 is reserved.
+      const number = (entryIndex + 1) * NUMBERS_PER_ENTRY + actIndex;
+      numberByAct.set(act, number);
+      // A link fault's ID is the number of the act that installs it.
+      if (actIndex === 0 && 'fault' in act) newFaultIds.set(act.fault, number);
+    }
+  return { numberByAct, newFaultIds };
+}
+
+/** Renumbers the acts and requests, and updates the references to them. */
+function renumberActs(scenario: Scenario): Scenario {
+  const { numberByAct, newFaultIds } = assignNumbers(scenario);
   const newNumbers = new Map([...numberByAct].map(([act, number]) => [act.number, number]));
   let requestCount = 0;
   const acts = scenario.acts.map((act): Act => {
@@ -62,6 +70,7 @@ function isPermanent(act: Act): boolean {
   return act.kind === 'install-fault' && act.at === 0 && act.number < NETWORK_FAULTS.length;
 }
 
+/** A `chosen-by` selector refers by number to the act whose hosts it reuses. */
 function renumberSelector(selector: HostSelector, newNumbers: ReadonlyMap<number, number>): HostSelector {
   if (selector.kind !== 'chosen-by') return selector;
   return { kind: 'chosen-by', act: newNumbers.get(selector.act) ?? selector.act };

@@ -13,7 +13,7 @@ import { runUntilFailure } from '../failures.ts';
 import type { TrackedPacket } from '../packet-tracker.ts';
 import { PacketTracker } from '../packet-tracker.ts';
 import { sortActs } from './act-groups.ts';
-import { moveEarlier } from './times.ts';
+import { delayScenario } from './times.ts';
 import { findFirstFreeBlock } from './workload.ts';
 
 /** The conversion is abandoned if it would create more faults than this. */
@@ -37,10 +37,10 @@ export function toPacketFaults(scenario: Scenario, includeHeartbeats: boolean): 
   if (faults.length > MAX_PACKET_FAULTS) return undefined;
   // A packet fault is installed the tick before the send. If that would be tick -1, delay everything by one
   // tick.
-  const shift = faults.some(({ sentAt }) => sentAt === 0) ? 1 : 0;
-  const shiftedScenario = moveEarlier(scenario, -1, -shift);
+  const delayTicks = faults.some(({ sentAt }) => sentAt === 0) ? 1 : 0;
+  const shiftedScenario = delayScenario(scenario, delayTicks);
   const otherActs = shiftedScenario.acts.filter((act) => !('fault' in act && randomFaultIds.has(act.fault)));
-  const packetFaults = faults.map((packet) => ({ ...packet, sentAt: packet.sentAt + shift }));
+  const packetFaults = faults.map((packet) => ({ ...packet, sentAt: packet.sentAt + delayTicks }));
   return addPacketFaults(
     {
       ...shiftedScenario,
@@ -102,6 +102,7 @@ function findPacketFaults(
 function listEffects(packet: TrackedPacket, expectedTick: number, endTick: number): readonly PacketEffect[] {
   const { arrivalTicks, loss } = packet;
   if (loss === 'lost') return [{ kind: 'lost' }];
+  // The partition or queue limit that dropped the packet stays in the scenario, so no fault is needed.
   if (loss === 'cut') return [];
   const duplicates: readonly PacketEffect[] = arrivalTicks.length > 1 ? [{ kind: 'twice' }] : [];
   const firstArrival = arrivalTicks[0] ?? endTick;

@@ -56,6 +56,8 @@ export class ShrinkSearch {
    */
   keepIfFails(candidate: Scenario): boolean {
     const candidateText = JSON.stringify(candidate);
+    // Two differently seeded hashes and the length make a collision unlikely. One would only skip a
+    // candidate.
     const candidateHash = `${hashText(candidateText, 1)}.${hashText(candidateText, 2)}.${candidateText.length}`;
     if (this.isOutOfBudget || this.#rejectedHashes.has(candidateHash)) return false;
     this.#runs += 1;

@@ -83,6 +83,7 @@ export function shrink(
     onRun: ({ runs, best }) => options.onProgress?.(runs, measureSize(best)),
   });
   if (!search.keepIfFails(scenario)) return undefined;
+  // Drop the other expectations, so that later runs need fewer checkers.
   search.keepIfFails({ ...scenario, expectations: selectExpectation(scenario, checker) });
   // The length of the JSON serves as the measure of progress.
   for (let previousLength = Number.POSITIVE_INFINITY; ; ) {
@@ -93,13 +94,14 @@ export function shrink(
   }
   simplifyNumbers(search);
   const result = search.best;
+  // The search keeps only the scenario, so run it once more to get the details of its failure.
   const failure = findFailures(result).find(({ fingerprint }) => fingerprint === targetFingerprint);
   if (failure === undefined) return undefined;
   const isMinimal = !search.isOutOfBudget;
   return {
     scenario: result,
     failure,
-    runs: search.runs + 1,
+    runs: search.runs + 1, // Includes that last run.
     before: originalSize,
     after: measureSize(result),
     isMinimal,

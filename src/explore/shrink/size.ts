@@ -1,8 +1,9 @@
 import type { Scenario } from '../../scenario/scenario.ts';
 import { groupActs, isHealing } from './act-groups.ts';
 
-/** The size of a scenario, as the shrinker reports it before and after. */
+/** The size of a scenario, as the shrinker reports it before and after. All fields are counts. */
 export interface Size {
+  /** Without Maelstrom's built-in services. */
   readonly hosts: number;
   /** A fault and its end count as one. The final heal is not counted. */
   readonly faults: number;
@@ -18,6 +19,7 @@ export function measureSize(scenario: Scenario): Size {
   const groupCount = groupActs(scenario).filter((group) => !isHealing(group)).length;
   return {
     hosts: hosts.filter(({ service }) => service === undefined).length,
+    // Each group is either a fault or a single request.
     faults: groupCount - requestCount,
     operations: (workload?.operations ?? 0) + requestCount,
     clients: workload?.clients ?? 0,

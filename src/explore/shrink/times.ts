@@ -92,12 +92,14 @@ function listTicks({ acts, endTick, workload }: Scenario): readonly number[] {
   return [...new Set([...ticks, endTick])].sort((a, b) => a - b);
 }
 
-/**
- * Moves everything that is scheduled after `afterTick` earlier by `shiftTicks`. A negative shift moves it
- * later.
- */
-export function moveEarlier(scenario: Scenario, afterTick: number, shiftTicks: number): Scenario {
-  const moveTick = (at: number): number => (at > afterTick ? at - shiftTicks : at);
+/** Moves everything in the scenario, including tick 0, later by `delayTicks`. */
+export function delayScenario(scenario: Scenario, delayTicks: number): Scenario {
+  return moveEarlier(scenario, Number.NEGATIVE_INFINITY, -delayTicks);
+}
+
+/** Moves everything that is scheduled after `afterTick` earlier by `shiftTicks`. */
+function moveEarlier(scenario: Scenario, afterTick: number, shiftTicks: number): Scenario {
+  const moveTick = (tick: number): number => (tick > afterTick ? tick - shiftTicks : tick);
   const { hosts, workload, heal, endTick } = scenario;
   return {
     ...changeActs(scenario, (act) => moveAct(act, moveTick)),
@@ -108,7 +110,8 @@ export function moveEarlier(scenario: Scenario, afterTick: number, shiftTicks: n
   };
 }
 
-function moveAct(act: Act, moveTick: (at: number) => number): Act {
+/** A packet fault identifies its packet by the send tick, which has to move along with the act. */
+function moveAct(act: Act, moveTick: (tick: number) => number): Act {
   if (act.kind !== 'install-fault' || act.linkFault.kind !== 'packet')
     return { ...act, at: moveTick(act.at) };
   return {

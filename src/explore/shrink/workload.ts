@@ -25,6 +25,7 @@ export function shortenWorkload(search: ShrinkSearch): void {
   const { workload } = search.best;
   if (workload === undefined || search.keepIfFails({ ...search.best, workload: undefined })) return;
   minimizeNumber(workload.operations, 1, (operations) => tryChange({ operations }));
+  // The operations are shared among the clients, so reduce both together to keep each client's share.
   const operationsPerClient = Math.ceil((search.best.workload?.operations ?? 0) / workload.clients);
   minimizeNumber(workload.clients, 1, (clients) =>
     tryChange({ clients, operations: clients * operationsPerClient }),
@@ -53,16 +54,15 @@ export function replaceWorkload(scenario: Scenario): Scenario | undefined {
   const firstBlock = findFirstFreeBlock(scenario.acts);
   const scriptedRequestCount = scenario.acts.filter(({ kind }) => kind === 'request').length;
   const acts = requests.map(({ tick, node, operation, expected }, index): Act => {
-    const by = hostNumber(node, scenario.hosts.length);
-    const number = (firstBlock + index) * NUMBERS_PER_ENTRY;
+    const coordinatorHost = hostNumber(node, scenario.hosts.length);
     return {
       kind: 'request',
       at: tick,
-      number,
+      number: (firstBlock + index) * NUMBERS_PER_ENTRY,
       request: scriptedRequestCount + index,
       operation,
       expected,
-      by,
+      by: coordinatorHost,
     };
   });
   return { ...scenario, workload: undefined, acts: sortActs([...scenario.acts, ...acts]) };
