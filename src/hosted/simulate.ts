@@ -53,6 +53,7 @@ export function simulate(scenario: Scenario, recorder: Recorder): World<ServedNo
     return simulation;
   };
   try {
+    // All ticks have been played by then, so `run` only ends the run.
     const world = simulateWithTimeLimit(openRun, program, scenario.seed, recorder).run();
     endPrograms(world);
     return world;
@@ -83,6 +84,7 @@ export function endSimulation(simulation: Simulation<ServedNode>): void {
   endPrograms(simulation.end());
 }
 
+/** Stops Maelstrom programs, or checks the `eventually` conditions of custom protocol nodes. */
 function endPrograms(world: World<ServedNode>): void {
   if (world.hosting instanceof MaelstromHosting) return world.hosting.end();
   for (const { node } of world.liveHosts()) if (node instanceof ProtocolNode) node.end();
@@ -100,6 +102,7 @@ function createQueueAndClients(
   const clients = new Clients(workload, requests, {
     random: world.random,
     hosts: hosts.length,
+    // The scenario's scripted requests take the first IDs.
     firstRequest: acts.filter((act) => act.kind === 'request').length,
     lastTick: getLastOperationTick(scenario),
   });

@@ -37,15 +37,25 @@ export interface ClientOperation {
   readonly operation: Operation;
 }
 
+interface ClientsOptions {
+  readonly random: RandomStreams;
+  readonly hosts: number;
+  /** The first request ID to use. */
+  readonly firstRequest: number;
+  /** No operation starts after this tick, so that the replicas have time to converge. */
+  readonly lastTick: number;
+}
+
 interface Client {
   readonly number: number;
-  readonly plannedOperations: number;
+  /** The client's share of the workload's operations. */
+  readonly plannedCount: number;
   /** Number of operations started so far. Each turn adds a whole batch. */
-  startedOperations: number;
+  startedCount: number;
   /** The current turn, counted from 1. */
   turn: number;
   /** Number of times that this turn's operations were sent. */
-  attempts: number;
+  attemptCount: number;
   readonly knownValues: KnownValues;
   readonly pendingOperations: ClientOperation[];
   /** The request ID of the key listing that the client is waiting for. */
@@ -78,15 +88,7 @@ export class Clients {
   /** Clients that only watch keys. */
   readonly watchers: Watchers | undefined;
 
-  /**
-   * @param options.firstRequest the first request ID to use
-   * @param options.lastTick no operation starts after this tick, so that the replicas have time to converge
-   */
-  constructor(
-    plan: WorkloadPlan,
-    world: ClientsWorld,
-    options: { random: RandomStreams; hosts: number; firstRequest: number; lastTick: number },
-  ) {
+  constructor(plan: WorkloadPlan, world: ClientsWorld, options: ClientsOptions) {
     this.#plan = plan;
     this.#batchSize = plan.batch ?? 1;
     this.#world = world;
@@ -96,11 +98,12 @@ export class Clients {
     this.#lastTick = options.lastTick;
     this.#clients = Array.from({ length: plan.clients }, (_, index) => ({
       number: index + 1,
-      plannedOperations:
+      // Spread the remainder over the first clients.
+      plannedCount:
         Math.floor(plan.operations / plan.clients) + (index < plan.operations % plan.clients ? 1 : 0),
-      startedOperations: 0,
+      startedCount: 0,
       turn: 0,
-      attempts: 0,
+      attemptCount: 0,
       knownValues: new KnownValues(),
       pendingOperations: [],
       pendingListing: undefined,
@@ -109,9 +112,12 @@ export class Clients {
     this.watchers = plan.watch === undefined ? undefined : this.#createWatchers(plan.watch, options.random);
   }
 
-  /** Watchers are numbered after the last client. */
+  /**
+   * Watchers are numbered after the last client, and take their watch IDs from the same sequence as request
+   * IDs.
+   */
   #createWatchers(plan: WatchPlan, random: RandomStreams): Watchers {
-    const takeRequestNumber = () => {
+    const allocateWatchId = () => {
       this.#nextRequest += 1;
       return this.#nextRequest - 1;
     };
@@ -119,7 +125,7 @@ export class Clients {
     return new Watchers(plan, this.#world, {
       stream: random.openStream('watchers'),
       firstNumber,
-      nextNumber: takeRequestNumber,
+      allocateWatchId,
     });
   }
 
@@ -133,38 +139,32 @@ export class Clients {
   wake(clientNumber: number): void {
     if (this.#world.now > this.#lastTick) return;
     const client = this.#getClient(clientNumber);
-    const { loop, lists } = this.#plan;
+    const { loop } = this.#plan;
     // An open loop wakes the client at fixed intervals. If it is still busy, the turn is skipped and does not count.
     const isBusy = client.pendingOperations.length > 0 || client.pendingListing !== undefined;
-    const remainingAfterTurn =
-      client.plannedOperations - client.startedOperations - (isBusy ? 0 : this.#batchSize);
+    const remainingAfterTurn = client.plannedCount - client.startedCount - (isBusy ? 0 : this.#batchSize);
     if (loop.kind === 'open' && remainingAfterTurn > 0)
       this.#world.scheduleWake(clientNumber, loop.everyTicks);
-    if (isBusy || client.startedOperations >= client.plannedOperations) return;
-    client.startedOperations += this.#batchSize;
+    if (isBusy || client.startedCount >= client.plannedCount) return;
+    client.startedCount += this.#batchSize;
     client.turn += 1;
-    client.attempts = 0;
-    if (
-      lists !== undefined &&
-      draw(this.#stream, clientNumber, client.turn, LISTING_DRAW, 0) < threshold(lists)
-    ) {
-      this.#sendListing(client);
-      return;
-    }
-    const operations = drawOperations(
-      this.#plan,
-      this.#stream,
-      clientNumber,
-      client.turn,
-      client.knownValues,
+    client.attemptCount = 0;
+    if (this.#isListingTurn(client)) this.#sendListing(client);
+    else this.#send(client, this.#drawBatch(client));
+  }
+
+  /** Draws whether the client lists keys in this turn, instead of reading or writing. */
+  #isListingTurn({ number, turn }: Client): boolean {
+    const { lists: listingShare } = this.#plan;
+    return (
+      listingShare !== undefined &&
+      draw(this.#stream, number, turn, LISTING_DRAW, 0) < threshold(listingShare)
     );
-    this.#send(
-      client,
-      operations.map((operation, index) => ({
-        client: clientNumber + index * this.#plan.clients,
-        operation,
-      })),
-    );
+  }
+
+  #drawBatch({ number, turn, knownValues }: Client): readonly Omit<ClientOperation, 'request'>[] {
+    const operations = drawOperations(this.#plan, this.#stream, number, turn, knownValues);
+    return operations.map((operation, index) => ({ client: number + index * this.#plan.clients, operation }));
   }
 
   handleReply(clientNumber: number, request: number, result: OperationResult): void {
@@ -173,7 +173,7 @@ export class Clients {
     if (clientOperation === undefined) return;
     client.knownValues.update(clientOperation.operation, result);
     const isUnavailable = result.kind === 'failed' && result.reason === 'unavailable';
-    if (isUnavailable && client.attempts <= this.#plan.retries) this.#send(client, [clientOperation]);
+    if (isUnavailable && client.attemptCount <= this.#plan.retries) this.#send(client, [clientOperation]);
     else this.#scheduleNextTurn(client);
   }
 
@@ -195,6 +195,7 @@ export class Clients {
     }
     const clientOperation = this.#takePendingOperation(client, request);
     if (clientOperation === undefined) return;
+    // The operation may or may not have taken effect, so the key's value is no longer known.
     client.knownValues.forget(clientOperation.operation.key);
     this.#world.recordTimeout(clientNumber, request);
     this.#scheduleNextTurn(client);
@@ -207,7 +208,7 @@ export class Clients {
 
   /** Requests the next page of the workload's keys from a random host. */
   #sendListing(client: Client): void {
-    const host = this.#chooseRandomHost(client, 0);
+    const host = this.#chooseRandomHost(client);
     if (host === undefined) {
       this.#scheduleNextTurn(client);
       return;
@@ -229,7 +230,7 @@ export class Clients {
       operation,
     }));
     this.#nextRequest += operations.length;
-    client.attempts += 1;
+    client.attemptCount += 1;
     // No coordinator is reachable, so the operations are dropped without being sent.
     if (host === undefined) {
       this.#scheduleNextTurn(client);
@@ -245,14 +246,17 @@ export class Clients {
   #scheduleNextTurn(client: Client): void {
     if (client.pendingOperations.length > 0) return;
     const { loop } = this.#plan;
-    if (loop.kind === 'closed' && client.startedOperations < client.plannedOperations) {
+    if (loop.kind === 'closed' && client.startedCount < client.plannedCount) {
       this.#world.scheduleWake(client.number, Math.max(1, loop.thinkTicks));
     }
   }
 
-  #chooseRandomHost({ number, turn }: Client, attempt: number): number | undefined {
+  /** Each attempt draws again, so that a retry can reach another host. */
+  #chooseRandomHost({ number, turn, attemptCount }: Client): number | undefined {
     const reachable = this.#world.reachable();
-    return reachable[scale(draw(this.#stream, number, turn, COORDINATOR_DRAW, attempt), reachable.length)];
+    return reachable[
+      scale(draw(this.#stream, number, turn, COORDINATOR_DRAW, attemptCount), reachable.length)
+    ];
   }
 
   #chooseCoordinator(client: Client, operation: Operation): number | undefined {
@@ -260,10 +264,12 @@ export class Clients {
     if (reachable.length === 0) return undefined;
     switch (this.#plan.coordinator) {
       case 'any':
-        return this.#chooseRandomHost(client, client.attempts);
+        return this.#chooseRandomHost(client);
       case 'one':
+        // Each client always uses the same host.
         return chooseFixedHost(client.number - 1, this.#hostCount, reachable);
       case 'owner':
+        // Each key always goes to the same host. `>>> 0` makes the hash unsigned.
         return chooseFixedHost(hashText(operation.key, 0) >>> 0, this.#hostCount, reachable);
     }
   }

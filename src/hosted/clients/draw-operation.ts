@@ -46,6 +46,7 @@ export function drawOperations(
   const operations: Operation[] = [];
   for (let index = 0; index < (plan.batch ?? 1); index += 1) {
     const operation = drawOperation(plan, stream, client, turn, index, knownValues);
+    // `conditions` is a separate consistency level for conditional writes.
     const level = CONDITIONAL_KINDS.has(operation.kind) ? (plan.conditions ?? plan.level) : plan.level;
     operations.push(level === undefined ? operation : { level, ...operation });
   }
@@ -63,18 +64,23 @@ function drawOperation(
   if (plan.kind === 'counters' && knownValues.latestKey !== undefined)
     return createIncrement(knownValues.latestKey, knownValues);
   const drawFor = (purpose: number) => draw(stream, client, turn, purpose, 0);
+  // If the workload has a TTL, half of the writes use it.
   const expiry = plan.ttl !== undefined && drawFor(TTL_DRAW) < HALF_THRESHOLD ? { ttl: ticks(plan.ttl) } : {};
   const value = batchIndex === 0 ? `c${client}.${turn}` : `c${client}.${turn}.${batchIndex}`;
   const isSequential =
     plan.kind === 'sequential' ||
     (plan.kind === 'mixed' && turn % (2 * MIXED_PATTERN_TURNS) >= MIXED_PATTERN_TURNS);
-  const firstKeyIndex = isSequential ? getSequentialKey(plan, client, turn) : drawKey(plan, drawFor);
+  const firstKeyIndex = isSequential
+    ? getSequentialKeyIndex(plan, client, turn)
+    : drawKeyIndex(plan, drawFor);
   const keyIndex = (firstKeyIndex + batchIndex) % plan.keys;
   const isRead = drawFor(READ_DRAW) < threshold(plan.reads);
-  const writableIndex = plan.singleWriter && !isRead ? findWritableKey(plan, client, keyIndex) : keyIndex;
+  const writableIndex =
+    plan.singleWriter && !isRead ? findWritableKeyIndex(plan, client, keyIndex) : keyIndex;
   const key = toKey(`k${writableIndex ?? keyIndex}`);
+  // A client that may write no key reads instead. A counter is read first, and incremented in the next turn.
   if (isRead || writableIndex === undefined || plan.kind === 'counters') return { kind: 'read', key };
-  // Roll a six-sided die to pick the kind of write.
+  // Roll a six-sided die (0 to 5) to pick the kind of write, so that 2 is a third and 3 is a half.
   const roll = scale(drawFor(VERB_DRAW), 6);
   switch (plan.kind) {
     case 'crud':
@@ -101,14 +107,14 @@ function createIncrement(key: Key, knownValues: KnownValues): Operation {
   return { kind: 'cas', key, expected, value: `${Number(expected ?? '0') + 1}` };
 }
 
-function drawKey(plan: WorkloadPlan, drawFor: (purpose: number) => number): number {
+function drawKeyIndex(plan: WorkloadPlan, drawFor: (purpose: number) => number): number {
   if (plan.kind === 'hot-key' && drawFor(HOT_KEY_DRAW) < HOT_KEY_THRESHOLD) return 0;
   if (plan.kind === 'zipf' || plan.kind === 'mixed') return drawZipf(drawFor(KEY_DRAW), plan.keys);
   return scale(drawFor(KEY_DRAW), plan.keys);
 }
 
 /** Returns the key index for a sequential scan. The clients start at evenly spaced keys. */
-function getSequentialKey({ keys, clients }: WorkloadPlan, client: number, turn: number): number {
+function getSequentialKeyIndex({ keys, clients }: WorkloadPlan, client: number, turn: number): number {
   return (Math.floor((keys * ((client - 1) % clients)) / clients) + turn) % keys;
 }
 
@@ -130,7 +136,7 @@ function drawZipf(randomBits: number, keyCount: number): number {
  * In single-writer mode, keys are dealt to the clients round-robin. Returns a key of this client close to
  * `keyIndex`, or undefined if the client has no keys.
  */
-function findWritableKey(plan: WorkloadPlan, client: number, keyIndex: number): number | undefined {
+function findWritableKeyIndex(plan: WorkloadPlan, client: number, keyIndex: number): number | undefined {
   const firstOwnKey = (client - 1) % plan.clients;
   if (firstOwnKey >= plan.keys) return undefined;
   const ownKeyCount = Math.floor((plan.keys - 1 - firstOwnKey) / plan.clients) + 1;

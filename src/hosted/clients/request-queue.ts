@@ -20,6 +20,8 @@ type ServedHost = Host<ServedNode>;
 
 /** The kinds of timers that clients and watchers schedule. `eventDue` dispatches on them. */
 const TIMER_KIND = { wake: 0, timeout: 1, checkCoordinator: 2, consumed: 3 } as const;
+/** Fills the last argument of a timer that concerns no request. */
+const NO_REQUEST = 0;
 
 /**
  * Connects simulated clients to simulated nodes. It delivers requests to hosts, routes each reply to the
@@ -96,6 +98,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
   openWatch(hostNumber: number, watchNumber: number, { client, ...request }: WatchRequest): void {
     const host = this.#world.host(hostNumber);
     const [tick, watch] = [this.now, requestId(watchNumber)];
+    // The trace leaves out the credit, which only serves flow control.
     const { credit, ...recordedFields } = request;
     this.#watchLocations.set(watchNumber, { host, boots: host.boots });
     this.#recorder.rare({
@@ -116,10 +119,14 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
     );
   }
 
-  addCredit(watchNumber: number, more: number): void {
+  addCredit(watchNumber: number, eventCount: number): void {
     const location = this.#watchLocations.get(watchNumber);
     if (location !== undefined)
-      this.#deliverNext(location.host, { kind: 'watch-wanted', watch: requestId(watchNumber), more });
+      this.#deliverNext(location.host, {
+        kind: 'watch-wanted',
+        watch: requestId(watchNumber),
+        more: eventCount,
+      });
   }
 
   closeWatch(watchNumber: number): void {
@@ -132,12 +139,12 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
 
   scheduleWatcher(watcher: number, delayTicks: number, watch?: number): void {
     if (watch === undefined)
-      this.#world.scheduleRequestEvent(delayTicks, TIMER_KIND.checkCoordinator, watcher, 0);
+      this.#world.scheduleRequestEvent(delayTicks, TIMER_KIND.checkCoordinator, watcher, NO_REQUEST);
     else this.#world.scheduleRequestEvent(delayTicks, TIMER_KIND.consumed, watcher, watch);
   }
 
   scheduleWake(client: number, delayTicks: number): void {
-    this.#world.scheduleRequestEvent(delayTicks, TIMER_KIND.wake, client, 0);
+    this.#world.scheduleRequestEvent(delayTicks, TIMER_KIND.wake, client, NO_REQUEST);
   }
 
   scheduleTimeout(client: number, request: number, delayTicks: number): void {
@@ -176,6 +183,9 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServedNode> 
     this.#clients?.watchers?.notify(watch, event);
   }
 
+  /**
+   * @param expected the value that a scripted read must return, or the value that a workload client writes
+   */
   #recordRequest(
     host: Host,
     requestNumber: number,

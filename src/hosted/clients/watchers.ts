@@ -12,7 +12,7 @@ export interface WatchersWorld {
   isOpen(watch: number): boolean;
   openWatch(host: number, watch: number, request: WatchRequest): void;
   /** Allows the node to send this many more events (flow control). */
-  addCredit(watch: number, events: number): void;
+  addCredit(watch: number, eventCount: number): void;
   closeWatch(watch: number): void;
   /**
    * After `delayTicks`, calls `handleConsumed(watcher, watch)` if `watch` is given, and
@@ -31,11 +31,13 @@ export interface WatchRequest {
 }
 
 interface Watcher {
+  /** The watcher's client number in the trace. */
   readonly number: number;
   /** The ID of the current watch. */
   watch: number | undefined;
   /** The last position that the node reported. A new watch resumes from here. */
   position: WatchPosition | undefined;
+  /** How many watches it has opened so far. Each opening draws its host anew. */
   openCount: number;
 }
 
@@ -51,26 +53,23 @@ export class Watchers {
   readonly #plan: WatchPlan;
   readonly #world: WatchersWorld;
   readonly #stream: RandomStream;
-  readonly #nextNumber: () => number;
+  readonly #allocateWatchId: () => number;
   readonly #watchers: readonly Watcher[];
 
-  /**
-   * @param options.firstNumber the client number of the first watcher in the trace
-   * @param options.nextNumber allocates a watch ID
-   */
+  /** @param options.firstNumber the client number of the first watcher in the trace */
   constructor(
     plan: WatchPlan,
     world: WatchersWorld,
     options: {
       readonly stream: RandomStream;
       readonly firstNumber: number;
-      readonly nextNumber: () => number;
+      readonly allocateWatchId: () => number;
     },
   ) {
     this.#plan = plan;
     this.#world = world;
     this.#stream = options.stream;
-    this.#nextNumber = options.nextNumber;
+    this.#allocateWatchId = options.allocateWatchId;
     this.#watchers = Array.from({ length: plan.watchers }, (_, index) => ({
       number: options.firstNumber + index,
       watch: undefined,
@@ -79,6 +78,7 @@ export class Watchers {
     }));
   }
 
+  /** Starts the watchers, one per tick, beginning at `tick`. */
   start(tick: number): void {
     for (const index of this.#watchers.keys()) this.#world.scheduleWatcher(index, tick + index);
   }
@@ -99,6 +99,7 @@ export class Watchers {
   notify(watch: number, event: WatchEvent): void {
     const index = this.#watchers.findIndex((watcher) => watcher.watch === watch);
     if (index === -1) return;
+    // `reached` only reports progress and costs no credit. Any other event takes time to handle.
     if (event.kind === 'reached') this.#getWatcher(index).position = event.position;
     else this.#world.scheduleWatcher(index, Math.max(1, this.#plan.thinkTicks), watch);
   }
@@ -109,9 +110,10 @@ export class Watchers {
     const reachable = this.#world.reachable();
     const host =
       reachable[scale(draw(this.#stream, watcher.number, watcher.openCount, 0, 0), reachable.length)];
+    // No host is running. The next `checkCoordinator` tries again.
     if (host === undefined) return;
     watcher.openCount += 1;
-    watcher.watch = this.#nextNumber();
+    watcher.watch = this.#allocateWatchId();
     const { selection, room: credit } = this.#plan;
     const { position: after } = watcher;
     const request = { client: watcher.number, selection, credit };

@@ -72,6 +72,8 @@ class AsyncGenerator {
   #request(kind: RequestKind, value: unknown): NodePromise {
     return new this.#promiseClass((resolve, reject) => {
       this.#requests.push({ kind, value, resolve, reject });
+      // Requests are served one at a time. If others are queued, the one before this starts it when it
+      // settles.
       if (this.#requests.length === 1) this.#processNextRequest();
     });
   }
@@ -81,9 +83,12 @@ class AsyncGenerator {
     const [request] = this.#requests;
     if (request === undefined) return;
     const { kind, value } = request;
+    // As in the spec, `throw` or `return` before the first `next` ends the generator without running its
+    // body.
     if (this.#state === 'new') this.#state = kind === 'next' ? 'begun' : 'done';
     if (this.#state === 'done') return this.#processAfterCompletion(kind, value);
     if (kind !== 'return') return this.#resume(kind, value);
+    // The value of a `return` request is awaited before the body sees it.
     this.#await(
       value,
       (result) => this.#resume('return', result),
@@ -97,26 +102,35 @@ class AsyncGenerator {
     else this.#awaitAndComplete(value);
   }
 
+  /** Runs the body up to its next `await` or `yield`, or to its end. */
   #resume(kind: RequestKind, input: unknown): void {
     if (kind === 'return') this.#returnedValue = input;
     try {
       const { done = false, value } = this.#body[kind](input);
-      if (done) {
-        this.#state = 'done';
-        if (value === undefined || value === this.#returnedValue) this.#resolveRequest(value, true);
-        else this.#awaitAndComplete(value);
-      } else if (this.#isAwaited(value)) this.#handleAwait(value, kind);
-      else if (this.#isDelegating) this.#resolveRequest(value, false);
-      else
-        this.#await(
-          value,
-          (result) => this.#resolveRequest(result, false),
-          (reason) => this.#resume('throw', reason),
-        );
+      if (done) this.#handleReturn(value);
+      else if (this.#isAwaited(value)) this.#handleAwait(value, kind);
+      else this.#handleYield(value);
     } catch (error) {
       this.#state = 'done';
       this.#rejectRequest(error);
     }
+  }
+
+  #handleReturn(value: unknown): void {
+    this.#state = 'done';
+    // `return x` awaits x. A bare `return` does not, and the value of a `return` request was awaited already.
+    if (value === undefined || value === this.#returnedValue) this.#resolveRequest(value, true);
+    else this.#awaitAndComplete(value);
+  }
+
+  /** `yield x` awaits x before it is passed to the consumer, and throws in the body if x rejects. */
+  #handleYield(value: unknown): void {
+    if (this.#isDelegating) return this.#resolveRequest(value, false);
+    this.#await(
+      value,
+      (result) => this.#resolveRequest(result, false),
+      (reason) => this.#resume('throw', reason),
+    );
   }
 
   /**

@@ -46,12 +46,14 @@ export class AsyncQueue {
       if (this.#values.length > 0) return resolve({ value: this.#values.shift(), done: false });
       if (this.#failure !== undefined) {
         reject(this.#failure.reason);
+        // The error is thrown only once. Later reads find the queue closed.
         this.#failure = undefined;
       } else if (this.#isClosed) resolve({ value: undefined, done: true });
       else this.#pendingReads.push({ resolve, reject });
     });
   }
 
+  /** Called when the consumer leaves its loop early. Discards the buffered values. */
   return(): NodePromise {
     this.#values.length = 0;
     this.#close();

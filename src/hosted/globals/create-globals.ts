@@ -47,33 +47,38 @@ export interface SimulatedEnvironment {
  * @param realm the built-in constructors of the JavaScript context that runs the program
  */
 export function createGlobals(loop: EventLoop, realm: Realm): SimulatedEnvironment {
-  const promise = definePromise(loop, realm);
+  const promiseClass = definePromise(loop, realm);
   const timers = defineTimers(loop);
-  const timerPromises = defineTimerPromises(realm, promise, timers);
+  const timerPromises = defineTimerPromises(realm, promiseClass, timers);
   const crypto = defineCrypto(loop);
   const now = (): number => STARTUP_MS + loop.node.now;
   const performance = { now, timeOrigin: EPOCH_MS - STARTUP_MS };
-  const date = defineDate(loop, realm);
+  const dateClass = defineDate(loop, realm);
   const DOMException = defineException(realm);
-  const events = defineEventTarget(loop);
+  const eventClasses = defineEventTarget(loop);
+  // As in Node, `util.promisify(setTimeout)` returns the version from `timers/promises`.
   Object.assign(timers.setTimeout, { [PROMISIFIED]: timerPromises.setTimeout });
   Object.assign(timers.setImmediate, { [PROMISIFIED]: timerPromises.setImmediate });
   return {
-    promise,
-    helpers: { asyncGenerator: defineAsyncGenerators(promise), yieldStar: defineYieldStar(promise) },
+    promise: promiseClass,
+    helpers: {
+      asyncGenerator: defineAsyncGenerators(promiseClass),
+      yieldStar: defineYieldStar(promiseClass),
+    },
     globals: {
       ...timers,
-      ...events,
-      ...defineAbort({ ...events, DOMException }, timers.setTimeout),
+      ...eventClasses,
+      ...defineAbort({ ...eventClasses, DOMException }, timers.setTimeout),
       DOMException,
-      Promise: promise,
-      Date: date,
+      Promise: promiseClass,
+      Date: dateClass,
+      // Inherits everything from the real `Math`, except for `random`.
       Math: Object.create(realm.Math, { random: { value: () => randomFraction(loop) } }),
       crypto,
       console: defineConsole(loop, now),
       performance,
       process: defineProcess(loop, now),
-      structuredClone: defineStructuredClone(realm, { Date: date, DOMException }),
+      structuredClone: defineStructuredClone(realm, { Date: dateClass, DOMException }),
       fetch: () => {
         throw new CustomProtocolError('fetch is not for nodes: node.send(to, message) reaches other nodes');
       },
@@ -89,10 +94,10 @@ export function createGlobals(loop: EventLoop, realm: Realm): SimulatedEnvironme
     modules: {
       'orrery-sim': defineAssertions(loop),
       crypto: { ...crypto, ...defineRandomModule(loop, realm, crypto), webcrypto: crypto },
-      events: defineEvents(promise),
+      events: defineEvents(promiseClass),
       perf_hooks: { performance },
       timers,
-      util: { promisify: definePromisify(promise), callbackify: defineCallbackify(loop, promise) },
+      util: { promisify: definePromisify(promiseClass), callbackify: defineCallbackify(loop, promiseClass) },
       'timers/promises': timerPromises,
     },
   };

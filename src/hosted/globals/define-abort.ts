@@ -24,6 +24,7 @@ export function defineAbort(
   { Event, EventTarget, DOMException }: Platform,
   setTimer: SetTimer,
 ): Readonly<Record<'AbortController' | 'AbortSignal', unknown>> {
+  // The instance side of `AbortSignal`. The static methods need `abort`, and so follow in a subclass below.
   class Signal extends EventTarget {
     aborted = false;
     reason: unknown;
@@ -45,6 +46,7 @@ export function defineAbort(
       if (this.aborted) throw this.reason;
     }
   }
+  /** Lists the signals that aborting `signal` affects, which excludes those that are already aborted. */
   const listWithDependents = (signal: Signal): readonly Signal[] =>
     signal.aborted ? [] : [signal, ...signal.dependents.flatMap(listWithDependents)];
   /**

@@ -18,6 +18,7 @@ const DEFAULT_LABEL = 'default';
  * @param now returns the node's virtual time in milliseconds
  */
 export function defineConsole(loop: EventLoop, now: () => number) {
+  // Several nodes can share this console, so its state is kept per node.
   const states = new WeakMap<NodeRuntime, ConsoleState>();
   const getState = ({ node }: EventLoop): ConsoleState => {
     const state = states.get(node) ?? { indent: '', counts: new Map(), startTimes: new Map() };

@@ -42,13 +42,11 @@ export function defineRandomModule(
       const bytes = getRandomValues(new Uint8Array(size));
       return returnOrCallBack(realm.Buffer?.from(bytes.buffer) ?? bytes, callback);
     },
-    randomInt: (from: number, to?: number | Callback<number>, callback?: Callback<number>) => {
-      // The signature is `randomInt([min,] max[, callback])`.
-      const [min, end] = typeof to === 'number' ? [from, to] : [0, from];
-      return returnOrCallBack(
-        min + Math.floor(randomFraction(loop) * (end - min)),
-        typeof to === 'function' ? to : callback,
-      );
+    // The signature is `randomInt([min,] max[, callback])`, where `max` is exclusive.
+    randomInt: (first: number, second?: number | Callback<number>, third?: Callback<number>) => {
+      const [min, max] = typeof second === 'number' ? [first, second] : [0, first];
+      const callback = typeof second === 'function' ? second : third;
+      return returnOrCallBack(min + Math.floor(randomFraction(loop) * (max - min)), callback);
     },
   };
 }

@@ -23,13 +23,17 @@ export function defineDate(loop: EventLoop, realm: Realm): DateConstructor {
   const now = (): number => EPOCH_MS + loop.node.now;
   const parse = (text: string): number => {
     if (ZONE_INDEPENDENT_DATE.test(text)) return realm.Date.parse(text);
+    // The real parser would assume the machine's time zone, so name UTC: `Z` after an ISO time, else the
+    // word.
     const utcSuffix = /T\d/.test(text) ? 'Z' : ' UTC';
     const utcTime = realm.Date.parse(`${text}${utcSuffix}`);
+    // Some formats allow no zone. Parse those as they are.
     return Number.isNaN(utcTime) ? realm.Date.parse(text) : utcTime;
   };
   const parseArguments = (args: readonly unknown[]): number => {
     const [first] = args;
     if (args.length === 0) return now();
+    // Several arguments are the year, the month and so on, in local time, which is UTC here.
     if (args.length > 1) return realm.Date.UTC(...(args as [number, number]));
     return typeof first === 'string' ? parse(first) : new realm.Date(first as number).getTime();
   };
@@ -65,6 +69,7 @@ function createUtcMethods(prototype: DateInstance): PropertyDescriptorMap {
   };
   return Object.fromEntries(
     Object.entries(methodsByName)
+      // `setDay` does not exist.
       .filter(([, value]) => value !== undefined)
       .map(([name, value]) => [name, { value, writable: true, configurable: true }]),
   );

@@ -19,6 +19,7 @@ export function defineProcess(loop: EventLoop, now: () => number) {
       return true;
     },
   };
+  // As in Node, the optional argument is an earlier result, and the difference is returned.
   const hrtime = ([seconds, nanoseconds]: readonly [number, number] = [0, 0]): readonly [number, number] => {
     const elapsedNs = now() * NS_PER_MS - (seconds * NS_PER_S + nanoseconds);
     return [Math.floor(elapsedNs / NS_PER_S), elapsedNs % NS_PER_S];

@@ -54,11 +54,12 @@ export function definePromise(loop: EventLoop, realm: Realm): PromiseClass {
         ),
       );
     },
+    // The mirror image of `all`: it collects rejections, and the first fulfillment wins.
     any(this: PromiseClass, values: Values) {
       return new this((resolve, reject) => {
-        const fail = (reasons: unknown[]): void =>
+        const rejectWithAll = (reasons: unknown[]): void =>
           reject(new realm.AggregateError(reasons, 'All promises were rejected'));
-        collect(this, values, fail, (promise, setResult) => promise.then(resolve, setResult));
+        collect(this, values, rejectWithAll, (promise, setResult) => promise.then(resolve, setResult));
       });
     },
   });

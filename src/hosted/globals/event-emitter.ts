@@ -39,6 +39,7 @@ class Emitter {
 
   off(name: EventName, listener: Listener): this {
     const listeners = getListeners(this).get(name) ?? [];
+    // As in Node, if a listener was added several times, the latest instance is removed.
     const index = listeners.findLastIndex(
       (existing) => existing === listener || originalListeners.get(existing) === listener,
     );
@@ -86,6 +87,7 @@ class Emitter {
     return this.rawListeners(name).length;
   }
 
+  /** A no-op: in Node the limit only triggers a warning, which is not simulated. */
   setMaxListeners(): this {
     return this;
   }
@@ -100,6 +102,7 @@ class Emitter {
  * wrapper.
  */
 function toUnhandledError(value: unknown): unknown {
+  // `instanceof Error` would fail for errors from the program's own JavaScript context.
   return Object.prototype.toString.call(value) === '[object Error]'
     ? value
     : Object.assign(new Error(`Unhandled error. (${formatValue(value)})`), {
@@ -144,12 +147,12 @@ interface SignalOption {
   readonly signal?: AbortSignal;
 }
 
-/** Creates the `node:events` module. Its `once` and `on` functions return simulated promises. */
-export function defineEvents(promiseClass: typeof NodePromise) {
-  const { on: addListenerMethod, off } = Emitter.prototype;
+/** Adds Node's aliases to `Emitter`, and makes all its methods enumerable. */
+function exposeMethods(): void {
+  const { on, off } = Emitter.prototype;
   const methods = {
     ...Object.getOwnPropertyDescriptors(Emitter.prototype),
-    addListener: { value: addListenerMethod },
+    addListener: { value: on },
     removeListener: { value: off },
   };
   // Legacy code copies the methods with `for...in`, so they have to be enumerable.
@@ -161,39 +164,59 @@ export function defineEvents(promiseClass: typeof NodePromise) {
         writable: true,
         configurable: true,
       });
-  const once = (emitter: Emitter, name: EventName, { signal }: SignalOption = {}): NodePromise =>
-    new promiseClass((resolve, reject) => {
-      const removeListeners = (): void => {
-        emitter.off(name, onEvent);
-        emitter.off('error', onError);
-        signal?.removeEventListener('abort', onAbort);
-      };
-      const onError = (error: unknown): void => {
-        removeListeners();
-        reject(error);
-      };
-      const onEvent = (...args: unknown[]): void => {
-        removeListeners();
-        resolve(args);
-      };
-      const onAbort = (): void => signal && onError(createAbortError(promiseClass.realm, signal));
-      if (signal?.aborted) return onAbort();
-      signal?.addEventListener('abort', onAbort);
-      emitter.on(name, onEvent);
-      if (name !== 'error') emitter.on('error', onError);
-    });
-  const on = (emitter: Emitter, name: EventName, { signal }: SignalOption = {}): AsyncQueue => {
-    const addEvent = (...args: unknown[]): void => events.push(args);
-    const onError = (error: unknown): void => events.fail(error);
-    const events = new AsyncQueue(promiseClass, () => {
-      emitter.off(name, addEvent);
+}
+
+/** Implements `events.once`, which resolves to the arguments of the next event, and rejects on `error` or abort. */
+function waitForEvent(
+  promiseClass: typeof NodePromise,
+  emitter: Emitter,
+  name: EventName,
+  { signal }: SignalOption,
+): NodePromise {
+  return new promiseClass((resolve, reject) => {
+    const removeListeners = (): void => {
+      emitter.off(name, onEvent);
       emitter.off('error', onError);
-    });
-    emitter.on(name, addEvent);
+      signal?.removeEventListener('abort', onAbort);
+    };
+    const onError = (error: unknown): void => {
+      removeListeners();
+      reject(error);
+    };
+    const onEvent = (...args: unknown[]): void => {
+      removeListeners();
+      resolve(args);
+    };
+    const onAbort = (): void => signal && onError(createAbortError(promiseClass.realm, signal));
+    if (signal?.aborted) return onAbort();
+    signal?.addEventListener('abort', onAbort);
+    emitter.on(name, onEvent);
     if (name !== 'error') emitter.on('error', onError);
-    failOnAbort(promiseClass.realm, events, signal);
-    return events;
-  };
+  });
+}
+
+/** Implements `events.on`, which iterates over the arguments of each event, and throws on `error` or abort. */
+function iterateEvents(
+  promiseClass: typeof NodePromise,
+  emitter: Emitter,
+  name: EventName,
+  { signal }: SignalOption,
+): AsyncQueue {
+  const onEvent = (...args: unknown[]): void => events.push(args);
+  const onError = (error: unknown): void => events.fail(error);
+  const events = new AsyncQueue(promiseClass, () => {
+    emitter.off(name, onEvent);
+    emitter.off('error', onError);
+  });
+  emitter.on(name, onEvent);
+  if (name !== 'error') emitter.on('error', onError);
+  failOnAbort(promiseClass.realm, events, signal);
+  return events;
+}
+
+/** Creates the `node:events` module. Its `once` and `on` functions return simulated promises. */
+export function defineEvents(promiseClass: typeof NodePromise) {
+  exposeMethods();
   // Legacy subclasses call `EventEmitter.call(this)`. That can be a no-op, since there is nothing to
   // initialize.
   const EventEmitter = new Proxy(Emitter, { apply: () => undefined });
@@ -203,8 +226,10 @@ export function defineEvents(promiseClass: typeof NodePromise) {
     defaultMaxListeners: DEFAULT_MAX_LISTENERS,
     getEventListeners: (emitter: Emitter, name: EventName) => emitter.listeners(name),
     listenerCount: (emitter: Emitter, name: EventName) => emitter.listenerCount(name),
-    on,
-    once,
+    on: (emitter: Emitter, name: EventName, options: SignalOption = {}) =>
+      iterateEvents(promiseClass, emitter, name, options),
+    once: (emitter: Emitter, name: EventName, options: SignalOption = {}) =>
+      waitForEvent(promiseClass, emitter, name, options),
     setMaxListeners: () => {},
   });
 }

@@ -38,6 +38,7 @@ export class EventLoop {
   readonly #microtaskQueue = new JobQueue();
   readonly #immediateQueue = new JobQueue();
   readonly #unhandledRejections = new Set<Rejection>();
+  /** While true, `nextTick` callbacks wait until the microtask queue is empty. */
   #isDrainingMicrotasks = false;
 
   /** Queues a `process.nextTick` callback. */
@@ -98,6 +99,7 @@ export class EventLoop {
     const job = this.#microtaskQueue.shift();
     this.#isDrainingMicrotasks = job !== undefined;
     if (job !== undefined) return job;
+    // A pending `nextTick` callback may still attach a handler. Otherwise, throw the oldest rejection.
     if (this.#nextTickQueue.isEmpty && this.#unhandledRejections.size > 0)
       for (const { reason } of this.#unhandledRejections) throw reason;
     return this.#nextTickQueue.shift() ?? this.#immediateQueue.shift();

@@ -19,6 +19,7 @@ export class Event {
   readonly cancelable: boolean;
   target: EventTarget | null = null;
   defaultPrevented = false;
+  /** Set by `stopImmediatePropagation`. Not part of the DOM's interface. */
   isStopped = false;
 
   constructor(type: string, { cancelable = false }: { readonly cancelable?: boolean } = {}) {
@@ -34,6 +35,7 @@ export class Event {
     this.defaultPrevented = this.cancelable;
   }
 
+  /** A no-op, since events do not bubble. */
   stopPropagation(): void {}
 
   stopImmediatePropagation(): void {
@@ -57,9 +59,13 @@ class CustomEvent extends Event {
 export class EventTarget {
   /** The program's event loop. `defineEventTarget` sets it on a subclass. */
   static readonly loop: EventLoop;
+  /**
+   * Replaced on every change, so that a dispatch in progress does not see listeners that are added during it.
+   */
   #registrations: readonly Registration[] = [];
 
   addEventListener(type: string, listener: Listener | null, options?: ListenerOptions | boolean): void {
+    // A boolean in place of the options is the `capture` flag, which has no effect here.
     const { once = false, signal } = typeof options === 'object' ? options : {};
     if (!listener || signal?.aborted || this.#find(type, listener) !== undefined) return;
     this.#registrations = [...this.#registrations, { type, listener, once }];
@@ -77,6 +83,7 @@ export class EventTarget {
     for (const registration of this.#registrations) {
       const { type, listener, once } = registration;
       if (event.isStopped) break;
+      // An earlier listener may have removed this one.
       if (type !== event.type || !this.#registrations.includes(registration)) continue;
       if (once) this.removeEventListener(type, listener);
       this.#invokeListener(listener, event);

@@ -36,6 +36,7 @@ function formatPlaceholder(placeholder: string, argument: unknown): string {
     case '%j':
       return JSON.stringify(argument) ?? 'undefined';
     case '%c':
+      // CSS styling, which consumes its argument and prints nothing.
       return '';
     default:
       return formatValue(argument);
@@ -50,18 +51,20 @@ export function formatValue(value: unknown, depth = MAX_DEPTH): string {
   if (typeof value === 'string') return `'${value}'`;
   if (typeof value === 'bigint') return `${value}n`;
   if (typeof value === 'function') return `[function ${value.name}]`;
+  // `String(-0)` would lose the sign.
   if (typeof value !== 'object' || value === null) return Object.is(value, -0) ? '-0' : String(value);
+  // The tag, as in `[object Map]`, identifies a class across JavaScript contexts, unlike `instanceof`.
   const className = Object.prototype.toString.call(value).slice('[object '.length, -1);
   if (className === 'Error') return `${(value as Error).name}: ${(value as Error).message}`;
   if (className === 'Date') return formatDate(value as DateLike);
   if (className === 'RegExp') return String(value);
+  // Arrays and typed arrays, but not a `DataView`.
   const isList = Array.isArray(value) || (ArrayBuffer.isView(value) && Symbol.iterator in value);
   if (depth === 0) return isList ? '[…]' : '{…}';
-  const formatMembers = (members: Iterable<unknown>) =>
-    [...members].map((member) => formatValue(member, depth - 1)).join(', ');
+  const format = (member: unknown) => formatValue(member, depth - 1);
+  const formatMembers = (members: Iterable<unknown>) => [...members].map(format).join(', ');
   if (isList) return `[${formatMembers(value as Iterable<unknown>)}]`;
   if (className === 'Set') return `Set {${formatMembers(value as Set<unknown>)}}`;
-  const format = (member: unknown) => formatValue(member, depth - 1);
   if (className === 'Map') {
     const entries = [...(value as Map<unknown, unknown>)];
     return `Map ${formatBraces(entries.map(([key, member]) => `${format(key)} => ${format(member)}`))}`;

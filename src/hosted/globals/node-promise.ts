@@ -31,6 +31,7 @@ export class NodePromise {
   #value: unknown;
   /** Pending `then` callbacks. The shared empty array saves an allocation for each promise. */
   #reactions: readonly Reaction[] = NO_REACTIONS;
+  /** Whether `then` was ever called. Until then, a rejection counts as unhandled. */
   #isHandled = false;
 
   constructor(executor: Executor) {
@@ -51,6 +52,7 @@ export class NodePromise {
 
   // biome-ignore lint/suspicious/noThenProperty: it is a promise.
   then(onFulfilled?: Handler, onRejected?: Handler): NodePromise {
+    // As in the spec, a subclass can choose the class of derived promises through `Symbol.species`.
     const { [Symbol.species]: promiseClass = this.#class } = this.#class as {
       readonly [Symbol.species]?: typeof NodePromise;
     };
@@ -70,7 +72,8 @@ export class NodePromise {
 
   finally(callback?: (() => unknown) | null): NodePromise {
     if (typeof callback !== 'function') return this.then(callback, callback);
-    const runCallback = (next: () => unknown) => NodePromise.from(this.#class, callback()).then(next);
+    // The original value or reason is passed on once the callback's own result has fulfilled.
+    const runCallback = (passOn: () => unknown) => NodePromise.from(this.#class, callback()).then(passOn);
     return this.then(
       (value) => runCallback(() => value),
       (reason) =>
@@ -94,14 +97,14 @@ export class NodePromise {
 
   /** Calls the executor with `resolve` and `reject` functions, of which only the first call has an effect. */
   #runExecutor(executor: Executor): void {
-    let isSettled = false;
+    let isResolved = false;
     const reject = (reason: unknown): void => {
-      if (!isSettled) this.#settle('rejected', reason);
-      isSettled = true;
+      if (!isResolved) this.#settle('rejected', reason);
+      isResolved = true;
     };
     const resolve = (value: unknown): void => {
-      if (isSettled) return;
-      isSettled = true;
+      if (isResolved) return;
+      isResolved = true;
       this.#resolve(value);
     };
     try {
@@ -121,6 +124,7 @@ export class NodePromise {
     try {
       const { then } = value as { readonly then?: unknown };
       if (typeof then !== 'function') return this.#settle('fulfilled', value);
+      // The spec calls a thenable's `then` in a job of its own. Programs can observe that order.
       loop.addJob(() =>
         this.#runExecutor((resolve, reject) => Reflect.apply(then, value, [resolve, reject])),
       );
@@ -142,6 +146,7 @@ export class NodePromise {
     const [state, value] = [this.#state, this.#value];
     const handler = state === 'fulfilled' ? onFulfilled : onRejected;
     this.#class.loop.addJob(() => {
+      // Without a handler, the outcome passes through to the derived promise.
       if (typeof handler !== 'function')
         return state === 'fulfilled' ? result.#resolve(value) : result.#settle('rejected', value);
       try {

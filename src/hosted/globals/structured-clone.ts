@@ -41,10 +41,11 @@ export function defineStructuredClone(
       if (typeof value !== 'object' || value === null) return value;
       return copies.get(value) ?? cloneObject(value);
     };
+    // Properties are defined rather than assigned, so that one named `__proto__` is copied like any other.
     const copyProperties = (value: object) => (copy: object) => {
-      for (const [name, member] of Object.entries(value))
+      for (const [name, child] of Object.entries(value))
         Object.defineProperty(copy, name, {
-          value: clone(member),
+          value: clone(child),
           writable: true,
           enumerable: true,
           configurable: true,
@@ -52,6 +53,7 @@ export function defineStructuredClone(
     };
     const cloneView = (view: ArrayBufferView): object => {
       const { buffer, byteOffset, byteLength } = view;
+      // A typed array's constructor takes a number of elements, and a `DataView`'s a number of bytes.
       const length = 'length' in view ? view.length : byteLength;
       // The copy of a `Buffer` is a plain `Uint8Array`.
       const isBuffer = view.constructor.name === 'Buffer';
@@ -61,17 +63,18 @@ export function defineStructuredClone(
     const cloneObject = (value: object): object => {
       if (Array.isArray(value)) return register(value, new realm.Array(value.length), copyProperties(value));
       if (ArrayBuffer.isView(value)) return register(value, cloneView(value));
+      // The tag, as in `[object Map]`, identifies a class across JavaScript contexts, unlike `instanceof`.
       const className = Object.prototype.toString.call(value).slice('[object '.length, -1);
       if (NOT_CLONEABLE.has(className)) throwNotCloneable(`#<${className}>`);
       if (PRIMITIVE_WRAPPERS.has(className)) return register(value, realm.Object(value.valueOf()) as object);
       switch (className) {
         case 'Map':
           return register(value, new realm.Map(), (copy) => {
-            for (const [key, member] of value as Map<unknown, unknown>) copy.set(clone(key), clone(member));
+            for (const [key, child] of value as Map<unknown, unknown>) copy.set(clone(key), clone(child));
           });
         case 'Set':
           return register(value, new realm.Set(), (copy) => {
-            for (const member of value as Set<unknown>) copy.add(clone(member));
+            for (const child of value as Set<unknown>) copy.add(clone(child));
           });
         case 'Date':
           return register(value, new simulatedClasses.Date(Number(value)));

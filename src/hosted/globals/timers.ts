@@ -37,6 +37,7 @@ class Timeout {
   #id = 0;
   #isRef = true;
 
+  /** @param start starts a timer in the simulator and returns its number; `refresh` calls it again */
   constructor(node: Clock, start: (timeout: Timeout) => number) {
     this.#node = node;
     this.#start = () => start(this);
@@ -44,7 +45,7 @@ class Timeout {
   }
 
   /** Called when the timer fires. Forgets the simulator's timer, since its number can now be reused. */
-  elapse(): void {
+  onFired(): void {
     this.#timer = undefined;
   }
 
@@ -79,6 +80,7 @@ class Timeout {
     this.close();
   }
 
+  /** Returns the numeric ID, as in Node. `push` returns the new length, so IDs start at 1. */
   [Symbol.toPrimitive](): number {
     const nodeTimeouts = timeoutsByNode.get(this.#node) ?? [];
     timeoutsByNode.set(this.#node, nodeTimeouts);
@@ -87,7 +89,7 @@ class Timeout {
   }
 }
 
-/** The object that `setImmediate` returns. */
+/** The object that `setImmediate` returns. As with `Timeout`, `ref` and `unref` only affect `hasRef`. */
 class Immediate {
   isCleared = false;
   #isRef = true;
@@ -125,7 +127,8 @@ export function defineTimers(loop: TimerLoop) {
       const { node } = loop;
       return new Timeout(node, (timeout) =>
         node.startTimer(name, delayTicks, () => {
-          timeout.elapse();
+          timeout.onFired();
+          // Restart before the callback, so that the callback can cancel the interval.
           if (name === 'setInterval') timeout.refresh();
           Reflect.apply(callback, timeout, args);
         }),

@@ -24,7 +24,10 @@ export function defineYieldStar(promiseClass: typeof NodePromise) {
     let isAwaiting = false;
     const createMethod = (method: Method) => (input: unknown) => {
       isAwaiting = !isAwaiting;
-      if (isAwaiting) return { done: false, value: new Await(innerIterator[method]?.(input), true) };
+      const isFromYieldStar = true;
+      if (isAwaiting)
+        return { done: false, value: new Await(innerIterator[method]?.(input), isFromYieldStar) };
+      // The second call: `input` is the inner iterator's awaited result, or the reason why it rejected.
       if (method === 'throw') throw input;
       return input;
     };

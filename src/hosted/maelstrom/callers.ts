@@ -20,6 +20,7 @@ interface Caller {
    * Final reads that wait for the pending call to finish. Other calls are dropped while the client is busy.
    */
   readonly queuedFinalCalls: { readonly call: ProgramCall; readonly host: Host<MaelstromNode> }[];
+  /** The number of requests sent so far, which is also the `msg_id` of the latest. */
   messageCount: number;
 }
 
@@ -30,6 +31,7 @@ interface PendingCall {
   readonly conversation: Conversation;
   /** The trace ID of the current request. */
   callNumber: number;
+  /** The `msg_id` of the current request, which the reply repeats as `in_reply_to`. */
   messageId: number;
 }
 
@@ -50,6 +52,7 @@ export class Callers {
     this.#recorder = recorder;
   }
 
+  /** Starts a call that the scenario has scheduled. */
   call(call: ProgramCall, host: Host<MaelstromNode>): void {
     const caller = this.#getCaller(call.client);
     if (caller.pendingCall === undefined) this.#beginCall(caller, call, host);
@@ -68,7 +71,7 @@ export class Callers {
   }
 
   /** Called when a request's timeout fires. A no-op if the request was already answered. */
-  expire(client: number, callNumber: number): void {
+  onTimeout(client: number, callNumber: number): void {
     const caller = this.#getCaller(client);
     const { pendingCall } = caller;
     if (pendingCall === undefined || pendingCall.callNumber !== callNumber) return;
@@ -78,6 +81,7 @@ export class Callers {
 
   #beginCall(caller: Caller, call: ProgramCall, host: Host<MaelstromNode>): void {
     const conversation = caller.state.startConversation(JSON.parse(call.body) as CallBody);
+    // `#send` assigns both IDs.
     const pendingCall: PendingCall = { call, host, conversation, callNumber: 0, messageId: 0 };
     caller.pendingCall = pendingCall;
     const firstRequest = conversation.next();
@@ -119,6 +123,7 @@ export class Callers {
     this.#world.requestNext(host, (node, now) => node.call(`c${caller.number}`, message, now));
   }
 
+  /** @param text the reply, or undefined after a timeout */
   #recordReturn({ host, call, callNumber }: PendingCall, text: string | undefined): void {
     this.#recorder.rare({
       kind: 'returned',

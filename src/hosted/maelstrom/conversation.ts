@@ -60,7 +60,7 @@ export class ClientState {
   /** Reads each log from its beginning until a poll returns no new message. */
   *#readAll(): Conversation {
     this.#offsets = Object.fromEntries([...this.#logKeys].map((key) => [key, 0]));
-    for (let polls = 0; polls < MAX_FINAL_POLLS; polls += 1) {
+    for (let pollCount = 0; pollCount < MAX_FINAL_POLLS; pollCount += 1) {
       const reply = yield { type: 'poll', offsets: { ...this.#offsets } };
       if (Object.keys(this.#advance(reply)).length === 0) return;
     }
@@ -73,6 +73,7 @@ export class ClientState {
     const readOffsets: Offsets = {};
     for (const [key, messages] of Object.entries(reply?.['msgs'] ?? {})) {
       if (!Array.isArray(messages)) continue;
+      // Each message is a pair of an offset and a value. Malformed ones are skipped.
       const offsets = messages.flatMap((message) => (Array.isArray(message) ? [Number(message[0])] : []));
       if (offsets.length === 0) continue;
       const lastOffset = offsets.reduce((a, b) => Math.max(a, b), 0);

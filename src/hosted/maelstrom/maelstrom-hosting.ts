@@ -65,24 +65,27 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     this.#names = new HostNames(hosts, world);
     this.#queue = options.queue;
     this.#callers = new Callers(world, options.recorder);
-    for (const { number, service } of hosts)
-      if (service === undefined)
-        this.#preparedPrograms.set(
-          number,
-          this.#spawnProgram(this.#names.getName(number), { boots: 1, keepsFolder: false }),
-        );
-    for (const { number, startTick } of hosts)
-      if (startTick === 0) this.#preparedPrograms.get(number)?.begin?.(0);
+    this.#preparePrograms();
     this.requests = {
       play: (act, host) => options.queue.play(act, host),
       call: (call: ProgramCall, host) => this.#callers.call(call, host),
       eventDue: (eventKind, client, request) => {
-        if (eventKind === CALL_TIMEOUT_EVENT) this.#callers.expire(client, request);
+        if (eventKind === CALL_TIMEOUT_EVENT) this.#callers.onTimeout(client, request);
         else options.queue.eventDue(eventKind, client, request);
       },
     };
   }
 
+  #preparePrograms(): void {
+    for (const { number, service } of this.#hosts) {
+      if (service !== undefined) continue;
+      const program = this.#spawnProgram(this.#names.getName(number), { boots: 1, keepsFolder: false });
+      this.#preparedPrograms.set(number, program);
+    }
+    // Programs that start at tick 0 can already run, at virtual time 0.
+    for (const { number, startTick } of this.#hosts)
+      if (startTick === 0) this.#preparedPrograms.get(number)?.begin?.(0);
+  }
   boot({ number }: Host): MaelstromNode {
     const host = this.#world.host(number);
     const name = this.#names.getName(number);
@@ -91,9 +94,11 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
       const dice = new Dice(this.#world.random.openStream(`service/${name}`));
       return new ServiceNode(name, new SERVICES[service](dice), this.#world.effects);
     }
+    // Stop the program from the host's previous boot.
     this.#nodes.get(number)?.end();
     const program =
       this.#preparedPrograms.get(number) ??
+      // A restarted node finds its files again. A host that lost its disk starts over at incarnation 1.
       this.#spawnProgram(name, { boots: host.boots, keepsFolder: host.incarnation > 1 });
     this.#preparedPrograms.delete(number);
     const node: ProgramNode = new ProgramNode(program, {
@@ -119,12 +124,13 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
 
   /** Spawns a node's program, with a 32-bit seed derived from its name and its host's boot count. */
   #spawnProgram(
-    node: string,
+    name: string,
     { boots, keepsFolder }: { boots: number; keepsFolder: boolean },
   ): SteppedProgram {
-    const dice = new Dice(this.#world.random.openStream(`program/${node}/${boots}`));
+    const dice = new Dice(this.#world.random.openStream(`program/${name}/${boots}`));
+    // `Dice` cannot draw 32 bits at once, so combine two 16-bit halves.
     const seed = dice.below(0x1_0000) * 0x1_0000 + dice.below(0x1_0000);
-    return this.#runner.start({ node, keepsFolder, seed, env: this.#env });
+    return this.#runner.start({ node: name, keepsFolder, seed, env: this.#env });
   }
 
   /** Stops all programs. Called when the run is over, even after an error. */

@@ -54,8 +54,8 @@ export class ProgramNode implements MaelstromNode {
   /** Whether a `runNow` call is pending. */
   #isScheduled = false;
   #hasEnded = false;
-  /** The program's virtual time in nanoseconds. It never goes backward. */
-  #programTime = 0;
+  /** The program's virtual time. It never goes backward. */
+  #programTimeNs = 0;
 
   constructor(program: SteppedProgram, options: ProgramNodeOptions) {
     this.#program = program;
@@ -92,6 +92,7 @@ export class ProgramNode implements MaelstromNode {
     const clientRequests = request.kind === 'requested-many' ? request.requests : [request];
     const { requests, host } = this.#options;
     for (const clientRequest of clientRequests) {
+      // `lin-kv` has no listings or watches, so those requests are ignored.
       if (!('operation' in clientRequest)) continue;
       const body = createRequestBody(clientRequest.request, clientRequest.operation);
       if (body === undefined) requests.reply(host, clientRequest.request, UNAVAILABLE);
@@ -109,8 +110,8 @@ export class ProgramNode implements MaelstromNode {
   begin(tick: Tick): void {
     const { host } = this.#options;
     if (this.#hasEnded || host.state !== 'up') return;
-    this.#programTime = Math.max(this.#programTime, host.clock.read(tick) * NANOSECONDS_PER_TICK);
-    this.#program.begin?.(this.#programTime);
+    this.#programTimeNs = Math.max(this.#programTimeNs, host.clock.read(tick) * NANOSECONDS_PER_TICK);
+    this.#program.begin?.(this.#programTimeNs);
   }
 
   /** Runs the program. Called after all messages of this tick have arrived. */
@@ -123,6 +124,7 @@ export class ProgramNode implements MaelstromNode {
     return TIMER_LABELS[timer] ?? '';
   }
 
+  /** A program's members and records are opaque to the simulator, so the view has only the node itself. */
   view(): NodeView {
     return { members: [this.#options.host.nodeId], records: [] };
   }
@@ -162,21 +164,22 @@ export class ProgramNode implements MaelstromNode {
   /** Runs the program until it blocks on input or sleeps past the end of this tick. */
   #run(now: Tick): void {
     if (this.#hasEnded) return;
-    const tickEnd = (now + 1) * NANOSECONDS_PER_TICK;
-    this.#programTime = Math.max(this.#programTime, now * NANOSECONDS_PER_TICK);
-    for (let steps = 0; steps < MAX_STEPS_PER_TICK; steps += 1) {
-      const { lines, wakeAt, ended } = this.#program.run(this.#programTime);
+    const tickEndNs = (now + 1) * NANOSECONDS_PER_TICK;
+    this.#programTimeNs = Math.max(this.#programTimeNs, now * NANOSECONDS_PER_TICK);
+    for (let stepCount = 0; stepCount < MAX_STEPS_PER_TICK; stepCount += 1) {
+      const { lines, wakeAt, ended } = this.#program.run(this.#programTimeNs);
       for (const line of lines) {
         const problem = this.#routeOutputLine(line, now);
         if (problem !== undefined) return this.#fail(problem, now);
       }
       if (ended !== undefined) return this.#fail(`it ended: ${ended}`, now);
+      // Without a time to wake at, the program is blocked on input.
       if (wakeAt === undefined) return;
-      if (wakeAt >= tickEnd) {
+      if (wakeAt >= tickEndNs) {
         const delayTicks = Math.floor(wakeAt / NANOSECONDS_PER_TICK) - now;
         return this.#options.effects.setTimer(TIMERS.wake as Timer, delayTicks as Ticks);
       }
-      this.#programTime = Math.max(this.#programTime, wakeAt);
+      this.#programTimeNs = Math.max(this.#programTimeNs, wakeAt);
     }
     this.#fail(`it went on ${MAX_STEPS_PER_TICK} times within one millisecond`, now);
   }
@@ -205,6 +208,7 @@ export class ProgramNode implements MaelstromNode {
     return undefined;
   }
 
+  /** Returns an error description if the reply to `init` is invalid. */
   #replyToClient(client: string, body: MessageBody, now: Tick): string | undefined {
     if (client !== STORE_CLIENT) {
       this.#options.callers.reply(client, body);

@@ -11,7 +11,17 @@ import { ERROR_CODE } from './services/service.ts';
  * Error codes that guarantee that the operation did not and will not take effect. See Maelstrom's
  * resources/errors.edn.
  */
-const DEFINITE_ERRORS: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30]);
+const DEFINITE_ERRORS: ReadonlySet<unknown> = new Set([
+  1, // node-not-found
+  10, // not-supported
+  11, // temporarily-unavailable
+  12, // malformed-request
+  14, // abort
+  20, // key-does-not-exist
+  21, // key-already-exists
+  22, // precondition-failed
+  30, // txn-conflict
+]);
 
 /** The client name that Orrery's own workloads use in Maelstrom messages. */
 export const STORE_CLIENT = 'c0';
@@ -24,6 +34,7 @@ export function createRequestBody(request: RequestId, operation: Operation): Mes
   const msg_id = request + MESSAGE_ID_OFFSET;
   if (kind === 'read') return { type: 'read', key, msg_id };
   if (kind === 'put') return { type: 'write', key, value: operation.value, msg_id };
+  // Null stands for an absent key, which `lin-kv` can neither expect nor write.
   if (kind === 'cas' && operation.expected !== null && operation.value !== null)
     return { type: 'cas', key, from: operation.expected, to: operation.value, msg_id };
   return undefined;
@@ -42,6 +53,7 @@ export function parseResult(operation: Operation, { type, code, value }: Message
     return isRead ? { kind: 'ok', value: null } : { kind: 'failed', reason: 'not-found' };
   if (code === ERROR_CODE.preconditionFailed) return { kind: 'failed', reason: 'mismatch' };
   if (DEFINITE_ERRORS.has(code)) return UNAVAILABLE;
+  // After any other error, the operation may still take effect, just as after a timeout.
   return { kind: 'unknown', reason: 'timeout' };
 }
 

@@ -86,27 +86,19 @@ export function createProgram(
     }
     return scope.module.exports;
   };
-  // Adds the promise-returning forms of `sleep` and `save`, and copies arrays into the protocol's realm.
-  const withPromises = (node: NodeContext): NodeContext => ({
-    ...node,
-    nodes: realm.Array.from(node.nodes),
-    saved: realm.Array.from(node.saved),
-    sleep: (ticks) =>
-      new promise((resolve) => loop.node.startTimer('sleep', ticks, resolve)) as PromiseLike<void>,
-    save: (entry: unknown, onDurable?: () => void) =>
-      (onDurable === undefined
-        ? new promise((resolve) => node.save(entry, resolve))
-        : node.save(entry, onDurable)) as PromiseLike<void>,
-  });
   return {
     readExports: evaluate,
     start: (node) =>
-      startProtocol(getProtocol(evaluate(), exportName) as Protocol | ProtocolClass, withPromises(node)),
+      startProtocol(
+        getProtocol(evaluate(), exportName) as Protocol | ProtocolClass,
+        addPromises(node, promise, loop, realm),
+      ),
     runStep: (node, callback) => {
       loop.node = node;
       try {
         callback();
       } catch (error) {
+        // Discard the jobs of the failed step, or they would run in the step of the next node.
         loop.clear();
         throw error;
       }
@@ -116,6 +108,25 @@ export function createProgram(
   };
 }
 
+/** Adds the promise-returning forms of `sleep` and `save`, and copies arrays into the protocol's realm. */
+function addPromises(
+  node: NodeContext,
+  promiseClass: SimulatedEnvironment['promise'],
+  loop: EventLoop,
+  realm: Realm,
+): NodeContext {
+  return {
+    ...node,
+    nodes: realm.Array.from(node.nodes),
+    saved: realm.Array.from(node.saved),
+    sleep: (ticks) =>
+      new promiseClass((resolve) => loop.node.startTimer('sleep', ticks, resolve)) as PromiseLike<void>,
+    save: (entry: unknown, onDurable?: () => void) =>
+      (onDurable === undefined
+        ? new promiseClass((resolve) => node.save(entry, resolve))
+        : node.save(entry, onDurable)) as PromiseLike<void>,
+  };
+}
 /** Merges the module tables. For a module that is in both, simulated exports override real ones. */
 function mergeModules(real: Globals, simulated: Globals): Globals {
   const commonNames = Object.keys(simulated).filter((name) => typeof real[name] === 'object');
@@ -156,6 +167,7 @@ export function createScope(
   const globalObject = Object.create(globalPrototype);
   for (const name of MUTABLE_GLOBALS) globalObject[name] = { ...(globals[name] as object) };
   globalObject.process.env = { ...globalObject.process.env };
+  // The methods of `Math` are not enumerable, so inherit them instead of copying.
   globalObject.Math = Object.create(globals['Math'] as object);
   globalObject.globalThis = globalObject;
   globalObject.global = globalObject;

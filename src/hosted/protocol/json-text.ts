@@ -6,6 +6,7 @@ import { CustomProtocolError } from './custom-protocol-error.ts';
  * `NaN`
  */
 export function stringify(value: unknown): string {
+  // Despite its type, `JSON.stringify` returns undefined for `undefined`.
   const text = JSON.stringify(value, isFlatRecord(value) ? undefined : checkMember) as string | undefined;
   if (text === undefined)
     throw new CustomProtocolError('a message or entry is undefined; allowed: a JSON value');
@@ -30,8 +31,10 @@ function isFlatRecord(value: unknown): boolean {
 
 /** A `JSON.stringify` replacer that throws for values that JSON cannot represent. */
 function checkMember(name: string, value: unknown): unknown {
+  // The tag, as in `[object Map]`, identifies a class across JavaScript contexts, unlike `instanceof`.
   const className = Object.prototype.toString.call(value).slice('[object '.length, -1);
   if (JSON_TYPES.has(className) && (className !== 'Number' || Number.isFinite(value))) return value;
+  // The top-level value has an empty name.
   const location = name === '' ? '' : ` at '${name}'`;
   throw new CustomProtocolError(
     `a ${className === 'Number' ? String(value) : className}${location} cannot be sent as JSON; allowed: a JSON value`,

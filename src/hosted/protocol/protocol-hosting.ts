@@ -61,6 +61,7 @@ export class ProtocolHosting implements Hosting<ProtocolNode> {
   }
 
   boot(host: Host<ProtocolNode>, recovered: Recovery, now: Tick): ProtocolNode {
+    // The node from the host's previous boot, if any.
     host.node?.discard({ isRunOver: false });
     const { hosts, random } = this.#world;
     const options = {
@@ -70,6 +71,8 @@ export class ProtocolHosting implements Hosting<ProtocolNode> {
       hostPlans: this.#hostPlans,
       getIdentity: (otherHost: number) => this.#world.host(otherHost).nodeId,
       getHostNumber: (identity: number) => hostNumber(identity, hosts.length),
+      // `guest` is the trace's word for a custom protocol. Renaming the stream would change the runs of all
+      // seeds.
       dice: new Dice(random.openStream(`guest/n${host.number}/${host.boots}`)),
       effects: this.#world.effects,
       requests: this.requests,

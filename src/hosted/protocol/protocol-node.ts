@@ -97,6 +97,7 @@ export class ProtocolNode implements ServedNode {
       this.#withErrorContext(() => {
         this.#runWithPromises(callback);
         this.#deliverOwnMessages();
+        // Only polls the conditions. One that is still false is no error until `end`.
         this.#runtime.checkExpectations();
       });
     } catch (error) {
@@ -111,6 +112,8 @@ export class ProtocolNode implements ServedNode {
    */
   #crashOrRethrow(error: unknown): void {
     const { crash } = this.#options;
+    // `#withErrorContext` wraps every error. A `CustomProtocolError` as the cause means misuse or a failed
+    // assertion.
     const isProgramError =
       error instanceof CustomProtocolError && !(error.cause instanceof CustomProtocolError);
     if (crash === undefined || !isProgramError) throw error;
@@ -130,6 +133,7 @@ export class ProtocolNode implements ServedNode {
     try {
       return callback();
     } catch (error) {
+      // A bug in the simulator must not be blamed on the protocol.
       if (error instanceof InvariantError) throw error;
       const location =
         [error, ...listCauses(error)].map(this.#program.locateError).find((candidate) => candidate !== '') ??
@@ -219,6 +223,8 @@ export class ProtocolNode implements ServedNode {
   #handleOperation({ request, operation }: Request): void {
     this.#runtime.addRequest(request);
     if (this.#handlers.requested !== undefined) {
+      // A copy in the program's own JavaScript context, so that the protocol cannot change the traced
+      // operation.
       const parsed = this.#options.parseJson(JSON.stringify(operation)) as Operation;
       this.#requireSynchronous(this.#handlers.requested(request, parsed));
       return;
@@ -229,6 +235,7 @@ export class ProtocolNode implements ServedNode {
 
   /** Throws if a handler returned a real promise, which would continue outside of the simulator's control. */
   #requireSynchronous(result: unknown): void {
+    // A program with `runStep` uses simulated promises, which are allowed.
     if (this.#program.runStep !== undefined || typeof result !== 'object' || result === null) return;
     if ('then' in result) throw new CustomProtocolError(ASYNC_NOT_EXPORTED_MESSAGE);
   }

@@ -67,6 +67,7 @@ export class ProtocolRuntime implements NodeRuntime {
   #nextEntryIndex: number;
   /** The timers that the protocol set with `setTimer`. They fire its `elapsed` handler. */
   readonly #namedTimers = new Map<string, Timer>();
+  /** The name of every timer of either kind, indexed by its number. */
   readonly #timerNames: string[] = [];
   /** The callbacks of timers such as `setTimeout`. Their numbers are recycled through `#freeTimers`. */
   readonly #timerCallbacks = new Map<Timer, () => void>();
@@ -112,6 +113,7 @@ export class ProtocolRuntime implements NodeRuntime {
   }
 
   startTimer(name: string, delayTicks: number, callback: () => void): Timer {
+    // Reuse a number, or take the next unused one.
     const timer = this.#freeTimers.pop() ?? (this.#timerNames.length as Timer);
     this.#timerNames[timer] = name;
     this.#timerCallbacks.set(timer, callback);
@@ -172,6 +174,7 @@ export class ProtocolRuntime implements NodeRuntime {
   /** Called when all entries up to `lastIndex` have reached the disk. Runs their callbacks. */
   handleDurable(lastIndex: number): void {
     for (const [index, callback] of this.#durableCallbacks) {
+      // The map is in ascending order of index, so all remaining entries are still pending too.
       if (index > lastIndex) return;
       this.#durableCallbacks.delete(index);
       callback();
@@ -204,7 +207,7 @@ export class ProtocolRuntime implements NodeRuntime {
       nodes,
       saved: recovered.entries.map((entry) => (entry.kind === 'guest' ? parseJson(entry.text) : undefined)),
       now: () => this.now,
-      random: (below) => this.random(below),
+      random: (bound) => this.random(bound),
       send: (to, message) => {
         const text = stringify(message);
         if (requireNode(to) === host.number) this.#ownMessages.push(text);
@@ -217,7 +220,7 @@ export class ProtocolRuntime implements NodeRuntime {
         throw new CustomProtocolError(ASYNC_NOT_EXPORTED_MESSAGE);
       },
       // `createProgram` overrides `sleep` and `save` with versions that return simulated promises.
-      save: (entry: unknown, then?: () => void) => this.#save(entry, then) as never,
+      save: (entry: unknown, onDurable?: () => void) => this.#save(entry, onDurable) as never,
       reply: (request, answer) => this.reply(request, answer),
       note: (text) => this.note(text),
       decide: (matter, outcome) =>
@@ -232,6 +235,7 @@ export class ProtocolRuntime implements NodeRuntime {
         this.#effects.note({ kind: 'member-joined', member: identity });
       },
       removed: (member) => {
+        // The member may have a new node ID by now. Report the one under which it joined.
         const identity = this.#members.get(requireNode(member)) ?? getIdentity(member);
         this.#members.delete(member);
         this.#effects.note({ kind: 'member-removed', member: identity });
@@ -251,6 +255,7 @@ export class ProtocolRuntime implements NodeRuntime {
     if (this.#timerCallbacks.delete(timer)) this.#freeTimers.push(timer);
   }
 
+  /** The host's effects. Going through this getter rejects any side effect outside of a step. */
   get #effects(): HostEffects {
     this.#assertStepping();
     return this.#options.effects;

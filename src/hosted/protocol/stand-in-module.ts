@@ -12,7 +12,9 @@ export function createStandInModule(name: string, isLoading: () => boolean): unk
     throw new CustomProtocolError(`${name} is not for nodes`);
   };
   const get = (_: object, key: string | symbol): unknown => {
+    // Converting the stand-in to a string must yield a primitive, not another stand-in.
     if (key === Symbol.toPrimitive) return () => name;
+    // Bundlers probe `__esModule`. Without it, they use the stand-in itself as the default export.
     return key === '__esModule' ? undefined : onUse();
   };
   const standIn = createStandIn({ get, use: onUse });

@@ -38,20 +38,21 @@ const endlessTicks = new WeakMap<ProtocolProgram, EndlessTick>();
 
 /**
  * Runs a custom protocol's simulation to its last tick, under a watchdog that detects infinite loops.
- * @param open creates the simulation; called a second time to replay up to a loop and locate it
+ * @param openSimulation called a second time to replay up to a loop and locate it
  * @throws CustomProtocolError if a tick times out
  */
 export function simulateWithTimeLimit(
-  open: (recorder?: Recorder) => Simulation<ServedNode>,
+  openSimulation: (recorder?: Recorder) => Simulation<ServedNode>,
   program: ProtocolProgram,
   seed: number,
   recorder: Recorder,
 ): Simulation<ServedNode> {
-  const simulation = open(recorder);
+  const simulation = openSimulation(recorder);
   const timedRun = { simulation, program, seed, playTick: () => simulation.playTick() };
   const endlessTick = findEndlessTick(timedRun, () => simulation.isOver);
   if (endlessTick === undefined) return simulation;
-  const message = endlessTick.message ?? describeLoop(open(), program, endlessTick, getProgress(simulation));
+  const message =
+    endlessTick.message ?? describeLoop(openSimulation(), program, endlessTick, getProgress(simulation));
   endlessTicks.set(program, { ...endlessTick, message });
   throw new CustomProtocolError(message);
 }
@@ -78,19 +79,21 @@ export function findEndlessTick(
   const isAtKnownLoop = (): boolean =>
     knownTick?.tick === world.now && knownTick.steps === progress.steps && knownTick.seed === seed;
   let stepsBeforeTick = 0;
+  // No node ran in the last tick, so it cannot have taken long.
   const isIdle = (): boolean => progress.steps === stepsBeforeTick && world.now % UNCHECKED_IDLE_TICKS !== 0;
-  const playUntilLate = (isLate: () => boolean): void => {
+  // Plays one time slice. It stops before a known loop, so that the loop gets a slice with the shorter limit.
+  const playSlice = (isSliceOver: () => boolean): void => {
     do {
       stepsBeforeTick = progress.steps;
       playTick();
-    } while (!isOver() && !isAtKnownLoop() && (isIdle() || !isLate()));
+    } while (!isOver() && !isAtKnownLoop() && (isIdle() || !isSliceOver()));
   };
   while (!isOver()) {
     const expectsLoop = isAtKnownLoop();
     const limitMs = expectsLoop
       ? KNOWN_LOOP_LIMIT_MS
       : TICK_LIMIT_MS + EXTRA_MS_PER_NODE * world.hosts.length;
-    const finishedInTime = runWithTimeLimit(playUntilLate, limitMs);
+    const finishedInTime = runWithTimeLimit(playSlice, limitMs);
     if (finishedInTime) continue;
     const endlessTick =
       expectsLoop && knownTick !== undefined ? knownTick : { seed, tick: world.now, steps: stepsBeforeTick };
@@ -119,6 +122,7 @@ function describeLoop(
   while (replay.world.now < tick) replay.playTick();
   const hostAndTick = `${getHosting(replay).getHostName(host)}, tick ${now}`;
   const location = locateEndlessLoop?.(() => replay.playTick());
+  // The replayed tick finished, so there was no loop.
   if (location === undefined) return `${hostAndTick}: ${MACHINE_BUSY_MESSAGE}`;
   return `${hostAndTick}: it is in an endless loop${location === '' ? '' : ` (${location})`}`;
 }

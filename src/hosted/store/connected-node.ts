@@ -18,8 +18,8 @@ import { StoreNode } from './store-node.ts';
 export class ConnectedNode extends StoreNode {
   readonly #connectedEffects: ConnectedEffects;
 
-  constructor(process: GatedNode, effects: ConnectedEffects) {
-    super(process, effects);
+  constructor(gatedNode: GatedNode, effects: ConnectedEffects) {
+    super(gatedNode, effects);
     this.#connectedEffects = effects;
   }
 
@@ -51,6 +51,7 @@ export class ConnectedEffects extends StoreEffects {
   readonly #random: RandomStream;
   readonly #isTaken: () => boolean;
   #refusalCount = 0;
+  /** When to back off, if a peer has refused this process's claim. */
   #backoffTick: number | undefined;
 
   constructor(options: {
@@ -83,6 +84,7 @@ export class ConnectedEffects extends StoreEffects {
         kind: 'claimed',
         claimant: message.claimant,
         verdict: 'taken',
+        // Only read if the verdict is `outdated`.
         newestIncarnation: 0,
       });
   }
@@ -93,6 +95,7 @@ export class ConnectedEffects extends StoreEffects {
     if (address !== undefined && address !== this.#self.address) super.send(address, message);
   }
 
+  /** Sends one by one, since each receiver's address has to be looked up. */
   override sendAll(to: readonly NodeId[], message: Message): void {
     for (const receiver of to) this.send(receiver, message);
   }
@@ -112,10 +115,15 @@ export class ConnectedEffects extends StoreEffects {
     if (this.#isTaken()) this.#connections.closeAll(this.#self, MAX_BACKOFF_TICKS);
   }
 
+  /**
+   * Simulates the process's exit and its restart by a supervisor. The crash waits until the current step is
+   * over.
+   */
   #restartProcess(): void {
     const [host, world] = [this.#host, this.#world];
     const { boots } = host;
     world.requestNext(host, () => {
+      // The host has restarted in the meantime.
       if (host.boots !== boots) return;
       world.crash(host);
       world.startLater(host, RESTART_DELAY_TICKS);

@@ -37,7 +37,10 @@ export class Connections {
   readonly #now: () => number;
   readonly #silenceTicks: number;
   /** The current process at each address, and the tick at which the address last changed its node ID. */
-  readonly #processByAddress = new Map<NodeId, { readonly process: StoreProcess; readonly since: number }>();
+  readonly #processByAddress = new Map<
+    NodeId,
+    { readonly process: StoreProcess; readonly changedAt: number }
+  >();
   /** For each process, the peer that it accepts for each node ID. */
   readonly #peers = new Map<StoreProcess, Map<NodeId, Peer>>();
   /** Processes that have backed off in favor of a rival, with the tick at which they may speak again. */
@@ -52,10 +55,11 @@ export class Connections {
   addProcess(process: StoreProcess): void {
     const previousProcess = this.#processByAddress.get(process.address)?.process;
     if (previousProcess !== undefined) this.#peers.delete(previousProcess);
+    // The first process at an address is expected to have that address as its node ID.
     const keepsNodeId = (previousProcess?.node ?? process.address) === process.node;
     // A host that restarts as the same node is accepted immediately.
-    const since = keepsNodeId ? Number.NEGATIVE_INFINITY : this.#now();
-    this.#processByAddress.set(process.address, { process, since });
+    const changedAt = keepsNodeId ? Number.NEGATIVE_INFINITY : this.#now();
+    this.#processByAddress.set(process.address, { process, changedAt });
     this.#peers.set(process, new Map());
   }
 
@@ -79,9 +83,11 @@ export class Connections {
     const now = this.#now();
     const senderEntry = this.#processByAddress.get(address);
     const observerEntry = this.#processByAddress.get(observer.address);
+    // Without an entry for both ends there is nothing to arbitrate, and an address is its node's ID.
     if (senderEntry === undefined || observerEntry?.process !== observer) return address;
-    if (now - Math.max(senderEntry.since, observerEntry.since) < STALE_PACKET_TICKS) return undefined;
+    if (now - Math.max(senderEntry.changedAt, observerEntry.changedAt) < STALE_PACKET_TICKS) return undefined;
     const { process } = senderEntry;
+    // Rivals do not talk to each other, and a process that has backed off talks to nobody.
     if (process.node === observer.node || (this.#silentUntil.get(process) ?? 0) > now) return undefined;
     const peers = this.#peers.get(observer);
     const knownPeer = peers?.get(process.node);
@@ -102,6 +108,7 @@ export class Connections {
       if (peers.get(process.node)?.process === process) peers.delete(process.node);
   }
 
+  /** Whether `observer` gives up the peer that it has accepted so far in favor of `candidate`. */
   #canReplace(observer: StoreProcess, { process, heardAt }: Peer, candidate: StoreProcess): boolean {
     const isGone = this.#processByAddress.get(process.address)?.process !== process || !process.isUp();
     return (

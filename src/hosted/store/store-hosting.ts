@@ -64,6 +64,7 @@ export class StoreHosting implements Hosting<StoreNode> {
   }
 
   boot(host: StoreHost, recovered: Recovery, now: Tick): StoreNode {
+    // A process that runs on a copy of another node's disk claims that node's ID.
     const { nodeId, incarnation, cluster, copyOf: id = nodeId } = host;
     const hosts = this.#world.hosts;
     const settings = this.#settings;
@@ -131,9 +132,11 @@ export class StoreHosting implements Hosting<StoreNode> {
   }: StoreHost): Pick<NodeOptions, 'incarnation' | 'name'> {
     if (!disk.keepsCopies || !this.#settings.agreedRing) return { incarnation };
     const random = this.#world.random.openStream(`process/n${number}`);
+    // One draw per boot. Adding 1 avoids 0, which `boot` uses for a process without a nonce.
     return { incarnation: 1, name: 1 + draw(random, boots, 0, 0, 0) };
   }
 
+  /** Returns the placeholder for an entry that disk damage has destroyed. */
   salvageEntry(entry: AnyLogEntry): AnyLogEntry {
     return lostEntry(entry as LogEntry);
   }
@@ -156,7 +159,10 @@ export class StoreHosting implements Hosting<StoreNode> {
     return true;
   }
 
-  /** Asks `host` to remove a node from the ring. */
+  /**
+   * Asks `host` to remove a node from the ring.
+   * @param isLost whether the node is gone for good, and so cannot hand over its records
+   */
   remove(node: NodeId, host: StoreHost, isLost: boolean): void {
     const leave = { kind: 'leave', node, epoch: this.#findNewestEpoch()?.number ?? 0 } as const;
     this.#requestRingChange(host, isLost ? { ...leave, lost: true } : leave);

@@ -13,11 +13,14 @@ import type { ClientInput, ServedNode } from '../served-node.ts';
  * simulated effects.
  */
 export class StoreNode implements ServedNode {
-  readonly #process: GatedNode;
+  /**
+   * The store node behind a gate, which stays closed until the peers have confirmed the process's identity.
+   */
+  readonly #gatedNode: GatedNode;
   readonly #effects: Effects;
 
-  constructor(process: GatedNode, effects: Effects) {
-    this.#process = process;
+  constructor(gatedNode: GatedNode, effects: Effects) {
+    this.#gatedNode = gatedNode;
     this.#effects = effects;
   }
 
@@ -26,31 +29,32 @@ export class StoreNode implements ServedNode {
    * identity.
    */
   get store(): Node | undefined {
-    return this.#process.node;
+    return this.#gatedNode.node;
   }
 
   /** The latest agreed version of the ring that this process knows. */
   get epoch(): Epoch | undefined {
-    return this.#process.epoch;
+    return this.#gatedNode.epoch;
   }
 
   step(input: HostInput): void {
-    this.#process.step(input, this.#effects);
+    this.#gatedNode.step(input, this.#effects);
   }
 
   receive(from: NodeId, message: Message, now: Tick): void {
-    const { node } = this.#process;
+    const { node } = this.#gatedNode;
+    // Once the gate is open, call the node directly, which saves an input object for each packet.
     if (node !== undefined) node.receive(from, message, now, this.#effects);
-    else this.#process.step({ kind: 'received', now, from, message }, this.#effects);
+    else this.#gatedNode.step({ kind: 'received', now, from, message }, this.#effects);
   }
 
   request(request: ClientInput, now: Tick): void {
-    this.#process.step({ now, ...request }, this.#effects);
+    this.#gatedNode.step({ now, ...request }, this.#effects);
   }
 
   /** Handles an operator's request to change the ring. */
   requestRingChange(ringChangeRequest: RingChangeRequest, now: Tick): void {
-    this.#process.step({ kind: 'ring-change-requested', now, change: ringChangeRequest }, this.#effects);
+    this.#gatedNode.step({ kind: 'ring-change-requested', now, change: ringChangeRequest }, this.#effects);
   }
 
   view(): NodeView {

@@ -39,8 +39,9 @@ export class LastWriteWinsStore implements Service {
   }
 
   handle(request: MessageBody): MessageBody {
-    this.#merge(this.#dice.below(REPLICA_COUNT), this.#dice.below(REPLICA_COUNT));
-    const replica = this.#getReplica(this.#dice.below(REPLICA_COUNT));
+    const [sourceIndex, targetIndex] = [this.#drawReplicaIndex(), this.#drawReplicaIndex()];
+    this.#merge(sourceIndex, targetIndex);
+    const replica = this.#getReplica(this.#drawReplicaIndex());
     const key = getKey(request);
     // Like `LWWKV` in maelstrom/service.clj, this service ignores `create_if_not_exists`.
     const requestWithoutCreation = { ...request, create_if_not_exists: false };
@@ -53,10 +54,11 @@ export class LastWriteWinsStore implements Service {
     return outcome.reply;
   }
 
-  #merge(from: number, to: number): void {
-    if (from === to) return;
-    const [source, target] = [this.#getReplica(from), this.#getReplica(to)];
-    const unsentKeys = must(source.unsentKeys[to], 'replica', to);
+  /** Copies the changes of one replica to another. */
+  #merge(sourceIndex: number, targetIndex: number): void {
+    if (sourceIndex === targetIndex) return;
+    const [source, target] = [this.#getReplica(sourceIndex), this.#getReplica(targetIndex)];
+    const unsentKeys = must(source.unsentKeys[targetIndex], 'replica', targetIndex);
     for (const key of unsentKeys) {
       const sourceValue = must(source.values.get(key), 'value of', key);
       if (shouldReplace(sourceValue, target.values.get(key))) writeValue(target, key, sourceValue);
@@ -65,6 +67,9 @@ export class LastWriteWinsStore implements Service {
     target.clock = Math.max(target.clock, source.clock);
   }
 
+  #drawReplicaIndex(): number {
+    return this.#dice.below(REPLICA_COUNT);
+  }
   #getReplica(index: number): Replica {
     return must(this.#replicas[index], 'replica', index);
   }

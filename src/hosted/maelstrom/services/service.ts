@@ -38,6 +38,7 @@ interface KeyOutcome {
  * @returns undefined for any other type of request
  */
 export function applyToKey(request: MessageBody, value: Json | undefined): KeyOutcome | undefined {
+  // For a `cas`, `from` is the expected value and `to` the new one.
   const { type, from = null, to = null } = request;
   const missingKeyOutcome = { reply: createErrorReply(ERROR_CODE.keyDoesNotExist, 'key does not exist') };
   switch (type) {
