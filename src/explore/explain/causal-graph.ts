@@ -79,7 +79,7 @@ export class CausalGraph {
     }
   }
 
-  /** Links each delivery and drop to its send. A delivery is recorded at the receiver, and a drop at the sender. */
+  /** Links each delivery and drop to its send. A drop is recorded at the sender. */
   #linkPackets(): void {
     const packets = new SentPackets();
     for (const [eventIndex, event] of this.events.entries()) {

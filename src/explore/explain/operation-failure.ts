@@ -57,7 +57,7 @@ function explainFailure(
   // The replicas are known only if the coordinator got as far as deciding on a result.
   const replicas = decided[0]?.note.replicas ?? [];
   const unavailable = findUnavailable([coordinator, ...replicas], attempt, timeline, hostCount);
-  // An operation that is still pending is no failure unless a fault hit it: the run may simply have ended first.
+  // A pending operation is no failure unless a fault hit it: the run may simply have ended first.
   if (endEvent === undefined && unavailable.size === 0) return undefined;
   const article = operation.kind === 'update' ? 'An' : 'A';
   const coordinatorReason = unavailable.get(coordinator)?.reason;

@@ -22,8 +22,8 @@ interface HttpNote {
 }
 
 /**
- * Reconstructs the HTTP requests between services from their log notes, as bars for the timeline of the player
- * (the run viewer in the browser).
+ * Reconstructs the HTTP requests between services from their log notes, as bars for the timeline of the
+ * player (the run viewer in the browser).
  * @param getEventIndex returns an event's index in the full trace
  */
 export function listHttpRequests(

@@ -144,7 +144,7 @@ function getOutcome(event: RequestEnd): (typeof OUTCOMES)[number] {
   return event.kind === 'replied' ? event.outcome.kind : event.page.kind;
 }
 
-/** Returns the other node that a note (a node's report for the trace) is about. The field depends on its kind. */
+/** Returns the other node that a note (a node's report for the trace) is about, or `NO_NODE`. */
 function findPeer(note: EventOf<'noted'>['note']): number {
   if ('member' in note) return note.member;
   if ('target' in note && typeof note.target === 'number') return note.target;

@@ -29,7 +29,7 @@ export function simplifyNumbers(search: ShrinkSearch): void {
   if (search.best.acts.length > 0) search.keepIfFails(renumberActs(search.best));
 }
 
-/** Returns the numbers that the acts would get from their position in a file, and the matching link fault IDs. */
+/** Returns the numbers that the acts get from their position in a file, and the new link fault IDs. */
 function assignNumbers(scenario: Scenario) {
   const numberByAct = new Map<Act, number>();
   const newFaultIds = new Map<number, number>();

@@ -166,7 +166,7 @@ function exposeMethods(): void {
       });
 }
 
-/** Implements `events.once`, which resolves to the arguments of the next event, and rejects on `error` or abort. */
+/** `events.once`: resolves to the arguments of the next event, and rejects on `error` or abort. */
 function waitForEvent(
   promiseClass: typeof NodePromise,
   emitter: Emitter,
@@ -195,7 +195,7 @@ function waitForEvent(
   });
 }
 
-/** Implements `events.on`, which iterates over the arguments of each event, and throws on `error` or abort. */
+/** `events.on`: iterates over the arguments of each event, and throws on `error` or abort. */
 function iterateEvents(
   promiseClass: typeof NodePromise,
   emitter: Emitter,
