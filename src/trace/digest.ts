@@ -9,6 +9,8 @@ export const EVENT_WORDS = 4;
 /** The index of the word that holds just the node. It is for readers, and is not hashed. */
 export const NODE_WORD = 3;
 const KIND_BITS = 5;
+/** MurmurHash2's multiplier, used here only to make the two halves of the hash differ. */
+const LOW_HALF_SALT = 0x5bd1e995;
 
 /** Extracts the kind from the first word of a packed event. */
 export function unpackKind(tickAndKind: number): number {
@@ -63,6 +65,7 @@ export class Digest {
     const eventCount = this.#eventCount;
     const offset = (eventCount & (BATCH_EVENTS - 1)) * EVENT_WORDS;
     const buffer = this.#buffer;
+    // `offset` is a multiple of `EVENT_WORDS`, so `offset | 1` is `offset + 1`.
     buffer[offset] = kind ^ (tick << KIND_BITS);
     // Swap the peer's 16-bit halves, so that the XOR differs between a packet and its reply.
     buffer[offset | 1] = node ^ ((peerOrNumber << 16) | (peerOrNumber >>> 16));
@@ -72,6 +75,7 @@ export class Digest {
     if (offset === (BATCH_EVENTS - 1) * EVENT_WORDS) this.#hashFullBuffer(tick);
   }
 
+  /** The number of events added so far. */
   get events(): number {
     return this.#eventCount;
   }
@@ -93,6 +97,10 @@ export class Digest {
       this.checkpoints.push({ events: this.#eventCount, tick, digest: this.toString() });
   }
 
+  /**
+   * Hashes the buffered events that are not hashed yet. After a `flush`, these start in the middle of the
+   * buffer.
+   */
   #hashBuffer(): void {
     const buffer = this.#buffer;
     const from = (this.#hashedCount & (BATCH_EVENTS - 1)) * EVENT_WORDS;
@@ -105,7 +113,7 @@ export class Digest {
       const nodes = buffer[offset | 1] as number;
       const content = buffer[offset | 2] as number;
       high = absorb(absorb(absorb(high, tickAndKind), nodes), content);
-      low = absorb(low, high ^ 0x5bd1e995);
+      low = absorb(low, high ^ LOW_HALF_SALT);
     }
     this.#high = high;
     this.#low = low;

@@ -64,6 +64,7 @@ export const LEGACY_MESSAGE_HASHES: LegacyHashLayouts<SingleMessage> = {
   offered: 10,
   compare: 11,
   compared: ({ round, ring, counter, settled, nodes, slices, omittedSlices }) => {
+    // `settled` is packed into the low bit of the counter.
     const headerHash = absorb(absorb(absorb(12, round), ring), counter * 2 + (settled ? 1 : 0));
     const withSlices = slices.reduce((hash, { slice, floor, entries }) => {
       const withFloor = absorb(absorb(hash, slice), floor === undefined ? 0 : hashVersion(floor));
@@ -78,6 +79,7 @@ export const LEGACY_MESSAGE_HASHES: LegacyHashLayouts<SingleMessage> = {
   lent: ({ queryNumber, incarnation, record, isUnchanged, willNotify }) => {
     const hash = absorb(absorb(82, queryNumber), incarnation);
     const withRecord = absorb(hash, record === undefined ? 0 : hashRecord(record));
+    // The two flags are packed into bits 1 and 0.
     return absorb(withRecord, (isUnchanged === true ? 2 : 0) + (willNotify ? 1 : 0));
   },
   revoke: 83,
@@ -92,11 +94,12 @@ function hashCluster(hash: number, cluster: string | undefined): number {
 
 type OperationNote = Extract<Note, { readonly kind: 'operation-judged' | 'operation-decided' }>;
 
+/** Returns the hash function for one kind of operation note, which `seed` tells from the other. */
 const hashOperationNote =
-  (code: number) =>
+  (seed: number) =>
   ({ request, verb, key, value, success, version, cached }: OperationNote): number => {
     const contentHash = hashText(verb, hashText(key, hashText(value ?? '', value === null ? 1 : 0)));
-    const hash = absorb(absorb(absorb(code, request), success ? 1 : 0), contentHash);
+    const hash = absorb(absorb(absorb(seed, request), success ? 1 : 0), contentHash);
     const withVersion = absorb(hash, version === undefined ? 0 : hashVersion(version));
     return cached === true ? absorb(withVersion, 1) : withVersion;
   };
@@ -106,6 +109,7 @@ export const LEGACY_NOTE_HASHES: LegacyHashLayouts<AnyNote> = {
   'operation-judged': hashOperationNote(0x17),
   'operation-decided': hashOperationNote(0x18),
   'hint-dropped': ({ owner, key, reason }) => absorb(absorb(0x43, owner), hashText(key, hashText(reason, 0))),
+  // The 0 separates the current owners from the next ones.
   'epoch-adopted': ({ epoch, owners, target = [] }) =>
     [...owners, 0, ...target].reduce(absorb, absorb(0x45, epoch)),
   'owners-given-up': [0x46, 'arcs', 'owners'],

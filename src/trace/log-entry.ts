@@ -12,18 +12,22 @@ import { epoch, ringChangeRequest, vote } from './fields/ring.ts';
  * data folder.
  */
 export const logEntryField = unionByIndex<LogEntry>({
+  // Records.
   put: { record: storedRecord },
   drop: { key },
   promise: { key, ballot: version },
+  // Members, and hinted handoff.
   member: { member: node, present: flag, seat },
   hint: { owner: node, record: storedRecord, until: tick },
   'hint-over': { owner: node, key, version },
   met: { node },
+  // Tombstone purging, and recovery from a damaged disk.
   purge: { slice: uint, floor: version, keys: list(key) },
   lost: { key: maybe(key) },
   relearned: { losses: uint },
   counter: { counter: uint },
   'peer-relearned': { node, incarnation: uint },
+  // Consensus on the ring's owners.
   epoch: { epoch, anew: flag },
   vote: { vote },
   abstain: { upTo: uint },

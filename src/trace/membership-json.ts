@@ -3,6 +3,7 @@ import type { Waves } from '../core/membership/waves/waves.ts';
 
 /** Duplicated from `core`, because `trace` may import only its types. The type annotation keeps the two in sync. */
 const RECORD_WORDS: typeof RecordWords = 6;
+const MEMBERS_PER_WORD = 32;
 /** A member's states in the SWIM failure detector, indexed by their encoding. */
 const STANDINGS = ['alive', 'suspected', 'down'] as const;
 
@@ -34,15 +35,15 @@ export function memberRecordsToJson(words: Int32Array): readonly MemberRecordJso
  * per recent tick, oldest first, of the nodes that have sent a heartbeat in that tick or later.
  */
 export function findNewestHeartbeat(
-  { newestTick, count, wordsPerWave, words, start }: Waves,
+  { newestTick, count: waveCount, wordsPerWave, words, start }: Waves,
   member: number,
 ): number | undefined {
-  // 32 members per word: member 70 is bit 6 of word 2.
-  const wordIndex = member >>> 5;
+  const wordIndex = Math.floor(member / MEMBERS_PER_WORD);
+  const bitIndex = member % MEMBERS_PER_WORD;
   if (wordIndex >= wordsPerWave) return undefined;
-  for (let age = 0; age < count; age += 1) {
-    const word = words[start + (count - 1 - age) * wordsPerWave + wordIndex] as number;
-    if (((word >>> (member & 31)) & 1) === 1) return newestTick - age;
+  for (let age = 0; age < waveCount; age += 1) {
+    const word = words[start + (waveCount - 1 - age) * wordsPerWave + wordIndex] as number;
+    if (((word >>> bitIndex) & 1) === 1) return newestTick - age;
   }
   return undefined;
 }
@@ -50,7 +51,7 @@ export function findNewestHeartbeat(
 /** Returns a `[member, age]` pair for each member in `waves`, where `age` is the ticks since its newest heartbeat. */
 export function wavesToJson(waves: Waves): number[][] {
   const members: number[][] = [];
-  for (let member = 0; member < 32 * waves.wordsPerWave; member += 1) {
+  for (let member = 0; member < MEMBERS_PER_WORD * waves.wordsPerWave; member += 1) {
     const sentAt = findNewestHeartbeat(waves, member);
     if (sentAt !== undefined) members.push([member, waves.newestTick - sentAt]);
   }

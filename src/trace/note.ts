@@ -10,6 +10,7 @@ import { hashByTable, unionFromTable } from './fields/table.ts';
 import { keyName, nodeName, valueName, versionName } from './format/name.ts';
 import { LEGACY_NOTE_HASHES } from './legacy-hashes.ts';
 
+/** The fields shared by a replica's verdict on an operation (`judged`) and its coordinator's (`decided`). */
 const operationFields = {
   request,
   verb,
@@ -91,7 +92,7 @@ export const NOTES: Table<AnyNote> = {
   'records-sent': {
     code: 0x19,
     fields: { target: node, records: uint },
-    text: ({ target, records }) => `sent ${records} records to ${nodeName(target)}`,
+    text: ({ target, records: recordCount }) => `sent ${recordCount} records to ${nodeName(target)}`,
   },
   'record-dropped': {
     code: 0x1a,
@@ -122,7 +123,7 @@ export const NOTES: Table<AnyNote> = {
   'losses-relearned': {
     code: 0x41,
     fields: { members: uint },
-    text: ({ members }) => `has relearned from ${members} members what its disk had lost`,
+    text: ({ members: memberCount }) => `has relearned from ${memberCount} members what its disk had lost`,
   },
   'hint-kept': {
     code: 0x42,
@@ -137,7 +138,7 @@ export const NOTES: Table<AnyNote> = {
   'hints-sent': {
     code: 0x44,
     fields: { target: node, records: uint },
-    text: ({ target, records }) => `sends ${records} hinted records to ${nodeName(target)}`,
+    text: ({ target, records: recordCount }) => `sends ${recordCount} hinted records to ${nodeName(target)}`,
   },
   'epoch-adopted': {
     code: 0x45,
@@ -150,8 +151,8 @@ export const NOTES: Table<AnyNote> = {
   'owners-given-up': {
     code: 0x46,
     fields: { owners: list(node), arcs: uint, of: uint },
-    text: ({ owners, arcs, of }) =>
-      `changes the ring without ${owners.map(nodeName).join(' ')}; latest writes may be lost in ${arcs} of ${of} ranges`,
+    text: ({ owners, arcs: riskyArcCount, of: totalArcCount }) =>
+      `changes the ring without ${owners.map(nodeName).join(' ')}; latest writes may be lost in ${riskyArcCount} of ${totalArcCount} ranges`,
   },
   'copy-kept': {
     code: 0x4a,
@@ -177,6 +178,7 @@ export const NOTES: Table<AnyNote> = {
   said: { code: 0x60, fields: { text }, text: (note) => note.text },
   decided: {
     code: 0x61,
+    // The outcome is stored as JSON text, and appears in the trace as the value itself.
     fields: { matter: text, outcome: { ...text, toJson: JSON.parse } },
     text: ({ matter, outcome }) => `decides ${matter}: ${outcome}`,
   },

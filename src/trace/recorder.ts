@@ -25,7 +25,10 @@ export const RECEIVED = 3;
 const ELAPSED = 4;
 const APPENDED = 5;
 const RARE = 16;
+/** Fills the digest's argument for a content hash or node, in events that have none. */
+const NONE = 0;
 
+/** The content hash of a `dropped` event. */
 const DROP_CODES: Readonly<Record<DropReason, number>> = {
   loss: 1,
   'receiver-down': 2,
@@ -76,15 +79,16 @@ export class Recorder {
     this.#onEvent?.({ kind: 'dropped', tick, node, to, message, reason } satisfies PacketEvent);
   }
 
+  /** Records a delivery. The message is not hashed again, since `sent` has done that. */
   received(tick: Tick, node: NodeId, from: NodeId, message: AnyMessage): void {
-    this.digest.add(RECEIVED, tick, node, from, 0);
+    this.digest.add(RECEIVED, tick, node, from, NONE);
     this.receivedCount += 1;
     this.#onEvent?.({ kind: 'received', tick, node, from, message } satisfies PacketEvent);
   }
 
   /** Records that a timer fired. Only timers of custom protocols have a `name`. */
   elapsed(tick: Tick, node: NodeId, timer: Timer, name?: string): void {
-    this.digest.add(ELAPSED, tick, node, timer, 0);
+    this.digest.add(ELAPSED, tick, node, timer, NONE);
     if (this.#onEvent === undefined) return;
     const event = { kind: 'elapsed', tick, node, timer } as const;
     this.#onEvent(name === undefined ? event : { ...event, name });
@@ -92,7 +96,7 @@ export class Recorder {
 
   /** Records that a log entry became durable. */
   appended(tick: Tick, node: NodeId, index: number): void {
-    this.digest.add(APPENDED, tick, node, index, 0);
+    this.digest.add(APPENDED, tick, node, index, NONE);
     this.#onEvent?.({ kind: 'appended', tick, node, index } satisfies PacketEvent);
   }
 
@@ -113,7 +117,7 @@ export class Recorder {
 
   /** Records any event other than a packet, a timer, a durable log entry or a note. */
   rare(event: RareEvent): void {
-    const node = 'node' in event ? event.node : 0;
+    const node = 'node' in event ? event.node : NONE;
     this.digest.add(RARE, event.tick, node, RARE_EVENTS[event.kind].code, hashRareEvent(event));
     this.#onRareEvent?.(event);
     this.#onEvent?.(event);

@@ -72,6 +72,7 @@ export class LineScanner {
       value += part * weight;
       weight *= 256;
     }
+    // The port must be 0, and node IDs start at 1.
     return this.readNumber() === 0 && value > 0 ? value : NO_MATCH;
   }
 
@@ -83,6 +84,7 @@ export class LineScanner {
     const firstCharCode = delimiter.charCodeAt(0);
     const lastPosition = this.#end - delimiter.length;
     const text = this.#text;
+    // Not `indexOf`, which would search on beyond this line, through the rest of the log.
     for (let delimiterPosition = this.#position; delimiterPosition <= lastPosition; delimiterPosition += 1) {
       if (
         text.charCodeAt(delimiterPosition) !== firstCharCode ||

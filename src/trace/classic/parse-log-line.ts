@@ -78,10 +78,11 @@ function parseAnswer(
   const success = scanner.skipText(' success at time ');
   if (!success && !scanner.skipText(' fail at time ')) return undefined;
   if (scanner.readNumber() !== tick || !scanner.skipText(', transID=')) return undefined;
+  // Other implementations may log negative transaction IDs.
   const sign = scanner.skipText('-') ? -1 : 1;
-  const digits = scanner.readNumber();
-  if (digits === NO_MATCH || !scanner.skipText(', key=')) return undefined;
-  const transId = sign * digits;
+  const magnitude = scanner.readNumber();
+  if (magnitude === NO_MATCH || !scanner.skipText(', key=')) return undefined;
+  const transId = sign * magnitude;
   const key = scanner.readUntil(', value=');
   return key === undefined
     ? { kind, node, tick, verb, success, transId, key: scanner.readRest(), value: null }

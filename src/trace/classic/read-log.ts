@@ -90,6 +90,7 @@ export class LogReader {
     this.#isCutOff = lastLine.trim() !== '' && this.#recordCount === recordsBefore;
   }
 
+  /** Parses the line from `start` up to `lineEnd`, working on offsets so that `text` need not be sliced. */
   #readLine(text: string, start: number, lineEnd: number): void {
     this.#lineCount += 1;
     let end = lineEnd;
@@ -104,6 +105,7 @@ export class LogReader {
     }
     this.#onLine?.(text.slice(start, end).trimStart().replace(ADDRESS_AND_TICK, '$1 $2 '));
     this.#scanner.begin(text, start, end);
+    // Only the first record may lack its address, see `FIRST_NODE`.
     const record = parseLogLine(this.#scanner, this.#recordCount === 0 ? FIRST_NODE : NO_MATCH);
     if (record === undefined) {
       this.#unknownLineCount += 1;

@@ -29,12 +29,8 @@ const START_WITHOUT_ADDRESS = /^\[\d+\]\s*APP$/;
 export class RunFinder {
   readonly #runs: RunState[] = [];
   readonly #reader = new LogReader(
-    (record) => this.#add(record),
-    (line) => {
-      this.#previousLine = this.#currentLine;
-      this.#currentLine = { text: line, number: this.#reader.lineNumber };
-      if (START_WITHOUT_ADDRESS.test(line)) this.#startNode(FIRST_NODE);
-    },
+    (record) => this.#onRecord(record),
+    (line) => this.#onLine(line),
   );
 
   /** The last two nonblank lines. */
@@ -48,16 +44,23 @@ export class RunFinder {
   /** Finishes the log and returns its runs in order. A log without records has none. */
   end(): readonly LoggedRun[] {
     this.#reader.end();
-    return this.#runs.map((run, i) => ({
+    return this.#runs.map((run, runIndex) => ({
       from: run.from,
-      before: this.#runs[i + 1]?.from ?? Number.POSITIVE_INFINITY,
+      before: this.#runs[runIndex + 1]?.from ?? Number.POSITIVE_INFINITY,
       gluedLine: run.gluedLine,
       verbs: run.verbs,
       failed: run.failed,
     }));
   }
 
-  #add(record: LogRecord): void {
+  /** Called for each nonblank line, before `#onRecord` is called for it. */
+  #onLine(line: string): void {
+    this.#previousLine = this.#currentLine;
+    this.#currentLine = { text: line, number: this.#reader.lineNumber };
+    if (START_WITHOUT_ADDRESS.test(line)) this.#startNode(FIRST_NODE);
+  }
+
+  #onRecord(record: LogRecord): void {
     if (record.kind === 'app') this.#startNode(record.node);
     const run = this.#runs.at(-1) ?? this.#beginRun();
     run.hasTicked ||= record.tick > 0;
@@ -67,9 +70,9 @@ export class RunFinder {
 
   #startNode(node: number): void {
     const lastRun = this.#runs.at(-1);
-    const isNewRun = lastRun === undefined || (lastRun.hasTicked && lastRun.started.has(node));
+    const isNewRun = lastRun === undefined || (lastRun.hasTicked && lastRun.startedNodes.has(node));
     const run = isNewRun ? this.#beginRun() : lastRun;
-    run.started.add(node);
+    run.startedNodes.add(node);
   }
 
   /**
@@ -90,7 +93,7 @@ export class RunFinder {
       from: this.#runs.length === 0 ? 1 : this.#reader.lineNumber,
       verbs: new Set(),
       failed: new Set(),
-      started: new Set(),
+      startedNodes: new Set(),
       hasTicked: false,
       gluedLine: undefined,
     };
@@ -103,7 +106,7 @@ interface RunState {
   readonly from: number;
   readonly verbs: Set<OperationKind>;
   readonly failed: Set<number>;
-  readonly started: Set<number>;
+  readonly startedNodes: Set<number>;
   /** Whether the run has a record with a tick above 0. */
   hasTicked: boolean;
   gluedLine: number | undefined;

@@ -43,6 +43,7 @@ export function list<T>(field: Field<T>): Field<readonly T[]> {
     },
     read: (reader) => {
       const values: T[] = [];
+      // The length is checked against the remaining input, assuming at least one byte per element.
       for (let remaining = reader.count(1); remaining > 0; remaining -= 1) values.push(field.read(reader));
       return values;
     },

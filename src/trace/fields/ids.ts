@@ -10,10 +10,11 @@ import type { Field } from './field.ts';
 
 const MAX_NODE_ID = 0x7fff_ffff;
 const SEAT_LIMIT = 0x4000_0000;
+/** A seat packs a node's zone and weight as `zone * WEIGHT_LIMIT + weight`. See `core/membership/seat.ts`. */
+const WEIGHT_LIMIT = 1024;
 
 const isNode = (value: number): value is NodeId => value >= 1 && value <= MAX_NODE_ID;
-/** A seat packs a node's zone and weight as `zone * 1024 + weight`, with weight ≥ 1. See `core/membership/seat.ts`. */
-const isSeat = (value: number): value is Seat => value % 1024 >= 1 && value < SEAT_LIMIT;
+const isSeat = (value: number): value is Seat => value % WEIGHT_LIMIT >= 1 && value < SEAT_LIMIT;
 const isNotNegative = <T extends number>(value: number): value is T => value >= 0;
 
 export const node = narrow(uint, isNode, 'a node');
@@ -37,11 +38,13 @@ export const signedRequest: Field<RequestId> = {
     writer.byte(value < 0 ? 1 : 0);
     writer.uint(Math.abs(value));
   },
+  // Subtracting from 0, unlike negating, cannot yield -0.
   read: (reader) => (reader.byte() === 1 ? 0 - reader.uint() : reader.uint()) as RequestId,
 };
 
 /** A key. It is hashed on its own, and the result is mixed into the running hash. */
 export const key: Field<Key> = {
+  // Every string is a key; the check only brands the type.
   ...narrow(text, (value): value is Key => typeof value === 'string', 'a key'),
   digest: (hash, value) => absorb(hash, hashText(value, 0)),
 };

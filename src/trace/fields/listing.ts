@@ -15,6 +15,7 @@ export const listing = object<Listing>(
   { digest: (hash, value) => absorb(hash, hashListing(value)) },
 );
 
+/** Hashes a listing. The seeds 1 and 2 are arbitrary, and tell the first page from later ones. */
 export function hashListing({ prefix, after, limit }: Listing): number {
   return absorb(hashText(prefix, after === undefined ? 1 : hashText(after, 2)), limit);
 }

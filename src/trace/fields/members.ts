@@ -6,8 +6,9 @@ import { atLeastOne } from './basic.ts';
 import type { ByteReader, Field } from './field.ts';
 import { node, seat, tick } from './ids.ts';
 
+const INT32_BYTES = 4;
 /** The smallest encoded row: three one-byte varints (node, incarnation, seat) and two int32s. */
-const MIN_ROW_BYTES = 3 + 2 * 4;
+const MIN_ROW_BYTES = 3 + 2 * INT32_BYTES;
 /** Duplicated from `core`, because `trace` may import only its types. */
 const NO_NEWS: typeof NoNews = -1;
 /** A seat packs a member's zone and weight. The default is no zone and weight 1. */
@@ -23,30 +24,30 @@ const DEFAULT_SEAT = 1;
  */
 export const heartbeatsField: Field<HeartbeatList> = {
   write: (writer, { memberRows, createdAt, words, start }) => {
-    const rows = memberRows.ids.length;
+    const rowCount = memberRows.ids.length;
     writer.uint(createdAt);
-    writer.uint(rows);
-    for (let row = 0; row < rows; row += 1) {
+    writer.uint(rowCount);
+    for (let row = 0; row < rowCount; row += 1) {
       writer.uint(memberRows.ids[row] ?? 0);
       writer.uint(memberRows.incarnations[row] ?? 0);
       writer.uint(memberRows.seats[row] ?? 0);
       writer.int32(words[start + row] ?? 0);
-      writer.int32(words[start + rows + row] ?? 0);
+      writer.int32(words[start + rowCount + row] ?? 0);
     }
   },
   read: (reader) => {
     const createdAt = tick.read(reader);
-    const rows = reader.count(MIN_ROW_BYTES);
-    const ids = new Int32Array(rows);
-    const incarnations = new Int32Array(rows);
-    const seats = new Int32Array(rows);
-    const words = new Int32Array(2 * rows);
-    for (let row = 0; row < rows; row += 1) {
+    const rowCount = reader.count(MIN_ROW_BYTES);
+    const ids = new Int32Array(rowCount);
+    const incarnations = new Int32Array(rowCount);
+    const seats = new Int32Array(rowCount);
+    const words = new Int32Array(2 * rowCount);
+    for (let row = 0; row < rowCount; row += 1) {
       ids[row] = requireAscending(node.read(reader), ids[row - 1] ?? 0, reader);
       incarnations[row] = reader.uint();
       seats[row] = seat.read(reader);
       words[row] = reader.int32();
-      words[rows + row] = reader.int32();
+      words[rowCount + row] = reader.int32();
     }
     const fingerprint = hashColumns(ids, incarnations);
     return { memberRows: { ids, incarnations, seats, fingerprint }, createdAt, words, start: 0 };
@@ -54,16 +55,16 @@ export const heartbeatsField: Field<HeartbeatList> = {
   // These are by far the most frequent messages, so only a sample is hashed: the number of members, the first
   // heartbeat, and when the last one was sent.
   digest: (hash, { memberRows, words, start }) => {
-    const rows = memberRows.ids.length;
-    return absorb(absorb(absorb(hash, rows), words[start] ?? 0), words[start + 2 * rows - 1] ?? 0);
+    const rowCount = memberRows.ids.length;
+    return absorb(absorb(absorb(hash, rowCount), words[start] ?? 0), words[start + 2 * rowCount - 1] ?? 0);
   },
   toJson: ({ memberRows, createdAt, words, start }) => {
-    const rows = memberRows.ids.length;
+    const rowCount = memberRows.ids.length;
     return Array.from(memberRows.ids, (id, row) => [
       id,
       memberRows.incarnations[row] ?? 0,
       words[start + row] ?? NO_NEWS,
-      createdAt - (words[start + rows + row] ?? 0),
+      createdAt - (words[start + rowCount + row] ?? 0),
       ...(memberRows.seats[row] === DEFAULT_SEAT ? [] : [memberRows.seats[row]]),
     ]).filter(([, , heartbeat]) => heartbeat !== NO_NEWS);
   },
@@ -79,7 +80,7 @@ export const memberRecordsField: Field<Int32Array> = {
     writer.uint(words.length);
     for (const word of words) writer.int32(word);
   },
-  read: (reader) => Int32Array.from({ length: reader.count(4) }, () => reader.int32()),
+  read: (reader) => Int32Array.from({ length: reader.count(INT32_BYTES) }, () => reader.int32()),
   digest: (hash, words) => words.reduce(absorb, hash),
   toJson: memberRecordsToJson,
 };
@@ -98,10 +99,10 @@ export const wavesField: Field<Waves> = {
     const newestTick = tick.read(reader);
     const wordsPerWave = atLeastOne.read(reader);
     const words = memberRecordsField.read(reader);
-    const count = words.length / wordsPerWave;
-    if (!Number.isInteger(count))
+    const waveCount = words.length / wordsPerWave;
+    if (!Number.isInteger(waveCount))
       reader.refuse(`${words.length} words are not a multiple of the wave size ${wordsPerWave}`);
-    return { newestTick, count, wordsPerWave, words, start: 0 };
+    return { newestTick, count: waveCount, wordsPerWave, words, start: 0 };
   },
   // Hashes only a sample. The newest wave contains just the sender, so the one before it is more informative.
   digest: (hash, { newestTick, count, wordsPerWave, words, start }) => {

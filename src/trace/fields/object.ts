@@ -10,7 +10,9 @@ type FieldOf<T, Name extends keyof T> =
 /** A codec for every property of `T`, in encoding order. Leaving one out is a compile error. */
 export type Fields<T> = { readonly [Name in keyof T]-?: FieldOf<T, Name> };
 
+/** Any member of a union that is discriminated by `kind`. */
 export type Kind = { readonly kind: string };
+/** The member of the union `T` whose kind is `K`. */
 export type Variant<T extends Kind, K extends T['kind']> = Extract<T, { readonly kind: K }>;
 
 /** The property codecs for every variant of a discriminated union. Leaving one out is a compile error. */
@@ -74,6 +76,7 @@ interface Property {
   readonly isOptional: boolean;
 }
 
+/** Builds the codec of an object. If it is a variant of a union, `kind` is added when reading and in JSON. */
 function createObjectField<T extends object>(fields: object, kind?: string): Field<T> {
   const properties = Object.entries<Field<unknown> | OptionalField<unknown>>(fields as never).map(
     ([name, field]): Property =>
@@ -126,10 +129,12 @@ function compileCodec<T>(properties: readonly Property[], kind: string | undefin
     field: `f${index}`,
     isOptional,
   }));
-  const emptyProperties = variables
+  // Required properties are declared up front, so that all decoded objects start with the same shape in V8.
+  const initialProperties = variables
     .filter(({ isOptional }) => !isOptional)
     .map(({ name }) => `${name}: undefined`);
-  if (kind !== undefined) emptyProperties.unshift(`kind: ${JSON.stringify(kind)}`);
+  if (kind !== undefined) initialProperties.unshift(`kind: ${JSON.stringify(kind)}`);
+  // An optional property is preceded by a presence byte.
   const writes = variables.map(({ name, field, isOptional }) =>
     isOptional
       ? `if (row[${name}] === undefined) writer.byte(0); else { writer.byte(1); ${field}.write(writer, row[${name}]); }`
@@ -144,7 +149,7 @@ function compileCodec<T>(properties: readonly Property[], kind: string | undefin
     ...variables.map(({ field }) => field),
     `return {
       write: (writer, row) => { ${writes.join(' ')} },
-      read: (reader) => { const row = { ${emptyProperties.join(', ')} }; ${reads.join(' ')} return row; },
+      read: (reader) => { const row = { ${initialProperties.join(', ')} }; ${reads.join(' ')} return row; },
     };`,
   );
   return createCodec(...properties.map(({ field }) => field)) as BinaryCodec<T>;

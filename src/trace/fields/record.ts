@@ -16,6 +16,7 @@ export const version = object<Version>(
   { digest: (hash, value) => absorb(hash, hashVersion(value)) },
 );
 
+/** Hashes a version on its own, starting from the arbitrary seed 1. */
 export function hashVersion({ counter, writer, incarnation, expired }: Version): number {
   const hash = absorb(absorb(absorb(1, counter), writer), incarnation);
   // Invert the hash, so that an expired value's tombstone differs from the value. Recorded digests depend on
@@ -30,6 +31,7 @@ export const value: Field<string | null> = {
     if (content !== null) writer.text(content);
   },
   read: (reader) => (reader.byte() === 0 ? null : reader.text()),
+  // A tombstone must hash differently from an empty string.
   digest: (hash, content) => hashText(content ?? '', absorb(hash, content === null ? 1 : 0)),
   toJson: (content) => content,
 };
@@ -40,6 +42,7 @@ const lineage = object<Lineage>({
   forgotten: optional(version),
 });
 
+/** The properties of a record, for codecs that extend it. */
 export const RECORD_FIELDS: Fields<StoredRecord> = {
   key,
   version,
@@ -54,6 +57,7 @@ export const storedRecord = object<StoredRecord>(RECORD_FIELDS, {
 
 /** Hashes a record. The lineage is skipped, because it follows from the earlier writes. */
 export function hashRecord({ key, version, value, expires }: StoredRecord): number {
+  // The seed tells a tombstone from an empty string.
   const keyAndValueHash = hashText(key, hashText(value ?? '', value === null ? 1 : 0));
   const hash = absorb(keyAndValueHash, hashVersion(version));
   return expires === undefined ? hash : absorb(hash, expires);

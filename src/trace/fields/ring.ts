@@ -9,14 +9,17 @@ import { node, seat } from './ids.ts';
 import { object, unionByIndex } from './object.ts';
 import { version } from './record.ts';
 
-// Codecs for ring membership. An epoch is one numbered set of ring owners; nodes agree on the next epoch by
+// Codecs for ring membership. An epoch is one numbered set of ring owners; nodes use Paxos to agree on the next.
 
-// Paxos.
-
+/** A node that holds a part of the ring. `since` and `stays` are epoch numbers; see `Owner`. */
 const owner = object<Owner>({ id: node, seat, since: uint, stays: optional(uint) });
 
 const owners = list(owner);
 
+/**
+ * `target` is the next set of owners, while a change is pending. The hash is custom, as recorded digests
+ * require.
+ */
 export const epoch = object<Epoch>(
   { cluster: text, number: uint, owners, target: optional(owners), paused: optional(trueIfPresent) },
   {
@@ -44,6 +47,7 @@ export const ringChangeRequest: Field<RingChangeRequest> = {
   digest: (seed, request) => {
     const hash = hashText(request.kind, seed);
     if (request.kind === 'leave') {
+      // The sign distinguishes a lost node from one that leaves gracefully.
       const signedNode = request.lost === true ? -request.node : request.node;
       return absorb(absorb(hash, signedNode), request.epoch);
     }

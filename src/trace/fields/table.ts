@@ -1,80 +1,96 @@
+/**
+ * Derives the binary codec, the hash and the text of a discriminated union from one table that defines all its
+ * variants. For example, the table of messages has this entry:
+ *
+ *     fetch: { code: 25, fields: { request, key }, text: (message) => `fetch ${message.key}` }
+ */
 import { missing } from '../../lib/assert.ts';
 import type { Field } from './field.ts';
 import type { Fields, Kind, Variant } from './object.ts';
 import { object, unionByCode } from './object.ts';
 
 /** Describes one variant of a discriminated union, such as one kind of message. */
-interface KindDefinition<T extends Kind, Implied extends PropertyKey = 'kind'> {
+interface VariantDefinition<T extends Kind, Omitted extends PropertyKey = 'kind'> {
   /** Identifies the variant in the binary encoding. Never reuse a code, even of a removed variant. */
   readonly code: number;
-  readonly fields: Fields<Omit<T, Implied>>;
+  /** The codec of each property, in the order in which the properties are encoded and hashed. */
+  readonly fields: Fields<Omit<T, Omitted>>;
   /** Formats a value for people. */
   readonly text: (value: T) => string;
 }
 
 /**
- * A definition for every variant of the union `T`. Messages, notes and trace events each have such a table,
- * from which their codec, hash and text are derived.
- * @template Implied properties that are handled elsewhere and so have no entry in `fields`
+ * A definition for every variant of the union `T`, by kind.
+ * @template Omitted properties that the caller handles itself, and that have no entry in `fields`
  */
-export type Table<T extends Kind, Implied extends PropertyKey = 'kind'> = {
-  readonly [K in T['kind']]: KindDefinition<Variant<T, K>, Implied>;
+export type Table<T extends Kind, Omitted extends PropertyKey = 'kind'> = {
+  readonly [K in T['kind']]: VariantDefinition<Variant<T, K>, Omitted>;
 };
 
+/** Overrides how older variants are hashed. Frozen, because recorded digests and flight records depend on it. */
+export type LegacyHashLayouts<T extends Kind, Omitted extends PropertyKey = 'kind'> = {
+  readonly [K in T['kind']]?: HashLayout<Variant<T, K>, Exclude<keyof Variant<T, K>, Omitted>>;
+};
+
+/** Says how to hash one variant. */
+type HashLayout<T, FieldName = string> =
+  /** Start from this seed, and mix in all fields in table order. */
+  | number
+  /** Start from this seed, and mix in just these fields. */
+  | readonly [seed: number, ...fieldNames: FieldName[]]
+  /** Call this function. */
+  | ((value: T) => number);
+
 /** Builds the codec of a union: the variant's code, then its fields. */
-export function unionFromTable<T extends Kind, Implied extends PropertyKey>(
-  table: Table<T, Implied>,
+export function unionFromTable<T extends Kind, Omitted extends PropertyKey>(
+  table: Table<T, Omitted>,
 ): Field<T> {
-  const definitions = Object.entries(table as unknown as Readonly<Record<string, KindDefinition<T>>>);
+  const definitions = Object.entries(eraseVariantTypes(table));
   return unionByCode(definitions.map(([kind, { code, fields }]) => ({ kind, code, fields })));
 }
 
 /**
- * Overrides how older variants are hashed. Frozen, because recorded digests and flight records depend on it.
- * A layout is one of:
- *
- * - a number: the seed, followed by all fields in table order;
- * - `[seed, ...names]`: the seed, followed by just these fields;
- * - a function that computes the hash.
- */
-export type LegacyHashLayouts<T extends Kind, Implied extends PropertyKey = 'kind'> = {
-  readonly [K in T['kind']]?: LegacyHashLayout<Variant<T, K>, Exclude<keyof Variant<T, K>, Implied>>;
-};
-type LegacyHashLayout<T, Name = string> = number | readonly [number, ...Name[]] | ((value: T) => number);
-
-/**
- * Builds a hash function for a union. By default it hashes all fields, seeded with `codeOffset` plus the
- * variant's code.
+ * Builds a hash function for a union. By default it hashes all fields of a variant, seeded with its code.
  * @param legacyLayouts the variants that are hashed differently
+ * @param seedOffset is added to the default seeds
  */
-export function hashByTable<T extends Kind, Implied extends PropertyKey>(
-  table: Table<T, Implied>,
-  legacyLayouts: LegacyHashLayouts<T, Implied>,
-  codeOffset = 0,
+export function hashByTable<T extends Kind, Omitted extends PropertyKey>(
+  table: Table<T, Omitted>,
+  legacyLayouts: LegacyHashLayouts<T, Omitted>,
+  seedOffset = 0,
 ): (value: T) => number {
-  const definitions = Object.entries(table as unknown as Readonly<Record<string, KindDefinition<T>>>);
-  const hashersByKind = new Map(
-    definitions.map(([kind, { code, fields }]) => {
-      const layout =
-        (legacyLayouts as Readonly<Record<string, LegacyHashLayout<T>>>)[kind] ?? codeOffset + code;
-      if (typeof layout === 'function') return [kind, layout];
-      const [seed, ...names] = typeof layout === 'number' ? [layout, ...Object.keys(fields)] : layout;
-      const hashedFields = Object.fromEntries(
-        names.map((name) => [name, fields[name as keyof typeof fields]]),
-      );
-      const { digest } = object<T>(hashedFields as unknown as Fields<T>);
-      return [kind, (value: T) => digest(seed, value)];
-    }),
-  );
+  const layoutsByKind = legacyLayouts as Readonly<Record<string, HashLayout<T>>>;
+  const hashersByKind = new Map<string, (value: T) => number>();
+  for (const [kind, { code, fields }] of Object.entries(eraseVariantTypes(table)))
+    hashersByKind.set(kind, createHasher(layoutsByKind[kind] ?? seedOffset + code, fields));
   return (value) => (hashersByKind.get(value.kind) ?? missing('kind', value.kind))(value);
 }
 
+/** Builds the hash function of one variant, given the codecs of its properties. */
+function createHasher<T extends Kind>(
+  layout: HashLayout<T>,
+  fields: Readonly<Record<string, unknown>>,
+): (value: T) => number {
+  if (typeof layout === 'function') return layout;
+  const [seed, ...fieldNames] = typeof layout === 'number' ? [layout, ...Object.keys(fields)] : layout;
+  const hashedFields = Object.fromEntries(fieldNames.map((name) => [name, fields[name]]));
+  // Only the hash of this codec is used, so it may lack some properties of `T`.
+  const { digest } = object<T>(hashedFields as Fields<T>);
+  return (value) => digest(seed, value);
+}
+
 /** Formats a value with the `text` function of its variant. */
-export function formatByTable<T extends Kind, Implied extends PropertyKey>(
-  table: Table<T, Implied>,
+export function formatByTable<T extends Kind, Omitted extends PropertyKey>(
+  table: Table<T, Omitted>,
   value: T,
 ): string {
-  // TypeScript cannot correlate `kind` with the matching definition, hence the cast.
-  const definition = table[value.kind as T['kind']] as unknown as KindDefinition<T, Implied>;
-  return definition.text(value);
+  return (eraseVariantTypes(table)[value.kind] ?? missing('kind', value.kind)).text(value);
+}
+
+/**
+ * Types each definition as if it accepted the whole union, because TypeScript cannot correlate a value's `kind`
+ * with the matching definition. Safe as long as a definition is only given values of its own kind.
+ */
+function eraseVariantTypes<T extends Kind, Omitted extends PropertyKey>(table: Table<T, Omitted>) {
+  return table as unknown as Readonly<Record<string, VariantDefinition<T>>>;
 }

@@ -48,6 +48,7 @@ export function formatNote(note: AnyNote): string {
   return formatByTable(NOTES, note);
 }
 
+/** Formats a timer of the store by its purpose, and by its instance if it has one: `gossip`, `operation 12`. */
 function formatTimer(timer: Timer, { getPurpose, getInstance }: TimerNames): string {
   const instance = getInstance(timer);
   const purpose = getPurpose(timer) ?? 'unknown';

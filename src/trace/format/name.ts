@@ -35,9 +35,7 @@ export function shorten(text: string, maxCharacters: number): string {
   return printableText.length <= maxCharacters ? printableText : `${printableText.slice(0, maxCharacters)}…`;
 }
 
-/**
- * Formats a version as counter@writer.incarnation, such as `640@n4.1`. A trailing `+` marks an expired value.
- */
+/** Formats a version as counter@writer.incarnation, such as `640@n4.1`. A trailing `+` marks an expired value. */
 export function versionName({ counter, writer, incarnation, expired }: Version): string {
   return `${counter}@${nodeName(writer)}.${incarnation}${expired === true ? '+' : ''}`;
 }
@@ -47,6 +45,7 @@ export function printable(text: string): string {
   let result = '';
   for (const char of text) {
     const code = char.codePointAt(0) ?? 0;
+    // C0 controls, DEL and C1 controls, and characters that change the layout.
     const isControl = code < 0x20 || (code >= 0x7f && code < 0xa0) || isLayoutControl(code);
     result += isControl ? '�' : char;
   }

@@ -3,6 +3,7 @@ import type { KeyVersion } from '../../core/version.ts';
 import { memberRecordsToJson } from '../membership-json.ts';
 import { keyName, nodeName, valueName, versionName } from './name.ts';
 
+const NO_ACCUSER = 0;
 const MAX_LISTED_ITEMS = 3;
 
 /** Formats an abbreviated list: `a, b, c and 2 more`, or `nothing` if it is empty. */
@@ -29,7 +30,7 @@ export function formatMembers(words: Int32Array): string {
     memberRecordsToJson(words)
       .slice(1)
       .map(({ member, standing, incarnation, refutation, accuser }) => {
-        const accuserText = accuser === 0 ? '' : ` by ${nodeName(accuser)}`;
+        const accuserText = accuser === NO_ACCUSER ? '' : ` by ${nodeName(accuser)}`;
         return `${nodeName(member)} ${standing}${accuserText} (${incarnation}.${refutation})`;
       }),
   );

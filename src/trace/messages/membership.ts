@@ -7,6 +7,7 @@ import type { Table } from '../fields/table.ts';
 import { nodeName } from '../format/name.ts';
 import { formatMembers } from '../format/record.ts';
 
+/** The sender's cluster name, so that nodes of other clusters can be refused. */
 const cluster = optional(text);
 
 /**
@@ -19,6 +20,7 @@ export const MEMBERSHIP_MESSAGES = {
     fields: {
       incarnation: uint,
       beat: uint,
+      // The seat (zone and weight) is hashed by XOR, because recorded digests depend on it.
       seat: optional({ ...seat, digest: (hash, value) => hash ^ value }),
       cluster,
     },
@@ -68,6 +70,7 @@ export const MEMBERSHIP_MESSAGES = {
   },
   exchange: {
     code: 10,
+    // `since` is the `upTo` of an earlier `exchanged`, and limits the reply to later updates.
     fields: { records, since: optional(uint), cluster },
     text: (message) => `exchange: ${formatMembers(message.records)}`,
   },

@@ -20,6 +20,7 @@ const processIdentity = object<ProcessIdentity>({ incarnation: uint, nonce: { ..
  * message types are documented in `core`.
  */
 export const OWNERSHIP_MESSAGES = {
+  // `slot` is the number of the epoch being decided. `jsonName` keeps a name of the released trace format.
   epoch: { code: 12, fields: { number: uint }, text: ({ number }) => `knows epoch ${number}` },
   ring: { code: 13, fields: { epoch }, text: (message) => `ring of ${formatEpoch(message.epoch)}` },
   'ring-wanted': { code: 14, fields: {}, text: () => 'ring wanted' },

@@ -28,6 +28,7 @@ const sliceList = object<SliceList>({ slice: uint, floor: optional(version), ent
 export const REPAIR_MESSAGES = {
   hint: {
     code: 33,
+    // Unlike elsewhere, a missing request is omitted from JSON instead of being null.
     fields: { request: { ...maybeRequest, toJson: (value) => value }, owner: node, record: storedRecord },
     text: (message) => `hint for ${nodeName(message.owner)}: ${formatRecord(message.record)}`,
   },
@@ -56,6 +57,7 @@ export const REPAIR_MESSAGES = {
       entries: list(keyVersion),
       promises: list(keyVersion),
       upTo: cursor,
+      // Here and below, `jsonName` keeps a field's name in the released trace format.
       lostKeys: optional({ ...list(keyByCharacters), jsonName: 'doubted' }),
       members: list(node),
     },

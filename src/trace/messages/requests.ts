@@ -41,6 +41,7 @@ export const REQUEST_MESSAGES = {
     fields: { request, judgement, version: orNull(version) },
     text: (message) => `${message.judgement} (operation ${message.request})`,
   },
+  // The reply to a `replicate` whose coordinator did not know the replica's incarnation.
   unheard: {
     code: 24,
     fields: { request, incarnation: uint },
@@ -58,6 +59,7 @@ export const REQUEST_MESSAGES = {
   },
   store: {
     code: 27,
+    // `request` is absent if the records come from rebalancing (stabilization) instead of a read repair.
     fields: { request: maybeRequest, records: list(storedRecord), incarnations: targetIncarnations },
     text: ({ records, request }) => {
       const purpose = request === undefined ? 'stabilization' : `read repair, operation ${request}`;

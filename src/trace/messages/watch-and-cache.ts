@@ -15,6 +15,7 @@ import { formatRecord } from '../format/record.ts';
  * them (`revoke`). The message types are documented in `core`.
  */
 export const WATCH_AND_CACHE_MESSAGES = {
+  // `after` and `upTo` are positions in a node's stream of changes.
   follow: {
     code: 37,
     fields: { watch: request, selection, incarnation: uint, after: uint, limit: uint },
@@ -38,6 +39,7 @@ export const WATCH_AND_CACHE_MESSAGES = {
       watch: request,
       poll: uint,
       records: list(storedRecord),
+      // Here and below, `jsonName` keeps a field's name in the released trace format.
       absentKeys: { ...list(key), jsonName: 'nothing' },
     },
     text: ({ watch, records, absentKeys }) => {
@@ -96,6 +98,7 @@ export const WATCH_AND_CACHE_MESSAGES = {
   },
 } satisfies Partial<Table<SingleMessage>>;
 
+/** A query carries the number of the client operation that caused it. Prefetches have negative numbers. */
 function formatQuery(queryNumber: number): string {
   return queryNumber < 0 ? 'prefetch' : `operation ${queryNumber}`;
 }
