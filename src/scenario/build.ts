@@ -17,39 +17,40 @@ const NO_ZONE = 'none';
  * Builds a runnable scenario from a parsed file and a seed: draws the random parts, fills in defaults, and
  * expands the file's faults into acts (single scheduled steps).
  */
-export function buildScenario(file: ScenarioFile, seed: number): Scenario {
-  const fileWithSwarm = drawSwarm(file, seed);
-  const context: ExpansionContext = { seed, nodes: fileWithSwarm.cluster.nodes };
-  const schedule = planSchedule(fileWithSwarm, findLastActTick(fileWithSwarm, context));
+export function buildScenario(parsedFile: ScenarioFile, seed: number): Scenario {
+  const file = drawSwarm(parsedFile, seed);
+  const context: ExpansionContext = { seed, hostCount: file.cluster.nodes };
+  const schedule = planSchedule(file, findLastActTick(file, context));
   const { heal, endTick } = schedule;
   return {
-    title: fileWithSwarm.title,
-    why: fileWithSwarm.why,
-    source: fileWithSwarm.source,
-    grading: fileWithSwarm.grading,
+    title: file.title,
+    why: file.why,
+    source: file.source,
+    grading: file.grading,
     seed,
-    profile: fileWithSwarm.profile,
-    settings: mergeSettings(fileWithSwarm),
-    hosts: planHosts(fileWithSwarm),
-    ...planProtocol(fileWithSwarm),
-    network: { latency: fileWithSwarm.network.latency },
-    workload: planWorkload(fileWithSwarm),
-    acts: expandActs(fileWithSwarm, context, schedule),
+    profile: file.profile,
+    settings: mergeSettings(file),
+    hosts: planHosts(file),
+    ...planProtocol(file),
+    network: { latency: file.network.latency },
+    workload: planWorkload(file),
+    acts: expandActs(file, context, schedule),
     heal: heal === undefined ? undefined : { at: heal.at, convergeTicks: heal.convergeTicks },
     endTick,
-    expectations: fileWithSwarm.expect,
-    remarks: fileWithSwarm.remarks,
+    expectations: file.expect,
+    remarks: file.remarks,
   };
 }
 
 /** Returns the `protocol` field, which is absent when the hosts run the built-in store. */
 function planProtocol({ protocol, services, onError }: ScenarioFile): Pick<Scenario, 'protocol'> {
-  const file = services === undefined ? protocol : SERVICES;
-  if (file === undefined) return {};
-  const customProtocol = typeof file === 'string' ? { file } : toCommandProtocol(file);
+  const source = services === undefined ? protocol : SERVICES;
+  if (source === undefined) return {};
+  const customProtocol = typeof source === 'string' ? { file: source } : toCommandProtocol(source);
   return { protocol: onError === undefined ? customProtocol : { ...customProtocol, onError } };
 }
 
+/** An external program's command line takes the place of the protocol's file. */
 function toCommandProtocol({ command, ...options }: Exclude<ScenarioFile['protocol'], string | undefined>) {
   return { file: command, ...options };
 }
@@ -82,7 +83,7 @@ function planServiceHost(number: number, service: ServiceName): HostPlan {
 
 function planNodes({ cluster, faults }: ScenarioFile): readonly HostPlan[] {
   const joinTicks = new Map(
-    faults.flatMap((fault) => (fault.what === 'join' ? [[fault.join, fault.at] as const] : [])),
+    faults.flatMap((fault) => (fault.entryKind === 'join' ? [[fault.join, fault.at] as const] : [])),
   );
   return Array.from({ length: cluster.nodes }, (_, index) => {
     const number = index + 1;

@@ -22,9 +22,9 @@ import { SwarmRandom } from './swarm/swarm-random.ts';
  */
 export function drawSwarm(file: ScenarioFile, seed: number): ScenarioFile {
   const { swarm, fieldsInFile } = file;
+  if (swarm === undefined) return file;
   // Scenarios with services only get a random network and faults. The other sections configure the store.
   const hasServices = file.services !== undefined;
-  if (swarm === undefined) return file;
   const draws = new SwarmRandom(seed);
   const completeFile: ScenarioFile = {
     ...file,
@@ -41,6 +41,10 @@ export function drawSwarm(file: ScenarioFile, seed: number): ScenarioFile {
 
 /** Hosts are shuffled by sorting on random keys below this bound, which is large enough to make ties rare. */
 const MAX_SORT_KEY = 0x10_0000;
+
+// The failure detector's timeouts, in gossip rounds.
+const SUSPECT_AFTER_ROUNDS = 6;
+const REMOVE_AFTER_ROUNDS = 16;
 
 /** Invariants that must hold under any faults. */
 const DEFAULT_EXPECTATIONS: ScenarioFile['expect'] = [
@@ -73,8 +77,8 @@ function drawSettings(ranges: SwarmRanges, draws: SwarmRandom): ScenarioFile['se
   return {
     gossipIntervalTicks: gossipInterval,
     gossipFanout: draws.integer('fanout', ranges.fanout),
-    suspectAfterTicks: 6 * gossipInterval,
-    removeAfterTicks: 16 * gossipInterval,
+    suspectAfterTicks: SUSPECT_AFTER_ROUNDS * gossipInterval,
+    removeAfterTicks: REMOVE_AFTER_ROUNDS * gossipInterval,
   } as ScenarioFile['settings'];
 }
 
@@ -99,6 +103,7 @@ function drawNetwork(ranges: SwarmRanges, draws: SwarmRandom): ScenarioFile['net
   };
 }
 
+/** Draws a fraction from 0 to `maxShare`, in thousandths. */
 function drawShareUpTo(maxShare: Ratio, name: string, draws: SwarmRandom): Ratio {
   const thousandths = Math.floor((1000 * maxShare.numerator) / maxShare.denominator);
   return { numerator: draws.integer(`always/${name}`, { min: 0, max: thousandths }), denominator: 1000 };
@@ -115,7 +120,9 @@ function drawWorkload(
 ): NonNullable<ScenarioFile['workload']> {
   const clients = draws.integer('clients', ranges.clients);
   const operations = draws.integer('operations', ranges.operations);
+  // Clients wait a tenth of the time, for the cluster to form.
   const start = Math.floor(getHealTick(file) / 10);
+  // The longest interval at which an open-loop client still finishes before the faults heal.
   const maxInterval = Math.floor((getHealTick(file) - start) / Math.ceil(operations / clients));
   const thinkTicks = draws.integer('pace', { min: 1, max: 30 });
   return {
@@ -138,6 +145,7 @@ function drawWorkload(
 function chooseServiceTargets(file: ScenarioFile, draws: SwarmRandom): SwarmTargets {
   const victims = planServices({ services: file.services ?? {} }).map(({ number }) => number);
   const untouched = Array.from({ length: file.cluster.nodes }, (_, index) => index + 1).slice(victims.length);
+  // `drawVictims` takes hosts from the front of the list, so rotate it at random.
   const firstIndex = draws.dice('victims').below(victims.length);
   return {
     victims: [...victims.slice(firstIndex), ...victims.slice(0, firstIndex)],
@@ -171,22 +179,22 @@ function isEnabled(kind: SwarmKind, ranges: SwarmRanges, draws: SwarmRandom): bo
  * fail.
  */
 function chooseTargets(file: ScenarioFile, ranges: SwarmRanges, draws: SwarmRandom): SwarmTargets {
-  const { nodes } = file.cluster;
+  const { nodes: hostCount } = file.cluster;
   if (file.services !== undefined) return chooseServiceTargets(file, draws);
-  const shuffledHosts = Array.from({ length: nodes }, (_, index) => ({
+  const shuffledHosts = Array.from({ length: hostCount }, (_, index) => ({
     number: index + 1,
     sortKey: draws.dice(`victim/n${index + 1}`).below(MAX_SORT_KEY),
   }))
     .sort((a, b) => a.sortKey - b.sortKey || a.number - b.number)
     .map(({ number }) => number);
-  const replicas = Math.min(nodes, file.settings.replicas ?? file.cluster.replicas ?? DEFAULT_REPLICAS);
+  const replicas = Math.min(hostCount, file.settings.replicas ?? file.cluster.replicas ?? DEFAULT_REPLICAS);
   const quorum = file.settings.quorum ?? Math.floor(replicas / 2) + 1;
-  const maxVictims = Math.max(0, Math.min(Math.floor((nodes - 1) / 2), replicas - quorum));
-  const victimCount = ranges.majority ? maxVictims : nodes;
+  const largestMinority = Math.floor((hostCount - 1) / 2);
+  const maxVictims = Math.max(0, Math.min(largestMinority, replicas - quorum));
+  const victimCount = ranges.majority ? maxVictims : hostCount;
+  // Newcomers come from the end of the shuffled list, and are never victims.
   const possibleNewcomers = shuffledHosts.filter((number) => !file.cluster.introducers.includes(number));
-  const newcomers = isEnabled('join', ranges, draws)
-    ? possibleNewcomers.slice(-Math.floor((nodes - 1) / 2))
-    : [];
+  const newcomers = isEnabled('join', ranges, draws) ? possibleNewcomers.slice(-largestMinority) : [];
   const victims = shuffledHosts.slice(0, victimCount).filter((number) => !newcomers.includes(number));
   return { victims, untouched: shuffledHosts.slice(victimCount), newcomers, healAt: getHealTick(file) };
 }
@@ -207,6 +215,7 @@ function drawFault(
   const entryIndex = FIRST_ENTRY_INDEX + SWARM_KINDS.indexOf(kind) * MAX_PER_KIND + nth;
   const number = entryIndex * NUMBERS_PER_ENTRY;
   const period = drawPeriod(targets.healAt, faultDraws);
+  // A second entry takes the upper half of the fault's act numbers.
   const followUp = { at: period.until, number: number + NUMBERS_PER_ENTRY / 2 };
   const entries = SWARM_FAULTS[kind]({
     ...targets,

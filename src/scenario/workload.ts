@@ -25,6 +25,7 @@ type WorkloadKind =
 
 /** Clients that subscribe to changes and send no other requests. */
 export interface WatchPlan {
+  /** The number of watchers. */
   readonly watchers: number;
   readonly selection: Selection;
   /** How many unprocessed events a watcher can buffer. */
@@ -36,7 +37,9 @@ export interface WatchPlan {
 /** Describes the simulated clients of a scenario: how many there are, what they request, and how fast. */
 export interface WorkloadPlan {
   readonly kind: WorkloadKind;
+  /** The number of clients. */
   readonly clients: number;
+  /** The number of keys, which are named k0, k1, … */
   readonly keys: number;
   /** The total number of operations across all clients. */
   readonly operations: number;

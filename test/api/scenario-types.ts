@@ -29,11 +29,13 @@ interface Field extends Json {
 
 const hosts = hostSchemas(MAX_GROUP_SIZE);
 const { properties: parts = {} } = scenarioJsonSchema() as Field;
-const forms = Object.entries(createFaultForms(MAX_GROUP_SIZE)).map(([what, { meaning, schema }]) => ({
-  name: `${typeName(what)}Fault`,
-  meaning,
-  json: toJsonSchema(createOutline(schema)) as Field,
-}));
+const forms = Object.entries(createFaultForms(MAX_GROUP_SIZE)).map(
+  ([what, { helpText: meaning, schema }]) => ({
+    name: `${typeName(what)}Fault`,
+    meaning,
+    json: toJsonSchema(createOutline(schema)) as Field,
+  }),
+);
 
 /** What stands in many places, or is long, has a type of its own. */
 const NAMED: readonly (readonly [name: string, json: Field | undefined])[] = [

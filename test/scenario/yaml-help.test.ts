@@ -40,7 +40,7 @@ test('the help tells the profiles as they are, the levels, and what checkers may
   ] as const) {
     const { gossipIntervalTicks, suspectAfterTicks, removeAfterTicks } = settings;
     const [line = ''] = new RegExp(`\n  ${name}: .*`).exec(help) ?? [];
-    const gossip = gossipIntervalTicks === 1 ? 'in each tick' : `every ${gossipIntervalTicks} ticks`;
+    const gossip = gossipIntervalTicks === 1 ? 'every tick' : `every ${gossipIntervalTicks} ticks`;
     t.true(
       line.includes(
         `gossip ${gossip}, suspicion after ${suspectAfterTicks}, removal after ${removeAfterTicks};`,

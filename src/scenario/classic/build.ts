@@ -72,41 +72,45 @@ function drawVictims({ nodes, singleFailure }: ClassicTestcase, seed: number): r
   const dice = new Dice(openStream(seed, 'scenario/victims'));
   if (singleFailure) return [dice.below(nodes) + 1];
   const half = Math.floor(nodes / 2);
+  // A single node has no lower half, and `below` needs a positive bound.
   const firstIndex = half === 0 ? 0 : dice.below(half);
   return Array.from({ length: half }, (_, index) => firstIndex + index + 1);
 }
 
 function createStoreActs(crudTest: CrudTest, seed: number): readonly UnnumberedAct[] {
   const pairs = drawPairs(seed);
-  const requests = new RequestFactory();
+  const requestFactory = new RequestFactory();
   const creates = pairs.map(({ key, value }) =>
-    requests.request(TIMELINE.create, { kind: 'create', key, value }, value),
+    requestFactory.request(TIMELINE.create, { kind: 'create', key, value }, value),
   );
   switch (crudTest) {
     case 'create':
       return creates;
     case 'delete':
-      return [...creates, ...createDeleteActs(pairs, requests)];
+      return [...creates, ...createDeleteActs(pairs, requestFactory)];
     case 'read': {
       const { key, value } = must(pairs[0], 'the first pair');
-      return [...creates, ...createReplicaFailureActs(key, { kind: 'read', key }, value, requests)];
+      return [...creates, ...createReplicaFailureActs(key, { kind: 'read', key }, value, requestFactory)];
     }
     case 'update': {
       const { key } = must(pairs[1], 'the second pair');
       const value = 'newValue';
-      return [...creates, ...createReplicaFailureActs(key, { kind: 'update', key, value }, value, requests)];
+      return [
+        ...creates,
+        ...createReplicaFailureActs(key, { kind: 'update', key, value }, value, requestFactory),
+      ];
     }
     default:
       return unreachable(crudTest);
   }
 }
 
-function createDeleteActs(pairs: readonly Pair[], requests: RequestFactory): readonly UnnumberedAct[] {
+function createDeleteActs(pairs: readonly Pair[], requestFactory: RequestFactory): readonly UnnumberedAct[] {
   return [
     ...pairs
       .slice(FIRST_DELETED_INDEX, FIRST_DELETED_INDEX + DELETED_COUNT)
-      .map(({ key, value }) => requests.request(TIMELINE.operate, { kind: 'delete', key }, value)),
-    requests.request(TIMELINE.operate, { kind: 'delete', key: INVALID_KEY }, null),
+      .map(({ key, value }) => requestFactory.request(TIMELINE.operate, { kind: 'delete', key }, value)),
+    requestFactory.request(TIMELINE.operate, { kind: 'delete', key: INVALID_KEY }, null),
   ];
 }
 
@@ -118,7 +122,7 @@ function createReplicaFailureActs(
   key: Key,
   operation: Operation,
   expected: string,
-  requests: RequestFactory,
+  requestFactory: RequestFactory,
 ): readonly UnnumberedAct[] {
   const crashReplicas = (at: number, ranks: readonly number[]): UnnumberedAct => ({
     kind: 'crash',
@@ -131,15 +135,15 @@ function createReplicaFailureActs(
       ? { kind: 'update', key: INVALID_KEY, value: 'invalidValue' }
       : { kind: 'read', key: INVALID_KEY };
   return [
-    requests.request(operate, operation, expected),
+    requestFactory.request(operate, operation, expected),
     crashReplicas(tertiaryFails, [TERTIARY]),
-    requests.request(tertiaryFails, operation, expected),
+    requestFactory.request(tertiaryFails, operation, expected),
     crashReplicas(twoReplicasFail, [TERTIARY, SECONDARY]),
-    requests.request(twoReplicasFail, operation, expected),
-    requests.request(recovered, operation, expected),
+    requestFactory.request(twoReplicasFail, operation, expected),
+    requestFactory.request(recovered, operation, expected),
     { kind: 'crash', at: bystanderFails, hosts: { kind: 'bystander', key } },
-    requests.request(bystanderFails, operation, expected),
-    requests.request(
+    requestFactory.request(bystanderFails, operation, expected),
+    requestFactory.request(
       bystanderFails,
       invalidOperation,
       invalidOperation.kind === 'update' ? invalidOperation.value : null,

@@ -15,6 +15,8 @@ const SETTING_PATTERN = /^(\s*)([^:\s]+)(\s*:\s*)(.*?)\s*$/;
 /** Matches any control character except a tab. */
 const CONTROL_CHARACTER = /[^\P{Cc}\t]/u;
 const BYTE_ORDER_MARK = /^\uFEFF/;
+/** A `#` starts a comment at the beginning of a line or after whitespace. */
+const COMMENT = /(^|\s)#.*$/;
 const MAX_QUOTED_LENGTH = 40;
 
 /** The well-formed lines of a `.conf` file, and an error for each malformed one. */
@@ -42,7 +44,7 @@ export function readConfLines(text: string, file: string): ConfLines {
           'not a text file: a control character',
           ALLOWED_SYNTAX,
         );
-      const line = rawLine.replace(/(^|\s)#.*$/, '').trimEnd();
+      const line = rawLine.replace(COMMENT, '').trimEnd();
       if (line === '') return;
       const match = SETTING_PATTERN.exec(line);
       if (match === null) {

@@ -12,23 +12,23 @@ const MAX_WAVES_NODES = 1000;
  * tuning assumes what classic testcases guarantee: clocks agree and nodes never restart.
  */
 export function chooseSettings({
-  nodes,
+  nodes: nodeCount,
   crud,
   dropMessages,
 }: Pick<ClassicTestcase, 'nodes' | 'crud' | 'dropMessages'>): Partial<Settings> {
-  if (nodes <= MAX_HEARTBEAT_NODES) return {};
+  if (nodeCount <= MAX_HEARTBEAT_NODES) return {};
   // Lossy clusters of any size use waves: with SWIM, each lost reply would trigger thousands of messages to
   // spread and then refute a suspicion.
   const isLossy = crud === undefined && dropMessages;
-  return nodes <= MAX_WAVES_NODES || isLossy ? getWavesSettings(nodes) : SWIM_SETTINGS;
+  return nodeCount <= MAX_WAVES_NODES || isLossy ? getWavesSettings(nodeCount) : SWIM_SETTINGS;
 }
 
 /**
  * A heartbeat needs about 3 + log₂ N ticks to reach nearly all nodes. With the default timeout of 5 ticks,
  * healthy members would be suspected constantly.
  */
-function getWavesSettings(nodes: number): Partial<Settings> {
-  const ceilLog2 = 32 - Math.clz32(nodes - 1);
+function getWavesSettings(nodeCount: number): Partial<Settings> {
+  const ceilLog2 = 32 - Math.clz32(nodeCount - 1);
   return { detector: 'waves', suspectAfterTicks: (3 + ceilLog2) as Ticks };
 }
 

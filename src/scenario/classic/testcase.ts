@@ -26,7 +26,7 @@ export interface ClassicTestcase {
 }
 
 /** How to parse one setting. `parse` returns undefined for invalid text; `allowed` describes valid text in errors. */
-interface Field<T> {
+interface ConfField<T> {
   readonly defaultValue: T | undefined;
   readonly allowed: string;
   readonly parse: (text: string) => T | undefined;
@@ -39,7 +39,7 @@ const CRUD_TESTS: Readonly<Record<string, CrudTest>> = {
   UPDATE: 'update',
   DELETE: 'delete',
 };
-const BOOLEAN_FIELD: Field<boolean> = {
+const BOOLEAN_FIELD: ConfField<boolean> = {
   defaultValue: false,
   allowed: '0 or 1',
   parse: (text) => (text === '0' || text === '1' ? text === '1' : undefined),
@@ -54,19 +54,19 @@ const FIELDS = {
       const count = Number(text);
       return /^\d{1,5}$/.test(text) && count >= 1 && count <= MAX_GROUP_SIZE ? count : undefined;
     },
-  } satisfies Field<number>,
+  } satisfies ConfField<number>,
   SINGLE_FAILURE: BOOLEAN_FIELD,
   DROP_MSG: BOOLEAN_FIELD,
   MSG_DROP_PROB: {
     defaultValue: NEVER,
     allowed: 'a probability from 0 to 1 with at most six decimals',
     parse: parseRatio,
-  } satisfies Field<Ratio>,
+  } satisfies ConfField<Ratio>,
   CRUD_TEST: {
     defaultValue: undefined,
     allowed: Object.keys(CRUD_TESTS).join(', '),
     parse: (text) => (Object.hasOwn(CRUD_TESTS, text) ? CRUD_TESTS[text] : undefined),
-  } satisfies Field<CrudTest>,
+  } satisfies ConfField<CrudTest>,
 };
 
 const FIELD_NAMES = Object.keys(FIELDS).join(', ');
@@ -132,7 +132,7 @@ function groupByName(lines: readonly ConfLine[], diagnostics: Diagnostic[]): Rea
 function readField<T>(
   lines: ReadonlyMap<string, ConfLine>,
   name: string,
-  field: Field<T>,
+  field: ConfField<T>,
   diagnostics: Diagnostic[],
 ): T | undefined {
   const line = lines.get(name);

@@ -2,6 +2,7 @@
 export const TIMELINE = {
   /** Packet loss starts (membership test). */
   lossOpens: 50,
+  /** Packet loss ends. */
   lossCloses: 300,
   /** Nodes crash (membership test). */
   nodesFail: 100,
@@ -26,6 +27,7 @@ export const STARTS_PER_TICK = 4;
 const STARTED_BEFORE = 50;
 
 /** Returns how many ticks to shift the timeline by, so that all nodes of a large cluster have time to start. */
-export function getStartDelay(nodes: number): number {
-  return Math.max(0, Math.floor((nodes - 1) / STARTS_PER_TICK) - (STARTED_BEFORE - 1));
+export function getStartDelay(nodeCount: number): number {
+  const lastStartTick = Math.floor((nodeCount - 1) / STARTS_PER_TICK);
+  return Math.max(0, lastStartTick - (STARTED_BEFORE - 1));
 }

@@ -7,7 +7,7 @@ import type { NetworkPlan } from '../file/network-fields.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import { planCalls } from './calls.ts';
 import type { ExpansionContext, UnnumberedAct } from './expansion.ts';
-import { firstActNumber } from './expansion.ts';
+import { getFirstActNumber } from './expansion.ts';
 import type { Schedule } from './schedule.ts';
 
 /** The number of the final `heal` act. Acts from entries in `faults` are numbered from 1000. */
@@ -27,7 +27,7 @@ export function expandActs(
 ): readonly Act[] {
   const acts = [...createNetworkActs(file.network), ...planCalls(file, context)];
   file.faults.forEach((fault, index) => {
-    const firstNumber = firstActNumber(fault, index);
+    const firstNumber = getFirstActNumber(fault, index);
     const faultActs = expandFault(fault, firstNumber, context);
     acts.push(...faultActs.map((act, offset): Act => ({ ...act, number: firstNumber + offset })));
   });
@@ -39,7 +39,7 @@ export function expandActs(
 export function findLastActTick(file: ScenarioFile, context: ExpansionContext): number {
   const ticks = file.faults.flatMap((fault, index) => [
     fault.at,
-    ...expandFault(fault, firstActNumber(fault, index), context).map(({ at }: UnnumberedAct) => at),
+    ...expandFault(fault, getFirstActNumber(fault, index), context).map(({ at }: UnnumberedAct) => at),
   ]);
   return ticks.reduce((last, at) => Math.max(last, at), 0);
 }

@@ -23,6 +23,8 @@ const RECOVERY_TICKS = 10_000;
 /** Request times are drawn at this sub-tick resolution, so that high rates do not suffer from rounding. */
 const FRACTIONS_PER_TICK = 1000;
 const TICKS_PER_SECOND = 1000;
+/** The timeout of `lin-kv` clients, as a multiple of the network's latency. */
+const LIN_KV_TIMEOUT_FACTOR = 10;
 
 /** Returns the tick at which the clients stop (`at`), and how much longer the run must continue. */
 export function planCallTimes({ workload, start, ticks }: MaelstromFields): {
@@ -43,27 +45,29 @@ export function planCallTimes({ workload, start, ticks }: MaelstromFields): {
 export function planCalls(file: ScenarioFile, context: ExpansionContext): readonly Act[] {
   const { maelstrom } = file;
   if (maelstrom === undefined) return [];
-  const { nodes } = context;
-  const { clients = nodes } = maelstrom;
-  const plan: CallPlan = { ...maelstrom, nodes: listNodeNames(nodes), clients };
+  const { hostCount: nodeCount } = context;
+  const { clients: clientCount = nodeCount } = maelstrom;
+  const plan: CallPlan = { ...maelstrom, nodes: listNodeNames(nodeCount), clients: clientCount };
   const { createSetupCall, createGenerator, finalCalls = [] }: CallWorkload = WORKLOADS[maelstrom.workload];
   const timeoutTicks = chooseTimeout(file);
   const { at: endTick } = planCallTimes(maelstrom);
   const callActs: UnnumberedAct[] = [];
   const addCall = (at: number, client: number, body: CallBody, options: { isFinal?: true } = {}): void => {
-    const host = ((client - 1) % nodes) + 1;
+    // Clients are spread over the nodes round-robin, and each stays with its node.
+    const host = ((client - 1) % nodeCount) + 1;
     const message = { client, by: host, body: JSON.stringify(body), timeoutTicks };
     callActs.push({ kind: 'call', at, ...message, ...options });
   };
   if (createSetupCall !== undefined)
-    for (let node = 1; node <= nodes; node += 1) addCall(TOPOLOGY_TICK, node, createSetupCall(plan));
+    // Client numbers up to `nodeCount` equal their host's, so this reaches every node once.
+    for (let node = 1; node <= nodeCount; node += 1) addCall(TOPOLOGY_TICK, node, createSetupCall(plan));
   const dice = new Dice(openStream(context.seed, 'maelstrom/calls'));
   const drawCall = createGenerator(plan);
-  const clientNumbers = Array.from({ length: clients }, (_, index) => index + 1);
+  const clientNumbers = Array.from({ length: clientCount }, (_, index) => index + 1);
   let clientOrder: readonly number[] = [];
   for (const [callIndex, at] of drawCallTicks(maelstrom, endTick, context).entries()) {
     // Clients take turns, in an order that is reshuffled for each round.
-    const turnIndex = callIndex % clients;
+    const turnIndex = callIndex % clientCount;
     if (turnIndex === 0)
       clientOrder = shuffle(clientNumbers, context, FIRST_CALL_NUMBER + callIndex, 'order');
     addCall(at, clientOrder[turnIndex] ?? 1, drawCall(dice));
@@ -76,10 +80,11 @@ export function planCalls(file: ScenarioFile, context: ExpansionContext): readon
   ];
 }
 
-/** Returns the client timeout. For `lin-kv` it is ten times the latency, but at least one second. */
+/** Returns the client timeout. For `lin-kv` it depends on the latency, but is at least one second. */
 function chooseTimeout({ maelstrom, network }: ScenarioFile): number {
   if (maelstrom?.workload !== 'lin-kv') return CALL_TIMEOUT_TICKS;
-  return Math.max(TICKS_PER_SECOND, 10 * estimateMaxLatency(network.latency, 1));
+  const tailFactor = 1; // Take an exponential latency at its mean.
+  return Math.max(TICKS_PER_SECOND, LIN_KV_TIMEOUT_FACTOR * estimateMaxLatency(network.latency, tailFactor));
 }
 
 /** Draws the ticks of all calls, at `rate` calls per second. Gaps are uniform between zero and twice the mean. */
@@ -92,9 +97,9 @@ function drawCallTicks(
   const dice = new Dice(openStream(context.seed, 'maelstrom/times'));
   const meanInterval = (TICKS_PER_SECOND * FRACTIONS_PER_TICK) / rate;
   const ticks: number[] = [];
-  for (let at = start * FRACTIONS_PER_TICK; ; ) {
-    at += dice.below(Math.max(1, Math.floor(2 * meanInterval) + 1));
-    const tick = Math.floor(at / FRACTIONS_PER_TICK);
+  for (let time = start * FRACTIONS_PER_TICK; ; ) {
+    time += dice.below(Math.max(1, Math.floor(2 * meanInterval) + 1));
+    const tick = Math.floor(time / FRACTIONS_PER_TICK);
     if (tick >= endTick) return ticks;
     ticks.push(tick);
   }
@@ -107,18 +112,20 @@ const SHAPES = Object.keys(PARTITION_SHAPES) as readonly (keyof typeof PARTITION
  * Source: `partition-package` in jepsen/nemesis/combined.clj.
  */
 function planPartitions(
-  { partitions, start }: MaelstromFields,
+  { partitions: meanTicks, start }: MaelstromFields,
   endTick: number,
   context: ExpansionContext,
 ): readonly Act[] {
-  if (partitions === undefined || context.nodes < 2) return [];
+  if (meanTicks === undefined || context.hostCount < 2) return [];
   const acts: Act[] = [];
   const dice = new Dice(openStream(context.seed, 'maelstrom/partitions'));
-  const drawDuration = (): number => 1 + Math.floor((dice.below(2000) * partitions) / 1000);
+  // Uniform from 1 tick to twice the mean, in thousandths of the mean.
+  const drawDuration = (): number => 1 + Math.floor((dice.below(2000) * meanTicks) / 1000);
+  const oneWay = false;
   for (let at = start + drawDuration(); at < endTick; at += drawDuration()) {
     const until = Math.min(at + drawDuration(), endTick);
     const number = FIRST_PARTITION_NUMBER + acts.length;
-    for (const partition of drawPartitionShape(dice.pick(SHAPES), false, number, context)) {
+    for (const partition of drawPartitionShape(dice.pick(SHAPES), oneWay, number, context)) {
       const fault = FIRST_PARTITION_NUMBER + acts.length;
       acts.push({ kind: 'install-fault', at, number: fault, fault, linkFault: partition });
       acts.push({ kind: 'remove-fault', at: until, number: fault + 1, fault });

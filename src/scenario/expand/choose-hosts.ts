@@ -18,7 +18,7 @@ const STREAM_NAMES: Readonly<Record<Purpose, string>> = {
 
 /** Returns all host numbers, 1 … N. */
 export function listHosts(context: ExpansionContext): readonly number[] {
-  return Array.from({ length: context.nodes }, (_, index) => index + 1);
+  return Array.from({ length: context.hostCount }, (_, index) => index + 1);
 }
 
 /**
@@ -33,6 +33,7 @@ export function chooseHosts(
 ): readonly number[] {
   if (Array.isArray(hosts)) return hosts;
   const allHosts = listHosts(context);
+  // The second condition only narrows the type for TypeScript.
   if (hosts === 'all' || !('random' in hosts)) return allHosts;
   return shuffle(allHosts, context, actNumber, purpose)
     .slice(0, hosts.random)

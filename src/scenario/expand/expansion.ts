@@ -12,7 +12,7 @@ export type UnnumberedAct = { readonly at: number } & Action;
 export interface ExpansionContext {
   readonly seed: number;
   /** The number of hosts, which are numbered from 1. */
-  readonly nodes: number;
+  readonly hostCount: number;
 }
 
 /** The size of the range of act numbers reserved for each entry. */
@@ -22,7 +22,7 @@ export const NUMBERS_PER_ENTRY = 1000;
  * Returns an entry's first act number: its explicit `number`, or else the start of the range for its
  * position. Act numbers key random choices, so separate ranges keep the entries independent.
  */
-export function firstActNumber(entry: { readonly number?: number }, index: number): number {
+export function getFirstActNumber(entry: { readonly number?: number }, index: number): number {
   return entry.number ?? (index + 1) * NUMBERS_PER_ENTRY;
 }
 
@@ -48,10 +48,10 @@ export function installFaults(
   const numbersPerFault = entry.until === undefined ? 1 : 2;
   return faults.flatMap((linkFault, index): readonly UnnumberedAct[] => {
     const offset = usedNumbers + index * numbersPerFault;
-    const fault = offset === 0 ? (entry.fault ?? firstNumber) : firstNumber + offset;
-    const install: UnnumberedAct = { kind: 'install-fault', at: entry.at, fault, linkFault };
+    const faultId = offset === 0 ? (entry.fault ?? firstNumber) : firstNumber + offset;
+    const install: UnnumberedAct = { kind: 'install-fault', at: entry.at, fault: faultId, linkFault };
     return entry.until === undefined
       ? [install]
-      : [install, { kind: 'remove-fault', at: entry.until, fault }];
+      : [install, { kind: 'remove-fault', at: entry.until, fault: faultId }];
   });
 }

@@ -9,6 +9,10 @@ import { planWorkload } from './workload.ts';
 const CONVERGE_TICKS: Readonly<Record<Profile, number>> = { classic: 1000, lan: 20_000, drill: 1000 };
 /** The default tick at which the faults of a swarm (a randomly generated scenario) end. */
 export const SWARM_HEAL_TICK = 3000;
+/** The multiple of its mean that an exponential latency is assumed to take, when estimating a run's length. */
+const LATENCY_TAIL_FACTOR = 2;
+/** Client to coordinator, to a replica, and back. */
+const HOPS_PER_OPERATION = 4;
 
 /** When the faults of a scenario heal and when its run ends. */
 export interface Schedule {
@@ -32,9 +36,9 @@ export function planSchedule(file: ScenarioFile, lastActTick: number): Schedule 
   if (file.end !== undefined) return { heal, endTick: file.end };
   if (heal !== undefined) return { heal, endTick: heal.at + convergeTicks };
   const workload = planWorkload(file);
-  const busyUntil =
-    workload === undefined ? 0 : estimateWorkloadEnd(workload, estimateMaxLatency(file.network.latency, 2));
-  return { heal, endTick: Math.max(lastActTick, busyUntil) + CONVERGE_TICKS[file.profile] };
+  const latency = estimateMaxLatency(file.network.latency, LATENCY_TAIL_FACTOR);
+  const workloadEndTick = workload === undefined ? 0 : estimateWorkloadEnd(workload, latency);
+  return { heal, endTick: Math.max(lastActTick, workloadEndTick) + CONVERGE_TICKS[file.profile] };
 }
 
 /** Maelstrom tests heal when their clients stop, and swarms at a fixed tick. Other scenarios do not heal. */
@@ -43,10 +47,10 @@ function getDefaultHeal(file: ScenarioFile, callsEndTick: number | undefined): S
   return file.swarm === undefined ? undefined : { at: SWARM_HEAL_TICK, play: true };
 }
 
-/** Estimates when a workload ends. A closed-loop operation is assumed to take four message hops plus think time. */
+/** Estimates the tick at which a workload ends. */
 function estimateWorkloadEnd(plan: WorkloadPlan, latency: number): number {
   const operationsPerClient = Math.ceil(plan.operations / plan.clients);
   const ticksPerOperation =
-    plan.loop.kind === 'open' ? plan.loop.everyTicks : plan.loop.thinkTicks + 4 * latency;
+    plan.loop.kind === 'open' ? plan.loop.everyTicks : plan.loop.thinkTicks + HOPS_PER_OPERATION * latency;
   return plan.startTick + operationsPerClient * Math.max(1, ticksPerOperation);
 }

@@ -13,6 +13,8 @@ const DEFAULT_TIMES: Readonly<
   drill: { startTick: 300, timeoutTicks: 300 },
 };
 const DEFAULT_THINK_TICKS = 10;
+/** A workload's keys are k0, k1, …, so this prefix watches all of them. */
+const WORKLOAD_KEY_PREFIX = 'k';
 
 /**
  * Converts the file's `workload` section into a plan for the simulated clients, filling in defaults. With
@@ -36,7 +38,7 @@ export function planWorkload(file: ScenarioFile): WorkloadPlan | undefined {
 
 type WatchFields = NonNullable<NonNullable<ScenarioFile['workload']>['watch']>;
 
-function planWatch({ watchers, prefix = 'k', key, room, think }: WatchFields): WatchPlan {
+function planWatch({ watchers, prefix = WORKLOAD_KEY_PREFIX, key, room, think }: WatchFields): WatchPlan {
   const selection: Selection = key === undefined ? { prefix } : { prefix: key, isSingleKey: true };
   return { watchers, selection, room, thinkTicks: think };
 }

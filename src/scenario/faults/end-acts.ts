@@ -7,14 +7,14 @@ import type { HostSelector } from '../host-selector.ts';
 import type { HostAction } from './host-faults.ts';
 import { getHostFault, HOST_FAULTS } from './host-faults.ts';
 
-/** Returns whether `end` ends the fault that `begin` started. */
-export function isEndOf(end: Act, begin: Act): boolean {
-  switch (begin.kind) {
+/** Returns whether `endAct` ends the fault that `startAct` started. */
+export function isEndOf(endAct: Act, startAct: Act): boolean {
+  switch (startAct.kind) {
     case 'install-fault':
     case 'isolate':
-      return end.kind === 'remove-fault' && end.fault === begin.fault;
+      return endAct.kind === 'remove-fault' && endAct.fault === startAct.fault;
     case 'set-loss':
-      return begin.loss.numerator > 0 && end.kind === 'set-loss' && end.loss.numerator === 0;
+      return startAct.loss.numerator > 0 && endAct.kind === 'set-loss' && endAct.loss.numerator === 0;
     case 'remove-fault':
     case 'steer':
     case 'heal':
@@ -22,7 +22,8 @@ export function isEndOf(end: Act, begin: Act): boolean {
     case 'call':
       return false;
     default:
-      return isEndAction(end, begin) && hasSameHosts(end.hosts, begin);
+      // What remains are the faults of hosts.
+      return isEndAction(endAct, startAct) && hasSameHosts(endAct.hosts, startAct);
   }
 }
 
@@ -33,25 +34,26 @@ export function isEndAct(act: Action): boolean {
 }
 
 /**
- * Returns whether `end` ends host faults of the given kind. If the ending act has a different kind, its
+ * Returns whether `act` ends host faults of the given kind. If the ending act has a different kind, its
  * fields do not matter: any restart ends a crash. If it has the same kind, its fields must match: only `slow`
  * by 0 ends `slow`.
  */
 function isEndAction(
-  end: Action,
+  act: Action,
   { kind }: Pick<HostAction, 'kind'>,
-): end is Extract<Action, { readonly kind: HostAction['kind'] }> {
+): act is Extract<Action, { readonly kind: HostAction['kind'] }> {
   const endAction = getHostFault({ kind }).endAction?.();
-  if (endAction === undefined || end.kind !== endAction.kind) return false;
-  if (end.kind !== kind) return true;
+  if (endAction === undefined || act.kind !== endAction.kind) return false;
+  if (act.kind !== kind) return true;
   // Overwriting with the fields of `endAction` changes nothing if they already match.
-  return JSON.stringify({ ...end, ...endAction }) === JSON.stringify(end);
+  return JSON.stringify({ ...act, ...endAction }) === JSON.stringify(act);
 }
 
+/** Returns whether `hosts` selects what `startAct` selected: by referring to it, or by an equal selector. */
 function hasSameHosts(
   hosts: HostSelector,
-  begin: { readonly number: number; readonly hosts: HostSelector },
+  startAct: { readonly number: number; readonly hosts: HostSelector },
 ): boolean {
-  if (hosts.kind === 'chosen-by') return hosts.act === begin.number;
-  return JSON.stringify(hosts) === JSON.stringify(begin.hosts);
+  if (hosts.kind === 'chosen-by') return hosts.act === startAct.number;
+  return JSON.stringify(hosts) === JSON.stringify(startAct.hosts);
 }

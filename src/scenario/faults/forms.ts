@@ -48,12 +48,14 @@ const COMPOUND_FAULTS = {
 };
 
 type Faults = typeof HOST_FAULTS & typeof LINK_FAULTS & typeof COMPOUND_FAULTS;
+/** The field schemas that a fault definition builds. */
 type FieldsOf<F> = F extends { readonly fields: (kit: FieldKit) => infer Fields extends FieldSchemas }
   ? Fields
   : never;
-/** A validated entry of `faults`, with defaults filled in. `what` is the name of its form. */
+/** A validated entry of `faults`, with defaults filled in. `entryKind` is the name of its form. */
 export type Fault = {
-  readonly [What in keyof Faults]: EntryTimes & FieldValues<FieldsOf<Faults[What]>> & { readonly what: What };
+  readonly [EntryKind in keyof Faults]: EntryTimes &
+    FieldValues<FieldsOf<Faults[EntryKind]>> & { readonly entryKind: EntryKind };
 }[keyof Faults];
 
 type Form = CompoundFault<FieldSchemas>;
@@ -62,28 +64,32 @@ type Form = CompoundFault<FieldSchemas>;
 export const FAULT_FORMS: Readonly<Record<string, Form>> = {
   ...mapForms(HOST_FAULTS, createHostForm),
   ...mapForms(LINK_FAULTS, createLinkForm),
+  // As in `mapForms`, the cast erases each definition's specific field types.
   ...(COMPOUND_FAULTS as object),
 };
 
 /** Converts each fault definition to a form. The cast erases each definition's specific field types. */
 function mapForms<F>(faults: object, createForm: (fault: F) => Form): Readonly<Record<string, Form>> {
-  return Object.fromEntries(Object.entries(faults).map(([what, fault]) => [what, createForm(fault as F)]));
+  return Object.fromEntries(
+    Object.entries(faults).map(([entryKind, fault]) => [entryKind, createForm(fault as F)]),
+  );
 }
 
 /** A host fault expands into one act that starts it and, at `until`, one that ends it on the same hosts. */
 function createHostForm({
-  hosts,
-  action,
+  getHosts,
+  createAction,
   endAction,
-  ...rest
+  ...sharedParts
 }: HostFault<FieldSchemas, HostAction, HostAction>): Form {
   return {
-    ...rest,
-    end: endAction === undefined ? 'once' : 'until',
-    acts: (entry, firstNumber, context) => {
-      const selector = createSelector(hosts(entry), context, firstNumber);
-      const startAct = { ...action(entry), at: entry.at, hosts: selector };
+    ...sharedParts,
+    endedBy: endAction === undefined ? 'nothing' : 'until',
+    expand: (entry, firstNumber, context) => {
+      const selector = createSelector(getHosts(entry), context, firstNumber);
+      const startAct = { ...createAction(entry), at: entry.at, hosts: selector };
       if (endAction === undefined || entry.until === undefined) return [startAct];
+      // A selector such as "the primary of k0" may mean another host by the end, so refer to the start act.
       const sameHosts =
         selector.kind === 'numbers' ? selector : ({ kind: 'chosen-by', act: firstNumber } as const);
       return [startAct, { ...endAction(entry), at: entry.until, hosts: sameHosts }];
@@ -92,11 +98,11 @@ function createHostForm({
 }
 
 /** A link fault expands into one act that installs it and, at `until`, one that removes it. */
-function createLinkForm({ createFault, ...rest }: SimpleLinkFault<FieldSchemas, LinkFault>): Form {
+function createLinkForm({ createFault, ...sharedParts }: SimpleLinkFault<FieldSchemas, LinkFault>): Form {
   return {
-    ...rest,
-    end: 'links',
-    acts: (entry, firstNumber, context) =>
+    ...sharedParts,
+    endedBy: 'until-or-remove',
+    expand: (entry, firstNumber, context) =>
       installFaults(entry, firstNumber, [
         createFault(entry, (sides) => chooseLinks(sides, firstNumber, context)),
       ]),
@@ -116,5 +122,5 @@ export function expandFault(
   firstNumber: number,
   context: ExpansionContext,
 ): readonly UnnumberedAct[] {
-  return must(FAULT_FORMS[fault.what], 'fault', fault.what).acts(fault, firstNumber, context);
+  return must(FAULT_FORMS[fault.entryKind], 'fault', fault.entryKind).expand(fault, firstNumber, context);
 }

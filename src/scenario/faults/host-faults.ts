@@ -15,7 +15,7 @@ import { slow } from './hosts/slow.ts';
 export const HOST_FAULTS = { crash, restart, pause, resume, slow, clock, disk, signal, leave, dismiss };
 
 /** What a host fault does, such as `{ kind: 'pause' }`, without its tick and target hosts. */
-export type HostAction = ReturnType<(typeof HOST_FAULTS)[keyof typeof HOST_FAULTS]['action']>;
+export type HostAction = ReturnType<(typeof HOST_FAULTS)[keyof typeof HOST_FAULTS]['createAction']>;
 
 const FAULTS_BY_KIND = new Map<string, unknown>(
   Object.values(HOST_FAULTS).map((fault) => [fault.kind, fault]),

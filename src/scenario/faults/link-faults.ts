@@ -28,6 +28,7 @@ const FAULTS_BY_KIND = new Map<string, unknown>(
 
 /** Returns the links that a fault affects. Partitions have groups of hosts instead. */
 export function getLinks(fault: Exclude<LinkFault, Partition>): LinkSet {
+  // The `packet` fault has no `links`: it names the sender and receiver of a single link.
   return 'links' in fault ? fault.links : { from: [fault.from], to: [fault.to] };
 }
 

@@ -8,29 +8,32 @@ import type { ReportError } from './with-check.ts';
 /** Entries of `faults` that only make sense for the built-in store's ring. */
 const RING_FAULTS = ['leave', 'dismiss', 'change'];
 
-const NO_PROGRAM = 'Maelstrom requests without a program that replies to them';
-const EXPECTED_PROGRAM = 'protocol: { command, speaks: maelstrom } beside it';
+const NO_PROGRAM_PROBLEM = 'Maelstrom requests without a program that replies to them';
+const NO_PROGRAM_REMEDY = 'protocol: { command, speaks: maelstrom } beside it';
 
 /**
  * Checks that a scenario file's fields fit the software that its hosts run: the built-in store, a custom
  * protocol, a Maelstrom program or services. Store-only fields would otherwise be silently ignored.
  */
 export function checkProtocol(file: ScenarioFile, reportError: ReportError): void {
-  const { protocol, services, onError, expect, faults, fieldsInFile, cluster, workload, maelstrom } = file;
+  const { protocol, services, onError, faults, maelstrom } = file;
   if (services !== undefined) checkServices(file, reportError);
   checkSignals(file, reportError);
   // `protocol` is an object only for Maelstrom programs.
   if (typeof protocol !== 'object') {
-    if (maelstrom !== undefined) reportError(['maelstrom'], NO_PROGRAM, EXPECTED_PROGRAM);
-    faults.forEach(({ what }, index) => {
-      if (what === 'call') reportError(['faults', index, 'call'], NO_PROGRAM, EXPECTED_PROGRAM);
+    if (maelstrom !== undefined) reportError(['maelstrom'], NO_PROGRAM_PROBLEM, NO_PROGRAM_REMEDY);
+    faults.forEach(({ entryKind }, index) => {
+      if (entryKind === 'call') reportError(['faults', index, 'call'], NO_PROGRAM_PROBLEM, NO_PROGRAM_REMEDY);
     });
   }
-  if (protocol === undefined && services === undefined) {
-    if (onError !== undefined)
-      reportError(['onError'], 'onError without protocol or services', 'onError together with one of them');
-    return;
-  }
+  if (protocol !== undefined || services !== undefined) rejectStoreFields(file, reportError);
+  else if (onError !== undefined)
+    reportError(['onError'], 'onError without protocol or services', 'onError together with one of them');
+}
+
+/** Reports the fields, checkers and faults that apply only to the built-in store, in a file that runs something else. */
+function rejectStoreFields(file: ScenarioFile, reportError: ReportError): void {
+  const { protocol, expect, faults, fieldsInFile, cluster, workload } = file;
   const protocolName = typeof protocol === 'object' ? protocol.command : (protocol ?? SERVICES);
   const allowed = `fields that apply to any protocol, or a scenario without ${protocolName}`;
   if (fieldsInFile.includes('settings'))
@@ -54,11 +57,11 @@ export function checkProtocol(file: ScenarioFile, reportError: ReportError): voi
         `${checker} judges only the store, but the hosts run ${protocolName}`,
         either(applicableCheckers),
       );
-  faults.forEach(({ what }, index) => {
-    if (RING_FAULTS.includes(what))
+  faults.forEach(({ entryKind }, index) => {
+    if (RING_FAULTS.includes(entryKind))
       reportError(
-        ['faults', index, what],
-        `${what} is only for the ring of the store, but the hosts run ${protocolName}`,
+        ['faults', index, entryKind],
+        `${entryKind} is only for the ring of the store, but the hosts run ${protocolName}`,
         allowed,
       );
   });
@@ -66,9 +69,9 @@ export function checkProtocol(file: ScenarioFile, reportError: ReportError): voi
 
 /** Signals are only simulated for services (Node.js programs). */
 function checkSignals({ services, faults }: ScenarioFile, reportError: ReportError): void {
-  faults.forEach(({ what }, index) => {
-    if (what === 'signal' && services === undefined)
-      reportError(['faults', index, what], 'a signal without services', 'crash or restart');
+  faults.forEach(({ entryKind }, index) => {
+    if (entryKind === 'signal' && services === undefined)
+      reportError(['faults', index, entryKind], 'a signal without services', 'crash or restart');
   });
 }
 

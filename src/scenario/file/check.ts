@@ -1,6 +1,6 @@
 import { expandActs, findLastActTick } from '../expand/acts.ts';
 import type { ExpansionContext, UnnumberedAct } from '../expand/expansion.ts';
-import { firstActNumber, NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
+import { getFirstActNumber, NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
 import type { Schedule } from '../expand/schedule.ts';
 import { planSchedule } from '../expand/schedule.ts';
 import { planWorkload } from '../expand/workload.ts';
@@ -29,34 +29,41 @@ export function checkFile(file: ScenarioFile, positions: PositionTree): readonly
   checkLevels(file, reportError);
   checkOperationMix(file, reportError);
   checkProtocol(file, reportError);
-  const context: ExpansionContext = { seed: file.seed, nodes: getMinNodes(file) };
+  const context: ExpansionContext = { seed: file.seed, hostCount: getMinHostCount(file) };
   const schedule = planSchedule(file, findLastActTick(file, context));
   checkSchedule(file, schedule, reportError);
   checkUniqueIds(file, context, schedule, reportError);
-  const entryByNumber = new Map<number, number>();
+  checkEntries(file, context, schedule, reportError);
+  return diagnostics;
+}
+
+/** Checks each entry of `faults`: its act numbers, its times, and the constraints of its kind. */
+function checkEntries(
+  file: ScenarioFile,
+  context: ExpansionContext,
+  { heal, endTick }: Schedule,
+  reportError: ReportError,
+): void {
+  const entryIndexByNumber = new Map<number, number>();
   file.faults.forEach((fault, index) => {
     const path = ['faults', index] as const;
-    const number = firstActNumber(fault, index);
-    const acts = expandFault(fault, number, context);
-    const earlierEntry = entryByNumber.get(number);
-    if (earlierEntry !== undefined)
-      reportError(
-        [...path, 'number'],
-        `number ${number} is that of fault ${earlierEntry + 1}`,
+    const reportInEntry: ReportError = (pathInEntry, problem, allowed) =>
+      reportError([...path, ...pathInEntry], problem, allowed);
+    const firstNumber = getFirstActNumber(fault, index);
+    const acts = expandFault(fault, firstNumber, context);
+    const earlierIndex = entryIndexByNumber.get(firstNumber);
+    if (earlierIndex !== undefined)
+      reportInEntry(
+        ['number'],
+        `number ${firstNumber} is that of fault ${earlierIndex + 1}`,
         'each number once',
       );
-    entryByNumber.set(number, index);
+    entryIndexByNumber.set(firstNumber, index);
     if (acts.length > NUMBERS_PER_ENTRY)
-      reportError(path, `${acts.length} acts in one fault`, `at most ${NUMBERS_PER_ENTRY}`);
-    checkFaultTimes(fault, path, { heal: schedule.heal?.at, endTick: schedule.endTick, acts }, reportError);
-    const { check } = FAULT_FORMS[fault.what] ?? {};
-    check?.(
-      { ...fault },
-      (pathInFault, problem, allowed) => reportError([...path, ...pathInFault], problem, allowed),
-      context,
-    );
+      reportInEntry([], `${acts.length} acts in one fault`, `at most ${NUMBERS_PER_ENTRY}`);
+    checkFaultTimes(fault, acts, { healTick: heal?.at, endTick }, reportInEntry);
+    FAULT_FORMS[fault.entryKind]?.check?.({ ...fault }, reportInEntry, context);
   });
-  return diagnostics;
 }
 
 /** Checks that no setting is given twice, that the quorum fits, and that late joins leave an introducer running. */
@@ -71,7 +78,7 @@ function checkCluster(file: ScenarioFile, reportError: ReportError): void {
   checkQuorum(file, reportError);
   const joiningHosts = new Set<number>();
   faults.forEach((fault, index) => {
-    if (fault.what !== 'join') return;
+    if (fault.entryKind !== 'join') return;
     const path = ['faults', index, 'join'];
     if (joiningHosts.has(fault.join)) reportError(path, `n${fault.join} joins twice`, 'each host once');
     joiningHosts.add(fault.join);
@@ -98,11 +105,12 @@ function checkOperationMix(
   reportError: ReportError,
 ): void {
   const verbs = faults.flatMap((fault, index) => {
-    if (fault.what !== 'operation') return [];
+    if (fault.entryKind !== 'operation') return [];
     const { operation } = fault;
     const verb = (['cas', ...KEY_CHANGING_VERBS] as const).find((name) => operation[name] !== undefined);
     return verb === undefined ? [] : [{ index, verb }];
   });
+  // A swarm may draw a workload that creates and deletes keys.
   const hasRandomWorkload = swarm !== undefined && !fieldsInFile.includes('workload');
   const changesKeys =
     hasRandomWorkload ||
@@ -125,6 +133,7 @@ function checkQuorum(
   reportError: ReportError,
 ): void {
   if (settings.quorum === undefined && settings.replicas === undefined) return;
+  // If a swarm draws the cluster, assume the fewest replicas that it can draw.
   const defaultReplicas =
     swarm === undefined || fieldsInFile.includes('cluster')
       ? DEFAULT_REPLICAS
@@ -160,35 +169,31 @@ function checkSchedule(file: ScenarioFile, { heal, endTick }: Schedule, reportEr
     );
 }
 
-/** Checks that an entry finishes before the run ends and, unless it is harmless, by the time of `heal`. */
+/** Checks that an entry finishes before the run ends and, if it breaks something, by the time of `heal`. */
 function checkFaultTimes(
   fault: Fault,
-  path: Path,
-  times: {
-    readonly heal: number | undefined;
-    readonly endTick: number;
-    readonly acts: readonly UnnumberedAct[];
-  },
+  acts: readonly UnnumberedAct[],
+  { healTick, endTick }: { readonly healTick: number | undefined; readonly endTick: number },
   reportError: ReportError,
 ): void {
-  const { heal, endTick, acts } = times;
   const lastTick = acts.reduce((latest, { at }) => Math.max(latest, at), fault.at);
-  const lastTickPath = 'until' in fault && fault.until === lastTick ? [...path, 'until'] : [...path, 'at'];
+  const lastTickPath = 'until' in fault && fault.until === lastTick ? ['until'] : ['at'];
   if (lastTick >= endTick)
     return reportError(
       lastTickPath,
       `an act at ${lastTick}, after the end`,
       `ticks before the end, ${endTick}`,
     );
-  if (heal === undefined || FAULT_FORMS[fault.what]?.isHarmless) return;
-  if (fault.at > heal || (fault.at === heal && !acts.every(isEndAct)))
-    reportError([...path, 'at'], `a fault begins at ${fault.at}, after heal`, `ticks before heal, ${heal}`);
-  else if (lastTick > heal)
-    reportError(lastTickPath, `a fault ends at ${lastTick}, after heal`, `ticks up to heal, ${heal}`);
+  if (healTick === undefined || FAULT_FORMS[fault.entryKind]?.isAllowedAfterHeal) return;
+  // An entry that only ends faults, such as a restart, may share its tick with `heal`.
+  if (fault.at > healTick || (fault.at === healTick && !acts.every(isEndAct)))
+    reportError(['at'], `a fault begins at ${fault.at}, after heal`, `ticks before heal, ${healTick}`);
+  else if (lastTick > healTick)
+    reportError(lastTickPath, `a fault ends at ${lastTick}, after heal`, `ticks up to heal, ${healTick}`);
 }
 
 /** Returns the number of hosts that the file can rely on. If a swarm draws the cluster, that is its minimum size. */
-function getMinNodes(file: ScenarioFile): number {
+function getMinHostCount(file: ScenarioFile): number {
   return file.swarm === undefined || file.services !== undefined || file.fieldsInFile.includes('cluster')
     ? file.cluster.nodes
     : file.swarm.nodes.min;
@@ -204,17 +209,18 @@ function checkUniqueIds(
   schedule: Schedule,
   reportError: ReportError,
 ): void {
-  const entryByActNumber = new Map<number, number>();
+  const entryIndexByActNumber = new Map<number, number>();
   file.faults.forEach((fault, index) => {
-    const first = firstActNumber(fault, index);
-    const { length } = expandFault(fault, first, context);
-    for (let number = first; number < first + length; number += 1) entryByActNumber.set(number, index);
+    const firstNumber = getFirstActNumber(fault, index);
+    const { length } = expandFault(fault, firstNumber, context);
+    for (let number = firstNumber; number < firstNumber + length; number += 1)
+      entryIndexByActNumber.set(number, index);
   });
   const activeFaults = new Set<number>();
   const requestNumbers = new Set<number>();
   for (const act of expandActs(file, context, schedule)) {
     if (act.kind === 'request') {
-      const entryIndex = entryByActNumber.get(act.number);
+      const entryIndex = entryIndexByActNumber.get(act.number);
       if (requestNumbers.has(act.request) && entryIndex !== undefined) {
         const path = ['faults', entryIndex, 'operation', 'request'];
         return reportError(path, `request ${act.request} is already used`, 'a number of its own');
@@ -223,7 +229,7 @@ function checkUniqueIds(
     } else if (act.kind === 'heal') activeFaults.clear();
     else if (act.kind === 'remove-fault') activeFaults.delete(act.fault);
     else if (act.kind === 'install-fault' || act.kind === 'isolate') {
-      const entryIndex = entryByActNumber.get(act.number);
+      const entryIndex = entryIndexByActNumber.get(act.number);
       if (activeFaults.has(act.fault) && entryIndex !== undefined) {
         const path = ['faults', entryIndex, 'fault'];
         return reportError(path, `fault ${act.fault} is already active at ${act.at}`, 'a name of its own');

@@ -14,7 +14,7 @@ export const DEFAULT_QUORUM = 2;
 export function clusterField({ hostList }: HostSchemas) {
   const startsInGroups = objectOf({
     together: optional(integer(1, MAX_GROUP_SIZE), 'number of hosts that start at once', 4),
-    every: optional(integer(0, 100_000, ' of ticks'), 'ticks until the next ones start', 1),
+    every: optional(integer(0, 100_000, 'ticks'), 'interval between two groups of hosts', 1),
   });
   const tickPerHost = listOf(tick, 'a list of ticks, one for each host');
   const starts = choice(
@@ -30,38 +30,36 @@ export function clusterField({ hostList }: HostSchemas) {
       nodes: optional(integer(1, MAX_GROUP_SIZE), 'number of hosts, n1 … nN', DEFAULT_NODES),
       replicas: optional(integer(1, 100), 'replication factor N; a quorum is its majority'),
       tokens: optional(integer(1, 4096), 'virtual nodes (tokens) of each node on the ring'),
-      starts: optional(starts, 'when the hosts start', { together: 4, every: 1 }),
+      starts: optional(starts, 'start ticks of the hosts', { together: 4, every: 1 }),
       zones: optional(
         listOf(text(40, 1), 'a list of zones', 1),
-        'zones of the hosts, in turn; none if left out',
+        'zones, assigned to hosts round-robin; none by default',
       ),
       weights: optional(
         listOf(integer(1, 64), 'a list of weights', 1),
-        'weights of the hosts, in turn: a node of weight 2 has twice the tokens',
+        'weights, assigned to hosts round-robin; weight 2 doubles the tokens',
       ),
       names: optional(
         listOf(text(64, 1), 'a list of names', 1),
-        'names of the clusters that the hosts belong to, in turn',
+        'cluster names, assigned to hosts round-robin',
       ),
       introducers: optional(hostList, 'hosts that new nodes ask to join (introducers)', ['n1']),
-      consistency: optional(
-        oneOf(LEVELS),
-        'consistency level of operations that name none; quorum by default',
-      ),
+      consistency: optional(oneOf(LEVELS), 'default consistency level; quorum if omitted'),
     }),
-    ({ nodes, starts: startTicks, zones = [], weights = [], names = [] }, reportError) => {
+    ({ nodes: hostCount, starts: startTicks, zones = [], weights = [], names = [] }, reportError) => {
+      // These lists are assigned to the hosts round-robin, so they may be shorter than the cluster, but not longer.
       const checkLength = (name: string, values: readonly unknown[]) => {
-        if (values.length > nodes)
-          reportError([name], `${values.length} ${name} for ${nodes} hosts`, `at most ${nodes}`);
+        if (values.length > hostCount)
+          reportError([name], `${values.length} ${name} for ${hostCount} hosts`, `at most ${hostCount}`);
       };
       checkLength('zones', zones);
       checkLength('weights', weights);
       checkLength('names', names);
-      if (Array.isArray(startTicks) && startTicks.length !== nodes) {
+      if (Array.isArray(startTicks) && startTicks.length !== hostCount) {
         reportError(
           ['starts'],
-          `${startTicks.length} starts for ${nodes} hosts`,
-          `a list of ${nodes} ticks, one for each host`,
+          `${startTicks.length} starts for ${hostCount} hosts`,
+          `a list of ${hostCount} ticks, one for each host`,
         );
       }
     },

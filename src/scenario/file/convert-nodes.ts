@@ -59,6 +59,7 @@ class NodeConverter {
       });
       return { value: list, positions };
     }
+    // Anything that is not a scalar, a list or a map counts as an empty value.
     const map = isMap<ParsedNode, ParsedNode | null>(node)
       ? this.#convertMap(node.items, members, depth)
       : null;
@@ -71,11 +72,13 @@ class NodeConverter {
     return node;
   }
 
+  /** Converts the entries of a map, and adds their positions to `members`. */
   #convertMap(
     items: readonly { readonly key: ParsedNode; readonly value: ParsedNode | null }[],
     members: Map<string, PositionTree>,
     depth: number,
   ): unknown {
+    // Without a prototype, a key such as `__proto__` is harmless.
     const map: Record<string, unknown> = Object.create(null);
     for (const { key, value } of items) {
       const namePlace = this.#getPlace(key.range[0]);

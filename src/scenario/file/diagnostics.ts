@@ -32,6 +32,7 @@ export function convertIssue(
   const items = issue.path ?? [];
   const path = items.map(({ key }) => (typeof key === 'number' ? key : String(key)));
   const lastItem = items.at(-1);
+  // `expected: 'never'` is how valibot marks an unknown key.
   if (lastItem?.origin === 'key' && issue.expected === 'never')
     return findUnknownNames(lastItem, path.slice(0, -1), issue.message, positions);
   return [createDiagnostic(issue, path, positions)];
@@ -74,6 +75,7 @@ function createDiagnostic(
   const allowed = issue.message;
   if (issue.expected === CUSTOM_PROBLEM)
     return { path, place: getPlace(isAboutName ? 'name' : 'value'), problem: issue.received, allowed };
+  // The only other issue that valibot attaches to a key is that the key is missing.
   const name = formatName(path);
   if (isAboutName)
     return {
@@ -102,16 +104,19 @@ const TICKS_PER_UNIT: Readonly<Record<string, number>> = {
 /** Returns a hint to append to an error: the tick count for a value like `5s`, or the nearest allowed word. */
 function suggestCorrection(input: unknown, allowed: string): string {
   if (typeof input !== 'string') return '';
+  // Matches a trailing number with a unit, such as `5s` or `1.5 min`.
   const [, digits = '', unit = ''] = /(?:^|\s)(\d+(?:\.\d+)?) ?([a-z]+)$/.exec(input) ?? [];
   const ticks = Number(digits) * (TICKS_PER_UNIT[unit] ?? Number.NaN);
   if (allowed.includes('ticks') && Number.isInteger(ticks))
     return ` (write ${ticks}: a tick is one millisecond)`;
+  // Suggest a word only if `allowed` lists alternatives, and the input is long enough to resemble one.
   const words = allowed.split(/, | or /);
   if (words.length < 2 || input.length < 3) return '';
   const similarWord = findSimilarName(input, words);
   return similarWord === undefined ? '' : ` (did you mean ${similarWord}?)`;
 }
 
+/** Names the value at `path` for an error message: `seed`, or `item 2 of faults`. */
 function formatName(path: Path): string {
   const lastKey = path.at(-1);
   if (lastKey === undefined) return 'the file';

@@ -14,6 +14,7 @@ const MAX_DENOMINATOR = 1_000_000;
  * invalid.
  */
 export function parseShare(input: unknown): Ratio | undefined {
+  // The YAML reader passes only integers as numbers. Decimals arrive as text.
   if (input === 0 || input === 1) return { numerator: input, denominator: 1 };
   if (typeof input !== 'string') return undefined;
   const share = parsePercent(input) ?? parseFraction(input) ?? parseRatio(input);

@@ -5,9 +5,10 @@ import type { Expectation } from '../expectation.ts';
 import { CHECKER_NAMES } from '../expectation.ts';
 import { parseShare } from './exact-ratio.ts';
 import type { Json, ValueDescription } from './schema-builders.ts';
+import { isMap } from './schema-builders.ts';
 
 /** The verdicts that can be expected of any checker: it passes (`holds`) or finds a violation (`broken`). */
-const VERDICTS = ['holds', 'broken'];
+export const VERDICTS = ['holds', 'broken'];
 /**
  * Extra values for the `register` checker: the consistency model that must hold, or `promised` for whatever
  * the configured consistency level guarantees.
@@ -55,44 +56,40 @@ function getJsonSchema(checker: string): Json {
     : listedValues;
 }
 
+type ExpectSection = Readonly<Record<string, unknown>>;
+
 /** Parses the `expect` map into a list of expectations, in file order. */
 export const expectField = v.pipe(
-  v.custom<Readonly<Record<string, unknown>>>(
-    (input) => typeof input === 'object' && input !== null && !Array.isArray(input),
-    description.allowed,
-  ),
-  v.rawTransform<Readonly<Record<string, unknown>>, readonly Expectation[]>(({ dataset, addIssue }) => {
+  v.custom<ExpectSection>(isMap, description.allowed),
+  v.rawTransform<ExpectSection, readonly Expectation[]>(({ dataset, addIssue }) => {
     const expectations: Expectation[] = [];
     for (const [name, value] of Object.entries(dataset.value)) {
-      const createIssuePath = (origin: 'key' | 'value'): [v.IssuePathItem] => [
-        { type: 'object', origin, input: {}, key: name, value } as v.ObjectPathItem,
-      ];
       const checker = CHECKER_NAMES.find((checkerName) => checkerName === name);
       if (checker === undefined) {
+        const path = createIssuePath(name, value, 'key');
         // `expected: 'never'` is how valibot marks an unknown key; `convertIssue` relies on it.
-        addIssue({
-          input: name,
-          expected: 'never',
-          message: CHECKER_NAMES.join(', '),
-          path: createIssuePath('key'),
-        });
+        addIssue({ input: name, expected: 'never', message: CHECKER_NAMES.join(', '), path });
         continue;
       }
-      const wanted =
-        listExpectations(checker).find((expectation) => expectation === value) ??
-        parseCustomBound(checker, value);
+      const listedValues = listExpectations(checker);
+      const wanted = listedValues.find((listed) => listed === value) ?? parseCustomBound(checker, value);
       if (wanted !== undefined) expectations.push({ checker, wanted });
       else
         addIssue({
           input: value,
-          message: either(listExpectations(checker)),
-          path: createIssuePath('value'),
+          message: either(listedValues),
+          path: createIssuePath(name, value, 'value'),
         });
     }
     return expectations;
   }),
   v.metadata({ description }),
 );
+
+/** Returns valibot's path to the key or the value of one entry of `expect`. */
+function createIssuePath(key: string, value: unknown, origin: 'key' | 'value'): [v.ObjectPathItem] {
+  return [{ type: 'object', origin, input: {}, key, value }];
+}
 
 /** Returns the values to suggest for a checker. `availability` and `staleness` also accept other bounds. */
 export function listExpectations(checker: string): readonly string[] {

@@ -1,75 +1,72 @@
 /** Builds the schema of one entry in a scenario file's `faults` list from the definitions of all faults. */
 import * as v from 'valibot';
 import { findSimilarName } from '../../lib/similar-name.ts';
-import type { CompoundFault, EntryTimes } from '../faults/compound/compound-fault.ts';
+import type { EntryTimes, FaultEnd } from '../faults/compound/compound-fault.ts';
 import type { Fault } from '../faults/forms.ts';
 import { FAULT_FORMS } from '../faults/forms.ts';
 import { actNumber, createFieldKit, linkUntil } from './field-kit.ts';
 import { tick } from './scalars.ts';
 import type { FieldSchemas, Schema } from './schema-builders.ts';
-import { choice, described, objectOf, optional } from './schema-builders.ts';
+import { choice, objectOf, optional, required } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
-const HOST_UNTIL_MEANING =
-  'when it ends; by default at heal or at the end of the run. The process, clock or disk is sound again then, whatever else was done to it';
-const FIRST_FIELDS = { at: described(tick, 'when it begins') };
+const HOST_UNTIL_HELP =
+  'end tick; by default the fault lasts until heal or the end of the run. This also ends any other fault of the same process, clock or disk';
+const FIRST_FIELDS = { at: required(tick, 'start tick') };
 const LAST_FIELDS = {
   number: optional(
     actNumber,
-    'names the fault for its random draws; 1000 × its place in the list by default',
+    'keys the random choices of the fault; by default 1000 × its position in the list',
   ),
 };
 /** The fields that each `FaultEnd` adds, split around `LAST_FIELDS` because help lists fields in schema order. */
-const END_FIELDS: Readonly<
-  Record<CompoundFault<FieldSchemas>['end'], readonly [before: FieldSchemas, after: FieldSchemas]>
-> = {
-  once: [{}, {}],
-  until: [{ until: optional(tick, HOST_UNTIL_MEANING) }, {}],
-  links: [
+const END_FIELDS: Readonly<Record<FaultEnd, readonly [before: FieldSchemas, after: FieldSchemas]>> = {
+  nothing: [{}, {}],
+  until: [{ until: optional(tick, HOST_UNTIL_HELP) }, {}],
+  'until-or-remove': [
     { until: v.exactOptional(linkUntil) },
-    { fault: optional(actNumber, 'name by which remove ends it; its number by default') },
+    { fault: optional(actNumber, 'ID by which remove ends the fault; defaults to number') },
   ],
 };
 
 /** The schema of one kind of entry, such as `crash`, with its help text. */
 interface Form {
-  readonly meaning: string;
+  readonly helpText: string;
   /** The names of all fields that the entry may have. */
   readonly names: readonly string[];
   readonly schema: Schema;
 }
 
-/** Builds the schema of every kind of entry, keyed by fault name, for a file with `nodes` hosts. */
+/** Builds the schema of every kind of entry, keyed by fault name, for a file with `hostCount` hosts. */
 export function createFaultForms(
-  nodes: number,
+  hostCount: number,
   hostNames?: readonly string[],
 ): Readonly<Record<string, Form>> {
-  const kit = createFieldKit(nodes, hostNames);
-  const forms = Object.entries(FAULT_FORMS).map(([what, { meaning, fields, end }]) => {
-    const [before, after] = END_FIELDS[end];
+  const kit = createFieldKit(hostCount, hostNames);
+  const forms = Object.entries(FAULT_FORMS).map(([entryKind, { helpText, fields, endedBy }]) => {
+    const [before, after] = END_FIELDS[endedBy];
     const entries: FieldSchemas = { ...FIRST_FIELDS, ...fields(kit), ...before, ...LAST_FIELDS, ...after };
     const schema = v.pipe(
       withCheck(objectOf(entries), (values, reportError) => {
-        const entry = values as EntryTimes & typeof values;
-        const { at, until } = entry;
+        const { at, until } = values as EntryTimes & typeof values;
         if (until !== undefined && until <= at)
           reportError(['until'], `it ends at ${until} and begins at ${at}`, `a tick after ${at}`);
       }),
-      v.transform((values) => ({ ...values, what })),
+      v.transform((values) => ({ ...values, entryKind })),
     );
-    return [what, { meaning, names: Object.keys(entries), schema }] as const;
+    return [entryKind, { helpText, names: Object.keys(entries), schema }] as const;
   });
   return Object.fromEntries(forms);
 }
 
 /** Builds the schema of an entry of any kind. The field that names a fault selects the form to validate against. */
-export function faultField(nodes: number, hostNames?: readonly string[]) {
-  const forms = createFaultForms(nodes, hostNames);
-  const names = Object.keys(forms);
+export function faultField(hostCount: number, hostNames?: readonly string[]) {
+  const forms = createFaultForms(hostCount, hostNames);
+  const knownFaults = Object.keys(forms);
   const schemas = Object.values(forms).map((form) => form.schema);
-  const field = choice(`one of ${names.join(', ')}, and at`, schemas, (input) => {
+  const field = choice(`one of ${knownFaults.join(', ')}, and at`, schemas, (input) => {
     if (typeof input !== 'object' || input === null || Array.isArray(input))
-      return rejectValue(`a fault: { at: tick, ${names[0]}: … }`);
+      return rejectValue(`a fault: { at: tick, ${knownFaults[0]}: … }`);
     const namesInEntry = Object.keys(input);
     const faultNames = namesInEntry.filter((name) => name in forms);
     // `disk` is both a fault and a field of others (`restart: n2, disk: lost`), so pick the form that accepts
@@ -80,7 +77,7 @@ export function faultField(nodes: number, hostNames?: readonly string[]) {
     const form = mainName === undefined ? undefined : forms[mainName];
     if (form !== undefined) return form.schema;
     return faultNames.length === 0
-      ? rejectMissingFault(namesInEntry, names)
+      ? rejectMissingFault(namesInEntry, knownFaults)
       : rejectMultipleFaults(faultNames);
   });
   return v.pipe(
@@ -89,25 +86,27 @@ export function faultField(nodes: number, hostNames?: readonly string[]) {
   );
 }
 
+/** Returns a schema that rejects every value. */
 function rejectValue(allowed: string): Schema {
   return v.custom<unknown>(() => false, allowed);
 }
 
 /** Returns a schema that always fails, suggesting a fault name if the entry seems to contain a typo. */
-function rejectMissingFault(namesInEntry: readonly string[], names: readonly string[]): Schema {
+function rejectMissingFault(namesInEntry: readonly string[], knownFaults: readonly string[]): Schema {
   const unknownName = namesInEntry.find((name) => !['at', 'until', 'number', 'fault'].includes(name));
   return withCheck(v.unknown(), (_, reportError) => {
-    if (unknownName === undefined) return reportError([], 'no fault is named', names.join(', '));
-    const similarName = findSimilarName(unknownName, names);
+    if (unknownName === undefined) return reportError([], 'no fault is named', knownFaults.join(', '));
+    const similarName = findSimilarName(unknownName, knownFaults);
     reportError(
       [unknownName],
       `unknown fault ${unknownName}${similarName === undefined ? '' : ` (did you mean ${similarName}?)`}`,
-      names.join(', '),
+      knownFaults.join(', '),
       'name',
     );
   });
 }
 
+/** Returns a schema that always fails, pointing at the second fault name in the entry. */
 function rejectMultipleFaults(faultNames: readonly string[]): Schema {
   return withCheck(v.unknown(), (_, reportError) => {
     reportError(

@@ -1,7 +1,7 @@
 import { either } from '../../lib/words.ts';
 import { CHECKER_MEANINGS, CHECKER_NAMES, REQUIRED_STORE_CHECKERS } from '../expectation.ts';
 import { PARTITION_SHAPES } from '../faults/compound/partition-shapes.ts';
-import { listExpectations } from './expectation-fields.ts';
+import { listExpectations, VERDICTS } from './expectation-fields.ts';
 import type { LEVELS } from './scalars.ts';
 
 /** Returns the closing lines of `help scenario`: profiles, levels, partition shapes, checkers and an example file. */
@@ -9,27 +9,27 @@ export function formatGuide(): readonly string[] {
   return [
     'Profiles:',
     ...formatRows(PROFILES),
-    'Silence is noticed at the next round of gossip: under drill, a member that is away for 400 ticks has been removed.',
+    'A silent member is noticed at the next gossip round: with drill, one that was away for 400 ticks has been removed.',
     '',
-    'Levels, for consistency and level, and what each promises for one key while its members stay:',
+    'Consistency levels, and what each guarantees for one key while the members do not change:',
     ...formatRows(LEVEL_MEANINGS),
     [
-      'A member that the others remove is a member no more: its copies count no longer, and its keys get other replicas.',
-      'Where that is not meant, settings: { removeAfterTicks: 100000 } keeps members that are away; suspectAfterTicks says',
-      'from when on they are suspected. testcases/museum shows what each switch of settings does, on and off.',
+      'Once a member is removed, its copies no longer count, and its keys get other replicas.',
+      'To keep absent members, use settings: { removeAfterTicks: 100000 }; suspectAfterTicks sets',
+      'when they are suspected. testcases/museum shows the effect of each on/off setting.',
     ].join(' '),
     '',
-    'Shapes of a partition; the seed says which host is where:',
+    'Partition shapes; hosts are assigned to groups at random:',
     ...formatRows(PARTITION_SHAPES),
     '',
-    'Checkers, for expect, and what each demands:',
+    'Checkers, for expect, and what each verifies:',
     ...formatRows(Object.fromEntries(CHECKER_NAMES.map((checker) => [checker, CHECKER_MEANINGS[checker]]))),
-    `Each may be asked to say ${either(listExpectations('convergence'))}; besides,`,
+    `Each checker can be expected to report ${either(VERDICTS)}. In addition:`,
     ...formatRows(EXTRA_EXPECTATIONS),
     '',
     [
-      `Every run is judged by ${REQUIRED_STORE_CHECKERS.join(', ')}, whether the file names them or not:`,
-      'they are what the protocol rests on. A file that wants one of them broken says so.',
+      `Every run is judged by ${REQUIRED_STORE_CHECKERS.join(', ')}, even if the file does not list them,`,
+      'because the protocol depends on them. To expect one of them to fail, list it as broken.',
     ].join(' '),
     '',
     'A whole file:',
@@ -43,30 +43,34 @@ export function formatGuide(): readonly string[] {
 /** A one-line description of each settings profile. */
 export const PROFILES = {
   drill:
-    'a cluster with disks: gossip every 25 ticks, suspicion after 125, removal after 375; hosts come back, replicas compare what they hold',
-  lan: 'the live cluster, where a tick is a millisecond: gossip every 500 ticks, suspicion after 2500, removal after 7500; else as drill',
+    'a cluster with disks: gossip every 25 ticks, suspicion after 125, removal after 375; hosts can restart, and replicas run anti-entropy',
+  lan: 'the settings of a live cluster: gossip every 500 ticks, suspicion after 2500, removal after 7500; otherwise like drill',
   classic:
-    'the classic testcases: gossip in each tick, suspicion after 5, removal after 20; no disk to wait for, and a failed node stays failed',
+    'the classic testcases: gossip every tick, suspicion after 5, removal after 20; no disk latency, and failed nodes never restart',
 };
 
 /** A one-line description of each consistency level and its guarantees. */
 export const LEVEL_MEANINGS: Readonly<Record<(typeof LEVELS)[number], string>> = {
-  one: 'a write is one durable copy, a read asks one replica; all replicas agree in the end',
+  one: 'a write waits for one durable copy, and a read asks one replica; replicas are eventually consistent',
   quorum:
-    'a quorum of durable copies; a read writes back what it answers first; read your writes, and never go back',
+    'a write waits for a quorum of durable copies, and a read does read repair before it replies; read your writes and monotonic reads',
   linearizable:
-    'a write asks a majority for the newest version and writes above it, a read likewise unless a majority already agrees; one copy, as far as anybody can tell',
-  cas: 'consensus on the key: compare-and-set, create if absent, update if present; one copy, and conditions are exact',
+    'a write asks a majority for the newest version and writes a higher one, as does a read unless a majority already agrees; behaves like a single copy',
+  cas: 'consensus per key: compare-and-set, create if absent, update if present; behaves like a single copy, with exact conditions',
 };
 
 /** Help for the checkers that accept values other than `holds` and `broken`. */
 const EXTRA_EXPECTATIONS = {
-  register: `promised, which is what the level promises, or the strongest model that must hold: ${formatExtraValues('register')}`,
-  availability: `the least share of operations that must be answered: ${formatExtraValues('availability')}`,
+  register: `promised (whatever the level guarantees), or the strongest model that must hold: ${formatExtraValues('register')}`,
+  availability: `the minimum share of operations that must be answered: ${formatExtraValues('availability')}`,
 };
 
+/**
+ * Lists the values that only this checker accepts. `promised` is left out, because the help explains it
+ * separately.
+ */
 function formatExtraValues(checker: string): string {
-  const commonValues = ['promised', ...listExpectations('convergence')];
+  const commonValues = ['promised', ...VERDICTS];
   return either(listExpectations(checker).filter((wanted) => !commonValues.includes(wanted)));
 }
 
@@ -88,5 +92,5 @@ expect: { acknowledged-writes: holds, convergence: holds }
 `;
 
 function formatRows(meanings: Readonly<Record<string, string>>): readonly string[] {
-  return Object.entries(meanings).map(([name, meaning]) => `  ${name}: ${meaning}`);
+  return Object.entries(meanings).map(([name, helpText]) => `  ${name}: ${helpText}`);
 }

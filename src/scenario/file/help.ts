@@ -8,6 +8,8 @@ import { scenarioFields } from './scenario-fields.ts';
 import type { Json } from './schema-builders.ts';
 
 const JSON_SCHEMA_DIALECT = 'https://json-schema.org/draft/2020-12/schema';
+/** An object with more fields than this gets a line for each. */
+const MAX_INLINE_FIELDS = 3;
 const INDENT = '  ';
 /** Fields common to the entries of `faults`, which the help explains once instead of for each fault. */
 const SHARED_FIELDS = ['at', 'until', 'number', 'fault'];
@@ -23,13 +25,14 @@ export function helpScenario(): string {
     ...formatFields(outline, ''),
     '',
     [
-      'Each entry of faults says at which tick it begins, and what happens. Where [until] stands, it may say at which',
-      'tick it ends; else it lasts until heal, or the end. number names the entry for its draws, 1000 × its place in the',
-      'list where it is not given; fault names a fault of links for remove, its number where it is not given. Entries are:',
+      'Each entry of faults has a start tick, at, and a field that names the fault. Entries marked [until] may have an',
+      'end tick; without one they last until heal or the end of the run. number keys the random choices of an entry',
+      '(default: 1000 × its position in the list). fault is the ID by which remove ends a network fault (default: its',
+      'number). Entries are:',
     ].join(' '),
     '',
-    ...forms.flatMap(([what, { meaning, names, schema }]) => [
-      `${INDENT}${what}${names.includes('until') ? ' [until]' : ''}: ${meaning}`,
+    ...forms.flatMap(([entryKind, { helpText, names, schema }]) => [
+      `${INDENT}${entryKind}${names.includes('until') ? ' [until]' : ''}: ${helpText}`,
       ...formatFields(withoutSharedFields(createOutline(schema)), INDENT.repeat(2)),
     ]),
     '',
@@ -58,9 +61,10 @@ function formatFields(outline: Outline, indent: string): readonly string[] {
 }
 
 function formatField(field: OutlineField, indent: string): readonly string[] {
-  const { name, meaning, value } = field;
+  const { name, helpText, value } = field;
   const allowed = getAllowedValues(value);
-  const description = allowed === '' || allowed === meaning ? meaning : `${meaning}: ${allowed}`;
+  const description = allowed === '' || allowed === helpText ? helpText : `${helpText}: ${allowed}`;
+  // Of the alternatives of a choice, only the first large object is listed field by field.
   const nestedOutline = value.kind === 'choice' ? value.options.find(needsOwnLines) : value;
   return [
     `${indent}${name}: ${description}${formatDefault(field)}`,
@@ -68,19 +72,20 @@ function formatField(field: OutlineField, indent: string): readonly string[] {
   ];
 }
 
-function formatDefault({ required, fallback }: OutlineField): string {
+function formatDefault({ required, defaultValue }: OutlineField): string {
   if (required) return ', required';
-  return fallback === undefined || isEmptyCollection(fallback) ? '' : `, else ${formatValue(fallback)}`;
+  return defaultValue === undefined || isEmptyCollection(defaultValue)
+    ? ''
+    : `, else ${formatValue(defaultValue)}`;
 }
 
 function getAllowedValues(outline: Outline): string {
-  if (outline.kind === 'atom') return outline.about.allowed;
+  if (outline.kind === 'atom') return outline.description.allowed;
   return outline.kind === 'choice' ? outline.allowed : '';
 }
 
-/** Returns whether an object has too many fields to be summarized inline. */
 function needsOwnLines(outline: Outline): boolean {
-  return outline.kind === 'group' && outline.fields.length > 3;
+  return outline.kind === 'group' && outline.fields.length > MAX_INLINE_FIELDS;
 }
 
 function isEmptyCollection(value: unknown): boolean {

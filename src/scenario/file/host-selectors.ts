@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { either } from '../../lib/words.ts';
 import { integer, key } from './scalars.ts';
-import { choice, described, listOf, objectOf, scalar } from './schema-builders.ts';
+import { choice, listOf, objectOf, required, scalar } from './schema-builders.ts';
 
 const RANK_NAMES = ['primary', 'secondary', 'tertiary'];
 const MAX_RANKS = 100;
@@ -50,16 +50,16 @@ export const oneRandomHost = v.pipe(
 
 /** Selects replicas of a key by rank, as the cluster sees them when the fault starts. */
 export const replicasOfKey = objectOf({
-  'replicas-of': described(key, 'a key'),
-  ranks: described(ranks, 'places on its preference list: primary, secondary, tertiary, 3 …'),
+  'replicas-of': required(key, 'a key'),
+  ranks: required(ranks, 'ranks among the replicas of the key: primary, secondary, tertiary, 3 …'),
 });
 
 /** Selects a live host that is not a replica of the key. */
 export const bystanderOfKey = objectOf({
-  'bystander-of': described(key, 'a key: the first live host that is no replica of it'),
+  'bystander-of': required(key, 'key; selects the first live host that is not its replica'),
 });
 
 /** Selects the same hosts as an earlier act (a scheduled step of the scenario). */
 export const chosenByAct = objectOf({
-  'chosen-by': described(integer(0, MAX_ACT_NUMBER), 'the number of an earlier act: the hosts that it chose'),
+  'chosen-by': required(integer(0, MAX_ACT_NUMBER), 'number of an earlier act; selects the same hosts'),
 });

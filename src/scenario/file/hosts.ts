@@ -1,18 +1,18 @@
 import * as v from 'valibot';
 import { allHosts, bystanderOfKey, chosenByAct, oneRandomHost, replicasOfKey } from './host-selectors.ts';
 import { integer } from './scalars.ts';
-import { choice, described, listOf, objectOf, scalar } from './schema-builders.ts';
+import { choice, isMap, listOf, objectOf, required, scalar } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
 /**
- * Builds the schemas for referring to hosts in a scenario file with `nodes` hosts. Names parse to host
+ * Builds the schemas for referring to hosts in a scenario file with `hostCount` hosts. Names parse to host
  * numbers.
  * @param customNames names accepted in addition to n1 … nN, in host order
  */
-export function hostSchemas(nodes: number, customNames: readonly string[] = []) {
-  const allowedNames = describeHostNames(nodes, customNames);
+export function hostSchemas(hostCount: number, customNames: readonly string[] = []) {
+  const allowedNames = describeHostNames(hostCount, customNames);
   const host = scalar<number>(
-    (input) => parseCustomName(input, customNames) ?? parseDefaultName(input, nodes),
+    (input) => parseCustomName(input, customNames) ?? parseDefaultName(input, hostCount),
     {
       allowed: allowedNames,
       json: { type: 'string', pattern: '^[a-z][a-z-]*(0|[1-9][0-9]*)$' },
@@ -21,18 +21,18 @@ export function hostSchemas(nodes: number, customNames: readonly string[] = []) 
   const hostList = withCheck(
     listOf(host, `a list of hosts, each ${allowedNames}`, 1),
     (hosts, reportError) => {
-      hosts.forEach((number, index) => {
-        if (hosts.indexOf(number) < index)
-          reportError([index], `n${number} is named again`, 'each host once');
+      hosts.forEach((hostNumber, index) => {
+        if (hosts.indexOf(hostNumber) < index)
+          reportError([index], `n${hostNumber} is named again`, 'each host once');
       });
     },
   );
   const singleHost = v.pipe(
     host,
-    v.transform((number) => [number]),
+    v.transform((hostNumber) => [hostNumber]),
   );
   const randomHosts = objectOf({
-    random: described(integer(1, nodes), 'number of hosts, drawn from the seed'),
+    random: required(integer(1, hostCount), 'number of hosts to choose at random'),
   });
   /** Hosts that are known before the run. */
   const fixedHosts = choice(
@@ -68,23 +68,21 @@ export type FixedHosts = v.InferOutput<HostSchemas['fixedHosts']>;
 /** `FixedHosts`, or a selector that is resolved during the run. */
 export type AnyHosts = v.InferOutput<HostSchemas['anyHosts']>;
 
-function describeHostNames(nodes: number, customNames: readonly string[]): string {
-  if (customNames.length === 0) return nodes === 1 ? 'n1, the only host' : `a host, n1 to n${nodes}`;
+function describeHostNames(hostCount: number, customNames: readonly string[]): string {
+  if (customNames.length === 0) return hostCount === 1 ? 'n1, the only host' : `a host, n1 to n${hostCount}`;
   // Maelstrom programs number their nodes from 0.
-  if (customNames.includes('n0')) return `a node, n0 to n${nodes - 1}`;
+  if (customNames.includes('n0')) return `a node, n0 to n${hostCount - 1}`;
   return `a host: ${customNames.join(', ')}`;
 }
 
-function parseDefaultName(input: unknown, nodes: number): number | undefined {
-  const number = typeof input === 'string' && /^n[1-9]\d{0,5}$/.test(input) ? Number(input.slice(1)) : 0;
-  return number >= 1 && number <= nodes ? number : undefined;
+/** Parses a name such as `n3` to its host number. */
+function parseDefaultName(input: unknown, hostCount: number): number | undefined {
+  if (typeof input !== 'string' || !/^n[1-9]\d{0,5}$/.test(input)) return undefined;
+  const hostNumber = Number(input.slice(1));
+  return hostNumber <= hostCount ? hostNumber : undefined;
 }
 
 function parseCustomName(input: unknown, names: readonly string[]): number | undefined {
   const index = typeof input === 'string' ? names.indexOf(input) : -1;
   return index === -1 ? undefined : index + 1;
-}
-
-function isMap(input: unknown): input is object {
-  return typeof input === 'object' && input !== null && !Array.isArray(input);
 }

@@ -1,25 +1,22 @@
 import type * as v from 'valibot';
 import { TOPOLOGIES, WORKLOAD_NAMES } from '../maelstrom/call-workload.ts';
 import { duration, integer, oneOf, tick } from './scalars.ts';
-import { described, objectOf, optional } from './schema-builders.ts';
+import { objectOf, optional, required } from './schema-builders.ts';
 
 /**
  * The schema of a scenario file's `maelstrom` section, which configures the client workload for programs that
  * speak the protocol of Jepsen's Maelstrom. The defaults are Maelstrom's (`opt-spec` in maelstrom/core.clj).
  */
 export const maelstromField = objectOf({
-  workload: described(oneOf(WORKLOAD_NAMES), 'workload of Maelstrom'),
+  workload: required(oneOf(WORKLOAD_NAMES), 'workload of Maelstrom'),
   ticks: optional(duration, 'how long clients send requests', 60_000),
-  rate: optional(integer(0, 1_000_000), 'mean requests in 1000 ticks, of all clients together', 5),
+  rate: optional(integer(0, 1_000_000), 'mean number of requests per 1000 ticks, across all clients', 5),
   start: optional(tick, 'time of the first request', 1000),
   clients: optional(integer(1, 10_000), 'number of clients; by default one for each node'),
-  topology: optional(oneOf(TOPOLOGIES), 'who are neighbours, for broadcast', 'grid'),
-  partitions: optional(
-    duration,
-    'mean ticks from the beginning of a random partition to its end, and to the next one',
-  ),
-  keyCount: optional(integer(1, 1000), 'keys that transactions use at a time', 10),
-  maxTxnLength: optional(integer(1, 1000), 'most steps of a transaction', 4),
+  topology: optional(oneOf(TOPOLOGIES), 'topology that the broadcast workload suggests to nodes', 'grid'),
+  partitions: optional(duration, 'mean duration of random partitions, and of the gaps between them'),
+  keyCount: optional(integer(1, 1000), 'number of keys that transactions use at a time', 10),
+  maxTxnLength: optional(integer(1, 1000), 'maximum number of steps in a transaction', 4),
   maxWritesPerKey: optional(integer(1, 100_000), 'writes to a key before another replaces it', 16),
 });
 

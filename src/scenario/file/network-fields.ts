@@ -2,12 +2,12 @@
 import * as v from 'valibot';
 import type { LatencyShape } from '../faults/links/latency-shape.ts';
 import { integer, share } from './scalars.ts';
-import { choice, described, objectOf, optional } from './schema-builders.ts';
+import { choice, objectOf, optional, required } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
-const delay = integer(1, 1_000_000, ' of ticks');
+const delay = integer(1, 1_000_000, 'ticks');
 const range = withCheck(
-  objectOf({ min: described(delay, 'minimum delay'), max: described(delay, 'maximum delay') }),
+  objectOf({ min: required(delay, 'minimum delay'), max: required(delay, 'maximum delay') }),
   ({ min, max }, reportError) => {
     if (max < min)
       reportError(['max'], `the longest, ${max}, is below the shortest, ${min}`, `at least ${min}`);
@@ -22,14 +22,14 @@ const uniform = v.pipe(
   v.transform((values): LatencyShape => ({ kind: 'uniform', ...values })),
 );
 const exponential = v.pipe(
-  objectOf({ mean: described(delay, 'mean of an exponential delay') }),
+  objectOf({ mean: required(delay, 'mean of an exponential delay') }),
   v.transform((values): LatencyShape => ({ kind: 'exponential', ...values })),
 );
 const bimodal = v.pipe(
   objectOf({
-    fast: described(range, 'delay of most packets'),
-    slow: described(range, 'delay of slow packets'),
-    tail: described(share, 'share of slow packets'),
+    fast: required(range, 'delay of most packets'),
+    slow: required(range, 'delay of slow packets'),
+    tail: required(share, 'share of slow packets'),
   }),
   v.transform((values): LatencyShape => ({ kind: 'bimodal', ...values })),
 );
@@ -46,12 +46,12 @@ export const latency = choice(
 );
 
 const reordering = objectOf({
-  share: described(share, 'share of packets that are delayed, so that later ones overtake them'),
+  share: required(share, 'share of packets that are delayed, so that later ones overtake them'),
   by: optional(delay, 'maximum additional delay', 10),
 });
 
 export const bandwidth = objectOf({
-  packetsPerTick: described(integer(1, 1_000_000), 'packets that a link carries per tick'),
+  packetsPerTick: required(integer(1, 1_000_000), 'packets that a link carries per tick'),
   queue: optional(integer(0, 1_000_000), 'queue length of a link; excess packets are dropped', 1000),
 });
 

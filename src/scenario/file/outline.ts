@@ -6,7 +6,7 @@ import { getMetadata } from './schema-builders.ts';
 
 /** The structure of a schema: a single value (`atom`), a union (`choice`), an object (`group`), a list or a map. */
 export type Outline =
-  | { readonly kind: 'atom'; readonly about: ValueDescription }
+  | { readonly kind: 'atom'; readonly description: ValueDescription }
   | { readonly kind: 'choice'; readonly allowed: string; readonly options: readonly Outline[] }
   | { readonly kind: 'group'; readonly fields: readonly OutlineField[] }
   | { readonly kind: 'list'; readonly item: Outline }
@@ -15,17 +15,17 @@ export type Outline =
 
 export interface OutlineField {
   readonly name: string;
-  readonly meaning: string;
+  readonly helpText: string;
   readonly required: boolean;
   /** The default value in file syntax, or undefined if there is none. */
-  readonly fallback: unknown;
+  readonly defaultValue: unknown;
   readonly value: Outline;
 }
 
 /** Builds the outline of a schema. Metadata from `schema-builders.ts` takes precedence over valibot's structure. */
 export function createOutline(schema: Schema): Outline {
   const { description, options, allowed = '' } = getMetadata(schema);
-  if (description !== undefined) return { kind: 'atom', about: description };
+  if (description !== undefined) return { kind: 'atom', description };
   if (options !== undefined) return { kind: 'choice', allowed, options: options.map(createOutline) };
   const innerSchema = unwrapSchema(schema);
   if ('entries' in innerSchema)
@@ -33,22 +33,23 @@ export function createOutline(schema: Schema): Outline {
   if ('item' in innerSchema) return { kind: 'list', item: createOutline(innerSchema.item as Schema) };
   if (innerSchema.type === 'record')
     return { kind: 'named', item: createOutline((innerSchema as RecordSchema).value) };
-  return { kind: 'atom', about: { allowed: innerSchema.expects, json: {} } };
+  return { kind: 'atom', description: { allowed: innerSchema.expects, json: {} } };
 }
 
 type RecordSchema = Schema & { readonly value: Schema };
 
 function createField([name, schema]: readonly [string, Schema]): OutlineField {
+  // valibot's optional schemas keep the inner schema in `wrapped`, which the generic type does not show.
   const required = schema.type !== 'exact_optional';
-  const { wrapped = schema, default: fallback } = schema as {
+  const { wrapped = schema, default: defaultValue } = schema as {
     readonly wrapped?: Schema;
     readonly default?: unknown;
   };
   return {
     name,
-    meaning: v.getDescription(wrapped) ?? '',
+    helpText: v.getDescription(wrapped) ?? '',
     required,
-    fallback,
+    defaultValue,
     value: createOutline(wrapped),
   };
 }
@@ -71,7 +72,7 @@ function unwrapSchema(schema: Schema): Schema {
 export function toJsonSchema(outline: Outline): Json {
   switch (outline.kind) {
     case 'atom':
-      return outline.about.json;
+      return outline.description.json;
     case 'choice':
       return { anyOf: outline.options.map(toJsonSchema) };
     case 'list':
@@ -92,10 +93,10 @@ export function toJsonSchema(outline: Outline): Json {
   }
 }
 
-function toJsonProperty({ meaning, fallback, value }: OutlineField): Json {
+function toJsonProperty({ helpText, defaultValue, value }: OutlineField): Json {
   return {
-    description: meaning,
+    description: helpText,
     ...toJsonSchema(value),
-    ...(fallback === undefined ? {} : { default: fallback }),
+    ...(defaultValue === undefined ? {} : { default: defaultValue }),
   };
 }

@@ -13,20 +13,22 @@ import { readYaml } from './yaml-text.ts';
 
 /**
  * Parses and validates a scenario file in YAML or JSON. Cross-field checks run only if every field is valid.
- * @param file the file name to show in error messages
+ * @param fileName the name to show in error messages
  * @throws ScenarioError listing all errors found
  */
-export function parseScenario(text: string, file: string): ScenarioFile {
-  const { value: content, positions, diagnostics } = readYaml(text, file);
+export function parseScenario(text: string, fileName: string): ScenarioFile {
+  const { value: content, positions, diagnostics } = readYaml(text, fileName);
   const result = v.safeParse(getSchema(content), content);
   if (!result.success)
     throwIfErrors([
       ...diagnostics,
       ...removeFollowOnErrors(result.issues.flatMap((issue) => convertIssue(issue, positions))),
     ]);
+  // `throwIfErrors` has thrown otherwise; the assertions only narrow the types.
   assert(result.success, 'issues are mistakes');
   assert(typeof content === 'object' && content !== null, 'a file that fits the schema is a map');
   const { cluster } = result.output;
+  // With `services`, the hosts come from that section instead of from `cluster`.
   const nodes = findHostNames(content)?.length ?? cluster.nodes;
   const scenarioFile: ScenarioFile = {
     ...result.output,
@@ -52,8 +54,8 @@ function getSchema(content: unknown): ReturnType<typeof scenarioFields> {
 /** Returns the node names (n0, n1, …) in host order if the file runs a Maelstrom program. */
 function findMaelstromNodeNames(content: unknown): readonly string[] | undefined {
   if (getMember(getMember(content, 'protocol'), 'speaks') === undefined) return undefined;
-  const nodes = guessHostCount(content);
-  return Array.from({ length: nodes }, (_, index) => getNodeName(index + 1, nodes));
+  const hostCount = guessHostCount(content);
+  return Array.from({ length: hostCount }, (_, index) => getNodeName(index + 1, hostCount));
 }
 
 /** Returns the number of hosts (for a swarm, the minimum), as far as the unvalidated content tells. */
@@ -63,10 +65,13 @@ function guessHostCount(content: unknown): number {
     return parseHostCount(getMember(cluster, 'nodes') ?? findMisspelledNodes(cluster)) ?? DEFAULT_NODES;
   const swarm = getMember(content, 'swarm');
   if (swarm === undefined || swarm === false) return DEFAULT_NODES;
-  const nodes = getMember(swarm, 'nodes');
-  return parseHostCount(getMember(nodes, 'min')) ?? parseHostCount(nodes) ?? DEFAULT_MIN_SWARM_NODES;
+  const nodesField = getMember(swarm, 'nodes');
+  return (
+    parseHostCount(getMember(nodesField, 'min')) ?? parseHostCount(nodesField) ?? DEFAULT_MIN_SWARM_NODES
+  );
 }
 
+/** Must match the default of `nodes` in `swarm-fields.ts`. */
 const DEFAULT_MIN_SWARM_NODES = 3;
 
 /** Returns the value of a key that looks like a typo of `nodes`, so that the typo causes no further errors. */

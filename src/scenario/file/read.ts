@@ -9,8 +9,8 @@ import { planServices } from './service-fields.ts';
  * scenario for any seed.
  * @throws ScenarioError if the file is invalid
  */
-export function readScenarioFile(text: string, file: string): ParsedTestcase {
-  const scenarioFile = parseScenario(text, file);
+export function readScenarioFile(text: string, fileName: string): ParsedTestcase {
+  const scenarioFile = parseScenario(text, fileName);
   const { seed, protocol } = scenarioFile;
   // Services that run the same program share one entry.
   const programs = new Map(

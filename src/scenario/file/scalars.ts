@@ -7,9 +7,12 @@ import { scalar } from './schema-builders.ts';
 
 const MAX_TICK = 100_000_000;
 
-/** An integer from `min` to `max`. `unit` is inserted into error messages, for example ` of ticks`. */
-export function integer(min: number, max: number, unit = '') {
-  const allowed = `a whole number${unit} from ${min} to ${max}`;
+/**
+ * An integer from `min` to `max`.
+ * @param unit what the number counts, for help and error messages
+ */
+export function integer(min: number, max: number, unit?: 'ticks') {
+  const allowed = describeInteger(min, max, unit);
   return scalar<number>(
     (input) =>
       typeof input === 'number' && Number.isInteger(input) && input >= min && input <= max
@@ -19,12 +22,17 @@ export function integer(min: number, max: number, unit = '') {
   );
 }
 
+/** Describes the values that `integer` accepts: `a whole number of ticks from 1 to 10`. */
+export function describeInteger(min: number, max: number, unit?: 'ticks'): string {
+  return `a whole number${unit === undefined ? '' : ` of ${unit}`} from ${min} to ${max}`;
+}
+
 /** A point in time, in ticks since the start of the run. */
-export const tick = integer(0, MAX_TICK, ' of ticks');
+export const tick = integer(0, MAX_TICK, 'ticks');
 /** A duration of at least one tick. */
-export const duration = integer(1, MAX_TICK, ' of ticks');
+export const duration = integer(1, MAX_TICK, 'ticks');
 /** A duration that may be zero. */
-export const durationOrZero = integer(0, MAX_TICK, ' of ticks');
+export const durationOrZero = integer(0, MAX_TICK, 'ticks');
 
 /** A fraction from 0 to 1, such as `1%` or `1/3`, parsed exactly. */
 export const share = scalar(parseShare, {

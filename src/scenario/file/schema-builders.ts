@@ -38,6 +38,11 @@ function getAllowed(schema: Schema | undefined): string | undefined {
   return metadata.description?.allowed ?? metadata.allowed;
 }
 
+/** Returns whether the input is a YAML map: an object, but not a list. */
+export function isMap(input: unknown): input is object {
+  return typeof input === 'object' && input !== null && !Array.isArray(input);
+}
+
 /** A single value, converted by `parse`, which returns undefined to reject the input. */
 export function scalar<T>(parse: (input: unknown) => T | undefined, description: ValueDescription) {
   return v.pipe(
@@ -54,18 +59,16 @@ export function scalar<T>(parse: (input: unknown) => T | undefined, description:
 
 /** An object with exactly these fields. Unknown keys are errors. */
 export function objectOf<const E extends FieldSchemas>(entries: E) {
-  const names = Object.keys(entries).join(', ');
-  const allowed = `{ ${names} }`;
+  const fieldNames = Object.keys(entries).join(', ');
+  const allowed = `{ ${fieldNames} }`;
   return v.pipe(
-    v.custom<object>(
-      (input) => typeof input === 'object' && input !== null && !Array.isArray(input),
-      allowed,
-    ),
+    // `strictObject` alone would accept an array.
+    v.custom<object>(isMap, allowed),
     v.strictObject(entries, (issue) => {
       // valibot sets `expected` to `never` for an unknown key, and to the quoted key for a missing one.
-      if (issue.expected === 'never') return names;
+      if (issue.expected === 'never') return fieldNames;
       const missingField = /^"(.*)"$/.exec(issue.expected ?? '')?.[1];
-      return missingField === undefined ? allowed : (getAllowed(entries[missingField]) ?? names);
+      return missingField === undefined ? allowed : (getAllowed(entries[missingField]) ?? fieldNames);
     }),
   );
 }
@@ -96,23 +99,23 @@ export function valueOrObject<const Plain extends Schema, const Group extends Sc
   );
 }
 
-/** Attaches a help text to a schema. Use this for required fields. */
-export function described<const S extends Schema>(schema: S, meaning: string) {
-  return v.pipe(schema, v.description(meaning));
+/** A required field with a help text. */
+export function required<const S extends Schema>(schema: S, helpText: string) {
+  return v.pipe(schema, v.description(helpText));
 }
 
 /** An optional field with a help text. `defaultValue` is in file syntax, and is parsed like any input. */
 export function optional<const S extends Schema>(
   schema: S,
-  meaning: string,
+  helpText: string,
 ): v.ExactOptionalSchema<S, undefined>;
 export function optional<const S extends Schema, const D extends v.Default<S, never>>(
   schema: S,
-  meaning: string,
+  helpText: string,
   defaultValue: D,
 ): v.ExactOptionalSchema<S, D>;
-export function optional(schema: Schema, meaning: string, defaultValue?: unknown): Schema {
-  return v.exactOptional(described(schema, meaning), defaultValue);
+export function optional(schema: Schema, helpText: string, defaultValue?: unknown): Schema {
+  return v.exactOptional(v.pipe(schema, v.description(helpText)), defaultValue);
 }
 
 /** A map with arbitrary keys and values of one schema. */
@@ -122,10 +125,7 @@ export function recordOf<const S extends Schema>(
   keySchema: v.GenericSchema<unknown, string> = v.string(),
 ) {
   return v.pipe(
-    v.custom<Record<string, unknown>>(
-      (input) => typeof input === 'object' && input !== null && !Array.isArray(input),
-      allowed,
-    ),
+    v.custom<Record<string, unknown>>(isMap, allowed),
     v.record(keySchema as v.GenericSchema<string, string>, item),
   );
 }

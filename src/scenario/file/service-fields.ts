@@ -7,7 +7,7 @@ import type { HostPlan } from '../scenario.ts';
 import type { ProcessPlan, ServerName } from '../services.ts';
 import { formatHostNames, SERVER_PORTS } from '../services.ts';
 import { integer, text, tick } from './scalars.ts';
-import { choice, described, listOf, objectOf, optional, recordOf, scalar } from './schema-builders.ts';
+import { choice, listOf, objectOf, optional, recordOf, required, scalar } from './schema-builders.ts';
 
 /** The name of the client when `clients` is just a file. */
 const DEFAULT_CLIENT_NAME = 'client';
@@ -15,66 +15,67 @@ const DEFAULT_CLIENT_NAME = 'client';
 const CLIENT_START_TICK = 100;
 const MAX_HOSTS = 1000;
 
-const server = scalar<ServerName>((input) => (input === 'redis' ? input : undefined), {
+const serverName = scalar<ServerName>((input) => (input === 'redis' ? input : undefined), {
   allowed: 'redis, a small simulated one; a real server has a command, such as redis-server --port 6379',
   json: { enum: Object.keys(SERVER_PORTS) },
 });
-const file = described(text(1000, 1), 'file with its code, TypeScript or JavaScript');
+const file = required(text(1000, 1), 'source file, TypeScript or JavaScript');
 const processFields = {
-  hosts: optional(integer(1, MAX_HOSTS), 'number of hosts, each with a process of its own', 1),
-  port: optional(integer(1, 65_535), 'port to listen at, as PORT in its environment'),
-  env: optional(recordOf(text(10_000), 'variables and their values'), 'its environment'),
-  args: optional(listOf(text(10_000), 'a list of texts'), 'its arguments'),
+  hosts: optional(integer(1, MAX_HOSTS), 'number of hosts, each running one process', 1),
+  port: optional(integer(1, 65_535), 'port to listen on, passed as the environment variable PORT'),
+  env: optional(recordOf(text(10_000), 'variables and their values'), 'environment variables'),
+  args: optional(listOf(text(10_000), 'a list of texts'), 'command-line arguments'),
 };
-const start = optional(tick, 'when its hosts start', 0);
+const start = optional(tick, 'start tick of the hosts', 0);
 const fileService = objectOf({ file, ...processFields, start });
 const builtInService = objectOf({
-  use: described(server, 'a server that needs no file: redis, a small simulated one'),
-  hosts: optional(integer(1, MAX_HOSTS), 'number of hosts, each with a server of its own', 1),
-  port: optional(integer(1, 65_535), 'port to listen at', SERVER_PORTS.redis),
+  use: required(serverName, 'built-in simulated server'),
+  hosts: optional(integer(1, MAX_HOSTS), 'number of hosts, each running one server', 1),
+  port: optional(integer(1, 65_535), 'port to listen on', SERVER_PORTS.redis),
   start,
 });
+// A command line includes its arguments, so it has no `args` field.
 const { args: _, ...commandFields } = processFields;
-const command = objectOf({
-  command: described(
+const commandService = objectOf({
+  command: required(
     text(1000, 1),
     'command of a program in any language, such as redis-server --port 6379; its sockets and its clock are simulated',
   ),
   prepare: optional(
     text(1000, 1),
-    'command that fills the folder of a host before its first start, such as initdb -D pgdata; it runs once, and each run gets a copy',
+    'command that populates the folder of a host, such as initdb -D pgdata; it runs once, and each run gets a copy of the result',
   ),
   ...commandFields,
   start,
 });
 const service = choice(
   '{ file }, { command } or { use }',
-  [fileService, command, builtInService],
+  [fileService, commandService, builtInService],
   (input) => {
     if (typeof input !== 'object' || input === null) return fileService;
     if ('use' in input) return builtInService;
-    return 'command' in input ? command : fileService;
+    return 'command' in input ? commandService : fileService;
   },
 );
 const client = objectOf({
   file,
   ...processFields,
-  start: optional(tick, 'when its hosts start', CLIENT_START_TICK),
+  start: optional(tick, 'start tick of the hosts', CLIENT_START_TICK),
 });
 const clientFile = v.pipe(
   text(1000, 1),
   v.transform((path) => ({ file: path, hosts: 1, start: CLIENT_START_TICK })),
 );
-const name = scalar<string>(
+const serviceName = scalar<string>(
   (input) => (typeof input === 'string' && /^[a-z][a-z-]*$/.test(input) ? input : undefined),
   { allowed: 'a name of small letters', json: { type: 'string', pattern: '^[a-z][a-z-]*$' } },
 );
 
-export const servicesField = recordOf(service, 'services by name', name);
+export const servicesField = recordOf(service, 'services by name', serviceName);
 export const clientsField = choice(
   'a file, or { name: { file, hosts } }',
-  [clientFile, recordOf(client, 'clients by name', name)],
-  (input) => (typeof input === 'string' ? clientFile : recordOf(client, 'clients by name', name)),
+  [clientFile, recordOf(client, 'clients by name', serviceName)],
+  (input) => (typeof input === 'string' ? clientFile : recordOf(client, 'clients by name', serviceName)),
 );
 
 type Service = v.InferOutput<typeof service>;
@@ -110,8 +111,10 @@ export function findHostNames(value: unknown): readonly string[] | undefined {
     typeof group === 'object' && group !== null ? Object.entries(group) : [],
   );
   const hosts = entries.flatMap(([service, plan]) => {
+    // An invalid count becomes 1 here. The schema reports it later.
     const count = Number((plan as { readonly hosts?: unknown } | null)?.hosts ?? 1);
     const length = Number.isInteger(count) && count > 0 ? Math.min(count, MAX_HOSTS) : 1;
+    // Only the service's name matters for the host names, so the file is a placeholder.
     return Array.from({ length }, (): ProcessPlan => ({ service, file: '' }));
   });
   return formatHostNames(hosts.map((process, index) => ({ number: index + 1, process })));

@@ -9,7 +9,7 @@ import { withCheck } from './with-check.ts';
 const TEBIBYTE = 1_099_511_627_776;
 const MAX_INT32 = 0x7fff_ffff;
 
-const ticks = (min: number) => integer(min, 1_000_000, ' of ticks');
+const ticks = (min: number) => integer(min, 1_000_000, 'ticks');
 /** A decimal number. The YAML reader passes non-integers as strings. */
 const multiplier = scalar<number>(
   (input) => {
@@ -18,10 +18,6 @@ const multiplier = scalar<number>(
   },
   { allowed: 'a number from 0.5 to 1000', json: { type: 'number', minimum: 0.5, maximum: 1000 } },
 );
-const onOff = scalar<boolean>((input) => ON_OFF_VALUES.get(input), {
-  allowed: 'on or off',
-  json: { enum: ['on', 'off', 1, 0, true, false] },
-});
 const ON_OFF_VALUES = new Map<unknown, boolean>([
   ['on', true],
   ['off', false],
@@ -30,6 +26,10 @@ const ON_OFF_VALUES = new Map<unknown, boolean>([
   [1, true],
   [0, false],
 ]);
+const onOff = scalar<boolean>((input) => ON_OFF_VALUES.get(input), {
+  allowed: 'on or off',
+  json: { enum: ['on', 'off', 1, 0, true, false] },
+});
 
 const FIELDS = {
   gossipIntervalTicks: optional(ticks(1), 'interval between the gossip rounds of a node'),
@@ -59,7 +59,7 @@ const FIELDS = {
   offerRetryTicks: optional(ticks(1), 'stabilization: retry interval of an unanswered offer'),
   knockEveryRounds: optional(
     integer(0, 1000),
-    'rounds of gossip between two messages to a removed member; 0: none',
+    'gossip rounds between attempts to contact a removed member; 0: never',
   ),
   detector: optional(
     oneOf(['heartbeat', 'swim', 'waves']),
@@ -95,7 +95,7 @@ const FIELDS = {
   rumoursPerMessage: optional(integer(1, 1000), 'swim: maximum number of rumours per message'),
   exchangeIntervalTicks: optional(ticks(1), 'swim: interval between the full state exchanges of a node'),
   forgetAfterTicks: optional(
-    integer(1, 1_000_000_000, ' of ticks'),
+    integer(1, 1_000_000_000, 'ticks'),
     'swim: how long a removed member is remembered',
   ),
   watchIntervalTicks: optional(ticks(1), 'interval at which a watch polls a silent member'),
@@ -111,27 +111,27 @@ const FIELDS = {
     ticks(0),
     'maximum lifetime of a hint and minimum of a tombstone; 0: no hints, no purging',
   ),
-  purgeCompares: optional(onOff, 'purge a tombstone once all owners have it, not once it is old'),
+  purgeCompares: optional(onOff, 'purge a tombstone when all owners have it, instead of by age'),
   purgeFloor: optional(onOff, 'refuse records that were purged'),
   readCountsAnswers: optional(onOff, 'count replicas that have no value in the quorum of a read'),
   judgeByQuorum: optional(
     onOff,
     'create, update and delete ask a quorum whether the key exists, and then write',
   ),
-  readWriteBack: optional(onOff, 'read repair before the answer: a quorum holds what a read returns'),
+  readWriteBack: optional(
+    onOff,
+    'finish read repair before replying, so that a quorum stores the value returned',
+  ),
   agreedRing: optional(onOff, 'agree on the owners of the ring by consensus, epoch by epoch'),
   ringIntervalTicks: optional(ticks(1), 'interval between the messages of a node about the ring epoch'),
   evictAfterTicks: optional(
     ticks(0),
-    'absence after which an owner is removed from the agreed ring; 0: never',
+    'how long an owner may be absent before it is removed from the agreed ring; 0: never',
   ),
-  joinPatienceTicks: optional(
-    ticks(1),
-    'absence of a joining node after which its change of the ring is undone',
-  ),
+  joinPatienceTicks: optional(ticks(1), 'how long a joining node may be absent before its join is canceled'),
   expectedOwners: optional(
     integer(1, 10_000),
-    'nodes that a new ring needs, with those that are joining, before it accepts writes',
+    'number of nodes, including joining ones, that a new ring needs before it accepts writes',
   ),
   offersAtOnce: optional(integer(1, MAX_INT32), 'maximum number of records offered to one node at once'),
   fenceEpochs: optional(onOff, 'refuse requests of an earlier epoch of the ring'),
@@ -146,10 +146,13 @@ const FIELDS = {
   nextReplicaTicks: optional(ticks(1), 'time until a read asks more replicas'),
   ballotPatienceTicks: optional(ticks(1), 'timeout of a ballot of the consensus register'),
   ballotBackoffTicks: optional(
-    integer(1, 10_000, ' of ticks'),
+    integer(1, 10_000, 'ticks'),
     'maximum backoff after a lost ballot, doubled up to four times',
   ),
-  lineageLength: optional(integer(0, 1000), 'requests that a record of the consensus register remembers'),
+  lineageLength: optional(
+    integer(0, 1000),
+    'number of recent compare-and-set writes that a record remembers, to detect retries',
+  ),
   keepPromises: optional(onOff, 'a replica refuses ballots below its promise'),
   snapshotAfterEntries: optional(
     integer(0, 1_000_000),
@@ -212,5 +215,6 @@ export const settingsField = v.pipe(
       reportError(['removeAfterTicks'], problem, `at least suspectAfterTicks, ${suspectAfterTicks}`);
     }
   }),
+  // The cast brands the validated numbers as `Ticks`.
   v.transform((values) => values as SettingsOverrides),
 );

@@ -5,19 +5,19 @@
 import * as v from 'valibot';
 import { DEFAULT_SWARM_KINDS, SWARM_KINDS } from '../swarm/kinds.ts';
 import { MAX_GROUP_SIZE } from './cluster-fields.ts';
-import { boolean, integer, oneOf, share } from './scalars.ts';
-import { described, listOf, objectOf, optional, valueOrObject } from './schema-builders.ts';
+import { boolean, describeInteger, integer, oneOf, share } from './scalars.ts';
+import { listOf, objectOf, optional, required, valueOrObject } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
 
 /** A `{ min, max }` range within the given limits. A single number is shorthand for a range of one value. */
-function range(min: number, max: number, unit = '') {
+function range(min: number, max: number, unit?: 'ticks') {
   const bound = integer(min, max, unit);
   const singleValue = v.pipe(
     bound,
     v.transform((value) => ({ min: value, max: value })),
   );
   const minToMax = withCheck(
-    objectOf({ min: described(bound, 'the least'), max: described(bound, 'the most') }),
+    objectOf({ min: required(bound, 'minimum'), max: required(bound, 'maximum') }),
     (values, reportError) => {
       if (values.max < values.min)
         reportError(
@@ -27,11 +27,12 @@ function range(min: number, max: number, unit = '') {
         );
     },
   );
-  return valueOrObject(`a whole number${unit} from ${min} to ${max}, or { min, max }`, singleValue, minToMax);
+  const allowed = `${describeInteger(min, max, unit)}, or { min, max }`;
+  return valueOrObject(allowed, singleValue, minToMax);
 }
 
 const faultKinds = listOf(oneOf(SWARM_KINDS), `a list of ${SWARM_KINDS.join(', ')}`);
-const ticks = range(1, 1_000_000, ' of ticks');
+const tickRange = range(1, 1_000_000, 'ticks');
 
 const ranges = objectOf({
   nodes: optional(range(1, MAX_GROUP_SIZE), 'number of hosts', { min: 3, max: 9 }),
@@ -40,27 +41,30 @@ const ranges = objectOf({
     min: 1,
     max: 64,
   }),
-  gossip: optional(ticks, 'ticks between two rounds of gossip', { min: 10, max: 50 }),
+  gossip: optional(tickRange, 'ticks between two rounds of gossip', { min: 10, max: 50 }),
   fanout: optional(range(1, 100), 'nodes that a node gossips to in one round', {
     min: 2,
     max: 4,
   }),
-  latency: optional(ticks, 'longest delay of a packet', { min: 1, max: 20 }),
-  loss: optional(share, 'largest share of packets that are lost', '2%'),
-  duplicate: optional(share, 'largest share of packets that arrive twice', '1%'),
+  latency: optional(tickRange, 'maximum delay of a packet', { min: 1, max: 20 }),
+  loss: optional(share, 'maximum share of packets that are lost', '2%'),
+  duplicate: optional(share, 'maximum share of packets that arrive twice', '1%'),
   clients: optional(range(1, 1000), 'number of clients', { min: 1, max: 5 }),
   keys: optional(range(1, 100_000), 'number of keys', { min: 1, max: 16 }),
   operations: optional(range(1, 10_000_000), 'number of operations of all clients together', {
     min: 100,
     max: 400,
   }),
-  faults: optional(faultKinds, 'kinds of faults; the seed turns each on or off', [...DEFAULT_SWARM_KINDS]),
-  most: optional(integer(1, 50), 'most faults of one kind', 3),
-  majority: optional(boolean, 'every key always keeps a quorum of replicas that no fault touches', true),
+  faults: optional(faultKinds, 'allowed kinds of faults; each run enables a random subset', [
+    ...DEFAULT_SWARM_KINDS,
+  ]),
+  most: optional(integer(1, 50), 'maximum number of faults of each kind', 3),
+  majority: optional(boolean, 'limit faults so that every key keeps a quorum of healthy replicas', true),
 });
 
 const trueOrFalse = v.pipe(
   boolean,
+  // Parsing an empty object fills in all defaults.
   v.transform((isEnabled) => (isEnabled ? v.parse(ranges, {}) : undefined)),
 );
 

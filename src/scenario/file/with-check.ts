@@ -29,6 +29,7 @@ export function withCheck(schema: Schema, check: (value: unknown, reportError: R
     v.rawCheck<unknown>(({ dataset, addIssue }) => {
       if (!dataset.typed) return;
       check(dataset.value, (path, problem, allowed, part = 'value') => {
+        // valibot wants a path to be nonempty, or else absent.
         const [firstItem, ...otherItems] = path.map((key) => createPathItem(String(key), part));
         const issue = { message: allowed, expected: CUSTOM_PROBLEM, received: problem };
         addIssue(firstItem === undefined ? issue : { ...issue, path: [firstItem, ...otherItems] });

@@ -54,6 +54,7 @@ export function readYaml(text: string, file: string): YamlFile {
 
 /** Parses the text's only document. Throws a `ScenarioError` if it is nested too deeply or followed by another. */
 function parseDocument(text: string, file: string, lineCounter: LineCounter): Document.Parsed | undefined {
+  // Plain YAML 1.2: keys are strings, and there are no `<<` merges or tags such as `!!binary`.
   const composer = new Composer({
     lineCounter,
     stringKeys: true,
@@ -69,8 +70,10 @@ function parseDocument(text: string, file: string, lineCounter: LineCounter): Do
       throw new ScenarioError({ file, line: 1, column: 1 }, 'nested too deep', `at most ${MAX_DEPTH} levels`);
     documents.push(...composer.next(token));
   }
-  documents.push(...composer.end(true, text.length));
+  const forceDocument = true; // An empty text still yields a document.
+  documents.push(...composer.end(forceDocument, text.length));
   const [first, second] = documents;
+  // After an error in the first document, a second one may be a mere consequence of it.
   if (second !== undefined && first?.errors.length === 0) {
     const { line, col: column } = lineCounter.linePos(second.range[0]);
     throw new ScenarioError({ file, line, column }, 'another document begins', 'one document a file');
@@ -83,11 +86,11 @@ function parseDocument(text: string, file: string, lineCounter: LineCounter): Do
  * process when it nearly runs out of stack.
  */
 function isTooDeep(token: CST.Token): boolean {
-  let level: readonly CST.Token[] = [token];
-  for (let depth = 0; level.length > 0; depth += 1) {
+  let tokensAtDepth: readonly CST.Token[] = [token];
+  for (let depth = 0; tokensAtDepth.length > 0; depth += 1) {
     // A generous bound of two tokens per level. `convertNodes` enforces the exact limit.
     if (depth > 2 * MAX_DEPTH) return true;
-    level = level.flatMap(listChildren);
+    tokensAtDepth = tokensAtDepth.flatMap(listChildren);
   }
   return false;
 }

@@ -31,6 +31,7 @@ export function formatActs(acts: readonly Act[], mergeEnds: boolean): readonly F
       ? orderedActs.find((candidate) => !mergedEndActs.has(candidate) && isUntilOf(candidate, act))
       : undefined;
     if (endAct !== undefined) mergedEndActs.add(endAct);
+    // An entry's `number` is written only if it differs from the default for its position.
     const numberField = act.number === (entries.length + 1) * NUMBERS_PER_ENTRY ? {} : { number: act.number };
     const entry =
       act.kind === 'request' ? withoutDefaultNumber(formatAct(act), requests.indexOf(act)) : formatAct(act);
@@ -45,14 +46,16 @@ function withoutDefaultNumber(entry: Fields, requestIndex: number): Fields {
   return request === requestIndex ? { ...entry, operation: otherFields } : entry;
 }
 
-function formatEnd(end: Act): Fields {
-  return { until: end.at, ...(end.kind === 'restart' ? formatDiskField(end.disk) : {}) };
+/** Returns the fields that an end act adds to the entry of its fault. */
+function formatEnd(endAct: Act): Fields {
+  return { until: endAct.at, ...(endAct.kind === 'restart' ? formatDiskField(endAct.disk) : {}) };
 }
 
-/** Returns whether `end` is the act that an `until` field on `begin` would expand to. */
-function isUntilOf(end: Act, begin: Act): boolean {
-  const isNextAct = end.number === begin.number + 1 && end.at > begin.at;
-  return isNextAct && begin.kind !== 'set-loss' && isEndOf(end, begin);
+/** Returns whether `endAct` is the act that an `until` field on `startAct` would expand to. */
+function isUntilOf(endAct: Act, startAct: Act): boolean {
+  const isNextAct = endAct.number === startAct.number + 1 && endAct.at > startAct.at;
+  // A `set-loss` entry takes no `until`.
+  return isNextAct && startAct.kind !== 'set-loss' && isEndOf(endAct, startAct);
 }
 
 /** Converts one act to an entry of `faults`, without its `number` field. */
@@ -92,7 +95,7 @@ export function formatAct(act: Act): Fields {
 function formatHosts(selector: HostSelector): unknown {
   switch (selector.kind) {
     case 'numbers':
-      return formatNumbers(selector.numbers);
+      return formatHostNumbers(selector.numbers);
     case 'replicas':
       return { 'replicas-of': selector.key, ranks: [...selector.ranks] };
     case 'bystander':
@@ -102,7 +105,7 @@ function formatHosts(selector: HostSelector): unknown {
   }
 }
 
-function formatNumbers(numbers: readonly number[]): unknown {
+function formatHostNumbers(numbers: readonly number[]): unknown {
   const hostNames = numbers.map((number) => `n${number}`);
   return hostNames.length === 1 ? hostNames[0] : hostNames;
 }
@@ -110,7 +113,7 @@ function formatNumbers(numbers: readonly number[]): unknown {
 function formatLinkFault(fault: LinkFault): Fields {
   const { from, to } = 'links' in fault ? fault.links : {};
   return getLinkFault(fault).formatEntry(fault, {
-    ...(from === undefined ? {} : { from: formatNumbers(from) }),
-    ...(to === undefined ? {} : { to: formatNumbers(to) }),
+    ...(from === undefined ? {} : { from: formatHostNumbers(from) }),
+    ...(to === undefined ? {} : { to: formatHostNumbers(to) }),
   });
 }

@@ -19,9 +19,10 @@ const FOLDABLE_TEXT = /^\S\P{Cc}{100,}\S$/u;
  * Returns a scenario file that parses back to an equal scenario, with all random choices and expanded acts
  * spelled out. Each fault and its end become one entry, unless that would change the order of acts.
  */
-export function formatScenario(playedScenario: Scenario): string {
+export function formatScenario(loadedScenario: Scenario): string {
   // Strip the loaded program and its runner, which exist only at run time.
-  const { protocol, ...rest } = playedScenario;
+  const { protocol, ...rest } = loadedScenario;
+  // The empty file only makes the destructuring safe; without a protocol, the result is not used.
   const { program: _, runner: __, ...protocolFields } = protocol ?? { file: '' };
   const scenario = protocol === undefined ? rest : { ...rest, protocol: protocolFields };
   const readableText = formatAsYaml(scenario, { mergeEnds: true });
@@ -44,6 +45,7 @@ function roundTrips(text: string, scenario: Scenario): boolean {
 
 function formatAsYaml(scenario: Scenario, { mergeEnds }: { readonly mergeEnds: boolean }): string {
   const document = new YamlDocument(formatFields(scenario, mergeEnds), {
+    // Write repeated objects out in full, instead of as YAML anchors and aliases.
     aliasDuplicateObjects: false,
     version: '1.2',
   });
@@ -85,6 +87,7 @@ export function withoutDefaults(text: string): string {
   if (originalScenario === undefined || !isMap(document.contents)) return text;
   const removeDefaults = ({ items }: YAMLMap): void => {
     for (const pair of [...items]) {
+      // Remove the field, and put it back if the scenario changes.
       const index = items.indexOf(pair);
       items.splice(index, 1);
       if (tryCanonicalize(printDocument(document)) === originalScenario) continue;

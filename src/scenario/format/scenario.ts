@@ -16,9 +16,10 @@ import { renameHosts } from './rename-hosts.ts';
  * @param mergeEnds whether to write each fault and its end as one entry, as a person would
  */
 export function formatFields(scenario: Scenario, mergeEnds: boolean): Fields {
-  const { title, why, source, grading, seed, profile, settings, workload, heal, expectations, remarks } =
-    scenario;
-  const { file, onError } = scenario.protocol ?? {};
+  const { title, why, source, grading, seed, profile, settings, workload, expectations, remarks } = scenario;
+  const { file: protocolFile, onError } = scenario.protocol ?? {};
+  const hasServices = protocolFile === SERVICES;
+  // Only the readable form moves the baseline faults back into the `network` section.
   const networkActs = mergeEnds ? scenario.acts.filter(isNetworkAct) : [];
   const healAct = scenario.acts.find((act) => isHealAct(act, scenario));
   const joins = formatJoins(scenario);
@@ -34,26 +35,30 @@ export function formatFields(scenario: Scenario, mergeEnds: boolean): Fields {
     profile,
     ...(Object.keys(settings).length === 0 ? {} : { settings: { ...settings } }),
     ...formatProtocol(scenario),
-    ...(file === SERVICES ? { services: formatServices(scenario) } : {}),
+    ...(hasServices ? { services: formatServices(scenario) } : {}),
     ...(onError === undefined ? {} : { onError }),
-    ...(file === SERVICES ? {} : { cluster: formatCluster(scenario) }),
+    ...(hasServices ? {} : { cluster: formatCluster(scenario) }),
     network: {
       latency: formatLatency(scenario.network.latency),
       ...Object.assign({}, ...networkActs.map(formatNetworkAct)),
     },
     ...(workload === undefined ? {} : { workload: formatWorkload(workload) }),
     ...(faultActs.length + joins.length === 0 ? {} : { faults: [...faults, ...joins] }),
-    ...(heal === undefined
-      ? {}
-      : {
-          heal: healAct === undefined ? { at: heal.at, play: false } : heal.at,
-          converge: heal.convergeTicks,
-        }),
+    ...formatHeal(scenario, healAct),
     end: scenario.endTick,
     ...(expectations.length === 0
       ? {}
       : { expect: Object.fromEntries(expectations.map(({ checker, wanted }) => [checker, wanted])) }),
     ...(remarks.length === 0 ? {} : { remarks: [...remarks] }),
+  };
+}
+
+/** Without a `healAct`, the faults stay active, and `heal` only marks when the time to converge starts. */
+function formatHeal({ heal }: Scenario, healAct: Act | undefined): Fields {
+  if (heal === undefined) return {};
+  return {
+    heal: healAct === undefined ? { at: heal.at, play: false } : heal.at,
+    converge: heal.convergeTicks,
   };
 }
 
@@ -84,7 +89,9 @@ function getDefaultStartTick(index: number): number {
 }
 
 function formatCluster(scenario: Scenario): Fields {
+  // Maelstrom's built-in services get their hosts implicitly.
   const hosts = scenario.hosts.filter(({ service }) => service === undefined);
+  // The start of a joining host is written in its `join` entry instead.
   const starts = hosts.map(({ startTick, joins }, index) =>
     joins === true ? getDefaultStartTick(index) : startTick,
   );
@@ -165,6 +172,10 @@ function isNetworkAct(act: Act): boolean {
   return linkFault.kind === NETWORK_FAULTS[act.number] && Object.keys(linkFault.links).length === 0;
 }
 
+/**
+ * Converts an act to its field in `network`. That is its entry in `faults` without `at`, except for
+ * `reorder`.
+ */
 function formatNetworkAct(act: Act): Fields {
   const { at: _, ...field } = formatAct(act);
   if (act.kind !== 'install-fault' || act.linkFault.kind !== 'reorder') return field;

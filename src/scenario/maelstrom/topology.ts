@@ -21,13 +21,14 @@ export function createTopology(name: TopologyName, nodes: readonly string[]): To
 /** Tells whether the nodes at two different indexes are neighbors. */
 type NeighborTest = (a: number, b: number) => boolean;
 
-const NEIGHBOR_TESTS: Readonly<Record<TopologyName, (count: number) => NeighborTest>> = {
+const NEIGHBOR_TESTS: Readonly<Record<TopologyName, (nodeCount: number) => NeighborTest>> = {
   line: () => (a, b) => Math.abs(a - b) === 1,
-  grid: (count) => {
-    let side = 1;
-    while (side * side < count) side += 1;
-    const getRow = (index: number) => Math.floor(index / side);
-    return (a, b) => Math.abs(a - b) === side || (Math.abs(a - b) === 1 && getRow(a) === getRow(b));
+  grid: (nodeCount) => {
+    // The smallest square that holds all nodes, filled row by row.
+    let sideLength = 1;
+    while (sideLength * sideLength < nodeCount) sideLength += 1;
+    const getRow = (index: number) => Math.floor(index / sideLength);
+    return (a, b) => Math.abs(a - b) === sideLength || (Math.abs(a - b) === 1 && getRow(a) === getRow(b));
   },
   tree: () => createTreeTest(2),
   tree2: () => createTreeTest(2),
@@ -42,6 +43,7 @@ function createTreeTest(branches: number): NeighborTest {
   return (a, b) => (b > a ? isParent(a, b) : isParent(b, a));
 }
 
+/** The bodies that the workload generates have `type` first, so they can be recognized without parsing. */
 const TOPOLOGY_PREFIX = '{"type":"topology",';
 
 /** Returns whether a call is a `topology` message. */
@@ -54,17 +56,17 @@ export function isTopology({ body }: Pick<ProgramCall, 'body'>): boolean {
  * Only topology messages contain node names. The removed node's neighbors are linked to each other, so that
  * the graph stays connected.
  */
-export function withoutNode(body: string, removedHost: number, hosts: number): string {
+export function withoutNode(body: string, removedHost: number, hostCount: number): string {
   if (!isTopology({ body })) return body;
   const { topology } = JSON.parse(body) as { readonly topology: Topology };
-  const removedName = getNodeName(removedHost, hosts);
+  const removedName = getNodeName(removedHost, hostCount);
   const removedNeighbors = topology[removedName] ?? [];
   const newNames = new Map(
-    Array.from({ length: hosts }, (_, index) => index + 1)
+    Array.from({ length: hostCount }, (_, index) => index + 1)
       .filter((host) => host !== removedHost)
       .map((host) => [
-        getNodeName(host, hosts),
-        getNodeName(host > removedHost ? host - 1 : host, hosts - 1),
+        getNodeName(host, hostCount),
+        getNodeName(host > removedHost ? host - 1 : host, hostCount - 1),
       ]),
   );
   const getNewName = (node: string): string => newNames.get(node) ?? node;

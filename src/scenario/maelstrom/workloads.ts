@@ -4,13 +4,15 @@ import type { CallBody, CallPlan, CallWorkload, MaelstromWorkload } from './call
 import { createTopology } from './topology.ts';
 
 const READ: CallBody = { type: 'read' };
+/** True half of the time. */
+const flipCoin = (dice: Dice): boolean => dice.below(2) === 0;
 
 /** Half of the requests are reads. The others write the unique values 0, 1, 2, … */
 function createReadOrWrite(createWrite: (value: number) => CallBody): CallWorkload['createGenerator'] {
   return () => {
     let writeCount = 0;
     return (dice) => {
-      if (dice.below(2) === 0) return READ;
+      if (flipCoin(dice)) return READ;
       writeCount += 1;
       return createWrite(writeCount - 1);
     };
@@ -19,7 +21,7 @@ function createReadOrWrite(createWrite: (value: number) => CallBody): CallWorklo
 
 function createCounterWorkload(drawDelta: (dice: Dice) => number): CallWorkload {
   return {
-    createGenerator: () => (dice) => (dice.below(2) === 0 ? READ : { type: 'add', delta: drawDelta(dice) }),
+    createGenerator: () => (dice) => (flipCoin(dice) ? READ : { type: 'add', delta: drawDelta(dice) }),
     finalCalls: [READ],
   };
 }
@@ -32,15 +34,17 @@ const REQUESTS_PER_KEY = 20;
 const DISTINCT_VALUES = 5;
 
 const linKv: CallWorkload = {
-  createGenerator: ({ nodes, clients }) => {
-    const concurrentKeys = Math.max(1, Math.floor(clients / (2 * nodes.length)));
+  createGenerator: ({ nodes, clients: clientCount }) => {
+    // One key for each group of two clients per node.
+    const concurrentKeys = Math.max(1, Math.floor(clientCount / (2 * nodes.length)));
     let requestCount = 0;
     return (dice) => {
       const round = Math.floor(requestCount / (REQUESTS_PER_KEY * concurrentKeys));
       const key = round * concurrentKeys + (requestCount % concurrentKeys);
       requestCount += 1;
       const drawValue = () => dice.below(DISTINCT_VALUES);
-      if (dice.below(2) === 0) return { type: 'read', key };
+      if (flipCoin(dice)) return { type: 'read', key };
+      // Of the other half, a third are writes and the rest compare-and-sets.
       return dice.below(3) === 0
         ? { type: 'write', key, value: drawValue() }
         : { type: 'cas', key, from: drawValue(), to: drawValue() };
@@ -57,11 +61,12 @@ const kafka: CallWorkload = {
   createGenerator: ({ maxWritesPerKey }) => {
     let sentCount = 0;
     return (dice) => {
+      // Move on to fresh logs once the active ones have had `maxWritesPerKey` messages on average.
       const firstLog = Math.floor(sentCount / (ACTIVE_LOGS * maxWritesPerKey)) * ACTIVE_LOGS;
       const drawKey = () => `${firstLog + dice.below(ACTIVE_LOGS)}`;
       if (dice.below(REQUESTS_PER_ASSIGNMENT) === 0)
         return { type: 'assign', keys: [...new Set([drawKey(), drawKey(), drawKey()])].sort() };
-      if (dice.below(2) === 0) return { type: 'poll' };
+      if (flipCoin(dice)) return { type: 'poll' };
       sentCount += 1;
       return { type: 'send', key: drawKey(), msg: sentCount };
     };
@@ -87,6 +92,7 @@ export const WORKLOADS: Readonly<Record<MaelstromWorkload, CallWorkload>> = {
   },
   kafka,
   'lin-kv': linKv,
+  // Deltas from -5 to 4.
   'pn-counter': createCounterWorkload((dice) => dice.below(10) - 5),
   'txn-list-append': { createGenerator: createTransactionGenerator('append') },
   'txn-rw-register': { createGenerator: createTransactionGenerator('w') },
@@ -102,11 +108,12 @@ function createTransactionGenerator(writeOp: 'append' | 'w'): (plan: CallPlan) =
   return ({ keyCount, maxTxnLength, maxWritesPerKey }) => {
     const activeKeys = Array.from({ length: keyCount }, (_, key) => ({ key, writes: 0 }));
     let newestKey = keyCount - 1;
+    // A step is `[operation, key, value]`. A read's value is null, for the node to fill in.
     const drawStep = (dice: Dice) => {
       let index = 0;
-      while (index < activeKeys.length - 1 && dice.below(2) === 0) index += 1;
+      while (index < activeKeys.length - 1 && flipCoin(dice)) index += 1;
       const chosenKey = activeKeys[index] ?? { key: 0, writes: 0 };
-      if (dice.below(2) === 0) return ['r', chosenKey.key, null];
+      if (flipCoin(dice)) return ['r', chosenKey.key, null];
       chosenKey.writes += 1;
       if (chosenKey.writes >= maxWritesPerKey) {
         newestKey += 1;

@@ -9,6 +9,7 @@ export interface SwarmTargets {
   readonly untouched: readonly number[];
   /** The hosts that may start late and join the cluster. */
   readonly newcomers: readonly number[];
+  /** The tick at which all faults must have ended. */
   readonly healAt: number;
 }
 
@@ -24,9 +25,9 @@ export interface FaultSlot extends SwarmTargets {
   readonly draws: SwarmRandom;
 }
 
-/** A generated entry for a scenario's `faults` list. `what` names the fault; the other fields depend on it. */
+/** A generated entry for a scenario's `faults` list. `entryKind` names the fault; the other fields depend on it. */
 export interface DrawnEntry {
-  readonly what: string;
+  readonly entryKind: string;
   readonly at: number;
   readonly [field: string]: unknown;
 }
@@ -44,15 +45,17 @@ export function withVictim(
 
 /** Returns a random, nonempty subset of the victims. */
 export function drawVictims({ victims, draws }: FaultSlot): readonly number[] {
-  return victims.slice(0, 1 + draws.dice('count').below(victims.length));
+  return victims.slice(0, draws.integer('count', { min: 1, max: victims.length }));
 }
 
-/** Returns a random delay of 1 to 40 ticks. */
+const MAX_DRAWN_TICKS = 40;
+
+/** Returns a random delay, in ticks. */
 export function drawTicks({ draws }: FaultSlot): number {
-  return 1 + draws.dice('by').below(40);
+  return draws.integer('by', { min: 1, max: MAX_DRAWN_TICKS });
 }
 
 /** Returns a random fraction from 1% to `maxPercent`. */
 export function drawShare({ draws }: FaultSlot, { maxPercent }: { readonly maxPercent: number }) {
-  return { numerator: 1 + draws.dice('share').below(maxPercent), denominator: 100 };
+  return { numerator: draws.integer('share', { min: 1, max: maxPercent }), denominator: 100 };
 }

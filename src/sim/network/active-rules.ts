@@ -2,7 +2,7 @@ import { assert } from '../../lib/assert.ts';
 import { draw, scale } from '../../lib/random.ts';
 import type { LinkFault } from '../../scenario/faults/link-faults.ts';
 import { getLinkFault } from '../../scenario/faults/link-faults.ts';
-import type { LinkDraws, LinkSet, PacketRule, RuleStage } from '../../scenario/faults/links/link-rule.ts';
+import type { LinkSet, PacketRule, RuleContext, RuleStage } from '../../scenario/faults/links/link-rule.ts';
 import { RULE_STAGES } from '../../scenario/faults/links/link-rule.ts';
 import { hostNumber } from '../node-ids.ts';
 import type { RandomStreams } from '../random-streams.ts';
@@ -48,8 +48,8 @@ export class ActiveRules {
     this.#set([...rulesBefore, rule, ...rulesAfter]);
   }
 
-  remove(fault: number): void {
-    this.#set(this.#rules.filter((rule) => rule.fault !== fault));
+  remove(faultNumber: number): void {
+    this.#set(this.#rules.filter((rule) => rule.fault !== faultNumber));
   }
 
   /** Removes all rules except the permanent ones. */
@@ -63,44 +63,44 @@ export class ActiveRules {
   }
 }
 
-/** Builds the rule for `linkFault`, restricted to the links that it names. `fault` selects its random streams. */
+/** Builds the rule for `linkFault`, restricted to the links that it names. `faultNumber` selects its random streams. */
 export function createLinkRule(
   random: RandomStreams,
-  fault: number,
+  faultNumber: number,
   linkFault: LinkFault,
   hostCount: number,
 ): LinkRule {
-  assert(Number.isSafeInteger(fault) && fault >= 0, `not the number of a fault: ${fault}`);
+  assert(Number.isSafeInteger(faultNumber) && faultNumber >= 0, `not the number of a fault: ${faultNumber}`);
   const definition = getLinkFault(linkFault);
   const stage = definition.stage(linkFault);
   const decide = definition.createRule(
     linkFault,
-    createLinkDraws(random, `network/fault/${fault}/${stage}`, hostCount),
+    createRuleContext(random, `network/fault/${faultNumber}/${stage}`, hostCount),
   );
-  if (!('links' in linkFault)) return { stage, fault, decide };
+  if (!('links' in linkFault)) return { stage, fault: faultNumber, decide };
   const links = new LinkMask(linkFault.links, hostCount);
   return {
     stage,
-    fault,
+    fault: faultNumber,
     decide: (packet) => (links.covers(packet.from, packet.to) ? decide(packet) : 'pass'),
   };
 }
 
-/** Creates the random sources for one rule. `name` is the path prefix of their streams. */
-function createLinkDraws(random: RandomStreams, name: string, hostCount: number): LinkDraws {
+/** Creates the random sources for one rule. `streamName` is the path prefix of their streams. */
+function createRuleContext(random: RandomStreams, streamName: string, hostCount: number): RuleContext {
   return {
-    hosts: hostCount,
+    hostCount,
     getHost: (node) => hostNumber(node, hostCount),
     share: (ratio) => {
-      const share = new RandomShare(random.openStream(name), ratio);
+      const share = new RandomShare(random.openStream(streamName), ratio);
       return (packet) => share.includes(packet);
     },
     integerUpTo: (max) => {
-      const stream = random.openStream(`${name}/by`);
+      const stream = random.openStream(`${streamName}/by`);
       return ({ from, to, sentAt, indexInTick }) =>
         1 + scale(draw(stream, from, to, sentAt, indexInTick), max);
     },
-    latency: (shape) => openLatency(shape, random, name),
+    latency: (shape) => openLatency(shape, random, streamName),
   };
 }
 
@@ -126,6 +126,7 @@ class LinkMask {
   }
 }
 
+/** Returns an array that is 1 at each of these host numbers, or undefined for all hosts. */
 function createBitmap(hostNumbers: readonly number[] | undefined, hostCount: number): Uint8Array | undefined {
   if (hostNumbers === undefined) return undefined;
   const bits = new Uint8Array(hostCount + 1);

@@ -33,12 +33,12 @@ export function fieldTable(below?: string): string {
 /** Each fault, and below it the fields that it takes. */
 export function faultTable(): string {
   const forms = Object.entries(createFaultForms(MAX_GROUP_SIZE));
-  const rows = forms.flatMap(([what, { meaning, names, schema }]) => {
+  const rows = forms.flatMap(([what, { helpText, names, schema }]) => {
     const [own, ...others] = fieldsOf(createOutline(schema)).filter(({ name }) => !SHARED.includes(name));
     const inner = own === undefined ? [] : belowOf(own, `${what}.`);
     const until = names.includes('until') ? '; takes `until`' : '';
     return [
-      [`**${code(what)}**`, plain(meaning) + until, own === undefined ? '' : allowedIn(own), ''],
+      [`**${code(what)}**`, plain(helpText) + until, own === undefined ? '' : allowedIn(own), ''],
       ...[...inner, ...others.flatMap((field) => rowsOf(field, ''))],
     ];
   });
@@ -54,8 +54,13 @@ function belowOf({ value }: OutlineField, path: string): readonly (readonly stri
 }
 
 function rowOf(field: OutlineField, path: string): readonly string[] {
-  const { name, meaning, required, fallback } = field;
-  return [code(`${path}${name}`), plain(meaning), allowedIn(field), required ? 'required' : show(fallback)];
+  const { name, helpText, required, defaultValue } = field;
+  return [
+    code(`${path}${name}`),
+    plain(helpText),
+    allowedIn(field),
+    required ? 'required' : show(defaultValue),
+  ];
 }
 
 /** Of a group itself, or of the one form of a choice that is too large for a line. */
@@ -69,15 +74,17 @@ function isLarge(outline: Outline): boolean {
   return outline.kind === 'group' && outline.fields.length > 3;
 }
 
-function allowedIn({ meaning, value }: OutlineField): string {
-  const allowed = value.kind === 'atom' ? value.about.allowed : value.kind === 'choice' ? value.allowed : '';
+function allowedIn({ helpText, value }: OutlineField): string {
+  const allowed =
+    value.kind === 'atom' ? value.description.allowed : value.kind === 'choice' ? value.allowed : '';
   if (allowed.startsWith(HOST)) return allowed === HOST ? '[a host](#hosts)' : '[hosts](#hosts)';
-  return allowed === meaning ? '' : plain(allowed);
+  return allowed === helpText ? '' : plain(allowed);
 }
 
-function show(fallback: unknown): string {
-  const isEmpty = typeof fallback === 'object' && fallback !== null && Object.keys(fallback).length === 0;
-  return fallback === undefined || fallback === '' || isEmpty ? '' : code(asYaml(fallback));
+function show(defaultValue: unknown): string {
+  const isEmpty =
+    typeof defaultValue === 'object' && defaultValue !== null && Object.keys(defaultValue).length === 0;
+  return defaultValue === undefined || defaultValue === '' || isEmpty ? '' : code(asYaml(defaultValue));
 }
 
 function asYaml(value: unknown): string {

@@ -4,30 +4,24 @@ import { compoundFault } from './compound-fault.ts';
 
 /** Default timeout of a Maelstrom client. Source: `default-timeout` in maelstrom/client.clj. */
 export const CALL_TIMEOUT_TICKS = 5000;
+const DEFAULT_CLIENT = 1;
+const MAX_CLIENT = 100_000;
 
 /**
  * Defines the `call` entry of a scenario's `faults` list: a client sends one request to a Maelstrom program
  * at a given tick. It is not a fault, but is scheduled like one.
  */
 export const call = compoundFault({
-  meaning: 'a client sends one request to a program, in the words of Maelstrom',
-  end: 'once',
+  helpText: 'a client sends one request to a Maelstrom program',
+  endedBy: 'nothing',
   fields: defineFields,
-  acts: ({ at, call: body, client, by, timeout, final }) => [
-    {
-      kind: 'call',
-      at,
-      client,
-      by,
-      body,
-      timeoutTicks: timeout,
-      ...(final === true ? { isFinal: true } : {}),
-    },
+  expand: ({ at, call: body, client, by: host, timeout, final: isFinal }) => [
+    { kind: 'call', at, client, by: host, body, timeoutTicks: timeout, ...(isFinal ? { isFinal } : {}) },
   ],
-  isHarmless: true,
+  isAllowedAfterHeal: true,
 });
 
-function defineFields({ scalar, host, optional, described, duration, integer, trueOnly }: FieldKit) {
+function defineFields({ scalar, host, optional, required, duration, integer, trueOnly }: FieldKit) {
   const body = scalar<string>(
     (input) => (typeof input === 'string' && isJsonWithType(input) ? input : undefined),
     {
@@ -36,14 +30,15 @@ function defineFields({ scalar, host, optional, described, duration, integer, tr
     },
   );
   return {
-    call: described(body, 'body of the message, as JSON'),
-    client: optional(integer(1, 100_000), 'client that sends it, and waits for the reply', 1),
-    by: described(host, 'host that the client asks'),
+    call: required(body, 'body of the message, as JSON'),
+    client: optional(integer(1, MAX_CLIENT), 'number of the client that sends the request', DEFAULT_CLIENT),
+    by: required(host, 'host that receives the request'),
     timeout: optional(duration, 'timeout of the request', CALL_TIMEOUT_TICKS),
-    final: optional(trueOnly, 'it reads what is there in the end, for the checkers'),
+    final: optional(trueOnly, 'marks the final read that checkers use'),
   };
 }
 
+/** Returns whether `text` is a JSON object with a string `type`, as the body of every Maelstrom message is. */
 function isJsonWithType(text: string): boolean {
   try {
     const value = JSON.parse(text) as { readonly type?: unknown } | null;
@@ -58,7 +53,7 @@ export function formatCall(act: ProgramCall): Readonly<Record<string, unknown>> 
   const { client, by, body, timeoutTicks, isFinal } = act;
   return {
     call: body,
-    ...(client === 1 ? {} : { client }),
+    ...(client === DEFAULT_CLIENT ? {} : { client }),
     by: `n${by}`,
     ...(timeoutTicks === CALL_TIMEOUT_TICKS ? {} : { timeout: timeoutTicks }),
     ...(isFinal === true ? { final: true } : {}),

@@ -9,17 +9,20 @@ const COMMANDS: readonly Steering[] = ['cancel', 'halt', 'go-on'];
  * (`go-on`) a pending change of the ring's members.
  */
 export const change = compoundFault({
-  meaning: 'an operator steers a pending change of the ring',
-  end: 'once',
-  fields: ({ described, oneOf }) => ({
-    change: described(oneOf(COMMANDS), 'undo it, stop it, or continue it'),
+  helpText: 'an operator cancels, pauses or resumes a pending change of the ring',
+  endedBy: 'nothing',
+  fields: ({ required, oneOf }) => ({
+    change: required(oneOf(COMMANDS), 'command; halt pauses the change, and go-on resumes it'),
   }),
-  acts: (entry) => [{ kind: 'steer', at: entry.at, how: entry.change }],
-  isHarmless: true,
+  expand: (entry) => [{ kind: 'steer', at: entry.at, how: entry.change }],
+  isAllowedAfterHeal: true,
 });
 
-/** Generator for swarms (random scenarios): pauses or cancels the change, then sends a resume when the period ends. */
+/**
+ * Generator for swarms (random scenarios): pauses or cancels the change, then sends a resume when the period
+ * ends.
+ */
 export const drawChange: DrawFault = ({ period: { at, number }, followUp, draws }) => [
-  { what: 'change', at, number, change: draws.coin('how') ? 'halt' : 'cancel' },
-  { what: 'change', ...followUp, change: 'go-on' },
+  { entryKind: 'change', at, number, change: draws.coin('how') ? 'halt' : 'cancel' },
+  { entryKind: 'change', ...followUp, change: 'go-on' },
 ];

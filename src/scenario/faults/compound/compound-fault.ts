@@ -5,7 +5,9 @@ import type { ReportError } from '../../file/with-check.ts';
 
 /** The scheduling fields that all entries in a scenario's `faults` list share. */
 export type EntryTimes = {
+  /** The tick at which the entry starts. */
   readonly at: number;
+  /** The tick at which it ends. */
   readonly until?: number;
   /** The number of the entry's first act. Act numbers key random choices. */
   readonly number?: number;
@@ -14,10 +16,13 @@ export type EntryTimes = {
 };
 
 /**
- * How an entry ends. `once`: it has no separate end. `until`: at the tick in its `until` field. `links`: at
- * `until`, or when a `remove` entry names it.
+ * What can end an entry's effect before the scenario's `heal`. This decides which fields the entry accepts.
+ *
+ * - `nothing`: it is instantaneous, or schedules its own end.
+ * - `until`: the tick in its `until` field.
+ * - `until-or-remove`: that tick, or a `remove` entry that names it.
  */
-export type FaultEnd = 'once' | 'until' | 'links';
+export type FaultEnd = 'nothing' | 'until' | 'until-or-remove';
 
 /**
  * Defines a kind of entry in a scenario's `faults` list that expands into arbitrary acts (single scheduled
@@ -25,8 +30,8 @@ export type FaultEnd = 'once' | 'until' | 'links';
  */
 export interface CompoundFault<Fields extends FieldSchemas> {
   /** A one-line description for `help scenario`. */
-  readonly meaning: string;
-  readonly end: FaultEnd;
+  readonly helpText: string;
+  readonly endedBy: FaultEnd;
   /** Builds the schemas of the entry's own fields, in addition to `EntryTimes`. */
   readonly fields: (kit: FieldKit) => Fields;
   /** Validates constraints that involve several fields. */
@@ -36,13 +41,13 @@ export interface CompoundFault<Fields extends FieldSchemas> {
     context: ExpansionContext,
   ) => void;
   /** Expands the entry. The returned acts will be numbered consecutively from `firstNumber`. */
-  readonly acts: (
+  readonly expand: (
     entry: EntryTimes & FieldValues<Fields>,
     firstNumber: number,
     context: ExpansionContext,
   ) => readonly UnnumberedAct[];
-  /** Set if the entry breaks nothing, so that it may be scheduled after the scenario's `heal`. */
-  readonly isHarmless?: true;
+  /** Set if the entry breaks nothing. Other entries must not be scheduled after the scenario's `heal`. */
+  readonly isAllowedAfterHeal?: true;
 }
 
 /** Identity function that infers the types of the callbacks from `fields`. */

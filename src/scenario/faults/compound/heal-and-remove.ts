@@ -2,18 +2,18 @@ import { compoundFault } from './compound-fault.ts';
 
 /** Defines the `heal` entry of a scenario's `faults` list, which ends all active faults. */
 export const heal = compoundFault({
-  meaning: 'ends all faults at this moment, besides the heal of the whole file',
-  end: 'once',
-  fields: ({ described, trueOnly }) => ({ heal: described(trueOnly, 'always true') }),
-  acts: ({ at }) => [{ kind: 'heal', at }],
-  isHarmless: true,
+  helpText: 'ends all active faults; independent of the top-level heal',
+  endedBy: 'nothing',
+  fields: ({ required, trueOnly }) => ({ heal: required(trueOnly, 'always true') }),
+  expand: ({ at }) => [{ kind: 'heal', at }],
+  isAllowedAfterHeal: true,
 });
 
 /** Defines the `remove` entry, which ends the one network fault whose `fault` field has the given ID. */
 export const remove = compoundFault({
-  meaning: 'ends a fault of links early',
-  end: 'once',
-  fields: ({ actNumber, described }) => ({ remove: described(actNumber, 'name of the fault') }),
-  acts: (entry) => [{ kind: 'remove-fault', at: entry.at, fault: entry.remove }],
-  isHarmless: true,
+  helpText: 'ends a network fault early',
+  endedBy: 'nothing',
+  fields: ({ actNumber, required }) => ({ remove: required(actNumber, 'ID of the network fault') }),
+  expand: (entry) => [{ kind: 'remove-fault', at: entry.at, fault: entry.remove }],
+  isAllowedAfterHeal: true,
 });

@@ -6,10 +6,10 @@ import { compoundFault } from './compound-fault.ts';
 
 /** Defines the `hold` fault of scenario files: packets from and to some hosts are buffered until the fault ends. */
 export const hold = compoundFault({
-  meaning: 'packets from and to these hosts wait, and continue in order when it ends',
-  end: 'until',
-  fields: ({ fixedHosts, described }) => ({ hold: described(fixedHosts, 'which hosts') }),
-  acts: (entry, firstNumber, context) =>
+  helpText: 'packets from and to these hosts are buffered, and delivered in order when the fault ends',
+  endedBy: 'until',
+  fields: ({ fixedHosts, required }) => ({ hold: required(fixedHosts, 'affected hosts') }),
+  expand: (entry, firstNumber, context) =>
     installFaults(entry, firstNumber, holdLinks(chooseHosts(entry.hold, context, firstNumber))),
 });
 
@@ -22,4 +22,6 @@ export function holdLinks(hosts: readonly number[]): readonly LinkFault[] {
 }
 
 /** Generator for swarms (random scenarios): holds the packets of one host. */
-export const drawHold = withVictim(({ period, victim }) => [{ what: 'hold', ...period, hold: [victim] }]);
+export const drawHold = withVictim(({ period, victim }) => [
+  { entryKind: 'hold', ...period, hold: [victim] },
+]);

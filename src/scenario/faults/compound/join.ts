@@ -6,15 +6,17 @@ import { compoundFault } from './compound-fault.ts';
  * It expands to no acts, because `buildScenario` turns it into the host's start tick.
  */
 export const join = compoundFault({
-  meaning: 'a host starts only now',
-  end: 'once',
-  fields: ({ host, described }) => ({ join: described(host, 'which host; not the only introducer') }),
-  acts: () => [],
-  isHarmless: true,
+  helpText: 'a host starts late and joins the cluster',
+  endedBy: 'nothing',
+  fields: ({ host, required }) => ({
+    join: required(host, 'host that joins; must not be the only introducer'),
+  }),
+  expand: () => [],
+  isAllowedAfterHeal: true,
 });
 
 /** Generator for swarms (random scenarios): starts the next of the hosts reserved for late joins, if any is left. */
-export const drawJoin: DrawFault = ({ period: { at, number }, newcomers, nth }) => {
-  const newcomer = newcomers[nth];
-  return newcomer === undefined ? [] : [{ what: 'join', at, number, join: newcomer }];
+export const drawJoin: DrawFault = ({ period: { at, number }, newcomers, nth: joinIndex }) => {
+  const newcomer = newcomers[joinIndex];
+  return newcomer === undefined ? [] : [{ entryKind: 'join', at, number, join: newcomer }];
 };

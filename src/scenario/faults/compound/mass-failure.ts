@@ -7,24 +7,24 @@ import { compoundFault } from './compound-fault.ts';
  * power. The hosts are listed, or drawn as a fraction of the cluster. They restart at `until`, if given.
  */
 export const massFailure = compoundFault({
-  meaning: 'many hosts crash at once, and start again at until',
-  end: 'until',
-  fields: ({ choice, fixedHosts, objectOf, described, share }) => {
-    const byShare = objectOf({ share: described(share, 'share of all hosts, drawn from the seed') });
-    const byName = objectOf({ hosts: described(fixedHosts, 'which hosts') });
-    const target = choice('{ share: 1/2 } or { hosts: [n1, n2] }', [byShare, byName], (input) =>
-      typeof input === 'object' && input !== null && 'hosts' in input ? byName : byShare,
+  helpText: 'many hosts crash at once, and restart at until',
+  endedBy: 'until',
+  fields: ({ choice, fixedHosts, objectOf, required, share }) => {
+    const byShare = objectOf({ share: required(share, 'share of all hosts, chosen at random') });
+    const byList = objectOf({ hosts: required(fixedHosts, 'affected hosts') });
+    const target = choice('{ share: 1/2 } or { hosts: [n1, n2] }', [byShare, byList], (input) =>
+      typeof input === 'object' && input !== null && 'hosts' in input ? byList : byShare,
     );
-    return { 'mass-failure': described(target, 'which hosts, or which share of all') };
+    return { 'mass-failure': required(target, 'hosts to crash, as a list or a share') };
   },
-  acts: ({ at, until, 'mass-failure': target }, firstNumber, context) => {
-    const chosenHosts =
+  expand: ({ at, until, 'mass-failure': target }, firstNumber, context) => {
+    const requestedHosts =
       'hosts' in target
         ? target.hosts
-        : { random: Math.floor((context.nodes * target.share.numerator) / target.share.denominator) };
+        : { random: Math.floor((context.hostCount * target.share.numerator) / target.share.denominator) };
     const hosts: HostSelector = {
       kind: 'numbers',
-      numbers: chooseHosts(chosenHosts, context, firstNumber),
+      numbers: chooseHosts(requestedHosts, context, firstNumber),
     };
     const crash = { kind: 'crash', at, hosts } as const;
     if (until === undefined) return [crash];

@@ -7,15 +7,15 @@ import { compoundFault } from './compound-fault.ts';
  * hosts to the `to` hosts, but not the reverse. A host on both sides counts as a sender.
  */
 export const oneWay = compoundFault({
-  meaning: 'links are cut in one direction',
-  end: 'links',
-  fields: ({ fixedHosts, objectOf, described }) => ({
-    oneWay: described(
-      objectOf({ from: described(fixedHosts, 'senders'), to: described(fixedHosts, 'receivers') }),
-      'which links',
+  helpText: 'links are cut in one direction',
+  endedBy: 'until-or-remove',
+  fields: ({ fixedHosts, objectOf, required }) => ({
+    oneWay: required(
+      objectOf({ from: required(fixedHosts, 'senders'), to: required(fixedHosts, 'receivers') }),
+      'links to cut',
     ),
   }),
-  acts: (entry, firstNumber, context) => {
+  expand: (entry, firstNumber, context) => {
     const from = chooseHosts(entry.oneWay.from, context, firstNumber, 'from');
     const to = chooseHosts(entry.oneWay.to, context, firstNumber, 'to').filter(
       (host) => !from.includes(host),

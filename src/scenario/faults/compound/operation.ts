@@ -8,14 +8,18 @@ import type { ReportError } from '../../file/with-check.ts';
 import { compoundFault } from './compound-fault.ts';
 
 const VERBS = ['create', 'read', 'update', 'put', 'delete', 'cas'] as const;
+const MAX_VALUE_LENGTH = 100_000;
 const ALLOWED_VERBS = `exactly one of ${VERBS.join(', ')}, each with a key`;
 
+/** The fields of an operation in a scenario file. The verb's field holds the key, as in `{ read: k0 }`. */
 type OperationFields = { readonly [verb in (typeof VERBS)[number]]?: string } & {
   readonly value?: string | null;
+  /** The value that `cas` expects to replace. */
   readonly from?: string | null;
   readonly level?: Level;
   readonly sloppy?: true;
   readonly ttl?: number;
+  /** The value that a read should return. */
   readonly expect?: string | null;
 };
 
@@ -27,10 +31,10 @@ export const UNNUMBERED_REQUEST = -1;
  * given tick. It is not a fault, but is scheduled like one.
  */
 export const operation = compoundFault({
-  meaning: 'a client sends one request',
-  end: 'once',
+  helpText: 'a client sends one request',
+  endedBy: 'nothing',
   fields: defineFields,
-  acts: ({ at, operation: fields }) => {
+  expand: ({ at, operation: fields }) => {
     const { by, expect, request = UNNUMBERED_REQUEST } = fields;
     const clientOperation = toOperation(fields);
     return [
@@ -40,12 +44,13 @@ export const operation = compoundFault({
         request,
         operation: clientOperation,
         expected: expect ?? getWrittenValue(clientOperation),
+        // `expect: null` demands that the key is absent, whereas a missing `expect` demands nothing.
         ...(expect === null && clientOperation.kind === 'read' ? { absent: true } : {}),
         ...(by === 'any' ? {} : { by }),
       },
     ];
   },
-  isHarmless: true,
+  isAllowedAfterHeal: true,
 });
 
 function defineFields({
@@ -56,14 +61,14 @@ function defineFields({
   objectOf,
   host,
   key,
-  level,
+  consistencyLevel,
   optional,
-  described,
+  required,
   duration,
   text,
   trueOnly,
 }: FieldKit) {
-  const value = text(100_000);
+  const value = text(MAX_VALUE_LENGTH);
   const nullOnly = scalar<null>((input) => (input === null ? null : undefined), {
     allowed: 'null',
     json: { type: 'null' },
@@ -72,10 +77,10 @@ function defineFields({
     allowed: 'any or a host',
     json: { const: 'any' },
   });
-  const by = choice('any or a host', [anyHost, host], (input) =>
+  const coordinator = choice('any or a host', [anyHost, host], (input) =>
     typeof input === 'string' && input !== 'any' ? host : anyHost,
   );
-  const expectedValue = choice('the value that it should find, or null', [value, nullOnly], (input) =>
+  const expectSchema = choice('the value that it should find, or null', [value, nullOnly], (input) =>
     input === null ? nullOnly : value,
   );
   const valueOrNull = choice('a value, or null', [value, nullOnly], (input) =>
@@ -86,24 +91,27 @@ function defineFields({
       create: optional(key, 'writes a key that must not exist'),
       read: optional(key, 'reads a key'),
       update: optional(key, 'writes a key that must exist'),
-      put: optional(key, 'writes a key, whatever is there'),
+      put: optional(key, 'writes a key unconditionally'),
       delete: optional(key, 'deletes a key'),
       cas: optional(key, 'compare-and-set: writes a key if it holds the value of `from`'),
-      from: optional(valueOrNull, 'value that cas expects; null: none'),
+      from: optional(valueOrNull, 'value that cas expects; null: the key is absent'),
       value: optional(valueOrNull, 'value that create, update, put and cas write; null with cas only'),
-      level: optional(level, 'consistency level; that of the cluster by default'),
-      sloppy: optional(trueOnly, 'a write that counts hints for absent replicas; it promises nothing'),
+      level: optional(consistencyLevel, 'consistency level; defaults to that of the cluster'),
+      sloppy: optional(
+        trueOnly,
+        'count hints for absent replicas in the quorum of a write, giving up its guarantees',
+      ),
       ttl: optional(duration, 'time to live of the written value'),
-      by: optional(by, 'host that the client asks; any: a random one that is up', 'any'),
+      by: optional(coordinator, 'host that receives the request; any: a random live host', 'any'),
       expect: optional(
-        expectedValue,
-        'value that a read must find, for the checker expected-reads; null: none',
+        expectSchema,
+        'value that a read must return, for the checker expected-reads; null: the key is absent',
       ),
       request: optional(actNumber, 'number of the operation, from 0'),
     }),
     checkVerb,
   );
-  return { operation: described(operationField, 'what it asks for') };
+  return { operation: required(operationField, 'the request') };
 }
 
 /** Checks that the operation has exactly one verb, and only the fields that this verb takes. */
@@ -112,7 +120,8 @@ function checkVerb(fields: OperationFields, reportError: ReportError): void {
   if (verb === undefined) return reportError([], 'nothing is asked', ALLOWED_VERBS);
   if (secondVerb !== undefined)
     return reportError([secondVerb], `${verb} and ${secondVerb} in one operation`, ALLOWED_VERBS);
-  if (verb !== 'read' && verb !== 'delete' && fields.expect !== undefined)
+  const writesValue = verb !== 'read' && verb !== 'delete';
+  if (writesValue && fields.expect !== undefined)
     reportError(['expect'], `${verb} finds nothing`, 'expect with read');
   if (verb === 'cas') {
     if (fields.from === undefined || fields.value === undefined)
@@ -120,14 +129,13 @@ function checkVerb(fields: OperationFields, reportError: ReportError): void {
     return;
   }
   if (fields.from !== undefined) reportError(['from'], `${verb} expects nothing`, 'from with cas');
-  const isWrite = verb !== 'read' && verb !== 'delete';
-  if (isWrite && fields.value === undefined)
+  if (writesValue && fields.value === undefined)
     reportError([verb], `${verb} without a value`, 'a value beside it');
-  if (isWrite && fields.value === null)
+  if (writesValue && fields.value === null)
     reportError(['value'], `${verb} of nothing`, 'a text; null with cas only');
-  if (!isWrite && fields.ttl !== undefined)
+  if (!writesValue && fields.ttl !== undefined)
     reportError(['ttl'], `${verb} takes no ttl`, 'a ttl with create, update, put or cas');
-  if (!isWrite && fields.value !== undefined)
+  if (!writesValue && fields.value !== undefined)
     reportError(['value'], `${verb} takes no value`, 'a value with create, update or put');
 }
 
@@ -145,6 +153,10 @@ function toOperation(fields: OperationFields): Operation {
   };
 }
 
+/**
+ * Builds the operation without the options that all verbs share. `checkVerb` has ensured that there is one
+ * verb.
+ */
 function toBaseOperation(fields: OperationFields): Operation {
   const expiry = fields.ttl === undefined ? {} : { ttl: fields.ttl as Ticks };
   if (fields.cas !== undefined) {
@@ -167,11 +179,13 @@ export function formatRequest(
   const writtenValue = getWrittenValue(clientOperation);
   const fields: Record<string, unknown> = { [clientOperation.kind]: clientOperation.key };
   if (clientOperation.kind === 'cas') fields['from'] = clientOperation.expected;
+  // Only `cas` can write null.
   if (clientOperation.kind === 'cas' || writtenValue !== null) fields['value'] = writtenValue;
   if (clientOperation.level !== undefined) fields['level'] = clientOperation.level;
   if (clientOperation.sloppy === true) fields['sloppy'] = true;
   if ('ttl' in clientOperation && clientOperation.ttl !== undefined) fields['ttl'] = clientOperation.ttl;
   if (by !== undefined) fields['by'] = `n${by}`;
+  // A write's `expected` merely repeats its value, so only reads and deletes need `expect`.
   if (writtenValue === null && (expected !== null || absent)) fields['expect'] = expected;
   return { ...fields, request };
 }

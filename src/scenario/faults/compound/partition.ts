@@ -16,6 +16,7 @@ import { createPartition, drawPartitionShape, PARTITION_SHAPES } from './partiti
 
 const SHAPES = Object.keys(PARTITION_SHAPES) as readonly PartitionShape[];
 const ALLOWED_VALUES = `groups of hosts [[n1], [n2, n3]], ${SHAPES.join(', ')}, { isolate: hosts } or { isolate-primary: key }`;
+const PRIMARY_RANK = 0;
 
 type PartitionEntry = EntryTimes & FieldValues<ReturnType<typeof defineFields>>;
 type Period = { readonly at: number; readonly until?: number };
@@ -25,8 +26,8 @@ type Period = { readonly at: number; readonly until?: number };
  * named shape, or formed by isolating some hosts. With `flapping`, the partition repeatedly starts and heals.
  */
 export const partition = compoundFault({
-  meaning: `network partition: hosts of different groups do not reach each other; ${either(SHAPES)}: the seed chooses the groups`,
-  end: 'links',
+  helpText: `network partition: hosts of different groups do not reach each other; ${either(SHAPES)}: the groups are chosen at random`,
+  endedBy: 'until-or-remove',
   fields: defineFields,
   check: (entry, reportError) => {
     if (entry.flapping !== undefined && entry.until === undefined)
@@ -34,20 +35,22 @@ export const partition = compoundFault({
     if (entry.oneWay && entry.partition === 'ring-of-majorities')
       reportError(['oneWay'], 'a ring of majorities has no earlier and later groups', 'false');
   },
-  acts: (entry, firstNumber, context) => {
+  expand: (entry, firstNumber, context) => {
     const periods = listPeriods(entry);
-    const { partition: split, oneWay } = entry;
-    if (typeof split === 'object' && !Array.isArray(split)) {
+    const { partition: layout, oneWay } = entry;
+    // An object is `{ isolate: hosts }` or `{ isolate-primary: key }`.
+    if (typeof layout === 'object' && !Array.isArray(layout)) {
       const hosts: HostSelector =
-        'isolate' in split
-          ? createSelector(split.isolate, context, firstNumber)
-          : { kind: 'replicas', key: split['isolate-primary'] as Key, ranks: [0] };
+        'isolate' in layout
+          ? createSelector(layout.isolate, context, firstNumber)
+          : { kind: 'replicas', key: layout['isolate-primary'] as Key, ranks: [PRIMARY_RANK] };
       return isolateHosts(entry, firstNumber, hosts, context, periods);
     }
+    // A string names a shape, and an array lists the groups.
     const faults =
-      typeof split === 'string'
-        ? drawPartitionShape(split, oneWay, firstNumber, context)
-        : [createPartition(split, oneWay)];
+      typeof layout === 'string'
+        ? drawPartitionShape(layout, oneWay, firstNumber, context)
+        : [createPartition(layout, oneWay)];
     return installForEachPeriod(entry, firstNumber, faults, periods);
   },
 });
@@ -63,7 +66,7 @@ function defineFields({
   hostList,
   listOf,
   optional,
-  described,
+  required,
   duration,
 }: FieldKit) {
   const shape = scalar<PartitionShape>((input) => SHAPES.find((name) => name === input), {
@@ -74,33 +77,35 @@ function defineFields({
     listOf(hostList, 'at least two groups of hosts: [[n1], [n2, n3]]', 2),
     checkNoOverlap,
   );
-  const isolate = objectOf({ isolate: described(anyHosts, 'hosts that are cut off from all others') });
-  const primary = objectOf({ 'isolate-primary': described(key, 'a key: its PRIMARY replica is cut off') });
-  const split = choice(ALLOWED_VALUES, [groups, shape, isolate, primary], (input) => {
+  const isolate = objectOf({ isolate: required(anyHosts, 'hosts that are cut off from all others') });
+  const isolatePrimary = objectOf({
+    'isolate-primary': required(key, 'key whose primary replica is cut off'),
+  });
+  const layout = choice(ALLOWED_VALUES, [groups, shape, isolate, isolatePrimary], (input) => {
     if (Array.isArray(input)) return groups;
     if (typeof input !== 'object' || input === null) return shape;
-    return 'isolate-primary' in input ? primary : isolate;
+    return 'isolate-primary' in input ? isolatePrimary : isolate;
   });
-  const times = objectOf({
-    every: described(duration, 'ticks from one partition to the next'),
-    for: described(duration, 'ticks that each lasts'),
+  const flappingTimes = objectOf({
+    every: required(duration, 'interval between the starts of two partitions'),
+    for: required(duration, 'duration of each partition'),
   });
-  const flapping = withCheck(times, (values, reportError) => {
+  const flapping = withCheck(flappingTimes, (values, reportError) => {
     if (values.for >= values.every)
       reportError(['for'], 'it lasts until the next one begins', `less than every, ${values.every}`);
   });
   return {
-    partition: described(split, ALLOWED_VALUES),
+    partition: required(layout, ALLOWED_VALUES),
     oneWay: optional(boolean, 'cut only links from an earlier group to a later one', false),
-    flapping: optional(flapping, 'a partition that comes and goes; needs until'),
+    flapping: optional(flapping, 'repeatedly start and heal the partition; needs until'),
   };
 }
 
 function checkNoOverlap(groups: readonly (readonly number[])[], reportError: ReportError): void {
   groups.forEach((group, groupIndex) => {
     group.forEach((host, index) => {
-      const firstIndex = groups.findIndex((other) => other.includes(host));
-      if (firstIndex < groupIndex)
+      const firstGroupIndex = groups.findIndex((other) => other.includes(host));
+      if (firstGroupIndex < groupIndex)
         reportError([groupIndex, index], `n${host} is in two groups`, 'each host in at most one group');
     });
   });
@@ -126,6 +131,8 @@ function isolateHosts(
       periods,
     );
   }
+  // As in `installFaults`: a period takes an act number for its start and one for its end, and a fault's ID
+  // is the number of its start unless the file names it.
   const numbersPerPeriod = entry.until === undefined ? 1 : 2;
   return periods.flatMap(({ at, until }, index): readonly UnnumberedAct[] => {
     const faultNumber = index === 0 ? (entry.fault ?? firstNumber) : firstNumber + index * numbersPerPeriod;
@@ -136,6 +143,7 @@ function isolateHosts(
   });
 }
 
+/** Returns the acts that install `faults` at the start of each period and remove them at its end. */
 function installForEachPeriod(
   entry: PartitionEntry,
   firstNumber: number,
@@ -162,15 +170,17 @@ function listPeriods({ at, until, flapping }: PartitionEntry): readonly Period[]
 }
 
 // Generators for swarms (randomly generated scenarios). Victims are the hosts that a swarm may disturb.
+
 /** Separates some victims from the untouched hosts. If every host is a victim, picks a random shape instead. */
 function drawPartitionFault(slot: FaultSlot): DrawnEntry {
   const partition =
     slot.untouched.length === 0
       ? slot.draws.pick('shape', SHAPES)
       : [[...drawVictims(slot)], [...slot.untouched]];
-  return { what: 'partition', ...slot.period, partition, oneWay: false };
+  return { entryKind: 'partition', ...slot.period, partition, oneWay: false };
 }
 
+/** A partition that lasts for the whole period. */
 export const drawPartition = withVictim((slot) => [drawPartitionFault(slot)]);
 
 /** A flapping partition that is active half of the time. */
@@ -181,15 +191,15 @@ export const drawFlapping = withVictim((slot) => {
 
 /** Cuts one host off from all others. */
 export const drawIsolation = withVictim(({ period, victim }) => [
-  { what: 'partition', ...period, partition: { isolate: [victim] }, oneWay: false },
+  { entryKind: 'partition', ...period, partition: { isolate: [victim] }, oneWay: false },
 ]);
 
 /** Drops the outgoing packets of one host, which still receives. */
 export const drawOneWay = withVictim(({ period, victim }) => [
-  { what: 'partition', ...period, partition: { isolate: [victim] }, oneWay: true },
+  { entryKind: 'partition', ...period, partition: { isolate: [victim] }, oneWay: true },
 ]);
 
 /** Isolates the primary replica of key `k0`. That can be any host, not only a victim. */
 export const drawIsolatedPrimary: DrawFault = ({ period }) => [
-  { what: 'partition', ...period, partition: { 'isolate-primary': 'k0' }, oneWay: false },
+  { entryKind: 'partition', ...period, partition: { 'isolate-primary': 'k0' }, oneWay: false },
 ];

@@ -8,28 +8,28 @@ import { compoundFault } from './compound-fault.ts';
  * upgrade. A host goes down every `every` ticks and stays down for `down` ticks.
  */
 export const rollingRestart = compoundFault({
-  meaning: 'hosts restart one after the other',
-  end: 'once',
-  fields: ({ withCheck, fixedHosts, objectOf, optional, described, duration }) => {
+  helpText: 'hosts restart one at a time',
+  endedBy: 'nothing',
+  fields: ({ withCheck, fixedHosts, objectOf, optional, required, duration }) => {
     const timing = objectOf({
-      every: described(duration, 'ticks from one host to the next'),
-      down: described(duration, 'time for which each is down'),
-      hosts: optional(fixedHosts, 'which hosts, in this order', 'all'),
+      every: required(duration, 'interval between two hosts'),
+      down: required(duration, 'downtime of each host'),
+      hosts: optional(fixedHosts, 'hosts to restart, in order', 'all'),
     });
     const checkedFields = withCheck(timing, ({ every, down }, reportError) => {
       if (down > every)
         reportError(['down'], 'the next host goes down before this one is back', `at most every, ${every}`);
     });
-    return { 'rolling-restart': described(checkedFields, 'how') };
+    return { 'rolling-restart': required(checkedFields, 'timing and order of the restarts') };
   },
-  acts: (entry, firstNumber, context) => {
-    const { every, down, hosts } = entry['rolling-restart'];
+  expand: (entry, firstNumber, context) => {
+    const { every: intervalTicks, down: downTicks, hosts } = entry['rolling-restart'];
     return chooseHosts(hosts, context, firstNumber).flatMap((host, index): readonly UnnumberedAct[] => {
-      const at = entry.at + index * every;
+      const at = entry.at + index * intervalTicks;
       const selector: HostSelector = { kind: 'numbers', numbers: [host] };
       return [
         { kind: 'crash', at, hosts: selector },
-        { kind: 'restart', at: at + down, hosts: selector, disk: { kind: 'kept' } },
+        { kind: 'restart', at: at + downTicks, hosts: selector, disk: { kind: 'kept' } },
       ];
     });
   },

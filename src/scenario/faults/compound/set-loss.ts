@@ -5,8 +5,10 @@ import { compoundFault } from './compound-fault.ts';
  * (`.conf`) testcases use it; the `loss` fault is the more flexible alternative.
  */
 export const setLoss = compoundFault({
-  meaning: 'every link loses a share of packets from now on (classic testcases)',
-  end: 'once',
-  fields: ({ described, share }) => ({ 'set-loss': described(share, 'share of packets; 0 ends it') }),
-  acts: (entry) => [{ kind: 'set-loss', at: entry.at, loss: entry['set-loss'] }],
+  helpText: 'sets the packet loss of all links, as classic testcases do',
+  endedBy: 'nothing',
+  fields: ({ required, share }) => ({
+    'set-loss': required(share, 'share of packets to drop; 0 ends the loss'),
+  }),
+  expand: (entry) => [{ kind: 'set-loss', at: entry.at, loss: entry['set-loss'] }],
 });

@@ -6,21 +6,25 @@ import { holdLinks } from './hold.ts';
 
 /** Holding a host installs two link faults and removes both. */
 const ACTS_PER_HOST = 4;
+/** Counting the chosen hosts needs no real act number, which only decides which hosts they are. */
+const ANY_ACT_NUMBER = 0;
+
 /**
  * Defines the `swizzle` fault of scenario files: holds the packets of several hosts one by one in random
  * order, then releases them one by one in another order, ending at `until`. Modeled on FoundationDB's
  * "swizzle-clogging" (Zhou et al., SIGMOD 2021).
  */
 export const swizzle = compoundFault({
-  meaning: 'links of hosts are clogged one by one in random order, and opened in another',
-  end: 'once',
-  fields: ({ fixedHosts, optional, described, duration, until }) => ({
-    swizzle: described(fixedHosts, 'which hosts'),
-    every: optional(duration, 'ticks from one host to the next', 50),
+  helpText: 'links of hosts are clogged one by one in random order, then released in another order',
+  endedBy: 'nothing',
+  fields: ({ fixedHosts, optional, required, duration, until }) => ({
+    swizzle: required(fixedHosts, 'affected hosts'),
+    every: optional(duration, 'interval between two hosts', 50),
     until,
   }),
   check: ({ at, every, swizzle: hosts, until }, reportError, context) => {
-    const hostCount = chooseHosts(hosts, context, 0).length;
+    const hostCount = chooseHosts(hosts, context, ANY_ACT_NUMBER).length;
+    // Each host is held and released: `2 * hostCount` steps, `every` ticks apart.
     const minUntil = at + (2 * hostCount - 1) * every;
     if (until < minUntil)
       reportError(
@@ -29,13 +33,15 @@ export const swizzle = compoundFault({
         `at least ${minUntil}, or a shorter every`,
       );
   },
-  acts: (entry, firstNumber, context) => {
+  expand: (entry, firstNumber, context) => {
     const hosts = chooseHosts(entry.swizzle, context, firstNumber);
+    const holdOrder = shuffle(hosts, context, firstNumber, 'order');
     const releaseOrder = shuffle(hosts, context, firstNumber, 'second order');
-    return shuffle(hosts, context, firstNumber, 'order').flatMap((host, index) => {
+    return holdOrder.flatMap((host, index) => {
       const at = entry.at + index * entry.every;
-      const laterReleases = hosts.length - 1 - releaseOrder.indexOf(host);
-      const until = entry.until - laterReleases * entry.every;
+      // Releases count back from `until`, so that the last one happens exactly then.
+      const laterReleaseCount = hosts.length - 1 - releaseOrder.indexOf(host);
+      const until = entry.until - laterReleaseCount * entry.every;
       return installFaults({ at, until }, firstNumber + ACTS_PER_HOST * index, holdLinks([host]));
     });
   },
@@ -45,5 +51,5 @@ export const swizzle = compoundFault({
 export const drawSwizzle = withVictim((slot) => {
   const hosts = [...drawVictims(slot)];
   const every = Math.floor((slot.period.until - slot.period.at) / (2 * hosts.length));
-  return every === 0 ? [] : [{ what: 'swizzle', ...slot.period, swizzle: hosts, every }];
+  return every === 0 ? [] : [{ entryKind: 'swizzle', ...slot.period, swizzle: hosts, every }];
 });

@@ -16,7 +16,7 @@ const MAX_OFFSET_TICKS = 1_000_000_000;
  */
 export const clock = hostFault({
   kind: 'set-clock',
-  meaning: 'the clock of a host is wrong',
+  helpText: 'the clock of a host is offset, drifts, jumps or freezes',
   fields: ({
     anyHosts,
     withCheck,
@@ -24,30 +24,31 @@ export const clock = hostFault({
     requireOne,
     optional,
     clockRate,
-    described,
+    required,
     integer,
     trueOnly,
   }) => {
-    const shift = integer(-MAX_OFFSET_TICKS, MAX_OFFSET_TICKS, ' of ticks');
+    const shift = integer(-MAX_OFFSET_TICKS, MAX_OFFSET_TICKS, 'ticks');
     const clockFields = objectOf({
-      host: described(anyHosts, 'which hosts'),
+      host: required(anyHosts, 'affected hosts'),
       offset: optional(shift, 'constant offset; negative: behind'),
-      drift: optional(clockRate, 'speed: 11/10 gains a tick in ten'),
-      step: optional(shift, 'single jump'),
-      freeze: optional(trueOnly, 'true: the clock stops'),
-      sound: optional(trueOnly, 'true: it is right again'),
+      drift: optional(clockRate, 'speed; 11/10 is 10% fast'),
+      step: optional(shift, 'single jump; negative: backward'),
+      freeze: optional(trueOnly, 'stop the clock'),
+      sound: optional(trueOnly, 'restore a healthy clock'),
     });
     const checkedFields = withCheck(clockFields, requireOne(['offset', 'drift', 'step', 'freeze', 'sound']));
-    return { clock: described(checkedFields, 'which hosts, and what is wrong') };
+    return { clock: required(checkedFields, 'affected hosts, and exactly one kind of fault') };
   },
-  hosts: (entry) => entry.clock.host,
-  action: ({ clock: { offset, drift, step, freeze } }): SetClock => {
+  getHosts: (entry) => entry.clock.host,
+  createAction: ({ clock: { offset, drift, step, freeze } }): SetClock => {
     if (offset !== undefined) return setClock({ kind: 'offset', ticks: offset });
     if (drift !== undefined) return setClock({ kind: 'drift', ...drift });
     if (step !== undefined) return setClock({ kind: 'step', ticks: step });
     return setClock({ kind: freeze === undefined ? 'sound' : 'freeze' });
   },
   formatEntry: ({ clock: fault }, hosts) => {
+    // The entry has one field, named like the fault's kind. `sound` and `freeze` have the value `true`.
     let value: number | string | true = true;
     if ('ticks' in fault) value = fault.ticks;
     if (fault.kind === 'drift') value = `${fault.numerator}/${fault.denominator}`;
@@ -59,6 +60,7 @@ export const clock = hostFault({
   describe: ({ clock: fault }) => {
     switch (fault.kind) {
       case 'sound':
+        // A healthy clock needs no description.
         return undefined;
       case 'offset':
         return `${formatTicks(Math.abs(fault.ticks))} ${fault.ticks < 0 ? 'behind' : 'ahead'}`;
@@ -76,11 +78,17 @@ function setClock(fault: ClockFault): SetClock {
   return { kind: 'set-clock', clock: fault };
 }
 
-/** Generator for swarms (random scenarios): an offset or step of up to ±1000 ticks, 80–120% speed, or a freeze. */
+const MAX_DRAWN_SHIFT_TICKS = 1000;
+const MAX_DRAWN_DRIFT_PERCENT = 20;
+
+/** Generator for swarms (random scenarios): gives one host's clock an offset, a step, a drift or a freeze. */
 export const drawClock = withVictim(({ period, victim, draws }) => {
-  const shift = draws.dice('ticks').below(2001) - 1000;
-  const drift = { numerator: 80 + draws.dice('drift').below(41), denominator: 100 };
-  const freeze = true as const;
-  const clockFields = draws.pick('what', [{ offset: shift }, { step: shift }, { drift }, { freeze }]);
-  return [{ what: 'clock', ...period, clock: { host: [victim], ...clockFields } }];
+  const shift = draws.integer('ticks', { min: -MAX_DRAWN_SHIFT_TICKS, max: MAX_DRAWN_SHIFT_TICKS });
+  const driftPercent = draws.integer('drift', {
+    min: -MAX_DRAWN_DRIFT_PERCENT,
+    max: MAX_DRAWN_DRIFT_PERCENT,
+  });
+  const drift = { numerator: 100 + driftPercent, denominator: 100 };
+  const clockFields = draws.pick('what', [{ offset: shift }, { step: shift }, { drift }, { freeze: true }]);
+  return [{ entryKind: 'clock', ...period, clock: { host: [victim], ...clockFields } }];
 });

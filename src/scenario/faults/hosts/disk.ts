@@ -17,25 +17,25 @@ export interface SetDisk {
  */
 export const disk = hostFault({
   kind: 'set-disk',
-  meaning: 'the disk of a host is slow, full or damaged',
-  fields: ({ anyHosts, withCheck, objectOf, requireOne, optional, described, share, duration, trueOnly }) => {
+  helpText: 'the disk of a host is slow, full or damaged',
+  fields: ({ anyHosts, withCheck, objectOf, requireOne, optional, required, share, duration, trueOnly }) => {
     const diskFields = objectOf({
-      host: described(anyHosts, 'which hosts'),
+      host: required(anyHosts, 'affected hosts'),
       slow: optional(duration, 'delay until entries are durable'),
-      stall: optional(trueOnly, 'nothing becomes durable'),
-      full: optional(trueOnly, 'no more entries are accepted'),
-      torn: optional(trueOnly, 'a crash leaves a torn entry'),
-      rot: optional(share, 'share of the durable entries that cannot be read at the next start'),
-      sound: optional(trueOnly, 'true: it is right again'),
+      stall: optional(trueOnly, 'no write becomes durable'),
+      full: optional(trueOnly, 'writes wait until there is space again'),
+      torn: optional(trueOnly, 'a crash leaves a half-written entry'),
+      rot: optional(share, 'share of durable entries that are corrupt at the next boot'),
+      sound: optional(trueOnly, 'restore a healthy disk'),
     });
     const checkedFields = withCheck(
       diskFields,
       requireOne(['slow', 'stall', 'full', 'torn', 'rot', 'sound']),
     );
-    return { disk: described(checkedFields, 'which hosts, and what is wrong') };
+    return { disk: required(checkedFields, 'affected hosts, and exactly one kind of fault') };
   },
-  hosts: (entry) => entry.disk.host,
-  action: ({ disk: { slow, stall, full, torn, rot } }): SetDisk => {
+  getHosts: (entry) => entry.disk.host,
+  createAction: ({ disk: { slow, stall, full, torn, rot } }): SetDisk => {
     if (slow !== undefined) return setDisk({ kind: 'slow', ticks: slow });
     if (rot !== undefined) return setDisk({ kind: 'rot', ratio: rot });
     if (stall !== undefined) return setDisk({ kind: 'stall' });
@@ -43,6 +43,7 @@ export const disk = hostFault({
     return setDisk({ kind: torn === undefined ? 'sound' : 'torn' });
   },
   formatEntry: ({ disk: fault }, hosts) => {
+    // The entry has one field, named like the fault's kind. Kinds without a parameter have the value `true`.
     let value: unknown = true;
     if (fault.kind === 'slow') value = fault.ticks;
     if (fault.kind === 'rot') value = formatRatio(fault.ratio);
@@ -54,6 +55,7 @@ export const disk = hostFault({
   describe: ({ disk: fault }) => {
     switch (fault.kind) {
       case 'sound':
+        // A healthy disk needs no description.
         return undefined;
       case 'slow':
         return `slow (entries are durable after ${formatTicks(fault.ticks)})`;
@@ -67,6 +69,7 @@ export const disk = hostFault({
         return `rotting (${formatPercent(fault.ratio)} of its entries cannot be read at the next start)`;
     }
   },
+  // Killing a real process damages nothing that it has handed to the operating system.
   getUnsupportedReason: ({ disk: { kind } }) =>
     kind === 'torn' || kind === 'rot' ? 'what the system has taken is whole after a kill' : undefined,
 });
@@ -77,17 +80,17 @@ function setDisk(fault: DiskFault): SetDisk {
 
 /** Generator for swarms (random scenarios): any disk fault that loses no durable data. */
 export const drawDisk = withVictim(({ period, victim, draws }) => {
-  const slow = 1 + draws.dice('slow').below(50);
+  const slow = draws.integer('slow', { min: 1, max: 50 });
   const variants = [{ slow }, { stall: true }, { full: true }, { torn: true }] as const;
   const diskFields = draws.pick('what', variants);
-  return [{ what: 'disk', ...period, disk: { host: [victim], ...diskFields } }];
+  return [{ entryKind: 'disk', ...period, disk: { host: [victim], ...diskFields } }];
 });
 
 /** Generator for swarms: bit rot combined with a crash, since a node only notices corruption when it restarts. */
 export const drawRot = withVictim(({ period, followUp, victim, draws }) => {
-  const rot = { numerator: 1, denominator: 1 + draws.dice('share').below(40) };
+  const rot = { numerator: 1, denominator: draws.integer('share', { min: 1, max: 40 }) };
   return [
-    { what: 'crash', ...period, crash: [victim], disk: 'kept' },
-    { what: 'disk', ...period, number: followUp.number, disk: { host: [victim], rot } },
+    { entryKind: 'crash', ...period, crash: [victim], disk: 'kept' },
+    { entryKind: 'disk', ...period, number: followUp.number, disk: { host: [victim], rot } },
   ];
 });

@@ -13,21 +13,22 @@ export interface Dismiss {
  */
 export const dismiss = hostFault({
   kind: 'dismiss',
-  meaning: 'an operator removes hosts from the ring that are lost for good',
-  fields: ({ anyHosts, optional, described, trueOnly }) => ({
-    dismiss: described(anyHosts, 'which hosts'),
-    lost: optional(trueOnly, 'true: nobody waits for what only they held'),
+  helpText: 'an operator removes hosts, typically dead ones, from the ring',
+  fields: ({ anyHosts, optional, required, trueOnly }) => ({
+    dismiss: required(anyHosts, 'affected hosts'),
+    lost: optional(trueOnly, 'do not wait for records that only these hosts stored'),
   }),
-  hosts: (entry) => entry.dismiss,
-  action: ({ lost }): Dismiss => ({ kind: 'dismiss', ...(lost === true ? { lost } : {}) }),
+  getHosts: (entry) => entry.dismiss,
+  createAction: ({ lost }): Dismiss => ({ kind: 'dismiss', ...(lost === true ? { lost } : {}) }),
   formatEntry: ({ lost }, hosts) => ({ dismiss: hosts, ...(lost === true ? { lost } : {}) }),
   apply: (controls, host, { lost }) => controls.dismiss(host, lost === true),
-  isHarmless: true,
+  isAllowedAfterHeal: true,
   affectsDownHosts: true,
+  // Torture runs, which use real processes, have no simulated operator to send the request.
   getUnsupportedReason: () => 'operators of real clusters are not played yet',
 });
 
 /** Generator for swarms (random scenarios): removes one host from the ring. */
 export const drawDismiss = withVictim(({ period: { at, number }, victim }) => [
-  { what: 'dismiss', at, number, dismiss: [victim] },
+  { entryKind: 'dismiss', at, number, dismiss: [victim] },
 ]);

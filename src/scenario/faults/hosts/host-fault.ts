@@ -18,13 +18,13 @@ export interface Tagged {
 export interface HostFault<Fields extends FieldSchemas, Action extends Tagged, End extends Tagged = never> {
   readonly kind: Action['kind'];
   /** A one-line description for `help scenario`. */
-  readonly meaning: string;
+  readonly helpText: string;
   /** Builds the schemas of the entry's own fields, in addition to `at` and `until`. */
   readonly fields: (kit: FieldKit) => Fields;
   /** Returns the hosts that an entry targets. */
-  readonly hosts: (entry: FieldValues<Fields>) => AnyHosts;
+  readonly getHosts: (entry: FieldValues<Fields>) => AnyHosts;
   /** Returns the action that starts the fault. */
-  readonly action: (entry: FieldValues<Fields>) => Action;
+  readonly createAction: (entry: FieldValues<Fields>) => Action;
   /** Converts an action back to an entry. `hosts` is already in file syntax. */
   readonly formatEntry: (action: Action, hosts: unknown) => Readonly<Record<string, unknown>>;
   /** Applies the action to one host, simulated or real. */
@@ -33,8 +33,8 @@ export interface HostFault<Fields extends FieldSchemas, Action extends Tagged, E
   readonly endAction?: (entry?: FieldValues<Fields>) => End;
   /** Set if the fault also applies to crashed hosts. */
   readonly affectsDownHosts?: true;
-  /** Set if the entry breaks nothing, so that it may be scheduled after the scenario's `heal`. */
-  readonly isHarmless?: true;
+  /** Set if the entry breaks nothing. Other entries must not be scheduled after the scenario's `heal`. */
+  readonly isAllowedAfterHeal?: true;
   /** Returns the fields that identify the action's event in a trace, if they differ from the action's own. */
   readonly eventFields?: (action: Action) => Readonly<Record<string, unknown>>;
   /** Describes the new state of the host, clock or disk as a phrase without a verb, such as `5 ticks ahead`. */

@@ -7,17 +7,17 @@ import { hostFault } from './host-fault.ts';
  */
 export const leave = hostFault({
   kind: 'leave',
-  meaning: 'hosts hand over their keys and leave the ring; needs the setting agreedRing',
-  fields: ({ anyHosts, described }) => ({ leave: described(anyHosts, 'which hosts') }),
-  hosts: (entry) => entry.leave,
-  action: () => ({ kind: 'leave' }) as const,
+  helpText: 'hosts hand over their keys and leave the ring; needs the setting agreedRing',
+  fields: ({ anyHosts, required }) => ({ leave: required(anyHosts, 'affected hosts') }),
+  getHosts: (entry) => entry.leave,
+  createAction: () => ({ kind: 'leave' }) as const,
   formatEntry: (_, hosts) => ({ leave: hosts }),
   apply: (controls, host) => controls.leave(host),
-  isHarmless: true,
+  isAllowedAfterHeal: true,
 });
 
 /** Generator for swarms (random scenarios): a host leaves, then rejoins by restarting at the end of the period. */
 export const drawLeave = withVictim(({ period: { at, number }, followUp, victim }) => [
-  { what: 'leave', at, number, leave: [victim] },
-  { what: 'restart', ...followUp, restart: [victim], disk: 'kept' },
+  { entryKind: 'leave', at, number, leave: [victim] },
+  { entryKind: 'restart', ...followUp, restart: [victim], disk: 'kept' },
 ]);

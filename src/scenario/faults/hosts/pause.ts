@@ -4,10 +4,10 @@ import { hostFault } from './host-fault.ts';
 /** Defines the `pause` fault of scenario files: the process freezes, as with SIGSTOP or a long garbage collection. */
 export const pause = hostFault({
   kind: 'pause',
-  meaning: 'the process is paused: packets and timers wait',
-  fields: ({ anyHosts, described }) => ({ pause: described(anyHosts, 'which hosts') }),
-  hosts: (entry) => entry.pause,
-  action: () => ({ kind: 'pause' }) as const,
+  helpText: 'the process is paused: packets and timers wait',
+  fields: ({ anyHosts, required }) => ({ pause: required(anyHosts, 'affected hosts') }),
+  getHosts: (entry) => entry.pause,
+  createAction: () => ({ kind: 'pause' }) as const,
   formatEntry: (_, hosts) => ({ pause: hosts }),
   apply: (controls, host) => controls.pause(host),
   buttons: [{ label: 'Pause', effect: 'is paused', action: { kind: 'pause' } }],
@@ -15,17 +15,19 @@ export const pause = hostFault({
 });
 
 /** Generator for swarms (random scenarios): pauses one host. */
-export const drawPause = withVictim(({ period, victim }) => [{ what: 'pause', ...period, pause: [victim] }]);
+export const drawPause = withVictim(({ period, victim }) => [
+  { entryKind: 'pause', ...period, pause: [victim] },
+]);
 
 /** Defines the `resume` entry, which ends a pause. */
 export const resume = hostFault({
   kind: 'resume',
-  meaning: 'a paused process continues',
-  fields: ({ anyHosts, described }) => ({ resume: described(anyHosts, 'which hosts') }),
-  hosts: (entry) => entry.resume,
-  action: () => ({ kind: 'resume' }) as const,
+  helpText: 'a paused process continues',
+  fields: ({ anyHosts, required }) => ({ resume: required(anyHosts, 'affected hosts') }),
+  getHosts: (entry) => entry.resume,
+  createAction: () => ({ kind: 'resume' }) as const,
   formatEntry: (_, hosts) => ({ resume: hosts }),
   apply: (controls, host) => controls.resume(host),
   buttons: [{ label: 'Resume', effect: 'resumes', action: { kind: 'resume' } }],
-  isHarmless: true,
+  isAllowedAfterHeal: true,
 });

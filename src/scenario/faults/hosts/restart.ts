@@ -13,8 +13,11 @@ export interface Restart {
 type DiskField = 'kept' | 'lost' | ReplacedDisk;
 
 interface ReplacedDisk {
+  /** The host with which the disk was exchanged. */
   readonly swapped?: number;
+  /** The age of a restored backup, in ticks. */
   readonly older?: number;
+  /** The host whose disk was copied. */
   readonly copied?: number;
 }
 
@@ -33,19 +36,19 @@ export function defineDiskField(kit: FieldKit) {
     },
   );
   const replacedDisk = objectOf({
-    swapped: optional(host, 'host whose disk it gets'),
+    swapped: optional(host, 'host to swap disks with'),
     older: optional(
       duration,
-      'age of the copy that is put back, counted from when the host stopped; of a copied disk, from now',
+      'age of the restored backup, counted from the crash; with copied, counted from the restart',
     ),
-    copied: optional(host, 'host of whose node it runs a second process, from a copy of the disk'),
+    copied: optional(host, 'host whose disk is copied, so that a clone of its node runs'),
   });
-  const diskField = valueOrObject(allowed, keptOrLost, withCheck(replacedDisk, checkDiskField(kit)));
-  return optional(diskField, 'what is on the disk when the host starts again', 'kept');
+  const diskField = valueOrObject(allowed, keptOrLost, withCheck(replacedDisk, createDiskCheck(kit)));
+  return optional(diskField, 'state of the disk at restart', 'kept');
 }
 
-/** Requires exactly one of `swapped`, `older` and `copied`, except that `older` may accompany `copied`. */
-function checkDiskField({ requireOne }: FieldKit): ReturnType<FieldKit['requireOne']> {
+/** Returns a check for exactly one of `swapped`, `older` and `copied`. `older` may accompany `copied`. */
+function createDiskCheck({ requireOne }: FieldKit): ReturnType<FieldKit['requireOne']> {
   return (values, reportError) => {
     const exclusiveFields = 'copied' in values ? ['swapped', 'copied'] : ['swapped', 'older', 'copied'];
     requireOne(exclusiveFields)(values, reportError);
@@ -83,10 +86,10 @@ export function formatDiskField(disk: DiskAtRestart): { readonly disk?: unknown 
 /** Defines the `restart` fault of scenario files: hosts boot again, crashing first if they are still up. */
 export const restart = hostFault({
   kind: 'restart',
-  meaning: 'hosts start again; one that is up crashes first',
-  fields: (kit) => ({ restart: kit.described(kit.anyHosts, 'which hosts'), disk: defineDiskField(kit) }),
-  hosts: (entry) => entry.restart,
-  action: ({ disk }) => restartWith(disk),
+  helpText: 'hosts restart; a running host crashes first',
+  fields: (kit) => ({ restart: kit.required(kit.anyHosts, 'affected hosts'), disk: defineDiskField(kit) }),
+  getHosts: (entry) => entry.restart,
+  createAction: ({ disk }) => restartWith(disk),
   formatEntry: ({ disk }, hosts) => ({ restart: hosts, ...formatDiskField(disk) }),
   apply: (controls, host, { disk }) => controls.restart(host, disk),
   affectsDownHosts: true,

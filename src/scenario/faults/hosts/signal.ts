@@ -14,21 +14,21 @@ export interface Signal {
  */
 export const signal = hostFault({
   kind: 'signal',
-  meaning:
-    'the process of a service gets a signal, and exits unless it handles that; restart starts it again',
-  fields: ({ anyHosts, described, optional, scalar }) => ({
-    signal: described(anyHosts, 'which hosts'),
+  helpText:
+    'the process of a service gets a signal, and exits unless it handles it; use restart to start it again',
+  fields: ({ anyHosts, required, optional, scalar }) => ({
+    signal: required(anyHosts, 'affected hosts'),
     name: optional(
       scalar<SignalName>((input) => SIGNAL_NAMES.find((name) => name === input), {
         allowed: either(SIGNAL_NAMES),
         json: { enum: SIGNAL_NAMES },
       }),
-      'which signal',
+      'signal to send',
       'SIGTERM',
     ),
   }),
-  hosts: (entry) => entry.signal,
-  action: ({ name }): Signal => ({ kind: 'signal', name }),
+  getHosts: (entry) => entry.signal,
+  createAction: ({ name }): Signal => ({ kind: 'signal', name }),
   formatEntry: ({ name }, hosts) => ({ signal: hosts, name }),
   apply: (controls, host, { name }) => controls.signal(host, name),
   getUnsupportedReason: () => 'only simulated services get signals',

@@ -11,13 +11,13 @@ export interface Slow {
 /** Defines the `slow` fault of scenario files: a host handles each packet and request `by` ticks late. */
 export const slow = hostFault({
   kind: 'slow',
-  meaning: 'everything that arrives at the host is delayed',
-  fields: ({ anyHosts, durationOrZero, described }) => ({
-    slow: described(anyHosts, 'which hosts'),
-    by: described(durationOrZero, 'delay; 0 ends it'),
+  helpText: 'a host handles all packets and requests late',
+  fields: ({ anyHosts, durationOrZero, required }) => ({
+    slow: required(anyHosts, 'affected hosts'),
+    by: required(durationOrZero, 'delay; 0 ends the fault'),
   }),
-  hosts: (entry) => entry.slow,
-  action: (entry): Slow => ({ kind: 'slow', byTicks: entry.by }),
+  getHosts: (entry) => entry.slow,
+  createAction: (entry): Slow => ({ kind: 'slow', byTicks: entry.by }),
   formatEntry: ({ byTicks }, hosts) => ({ slow: hosts, by: byTicks }),
   apply: (controls, host, { byTicks }) => controls.slow(host, byTicks),
   endAction: (): Slow => ({ kind: 'slow', byTicks: 0 }),
@@ -29,5 +29,5 @@ export const slow = hostFault({
 
 /** Generator for swarms (random scenarios): slows down one host. */
 export const drawSlow = withVictim((slot) => [
-  { what: 'slow', ...slot.period, slow: [slot.victim], by: drawTicks(slot) },
+  { entryKind: 'slow', ...slot.period, slow: [slot.victim], by: drawTicks(slot) },
 ]);

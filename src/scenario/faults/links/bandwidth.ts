@@ -16,16 +16,16 @@ const DEFAULT_QUEUE_LENGTH = 1000;
 /** Defines the `bandwidth` fault of scenario files, which limits the throughput of network links. */
 export const bandwidth = linkFault({
   kind: 'bandwidth',
-  meaning: 'the capacity of a link is limited',
+  helpText: 'the capacity of a link is limited',
   fields: (kit) => {
-    const perTick = kit.integer(1, 1_000_000);
+    const packetsPerTick = kit.integer(1, 1_000_000);
     const capacity = kit.valueOrObject(
       'packets a tick, or { packetsPerTick, queue }',
-      perTick,
+      packetsPerTick,
       kit.bandwidth,
     );
-    const meaning = 'packets a tick; more wait in a queue, and are lost beyond its length';
-    return { bandwidth: kit.described(capacity, meaning), ...kit.links };
+    const helpText = 'packets per tick; excess packets are queued, and dropped when the queue is full';
+    return { bandwidth: kit.required(capacity, helpText), ...kit.links };
   },
   createFault: (entry, chooseLinks): Bandwidth => {
     const capacity = entry.bandwidth;
@@ -37,27 +37,30 @@ export const bandwidth = linkFault({
   formatEntry: ({ packetsPerTick, queue }, links) => ({ bandwidth: { packetsPerTick, queue }, ...links }),
   stage: () => 'bandwidth',
   /**
-   * Models a link as a sequence of departure slots, `rate` per tick, so slot s departs in tick `floor(s /
-   * rate)`. Each packet takes the link's next free slot. This is the only stateful rule: a packet's fate
-   * depends on earlier packets on the same link.
+   * Models a link as a sequence of departure slots, `rate` per tick. Each packet takes the link's next free
+   * slot. This is the only stateful rule: a packet's fate depends on earlier packets on the same link.
    */
-  createRule: ({ packetsPerTick: rate, queue }, { hosts }) => {
+  createRule: ({ packetsPerTick: rate, queue: maxQueueLength }, { hostCount }) => {
     assert(Number.isInteger(rate) && rate >= 1, `a link carries at least one packet a tick, not ${rate}`);
-    assert(Number.isInteger(queue) && queue >= 0, `not the length of a queue: ${queue}`);
+    assert(
+      Number.isInteger(maxQueueLength) && maxQueueLength >= 0,
+      `not the length of a queue: ${maxQueueLength}`,
+    );
     const nextSlotByLink = new Map<number, number>();
     return (packet) => {
-      const linkKey = packet.from * (hosts + 1) + packet.to;
+      const linkKey = packet.from * (hostCount + 1) + packet.to;
       const nextSlot = nextSlotByLink.get(linkKey) ?? 0;
+      // The slots that are taken beyond the packet's own tick. Negative if that tick still has room.
       const queueLength = nextSlot - (packet.leavesAt + 1) * rate;
-      if (queueLength >= queue) return 'queue-full';
+      if (queueLength >= maxQueueLength) return 'queue-full';
       const slot = Math.max(nextSlot, packet.leavesAt * rate);
       nextSlotByLink.set(linkKey, slot + 1);
       packet.leavesAt = Math.floor(slot / rate);
       return 'pass';
     };
   },
-  describe: ({ packetsPerTick, queue, links }, names) =>
-    `bandwidth of ${packetsPerTick} packets a tick ${formatLinks(links, names)}, with ${queue} waiting`,
+  describe: ({ packetsPerTick, queue, links }, formatHosts) =>
+    `bandwidth of ${packetsPerTick} packets a tick ${formatLinks(links, formatHosts)}, with ${queue} waiting`,
   canDelayHeartbeats: () => true,
   streamFault: ({ packetsPerTick }) => ({ packetsPerTick }),
 });

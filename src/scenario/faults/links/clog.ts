@@ -13,16 +13,19 @@ export interface Hold {
  * faults `hold` and `swizzle` are built from it.
  */
 export const clog = linkFault({
+  // Scenario files call this fault `clog`; acts and traces call it `hold`.
   kind: 'hold',
-  meaning: 'packets wait at the link, and continue in order when it ends',
-  fields: ({ objectOf, links, described }) => ({
-    clog: described(objectOf(links), 'which links: { from, to }'),
+  helpText: 'packets on some links are buffered, and delivered in order when the fault ends',
+  fields: ({ objectOf, links, required }) => ({
+    clog: required(objectOf(links), 'affected links: { from, to }'),
   }),
   createFault: (entry, chooseLinks): Hold => ({ kind: 'hold', links: chooseLinks(entry.clog) }),
   formatEntry: (_, links) => ({ clog: links }),
   stage: () => 'hold',
+  // The rule is called only for packets on the fault's links, and holds all of them.
   createRule: () => () => 'hold',
-  describe: ({ links }, names) => `all packets held ${formatLinks(links, names)}`,
+  describe: ({ links }, formatHosts) => `all packets held ${formatLinks(links, formatHosts)}`,
   canDelayHeartbeats: () => true,
+  // To a real TCP connection, holding packets and cutting the link are the same: the data waits.
   streamFault: () => ({ isCut: true }),
 });

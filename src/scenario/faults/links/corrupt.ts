@@ -13,8 +13,8 @@ export interface Corrupt {
 /** Defines the `corrupt` fault of scenario files, which damages a random fraction of the packets on some links. */
 export const corrupt = linkFault({
   kind: 'corrupt',
-  meaning: 'packets arrive damaged and are discarded',
-  fields: ({ links, described, share }) => ({ corrupt: described(share, 'share of packets'), ...links }),
+  helpText: 'packets arrive damaged and are discarded',
+  fields: ({ links, required, share }) => ({ corrupt: required(share, 'share of packets'), ...links }),
   createFault: (entry, chooseLinks): Corrupt => ({
     kind: 'corrupt',
     links: chooseLinks(entry),
@@ -22,15 +22,17 @@ export const corrupt = linkFault({
   }),
   formatEntry: ({ ratio }, links) => ({ corrupt: formatRatio(ratio), ...links }),
   stage: () => 'corrupt',
-  createRule: ({ ratio }, draws) => {
-    const isDamaged = draws.share(ratio);
+  createRule: ({ ratio }, context) => {
+    const isDamaged = context.share(ratio);
     return (packet) => {
+      // The packet travels on, and the receiving host discards it.
       if (isDamaged(packet)) packet.corrupt = true;
       return 'pass';
     };
   },
-  describe: (fault, names) => describeShare(fault, 'damaged', names),
+  describe: (fault, formatHosts) => describeShare(fault, 'damaged', formatHosts),
   canDelayHeartbeats: () => true,
   severity: shareSeverity,
+  // Real TCP discards a damaged segment and retransmits it, just like a lost one.
   streamFault: ({ ratio }) => ({ lost: ratio }),
 });

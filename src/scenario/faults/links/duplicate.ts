@@ -15,8 +15,8 @@ export interface Duplicate {
 /** Defines the `duplicate` fault of scenario files, which duplicates a random fraction of the packets on some links. */
 export const duplicate = linkFault({
   kind: 'duplicate',
-  meaning: 'packets arrive twice',
-  fields: ({ links, described, share }) => ({ duplicate: described(share, 'share of packets'), ...links }),
+  helpText: 'packets arrive twice',
+  fields: ({ links, required, share }) => ({ duplicate: required(share, 'share of packets'), ...links }),
   createFault: (entry, chooseLinks): Duplicate => ({
     kind: 'duplicate',
     links: chooseLinks(entry),
@@ -24,17 +24,18 @@ export const duplicate = linkFault({
   }),
   formatEntry: ({ ratio }, links) => ({ duplicate: formatRatio(ratio), ...links }),
   stage: () => 'duplicate',
-  createRule: ({ ratio }, draws) => {
-    const isDuplicated = draws.share(ratio);
+  createRule: ({ ratio }, context) => {
+    const isDuplicated = context.share(ratio);
     return (packet) => (isDuplicated(packet) ? 'duplicate' : 'pass');
   },
-  describe: (fault, names) => describeShare(fault, 'delivered twice', names),
+  describe: (fault, formatHosts) => describeShare(fault, 'delivered twice', formatHosts),
   canDelayHeartbeats: () => false,
   severity: shareSeverity,
+  // A string in place of a function is the reason why real connections cannot have this fault.
   streamFault: 'TCP hands nothing over twice',
 });
 
 /** Generator for swarms (random scenarios). Duplication loses nothing, so it is applied to all links. */
 export const drawDuplicate: DrawFault = (slot) => [
-  { what: 'duplicate', ...slot.period, duplicate: drawShare(slot, { maxPercent: 20 }) },
+  { entryKind: 'duplicate', ...slot.period, duplicate: drawShare(slot, { maxPercent: 20 }) },
 ];

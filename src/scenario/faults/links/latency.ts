@@ -20,8 +20,8 @@ const MAX_TAIL_FACTOR = 8;
 /** Defines the `latency` fault of scenario files, which changes the latency distribution of some links. */
 export const latency = linkFault({
   kind: 'latency',
-  meaning: 'packets take longer, or shorter',
-  fields: (kit) => ({ latency: kit.described(kit.latency, 'how long'), ...kit.links }),
+  helpText: 'the latency of links changes',
+  fields: (kit) => ({ latency: kit.required(kit.latency, 'new latency'), ...kit.links }),
   createFault: (entry, chooseLinks): Latency => ({
     kind: 'latency',
     links: chooseLinks(entry),
@@ -29,14 +29,15 @@ export const latency = linkFault({
   }),
   formatEntry: ({ shape }, links) => ({ latency: formatLatency(shape), ...links }),
   stage: () => 'latency',
-  createRule: ({ shape }, draws) => {
-    const sampleLatency = draws.latency(shape);
+  createRule: ({ shape }, context) => {
+    const sampleLatency = context.latency(shape);
     return (packet) => {
       packet.latency = sampleLatency(packet);
       return 'pass';
     };
   },
-  describe: ({ shape, links }, names) => `latency of ${describeLatency(shape)} ${formatLinks(links, names)}`,
+  describe: ({ shape, links }, formatHosts) =>
+    `latency of ${describeLatency(shape)} ${formatLinks(links, formatHosts)}`,
   canDelayHeartbeats: ({ shape }, suspectAfterTicks) =>
     estimateMaxLatency(shape, MAX_TAIL_FACTOR) >= suspectAfterTicks,
   streamFault: ({ shape }) => ({ latency: shape }),
@@ -89,5 +90,5 @@ export function estimateMaxLatency(shape: LatencyShape, tailFactor: number): num
 
 /** Generator for swarms (random scenarios). Latency loses nothing, so it is applied to all links. */
 export const drawLatency: DrawFault = (slot) => [
-  { what: 'latency', ...slot.period, latency: { kind: 'uniform', min: 1, max: drawTicks(slot) } },
+  { entryKind: 'latency', ...slot.period, latency: { kind: 'uniform', min: 1, max: drawTicks(slot) } },
 ];

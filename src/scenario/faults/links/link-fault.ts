@@ -9,7 +9,7 @@ import type { HostNames } from '../format-fault.ts';
 import { formatLinks } from '../format-fault.ts';
 import type { Severity, Tagged } from '../hosts/host-fault.ts';
 import type { LatencyShape } from './latency-shape.ts';
-import type { LinkDraws, LinkSet, PacketRule, RuleStage } from './link-rule.ts';
+import type { LinkSet, PacketRule, RuleContext, RuleStage } from './link-rule.ts';
 
 /**
  * How a network fault translates to a TCP connection between real processes, in torture runs. TCP still
@@ -30,11 +30,11 @@ export interface LinkFaultDefinition<Fault extends Tagged> {
   /** Returns the stage at which the fault's rule runs. See `RULE_STAGES`. */
   readonly stage: (fault: Fault) => RuleStage;
   /** Creates the per-packet rule. If the fault has `links`, the rule is only called for packets on those links. */
-  readonly createRule: (fault: Fault, draws: LinkDraws) => PacketRule;
+  readonly createRule: (fault: Fault, context: RuleContext) => PacketRule;
   /** Converts the fault back to an entry of a scenario file. `links` holds its `from` and `to` in file syntax. */
   readonly formatEntry: (fault: Fault, links: object) => Readonly<Record<string, unknown>>;
   /** Describes the fault as a phrase without a verb, such as `5% of packets lost everywhere`. */
-  readonly describe: (fault: Fault, names: HostNames) => string;
+  readonly describe: (fault: Fault, formatHosts: HostNames) => string;
   /**
    * Returns whether the fault can delay heartbeats long enough that a healthy node is declared dead.
    * @param suspectAfterTicks ticks of silence before a node is suspected
@@ -50,7 +50,7 @@ export interface LinkFaultDefinition<Fault extends Tagged> {
 export interface SimpleLinkFault<Fields extends FieldSchemas, Fault extends Tagged>
   extends LinkFaultDefinition<Fault> {
   /** A one-line description for `help scenario`. */
-  readonly meaning: string;
+  readonly helpText: string;
   /** Builds the schemas of the entry's own fields, in addition to `at` and `until`. */
   readonly fields: (kit: FieldKit) => Fields;
   /** Validates constraints that involve several fields. */
@@ -79,8 +79,8 @@ interface ShareFault {
 }
 
 /** Implements `describe` for such a fault. `effect` says what happens to the packets, for example `lost`. */
-export function describeShare({ links, ratio }: ShareFault, effect: string, names: HostNames): string {
-  return `${formatPercent(ratio)} of packets ${effect} ${formatLinks(links, names)}`;
+export function describeShare({ links, ratio }: ShareFault, effect: string, formatHosts: HostNames): string {
+  return `${formatPercent(ratio)} of packets ${effect} ${formatLinks(links, formatHosts)}`;
 }
 
 /** Implements `severity` for such a fault: weakens it by lowering the numerator of its ratio. */

@@ -43,6 +43,7 @@ export interface Packet {
   sentAt: Tick;
   /** The packet's index among those sent on this link in this tick. A duplicate gets a hashed index. */
   indexInTick: number;
+  /** Whether the packet will fail the receiver's checksum. */
   corrupt: boolean;
   /** The tick at which the packet leaves the sender, after any hold or bandwidth queue. */
   leavesAt: number;
@@ -59,9 +60,9 @@ export type PacketRule = (packet: Packet) => PacketDecision;
  * What the simulator gives a fault to build its rule from: the host layout and seeded random sources. Each
  * random value is a pure function of the seed, the fault's ID and the packet's identity.
  */
-export interface LinkDraws {
+export interface RuleContext {
   /** The number of hosts, which are numbered from 1. */
-  readonly hosts: number;
+  readonly hostCount: number;
   /** Returns the number of the host on which a node runs. */
   getHost(node: number): number;
   /** Returns a predicate that selects the fraction `ratio` of packets. */

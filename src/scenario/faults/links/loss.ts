@@ -13,16 +13,16 @@ export interface Loss {
 /** Defines the `loss` fault of scenario files, which drops a random fraction of the packets on some links. */
 export const loss = linkFault({
   kind: 'loss',
-  meaning: 'packets are lost',
-  fields: ({ links, described, share }) => ({ loss: described(share, 'share of packets'), ...links }),
+  helpText: 'packets are lost',
+  fields: ({ links, required, share }) => ({ loss: required(share, 'share of packets'), ...links }),
   createFault: (entry, chooseLinks): Loss => ({ kind: 'loss', links: chooseLinks(entry), ratio: entry.loss }),
   formatEntry: ({ ratio }, links) => ({ loss: formatRatio(ratio), ...links }),
   stage: () => 'loss',
-  createRule: ({ ratio }, draws) => {
-    const isLost = draws.share(ratio);
+  createRule: ({ ratio }, context) => {
+    const isLost = context.share(ratio);
     return (packet) => (isLost(packet) ? 'loss' : 'pass');
   },
-  describe: (fault, names) => describeShare(fault, 'lost', names),
+  describe: (fault, formatHosts) => describeShare(fault, 'lost', formatHosts),
   canDelayHeartbeats: () => true,
   severity: shareSeverity,
   streamFault: ({ ratio }) => ({ lost: ratio }),
@@ -31,5 +31,5 @@ export const loss = linkFault({
 /** Generator for swarms (random scenarios): drops up to half of one host's outgoing or incoming packets. */
 export const drawLoss = withVictim((slot) => {
   const side = slot.draws.coin('side') ? { from: [slot.victim] } : { to: [slot.victim] };
-  return [{ what: 'loss', ...slot.period, loss: drawShare(slot, { maxPercent: 50 }), ...side }];
+  return [{ entryKind: 'loss', ...slot.period, loss: drawShare(slot, { maxPercent: 50 }), ...side }];
 });

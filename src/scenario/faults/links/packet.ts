@@ -19,7 +19,9 @@ export interface SinglePacket {
   readonly effect: PacketEffect;
 }
 
+/** The step of the network's rule pipeline in which each effect is applied. */
 const STAGE_BY_EFFECT = { lost: 'loss', twice: 'duplicate', late: 'reorder' } as const;
+/** What the rule returns for the targeted packet. A late packet passes, with extra delay. */
 const DECISION_BY_EFFECT = { lost: 'loss', twice: 'duplicate', late: 'pass' } as const;
 
 /**
@@ -28,30 +30,30 @@ const DECISION_BY_EFFECT = { lost: 'loss', twice: 'duplicate', late: 'pass' } as
  */
 export const packet = linkFault({
   kind: 'packet',
-  meaning: 'a single packet is lost, late, or arrives twice',
+  helpText: 'a single packet is dropped, delayed or duplicated',
   fields: ({
     withCheck,
     objectOf,
     host,
     requireOne,
     optional,
-    described,
+    required,
     duration,
     tick,
     integer,
     trueOnly,
   }) => {
     const packetFields = objectOf({
-      from: described(host, 'the sender'),
-      to: described(host, 'the receiver'),
-      sent: described(tick, 'tick in which it is sent, after that of the fault'),
-      nth: optional(integer(1, 1_000_000), 'which of the packets of this link and tick', 1),
-      lost: optional(trueOnly, 'it is lost'),
-      twice: optional(trueOnly, 'it arrives twice'),
+      from: required(host, 'the sender'),
+      to: required(host, 'the receiver'),
+      sent: required(tick, 'tick in which the packet is sent; must be after at'),
+      nth: optional(integer(1, 1_000_000), 'position among the packets on this link in this tick', 1),
+      lost: optional(trueOnly, 'drop the packet'),
+      twice: optional(trueOnly, 'duplicate the packet'),
       late: optional(duration, 'additional delay'),
     });
     const checkedFields = withCheck(packetFields, requireOne(['lost', 'twice', 'late']));
-    return { packet: described(checkedFields, 'which packet, and what happens to it') };
+    return { packet: required(checkedFields, 'the targeted packet, and exactly one effect') };
   },
   check: ({ at, packet: { sent } }, reportError) => {
     if (sent <= at)
@@ -78,8 +80,8 @@ export const packet = linkFault({
       return DECISION_BY_EFFECT[effect.kind];
     };
   },
-  describe: ({ from, to, sentAt, nth, effect }, names) => {
-    const subject = `packet ${nth} from ${names([from])} to ${names([to])} in tick ${sentAt}`;
+  describe: ({ from, to, sentAt, nth, effect }, formatHosts) => {
+    const subject = `packet ${nth} from ${formatHosts([from])} to ${formatHosts([to])} in tick ${sentAt}`;
     if (effect.kind === 'late') return `${subject} delayed by ${formatTicks(effect.by)}`;
     return `${subject} ${effect.kind === 'lost' ? 'lost' : 'delivered twice'}`;
   },
@@ -88,5 +90,6 @@ export const packet = linkFault({
     fault.effect.kind === 'late'
       ? { current: fault.effect.by, reduceTo: (by) => ({ ...fault, effect: { kind: 'late', by } as const }) }
       : undefined,
+  // A string in place of a function is the reason why real connections cannot have this fault.
   streamFault: 'a proxy of bytes knows no packets',
 });

@@ -22,12 +22,15 @@ export const partition: LinkFaultDefinition<Partition> = {
     ...(oneWay ? { oneWay } : {}),
   }),
   stage: () => 'partition',
-  createRule: ({ groups, oneWay }, { hosts, getHost }) => {
+  createRule: ({ groups, oneWay }, { hostCount, getHost }) => {
     // Groups are numbered from 1, so that the array's default value means `NO_GROUP`.
-    const groupByHost = new Int32Array(hosts + 1);
+    const groupByHost = new Int32Array(hostCount + 1);
     for (const [index, group] of groups.entries()) {
       for (const host of group) {
-        assert(Number.isInteger(host) && host >= 1 && host <= hosts, `no host ${host} among ${hosts}`);
+        assert(
+          Number.isInteger(host) && host >= 1 && host <= hostCount,
+          `no host ${host} among ${hostCount}`,
+        );
         assert(groupByHost[host] === NO_GROUP, `host ${host} is in two groups of one partition`);
         groupByHost[host] = index + 1;
       }
@@ -36,11 +39,12 @@ export const partition: LinkFaultDefinition<Partition> = {
       const fromGroup = groupByHost[getHost(packet.from)] as number;
       const toGroup = groupByHost[getHost(packet.to)] as number;
       if (fromGroup === NO_GROUP || toGroup === NO_GROUP || fromGroup === toGroup) return 'pass';
+      // A one-way partition lets packets from a later group to an earlier one through.
       return oneWay && fromGroup > toGroup ? 'pass' : 'partition';
     };
   },
-  describe: ({ groups, oneWay }, names) => {
-    const groupNames = groups.map(names);
+  describe: ({ groups, oneWay }, formatHosts) => {
+    const groupNames = groups.map(formatHosts);
     if (oneWay) return `links cut one way, from ${groupNames.join(' to ')}`;
     if (groupNames.length === 2) return `${groupNames[0]} cut off from ${groupNames[1]}`;
     return `cut off from each other: ${groupNames.join(' | ')}`;

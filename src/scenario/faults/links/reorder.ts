@@ -21,10 +21,10 @@ export interface Reorder {
 /** Defines the `reorder` fault of scenario files, which delays random packets so that later ones overtake them. */
 export const reorder = linkFault({
   kind: 'reorder',
-  meaning: 'later packets overtake earlier ones',
-  fields: ({ links, optional, described, share, duration }) => ({
-    reorder: described(share, 'share of packets'),
-    by: optional(duration, 'longest additional delay', 10),
+  helpText: 'later packets overtake earlier ones',
+  fields: ({ links, optional, required, share, duration }) => ({
+    reorder: required(share, 'share of packets'),
+    by: optional(duration, 'maximum additional delay', 10),
     ...links,
   }),
   createFault: (entry, chooseLinks): Reorder => ({
@@ -35,22 +35,27 @@ export const reorder = linkFault({
   }),
   formatEntry: ({ ratio, by }, links) => ({ reorder: formatRatio(ratio), by, ...links }),
   stage: () => 'reorder',
-  createRule: ({ ratio, by }, draws) => {
-    assert(Number.isInteger(by) && by >= 1, `a reordered packet is at least one tick late: ${by}`);
-    const isLate = draws.share(ratio);
-    const drawDelay = draws.integerUpTo(by);
+  createRule: ({ ratio, by: maxDelayTicks }, context) => {
+    assert(
+      Number.isInteger(maxDelayTicks) && maxDelayTicks >= 1,
+      `a reordered packet is at least one tick late: ${maxDelayTicks}`,
+    );
+    const isLate = context.share(ratio);
+    const drawDelay = context.integerUpTo(maxDelayTicks);
     return (packet) => {
       if (isLate(packet)) packet.extraDelay += drawDelay(packet);
       return 'pass';
     };
   },
-  describe: (fault, names) => describeShare(fault, `delayed by up to ${formatTicks(fault.by)}`, names),
-  canDelayHeartbeats: ({ by }, suspectAfterTicks) => by >= suspectAfterTicks,
+  describe: (fault, formatHosts) =>
+    describeShare(fault, `delayed by up to ${formatTicks(fault.by)}`, formatHosts),
+  canDelayHeartbeats: ({ by: maxDelayTicks }, suspectAfterTicks) => maxDelayTicks >= suspectAfterTicks,
   severity: shareSeverity,
+  // A string in place of a function is the reason why real connections cannot have this fault.
   streamFault: 'TCP hands everything over in order',
 });
 
 /** Generator for swarms (random scenarios). Reordering loses nothing, so it is applied to all links. */
 export const drawReorder: DrawFault = (slot) => [
-  { what: 'reorder', ...slot.period, reorder: drawShare(slot, { maxPercent: 20 }), by: drawTicks(slot) },
+  { entryKind: 'reorder', ...slot.period, reorder: drawShare(slot, { maxPercent: 20 }), by: drawTicks(slot) },
 ];
