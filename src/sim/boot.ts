@@ -6,7 +6,7 @@ import type { Host } from './host.ts';
 import { nextNodeId } from './node-ids.ts';
 
 /** The `diskLabel` of a blank disk. Any other disk is labeled with the ID of the node whose log it holds. */
-const NEW_DISK = 0;
+const BLANK_DISK = 0;
 
 /**
  * Prepares the disk of a booting host and reads it. Called by `World.start`.
@@ -23,17 +23,24 @@ export function readDisk(
   now: number,
   salvageEntry?: (entry: AnyLogEntry) => AnyLogEntry,
 ): Recovery {
-  if (diskAtRestart.kind === 'lost') host.diskLabel = NEW_DISK;
-  if (diskAtRestart.kind === 'swapped')
-    swapDisks(host, must(hosts[diskAtRestart.with - 1], `host ${diskAtRestart.with}`));
   host.copyOf = undefined;
-  if (diskAtRestart.kind === 'copied')
-    mountCopyOf(
-      host,
-      must(hosts[diskAtRestart.of - 1], `host ${diskAtRestart.of}`),
-      now - diskAtRestart.ticks,
-    );
-  if (diskAtRestart.kind === 'older') host.disk.restoreCopy(diskAtRestart.ticks);
+  const getHost = (number: number) => must(hosts[number - 1], `host ${number}`);
+  switch (diskAtRestart.kind) {
+    case 'kept':
+      break;
+    case 'lost':
+      host.diskLabel = BLANK_DISK;
+      break;
+    case 'swapped':
+      swapDisks(host, getHost(diskAtRestart.with));
+      break;
+    case 'copied':
+      mountCopyOf(host, getHost(diskAtRestart.of), now - diskAtRestart.ticks);
+      break;
+    case 'older':
+      host.disk.restoreCopy(diskAtRestart.ticks);
+      break;
+  }
   if (host.diskLabel !== host.nodeId) {
     host.disk.wipe();
     host.nodeId = nextNodeId(host.nodeId, hosts.length);
@@ -57,7 +64,7 @@ function mountCopyOf(host: Host, sourceHost: Host, tick: number): void {
 function swapDisks(host: Host, otherHost: Host): void {
   if (otherHost === host) return;
   if (otherHost.state !== 'crashed') {
-    host.diskLabel = NEW_DISK;
+    host.diskLabel = BLANK_DISK;
     return;
   }
   const label = host.diskLabel;

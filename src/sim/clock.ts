@@ -9,10 +9,13 @@ const MAX_DRIFT_TERM = 0x10_0000;
  * A host's local clock, which faults can offset, drift, step or freeze. Converts between world ticks (the
  * simulation's true time) and the integer readings that the host's node sees.
  *
- * Since the last fault, the clock follows the line `lineStart + ⌊(worldTick − faultTick) · numerator /
- * denominator⌋`, which is flat while frozen. Readings are monotonic and never negative: if a fault moves the
- * line below the current reading, the clock stands still until the line catches up. If a fault ends while the
- * clock is ahead, the clock runs at half speed instead, because a stopped clock would stall the host.
+ * Since the last fault, the clock follows this line, which is flat while frozen:
+ *
+ *     lineStart + ⌊(worldTick − faultTick) · numerator / denominator⌋
+ *
+ * Readings are monotonic and never negative: if a fault moves the line below the current reading, the clock
+ * stands still until the line catches up. If a fault ends while the clock is ahead, the clock runs at half
+ * speed instead, because a stopped clock would stall the host.
  *
  * Timers fire by this clock, so a forward step fires them early and a backward step or freeze delays them.
  * Callers store each timer's due reading (`read(now) + after`) and must call `toWorldTick` again for every
@@ -45,6 +48,7 @@ export class HostClock {
     if (this.#constantOffset !== undefined) return Math.max(worldTick, due - this.#constantOffset) as Tick;
     if (this.read(worldTick) >= due) return worldTick;
     if (this.#isFrozen) return undefined;
+    // The reading is the higher of the line and its lower bound, so whichever reaches `due` first decides.
     const ticksOnLine = Math.ceil(((due - this.#lineStart) * this.#denominator) / this.#numerator);
     const ticksCatchingUp = this.#isCatchingUp ? 2 * (due - this.#minReading) : Infinity;
     return (this.#faultTick + Math.min(ticksOnLine, ticksCatchingUp)) as Tick;
@@ -60,6 +64,7 @@ export class HostClock {
     this.#lineStart = this.#lineAt(worldTick);
     this.#faultTick = worldTick;
     this.#isCatchingUp = fault.kind === 'sound';
+    // A repaired clock that is not ahead shows world time at once, and can take the fast path again.
     this.#constantOffset = this.#isCatchingUp && this.#minReading <= worldTick ? 0 : undefined;
     switch (fault.kind) {
       case 'sound':

@@ -8,8 +8,8 @@ import type { AnyMessage } from '../trace/custom-protocol.ts';
  */
 export const EVENT_KIND = {
   /**
-   * A packet arrives. target: receiver's node ID; a: sender's node ID; b: 1 if a slow host has already
-   * delayed the packet; reference: the message.
+   * A packet arrives. target: receiver's node ID; a: sender's node ID; b: `NOT_DELAYED` or `ALREADY_DELAYED`;
+   * reference: the message.
    */
   arrive: 0,
   /** A packet arrives with a bad checksum. Same fields as `arrive`. */
@@ -22,13 +22,20 @@ export const EVENT_KIND = {
   append: 4,
   /** A snapshot becomes durable. a: index of the first log entry after it; b: the host's boot count. */
   snapshotWritten: 5,
-  /** A request reaches a host. b: 1 if a slow host has already delayed it; reference: the request callback. */
+  /** A request reaches a host. b: as for `arrive`; reference: the request callback. */
   request: 6,
   /** An event of a client or operator. Target, a and b are passed on to `ExternalRequests.eventDue`. */
   external: 7,
   /** A crashed host restarts. b: the host's boot count at the time of scheduling. */
   start: 8,
 } as const;
+
+/** Fills a field of an event that its kind does not use. */
+export const UNUSED = 0;
+
+// Whether a slow host has delayed a packet or request. The mark keeps it from being delayed twice.
+export const NOT_DELAYED = 0;
+export const ALREADY_DELAYED = 1;
 
 /** A message that arrives at several nodes in the same tick, queued as a single event. */
 export interface Multicast {

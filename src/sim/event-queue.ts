@@ -6,7 +6,7 @@ import { ReferenceTable } from './reference-table.ts';
 const HORIZON = 1024;
 const BUCKET_MASK = HORIZON - 1;
 const NO_REFERENCE = -1;
-/** Size of an event in 32-bit words: `host`, `a`, `b`, and `(referenceNumber << KIND_BITS) kind`. */
+/** Size of an event in 32-bit words: `host`, `a`, `b`, and a word that packs its reference number and kind. */
 const EVENT_WORDS = 4;
 /**
  * Size of a chunk in words: a header with the position of the next chunk, then 15 events. Chunks are aligned,
@@ -76,7 +76,9 @@ export class EventQueue {
   pop(): boolean {
     const buffer = this.#buffer;
     let slot = this.#readPosition;
+    // The bucket is drained when reading has reached its write position.
     if (slot === buffer[this.now & BUCKET_MASK]) return false;
+    // At a chunk boundary, which includes position 0 before the first `pop`.
     if ((slot & (CHUNK_WORDS - 1)) === 0) slot = this.#enterNextChunk(slot) | 0;
     this.#readPosition = slot + EVENT_WORDS;
     this.#size -= 1;
@@ -99,10 +101,12 @@ export class EventQueue {
   advance(): void {
     const bucket = this.now & BUCKET_MASK;
     assert(this.#readPosition === this.#buffer[bucket], 'events are still due at', this.now);
+    // `pop` frees a chunk only when it enters the next, so the last one is still allocated.
     if (this.#readPosition > 0) this.#freeChunk((this.#readPosition - 1) & -CHUNK_WORDS);
     this.#buffer[bucket] = 0;
     this.#readPosition = 0;
     this.now += 1;
+    // The bucket that was just emptied now stands for the last tick within the horizon.
     const lastBucketTick = this.now + HORIZON - 1;
     for (
       let event = this.#heap.popDue(lastBucketTick);
@@ -128,10 +132,10 @@ export class EventQueue {
   }
 
   /** Adds a chunk to a bucket that is empty or whose last chunk is full, and returns the chunk's first slot. */
-  #appendChunk(bucket: number, end: number): number {
+  #appendChunk(bucket: number, writePosition: number): number {
     const chunk = this.#allocateChunk();
-    if (end === 0) this.#firstChunks[bucket] = chunk;
-    else this.#buffer[(end - 1) & -CHUNK_WORDS] = chunk;
+    if (writePosition === 0) this.#firstChunks[bucket] = chunk;
+    else this.#buffer[(writePosition - 1) & -CHUNK_WORDS] = chunk;
     return chunk + EVENT_WORDS;
   }
 
@@ -139,9 +143,9 @@ export class EventQueue {
   #enterNextChunk(readPosition: number): number {
     if (readPosition === 0) return (this.#firstChunks[this.now & BUCKET_MASK] as number) + EVENT_WORDS;
     const chunk = (readPosition - 1) & -CHUNK_WORDS;
-    const next = this.#buffer[chunk] as number;
+    const nextChunk = this.#buffer[chunk] as number;
     this.#freeChunk(chunk);
-    return next + EVENT_WORDS;
+    return nextChunk + EVENT_WORDS;
   }
 
   #allocateChunk(): number {
@@ -160,6 +164,7 @@ export class EventQueue {
     this.#firstFreeChunk = chunk;
   }
 
+  /** Doubles the buffer. Positions stay valid. */
   #grow(): void {
     const larger = new Int32Array(2 * this.#buffer.length);
     larger.set(this.#buffer);

@@ -1,7 +1,7 @@
 import { must } from '../lib/assert.ts';
 import type { RandomStream } from '../lib/random.ts';
 import { draw, scale } from '../lib/random.ts';
-import type { Act } from '../scenario/act.ts';
+import type { Act, Steering } from '../scenario/act.ts';
 import { formatSelector } from '../scenario/faults/format-fault.ts';
 import { getHostFault } from '../scenario/faults/host-faults.ts';
 import type { HostSelector } from '../scenario/host-selector.ts';
@@ -67,6 +67,7 @@ export class FaultInjector<Node extends HostedNode> {
   }
 
   #playOnHosts(act: HostAct): void {
+    // `isolate` selects hosts like a host fault, but acts on their links.
     const fault = act.kind === 'isolate' ? undefined : getHostFault(act);
     const selection = this.#selectHosts(act.hosts, fault?.affectsDownHosts === true, act.number);
     if ('skipReason' in selection) return this.#skip(formatAct(act.kind, act.hosts), selection.skipReason);
@@ -75,11 +76,11 @@ export class FaultInjector<Node extends HostedNode> {
     for (const host of selection.hosts) getHostFault(act).apply(this.#faults, host, act);
   }
 
-  #controlRingChange(how: Extract<Act, { kind: 'steer' }>['how'], actNumber: number): void {
+  #controlRingChange(command: Steering, actNumber: number): void {
     const host = this.#drawLiveHost(actNumber);
-    const isPending = host !== undefined && this.#world.hosting.controlRingChange?.(host, how) === true;
-    if (!isPending) return this.#skip(`${how} a change`, 'none is pending');
-    if (how === 'halt') this.#hasPausedRingChange = true;
+    const isPending = host !== undefined && this.#world.hosting.controlRingChange?.(host, command) === true;
+    if (!isPending) return this.#skip(`${command} a change`, 'none is pending');
+    if (command === 'halt') this.#hasPausedRingChange = true;
   }
 
   /**
@@ -108,7 +109,8 @@ export class FaultInjector<Node extends HostedNode> {
     actNumber: number,
   ): SelectedHosts<Host<Node>> {
     return selectHosts(selector, {
-      host: (n) => this.#world.host(n),
+      host: (hostNumber) => this.#world.host(hostNumber),
+      // Only a `bystander` selector needs this list, which takes a pass over all hosts.
       idle:
         selector.kind === 'bystander'
           ? this.#world.liveHosts().filter((host) => host.openRequests === 0)
@@ -130,7 +132,9 @@ export class FaultInjector<Node extends HostedNode> {
   #drawLiveHost(actNumber: number): Host<Node> | undefined {
     const liveHosts = this.#world.liveHosts();
     if (liveHosts.length === 0) return undefined;
-    return must(liveHosts[scale(draw(this.#random, actNumber, 0, 0, 0), liveHosts.length)], 'a live host');
+    // The act's number is the only coordinate of the draw; the other three are unused.
+    const randomValue = draw(this.#random, actNumber, 0, 0, 0);
+    return must(liveHosts[scale(randomValue, liveHosts.length)], 'a live host');
   }
 }
 

@@ -61,9 +61,10 @@ export class Faults<Node extends HostedNode> implements HostControls<Host<Node>,
     this.#world.hosting.signal?.(host, name);
   }
 
-  /** Asks the host's node to leave the ring. */
+  /** Asks the host's own node to leave the ring, handing over its data. */
   leave(host: Host<Node>): void {
-    this.#world.hosting.remove?.(host.nodeId, host, false);
+    const isLost = false;
+    this.#world.hosting.remove?.(host.nodeId, host, isLost);
   }
 
   /**
@@ -84,6 +85,7 @@ export class Faults<Node extends HostedNode> implements HostControls<Host<Node>,
   setClock(host: Host<Node>, fault: ClockFault): void {
     host.clock.set(fault, this.#now);
     this.#recorder.rare({ kind: 'clock-changed', tick: this.#now, node: host.nodeId, fault: fault.kind });
+    // The pending timers were queued for ticks that the old clock predicted.
     for (const [timer, due] of host.timers.inOrder()) this.#world.effects.scheduleTimer(host, timer, due);
   }
 
@@ -112,6 +114,7 @@ export class Faults<Node extends HostedNode> implements HostControls<Host<Node>,
       this.setDisk(host, { kind: 'sound' });
       host.slowBy = 0;
       this.resume(host);
+      // A clone must not survive the healing. Its crash brings back the host's own disk.
       if (host.copyOf !== undefined) this.crash(host);
       if (host.state === 'crashed') this.#world.start(host);
     }

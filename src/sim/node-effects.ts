@@ -5,7 +5,7 @@ import type { DropReason } from '../trace/event.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import type { DueWrite } from './disk/host-disk.ts';
 import type { Multicast } from './event-kind.ts';
-import { EVENT_KIND } from './event-kind.ts';
+import { EVENT_KIND, NOT_DELAYED, UNUSED } from './event-kind.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { Host } from './host.ts';
 import type { HostEffects } from './hosted-node.ts';
@@ -39,11 +39,15 @@ export class NodeEffects implements HostEffects, PacketReceiver {
 
   sendAll(to: readonly NodeId[], message: AnyMessage): void {
     const from = this.#currentHost().nodeId;
+    // If all packets arrive in the same tick, one event stands for them. Otherwise each is sent on its own.
     const arrivalTick = this.#network.sendToAll(from, to, this.#now());
     if (arrivalTick === undefined) for (const receiver of to) this.send(receiver, message);
     else {
       this.#recorder.sentAll(this.#now(), from, to, message);
-      this.#queue.push(arrivalTick, EVENT_KIND.arriveAtAll, 0, from, 0, { to, message } satisfies Multicast);
+      this.#queue.push(arrivalTick, EVENT_KIND.arriveAtAll, UNUSED, from, UNUSED, {
+        to,
+        message,
+      } satisfies Multicast);
     }
   }
 
@@ -77,7 +81,7 @@ export class NodeEffects implements HostEffects, PacketReceiver {
 
   arrive(arrivalTick: number, from: NodeId, to: NodeId, message: AnyMessage, corrupt: boolean): void {
     const kind = corrupt ? EVENT_KIND.arriveCorrupt : EVENT_KIND.arrive;
-    this.#queue.push(arrivalTick, kind, to, from, 0, message);
+    this.#queue.push(arrivalTick, kind, to, from, NOT_DELAYED, message);
   }
 
   drop(from: NodeId, to: NodeId, message: AnyMessage, reason: DropReason): void {

@@ -30,6 +30,7 @@ export class RandomStreams {
 
   /** Opens the stream with a path-like name such as `node/n3/gossip` or `network/loss`. */
   openStream(name: string): RandomStream {
+    // A mutable copy, so that `#switchToFuture` can rekey it in place.
     const stream = { ...openSeededStream(this.#seed, this.#prefix + name) };
     if (this.#future !== undefined && this.#prefix === '') this.#openStreams.push({ name, stream });
     return stream;
@@ -40,8 +41,8 @@ export class RandomStreams {
     if (this.#future?.from === tick) this.#switchToFuture(this.#future.number);
   }
 
-  #switchToFuture(number: number): void {
-    this.#prefix = `future/${number}/`;
+  #switchToFuture(futureNumber: number): void {
+    this.#prefix = `future/${futureNumber}/`;
     for (const { name, stream } of this.#openStreams) {
       const { high, low } = openSeededStream(this.#seed, this.#prefix + name);
       stream.high = high;

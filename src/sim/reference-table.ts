@@ -39,6 +39,7 @@ export class ReferenceTable {
     return this.#lastNumber;
   }
 
+  /** Returns the reference that `hold` stored under this number. */
   get(number: number): unknown {
     return (this.#pages[number >> PAGE_BITS] as Page).references[number & (PAGE_SIZE - 1)];
   }
@@ -56,6 +57,7 @@ export class ReferenceTable {
     const pages = this.#pages;
     const fullPageIndex = (this.#lastNumber >> PAGE_BITS) - 1;
     let pageIndex = pages.length;
+    // Go from the farthest candidate to the nearest, so that the nearest expired one wins.
     for (let ahead = PAGES_TO_CHECK; ahead > 0; ahead -= 1) {
       const candidateIndex = (fullPageIndex + ahead) % pages.length;
       if ((pages[candidateIndex] as Page).neededUntil < now) pageIndex = candidateIndex;

@@ -21,12 +21,12 @@ type Candidates<Host> = {
 /** Resolves a host selector when its act is executed. Shared by the simulator and by torture runs on real processes. */
 export function selectHosts<Host extends { readonly state: string }>(
   selector: HostSelector,
-  { host, idle, replicas, selected, includesCrashed }: Candidates<Host>,
+  { host: getHost, idle: idleHosts, replicas, selected: hostsByAct, includesCrashed }: Candidates<Host>,
 ): SelectedHosts<Host> {
   switch (selector.kind) {
     case 'numbers': {
       if (selector.numbers.length === 0) return { skipReason: 'the group is too small: nobody to fail' };
-      const started = selector.numbers.map(host).filter(({ state }) => state !== 'waiting');
+      const started = selector.numbers.map(getHost).filter(({ state }) => state !== 'waiting');
       if (started.length === 0) return { skipReason: 'none of them has started' };
       const hosts = started.filter(({ state }) => includesCrashed || state !== 'crashed');
       return hosts.length === 0 ? { skipReason: 'all of them are down' } : { hosts };
@@ -38,13 +38,13 @@ export function selectHosts<Host extends { readonly state: string }>(
         : { skipReason: `the key has only ${replicas.length} replicas left` };
     }
     case 'bystander': {
-      const bystander = idle.find((candidate) => !replicas.includes(candidate));
+      const bystander = idleHosts.find((candidate) => !replicas.includes(candidate));
       return bystander === undefined
         ? { skipReason: 'every live node is a replica of the key' }
         : { hosts: [bystander] };
     }
     case 'chosen-by': {
-      const hosts = selected.get(selector.act);
+      const hosts = hostsByAct.get(selector.act);
       return hosts === undefined ? { skipReason: 'nobody was chosen before' } : { hosts };
     }
     default:

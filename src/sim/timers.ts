@@ -55,6 +55,7 @@ export class Timers {
     if (this.#lastFired?.generation === undefined) this.#states.delete(timer);
   }
 
+  /** Cancels a pending timer. One that has just fired keeps its entry for `removeIfFired`. */
   cancel(timer: Timer): void {
     if (this.#states.get(timer)?.generation !== undefined) this.#states.delete(timer);
   }

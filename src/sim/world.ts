@@ -9,7 +9,7 @@ import { readDisk } from './boot.ts';
 import type { Recovery } from './disk/disk-content.ts';
 import { countDamage } from './disk/disk-content.ts';
 import type { Multicast } from './event-kind.ts';
-import { EVENT_KIND } from './event-kind.ts';
+import { ALREADY_DELAYED, EVENT_KIND, NOT_DELAYED, UNUSED } from './event-kind.ts';
 import { EventQueue } from './event-queue.ts';
 import type { Host } from './host.ts';
 import { createHost } from './host.ts';
@@ -25,9 +25,6 @@ type NodeRequest<Node> = (node: Node, now: Tick) => void;
 
 /** Ticks until a log entry is durable on a healthy disk. The `classic` profile needs replies within the same tick. */
 const DISK_LATENCY: Readonly<Record<Scenario['profile'], number>> = { classic: 0, lan: 2, drill: 2 };
-
-/** Stored in an event's `b` field once a slow host has delayed it, so that it is not delayed twice. */
-const ALREADY_DELAYED = 1;
 
 /**
  * The simulated world: hosts, network and time. Boots and crashes hosts, and dispatches each due event to its
@@ -114,7 +111,7 @@ export class World<Node extends HostedNode> {
 
   /** Schedules a restart in `after` ticks. It is skipped if the host has restarted by then. */
   startLater(host: Host<Node>, after: number): void {
-    this.#queue.push(this.now + after, EVENT_KIND.start, host.number, 0, host.boots, undefined);
+    this.#queue.push(this.now + after, EVENT_KIND.start, host.number, UNUSED, host.boots, undefined);
   }
 
   /** Requeues, in order, the events that were deferred while the host was paused. */
@@ -132,12 +129,12 @@ export class World<Node extends HostedNode> {
 
   /** Delivers a request now. A paused or slow host defers it, and a host that is down drops it. */
   request(host: Host<Node>, request: NodeRequest<Node>): void {
-    this.#dispatch(EVENT_KIND.request, host.number, 0, 0, request);
+    this.#dispatch(EVENT_KIND.request, host.number, UNUSED, NOT_DELAYED, request);
   }
 
   /** Like `request`, but queues the request for later in this tick, so it is safe to call during a step. */
   requestNext(host: Host<Node>, request: NodeRequest<Node>): void {
-    this.#queue.push(this.now, EVENT_KIND.request, host.number, 0, 0, request);
+    this.#queue.push(this.now, EVENT_KIND.request, host.number, UNUSED, NOT_DELAYED, request);
   }
 
   /**
@@ -154,11 +151,12 @@ export class World<Node extends HostedNode> {
       this.#recorder.rare({ kind: 'disk-damaged', tick: this.now, node: host.nodeId, ...damage });
   }
 
+  /** Routes an event to its host. A paused host defers it, and a slow one delays packets and requests. */
   #dispatch(kind: number, target: number, a: number, b: number, reference: unknown): void {
     if (kind === EVENT_KIND.arriveAtAll) return this.#deliverAll(a, reference as Multicast);
     if (kind === EVENT_KIND.external) return this.hosting.requests.eventDue(target, a, b);
-    // `target` is a node ID or a host number. The lookup works for both: a host's number is its first node's
-    // ID.
+    // `target` is a node ID or a host number. The lookup takes both, since a host's number is its first
+    // node's ID.
     const host = this.getHostOfNode(target);
     if (host.state === 'paused') {
       host.deferredEvents.push({ kind, target, a, b, reference });
@@ -177,9 +175,10 @@ export class World<Node extends HostedNode> {
   }
 
   #deliverAll(from: number, { to, message }: Multicast): void {
-    for (const receiver of to) this.#dispatch(EVENT_KIND.arrive, receiver, from, 0, message);
+    for (const receiver of to) this.#dispatch(EVENT_KIND.arrive, receiver, from, NOT_DELAYED, message);
   }
 
+  /** Handles an event other than a packet. Where `b` is a boot count, it discards events of an earlier boot. */
   #handleHostEvent(host: Host<Node>, kind: number, a: number, b: number, reference: unknown): void {
     switch (kind) {
       case EVENT_KIND.elapse:
@@ -223,6 +222,7 @@ export class World<Node extends HostedNode> {
   }
 
   #receive(host: Host<Node>, from: NodeId, to: NodeId, message: AnyMessage): void {
+    // A host that has lost its disk runs a new node, which does not get the packets of the old one.
     if (host.state !== 'up' || host.nodeId !== to)
       return this.effects.drop(from, to, message, 'receiver-down');
     this.#recorder.received(this.now, to, from, message);
@@ -249,6 +249,7 @@ function findOldestCopyAge(acts: readonly Act[]): number {
   for (const act of acts) {
     if (act.kind !== 'restart') continue;
     if (act.disk.kind === 'older') maxAge = Math.max(maxAge, act.disk.ticks);
+    // At least 1, so that `HostDisk.keepsCopies` is true even if the copy is brand new.
     if (act.disk.kind === 'copied') maxAge = Math.max(maxAge, 1, act.disk.ticks);
   }
   return maxAge;

@@ -33,7 +33,9 @@ export function countDamage({ torn, rotten, snapshot }: Recovery): {
 /** A durable entry. `index` and `row` together key the random draw that decides whether it gets corrupted. */
 interface StoredEntry {
   readonly entry: AnyLogEntry;
+  /** The position in the snapshot, from 1, or `LOG_ROW`. */
   readonly row: number;
+  /** The index in the log. For a snapshot entry, the index at which the log continues. */
   readonly index: number;
   /** The tick at which it became durable. */
   readonly durableSince: number;
@@ -45,9 +47,9 @@ interface StoredEntry {
 /** The `row` of every log entry. Snapshot rows start at 1. */
 const LOG_ROW = 0;
 
-/** The disk's content just before a snapshot replaced it at tick `until`. Kept to restore older backups. */
+/** The disk's content just before a snapshot replaced it at tick `replacedAt`. Kept to restore older backups. */
 interface ReplacedContent {
-  readonly until: number;
+  readonly replacedAt: number;
   readonly snapshot: readonly StoredEntry[];
   readonly log: readonly StoredEntry[];
 }
@@ -84,11 +86,11 @@ export class DiskContent {
   /** Replaces the current snapshot, and drops all log entries with an index below `upTo`. */
   writeSnapshot(upTo: number, entries: readonly AnyLogEntry[], now: number): void {
     if (this.maxCopyAge > 0) {
-      const recentHistory = this.#history.filter(({ until }) => until >= now - this.maxCopyAge);
-      this.#history = [...recentHistory, { until: now, snapshot: this.#snapshot, log: this.#log }];
+      const recentHistory = this.#history.filter(({ replacedAt }) => replacedAt >= now - this.maxCopyAge);
+      this.#history = [...recentHistory, { replacedAt: now, snapshot: this.#snapshot, log: this.#log }];
     }
-    this.#snapshot = entries.map((entry, row) =>
-      createStoredEntry(entry, { index: upTo, row: row + 1, durableSince: now }),
+    this.#snapshot = entries.map((entry, offset) =>
+      createStoredEntry(entry, { index: upTo, row: offset + 1, durableSince: now }),
     );
     this.#log = this.#log.filter(({ index }) => index >= upTo);
   }
@@ -96,6 +98,8 @@ export class DiskContent {
   /** Returns an independent copy of the content as it was at the end of `tick`. */
   copyAt(tick: number): DiskContent {
     const copy = new DiskContent(this.maxCopyAge);
+    // Share this disk's state just long enough to roll it back, then clone the entries, since rot mutates
+    // them.
     copy.#history = this.#history;
     copy.#snapshot = this.#snapshot;
     copy.#log = this.#log;
@@ -108,11 +112,12 @@ export class DiskContent {
 
   /** Rolls the content back to the end of `tick`, like restoring a backup taken then. */
   restoreCopy(tick: number): void {
-    const { snapshot, log } = this.#history.find(({ until }) => until > tick) ?? {
+    // The first content that was replaced after `tick` is the one that was current then.
+    const { snapshot, log } = this.#history.find(({ replacedAt }) => replacedAt > tick) ?? {
       snapshot: this.#snapshot,
       log: this.#log,
     };
-    this.#history = this.#history.filter(({ until }) => until <= tick);
+    this.#history = this.#history.filter(({ replacedAt }) => replacedAt <= tick);
     this.#snapshot = snapshot;
     this.#log = log.filter(({ durableSince }) => durableSince <= tick);
     const lastEntry = this.#log.at(-1);
@@ -175,6 +180,7 @@ function createStoredEntry(
   return { entry, ...position, rotten: false, cachedDraws: undefined };
 }
 
+/** Returns the entry's random draw, whose coordinates are its index and row. The other two are unused. */
 function drawOnce(storedEntry: StoredEntry, random: RandomStream): number {
   storedEntry.cachedDraws ??= new Map();
   const value = storedEntry.cachedDraws.get(random) ?? draw(random, storedEntry.index, storedEntry.row, 0, 0);

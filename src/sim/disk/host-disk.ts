@@ -37,7 +37,7 @@ interface PendingSnapshot extends PendingWrite {
 const UNKNOWN_TICK = -1;
 
 /** Writing a snapshot takes as long as this many syncs of the log. */
-const SNAPSHOT_SYNCS = 4;
+const SYNCS_PER_SNAPSHOT = 4;
 
 /**
  * Simulates a host's disk, including write latency and disk faults. It stores a log whose entries become
@@ -107,7 +107,7 @@ export class HostDisk {
   snapshot(upTo: number, entries: readonly AnyLogEntry[], now: number): number | undefined {
     assert(this.#snapshot === undefined, 'a snapshot while another one is under way');
     assert(upTo <= this.#content.nextIndex, 'a snapshot of what is not durable, up to', upTo);
-    const durableAt = this.#state === 'running' ? now + SNAPSHOT_SYNCS * this.#syncTicks : UNKNOWN_TICK;
+    const durableAt = this.#state === 'running' ? now + SYNCS_PER_SNAPSHOT * this.#syncTicks : UNKNOWN_TICK;
     this.#snapshot = { index: upTo, entries, hasSpace: this.#state !== 'full', durableAt };
     return durableAt === UNKNOWN_TICK ? undefined : durableAt;
   }
@@ -139,7 +139,7 @@ export class HostDisk {
   set(fault: DiskFault, now: number): readonly DueWrite[] {
     switch (fault.kind) {
       case 'sound':
-        this.#content.corrupt(this.#random, this.#corruptionThreshold);
+        this.#applyRot();
         this.#tearsAtCrash = false;
         this.#corruptionThreshold = 0;
         return this.#setState('running', this.#normalSyncTicks, now);
@@ -153,7 +153,7 @@ export class HostDisk {
         this.#tearsAtCrash = true;
         return [];
       case 'rot':
-        this.#content.corrupt(this.#random, this.#corruptionThreshold);
+        this.#applyRot();
         this.#corruptionThreshold = threshold(fault.ratio);
         return [];
       default:
@@ -166,10 +166,10 @@ export class HostDisk {
    * are lost. With the `torn` fault, the first pending entry and a pending snapshot are left half-written.
    */
   crash(now: number): void {
-    let oldest = this.#pendingEntries[0];
-    while (oldest !== undefined && isDue(oldest, now)) {
-      this.sync(oldest.index, now);
-      oldest = this.#pendingEntries[0];
+    let oldestWrite = this.#pendingEntries[0];
+    while (oldestWrite !== undefined && isDue(oldestWrite, now)) {
+      this.sync(oldestWrite.index, now);
+      oldestWrite = this.#pendingEntries[0];
     }
     if (this.#snapshot !== undefined) this.syncSnapshot(this.#snapshot.index, now);
     if (this.#tearsAtCrash && this.#pendingEntries[0]?.hasSpace === true) this.#content.tear();
@@ -177,6 +177,7 @@ export class HostDisk {
     this.#pendingEntries = [];
     this.#snapshot = undefined;
     this.#stoppedAt = now;
+    // If the host ran from a copy of another disk, it gets its own back.
     this.#content = this.#ownContent ?? this.#content;
     this.#ownContent = undefined;
   }
@@ -184,7 +185,7 @@ export class HostDisk {
   /** Reads the disk at boot. See `DiskContent.recover`. */
   recover(salvageEntry?: (entry: AnyLogEntry) => AnyLogEntry): Recovery {
     assert(this.#pendingEntries.length === 0, 'a host that is up does not recover');
-    this.#content.corrupt(this.#random, this.#corruptionThreshold);
+    this.#applyRot();
     return this.#content.recover(salvageEntry);
   }
 
@@ -203,7 +204,7 @@ export class HostDisk {
   restoreCopy(age: number): void {
     assert(this.#pendingEntries.length === 0, 'the disk of a host that is up cannot be replaced');
     assert(age <= this.#content.maxCopyAge, 'no copy was made so long ago:', age);
-    this.#content.corrupt(this.#random, this.#corruptionThreshold);
+    this.#applyRot();
     this.#content.restoreCopy(this.#stoppedAt - age);
   }
 
@@ -220,11 +221,19 @@ export class HostDisk {
       this.#pendingEntries.length === 0 && other.#pendingEntries.length === 0,
       'the disk of a host that is up cannot be taken out',
     );
-    this.#content.corrupt(this.#random, this.#corruptionThreshold);
-    other.#content.corrupt(other.#random, other.#corruptionThreshold);
+    this.#applyRot();
+    other.#applyRot();
     const ownContent = this.#content;
     this.#content = other.#content;
     other.#content = ownContent;
+  }
+
+  /**
+   * Corrupts entries at the current rate. Rot is applied lazily, so this must be called before the content is read
+   * or replaced, and before the rate changes.
+   */
+  #applyRot(): void {
+    this.#content.corrupt(this.#random, this.#corruptionThreshold);
   }
 
   /**
@@ -234,8 +243,10 @@ export class HostDisk {
   #joinOrStartSync(now: number): number {
     const lastWrite = this.#pendingEntries.at(-1);
     if (this.#state !== 'running' || lastWrite?.durableAt === UNKNOWN_TICK) return UNKNOWN_TICK;
+    // A sync from an earlier tick is still in flight.
     if (lastWrite !== undefined && this.#syncStartedAt !== now && this.#syncTicks > 0) return UNKNOWN_TICK;
     this.#syncStartedAt = now;
+    // Entries become durable in order, even if the disk has become faster in between.
     return Math.max(now + this.#syncTicks, lastWrite?.durableAt ?? 0);
   }
 
@@ -264,7 +275,7 @@ export class HostDisk {
     }
     if (!isSyncing) this.#syncStartedAt = now;
     const snapshot = this.#snapshot;
-    if (snapshot !== undefined && this.#reschedule(snapshot, now + SNAPSHOT_SYNCS * syncTicks))
+    if (snapshot !== undefined && this.#reschedule(snapshot, now + SYNCS_PER_SNAPSHOT * syncTicks))
       rescheduled.push({ kind: 'snapshot', index: snapshot.index, durableAt: snapshot.durableAt });
     return rescheduled;
   }

@@ -6,6 +6,8 @@ const MIN_HOSTS = 64;
 const NEARBY_SLOTS = 4;
 /** The table doubles when a lookup probes this many occupied slots. */
 const MAX_PROBES = 24;
+/** The tick of a slot that was never used. */
+const NO_TICK = -1;
 
 /**
  * Numbers the packets sent on each link within a tick. `Network` uses that index to give every packet its own
@@ -24,13 +26,14 @@ export class LinkCounter {
   constructor(hostCount: number) {
     let capacity = MIN_HOSTS;
     while (capacity <= hostCount) capacity *= 2;
-    this.#table = new Int32Array(capacity * SLOTS_PER_HOST * SLOT_WORDS).fill(-1);
+    this.#table = new Int32Array(capacity * SLOTS_PER_HOST * SLOT_WORDS).fill(NO_TICK);
   }
 
   /** Counts a packet and returns its index on this link in this tick, from 0. `tick` must never decrease. */
   next(from: number, to: number, tick: number): number {
     const table = this.#table;
     const senderShift = this.#senderShift;
+    // The sender selects a run of slots, and the receiver's low bits one slot within it.
     const homeSlotIndex = (from << senderShift) + (to & ((1 << senderShift) - 1));
     // `<< 2` multiplies by `SLOT_WORDS`. Slots are aligned, so `slot | 1` is `slot + 1`.
     const slot = (homeSlotIndex << 2) & (table.length - 1);
@@ -47,18 +50,18 @@ export class LinkCounter {
     const table = this.#table;
     const positionMask = table.length - 1;
     let slot = firstSlot;
-    for (let probes = 1; table[slot] === tick; probes += 1) {
+    for (let probeCount = 1; table[slot] === tick; probeCount += 1) {
       if (table[slot | 1] === from && table[slot | 2] === to) {
-        const earlierCalls = table[slot | 3] as number;
-        table[slot | 3] = earlierCalls + 1;
-        return earlierCalls;
+        const earlierPacketCount = table[slot | 3] as number;
+        table[slot | 3] = earlierPacketCount + 1;
+        return earlierPacketCount;
       }
-      if (probes === MAX_PROBES) {
+      if (probeCount === MAX_PROBES) {
         this.#grow(tick);
         return this.next(from, to, tick);
       }
       // After a few adjacent slots, jump by a link-specific odd stride to get out of a crowded region.
-      if (probes < NEARBY_SLOTS) slot = (slot + SLOT_WORDS) & positionMask;
+      if (probeCount < NEARBY_SLOTS) slot = (slot + SLOT_WORDS) & positionMask;
       else slot = (slot + (hashLink(from, to) | 1) * SLOT_WORDS) & positionMask;
     }
     table[slot] = tick;
@@ -71,7 +74,7 @@ export class LinkCounter {
   /** Doubles the table and reinserts the counts of the current tick. */
   #grow(tick: number): void {
     const oldTable = this.#table;
-    this.#table = new Int32Array(2 * oldTable.length).fill(-1);
+    this.#table = new Int32Array(2 * oldTable.length).fill(NO_TICK);
     this.#senderShift += 1;
     for (let oldSlot = 0; oldSlot < oldTable.length; oldSlot += SLOT_WORDS) {
       if (oldTable[oldSlot] !== tick) continue;
@@ -81,6 +84,7 @@ export class LinkCounter {
   }
 }
 
+/** Mixes two node IDs into 24 bits. The multipliers are arbitrary large odd constants. */
 function hashLink(from: number, to: number): number {
   const hash = Math.imul(from, 0x9e3779b1) ^ Math.imul(to, 0x85ebca77);
   return Math.imul(hash ^ (hash >>> 15), 0xc2b2ae35) >>> 8;

@@ -103,6 +103,8 @@ export class Network {
    */
   sendToAll(from: number, to: readonly number[], sentAt: Tick): number | undefined {
     if (this.#fastPathLatency === undefined) return undefined;
+    // Count the packets anyway, so that later ones in this tick get the same indexes as without the fast
+    // path.
     for (const node of to) this.#counter.next(from, node, sentAt);
     return sentAt + this.#fastPathLatency;
   }
@@ -113,18 +115,15 @@ export class Network {
     this.#rulesChanged();
   }
 
-  /**
-   * Activates a fault. Its number `fault` must be unique among active faults; it selects the fault's random
-   * streams.
-   */
-  install(fault: number, linkFault: LinkFault): void {
-    this.#activeRules.add(createLinkRule(this.#random, fault, linkFault, this.#hostCount));
+  /** Activates a fault. `faultNumber` must be unique among active faults, and selects its random streams. */
+  install(faultNumber: number, linkFault: LinkFault): void {
+    this.#activeRules.add(createLinkRule(this.#random, faultNumber, linkFault, this.#hostCount));
     this.#rulesChanged();
   }
 
   /** Ends a fault, if it is active, and releases the packets that no other fault holds. */
-  remove(fault: number, now: Tick, receiver: PacketReceiver): void {
-    this.#activeRules.remove(fault);
+  remove(faultNumber: number, now: Tick, receiver: PacketReceiver): void {
+    this.#activeRules.remove(faultNumber);
     this.#rulesChanged();
     this.#releaseHeldPackets(now, receiver);
   }
@@ -184,6 +183,7 @@ export class Network {
   }
 }
 
+/** Creates an undamaged packet that leaves at once. Its latency is left for a rule to set. */
 export function createPacket(from: number, to: number, sentAt: Tick, indexInTick: number): Packet {
   return { from, to, sentAt, indexInTick, corrupt: false, leavesAt: sentAt, extraDelay: 0, latency: 0 };
 }
@@ -198,8 +198,8 @@ function copyPacket(original: Packet): Packet {
 }
 
 /** Copies a packet and gives the copy a new identity, so that it gets its own random draws. */
-function duplicatePacket(original: Packet, fault: number): Packet {
+function duplicatePacket(original: Packet, faultNumber: number): Packet {
   const copy = copyPacket(original);
-  copy.indexInTick = absorb(original.indexInTick, fault + 1);
+  copy.indexInTick = absorb(original.indexInTick, faultNumber + 1);
   return copy;
 }
