@@ -61,7 +61,7 @@ export const LEVEL_MEANINGS: Readonly<Record<(typeof LEVELS)[number], string>> =
 
 /** Help for the checkers that accept values other than `holds` and `broken`. */
 const EXTRA_EXPECTATIONS = {
-  register: `promised (whatever the level guarantees), or the strongest model that must hold: ${formatExtraValues('register')}`,
+  register: `promised, meaning whatever the level guarantees, or the strongest model that must hold: ${formatExtraValues('register')}`,
   availability: `the minimum share of operations that must be answered: ${formatExtraValues('availability')}`,
 };
 
