@@ -9,8 +9,9 @@ const FRACTION_BITS = 10;
 const FIXED_POINT_ONE = 0x8000_0000;
 
 /**
- * Returns log₂(value) · 1024 as an integer, with an error below 2. `value` must be an integer from 1 to 2^31
- * − 1. Unlike `Math.log2`, the result is the same on every machine, as deterministic simulation requires.
+ * Returns log₂(value) · 1024 as an integer, with an error below 2. Unlike `Math.log2`, the result is the same
+ * on every machine, as deterministic simulation requires.
+ * @param value an integer from 1 to 2^31 − 1
  */
 export function binaryLogarithm(value: number): number {
   assert(Number.isInteger(value) && value >= 1 && value <= 0x7fff_ffff, `no logarithm of ${value}`);
@@ -21,6 +22,7 @@ export function binaryLogarithm(value: number): number {
   for (let bit = FRACTION_BITS - 1; bit >= 0; bit -= 1) {
     // Drop the low 16 bits of one factor to keep the product below 2^53.
     mantissa = Math.floor((Math.floor(mantissa / 0x1_0000) * mantissa) / (FIXED_POINT_ONE / 0x1_0000));
+    // Squaring doubles the logarithm. If the square reaches 2, this bit is 1, and halving renormalizes it.
     if (mantissa < 2 * FIXED_POINT_ONE) continue;
     mantissa = Math.floor(mantissa / 2);
     logarithm += 1 << bit;

@@ -2,7 +2,7 @@
  * The map is rebuilt once the deletions exceed its size by this much, which keeps the amortized cost of a
  * deletion constant.
  */
-const MIN_DELETIONS = 512;
+const REBUILD_SLACK = 512;
 
 /**
  * An insertion-ordered map for entries that are added and removed at a high rate.
@@ -30,7 +30,7 @@ export class ChurnMap<K, V> {
   delete(key: K): void {
     if (!this.#entries.delete(key)) return;
     this.#deletionsSinceRebuild += 1;
-    if (this.#deletionsSinceRebuild < MIN_DELETIONS + this.#entries.size) return;
+    if (this.#deletionsSinceRebuild < REBUILD_SLACK + this.#entries.size) return;
     this.#entries = new Map(this.#entries);
     this.#deletionsSinceRebuild = 0;
   }

@@ -5,12 +5,13 @@
 
 /** Mixes the low 32 bits of `word` into `hash`, and returns the new hash. */
 export function absorb(hash: number, word: number): number {
-  const k = Math.imul(word | 0, 0xcc9e2d51);
-  const mixed = hash ^ Math.imul((k << 15) | (k >>> 17), 0x1b873593);
+  // The multipliers and rotations (by 15 and 13 bits) are those of MurmurHash3's block step.
+  const scrambled = Math.imul(word | 0, 0xcc9e2d51);
+  const mixed = hash ^ Math.imul((scrambled << 15) | (scrambled >>> 17), 0x1b873593);
   return (((mixed << 13) | (mixed >>> 19)) * 5 + 0xe6546b64) | 0;
 }
 
-/** Finalizes a hash so that every input bit affects every output bit. Returns a signed 32-bit integer. */
+/** MurmurHash3's `fmix32`: makes every input bit affect every output bit. Returns a signed 32-bit integer. */
 export function finish(hash: number): number {
   let x = hash ^ (hash >>> 16);
   x = Math.imul(x, 0x85ebca6b);

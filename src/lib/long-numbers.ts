@@ -5,6 +5,7 @@ const ZERO = 48;
 const NINE = 57;
 const DECIMAL_POINT = 46;
 /** A JavaScript number preserves any decimal with up to this many digits. */
+const STRING_OR_NUMBER = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
 const EXACT_DIGITS = 15;
 /** The length of the shortest number literal that might be rounded. */
 const MIN_ROUNDED_LENGTH = EXACT_DIGITS + 1;
@@ -35,9 +36,7 @@ function isDigitOrPoint(charCode: number): boolean {
  * literals, in order to skip the digits inside them.
  */
 export function quoteLongNumbers(text: string): string {
-  return text.replace(/"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g, (token) =>
-    isRounded(token) ? `"${token}"` : token,
-  );
+  return text.replace(STRING_OR_NUMBER, (token) => (isRounded(token) ? `"${token}"` : token));
 }
 
 /** Returns whether `text` is a long decimal literal that does not survive a round trip through `Number`. */

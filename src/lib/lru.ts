@@ -66,6 +66,7 @@ export class Lru<K, V> {
    */
   put(key: K, value: V, bytes: number): readonly K[] {
     this.delete(key);
+    // Without free slots, the used ones are exactly 0 to size − 1, so `size` is the next one.
     const slot = this.#freeSlots.pop() ?? this.#slotByKey.size;
     this.#ensureCapacity(slot);
     this.#entries[slot] = { key, value, bytes };

@@ -21,6 +21,7 @@ export class Queue<T> {
   shift(): T | undefined {
     const { first } = this;
     if (first === undefined) return undefined;
+    // Clear the slot, so that the item can be garbage-collected before the next compaction.
     this.#items[this.#firstIndex] = undefined;
     this.#firstIndex += 1;
     if (this.length === 0 || this.#firstIndex > COMPACTION_SLACK + this.length) {

@@ -14,6 +14,8 @@ export interface RandomStream {
   readonly low: number;
 }
 
+/** The largest bound of `Dice.below`, which keeps the product in `scale` below 2^53 and thus exact. */
+const MAX_DICE_BOUND = 0x20_0000;
 /** The largest seed: 2^53 − 1. */
 export const MAX_SEED = Number.MAX_SAFE_INTEGER;
 
@@ -27,7 +29,10 @@ export function openStream(seed: number, name: string): RandomStream {
   return { high: generator.int32(), low: generator.int32() };
 }
 
-/** Returns the uniformly distributed uint32 at the coordinates (a, b, c, d) of a stream. */
+/**
+ * Returns the uniformly distributed uint32 at the coordinates (a, b, c, d) of a stream. The caller decides
+ * what each coordinate means, and passes 0 for those that it does not need.
+ */
 export function draw(stream: RandomStream, a: number, b: number, c: number, d: number): number {
   const hash = absorb(absorb(absorb(absorb(stream.high, a), b), c), d);
   return finish(hash ^ stream.low) >>> 0;
@@ -36,6 +41,19 @@ export function draw(stream: RandomStream, a: number, b: number, c: number, d: n
 /** Maps a random uint32 to an integer in [0, bound). The bias is below bound / 2^32. */
 export function scale(randomValue: number, bound: number): number {
   return Math.floor((randomValue * bound) / 0x1_0000_0000);
+}
+
+/**
+ * Returns a random integer in [0, bound), for a decision that needs only one number.
+ * @param purpose separates the kinds of decisions that share a stream
+ * @param round separates the repetitions of one kind of decision
+ */
+export function drawBelow(
+  bound: number,
+  stream: RandomStream,
+  { purpose = 0, round = 0 }: { readonly purpose?: number; readonly round?: number },
+): number {
+  return scale(draw(stream, round, 0, purpose, 0), bound);
 }
 
 /**
@@ -57,7 +75,7 @@ export class Dice {
 
   /** Returns a uniformly distributed integer in [0, bound), where 1 ≤ bound ≤ 2^21. */
   below(bound: number): number {
-    assert(bound >= 1 && bound <= 0x20_0000, 'cannot draw below', bound);
+    assert(bound >= 1 && bound <= MAX_DICE_BOUND, 'cannot draw below', bound);
     const randomValue = draw(this.#stream, this.#a, this.#b, this.#drawnCount, 0);
     this.#drawnCount += 1;
     return scale(randomValue, bound);
@@ -75,12 +93,13 @@ export class Dice {
  * Source: Bentley and Floyd, "A sample of brilliance", CACM 1987.
  */
 export function sampleBelow(bound: number, count: number, stream: RandomStream, a: number, b = 0): number[] {
-  const first = Math.max(0, bound - count);
+  const firstLimit = Math.max(0, bound - count);
   // Preallocate, to avoid copying as the array grows.
-  const sample: number[] = new Array(Math.max(0, bound - first));
-  for (let last = first; last < bound; last += 1) {
-    const candidate = scale(draw(stream, a, last, b, 0), last + 1);
-    sample[last - first] = sample.includes(candidate) ? last : candidate;
+  const sample: number[] = new Array(Math.max(0, bound - firstLimit));
+  for (let limit = firstLimit; limit < bound; limit += 1) {
+    const candidate = scale(draw(stream, a, limit, b, 0), limit + 1);
+    // Each step picks from [0, limit]. No earlier step could pick `limit`, so it can stand in for a repeat.
+    sample[limit - firstLimit] = sample.includes(candidate) ? limit : candidate;
   }
   return sample;
 }

@@ -35,6 +35,7 @@ export function parseRatio(text: string): Ratio | undefined {
   const match = DECIMAL.exec(text.startsWith('.') ? `0${text}` : text);
   if (match === null) return undefined;
   const decimals = match[2] ?? '';
+  // 10 to the power of the number of decimal places.
   const denominator = Number(`1${'0'.repeat(decimals.length)}`);
   const numerator = Number(match[1]) * denominator + Number(decimals);
   return numerator <= denominator ? { numerator, denominator } : undefined;
@@ -48,6 +49,7 @@ export function threshold(probability: Ratio): number {
   return Math.floor((probability.numerator * 0x1_0000_0000) / probability.denominator);
 }
 
+/** A longer percentage, such as 33.333333333333336, is shown as a fraction. */
 const MAX_PERCENTAGE_LENGTH = 6;
 
 /** Formats a ratio as `1%` or `0.1%`, or as a fraction such as `1/3` if no short percentage is exact. */

@@ -7,6 +7,7 @@ export class ServerEventParser {
 
   /** Adds a chunk of the stream, and returns the events that it completes. */
   push(chunk: string): readonly ServerEvent[] {
+    // A blank line ends an event, so the last piece is the start of an event that has not ended yet.
     const events = (this.#incompleteEvent + chunk).split('\n\n');
     this.#incompleteEvent = events.pop() ?? '';
     return events.map((event) => new Map(event.split('\n').map(parseField)));

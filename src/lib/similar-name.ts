@@ -1,12 +1,12 @@
 /**
  * Finds a "did you mean" suggestion: returns the name in `allowed` that is closest to `name`, or undefined if
  * none is close enough. Ignores case, hyphens, underscores and whitespace.
- * @param maxDistance the maximum edit distance. Defaults to a third of the name's length.
+ * @param maxDistance the maximum edit distance. Defaults to a third of the name's length, and at least 1.
  */
 export function findSimilarName(
   name: string,
   allowed: readonly string[],
-  maxDistance = Math.max(1, Math.floor(Math.max(name.length, 3) / 3)),
+  maxDistance = Math.max(1, Math.floor(name.length / 3)),
 ): string | undefined {
   let bestName: string | undefined;
   let bestDistance = maxDistance + 1;

@@ -18,6 +18,7 @@ export class SortedTexts<Text extends string> {
   }
 
   add(text: Text): void {
+    // A string above all others goes into the last block.
     const blockIndex = Math.min(this.#findBlock(text), this.#blocks.length - 1);
     const block = this.#blocks[blockIndex];
     if (block === undefined) {

@@ -1,12 +1,12 @@
 const ESCAPE = '\u001b';
 // The three forms of ECMA-48 escape sequences, without the leading ESC.
-/** Control sequences, such as `[31m` for red. */
+/** Control sequences, such as `[31m` for red: `[`, parameter bytes, intermediate bytes and a final byte. */
 const CSI = '\\[[0-?]*[ -/]*[@-~]';
 /**
  * Operating system commands, such as window titles and links. Terminated by BEL or by ESC and a backslash.
  */
 const OSC = `\\][^\\u0007${ESCAPE}]*(\\u0007|${ESCAPE}\\\\)`;
-/** Other short sequences, such as `(B` to select a character set. */
+/** Other sequences, such as `(B` to select a character set: intermediate bytes and a final byte. */
 const SHORT_SEQUENCE = '[ -/]*[0-Z\\\\^-~]';
 const CONTROL_SEQUENCES = new RegExp(`${ESCAPE}(${CSI}|${OSC}|${SHORT_SEQUENCE})`, 'g');
 

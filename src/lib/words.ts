@@ -20,8 +20,8 @@ function listWith(conjunction: string, words: readonly string[]): string {
 }
 
 /**
- * Formats numbers in ascending order, collapsing runs of three or more into ranges. For example, `[9, 1, 4,
- * 7, 8]` becomes `1, 4 and 7–9`.
+ * Formats numbers in ascending order, collapsing runs of three or more into ranges.
+ * For example, `[9, 1, 4, 7, 8]` becomes `1, 4 and 7–9`.
  */
 export function ranges(numbers: readonly number[]): string {
   const runs: { first: number; last: number }[] = [];
